@@ -287,6 +287,30 @@ function overloaded(source: Source): readonly string[] {
 
 const inEngine = (s: Source): boolean => /^(engine|go|lab)\//.test(s.path);
 
+/** Returns the places that write a store which the file does not create, or pass its `setState` on. */
+function foreignWrites({
+  path,
+  text,
+  program,
+}: Pick<Source, 'path' | 'text' | 'program'>): readonly string[] {
+  if (!text.includes('setState')) return [];
+  const nameOf = (node: unknown): unknown => (node as SourceNode | null | undefined)?.['name'];
+  const own = new Set<unknown>();
+  const called = new Set<unknown>();
+  const found: SourceNode[] = [];
+  visit(program, (n) => {
+    const made = (n['init'] as SourceNode | null | undefined)?.['callee'];
+    if (n.type === 'VariableDeclarator' && nameOf(made) === 'create') own.add(nameOf(n['id']));
+    if (n.type === 'CallExpression') called.add(n['callee']);
+    if (nameOf(n.type === 'Property' ? n['key'] : n['property']) === 'setState') found.push(n);
+  });
+  const isReact = (n: SourceNode): boolean =>
+    (n['object'] as SourceNode | undefined)?.type === 'ThisExpression';
+  return found
+    .filter((n) => !isReact(n) && !(called.has(n) && own.has(nameOf(n['object']))))
+    .map((n) => `${path}:${text.slice(0, n.start).split('\n').length}`);
+}
+
 describe('the house', () => {
   it('has import arrows only as the table says', () => {
     expect(sources.flatMap(badArrows)).toEqual([]);
@@ -367,6 +391,21 @@ describe('the house', () => {
       .filter((s) => /^(app|cli|lessons|library|standalone|worker)\//.test(s.path))
       .filter((s) => reads.test(s.text));
     expect(readers.map((s) => s.path).sort()).toEqual(Object.keys(reasons).sort());
+  });
+
+  it('writes a store only in the file that creates it', () => {
+    expect(sources.filter((s) => !within(s.path, 'testing')).flatMap(foreignWrites)).toEqual([]);
+    const planted = `const own = create(() => 0);
+      own.setState(1);
+      other.setState(1);
+      export const patch = own.setState;
+      const { setState } = other;`;
+    const program = parseSync('a.ts', planted).program as unknown as SourceNode;
+    expect(foreignWrites({ path: 'a.ts', text: planted, program })).toEqual([
+      'a.ts:3',
+      'a.ts:4',
+      'a.ts:5',
+    ]);
   });
 
   it('has no barrels', () => {

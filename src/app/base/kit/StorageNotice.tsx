@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import './storageNotice.css';
-import { useStorageProblems } from './storage.ts';
+import { dismissStorageProblems, useStorageProblems } from './storage.ts';
 
 /** Shows a one-time notice that browser storage is unavailable, with the consequences. */
 export function StorageNotice() {
@@ -14,7 +14,7 @@ export function StorageNotice() {
           <p key={p}>{t(`storage.${p}`)}</p>
         ))}
       </div>
-      <button type="button" onClick={() => useStorageProblems.setState([], true)}>
+      <button type="button" onClick={() => dismissStorageProblems()}>
         {t('close')}
       </button>
     </output>

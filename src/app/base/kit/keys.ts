@@ -96,3 +96,11 @@ export function keyIn<P extends KeyPlace>(
   const found = Object.entries<readonly string[]>(KEYS[place]).find(([, k]) => k.includes(press));
   return found?.[0] as (keyof (typeof KEYS)[P] & string) | undefined;
 }
+
+/** Returns whether a key belongs to its target: Space or Enter on a button, any key in a field. */
+export function meantFor(target: EventTarget | null, key: string): boolean {
+  const el = target as HTMLElement | null;
+  if (el?.closest?.('[role=dialog], [role=menu]')) return true;
+  if (el?.closest?.('textarea')) return key !== 'Escape';
+  return (key === ' ' || key === 'Enter') && el?.closest?.('button') != null;
+}

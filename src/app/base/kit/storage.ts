@@ -95,3 +95,8 @@ export const storage = {
     }
   },
 };
+
+/** Closes the notice. */
+export function dismissStorageProblems(): void {
+  useStorageProblems.setState([], true);
+}

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { LinkProblems, ParameterText } from './LinkProblems.tsx';
-import { useLink } from './linkStore.ts';
+import { dismissLinkProblems, useLink } from './linkStore.ts';
 
 /** Shows the step of the link that is running, and afterwards what went wrong. */
 export function LinkNote() {
@@ -21,7 +21,7 @@ export function LinkNote() {
   return (
     <div role="alert" className="link-note" data-id="note/link">
       <b>{t('problems')}</b>
-      <button type="button" onClick={() => useLink.setState({ problems: [] })}>
+      <button type="button" onClick={() => dismissLinkProblems()}>
         {t('close')}
       </button>
       <LinkProblems problems={problems} />

@@ -48,3 +48,28 @@ export const useLink = create<LinkState>(() => ({ opening: true, problems: [], f
 export const linkOpened = new Promise<void>((resolve) => {
   useLink.subscribe(({ opening }) => opening || resolve());
 });
+
+/** Shows the step that is being run; undefined after the last. */
+export function showLinkStep(running: LinkState['running']): void {
+  useLink.setState({ running });
+}
+
+/** Adds mistakes of the link, or steps that failed, to its note. */
+export function reportLinkProblems(problems: readonly LinkProblem[]): void {
+  useLink.setState((s) => ({ problems: [...s.problems, ...problems] }));
+}
+
+/** Closes the note of the link's problems. */
+export function dismissLinkProblems(): void {
+  useLink.setState({ problems: [] });
+}
+
+/** Opens or closes the form that builds links. */
+export function setLinkFormOpen(form: boolean): void {
+  useLink.setState({ form });
+}
+
+/** Records that the address has been carried out. */
+export function markLinkOpened(): void {
+  useLink.setState({ opening: false });
+}

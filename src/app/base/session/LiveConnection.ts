@@ -3,9 +3,9 @@ import { decodeMessage, encodeMessage, NOT_WHEN_LIVE } from '../../../protocol/l
 import type { Frame, ToPage, ToWorker } from '../../../protocol/messages.ts';
 import { session } from './session.ts';
 import { director } from '../stores/Director.ts';
-import { useLive } from '../stores/liveStore.ts';
-import { usePlayback } from '../stores/playback.ts';
-import { useView } from '../stores/viewStore.ts';
+import { setLiveConnection, setLiveRefused, useLive } from '../stores/liveStore.ts';
+import { setPlaying } from '../stores/playback.ts';
+import { showPace } from '../stores/viewStore.ts';
 
 const RETRY_MS = 1000;
 const REFUSED = 'connection refused';
@@ -29,7 +29,7 @@ export class LiveConnection {
 
   /** Takes over the session and connects. */
   start(): void {
-    useLive.setState({ connection: 'connecting' });
+    setLiveConnection('connecting');
     this.#receive = session.connect(this);
     this.#open();
   }
@@ -45,7 +45,7 @@ export class LiveConnection {
     const socket = new WebSocket(this.#url);
     socket.onopen = () => {
       this.#socket = socket;
-      useLive.setState({ connection: 'connected' });
+      setLiveConnection('connected');
       this.postMessage({ type: 'traffic', background: true });
       for (const m of this.#pending.values()) this.postMessage(m);
     };
@@ -53,7 +53,7 @@ export class LiveConnection {
       this.#onMessage(decodeMessage(data) as ToLivePage);
     socket.onclose = () => {
       this.#socket = undefined;
-      useLive.setState({ connection: 'lost' });
+      setLiveConnection('lost');
       this.#failRequests();
       window.setTimeout(() => this.#open(), RETRY_MS);
     };
@@ -75,17 +75,16 @@ export class LiveConnection {
     if (m.type === 'action') return director.action();
     if (m.type === 'frame') return this.#onFrame(m);
     if ('id' in m && (m.type !== 'stream' || m.step.step === 'closed')) this.#pending.delete(m.id);
-    if (m.type === 'failed' && m.code === NOT_WHEN_LIVE) useLive.setState({ refused: true });
+    if (m.type === 'failed' && m.code === NOT_WHEN_LIVE) setLiveRefused(true);
     this.#receive(m);
   }
 
   /** The server and other pages set the clock too, so the controls follow the frames. */
   #onFrame(frame: Frame): void {
     if (frame.base) this.#epoch++;
-    if (frame.base || frame.running !== this.#last?.running)
-      usePlayback.setState({ playing: frame.running });
+    if (frame.base || frame.running !== this.#last?.running) setPlaying(frame.running);
     if (frame.base || frame.pace !== this.#last?.pace) {
-      useView.getState().setPace(frame.pace);
+      showPace(frame.pace);
       director.paceChanged(frame.pace);
     }
     this.#last = frame;

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { useMotion } from '../stores/motion.ts';
 import { useTime } from '../stores/timeStore.ts';
+import { showPace } from '../stores/viewStore.ts';
 import { Pictures } from './Pictures.ts';
 
 const SCREEN_MS = 16;
@@ -63,7 +63,7 @@ describe('pictures', () => {
   });
 
   it('holds slow pictures at a fast pace until the next press is answered, or input ends', () => {
-    useMotion.setState({ fastPace: true });
+    showPace('max');
     useTime.setState({ running: true });
     const next = vi.fn();
     const pictures = new Pictures(next);

@@ -1,6 +1,7 @@
-import { recordPicture, useMotion } from '../stores/motion.ts';
+import { isFastPace, recordPicture } from '../stores/motion.ts';
 import { rowListeners } from '../stores/rowListeners.ts';
 import { readTime } from '../stores/timeStore.ts';
+import { useView } from '../stores/viewStore.ts';
 import { afterPaint } from './afterPaint.ts';
 import { DomChanges } from './DomChanges.ts';
 
@@ -41,7 +42,8 @@ export class Pictures {
 
   /** Is true while pictures give way to input. */
   get yielding(): boolean {
-    const slow = this.#tookMs > BLOCKING_MS && useMotion.getState().fastPace && readTime().running;
+    const slow =
+      this.#tookMs > BLOCKING_MS && isFastPace(useView.getState().pace) && readTime().running;
     return slow && performance.now() < this.#inputUntil;
   }
 

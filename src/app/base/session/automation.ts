@@ -4,7 +4,7 @@ import { fetchLate, isFetching } from '../kit/fetchLate.ts';
 import { namespaceOf, useContextOf } from '../stores/contextStore.ts';
 import { director } from '../stores/Director.ts';
 import { useCausesHidden } from '../stores/lessonStore.ts';
-import { useView } from '../stores/viewStore.ts';
+import { showPace } from '../stores/viewStore.ts';
 import { useVisit } from '../stores/visitStore.ts';
 import { afterPaint } from './afterPaint.ts';
 import { durationMs } from './durationMs.ts';
@@ -84,7 +84,7 @@ function play(pace?: Pace): Promise<void> {
     return reject('BadArgument', `not a pace: ${String(pace)}`);
   }
   if (pace !== undefined) {
-    useView.getState().setPace(pace);
+    showPace(pace);
     session.send({ type: 'pace', pace });
     director.paceChanged(pace);
   }

@@ -2,16 +2,21 @@ import type { KubeConfig } from '../../../kubectl/cli/Command.ts';
 import type { Clusters } from '../../../terminal/Clusters.ts';
 import { pageConfig } from '../../../terminal/pageConfig.ts';
 import { profileClusters } from '../../../terminal/profileClusters.ts';
-import { chooseNamespace, namespaceOf, useContextOf } from '../stores/contextStore.ts';
-import { useView } from '../stores/viewStore.ts';
+import {
+  chooseNamespace,
+  namespaceOf,
+  setOpenProfile,
+  useContextOf,
+} from '../stores/contextStore.ts';
+import { select } from '../stores/viewStore.ts';
 import { session } from './session.ts';
 
 /** The page's profiles: the worker keeps a cluster for each. */
 export const clusters: Clusters = profileClusters({
   order: (order) => session.order(order),
   onOpen(profile) {
-    useContextOf.setState({ profile });
-    useView.getState().select('');
+    setOpenProfile(profile);
+    select('');
   },
   onRemove: (name) => chooseNamespace('default', name),
 });

@@ -2,7 +2,7 @@ import type { Overview } from '../../../protocol/overview.ts';
 import { readCluster, useCluster, writeRows } from '../stores/clusterStore.ts';
 import { sameRow } from '../stores/patchRecord.ts';
 import { keyOfSelection } from '../stores/selectedKey.ts';
-import { readTime, useTime } from '../stores/timeStore.ts';
+import { refreshClock, useTime } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { useWanted, want } from '../stores/wanted.ts';
 import { session } from './session.ts';
@@ -44,7 +44,7 @@ function write(o: Overview): void {
   const totals = { ...o.totals, version: `${old.epoch} ${o.totals.version}` };
   writeRows({ ...o, events, gone }, sameRow(old.totals, totals) ? {} : { totals });
   // Views that refresh with the clock get no frame while it is paused.
-  useTime.setState({ ...readTime() });
+  refreshClock();
 }
 
 /**

@@ -1,18 +1,12 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
-import type { Finding } from '../../../protocol/problems.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { useCausesHidden } from '../stores/lessonStore.ts';
-import { useExamination, useProblems } from '../stores/problemStore.ts';
+import { endExamination, setProblems, useExamination } from '../stores/problemStore.ts';
 import { useTime } from '../stores/timeStore.ts';
 import { followPuzzle } from './followPuzzle.ts';
 import { session } from './session.ts';
 
 /** Time between two questions while the clock moves, ms. */
 const APART_MS = 500;
-
-function write(found: readonly Finding[]): void {
-  if (!equalJson(found, useProblems.getState())) useProblems.setState(found, true);
-}
 
 async function examine(): Promise<void> {
   await followPuzzle();
@@ -21,8 +15,7 @@ async function examine(): Promise<void> {
   const ask = before === 'requested' ? 'problems' : 'followedProblems';
   const found = await session.order({ ask }).catch(() => undefined);
   if (!found || useCausesHidden.getState() || useExamination.getState() !== before) return;
-  write(found === 'unexamined' ? [] : found);
-  useExamination.setState(found === 'unexamined' ? found : 'examined', true);
+  endExamination(found);
 }
 
 /** Keeps `useProblems` current, with one question in flight at a time. Called once. */
@@ -31,7 +24,7 @@ export function followProblems(): void {
   let outdated = false;
   let timer: number | undefined;
   const refresh = async (): Promise<void> => {
-    if (useCausesHidden.getState()) write([]);
+    if (useCausesHidden.getState()) setProblems([]);
     outdated = pending;
     if (pending) return;
     pending = true;

@@ -3,10 +3,10 @@ import { isKeepOrder } from '../../../protocol/keeping.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { Order, Results } from '../../../protocol/orders.ts';
 import { reportUnloaded } from '../kit/fetchLate.ts';
-import { useCluster } from '../stores/clusterStore.ts';
+import { setCrash, setSilent, setSurvived } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
-import { usePlayback } from '../stores/playback.ts';
-import { useTime } from '../stores/timeStore.ts';
+import { setNoRoom, showOpening, showProgress, usePlayback } from '../stores/playback.ts';
+import { haltClock } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { Pictures } from './Pictures.ts';
 import { Silence } from './Silence.ts';
@@ -78,7 +78,7 @@ class Session {
   #begun = false;
   /** Messages that wait for the first cluster, or for the end of a seek. */
   #held: ToWorker[] = [];
-  readonly #silence = new Silence((silent) => useCluster.setState({ silent }));
+  readonly #silence = new Silence((silent) => setSilent(silent));
   readonly pictures = new Pictures(() => this.send({ type: 'drawn' }));
 
   get now(): number {
@@ -270,11 +270,11 @@ class Session {
         return this.pictures.draw((taken) => this.#frame(m, taken));
       case 'progress':
         return this.pictures.draw((taken) => {
-          usePlayback.setState({ progress: m });
+          showProgress(m);
           taken();
         });
       case 'opening':
-        return usePlayback.setState({ opening: m });
+        return showOpening(m);
       case 'reply':
         this.#now = m.at;
         return this.#settle(m.id, (w) => w.resolve(m));
@@ -282,7 +282,7 @@ class Session {
         if (m.id === this.#starting) this.#onStarted();
         return this.#settle(m.id, (w) => w.resolve(m.value));
       case 'failed':
-        if (m.id === this.#starting) usePlayback.setState({ opening: undefined });
+        if (m.id === this.#starting) showOpening(undefined);
         return this.#settle(m.id, (w) => w.reject(new SessionError(m.code, m.message)));
       case 'stream':
         this.#now = m.at;
@@ -291,7 +291,7 @@ class Session {
         if (m.step.step === 'events') this.send({ type: 'taken', id: m.id });
         return;
       case 'survived':
-        useCluster.setState({ survived: m.message });
+        setSurvived(m.message);
         return;
       case 'crash':
         this.#crashed(m.message);
@@ -301,7 +301,10 @@ class Session {
   /** Handles a frame. Requests a new base after a version gap. */
   #frame(f: Frame, taken: () => void): void {
     this.#now = f.now;
-    if (f.base) usePlayback.setState({ opening: undefined, noRoom: false });
+    if (f.base) {
+      showOpening(undefined);
+      setNoRoom(false);
+    }
     const next = f.base || (f.epoch === this.#epoch && f.version === this.#version + 1);
     if (!next) {
       this.send({ type: 'base' });
@@ -321,12 +324,12 @@ class Session {
   }
 
   #crashed(crash: string): void {
-    useCluster.setState({ crash });
+    setCrash(crash);
     this.#rejectAll(crash);
   }
 
   #rejectAll(message: string): void {
-    useTime.setState({ running: false });
+    haltClock();
     for (const w of this.#waiting.values()) w.reject(new SessionError('Crashed', message));
     this.#waiting.clear();
     this.#held = [];

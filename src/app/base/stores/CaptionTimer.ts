@@ -1,7 +1,7 @@
 import type { Hop } from '../story/Hop.ts';
 import type { Clock } from './Clock.ts';
 import { Timer } from './Clock.ts';
-import { usePlayback } from './playback.ts';
+import { setReading } from './playback.ts';
 
 /** Measures the reading time of the caption. */
 export class CaptionTimer {
@@ -24,11 +24,11 @@ export class CaptionTimer {
       this.end();
       this.#read();
     }, this.#ms(hop));
-    usePlayback.setState({ reading: true });
+    setReading(true);
   }
 
   end(): void {
     this.#timer.clear();
-    if (usePlayback.getState().reading) usePlayback.setState({ reading: false });
+    setReading(false);
   }
 }

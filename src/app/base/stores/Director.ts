@@ -11,13 +11,14 @@ import { mirror, readCluster } from './clusterStore.ts';
 import { HopStepper } from './HopStepper.ts';
 import { useReading } from './reading.ts';
 import { recent } from './recent.ts';
+import * as playback from './playback.ts';
 import { captionHop, usePlayback } from './playback.ts';
 import type { PinnedScene } from './Scene.ts';
 import { ScenePlayer } from './ScenePlayer.ts';
 import { useScene } from './sceneStore.ts';
 import type { Seek, Seeker } from './SeekQueue.ts';
 import { SeekQueue } from './SeekQueue.ts';
-import { readTime, useTime } from './timeStore.ts';
+import { advanceClock, readTime } from './timeStore.ts';
 import { traffic } from './traffic.ts';
 import { captionMs } from './useSay.ts';
 import { useView } from './viewStore.ts';
@@ -108,7 +109,7 @@ export class Director {
 
   play(): void {
     this.#resumes = false;
-    usePlayback.setState((p) => ({ playing: true, lit: p.shown, travels: false }));
+    playback.playOn();
     this.#stepper.stop();
     traffic.thaw();
     this.#worker?.play();
@@ -119,7 +120,7 @@ export class Director {
   pause(): void {
     this.#resumes = false;
     this.#worker?.pause();
-    usePlayback.setState({ playing: false });
+    playback.setPlaying(false);
     this.#stepper.stop();
     this.scenes.resume();
     if (!this.#timer.running) traffic.freeze();
@@ -133,12 +134,12 @@ export class Director {
     if (sought > 0)
       return p.story && this.scenes.has(p.story, sought) ? undefined : this.look(sought + 1);
     if (p.playing) this.#worker?.pause();
-    usePlayback.setState({ playing: false, grouped: false });
+    playback.pauseForStep();
     if (this.scenes.forward()) return;
     let lit = p.lit + 1;
     while (p.story && lit <= p.shown && this.scenes.coveredBy(p.story, lit) > 0) lit++;
     if (p.story && lit <= p.shown) {
-      usePlayback.setState({ lit, travels: false });
+      playback.lightHop(lit);
       return this.scenes.reach(p.story, lit);
     }
     if (useView.getState().pace !== 'story') {
@@ -153,7 +154,7 @@ export class Director {
   /** Marks a user action, whose effects form a separate story. */
   action(): void {
     this.#stories.separate();
-    if (usePlayback.getState().undone) usePlayback.setState({ undone: undefined });
+    playback.offerRedo(undefined);
     this.scenes.cancel();
     this.#reading.end();
     this.#pump();
@@ -198,7 +199,7 @@ export class Director {
     this.#stories.push(rows.filter((r) => r.root >= root));
     const story = this.#stories.newest;
     const shown = story?.hops.length ?? 0;
-    usePlayback.setState({ story, shown, lit: Math.min(n, shown), grouped: false });
+    playback.jumpToStory(story, Math.min(n, shown), shown);
     // A request becomes a hop only with its result, which is later than its own moment.
     if (n > shown) this.rehearse(n, readTime().now);
   }
@@ -257,7 +258,7 @@ export class Director {
     const latest = usePlayback.getState().story;
     if (!same) {
       this.#stories.clear();
-      usePlayback.setState({ story: undefined, lit: 0, shown: 0 });
+      playback.showStory(undefined, 0, 0);
     } else if (latest) this.#stories.remember(latest);
     // From its first acknowledgement on, the worker waits for the page.
     this.#worker?.shown(-1);
@@ -282,7 +283,7 @@ export class Director {
     this.#stories.push(rows);
     if (this.#seeks.running?.unseen) {
       const story = this.#stories.whole;
-      if (story && story.root >= (old?.root ?? 0)) usePlayback.setState({ story });
+      if (story && story.root >= (old?.root ?? 0)) playback.extendStory(story);
       this.#current = this.#queue.splice(0).at(-1);
     } else {
       const wanted = this.#seeks.running?.lit ?? 0;
@@ -290,7 +291,7 @@ export class Director {
       const hops = story?.hops ?? [];
       const lit = Math.min(wanted, hops.length) || happened(hops, now);
       const shown = Math.max(lit, this.#hopsRead(story));
-      usePlayback.setState({ story, lit, shown, travels: false, grouped: false });
+      playback.jumpToStory(story, lit, shown);
       if (story && wanted > 0 && this.#seeks.waiting.length === 0)
         this.scenes.reach(story, lit, this.#seeks.running?.beat);
     }
@@ -345,7 +346,7 @@ export class Director {
 
   /** Passes a hop that a scene has shown, or that the caption does not describe. */
   #pass(n: number): void {
-    usePlayback.setState({ lit: n, shown: n, travels: false });
+    playback.reachHop(n);
     if (--this.#waiting === 0 && this.#current) this.#draw(this.#current);
   }
 
@@ -386,7 +387,7 @@ export class Director {
     const { story, shown, playing } = usePlayback.getState();
     const all = Math.max(this.#hopsRead(story), shown);
     const grouped = useReading.getState().grouped && playing;
-    usePlayback.setState({ lit: all, shown: all, travels: false, grouped });
+    playback.reachHop(all, { grouped });
   }
 
   /** Returns how many hops of a story the rows up to the present moment contain. */
@@ -402,7 +403,7 @@ export class Director {
       this.#stories.forgetFuture();
       const story = this.#stories.newest;
       const shown = story?.hops.length ?? 0;
-      usePlayback.setState({ story, shown, lit: shown });
+      playback.showStory(story, shown, shown);
     }
     this.#stories.push(f.trace, f.omitted);
     this.#unpublished ||= f.trace.length > 0;
@@ -420,11 +421,11 @@ export class Director {
       // At the moment of a story's first hop, the newest one that was read is the story before.
       if (story && story.root > root && shown > 0) return 0;
       if (story) this.#stories.remember(story);
-      usePlayback.setState({ story: this.#stories.whole, lit: 0, shown: 0 });
+      playback.showStory(this.#stories.whole, 0, 0);
       return latest.hops.length;
     }
     const newer = longer(story, latest);
-    if (newer !== story) usePlayback.setState({ story: newer });
+    if (newer !== story) playback.extendStory(newer);
     return Math.max(0, latest.hops.length - shown);
   }
 
@@ -435,10 +436,10 @@ export class Director {
     const was = usePlayback.getState();
     const n = was.shown + 1;
     const grouped = was.playing && useReading.getState().grouped;
-    usePlayback.setState({ lit: n, shown: n, travels: true, grouped });
+    playback.reachHop(n, { travels: true, grouped });
     const hop = story.hops[n - 1];
     // A pull has to end before its image is used.
-    if (hop && hop.at > readTime().now) useTime.setState({ now: hop.at });
+    if (hop) advanceClock(hop.at);
     const head = captionHop(usePlayback.getState());
     this.#timer.set(() => {
       this.#landed();
@@ -452,7 +453,7 @@ export class Director {
 
   /** Draws a frame's changes once its last hop has arrived. */
   #landed(): void {
-    usePlayback.setState({ travels: false });
+    playback.landHop();
     if (!usePlayback.getState().playing) traffic.freeze();
     if (this.#waiting === 0 && this.#current) this.#draw(this.#current);
   }

@@ -5,7 +5,7 @@ import { readCluster, useCluster } from './clusterStore.ts';
 import { usePlayback } from './playback.ts';
 import { READING_SPEEDS, useReading } from './reading.ts';
 import type { CueOf, PinnedScene, Scene, SceneCue } from './Scene.ts';
-import { useScene } from './sceneStore.ts';
+import { clearScene, showBeat, showScene, useScene } from './sceneStore.ts';
 import { useView } from './viewStore.ts';
 
 /** How long a scene stays after its last beat, and the shortest beat, ms. */
@@ -72,7 +72,7 @@ export class ScenePlayer {
     this.#next = this.#hidden = undefined;
     this.#hop = 0;
     this.#runsAlone = !usePlayback.getState().playing;
-    useScene.setState({ scene, beat });
+    showScene(scene, beat);
     this.#show(beat);
   }
 
@@ -163,7 +163,7 @@ export class ScenePlayer {
 
   #show(beat: number): void {
     this.#ended = false;
-    useScene.setState({ beat });
+    showBeat(beat);
     this.resume();
   }
 
@@ -186,7 +186,7 @@ export class ScenePlayer {
     if (!scene || this.#timer.running) return;
     this.#timer.set(() => {
       this.#hidden = undefined;
-      useScene.setState({ scene, beat: scene.beats.length - 1 });
+      showScene(scene, scene.beats.length - 1);
     }, AFTER_MS);
   }
 
@@ -204,7 +204,7 @@ export class ScenePlayer {
     this.#runDeferred();
     this.#next = this.#next?.hop ? { hop: this.#next.hop, loaded: true } : undefined;
     this.#hidden = undefined;
-    if (useScene.getState().scene) useScene.setState({ scene: undefined, beat: 0 });
+    clearScene();
   }
 
   /** Closes the scene and drops what was loaded, because the clock has jumped. */
@@ -249,7 +249,7 @@ export class ScenePlayer {
     if (scene.staysWhile || hop === 0) this.#hidden = undefined;
     else this.#hide();
     this.#hop = hop;
-    useScene.setState({ scene, beat: 0 });
+    showScene(scene, 0);
     this.#runsAlone = hop === 0;
     this.#show(beat < 0 ? scene.beats.length - 1 : Math.min(beat, scene.beats.length - 1));
   }
@@ -283,6 +283,6 @@ export class ScenePlayer {
     if (this.#pinned) return this.#backToPinned(this.#pinned);
     this.#timer.clear();
     this.#ended = true;
-    if (useScene.getState().scene) useScene.setState({ scene: undefined, beat: 0 });
+    clearScene();
   }
 }

@@ -1,6 +1,6 @@
 import { readCluster } from './clusterStore.ts';
-import { useLive } from './liveStore.ts';
-import { usePlayback } from './playback.ts';
+import { setLiveRefused, useLive } from './liveStore.ts';
+import { beginSeek, endSeek, lightHop, offerRedo } from './playback.ts';
 
 /** A request to go to another moment of the run. */
 export interface Seek {
@@ -54,11 +54,11 @@ export class SeekQueue {
     if (useLive.getState().connection !== 'off') {
       // A served cluster has no past: a hop is only highlighted.
       const { lit } = seeks.at(-1)!;
-      if (lit > 0) usePlayback.setState({ lit, travels: false });
-      else useLive.setState({ refused: true });
+      if (lit > 0) lightHop(lit);
+      else setLiveRefused(true);
       return false;
     }
-    usePlayback.setState({ playing: false, travels: false, seeking, undone: undefined });
+    beginSeek(seeking);
     this.#waiting = seeks;
     if (!this.#running) void this.next();
     return true;
@@ -70,7 +70,7 @@ export class SeekQueue {
     this.#waiting = waiting;
     this.#running = seek;
     if (!seek) {
-      usePlayback.setState({ seeking: 0, progress: undefined });
+      endSeek();
       return this.#ended();
     }
     const succeeded = await this.#perform(seek).catch(() => false);
@@ -84,8 +84,7 @@ export class SeekQueue {
     if (moment < 0) return false;
     const { past } = readCluster();
     await this.#worker()?.seek(moment, branch, at === 'undo');
-    if (at === 'undo' && past)
-      usePlayback.setState({ undone: { branch: past.branch, until: past.until } });
+    if (at === 'undo' && past) offerRedo({ branch: past.branch, until: past.until });
     return true;
   }
 }

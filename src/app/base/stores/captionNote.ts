@@ -9,3 +9,9 @@ interface CaptionNote extends Partial<Pick<Finding, 'tone'>> {
 }
 
 export const useCaptionNote = create<CaptionNote | undefined>(() => undefined);
+
+/** Shows a note in the caption. The returned function removes it, unless another has replaced it. */
+export function showCaptionNote(note: CaptionNote): () => void {
+  useCaptionNote.setState(note, true);
+  return () => useCaptionNote.setState((now) => (now === note ? undefined : now), true);
+}

@@ -12,7 +12,7 @@ import { keepEqual, patchRecord } from './patchRecord.ts';
 import type { PodChange } from './PodTable.ts';
 import { PodTable } from './PodTable.ts';
 import { rowListeners } from './rowListeners.ts';
-import { useTime } from './timeStore.ts';
+import { showClock } from './timeStore.ts';
 
 /** The page's mirror of the cluster: rows by key, parts that did not change stay the same object. */
 export interface ClusterView {
@@ -154,5 +154,20 @@ export function mirror(f: Frame): void {
     { epoch, large, load, ...(past && { past }) },
     epoch !== known.epoch && !(large && known.large),
   );
-  useTime.setState({ now: f.now, running: f.running, reached: f.reached });
+  showClock(f);
+}
+
+/** Records whether the worker has fallen silent. */
+export function setSilent(silent: boolean): void {
+  useCluster.setState({ silent });
+}
+
+/** Shows a fault after which the cluster runs on; '' closes the notice. */
+export function setSurvived(survived: string): void {
+  useCluster.setState({ survived });
+}
+
+/** Shows the fault that has stopped the cluster; '' after it has recovered. */
+export function setCrash(crash: string): void {
+  useCluster.setState({ crash });
 }

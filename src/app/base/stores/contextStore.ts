@@ -21,3 +21,13 @@ export function chooseNamespace(namespace: string, of?: string): void {
     namespaces: { ...namespaces, [of ?? profile]: namespace },
   }));
 }
+
+/** Records which profile is open. */
+export function setOpenProfile(profile: string): void {
+  useContextOf.setState({ profile });
+}
+
+/** Takes over the namespaces that an earlier visit chose. */
+export function restoreNamespaces(namespaces: Context['namespaces']): void {
+  useContextOf.setState({ namespaces });
+}

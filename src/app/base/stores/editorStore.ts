@@ -247,3 +247,82 @@ export function setApplied(applied: string): void {
 export function revealLine(line: number): void {
   useEditor.setState({ reveal: { line, focus: true } });
 }
+
+/** Puts a file in front, if it is open. */
+export function activateFile(id: number): void {
+  useEditor.setState((s) => (s.files.some((f) => f.id === id) ? { active: id } : s));
+}
+
+/** Puts the file with this name in front, if it is open. */
+export function activateFileNamed(name: string): void {
+  useEditor.setState((s) => ({ active: s.files.find((f) => f.name === name)?.id ?? s.active }));
+}
+
+/** Closes a file that `reopenFile` does not take back. */
+export function discardFile(id: number): void {
+  const { closed } = useEditor.getState();
+  closeFile(id);
+  useEditor.setState({ closed });
+}
+
+/** Removes those of these files that are not in front and were never applied. */
+export function dropUnusedFiles(unwanted: readonly EditorFile[]): void {
+  useEditor.setState(({ files, active, verdicts }) => ({
+    files: files.filter((f) => !unwanted.includes(f) || f.id === active || verdicts[f.id]),
+  }));
+}
+
+/** Takes over the files of an earlier visit. */
+export function restoreFiles(
+  kept: Pick<EditorState, 'files' | 'active'> & Partial<Pick<EditorState, 'binaries'>>,
+): void {
+  useEditor.setState({ ...kept, broken: '' });
+}
+
+/** Replaces or creates a file that is no text. */
+export function writeBinary(name: string, content: string): void {
+  useEditor.setState((s) => ({ binaries: new Map(s.binaries).set(name, content) }));
+}
+
+/** Removes a file that is no text. */
+export function removeBinary(name: string): void {
+  const binaries = new Map(useEditor.getState().binaries);
+  if (binaries.delete(name)) useEditor.setState({ binaries });
+}
+
+/** Drops the Apply results of all files but those that `stays` accepts. */
+export function dropVerdicts(stays: (id: number) => boolean = () => false): void {
+  const kept = Object.entries(useEditor.getState().verdicts).filter(([id]) => stays(Number(id)));
+  useEditor.setState({ verdicts: Object.fromEntries(kept) });
+}
+
+/** Records that the text has scrolled to the line that was asked for. */
+export function endReveal(): void {
+  useEditor.setState({ reveal: undefined });
+}
+
+/** Records whether the active file waits for the first key after a command such as `vi`. */
+export function setAsVi(asVi: boolean): void {
+  useEditor.setState({ asVi });
+}
+
+/** Lights lines of the active file. */
+export function setLitLines(lit: readonly number[], litTone = useEditor.getState().litTone): void {
+  useEditor.setState({ lit, litTone });
+}
+
+/** Puts out these lines, unless others have been lit since. */
+export function unlightLines(lit: readonly number[] | undefined): void {
+  useEditor.setState((s) => (s.lit === lit ? { lit: [] } : s));
+}
+
+/** Puts a file in front and lights lines in it until the text or the file changes. */
+export function lightLines(file: EditorFile, lit: readonly number[], focus: boolean): void {
+  const line = lit[0]!;
+  useEditor.setState({ active: file.id, lit, litTone: 'blue', reveal: { line, focus } });
+  const stop = useEditor.subscribe((now) => {
+    if (now.lit === lit && now.active === file.id && activeFile(now).text === file.text) return;
+    stop();
+    unlightLines(lit);
+  });
+}

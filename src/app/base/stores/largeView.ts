@@ -11,3 +11,18 @@ interface LargeView {
 }
 
 export const useLargeView = create<LargeView>(() => ({ view: 'zones', search: '', zoom: 0 }));
+
+/** Shows the map by zone, which has no search, or a list. */
+export function showLargeView(view: LargeView['view'], search: string): void {
+  useLargeView.setState({ view, search: view === 'zones' ? '' : search });
+}
+
+/** Sets the text that the lists are searched for. */
+export function searchLargeView(search: string): void {
+  useLargeView.setState({ search });
+}
+
+/** Sets the map's step of zoom. */
+export function zoomLargeView(zoom: number): void {
+  useLargeView.setState({ zoom });
+}

@@ -23,3 +23,18 @@ export const useTrafficHidden = create<boolean>(() => false);
 
 /** Whether the caption shows the present state in place of the steps, which name the cluster's parts. */
 export const useStateCaptions = create<boolean>(() => false);
+
+/** Shows or removes the task strip. */
+export function setLessonOpen(open: boolean): void {
+  useLessonOpen.setState(open, true);
+}
+
+/** Turns the view Traffic off or on. */
+export function hideTraffic(isHidden: boolean): void {
+  useTrafficHidden.setState(isHidden, true);
+}
+
+/** Lets the caption show the present state, or the steps again. */
+export function setStateCaptions(showsState: boolean): void {
+  useStateCaptions.setState(showsState, true);
+}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isPlain, recordPicture } from './motion.ts';
-import { useView } from './viewStore.ts';
+import { showPace } from './viewStore.ts';
 
 function pictures(count: number, ms: number): boolean {
   for (let i = 0; i < count; i++) recordPicture(ms);
@@ -10,7 +10,7 @@ function pictures(count: number, ms: number): boolean {
 describe('decorative animations', () => {
   it('are omitted from pace x10 on', () => {
     const plain = ([1, 10, 'max', 'story'] as const).map((pace) => {
-      useView.getState().setPace(pace);
+      showPace(pace);
       return isPlain();
     });
     expect(plain).toEqual([false, true, true, false]);

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import type { Pace } from '../../../protocol/Pace.ts';
 import { useView } from './viewStore.ts';
 
 /** From this pace on a Pod changes again before the animation of its last change has ended. */
@@ -10,30 +11,31 @@ const SLOW_MS = 100;
 /** Weight of the newest picture in the average. */
 const WEIGHT = 0.2;
 
-/** Reasons to animate less. */
-interface Motion {
-  readonly fastPace: boolean;
-  readonly slowPage: boolean;
+/** Whether pictures take so long that the page animates less. */
+export const useSlowPage = create(() => false);
+
+/** Returns whether a pace is too fast for animations. */
+export function isFastPace(pace: Pace): boolean {
+  return pace === 'max' || (pace !== 'story' && pace >= FAST_PACE);
 }
 
-export const useMotion = create<Motion>(() => ({ fastPace: false, slowPage: false }));
-
 /** Returns whether the map omits its decorative animations: fades, pulses and spinners. */
-export const isPlain = (m: Motion = useMotion.getState()): boolean => m.fastPace || m.slowPage;
+export const isPlain = (): boolean => isFastPace(useView.getState().pace) || useSlowPage.getState();
 
-useView.subscribe(({ pace }, was) => {
-  if (pace === was.pace) return;
-  useMotion.setState({ fastPace: pace === 'max' || (pace !== 'story' && pace >= FAST_PACE) });
-});
+/** Follows `isPlain` in a component. */
+export function usePlain(): boolean {
+  const isFast = useView((v) => isFastPace(v.pace));
+  return useSlowPage() || isFast;
+}
 
 let averageMs = 0;
 
 /** Records the time from the receipt of a frame to its paint. One long picture changes nothing. */
 export function recordPicture(ms: number): void {
   averageMs += WEIGHT * (Math.min(ms, 3 * SLOW_MS) - averageMs);
-  const was = useMotion.getState().slowPage;
+  const was = useSlowPage.getState();
   const slowPage = averageMs > (was ? SLOW_MS / 2 : SLOW_MS);
-  if (slowPage !== was) useMotion.setState({ slowPage });
+  if (slowPage !== was) useSlowPage.setState(slowPage, true);
 }
 
 /** Returns whether the user has asked the system for reduced motion. */

@@ -56,3 +56,86 @@ export function captionHop(p: Playback): Hop | undefined {
   const hop = litHop(p);
   return hop && p.grouped ? p.story?.hops[hop.head - 1] : hop;
 }
+
+/** Lets the controls show that the clock runs or is paused. */
+export function setPlaying(playing: boolean): void {
+  usePlayback.setState({ playing });
+}
+
+/** Plays on from the newest hop that has happened. */
+export function playOn(): void {
+  usePlayback.setState((p) => ({ playing: true, lit: p.shown, travels: false }));
+}
+
+/** Pauses for a step, whose caption is that of one hop. */
+export function pauseForStep(): void {
+  usePlayback.setState({ playing: false, grouped: false });
+}
+
+/** Displays another chain, of which `shown` hops have happened. */
+export function showStory(story: Story | undefined, lit: number, shown: number): void {
+  usePlayback.setState({ story, lit, shown });
+}
+
+/** Displays a chain at the hop that the user went to, with that hop's own caption. */
+export function jumpToStory(story: Story | undefined, lit: number, shown: number): void {
+  usePlayback.setState({ story, lit, shown, grouped: false });
+}
+
+/** Takes a version of the chain with more hops. The lit hop stays. */
+export function extendStory(story: Story): void {
+  usePlayback.setState({ story });
+}
+
+/** Lights a hop that has happened before. */
+export function lightHop(lit: number): void {
+  usePlayback.setState({ lit, travels: false });
+}
+
+/** Lights the newest hop that has happened; by default without an animation. */
+export function reachHop(
+  n: number,
+  how: Partial<Pick<Playback, 'travels' | 'grouped'>> = {},
+): void {
+  usePlayback.setState({ lit: n, shown: n, travels: false, ...how });
+}
+
+/** Ends the animation of the lit hop. */
+export function landHop(): void {
+  usePlayback.setState({ travels: false });
+}
+
+/** Records whether the caption's reading time runs. */
+export function setReading(reading: boolean): void {
+  if (usePlayback.getState().reading !== reading) usePlayback.setState({ reading });
+}
+
+/** Pauses for a seek that ends at this time, µs. */
+export function beginSeek(seeking: number): void {
+  usePlayback.setState({ playing: false, travels: false, seeking, undone: undefined });
+}
+
+/** Records that the last seek has ended. */
+export function endSeek(): void {
+  usePlayback.setState({ seeking: 0, progress: undefined });
+}
+
+/** Shows the progress of a seek or a replay; undefined removes it. */
+export function showProgress(progress: Progress | undefined): void {
+  usePlayback.setState({ progress });
+}
+
+/** Offers Redo of the change on this branch; undefined withdraws the offer. */
+export function offerRedo(undone: Playback['undone']): void {
+  if (usePlayback.getState().undone !== undone) usePlayback.setState({ undone });
+}
+
+/** Shows how far a preset cluster has been opened; undefined removes the note. */
+export function showOpening(opening: Opening | undefined): void {
+  usePlayback.setState({ opening });
+}
+
+/** Shows or closes the note that there is no room for a preset. */
+export function setNoRoom(noRoom: boolean): void {
+  usePlayback.setState({ noRoom });
+}

@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import type { Finding } from '../../../protocol/problems.ts';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 
 /** The problems of the shown moment, for every view. It is empty while causes are hidden. */
 export const useProblems = create<readonly Finding[]>(() => []);
@@ -16,4 +17,20 @@ export function problemKey({ id, object, field, other }: Finding): string {
 export function isAbout({ object, at, pods, component }: Finding, key: string): boolean {
   if (component && key === `Node/${at.split('/')[0]}`) return true;
   return object === key || at === key || pods.includes(key);
+}
+
+/** Replaces the problems, unless they are the same. */
+export function setProblems(found: readonly Finding[]): void {
+  if (!equalJson(found, useProblems.getState())) useProblems.setState(found, true);
+}
+
+/** Asks for the problems of a large cluster. */
+export function requestExamination(): void {
+  useExamination.setState('requested', true);
+}
+
+/** Takes the worker's answer: the problems, or that it has not looked for them. */
+export function endExamination(found: readonly Finding[] | 'unexamined'): void {
+  setProblems(found === 'unexamined' ? [] : found);
+  useExamination.setState(found === 'unexamined' ? found : 'examined', true);
 }

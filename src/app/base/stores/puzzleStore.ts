@@ -8,3 +8,8 @@ export const usePuzzle = create<Puzzle | null>(() => null);
 export function isSecret(puzzle: Puzzle | null): boolean {
   return puzzle?.state === 'open' && !puzzle.isRevealed;
 }
+
+/** Takes the worker's newest puzzle. */
+export function setPuzzle(puzzle: Puzzle | null): void {
+  usePuzzle.setState(puzzle, true);
+}

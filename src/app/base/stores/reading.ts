@@ -24,4 +24,17 @@ function stored(): Reading {
 /** The visitor's choice; the browser keeps it. */
 export const useReading = create<Reading>(stored);
 
-useReading.subscribe((reading) => storage.write(KEY, JSON.stringify(reading)));
+function keep(reading: Reading): void {
+  useReading.setState(reading);
+  storage.write(KEY, JSON.stringify(reading));
+}
+
+/** Chooses how long a caption stays. */
+export function chooseReadingSpeed(speed: Reading['speed']): void {
+  keep({ ...useReading.getState(), speed });
+}
+
+/** Chooses whether minor hops share a caption. */
+export function groupHops(grouped: boolean): void {
+  keep({ ...useReading.getState(), grouped });
+}

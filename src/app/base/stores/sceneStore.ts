@@ -14,3 +14,18 @@ export const useScene = create<OpenScene>(() => ({ scene: undefined, beat: 0 }))
 export function currentBeat({ scene, beat }: OpenScene): Beat | undefined {
   return scene?.beats[beat];
 }
+
+/** Shows a scene at a beat. */
+export function showScene(scene: Scene, beat: number): void {
+  useScene.setState({ scene, beat });
+}
+
+/** Shows another beat of the open scene. */
+export function showBeat(beat: number): void {
+  useScene.setState({ beat });
+}
+
+/** Removes the open scene. */
+export function clearScene(): void {
+  if (useScene.getState().scene) useScene.setState({ scene: undefined, beat: 0 });
+}

@@ -1,6 +1,6 @@
 import { useCluster } from './clusterStore.ts';
 import { selectionOfKey } from './selectedKey.ts';
-import { useView } from './viewStore.ts';
+import { select, useView } from './viewStore.ts';
 import { want } from './wanted.ts';
 
 let unsubscribe = (): void => undefined;
@@ -20,7 +20,7 @@ export function selectWhenThere(key: string, uid?: string): void {
   const take = (): boolean => {
     const id = selectionOfKey(key);
     const isThere = id !== '' && (uid === undefined || id === uid || id === key);
-    if (isThere) useView.getState().select(id);
+    if (isThere) select(id);
     return isThere;
   };
   if (take()) return;

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { useView } from './viewStore.ts';
+import { openTab } from './viewStore.ts';
 
 /** Command lines that wait for the terminal, whose code loads late. */
 export const useTerminalLines = create<readonly string[]>(() => []);
@@ -7,5 +7,10 @@ export const useTerminalLines = create<readonly string[]>(() => []);
 /** Opens the terminal and runs a line there as if the user had typed it. */
 export function typeInTerminal(line: string): void {
   useTerminalLines.setState((lines) => [...lines, line], true);
-  useView.getState().openTab('terminal');
+  openTab('terminal');
+}
+
+/** Records that the terminal has taken the lines that waited. */
+export function clearTerminalLines(): void {
+  useTerminalLines.setState([], true);
 }

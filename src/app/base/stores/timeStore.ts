@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import type { Frame } from '../../../protocol/messages.ts';
 
 /** The cluster's clock as the page shows it. It changes with every frame, rows of the cluster do not. */
 export interface TimeView {
@@ -16,3 +17,23 @@ export const readTime = (): TimeView => useTime.getState();
 
 /** Returns the virtual time, µs. */
 export const readNow = (): number => readTime().now;
+
+/** Takes the clock of a frame. */
+export function showClock({ now, running, reached }: Pick<Frame, keyof TimeView>): void {
+  useTime.setState({ now, running, reached });
+}
+
+/** Moves the shown time ahead of the frames, µs. */
+export function advanceClock(now: number): void {
+  if (now > readNow()) useTime.setState({ now });
+}
+
+/** Shows that the clock stands, because no frame will come. */
+export function haltClock(): void {
+  useTime.setState({ running: false });
+}
+
+/** Notifies the clock's listeners although no time has passed. */
+export function refreshClock(): void {
+  useTime.setState({ ...readTime() });
+}

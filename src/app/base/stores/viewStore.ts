@@ -31,21 +31,9 @@ interface View {
   readonly system: boolean;
   /** The hovered thing, whose relations are shown. */
   readonly hovered: string;
-  readonly select: (key: string) => void;
-  readonly setNamespace: (namespace: string) => void;
-  readonly setSystem: (system: boolean) => void;
-  readonly hover: (uid: string) => void;
-  readonly setPace: (pace: Pace) => void;
-  readonly toggleKind: (kind: MessageKind) => void;
-  readonly openTab: (tab: PanelId) => void;
-  readonly setDockOpen: (open: boolean) => void;
-  readonly setMessageOpen: (open: boolean) => void;
-  /** Opens a message of the map; undefined: the lit hop's. */
-  readonly openMessage: (message: TraceRowView | undefined) => void;
-  readonly setPresenting: (presenting: boolean) => void;
 }
 
-export const useView = create<View>((set) => ({
+export const useView = create<View>(() => ({
   selected: '',
   pace: 'story',
   details: false,
@@ -60,15 +48,74 @@ export const useView = create<View>((set) => ({
   namespace: '',
   system: false,
   hovered: '',
-  select: (selected) => set({ selected }),
-  setNamespace: (namespace) => set({ namespace }),
-  setSystem: (system) => set({ system }),
-  hover: (hovered) => set({ hovered }),
-  setPace: (pace) => set({ pace }),
-  toggleKind: (kind) => set((v) => ({ hidden: { ...v.hidden, [kind]: !v.hidden[kind] } })),
-  openTab: (tab) => set({ tab, dockOpen: true }),
-  setDockOpen: (dockOpen) => set({ dockOpen }),
-  setMessageOpen: (messageOpen) => set({ messageOpen, message: undefined }),
-  openMessage: (message) => set({ message, messageOpen: true, tab: 'timeline', dockOpen: true }),
-  setPresenting: (presenting) => set({ presenting }),
 }));
+
+/** Shows a view of the map. */
+export function showView(view: ViewId): void {
+  useView.setState({ view });
+}
+
+/** Sets what links open in the view Application. */
+export function setLinkedShow(show: string): void {
+  useView.setState({ show });
+}
+
+/** Turns Details on or off. */
+export function setDetails(details: boolean): void {
+  useView.setState({ details });
+}
+
+/** Selects a thing for the inspector; '' for none. */
+export function select(selected: string): void {
+  useView.setState({ selected });
+}
+
+/** Records the thing under the pointer; '' for none. */
+export function hover(hovered: string): void {
+  useView.setState({ hovered });
+}
+
+/** Draws only this namespace; '' for all but the cluster's own. */
+export function drawNamespace(namespace: string): void {
+  useView.setState({ namespace });
+}
+
+/** Unfolds or folds the cluster's own namespaces. */
+export function unfoldSystem(system: boolean): void {
+  useView.setState({ system });
+}
+
+/** Lets the controls show a pace. `choosePace` also changes the clock. */
+export function showPace(pace: Pace): void {
+  useView.setState({ pace });
+}
+
+/** Hides or shows a kind of messages. */
+export function toggleKind(kind: MessageKind): void {
+  useView.setState((v) => ({ hidden: { ...v.hidden, [kind]: !v.hidden[kind] } }));
+}
+
+/** Opens the dock at a panel. */
+export function openTab(tab: PanelId): void {
+  useView.setState({ tab, dockOpen: true });
+}
+
+/** Opens or folds the dock. */
+export function setDockOpen(dockOpen: boolean): void {
+  useView.setState({ dockOpen });
+}
+
+/** Opens the lit hop's message beside the timeline, or closes the message. */
+export function setMessageOpen(messageOpen: boolean): void {
+  useView.setState({ messageOpen, message: undefined });
+}
+
+/** Opens a message of the map; undefined: the lit hop's. */
+export function openMessage(message: TraceRowView | undefined): void {
+  useView.setState({ message, messageOpen: true, tab: 'timeline', dockOpen: true });
+}
+
+/** Begins or ends the presentation. */
+export function setPresenting(presenting: boolean): void {
+  useView.setState({ presenting });
+}

@@ -21,3 +21,28 @@ export const useVisit = create<Visit>(() => ({
   save: () => Promise.resolve(),
   resume: undefined,
 }));
+
+/** Says that the clusters were restored, as written at this time, ms. */
+export function markRestored(restored: number): void {
+  useVisit.setState({ restored });
+}
+
+/** Offers the way back to another visit's clusters. */
+export function offerOtherVisit(other: Visit['other']): void {
+  useVisit.setState({ other });
+}
+
+/** Closes the note. */
+export function closeVisitNote(): void {
+  useVisit.setState({ closed: true });
+}
+
+/** Sets how the page's own things are stored. */
+export function saveVisitWith(save: Visit['save']): void {
+  useVisit.setState({ save });
+}
+
+/** Sets how a new worker gets the stored clusters. */
+export function resumeVisitWith(resume: () => Promise<void>): void {
+  useVisit.setState({ resume });
+}

@@ -60,3 +60,45 @@ export function openWhy(subject: WhySubject, name: string): void {
 export function closeWhy(): void {
   useWhy.setState({ subject: undefined, ...CLOSED });
 }
+
+/** Takes the scheduler's result for the open table. */
+export function setWhyAnswer(answer: WhyAnswer | undefined): void {
+  useWhy.setState({ answer });
+}
+
+/** Opens a cell; undefined closes it. */
+export function openWhyCell(cell: WhyPlace | undefined): void {
+  useWhy.setState({ cell });
+}
+
+/** Shows the decision as it was or as it would be now, and closes the cell. */
+export function chooseWhyTime(time: WhyState['time']): void {
+  useWhy.setState({ time, cell: undefined });
+}
+
+/** Shows the points with or without their weights. */
+export function chooseWhyPoints(points: WhyState['points']): void {
+  useWhy.setState({ points });
+}
+
+/** Shows the table, or the map with the table's rows. */
+export function showWhyAs(view: WhyState['view']): void {
+  useWhy.setState({ view });
+}
+
+/** Plays a row of the table on the map. */
+export function showWhyRow(row: number): void {
+  useWhy.setState({ row });
+}
+
+/** Lights the facts of a node on the map; undefined for none. */
+export function lightNodeFacts(lit: LitFacts | undefined): void {
+  useWhy.setState({ lit });
+}
+
+/** Gives a node a column of its own, or takes it away. */
+export function togglePinnedNode(node: string): void {
+  useWhy.setState(({ pinned }) => ({
+    pinned: pinned.includes(node) ? pinned.filter((n) => n !== node) : [...pinned, node],
+  }));
+}

@@ -1,7 +1,7 @@
 import { ExternalLink } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { wholePage } from '../frame/block/wholePage.ts';
+import { wholePage } from '../../base/link/wholePage.ts';
 import { Fault } from '../../base/kit/Fault.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import type { FigureName } from '../../base/link/blockPanels.ts';

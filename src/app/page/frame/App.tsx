@@ -14,13 +14,13 @@ import { LateNotice } from '../../base/kit/LateNotice.tsx';
 import { Sprite } from '../../base/kit/Sprite.tsx';
 import { StorageNotice } from '../../base/kit/StorageNotice.tsx';
 import type { Settings } from '../../base/link/readSettings.ts';
-import { useLink } from '../../base/link/linkStore.ts';
+import { setLinkFormOpen, useLink } from '../../base/link/linkStore.ts';
 import { followApplies } from '../offers/followApplies.ts';
 import { session } from '../../base/session/session.ts';
 import { ShareDialog } from '../../panels/share/ShareButton.tsx';
 import { useShare } from '../../panels/share/shareStore.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { setPresenting, useView } from '../../base/stores/viewStore.ts';
 import { useVisit } from '../../base/stores/visitStore.ts';
 import { Desktop } from './Desktop.tsx';
 import { EngineNotes } from './EngineNotes.tsx';
@@ -32,7 +32,7 @@ import { Narrow } from './narrow/Narrow.tsx';
 import { startCluster } from './startCluster.ts';
 import { switchViews } from './switchViews.ts';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
-import { useKeysOpen, useShortcuts } from './useShortcuts.ts';
+import { setKeysOpen, useKeysOpen, useShortcuts } from './useShortcuts.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 
@@ -67,7 +67,7 @@ const LectureView = late(
 );
 
 function stopPresenting(): void {
-  useView.getState().setPresenting(false);
+  setPresenting(false);
 }
 
 const KeysDialog = late(
@@ -93,13 +93,13 @@ const LinkNote = late(
 
 function LinkOverlays() {
   const { running, problems, form } = useLink();
-  if (form) return <ShareDialog tab="link" onClose={() => useLink.setState({ form: false })} />;
+  if (form) return <ShareDialog tab="link" onClose={() => setLinkFormOpen(false)} />;
   return (running || problems.length > 0) && <LinkNote />;
 }
 
 function Keys() {
   const open = useKeysOpen();
-  return open && <KeysDialog onClose={() => useKeysOpen.setState(false, true)} />;
+  return open && <KeysDialog onClose={() => setKeysOpen(false)} />;
 }
 
 /** Renders the layout: all panels, one panel at a time, or the presentation. */

@@ -11,7 +11,7 @@ import { Clock } from './clock/Clock.tsx';
 import { Reached } from './clock/Reached.tsx';
 import { ClusterMenu } from './ClusterMenu.tsx';
 import { HelpButton } from './help/HelpButton.tsx';
-import { LanguageMenu } from './LanguageMenu.tsx';
+import { LanguageMenu } from '../../base/i18n/LanguageMenu.tsx';
 import { PaceChoice } from './PaceChoice.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
 import { PageButtons } from './PageButtons.tsx';

@@ -10,7 +10,7 @@ import { usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useSay } from '../../base/stores/useSay.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { showView, useView } from '../../base/stores/viewStore.ts';
 import { BeatDashes } from './BeatDashes.tsx';
 import './caption.css';
 import { CaptionText, useCaptionHop } from './CaptionText.tsx';
@@ -55,7 +55,7 @@ function TrafficLink() {
       type="button"
       className="link"
       data-id="button/open-traffic"
-      onClick={() => useView.setState({ view: 'traffic' })}
+      onClick={() => showView('traffic')}
     >
       {t('openInTraffic')}
     </button>

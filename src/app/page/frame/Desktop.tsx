@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { LessonSlot } from '../lessons/LessonSlot.tsx';
-import { useView } from '../../base/stores/viewStore.ts';
+import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { Bar } from './Bar.tsx';
 import { Caption } from './Caption.tsx';
 import { Dock } from './Dock.tsx';
@@ -23,7 +23,6 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
   const [dockHeight] = useState(() => firstDockHeight(size.dock));
   const dock = usePanelRef();
   const open = useView((s) => s.dockOpen);
-  const setOpen = useView((s) => s.setDockOpen);
   useEffect(() => {
     if (open) dock.current?.expand();
     else dock.current?.collapse();
@@ -58,7 +57,7 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
                 groupResizeBehavior={KEEP}
                 onResize={(s, _id, before) => {
                   if (before && Math.abs(before.inPixels - s.inPixels) >= 1) remember(s.inPixels);
-                  setOpen(s.inPixels > 40);
+                  setDockOpen(s.inPixels > 40);
                 }}
               >
                 <Guard what="panel">

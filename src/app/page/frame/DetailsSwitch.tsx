@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { useView } from '../../base/stores/viewStore.ts';
+import { setDetails, useView } from '../../base/stores/viewStore.ts';
 import './detailsSwitch.css';
 
 /** Adds counters, addresses, system Pods and the finer controls to the page. */
@@ -14,7 +14,7 @@ export function DetailsSwitch() {
       data-id="switch/details"
       aria-checked={details}
       title={t('details.about')}
-      onClick={() => useView.setState({ details: !details })}
+      onClick={() => setDetails(!details)}
     >
       {t('details')}
       <i />

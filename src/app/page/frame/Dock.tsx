@@ -1,7 +1,7 @@
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { PANELS } from '../../base/stores/panels.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { openTab, setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { LateScrubber } from '../../panels/timeline/LateScrubber.ts';
 import { PanelBody } from './PanelBody.tsx';
 import { panelName } from './panels.ts';
@@ -16,8 +16,6 @@ export function Dock() {
   const tab = useView((s) => s.tab);
   const open = useView((s) => s.dockOpen);
   const details = useView((s) => s.details);
-  const openTab = useView((s) => s.openTab);
-  const setOpen = useView((s) => s.setDockOpen);
   const begun = useBegun();
   const showsTime = details || (open && tab === 'timeline');
   const Fold = open ? ChevronDown : ChevronUp;
@@ -42,7 +40,7 @@ export function Dock() {
             className="btn bare"
             aria-label={open ? t('foldDock') : t('openDock')}
             aria-expanded={open}
-            onClick={() => setOpen(!open)}
+            onClick={() => setDockOpen(!open)}
           >
             <Fold size={16} strokeWidth={1.75} aria-hidden="true" />
           </button>

@@ -1,14 +1,14 @@
 import { useTranslation } from 'react-i18next';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { session } from '../../base/session/session.ts';
-import { useCluster } from '../../base/stores/clusterStore.ts';
+import { setCrash, setSurvived, useCluster } from '../../base/stores/clusterStore.ts';
 import { useVisit } from '../../base/stores/visitStore.ts';
 import { restartCluster } from './startCluster.ts';
 
 /** Goes back to the newest keyframe before the fault; the editor's files are the page's own. */
 async function recover(): Promise<void> {
   await session.order({ ask: 'recover' });
-  useCluster.setState({ crash: '' });
+  setCrash('');
 }
 
 function CrashNote() {
@@ -52,7 +52,7 @@ function SurvivedNote() {
         <summary>{t('survivedWhat')}</summary>
         <pre>{survived}</pre>
       </details>
-      <button type="button" onClick={() => useCluster.setState({ survived: '' })}>
+      <button type="button" onClick={() => setSurvived('')}>
         {t('close')}
       </button>
     </output>

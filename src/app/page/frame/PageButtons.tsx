@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { storage } from '../../base/kit/storage.ts';
 import { THEME_KEY } from '../../base/link/readSettings.ts';
 import { ShareButton } from '../../panels/share/ShareButton.tsx';
-import { useView } from '../../base/stores/viewStore.ts';
+import { setPresenting, useView } from '../../base/stores/viewStore.ts';
 import { KeysButton } from './keys/KeysButton.tsx';
 import { useBegun } from './useBegun.ts';
 
@@ -18,7 +18,7 @@ function toggleTheme(): void {
 }
 
 function present(): void {
-  useView.getState().setPresenting(true);
+  setPresenting(true);
   void document.documentElement.requestFullscreen?.().catch(() => undefined);
 }
 

@@ -15,20 +15,20 @@ import { director } from '../../base/stores/Director.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { setPresenting, useView } from '../../base/stores/viewStore.ts';
 import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
 import { BeatDashes } from './BeatDashes.tsx';
 import { CaptionText, useCaptionHop } from './CaptionText.tsx';
 import { Clock } from './clock/Clock.tsx';
 import { HopBar } from './HopBar.tsx';
-import { keyName } from './keys/keyName.ts';
+import { keyName } from '../../base/kit/keyName.ts';
 import './keys/keys.css';
 import { PanelBody } from './PanelBody.tsx';
-import './present.css';
+import '../../base/kit/present.css';
 import type { Toggles } from './presenterKeys.ts';
 import { pressApplies, usePresenterKeys } from './presenterKeys.ts';
 import { prepareStory, usePreparing } from './rehearse.ts';
-import { openWindow, SecondWindow } from './SecondWindow.tsx';
+import { openWindow, SecondWindow } from '../../base/kit/SecondWindow.tsx';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
 import { Transport } from './Transport.tsx';
 
@@ -36,7 +36,7 @@ import { Transport } from './Transport.tsx';
 const NAMED = ['step', 'stepBack', 'blank', 'spot'] as const;
 
 function leave(): void {
-  useView.getState().setPresenting(false);
+  setPresenting(false);
   if (document.fullscreenElement) void document.exitFullscreen();
 }
 

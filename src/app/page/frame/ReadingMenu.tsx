@@ -3,7 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import type { Reading } from '../../base/stores/reading.ts';
-import { READING_SPEEDS, useReading } from '../../base/stores/reading.ts';
+import {
+  chooseReadingSpeed,
+  groupHops,
+  READING_SPEEDS,
+  useReading,
+} from '../../base/stores/reading.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 
 /** Returns the menu entries that set how long captions stay. */
@@ -16,14 +21,14 @@ export function useReadingEntries(): readonly MenuEntry[] {
       label: t(`reading.${speed}`),
       heading: i === 0 ? t('reading') : undefined,
       checked: speed === chosen,
-      act: () => useReading.setState({ speed }),
+      act: () => chooseReadingSpeed(speed),
     })),
     {
       id: 'reading/grouped',
       label: t('reading.grouped'),
       checked: grouped,
       apart: true,
-      act: () => useReading.setState({ grouped: !grouped }),
+      act: () => groupHops(!grouped),
     },
   ];
 }

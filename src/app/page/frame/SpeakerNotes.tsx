@@ -1,10 +1,10 @@
 import { StepBack, StepForward } from 'lucide-react';
 import type { RefObject } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
+import { Elapsed } from '../../base/kit/Elapsed.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
-import { storage } from '../../base/kit/storage.ts';
 import { director } from '../../base/stores/Director.ts';
 import { captionHop, usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -12,42 +12,14 @@ import { useSay } from '../../base/stores/useSay.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { CaptionText } from './CaptionText.tsx';
 import { HopBar } from './HopBar.tsx';
-import { Mirror } from './Mirror.tsx';
+import { Mirror } from '../../base/kit/Mirror.tsx';
+import { OwnNotes } from '../../base/kit/OwnNotes.tsx';
 import type { Toggles } from './presenterKeys.ts';
 import { pressForward } from './presenterKeys.ts';
 import { rehearse } from './rehearse.ts';
 
-const OWN_NOTES = 'kubarium.notes.1';
 const NEXT_SHOWN = 3;
 const NONE: readonly Hop[] = [];
-
-function twoDigits(n: number): string {
-  return String(n).padStart(2, '0');
-}
-
-/** The time since the notes were opened, and the time of day. */
-export function Elapsed() {
-  const { t } = useTranslation('notes');
-  const text = useRef<HTMLElement>(null);
-  const day = useRef<HTMLElement>(null);
-  useEffect(() => {
-    const began = performance.now();
-    const write = (): void => {
-      const now = new Date();
-      if (day.current) day.current.textContent = `${now.getHours()}:${twoDigits(now.getMinutes())}`;
-      const s = Math.floor((performance.now() - began) / 1000);
-      if (text.current) text.current.textContent = `${Math.floor(s / 60)}:${twoDigits(s % 60)}`;
-    };
-    write();
-    const timer = window.setInterval(write, 1000);
-    return () => window.clearInterval(timer);
-  }, []);
-  return (
-    <span className="elapsed">
-      {t('elapsed')} <b ref={text} /> {t('time')} <b ref={day} />
-    </span>
-  );
-}
 
 /** Returns the most specific speaker hint for a hop: a question and what to point at. */
 function useHint(hop: Hop | undefined): string {
@@ -55,25 +27,6 @@ function useHint(hop: Hop | undefined): string {
   const codes = hop ? [hop.code, hop.code.split('.')[0]!] : ['idle'];
   const known = codes.find((c) => i18n.exists(`hint.${c}`, { ns: 'notes' }));
   return known === undefined ? '' : t(`hint.${known}`);
-}
-
-/** A field for the lecturer's own notes, which the browser keeps. */
-export function OwnNotes() {
-  const { t } = useTranslation('notes');
-  const [text, setText] = useState(() => storage.read(OWN_NOTES) ?? '');
-  return (
-    <label className="own">
-      {t('own')}
-      <textarea
-        value={text}
-        placeholder={t('ownHere')}
-        onChange={(e) => {
-          setText(e.currentTarget.value);
-          storage.write(OWN_NOTES, e.currentTarget.value);
-        }}
-      />
-    </label>
-  );
 }
 
 function Next() {

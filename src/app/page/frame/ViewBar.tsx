@@ -6,7 +6,7 @@ import { setEndSlot, setStartSlot } from '../../base/stores/viewBarSlots.ts';
 import { LateProblemCount } from '../../views/application/problems/lateProblems.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { domName, VIEWS } from '../../base/stores/views.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { showView, useView } from '../../base/stores/viewStore.ts';
 import { DetailsSwitch } from './DetailsSwitch.tsx';
 import { OldNote } from './OldNote.tsx';
 import { TabList } from '../../base/kit/TabList.tsx';
@@ -28,7 +28,7 @@ export function ViewBar({ instead, hasSlots }: { instead?: ReactNode; hasSlots?:
           tabs={VIEWS}
           domName={domName}
           current={view}
-          onChoose={(id) => useView.setState({ view: id })}
+          onChoose={showView}
           label={(id) => t(`tab.${id}`)}
         />
       )}

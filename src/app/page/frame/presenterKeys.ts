@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useApplying } from '../../panels/editor/applying.ts';
-import { keyIn } from '../../base/kit/keys.ts';
+import { keyIn, meantFor } from '../../base/kit/keys.ts';
 import { loadEven } from '../../views/scenes/even/loadEven.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
@@ -63,14 +63,6 @@ const TIME = {
   play: () => (usePlayback.getState().playing ? director.pause() : director.play()),
   even: () => !director.scenes.pinned && director.scenes.open(loadEven),
 } as const;
-
-/** Returns whether a key belongs to its target: Space or Enter on a button, any key in a field. */
-export function meantFor(target: EventTarget | null, key: string): boolean {
-  const el = target as HTMLElement | null;
-  if (el?.closest?.('[role=dialog], [role=menu]')) return true;
-  if (el?.closest?.('textarea')) return key !== 'Escape';
-  return (key === ' ' || key === 'Enter') && el?.closest?.('button') != null;
-}
 
 /** Listens to the presenter's keys in a window: the class's, or that of the notes. */
 export function usePresenterKeys(where: Window | undefined, toggles: Toggles): void {

@@ -7,8 +7,8 @@ import { codeInAddress } from '../../base/link/shareCode.ts';
 import { followProblems } from '../../base/session/followProblems.ts';
 import { session } from '../../base/session/session.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { usePlayback } from '../../base/stores/playback.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { setPlaying } from '../../base/stores/playback.ts';
+import { showPace } from '../../base/stores/viewStore.ts';
 import { useVisit } from '../../base/stores/visitStore.ts';
 import { connectDirector } from './connectDirector.ts';
 
@@ -43,13 +43,13 @@ async function start(settings: Settings): Promise<void> {
   connectDirector();
   awaitLargeCluster();
   void session.started.then(followProblems);
-  useView.getState().setPace(pace);
+  showPace(pace);
   const shared = codeInAddress(window.location.hash) !== undefined;
   if (live !== '') await connectLive(live);
   const begun = live !== '' || (embed === '' && (await beginVisit(settings, shared)));
   if (!begun && !(await openCode())) {
     void session.order({ ask: 'start', config: scenarioConfig(scenario, seed), paused, pace });
-    if (paused) usePlayback.setState({ playing: false });
+    if (paused) setPlaying(false);
   }
   session.send({ type: 'traffic', background: true });
   for (const type of ['pointerup', 'keydown']) {
@@ -66,7 +66,7 @@ export async function restartCluster(settings: Settings): Promise<void> {
   if (resume) await resume();
   else {
     await session.order({ ask: 'start', config: scenarioConfig(scenario, seed), pace });
-    usePlayback.setState({ playing: true });
+    setPlaying(true);
   }
   session.send({ type: 'traffic', background: true });
 }

@@ -1,8 +1,14 @@
 import { isReload } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { firstLook, lookParameters } from '../../base/link/firstLook.ts';
-import { useEditor } from '../../base/stores/editorStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { activateFileNamed } from '../../base/stores/editorStore.ts';
+import {
+  setDetails,
+  setDockOpen,
+  setLinkedShow,
+  showView,
+  useView,
+} from '../../base/stores/viewStore.ts';
 import { DOCK_FOLDED, firstSizes } from './panelSizes.ts';
 import { rememberedSizes } from './rememberedSizes.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
@@ -38,14 +44,12 @@ export function keepLookInAddress(): void {
 export function startLook(isBlock: boolean): void {
   const { details, view, show, scripted } = firstLook(window.location);
   const remembered = !isBlock && rememberedDetails();
-  useView.setState({ details: details ?? remembered, view, show });
+  setDetails(details ?? remembered);
+  setLinkedShow(show);
+  showView(view);
   const hasDock = !isBlock && !window.matchMedia(NARROW).matches;
-  useView.setState({ dockOpen: hasDock && firstSizes().dock > DOCK_FOLDED });
-  if (scripted && !isReload()) {
-    useEditor.setState(({ files, active }) => ({
-      active: files.find((f) => f.name === 'ubuntu.yaml')?.id ?? active,
-    }));
-  }
+  setDockOpen(hasDock && firstSizes().dock > DOCK_FOLDED);
+  if (scripted && !isReload()) activateFileNamed('ubuntu.yaml');
   useView.subscribe((now, was) => {
     if (now.details !== was.details && !isBlock) remember(now.details);
     const looks = ['details', 'view', 'show'] as const;

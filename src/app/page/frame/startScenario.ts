@@ -5,7 +5,7 @@ import { reportNoRoom } from '../../base/session/reportNoRoom.ts';
 import { session } from '../../base/session/session.ts';
 import { chooseNamespace } from '../../base/stores/contextStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { select } from '../../base/stores/viewStore.ts';
 import { keepLookInAddress } from './startLook.ts';
 
 /** Begins the open profile anew with another scenario's cluster; the address then names it. */
@@ -16,7 +16,7 @@ export async function startScenario(id: string): Promise<void> {
   window.history.replaceState(null, '', url);
   followLink();
   keepLookInAddress();
-  useView.getState().select('');
+  select('');
   chooseNamespace('default');
   const { seed } = readSettings(url.search);
   const paused = !usePlayback.getState().playing;

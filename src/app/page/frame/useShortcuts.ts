@@ -48,3 +48,8 @@ export function useShortcuts(): void {
     return () => window.removeEventListener('keydown', press);
   }, []);
 }
+
+/** Opens or closes the list of keys. */
+export function setKeysOpen(open: boolean): void {
+  useKeysOpen.setState(open, true);
+}

@@ -6,9 +6,9 @@ import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { MapSwitch } from '../../base/kit/MapSwitch.tsx';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
-import { entriesOf, taskKeys, useCatalogue } from './catalogue.ts';
+import { entriesOf, taskKeys, turnToPage, useCatalogue } from './catalogue.ts';
 import { useClass } from './class/classStore.ts';
-import { editLesson, useDraft } from './editor/draft.ts';
+import { closeLessonEditor, editLesson, useDraft } from './editor/draft.ts';
 import { CoursePage } from './index/CoursePage.tsx';
 import { DomainsPage } from './index/DomainsPage.tsx';
 import { ExamPage } from './index/ExamPage.tsx';
@@ -62,7 +62,7 @@ export function Lessons() {
       type="button"
       data-id={`lessons/${id}`}
       aria-current={id === (PAGES.has(page) ? page : course.id)}
-      onClick={() => useCatalogue.setState({ page: id, problems: [] })}
+      onClick={() => turnToPage(id)}
     >
       {label} {count && <small>{count}</small>}
     </button>
@@ -102,7 +102,7 @@ export function Lessons() {
         <Problems problems={problems} />
         {PAGES.get(page) ?? <CoursePage course={course} />}
       </article>
-      {editing && <LessonEditor onClose={() => useDraft.setState({ open: false })} />}
+      {editing && <LessonEditor onClose={closeLessonEditor} />}
     </div>
   );
 }

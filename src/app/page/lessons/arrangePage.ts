@@ -3,30 +3,36 @@ import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import { fill } from '../../../lessons/variables.ts';
 import { closePod, openPod } from '../../views/application/pod/openPod.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
-import { closeFile, openFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
+import {
+  activateFileNamed,
+  closeFile,
+  discardFile,
+  openFile,
+  showEditor,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
-import { useView } from '../../base/stores/viewStore.ts';
-import { usePlayer, viewOf } from './playerStore.ts';
+import { openTab, setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
+import { setLessonFiles, usePlayer, viewOf } from './playerStore.ts';
 
 // Every file that appears during a lesson belongs to it, also those that the terminal writes.
 useEditor.subscribe((now, was) => {
   if (!useLessonOpen.getState() || now.files.length <= was.files.length) return;
   const known = new Set([...was.files, was.closed].map((f) => f?.id));
   const added = now.files.filter((f) => !known.has(f.id));
-  usePlayer.setState((p) => ({ opened: [...p.opened, ...added] }));
+  setLessonFiles([...usePlayer.getState().opened, ...added]);
 });
 
 /** Closes the files of a lesson, or only the unchanged ones. The last changed one can be reopened. */
 export function closeLessonFiles(which: 'all' | 'unchanged'): void {
-  const { files, closed } = useEditor.getState();
+  const { files } = useEditor.getState();
   const open = usePlayer.getState().opened.filter(({ id }) => files.some((f) => f.id === id));
   const changed = open.filter(({ id, text }) => files.some((f) => f.id === id && f.text !== text));
-  for (const file of open) if (!changed.includes(file)) closeFile(file.id);
-  useEditor.setState({ closed });
+  for (const file of open) if (!changed.includes(file)) discardFile(file.id);
   if (which === 'all') for (const { id } of changed) closeFile(id);
-  usePlayer.setState({ opened: which === 'all' ? [] : changed });
+  setLessonFiles(which === 'all' ? [] : changed);
 }
 
 /** Opens the view that a task or an earlier one names. Without one, a lesson begins on the map. */
@@ -34,12 +40,7 @@ function openView(attempt: Attempt, index: number): void {
   const named = viewOf(attempt.lesson, index);
   if (!named && attempt.records.length > 1) return;
   setTrafficTab(named === 'race' ? 'race' : 'path');
-  useView.setState({ view: named === 'race' ? 'traffic' : (named ?? 'cluster') });
-}
-
-function showFile(name: string): void {
-  const file = useEditor.getState().files.find((f) => f.name === name);
-  if (file) useEditor.setState({ active: file.id });
+  showView(named === 'race' ? 'traffic' : (named ?? 'cluster'));
 }
 
 /** Opens the address that a finished task names in the Browser of the Application view. */
@@ -47,7 +48,7 @@ export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatu
   const address = lesson.tasks[index]!.visit;
   if (!address) return;
   const { visit } = await import('../../views/application/request/sending.ts');
-  useView.setState({ view: 'application' });
+  showView('application');
   await visit(fill(address, vars));
 }
 
@@ -58,14 +59,14 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   openView(attempt, index);
   if (inside) openPod(fill(inside, vars));
   else if (tasks[index]!.view || attempt.records.length === 1) closePod();
-  if (open && isInFolder(open)) showFile(open);
+  if (open && isInFolder(open)) activateFileNamed(open);
   else if (open) openFile(open, await attempt.manifest(open));
   else if (attempt.records.length === 1) openFile('scratch', '');
   if (open && useView.getState().view === 'traffic') showEditor();
   if (window.matchMedia(NARROW).matches) return;
   const named = tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view);
-  if (named?.panel) useView.getState().openTab(named.panel);
-  else if (tasks[index]!.view) useView.getState().setDockOpen(false);
+  if (named?.panel) openTab(named.panel);
+  else if (tasks[index]!.view) setDockOpen(false);
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = attempt.records.length === 1 && useView.getState().selected !== '';
   if (select && !hasChosen) selectWhenThere(fill(select, vars));

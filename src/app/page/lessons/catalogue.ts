@@ -8,7 +8,7 @@ import type { Folder, SourcedCourse } from '../../../lessons/readLesson.ts';
 import { readCourse } from '../../../lessons/readLesson.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters, STEP_NAMES } from '../../base/link/address.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { openTab } from '../../base/stores/viewStore.ts';
 
 const KEY = 'kubarium.courses.1';
 
@@ -74,7 +74,7 @@ function replaceCourse(id: string, by: readonly ListedCourse[]): void {
 /** Opens the panel of lessons. */
 export function showIndex(page = useCatalogue.getState().page): void {
   useCatalogue.setState({ page });
-  useView.getState().openTab('lessons');
+  openTab('lessons');
 }
 
 /** Shows the mistakes of a file or link in the panel. */
@@ -149,4 +149,9 @@ export function addressWith(parameters: Readonly<Record<string, string>>): strin
   for (const [name, value] of Object.entries(parameters)) url.searchParams.set(name, value);
   url.hash = '';
   return url.href;
+}
+
+/** Turns to a page of the index, without the mistakes of the last file. */
+export function turnToPage(page: string): void {
+  useCatalogue.setState({ page, problems: [] });
 }

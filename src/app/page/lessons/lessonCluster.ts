@@ -7,7 +7,7 @@ import { useContextOf } from '../../base/stores/contextStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
-import { usePlayer } from './playerStore.ts';
+import { rememberHome, usePlayer } from './playerStore.ts';
 import { leaveProfile, startInProfile } from './spareProfile.ts';
 
 /** The page's connection to the cluster of a lesson. */
@@ -30,7 +30,7 @@ export function inLessonCluster(): boolean {
 /** Starts a new, paused cluster in the lessons' profile. The visitor's cluster waits in its own. */
 export function startLessonCluster({ start }: Lesson): Promise<void> {
   const config = scenarioConfig(start.cluster, start.seed);
-  return startInProfile(LESSON_PROFILE, config, (home) => usePlayer.setState({ home }));
+  return startInProfile(LESSON_PROFILE, config, (home) => rememberHome(home));
 }
 
 /** Returns to the visitor's cluster as it was left, and deletes the lesson's. */

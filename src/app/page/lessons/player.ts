@@ -9,15 +9,33 @@ import { choosePace } from '../../base/session/choosePace.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { LESSON_PROFILE, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { LESSON_PROFILE, setLessonOpen } from '../../base/stores/lessonStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { useTerminals } from '../../panels/terminal/pageShell.ts';
 import { arrangePage, closeLessonFiles, visitAfter } from './arrangePage.ts';
 import type { Entry } from './catalogue.ts';
 import { addressWith, DRAFT, parametersOf, taskKeys } from './catalogue.ts';
 import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
-import { IDLE, readSaved, save, usePlayer, visitId } from './playerStore.ts';
+import {
+  beginAttempt,
+  beginSolving,
+  chooseLesson,
+  endAttempt,
+  endSolving,
+  passExamTask,
+  readSaved,
+  recordGuess,
+  recordHelp,
+  recordReveal,
+  save,
+  setForwarding,
+  showEndless,
+  showLessonError,
+  showStatus,
+  usePlayer,
+  visitId,
+} from './playerStore.ts';
 import { addProgress } from './progress.ts';
 
 /** The pause between two checks is three times as long as a check took, within these bounds, ms. */
@@ -31,7 +49,7 @@ let switching: Promise<void> = Promise.resolve();
 function replaceAttempt(next: Attempt | undefined): void {
   current?.end();
   current = next;
-  if (next) next.onEndless = (endless) => next === current && usePlayer.setState({ endless });
+  if (next) next.onEndless = (endless) => next === current && showEndless(endless);
 }
 
 function setAddress(parameters: Readonly<Record<string, string>>): void {
@@ -42,12 +60,8 @@ function setAddress(parameters: Readonly<Record<string, string>>): void {
 function recordDone(entry: Entry, index: number): void {
   const { exam, helped } = usePlayer.getState();
   const done = [taskKeys(entry)[index]!];
-  if (exam) {
-    const tasks = exam.tasks.map((t) =>
-      t.lesson === entry.lesson.id ? { ...t, passed: true } : t,
-    );
-    usePlayer.setState({ exam: { ...exam, tasks } });
-  } else if (entry.course !== DRAFT)
+  if (exam) passExamTask(exam, entry.lesson.id);
+  else if (entry.course !== DRAFT)
     addProgress({ done, helped: helped.includes(index) ? done : [] });
 }
 
@@ -64,7 +78,7 @@ function show(attempt: Attempt, status: TaskStatus): TaskStatus {
   if (attempt !== current || !entry || JSON.stringify(status) === JSON.stringify(was))
     return status;
   const moved = status.index !== was?.index;
-  usePlayer.setState(moved ? { status, outcome: undefined, solving: false } : { status });
+  showStatus(status);
   if (status.phase === 'done') recordDone(entry, status.index);
   const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
   if (justDone && isWatched(attempt, status.index + 1)) director.pause();
@@ -99,14 +113,14 @@ async function act(action: (attempt: Attempt) => Promise<void>): Promise<void> {
   try {
     if (attempt) await action(attempt);
   } catch (error) {
-    if (attempt === current) usePlayer.setState({ error: (error as Error).message });
+    if (attempt === current) showLessonError((error as Error).message);
   }
 }
 
 function prepare(entry: Entry, task: number, pace: Pace | undefined): Promise<void> {
   replaceAttempt(new Attempt(entry.lesson, PORT));
-  usePlayer.setState({ ...IDLE, entry });
-  useLessonOpen.setState(true, true);
+  beginAttempt(entry);
+  setLessonOpen(true);
   closeLessonFiles('unchanged');
   const before = switching;
   switching = act(async (attempt) => {
@@ -127,8 +141,8 @@ function prepare(entry: Entry, task: number, pace: Pace | undefined): Promise<vo
 /** Opens a lesson on a clean cluster, at its first task or at a later one. */
 export function openLesson(entry: Entry, task = 0, exam?: ExamResult): Promise<void> {
   closeLessonFiles('all');
-  usePlayer.setState({ entry, status: undefined, guesses: {}, helped: [], revealed: [], exam });
-  useView.getState().setDockOpen(false);
+  chooseLesson(entry, exam);
+  setDockOpen(false);
   setAddress(exam ? { exam: String(exam.seed) } : parametersOf(entry));
   const paceIsChosen = queryParameters(window.location.search).has('pace');
   return prepare(entry, task, paceIsChosen ? undefined : entry.lesson.start.pace);
@@ -148,8 +162,8 @@ export function resumeLesson(): boolean {
   if (!saved || !read || 'problems' in read) return false;
   const entry = { course: saved.course, source: saved.source, lesson: read.value };
   replaceAttempt(new Attempt(entry.lesson, PORT, saved.records));
-  usePlayer.setState({ ...IDLE, ...saved.lasting, entry });
-  useLessonOpen.setState(true, true);
+  beginAttempt(entry, saved.lasting);
+  setLessonOpen(true);
   void act(async (attempt) => {
     show(attempt, await attempt.unchecked());
     watch(attempt);
@@ -159,8 +173,8 @@ export function resumeLesson(): boolean {
 
 function close(): void {
   replaceAttempt(undefined);
-  usePlayer.setState({ ...IDLE, exam: undefined });
-  useLessonOpen.setState(false, true);
+  endAttempt();
+  setLessonOpen(false);
   setAddress({});
 }
 
@@ -181,20 +195,20 @@ useContextOf.subscribe((now, was) => {
 
 /** Records the visitor's prediction for a task. */
 export function guess(index: number, value: string): void {
-  usePlayer.setState((p) => ({ guesses: { ...p.guesses, [index]: value } }));
+  recordGuess(index, value);
   if (current && isWatched(current, index)) director.play();
   save(current?.records ?? []);
 }
 
 /** Records that the solution of a task was shown or run. */
 export function markHelped(index: number): void {
-  usePlayer.setState((p) => ({ helped: [...p.helped, index] }));
+  recordHelp(index);
   save(current?.records ?? []);
 }
 
 /** Shows the causes for the rest of a task. */
 export function revealCauses(index: number): void {
-  usePlayer.setState((p) => ({ revealed: [...p.revealed, index] }));
+  recordReveal(index);
   save(current?.records ?? []);
 }
 
@@ -216,7 +230,7 @@ export function solveTask(): Promise<void> {
   return act(async (attempt) => {
     const index = usePlayer.getState().status?.index ?? 0;
     markHelped(index);
-    usePlayer.setState({ solving: true, outcome: undefined });
+    beginSolving();
     // Any request in the past begins a branch. Without one, Play would repeat what was undone.
     if (readCluster().past?.inPast) await PORT.hurried.request({ method: 'GET', path: '/version' });
     director.play();
@@ -225,7 +239,7 @@ export function solveTask(): Promise<void> {
     const inTerminal = dockOpen && tab === 'terminal';
     if (inTerminal && outcome.output) useTerminals.getState().shown.print(`${outcome.output}\n`);
     if (usePlayer.getState().status?.index === index) {
-      usePlayer.setState({ solving: false, outcome: inTerminal ? undefined : outcome });
+      endSolving(inTerminal ? undefined : outcome);
     }
     await refresh(attempt);
   });
@@ -234,10 +248,10 @@ export function solveTask(): Promise<void> {
 /** Runs the clock as fast as possible until the current task is done. */
 export function fastForward(): Promise<void> {
   return act(async (attempt) => {
-    usePlayer.setState({ forwarding: true });
+    setForwarding(true);
     // A seek or Undo meanwhile ends it.
     await attempt.fastForward().catch(() => undefined);
     await refresh(attempt);
-    usePlayer.setState({ forwarding: false });
+    setForwarding(false);
   });
 }

@@ -6,7 +6,7 @@ import type { Outcome } from '../../../lessons/runCommand.ts';
 import { readTab } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
-import { hideCauses, useStateCaptions, useTrafficHidden } from '../../base/stores/lessonStore.ts';
+import { hideCauses, hideTraffic, setStateCaptions } from '../../base/stores/lessonStore.ts';
 import type { Entry } from './catalogue.ts';
 import type { Home } from './spareProfile.ts';
 
@@ -39,7 +39,7 @@ interface Player extends Lasting {
 }
 
 /** The player's state between two lessons. */
-export const IDLE = {
+const IDLE = {
   entry: undefined,
   status: undefined,
   error: '',
@@ -76,8 +76,8 @@ usePlayer.subscribe((player) => {
   const hidden = hidesCauses(player);
   const view = player.entry && viewOf(player.entry.lesson, player.status?.index ?? 0);
   hideCauses('lesson', hidden);
-  useStateCaptions.setState(player.entry?.lesson.captions === 'state', true);
-  useTrafficHidden.setState(hidden && view !== 'traffic' && view !== 'race', true);
+  setStateCaptions(player.entry?.lesson.captions === 'state');
+  hideTraffic(hidden && view !== 'traffic' && view !== 'race');
 });
 
 /** The lesson of a visit. It includes the lesson's text, to which the records belong. */
@@ -121,4 +121,82 @@ export function save(records: TaskRecord[]): void {
     : [];
   const others = allSaved().filter((s) => s?.visit !== visit);
   storage.write(KEY, JSON.stringify([...own, ...others].slice(0, VISITS_MAX)));
+}
+
+/** Takes a lesson without the answers to the one before. */
+export function chooseLesson(entry: Entry, exam: ExamResult | undefined): void {
+  usePlayer.setState({ entry, status: undefined, guesses: {}, helped: [], revealed: [], exam });
+}
+
+/** Begins an attempt, after a reload with what was stored of it. */
+export function beginAttempt(entry: Entry, stored?: Lasting): void {
+  usePlayer.setState({ ...IDLE, ...stored, entry });
+}
+
+/** Ends the attempt, and the exam if there is one. */
+export function endAttempt(): void {
+  usePlayer.setState({ ...IDLE, exam: undefined });
+}
+
+/** Records where the visitor returns to. */
+export function rememberHome(home: Home): void {
+  usePlayer.setState({ home });
+}
+
+/** Records the editor's files that belong to the lesson. */
+export function setLessonFiles(opened: Lasting['opened']): void {
+  usePlayer.setState({ opened });
+}
+
+/** Shows the state of a task. The solution of another task is dropped. */
+export function showStatus(status: TaskStatus): void {
+  usePlayer.setState((p) =>
+    status.index === p.status?.index ? { status } : { status, outcome: undefined, solving: false },
+  );
+}
+
+/** Shows why the cluster could not be prepared. */
+export function showLessonError(error: string): void {
+  usePlayer.setState({ error });
+}
+
+/** Names the command of a check that does not end; '' once it has. */
+export function showEndless(endless: string): void {
+  usePlayer.setState({ endless });
+}
+
+/** Records that the exam's task from this lesson is passed. */
+export function passExamTask(exam: ExamResult, lesson: string): void {
+  const tasks = exam.tasks.map((t) => (t.lesson === lesson ? { ...t, passed: true } : t));
+  usePlayer.setState({ exam: { ...exam, tasks } });
+}
+
+/** Records the chosen option of a task's question. */
+export function recordGuess(index: number, value: string): void {
+  usePlayer.setState((p) => ({ guesses: { ...p.guesses, [index]: value } }));
+}
+
+/** Records that a task's solution was shown or run. */
+export function recordHelp(index: number): void {
+  usePlayer.setState((p) => ({ helped: [...p.helped, index] }));
+}
+
+/** Records that the visitor has asked for a task's causes. */
+export function recordReveal(index: number): void {
+  usePlayer.setState((p) => ({ revealed: [...p.revealed, index] }));
+}
+
+/** Shows that the solution runs. */
+export function beginSolving(): void {
+  usePlayer.setState({ solving: true, outcome: undefined });
+}
+
+/** Shows that the solution has ended, and what it printed. */
+export function endSolving(outcome: Outcome | undefined): void {
+  usePlayer.setState({ solving: false, outcome });
+}
+
+/** Shows whether the clock is hurried to the end of the task. */
+export function setForwarding(forwarding: boolean): void {
+  usePlayer.setState({ forwarding });
 }

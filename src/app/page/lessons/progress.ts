@@ -48,6 +48,11 @@ export function addProgress(added: Partial<Progress>): void {
 
 /** Clears the progress. It is shown like an imported file, so that it can be added again. */
 export function clearProgress(): void {
-  useImported.setState(useProgress.getState(), true);
+  showImported(useProgress.getState());
   setProgress(NONE);
+}
+
+/** Shows progress from a file in place of the visitor's own; undefined closes it. */
+export function showImported(progress: Progress | undefined): void {
+  useImported.setState(progress, true);
 }

@@ -3,11 +3,11 @@ import type { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { clusters } from '../../base/session/clusters.ts';
 import { session } from '../../base/session/session.ts';
-import { chooseNamespace, useContextOf } from '../../base/stores/contextStore.ts';
+import { chooseNamespace, setOpenProfile, useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { useEditor } from '../../base/stores/editorStore.ts';
+import { activateFile, dropVerdicts, useEditor } from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { drawNamespace, select, useView } from '../../base/stores/viewStore.ts';
 import { closeWhy } from '../../base/stores/whyStore.ts';
 import { useTerminals } from '../../panels/terminal/pageShell.ts';
 
@@ -27,8 +27,9 @@ function clearView(name: string): void {
     terminal.stop();
     if (isOpen(name)) terminal.clear();
   }
-  useView.setState({ selected: '', namespace: '' });
-  useEditor.setState({ verdicts: {} });
+  select('');
+  drawNamespace('');
+  dropVerdicts();
   closeWhy();
 }
 
@@ -47,7 +48,7 @@ export async function startInProfile(
   onLeaving({ profile, playing, pace: useView.getState().pace, file: useEditor.getState().active });
   if ((await clusters.list()).some((p) => p.name === name)) await clusters.remove(name);
   await session.order({ ask: 'startProfile', name, config });
-  useContextOf.setState({ profile: name });
+  setOpenProfile(name);
 }
 
 /** If the profile is open, deletes it and returns to the visitor's cluster as it was left. */
@@ -60,6 +61,6 @@ export async function leaveProfile(name: string, home: Home): Promise<void> {
   if ((await clusters.list()).some((p) => p.name === profile)) await clusters.open(profile);
   else await clusters.start(profile, { controlPlanes: 3, workers: 3 });
   await clusters.remove(name);
-  useEditor.setState((s) => (s.files.some((f) => f.id === file) ? { active: file } : s));
+  activateFile(file);
   if (playing) director.play();
 }

@@ -4,7 +4,7 @@ import { applyActive } from '../../panels/editor/applying.ts';
 import { noteCommand } from '../../panels/editor/commandNote.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { openFile, showEditor } from '../../base/stores/editorStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { showView } from '../../base/stores/viewStore.ts';
 import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
 import DEPLOYMENT from './deployment.yaml?raw';
@@ -12,7 +12,7 @@ import { retire } from './retire.ts';
 import SERVICE from './service.yaml?raw';
 
 /** The caption's link from the view Traffic to the offers that are left. */
-const BACK = { text: 'offers:back', act: () => useView.setState({ view: 'cluster' }) };
+const BACK = { text: 'offers:back', act: () => showView('cluster') };
 
 async function three(single: PodRow): Promise<boolean> {
   openFile('deployment', `# ${i18next.t('offers:three.comment')}\n${DEPLOYMENT}`);

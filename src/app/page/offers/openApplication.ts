@@ -6,7 +6,7 @@ import { useEditor } from '../../base/stores/editorStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { showView, useView } from '../../base/stores/viewStore.ts';
 import { isOffered } from './offers.ts';
 import { quiet } from './onQuiet.ts';
 
@@ -43,5 +43,5 @@ export async function openApplicationAfter(
   do await quiet();
   while (isCurrent() && madeService(file) && isPulling());
   const offers = useScene.getState().scene?.kind === 'offers';
-  if (isCurrent() && madeService(file) && !offers) useView.setState({ view: 'application' });
+  if (isCurrent() && madeService(file) && !offers) showView('application');
 }

@@ -8,7 +8,7 @@ import { Mark } from '../../base/kit/Mark.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { isSecret } from '../../base/stores/puzzleStore.ts';
 import { typeInTerminal } from '../../base/stores/terminalLines.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { openTab } from '../../base/stores/viewStore.ts';
 import { reveal } from './breakIt.ts';
 import { Commands } from './Commands.tsx';
 import { Note } from './Note.tsx';
@@ -26,11 +26,7 @@ export function PuzzleNote({ puzzle }: { puzzle: Puzzle }) {
   if (isSecret(puzzle)) {
     const buttons = (
       <>
-        <button
-          type="button"
-          className="btn"
-          onClick={() => useView.getState().openTab('terminal')}
-        >
+        <button type="button" className="btn" onClick={() => openTab('terminal')}>
           {t('terminal')}
         </button>
         <button type="button" className="btn" onClick={() => void reveal(puzzle)}>

@@ -6,7 +6,7 @@ import { Mark } from '../../base/kit/Mark.tsx';
 import { ModeMark } from '../../base/kit/ModeMark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { proxyModes } from '../../base/stores/proxyModes.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { select, useView } from '../../base/stores/viewStore.ts';
 import { boxStyle } from './boxStyle.ts';
 import { isAgentDrawn } from './isAgentDrawn.ts';
 
@@ -34,7 +34,6 @@ function Agent({ place, l, binary, box }: AgentProps) {
     binary === 'kube-proxy' && proxyModes(s).includes(',') ? (s.components[id]?.detail ?? '') : '',
   );
   const selected = useView((s) => s.selected === id);
-  const select = useView((s) => s.select);
   if (!drawn) return null;
   const word = state ? t(`state.${state}`) : t('booting');
   const said = [word, mode].filter(Boolean).join(', ');

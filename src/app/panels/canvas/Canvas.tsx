@@ -2,12 +2,11 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { roomIn } from '../../base/graph/focus.ts';
 import type { Layout, Level, Room } from '../../base/graph/layout.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
-import { isPlain, useMotion } from '../../base/stores/motion.ts';
+import { usePlain } from '../../base/stores/motion.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -24,16 +23,12 @@ import { useLayout } from './useLayout.ts';
 import { useLevel } from './useLevel.ts';
 import { useProbeTicks } from './useProbeTicks.ts';
 import { useSize } from '../../base/kit/useSize.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
 import { useSpatialKeys } from './useSpatialKeys.ts';
 import { useThingMenu } from './useThingMenu.tsx';
 
 const UsageLines = late(async () => (await import('./UsageLines.tsx')).UsageLines);
-const MapProblems = late(
-  withTexts(
-    ['problems'],
-    async () => (await import('../../views/application/problems/MapProblems.tsx')).MapProblems,
-  ),
-);
+const MapProblems = late(() => handedIn().loadMapProblems());
 
 /** A smaller map has no legend. */
 const LEGEND_FROM = { width: 620, height: 400 };
@@ -75,7 +70,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const { setBox } = camera;
   const keys = useSpatialKeys();
   const menu = useThingMenu(section);
-  const plain = useMotion(isPlain);
+  const plain = usePlain();
   const showsUsage = useCluster(
     (s) => details && level === 'card' && [...s.pods.values()].some((p) => !isSystem(p.namespace)),
   );

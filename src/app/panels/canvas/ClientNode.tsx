@@ -1,7 +1,7 @@
 import { Globe, SquareTerminal } from 'lucide-react';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useView } from '../../base/stores/viewStore.ts';
+import { showView } from '../../base/stores/viewStore.ts';
 
 const ICON = { className: 'ic', size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
@@ -15,7 +15,7 @@ function Browser() {
         className="nopan"
         data-id="button/visit"
         title={t('visit.hint')}
-        onClick={() => useView.setState({ view: 'application' })}
+        onClick={() => showView('application')}
       >
         <Globe {...ICON} />
         {t('browser')}

@@ -7,7 +7,7 @@ import { podDot } from '../../base/graph/podMark.ts';
 import { colour, forgetColours, paintMark } from '../../base/kit/paintMark.ts';
 import { shortName } from '../../base/kit/shortName.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { select, useView } from '../../base/stores/viewStore.ts';
 import { FateDots } from './FateDots.tsx';
 import { nodeStatus } from './nodeStatus.ts';
 import { usePodName } from './usePodName.ts';
@@ -133,7 +133,6 @@ function FocusedPods({ node }: { node: string }) {
 export function DotMap({ width, height }: { width: number; height: number }) {
   const { t } = useTranslation('canvas');
   const names = useCluster((s) => s.machines);
-  const select = useView((s) => s.select);
   const selected = useView((s) => s.selected);
   const [at, setAt] = useState(0);
   const w = width - 2 * MARGIN;

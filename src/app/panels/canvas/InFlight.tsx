@@ -5,7 +5,7 @@ import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { shortName } from '../../base/kit/shortName.ts';
 import { traffic } from '../../base/stores/traffic.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { openMessage } from '../../base/stores/viewStore.ts';
 
 const LISTED = 40;
 
@@ -29,7 +29,7 @@ export function InFlight() {
         id: `message/${message?.n ?? i}`,
         label: `${row.verb} ${shortened(row.object)}`,
         hint: `${from} → ${to}`,
-        act: () => useView.getState().openMessage(message),
+        act: () => openMessage(message),
       })),
     [],
   );

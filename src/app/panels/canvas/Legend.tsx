@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Mark } from '../../base/kit/Mark.tsx';
 import type { MarkName } from '../../base/kit/marks.ts';
 import type { MessageKind } from '../../base/stores/viewStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { toggleKind, useView } from '../../base/stores/viewStore.ts';
 
 const KINDS: readonly (readonly [MessageKind, MarkName])[] = [
   ['writes', 'm-write'],
@@ -17,13 +17,12 @@ const KINDS: readonly (readonly [MessageKind, MarkName])[] = [
 function Entry({ kind, mark }: { kind: MessageKind; mark: MarkName }) {
   const { t } = useTranslation('canvas');
   const hidden = useView((s) => s.hidden[kind] === true);
-  const toggle = useView((s) => s.toggleKind);
   return (
     <button
       type="button"
       className={`nopan ${hidden ? 'hidden' : ''}`}
       aria-pressed={!hidden}
-      onClick={() => toggle(kind)}
+      onClick={() => toggleKind(kind)}
     >
       <Mark name={mark} />
       <span>{t(`kind.${kind}`)}</span>

@@ -3,7 +3,7 @@ import type { Layout } from '../../base/graph/layout.ts';
 import { pathOf } from '../../base/graph/route.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { traffic } from '../../base/stores/traffic.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { openMessage } from '../../base/stores/viewStore.ts';
 import { boxStyle } from './boxStyle.ts';
 import { useEndedProcess } from './useEndedProcess.ts';
 import { useLitEnds } from './useLitEnds.ts';
@@ -13,7 +13,6 @@ import { useLitWays } from './useLitWays.ts';
 export function LitHop({ l }: { l: Layout }) {
   const { hop, pairs, routes, flag } = useLitWays(l);
   const travels = usePlayback((p) => p.travels);
-  const openMessage = useView((s) => s.openMessage);
   useLitEnds(hop);
   useEndedProcess(hop);
   // A new layout does not send the mark again.

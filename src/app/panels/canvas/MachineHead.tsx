@@ -3,7 +3,7 @@ import type { NodeRow } from '../../../protocol/rows.ts';
 import type { Box } from '../../base/graph/layout.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { select, useView } from '../../base/stores/viewStore.ts';
 import { boxStyle } from './boxStyle.ts';
 import { nodeMark } from './nodeStatus.ts';
 import { Version } from './Version.tsx';
@@ -26,7 +26,6 @@ function Note({ node }: { node: NodeRow }) {
 export function MachineHead({ name, box, part }: { name: string; box: Box; part: string }) {
   const { t } = useTranslation('canvas');
   const node = useCluster((s) => s.nodes[name]);
-  const select = useView((s) => s.select);
   const present = node && node.status !== 'Absent' && !node.prepared;
   return (
     <button

@@ -7,7 +7,7 @@ import type { Box } from '../../base/graph/layout.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { unfoldSystem, useView } from '../../base/stores/viewStore.ts';
 import { boxStyle } from './boxStyle.ts';
 import { PodItem } from './PodItem.tsx';
 import { isAlwaysShown, isGuest } from './shownPods.ts';
@@ -50,7 +50,6 @@ export function PodList({ node, water, guestsOnly }: Props) {
   const selected = useView((s) => (all.some((p) => p.uid === s.selected) ? s.selected : ''));
   const details = useView((s) => s.details);
   const system = useView((s) => s.system);
-  const setSystem = useView((s) => s.setSystem);
   const namespace = useView((s) => s.namespace);
   const pods = useMemo(() => {
     const isShown = (p: PodRow): boolean =>
@@ -83,7 +82,7 @@ export function PodList({ node, water, guestsOnly }: Props) {
       )}
       {folded > 0 && (
         <li className="folded">
-          <button type="button" className="nopan" tabIndex={-1} onClick={() => setSystem(true)}>
+          <button type="button" className="nopan" tabIndex={-1} onClick={() => unfoldSystem(true)}>
             <Mark name={lost ? 'unknown' : 'ready'} size={13} />
             {t('systemPods', { count: folded })}
           </button>

@@ -16,7 +16,13 @@ import { isSystem } from '../../base/stores/isSystem.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { isAbout, useProblems } from '../../base/stores/problemStore.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import {
+  drawNamespace,
+  hover,
+  select,
+  unfoldSystem,
+  useView,
+} from '../../base/stores/viewStore.ts';
 import { boxStyle } from './boxStyle.ts';
 
 /** Objects on the shelf and in its menu at most; kubectl has the rest. */
@@ -47,8 +53,6 @@ const Item = memo(function Item({ uid, depth, slim }: ShelfRow & { slim: boolean
   const { t } = useTranslation('canvas');
   const o = useCluster((s) => s.objects[uid]);
   const selected = useView((s) => s.selected === uid);
-  const select = useView((s) => s.select);
-  const hover = useView((s) => s.hover);
   const problems = useProblems();
   if (!o) return null;
   const at = problems.findIndex((p) => isAbout(p, keyOfRow(o.kind, o)));
@@ -88,14 +92,14 @@ const Item = memo(function Item({ uid, depth, slim }: ShelfRow & { slim: boolean
 });
 
 function entryOf({ uid, kind, namespace, name }: ObjectRow): MenuEntry {
-  const act = (): void => useView.getState().select(uid);
+  const act = (): void => select(uid);
   return { id: `object/${uid}`, label: name, hint: `${kind} ${namespace}`, act };
 }
 
 function useEntries(): () => readonly MenuEntry[] {
   const { t } = useTranslation('canvas');
   return () => {
-    const { namespace, system, setNamespace, setSystem } = useView.getState();
+    const { namespace, system } = useView.getState();
     const { objects } = readCluster();
     const names = Object.values(objects)
       .filter((o) => o.kind === 'Namespace' && (system || !isSystem(o.name)))
@@ -106,20 +110,20 @@ function useEntries(): () => readonly MenuEntry[] {
         id: 'namespace/',
         label: t('allNamespaces'),
         checked: namespace === '',
-        act: () => setNamespace(''),
+        act: () => drawNamespace(''),
       },
       ...names.map((name) => ({
         id: `namespace/${name}`,
         label: name,
         checked: namespace === name,
-        act: () => setNamespace(name),
+        act: () => drawNamespace(name),
       })),
       {
         id: 'namespace/system',
         label: t('systemToo'),
         apart: true,
         checked: system,
-        act: () => setSystem(!system),
+        act: () => unfoldSystem(!system),
       },
     ];
   };

@@ -4,7 +4,7 @@ import { componentMark, withoutQuorum } from '../../base/graph/componentMark.ts'
 import type { Box } from '../../base/graph/layout.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { select, useView } from '../../base/stores/viewStore.ts';
 import { boxStyle } from './boxStyle.ts';
 import { Detail } from './Detail.tsx';
 
@@ -23,7 +23,6 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
   const state = useCluster((s) => s.components[id]?.state);
   const symptom = useCluster((s) => s.components[id]?.symptom?.kind);
   const selected = useView((s) => s.selected === id);
-  const select = useView((s) => s.select);
   const stuck = useCluster((s) => binary === 'etcd' && withoutQuorum(s.components));
   const lost = stuck && state !== 'down';
   const word = lost ? t('state.noQuorum') : state ? t(`state.${state}`) : '';

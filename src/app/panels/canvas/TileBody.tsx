@@ -2,7 +2,7 @@ import { memo, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { rowListeners } from '../../base/stores/rowListeners.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { select, useView } from '../../base/stores/viewStore.ts';
 import { usePodName } from './usePodName.ts';
 import { shownOn, tilesOn, useOfPods } from './usePods.ts';
 
@@ -38,7 +38,7 @@ const PodTile = memo(function PodTile({ uid, selected, say }: TileProps) {
         tabIndex={-1}
         title={name}
         aria-label={name}
-        onClick={() => useView.getState().select(uid)}
+        onClick={() => select(uid)}
       />
     </li>
   );

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
-import { menuEntries } from '../../base/session/menuEntries.ts';
+import { menuEntries } from './menuEntries.ts';
 import { late } from '../../base/kit/late.tsx';
 
 const MenuBody = late(async () => (await import('../../base/kit/MenuBody.tsx')).MenuBody);

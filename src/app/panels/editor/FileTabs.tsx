@@ -3,7 +3,13 @@ import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { reveal } from '../../base/kit/reveal.ts';
-import { closeFile, isExample, reopenFile, useEditor } from '../../base/stores/editorStore.ts';
+import {
+  activateFile,
+  closeFile,
+  isExample,
+  reopenFile,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 
 /** With more files, Templates has no room for its name. */
@@ -45,11 +51,7 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
             ref={id === active && !untouched ? keepInView : undefined}
             className={id === active ? 'file-tab chosen' : 'file-tab'}
           >
-            <button
-              type="button"
-              aria-pressed={id === active}
-              onClick={() => useEditor.setState({ active: id })}
-            >
+            <button type="button" aria-pressed={id === active} onClick={() => activateFile(id)}>
               {name}
             </button>
             {id === active && !untouched && (

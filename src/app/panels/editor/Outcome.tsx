@@ -3,7 +3,6 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import type { Verdict } from '../../base/stores/editorStore.ts';
@@ -16,6 +15,7 @@ import {
 import { useFirstScreen } from '../../base/stores/firstScreen.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
 import type { Progress } from './applying.ts';
 import { applyActive, stopApplying, useApplying } from './applying.ts';
 import { useCommandNote } from './commandNote.ts';
@@ -24,12 +24,7 @@ import { tally } from './tally.ts';
 import { Verdicts } from './Verdicts.tsx';
 
 const Notes = late(async () => (await import('./notes/Notes.tsx')).Notes);
-const FileProblems = late(
-  withTexts(
-    ['problems'],
-    async () => (await import('../../views/application/problems/FileProblems.tsx')).FileProblems,
-  ),
-);
+const FileProblems = late(() => handedIn().loadFileProblems());
 
 /** The id of an empty element after Apply, for buttons that follow it in the Tab order. */
 export const AFTER_APPLY = 'after-apply';

@@ -3,7 +3,7 @@ import { memo, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
-import { setText, useEditor } from '../../base/stores/editorStore.ts';
+import { endReveal, setText, useEditor } from '../../base/stores/editorStore.ts';
 import { lineParts } from './lineParts.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
 import type { Underline } from './underlines.ts';
@@ -123,7 +123,7 @@ export function PlainText({ file }: { file: EditorFile }) {
       el.focus();
     }
     scrollToLine(el.previousElementSibling, reveal.line);
-    useEditor.setState({ reveal: undefined });
+    endReveal();
   }, [reveal]);
   const coloured = file.text.length <= COLOURED_MAX;
   return (

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { MANIFEST_MAX } from '../../../kubectl/manifest/manifestMax.ts';
-import { useRefused } from './incoming.ts';
+import { dismissRefused, useRefused } from './incoming.ts';
 
 /** Lists rejected files and texts, each with its reason. Open files are unchanged. */
 export function RefusedList() {
@@ -19,7 +19,7 @@ export function RefusedList() {
         type="button"
         className="btn bare"
         aria-label={t('forget')}
-        onClick={() => useRefused.setState([], true)}
+        onClick={() => dismissRefused()}
       >
         <X size={14} aria-hidden />
       </button>

@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react';
 import { useRef } from 'react';
-import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
+import { activeFile, setAsVi, useEditor } from '../../base/stores/editorStore.ts';
 import { PlainText } from './PlainText.tsx';
 import { useMonaco } from './useMonaco.ts';
 
@@ -10,7 +10,7 @@ const HOVER_MS = 250;
 /** Drops the `i` with which a user of vi begins to type. Keys that move the caret may precede it. */
 function dropInsertKey(e: KeyboardEvent): void {
   if (!useEditor.getState().asVi || e.key.length > 1) return;
-  useEditor.setState({ asVi: false });
+  setAsVi(false);
   if (e.key !== 'i' || e.ctrlKey || e.metaKey) return;
   e.preventDefault();
   e.stopPropagation();
@@ -29,8 +29,7 @@ export function Text() {
       onFocus={load}
       onBlur={(e) => {
         // The plain field is removed while it has the focus, which Monaco then gets.
-        if (e.relatedTarget && !e.currentTarget.contains(e.relatedTarget))
-          useEditor.setState({ asVi: false });
+        if (e.relatedTarget && !e.currentTarget.contains(e.relatedTarget)) setAsVi(false);
       }}
       onPointerEnter={() => (hover.current = window.setTimeout(load, HOVER_MS))}
       onPointerLeave={leave}

@@ -2,8 +2,8 @@ import { applyText } from '../../../kubectl/apply/applyText.ts';
 import { forkTransport } from '../../../kubectl/client/forkTransport.ts';
 import { session } from '../../base/session/session.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
-import { showEditor, useEditor, writeFile } from '../../base/stores/editorStore.ts';
-import { applyActive, useApplying } from './applying.ts';
+import { activateFile, showEditor, useEditor, writeFile } from '../../base/stores/editorStore.ts';
+import { applyActive, markApplied, useApplying } from './applying.ts';
 import { appliedOf } from './applyManifest.ts';
 import { deleteToReplace } from './deleteAtOnce.ts';
 import { followUndo } from './followUndo.ts';
@@ -50,13 +50,13 @@ export function applyFix(name: string, text: string, target?: FixTarget): Promis
   const { sent } = useApplying.getState();
   const hasOtherEdits = only !== undefined && file && (sent[file.id] ?? file.text) !== file.text;
   followUndo(name, text);
-  useEditor.setState({ active: writeFile(name, text) });
+  activateFile(writeFile(name, text));
   showEditor();
   const applied = applyActive(async (signal) => {
     const keys = target?.recreate ? [target.object] : await immutableIn(text, signal, only);
     return deleteToReplace(text, keys, signal);
   }, only);
   // Apply stays due for them.
-  if (hasOtherEdits) useApplying.setState({ sent });
+  if (hasOtherEdits) markApplied(file.id, sent[file.id]);
   return applied;
 }

@@ -2,10 +2,16 @@ import { create } from 'zustand';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { session } from '../../base/session/session.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
-import { activeFile, setApplied, setVerdicts, useEditor } from '../../base/stores/editorStore.ts';
+import {
+  activeFile,
+  dropVerdicts,
+  setApplied,
+  setVerdicts,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { ApplyProgress } from './applyManifest.ts';
-import { useCommandNote } from './commandNote.ts';
+import { clearCommandNote } from './commandNote.ts';
 
 /** The progress of a running or stopped Apply of many documents. */
 export type Progress = Pick<ApplyProgress, 'done' | 'documents'> & { readonly stopped: boolean };
@@ -15,7 +21,7 @@ interface Applying {
   readonly pending: boolean;
   readonly progress: Progress | undefined;
   /** The text with which each file was last applied, and the file that was applied last. */
-  readonly sent: Readonly<Record<number, string>>;
+  readonly sent: Readonly<Record<number, string | undefined>>;
   readonly last: EditorFile | undefined;
 }
 
@@ -42,12 +48,10 @@ const begunAt = new Map<number, number>();
 
 /** Drops the results of every Apply that began after the last change that Undo has left. */
 async function dropUndone(): Promise<void> {
-  useCommandNote.setState(undefined, true);
+  clearCommandNote();
   const changedAt = await session.order({ ask: 'lastChange' });
-  const kept = Object.entries(useEditor.getState().verdicts).filter(
-    ([id]) => (begunAt.get(Number(id)) ?? -1) < changedAt,
-  );
-  useEditor.setState({ verdicts: Object.fromEntries(kept), applied: '' });
+  dropVerdicts((id) => (begunAt.get(id) ?? -1) < changedAt);
+  setApplied('');
   if (!useApplying.getState().pending) useApplying.setState({ progress: undefined });
 }
 
@@ -74,7 +78,7 @@ export async function applyActive(prepare?: Preparation, only?: string): Promise
   useApplying.setState({ pending: true, progress: undefined, sent, last });
   begunAt.set(id, session.now);
   setVerdicts(id, []);
-  useCommandNote.setState(undefined, true);
+  clearCommandNote();
   const onProgress = ({ verdicts, done, documents }: ApplyProgress): void => {
     if (signal.aborted) return;
     setVerdicts(id, verdicts);
@@ -97,4 +101,9 @@ export async function applyActive(prepare?: Preparation, only?: string): Promise
   } finally {
     if (!signal.aborted) useApplying.setState({ pending: false, progress: undefined });
   }
+}
+
+/** Records the text with which a file counts as applied; undefined if it never was. */
+export function markApplied(id: number, text: string | undefined): void {
+  useApplying.setState(({ sent }) => ({ sent: { ...sent, [id]: text } }));
 }

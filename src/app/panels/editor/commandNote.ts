@@ -17,3 +17,8 @@ export const useCommandNote = create<CommandNote | undefined>(() => undefined);
 export function noteCommand(command: string, why: string): void {
   useCommandNote.setState({ file: activeFile(useEditor.getState()).id, command, why }, true);
 }
+
+/** Removes the note. */
+export function clearCommandNote(): void {
+  useCommandNote.setState(undefined, true);
+}

@@ -1,5 +1,11 @@
 import { decodeContent } from '../../../kubectl/manifest/decodeFile.ts';
-import { closeFile, useEditor, writeFile } from '../../base/stores/editorStore.ts';
+import {
+  closeFile,
+  removeBinary,
+  useEditor,
+  writeBinary,
+  writeFile,
+} from '../../base/stores/editorStore.ts';
 
 // The editor's files as the terminal sees them: a content is a string of bytes (`engine/shell/text/bytes.ts`).
 
@@ -15,11 +21,6 @@ export function fileNames(): readonly string[] {
 export function readContent(name: string): string | undefined {
   const file = named(name);
   return file ? (file.content ?? file.text) : useEditor.getState().binaries.get(name);
-}
-
-function removeBinary(name: string): void {
-  const binaries = new Map(useEditor.getState().binaries);
-  if (binaries.delete(name)) useEditor.setState({ binaries });
 }
 
 /** Removes a file of either sort. */
@@ -40,7 +41,7 @@ export function writeContent(name: string, content: string): number | undefined 
   const decoded = decodeContent(content);
   if ('refused' in decoded) {
     removeContent(name);
-    useEditor.setState((s) => ({ binaries: new Map(s.binaries).set(name, content) }));
+    writeBinary(name, content);
     return undefined;
   }
   removeBinary(name);

@@ -3,7 +3,7 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import type { Verdict } from '../../base/stores/editorStore.ts';
 import { setText, setVerdicts, useEditor } from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
-import { useApplying } from './applying.ts';
+import { markApplied } from './applying.ts';
 
 /** A fix that was written into a file. */
 interface Fix {
@@ -24,7 +24,7 @@ function swap(id: number, from: string, to: string, verdicts: readonly Verdict[]
   if (!useEditor.getState().files.some((f) => f.id === id && f.text === from)) return;
   setText(id, to);
   setVerdicts(id, verdicts);
-  useApplying.setState(({ sent }) => ({ sent: { ...sent, [id]: to } }));
+  markApplied(id, to);
 }
 
 async function takeBack(branch: number): Promise<void> {

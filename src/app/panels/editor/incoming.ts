@@ -45,3 +45,8 @@ export function acceptDrops(): void {
   document.body.addEventListener('dragover', onDrag, true);
   document.body.addEventListener('drop', onDrag, true);
 }
+
+/** Closes the list of what was refused. */
+export function dismissRefused(): void {
+  useRefused.setState([], true);
+}

@@ -2,7 +2,8 @@ import { fromBytes } from '../../../engine/shell/text/bytes.ts';
 import { decodeBytes } from '../../../engine/shell/text/decodeBytes.ts';
 import { MANIFEST_MAX } from '../../../kubectl/manifest/manifestMax.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { freeName, useEditor } from '../../base/stores/editorStore.ts';
+import { activateFile, freeName } from '../../base/stores/editorStore.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
 import { fileNames, readContent, writeContent } from './fileContents.ts';
 
 /** Why a file or a text was refused: a key of `editor.json` and its parameters. */
@@ -40,7 +41,7 @@ async function openOne(file: File, name: string, course: CourseFiles): Promise<r
     name,
   );
   const active = writeContent(free, content);
-  if (active !== undefined) useEditor.setState({ active });
+  if (active !== undefined) activateFile(active);
   return 'text' in decoded
     ? []
     : [{ code: decoded.refused, params: { name: free, line: decoded.line } }];
@@ -91,9 +92,7 @@ export async function openDropped(
     }
   }
   if (course.length > 0) {
-    void fetchClicked(() => import('../../page/lessons/openFiles.ts')).then((m) =>
-      m?.openFiles(course),
-    );
+    void fetchClicked(handedIn().loadOpenFiles).then((open) => open?.(course));
   }
   return refused;
 }

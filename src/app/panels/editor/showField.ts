@@ -5,8 +5,13 @@ import type { FieldPath } from '../../../protocol/problems.ts';
 import { session } from '../../base/session/session.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
-import { activeFile, openFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
-import { lightLines } from '../../base/stores/lightLines.ts';
+import {
+  activeFile,
+  lightLines,
+  openFile,
+  showEditor,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
 
 /** A longer value lights its first line only. */
 const LIT_MAX = 12;

@@ -9,3 +9,8 @@ export interface Underline extends Position, Pick<Finding, 'tone'> {
 }
 
 export const useUnderlines = create<readonly Underline[]>(() => []);
+
+/** Underlines the fields of problems in the active file. */
+export function setUnderlines(underlines: readonly Underline[]): void {
+  useUnderlines.setState(underlines, true);
+}

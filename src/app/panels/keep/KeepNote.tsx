@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useVisit } from '../../base/stores/visitStore.ts';
+import { closeVisitNote, useVisit } from '../../base/stores/visitStore.ts';
 import { goBackTo, startAfresh } from './leave.ts';
 import './keep.css';
 
@@ -23,7 +23,7 @@ function useCloseByCommand(open: boolean): void {
     let before = commands();
     return useCluster.subscribe((c, old) => {
       if (c.past === old.past) return;
-      if (old.past && commands() > before) useVisit.setState({ closed: true });
+      if (old.past && commands() > before) closeVisitNote();
       before = commands();
     });
   }, [open]);
@@ -59,7 +59,7 @@ export function KeepNote() {
         className="btn bare"
         aria-label={t('close')}
         title={t('close')}
-        onClick={() => useVisit.setState({ closed: true })}
+        onClick={() => closeVisitNote()}
       >
         ×
       </button>

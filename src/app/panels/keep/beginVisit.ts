@@ -7,12 +7,17 @@ import { forNewCluster } from '../../base/link/readSettings.ts';
 import { readSelection, writeSelection } from '../../base/link/selection.ts';
 import { claimFree, claimOwn, heldVisits } from '../../base/session/claim.ts';
 import { session } from '../../base/session/session.ts';
-import { useContextOf } from '../../base/stores/contextStore.ts';
-import { useEditor } from '../../base/stores/editorStore.ts';
-import { usePlayback } from '../../base/stores/playback.ts';
+import { restoreNamespaces, setOpenProfile } from '../../base/stores/contextStore.ts';
+import { restoreFiles } from '../../base/stores/editorStore.ts';
+import { setPlaying, showProgress } from '../../base/stores/playback.ts';
 import { terminalHistory } from '../../base/stores/terminalHistory.ts';
-import { useView } from '../../base/stores/viewStore.ts';
-import { useVisit } from '../../base/stores/visitStore.ts';
+import { showPace } from '../../base/stores/viewStore.ts';
+import {
+  markRestored,
+  offerOtherVisit,
+  resumeVisitWith,
+  useVisit,
+} from '../../base/stores/visitStore.ts';
 import type { VisitRow } from './PageStore.ts';
 import { PageStore } from './PageStore.ts';
 import { savePage } from './savePage.ts';
@@ -49,9 +54,9 @@ async function choose(free: readonly VisitRow[], shared: boolean): Promise<Choic
 /** Restores the page's own state: files, terminal history, namespaces, selection. */
 async function restorePage(store: PageStore, row: VisitRow): Promise<void> {
   const files = await store.files(row.id);
-  if (files) useEditor.setState({ ...files, broken: '' });
+  if (files) restoreFiles(files);
   terminalHistory.push(...row.history);
-  useContextOf.setState({ namespaces: row.namespaces });
+  restoreNamespaces(row.namespaces);
   if (readSelection(window.location.hash) === '') writeSelection(row.selected);
 }
 
@@ -72,7 +77,7 @@ async function start(settings: Settings, { id, from }: Choice, shared: boolean):
   if (from === undefined) {
     // A new cluster boots while the worker opens its database.
     const opened = session.order(resume);
-    usePlayback.setState({ playing: !paused });
+    setPlaying(!paused);
     await (shared ? opened : session.order({ ask: 'start', config, paused, pace }));
     return;
   }
@@ -83,12 +88,12 @@ async function start(settings: Settings, { id, from }: Choice, shared: boolean):
     ...(paused ? { paused } : {}),
     ...(asked.has('pace') ? { pace } : {}),
   });
-  void session.order({ ask: 'arrive' }).then(() => usePlayback.setState({ progress: undefined }));
-  if (!resumed) return usePlayback.setState({ playing: !paused });
-  usePlayback.setState({ playing: resumed.running });
-  useView.getState().setPace(resumed.pace);
-  useContextOf.setState({ profile: resumed.open });
-  useVisit.setState({ restored: resumed.written });
+  void session.order({ ask: 'arrive' }).then(() => showProgress(undefined));
+  if (!resumed) return setPlaying(!paused);
+  setPlaying(resumed.running);
+  showPace(resumed.pace);
+  setOpenProfile(resumed.open);
+  markRestored(resumed.written);
 }
 
 /** Shows the worker's first failure to store its clusters. */
@@ -133,7 +138,7 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
   if (useVisit.getState().restored === 0) {
     // The page that left the other visit may still be unloading.
     const left = rows.find((v) => v.id === tab?.other);
-    useVisit.setState({ other: left ?? others.find((v) => v.touched) });
+    offerOtherVisit(left ?? others.find((v) => v.touched));
   }
   savePage(store, id, row?.touched ?? false);
   reportUnkept();
@@ -141,7 +146,7 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
     await start({ ...settings, paused: true }, { id, from: id }, false);
     reportUnkept();
   };
-  useVisit.setState({ resume });
+  resumeVisitWith(resume);
   void prune(store, others).catch(() => undefined);
   return !shared;
 }

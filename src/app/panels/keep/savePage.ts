@@ -6,7 +6,7 @@ import { hasCommands } from '../../base/stores/hasCommands.ts';
 import { keyOfSelection } from '../../base/stores/selectedKey.ts';
 import { terminalHistory, useHistoryVersion } from '../../base/stores/terminalHistory.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-import { useVisit } from '../../base/stores/visitStore.ts';
+import { saveVisitWith } from '../../base/stores/visitStore.ts';
 import type { FilesRow, PageStore, VisitRow } from './PageStore.ts';
 
 /** Changes that follow each other faster are written together, ms. */
@@ -55,6 +55,6 @@ export function savePage(store: PageStore, id: string, touchedBefore: boolean): 
   });
   // The last chance before the page unloads.
   document.addEventListener('visibilitychange', () => document.hidden && void save());
-  useVisit.setState({ save });
+  saveVisitWith(save);
   soon();
 }

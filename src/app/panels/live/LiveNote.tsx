@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { useLive } from '../../base/stores/liveStore.ts';
+import { setLiveRefused, useLive } from '../../base/stores/liveStore.ts';
 import './live.css';
 
 /** Explains a lost connection, or an action that a served cluster does not allow. */
@@ -16,7 +16,7 @@ export function LiveNote() {
   return (
     <output className="keep-note">
       {t('refused')}
-      <button type="button" onClick={() => useLive.setState({ refused: false })}>
+      <button type="button" onClick={() => setLiveRefused(false)}>
         {t('close')}
       </button>
     </output>

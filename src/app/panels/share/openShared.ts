@@ -7,7 +7,7 @@ import { reportNoRoom } from '../../base/session/reportNoRoom.ts';
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
 import { openFile } from '../../base/stores/editorStore.ts';
-import { usePlayback } from '../../base/stores/playback.ts';
+import { setPlaying } from '../../base/stores/playback.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { setShareState } from './shareStore.ts';
 
@@ -44,7 +44,7 @@ function selectHop({ hop, until }: SharedRun): void {
 
 /** Starts the run's cluster, replays it up to its moment and pauses. */
 async function repeat(run: SharedRun): Promise<void> {
-  usePlayback.setState({ playing: false });
+  setPlaying(false);
   setShareState({ is: 'repeating', until: run.until.at });
   const input = inputOf(run);
   const byTime = run.engine !== revision;
@@ -78,7 +78,7 @@ export async function openShared(code: string): Promise<boolean> {
   void repeat(run).catch((error: unknown) => {
     if (!reportNoRoom(error)) throw error;
     setShareState({ is: 'none' });
-    usePlayback.setState({ playing: useTime.getState().running });
+    setPlaying(useTime.getState().running);
   });
   writeSelection(run.selected);
   return true;

@@ -1,6 +1,6 @@
 import { Plus, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { addTerminal, closeTerminal, useTerminals } from './pageShell.ts';
+import { addTerminal, closeTerminal, showTerminal, useTerminals } from './pageShell.ts';
 
 const TERMINALS_MAX = 6;
 
@@ -18,7 +18,7 @@ export function TerminalChoice() {
               type="button"
               aria-label={t('numbered', { n: i + 1 })}
               aria-pressed={session === shown}
-              onClick={() => useTerminals.setState({ shown: session })}
+              onClick={() => showTerminal(session)}
             >
               {i + 1}
             </button>

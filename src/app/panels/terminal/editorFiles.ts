@@ -1,7 +1,14 @@
 import type { ShellFiles } from '../../../terminal/HomeFiles.ts';
 import { fileNames, readContent, removeContent, writeContent } from '../editor/fileContents.ts';
-import { activeFile, revealLine, showEditor, useEditor } from '../../base/stores/editorStore.ts';
-import { lightLines } from '../../base/stores/lightLines.ts';
+import {
+  activateFile,
+  activeFile,
+  lightLines,
+  revealLine,
+  setAsVi,
+  showEditor,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
 
 const FILES_MAX = 200;
 
@@ -9,7 +16,7 @@ function write(name: string, content: string, show: boolean): void {
   if (readContent(name) === undefined && fileNames().length >= FILES_MAX)
     throw new Error(`the editor holds at most ${FILES_MAX} files; /tmp has room for more`);
   const active = writeContent(name, content);
-  if (show && active !== undefined) useEditor.setState({ active });
+  if (show && active !== undefined) activateFile(active);
 }
 
 /** The editor's files, as the terminal's home directory. */
@@ -20,7 +27,7 @@ export const EDITOR_FILES: ShellFiles = {
   remove: removeContent,
   open(name, content, line) {
     write(name, content, true);
-    useEditor.setState({ asVi: true });
+    setAsVi(true);
     showEditor();
     const last = content.split('\n').length;
     if (line > 1) lightLines(activeFile(useEditor.getState()), [Math.min(line, last)], true);

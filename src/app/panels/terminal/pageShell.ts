@@ -4,7 +4,7 @@ import { Shell } from '../../../terminal/Shell.ts';
 import { clusters, kubeconfig } from '../../base/session/clusters.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
 import { lineAdded, terminalHistory } from '../../base/stores/terminalHistory.ts';
-import { useTerminalLines } from '../../base/stores/terminalLines.ts';
+import { clearTerminalLines, useTerminalLines } from '../../base/stores/terminalLines.ts';
 import { EDITOR_FILES } from './editorFiles.ts';
 import { TerminalSession } from './TerminalSession.ts';
 
@@ -54,13 +54,13 @@ export function closeTerminal(): void {
 function showIdleTerminal(): TerminalSession {
   const { all, shown } = useTerminals.getState();
   const idle = [shown, ...all].find((s) => !s.isRunning) ?? addTerminal();
-  useTerminals.setState({ shown: idle });
+  showTerminal(idle);
   return idle;
 }
 
 function typeWaitingLines(lines: readonly string[]): void {
   if (lines.length === 0) return;
-  useTerminalLines.setState([], true);
+  clearTerminalLines();
   for (const line of lines) showIdleTerminal().enter(line);
 }
 
@@ -75,4 +75,9 @@ export function runInTerminal(
   const idle = showIdleTerminal();
   Object.assign(transport, SCRIPTED);
   return idle.runScripted(line, signal).finally(() => Object.assign(transport, TYPED));
+}
+
+/** Shows one of the terminals. */
+export function showTerminal(shown: TerminalSession): void {
+  useTerminals.setState({ shown });
 }

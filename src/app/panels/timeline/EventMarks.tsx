@@ -9,7 +9,7 @@ import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { useCalm } from '../../base/stores/useCalm.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { select } from '../../base/stores/viewStore.ts';
 import { laneOf, laneOfBinary } from './lanes.ts';
 import { moveOn } from './moveOn.ts';
 import type { MarksProps } from './Strokes.tsx';
@@ -25,7 +25,6 @@ export const EventMarks = memo(function EventMarks({ track, hidden }: MarksProps
   const events = useCalm(readEvents);
   const leading = useCalm(readLeaders);
   const own = keyOfSelection(useLateSelection());
-  const select = useView((s) => s.select);
   const causesHidden = useCausesHidden();
   const box = useRef<HTMLDivElement>(null);
   const since = readTime().now;

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { useAsked } from '../../base/session/useAsked.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { openMessage } from '../../base/stores/viewStore.ts';
 
 const ROWS: readonly TraceRowView[] = [];
 const SHOWN = 6;
@@ -9,7 +9,6 @@ const SHOWN = 6;
 const REACH = 2000;
 
 function Rows({ title, rows }: { title: string; rows: readonly TraceRowView[] }) {
-  const openMessage = useView((s) => s.openMessage);
   if (rows.length === 0) return null;
   return (
     <div className="kin">

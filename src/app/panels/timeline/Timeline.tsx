@@ -12,7 +12,7 @@ import { litHop, usePlayback } from '../../base/stores/playback.ts';
 import { keyOfSelection } from '../../base/stores/selectedKey.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 import { useSay } from '../../base/stores/useSay.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { setMessageOpen, useView } from '../../base/stores/viewStore.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { EventMarks } from './EventMarks.tsx';
 import type { Lane } from './lanes.ts';
@@ -35,8 +35,7 @@ function Opened() {
   const hop = usePlayback(litHop);
   const open = useView((s) => s.messageOpen);
   const row = useView((s) => s.message);
-  const setOpen = useView((s) => s.setMessageOpen);
-  const close = useCallback(() => setOpen(false), [setOpen]);
+  const close = useCallback(() => setMessageOpen(false), []);
   if (!open || (!row && !hop)) return null;
   if (row) return <RowMessage row={row} onClose={close} />;
   return <HopMessage hop={hop!} onClose={close} />;
@@ -212,19 +211,15 @@ export function Timeline() {
   const selected = useLateSelection();
   const lesson = useLessonOpen();
   const [zoom, setZoom] = useState(1);
-  const setOpened = useView((s) => s.setMessageOpen);
   const { ref, width, height } = useBox();
   const track = useTrack(width, height, ZOOMS[zoom]!);
   const { hidden, toggle } = useHiddenLanes();
   const key = useCluster(() => keyOfSelection(selected));
   useFollow(ref, track, lit);
-  const open = useCallback(
-    (n: number): void => {
-      setOpened(true);
-      director.look(n);
-    },
-    [setOpened],
-  );
+  const open = useCallback((n: number): void => {
+    setMessageOpen(true);
+    director.look(n);
+  }, []);
   const spots = track.spots.filter((s) => !hidden.has(laneOfHop(s.hop)));
   const past = spots.filter((s) => s.hop.n <= shown);
   return (

@@ -5,7 +5,7 @@ import { useSize } from '../../base/kit/useSize.ts';
 import { TabList } from '../../base/kit/TabList.tsx';
 import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { ownNamespaces } from './applicationStatus.ts';
-import { useApplication } from './applicationStore.ts';
+import { showApplicationTab, useApplication } from './applicationStore.ts';
 import { Diagram } from './diagram/Diagram.tsx';
 import { Find } from './diagram/Find.tsx';
 import { followFacts } from './followFacts.ts';
@@ -45,7 +45,7 @@ function Tabs() {
       className="seg application-tabs"
       tabs={TABS}
       current={useShows()}
-      onChoose={(shows) => useApplication.setState({ shows, pod: '' })}
+      onChoose={showApplicationTab}
       label={(id) => t(`tab.${id}`)}
     />
   );

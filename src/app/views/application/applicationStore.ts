@@ -26,3 +26,50 @@ export const useApplication = create<ApplicationState>(() => ({
   needed: [],
   reached: [],
 }));
+
+/** Takes the worker's facts; undefined when they are no longer followed. */
+export function setFacts(facts: Application | undefined): void {
+  useApplication.setState({ facts });
+}
+
+/** Shows the diagram or Who may talk, and leaves an opened Pod. */
+export function showApplicationTab(shows: ApplicationState['shows']): void {
+  useApplication.setState({ shows, pod: '' });
+}
+
+/** Shows Who may talk as soon as no Pod is open. */
+export function preferMatrix(): void {
+  useApplication.setState({ shows: 'reach' });
+}
+
+/** Shows the inside of a Pod; '' for none. */
+export function setOpenedPod(pod: string): void {
+  useApplication.setState({ pod });
+}
+
+/** Opens or folds a Namespace. */
+export function setUnfolded(namespace: string, open: boolean): void {
+  useApplication.setState((s) => ({ unfolded: { ...s.unfolded, [namespace]: open } }));
+}
+
+/** Keeps the Namespaces of these keys open, and no longer those of `former`. */
+export function keepUnfolded(keys: readonly string[], former: readonly string[] = []): void {
+  useApplication.setState((s) => ({
+    needed: [...s.needed.filter((key) => !former.includes(key)), ...keys],
+  }));
+}
+
+/** Keeps the columns in place, or lets them move again. */
+export function holdColumns(holding: boolean): void {
+  useApplication.setState({ holding });
+}
+
+/** Records that a request has reached these Services and workloads. */
+export function markReached(keys: readonly string[]): void {
+  useApplication.setState((s) => ({ reached: [...new Set([...s.reached, ...keys])] }));
+}
+
+/** Forgets what requests have reached. */
+export function forgetReached(): void {
+  useApplication.setState({ reached: [] });
+}

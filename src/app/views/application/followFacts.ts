@@ -3,7 +3,7 @@ import { session } from '../../base/session/session.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
-import { useApplication } from './applicationStore.ts';
+import { setFacts, useApplication } from './applicationStore.ts';
 import { keepUnchanged } from './keepUnchanged.ts';
 
 /** Sockets and calls change without a row of the page, so a moving clock asks this often, ms. */
@@ -15,7 +15,7 @@ const largeApartMs = (tookMs: number): number => Math.min(5000, Math.max(1000, 5
 function write({ facts, calls }: Answers['application']): void {
   const old = useApplication.getState().facts;
   const fresh = facts ?? (old && calls && { ...old, calls });
-  if (fresh) useApplication.setState({ facts: keepUnchanged(old, fresh) });
+  if (fresh) setFacts(keepUnchanged(old, fresh));
 }
 
 /** Returns the Namespaces whose content the page needs even where the worker would fold them. */
@@ -80,6 +80,6 @@ export function followFacts(): () => void {
     clearTimeout(timer);
     for (const unsubscribe of subscriptions) unsubscribe();
     // Facts that are no longer followed would be drawn once when the view opens again.
-    useApplication.setState({ facts: undefined });
+    setFacts(undefined);
   };
 }

@@ -1,7 +1,7 @@
 import type { Application } from '../../../protocol/application.ts';
 import { MATRIX } from '../../base/stores/views.ts';
-import { useView } from '../../base/stores/viewStore.ts';
-import { useApplication } from './applicationStore.ts';
+import { setLinkedShow, useView } from '../../base/stores/viewStore.ts';
+import { keepUnfolded, preferMatrix, setOpenedPod, useApplication } from './applicationStore.ts';
 
 /** Generated names differ between versions, so `Pod/shop/web` also finds `web-6d4b7-x2k9p`. */
 function podNamed(facts: Application | undefined, key: string): string | undefined {
@@ -18,14 +18,14 @@ function podNamed(facts: Application | undefined, key: string): string | undefin
 export function followShown(): () => void {
   const { show } = useView.getState();
   let awaited = show.startsWith('Pod/') && show !== useApplication.getState().pod ? show : '';
-  if (show === MATRIX) useApplication.setState({ shows: 'reach' });
-  if (awaited !== '') useApplication.setState((s) => ({ needed: [...s.needed, awaited] }));
+  if (show === MATRIX) preferMatrix();
+  if (awaited !== '') keepUnfolded([awaited]);
   return useApplication.subscribe(({ facts, pod, shows }, was) => {
     if (pod !== was.pod || shows !== was.shows) {
       awaited = '';
-      useView.setState({ show: pod || (shows === 'reach' ? MATRIX : '') });
+      setLinkedShow(pod || (shows === 'reach' ? MATRIX : ''));
     }
     const found = awaited && podNamed(facts, awaited);
-    if (found) useApplication.setState({ pod: found });
+    if (found) setOpenedPod(found);
   });
 }

@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
-import { menuEntries } from '../../base/session/menuEntries.ts';
+import { menuEntries } from '../../panels/canvas/menuEntries.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 
 /** Entries of the map's menu that are buttons here. */

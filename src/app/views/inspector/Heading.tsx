@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import { isAside } from '../../base/graph/joining.ts';
 import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
-import { useView } from '../../base/stores/viewStore.ts';
+import { select } from '../../base/stores/viewStore.ts';
 import { KindIcon } from '../../base/kit/KindIcon.tsx';
 import { Actions } from './Actions.tsx';
 import { PodButtons } from './PodButtons.tsx';
-import { Replicas } from './Replicas.tsx';
+import { Replicas } from '../application/Replicas.tsx';
 import type { Selected } from './useSelected.ts';
 
 function kindOf(s: Selected): string {
@@ -20,7 +20,7 @@ function kindOf(s: Selected): string {
 function close(selected: Selected): void {
   const id = selected.type === 'component' ? selected.row.id : selected.key;
   document.querySelector<HTMLElement>(`[data-id="${CSS.escape(id)}"] button`)?.focus();
-  useView.getState().select('');
+  select('');
 }
 
 /** Says what the selected thing does. */
@@ -34,7 +34,6 @@ function Purpose({ selected }: { selected: Selected }) {
 /** Name, kind, namespace and place of the selected thing, and its state in one word. */
 export function Heading({ selected }: { selected: Selected }) {
   const { t } = useTranslation('inspector');
-  const select = useView((s) => s.select);
   const kind = kindOf(selected);
   const { row } = selected;
   const node = selected.type === 'pod' ? selected.row.node : '';

@@ -1,10 +1,9 @@
 import { memo, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useShallow } from 'zustand/react/shallow';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { openTab, select, useView } from '../../base/stores/viewStore.ts';
 import './inspector.css';
 import { useSelected } from './useSelected.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
@@ -31,9 +30,7 @@ const Overview = late(
 /** Without Details the inspector is open only for a selection, so an empty one means that it is gone. */
 function Empty() {
   const { t } = useTranslation('frame');
-  const { details, select, openTab } = useView(
-    useShallow((s) => ({ details: s.details, select: s.select, openTab: s.openTab })),
-  );
+  const details = useView((s) => s.details);
   const state = details ? 'empty' : 'gone';
   return (
     <div className="inspector-pad inspector-empty">

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MapSwitch } from '../../base/kit/MapSwitch.tsx';
-import { LAB_VIEWS, useLab } from './labStore.ts';
+import { LAB_VIEWS, setLabWhole, showLabView, useLab } from './labStore.ts';
 
 /** The lab's first row: the choice of its part, that part's controls, and the lab's size. */
 export function LabBar({ children }: { children: ReactNode }) {
@@ -12,18 +12,13 @@ export function LabBar({ children }: { children: ReactNode }) {
       <div className="seg" role="radiogroup" aria-label={t('view')}>
         {LAB_VIEWS.map((v) => (
           <label key={v} className={v === view ? 'on' : ''} data-id={`lab/${v}`}>
-            <input
-              type="radio"
-              name="lab"
-              checked={v === view}
-              onChange={() => useLab.setState({ view: v })}
-            />
+            <input type="radio" name="lab" checked={v === view} onChange={() => showLabView(v)} />
             {t(`view.${v}`)}
           </label>
         ))}
       </div>
       <div className="lab-controls">{children}</div>
-      <MapSwitch whole={whole} onChange={(w) => useLab.setState({ whole: w })} />
+      <MapSwitch whole={whole} onChange={setLabWhole} />
     </div>
   );
 }

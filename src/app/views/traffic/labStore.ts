@@ -23,3 +23,28 @@ export const useLab = create<Lab>(() => ({
   load: { rate: 50, connections: 4, keepAlive: false },
   syncModel: 'published',
 }));
+
+/** Shows a part of the lab. */
+export function showLabView(view: Lab['view']): void {
+  useLab.setState({ view });
+}
+
+/** Lets the lab cover the page, or gives the room back. */
+export function setLabWhole(whole: boolean): void {
+  useLab.setState({ whole });
+}
+
+/** Chooses the Service that gets load. */
+export function chooseLoadTarget(target: string): void {
+  useLab.setState({ target });
+}
+
+/** Chooses the rate and the connections of the load. */
+export function chooseLoad(load: LoadChoice): void {
+  useLab.setState({ load });
+}
+
+/** Chooses the figures for the times of a sync. */
+export function chooseSyncModel(syncModel: Lab['syncModel']): void {
+  useLab.setState({ syncModel });
+}

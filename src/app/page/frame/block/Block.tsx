@@ -11,7 +11,7 @@ import { lookParameters } from '../../../base/link/firstLook.ts';
 import { PACES } from '../../../base/link/readSettings.ts';
 import { choosePace } from '../../../base/session/choosePace.ts';
 import { PANELS } from '../../../base/stores/panels.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { select, useView } from '../../../base/stores/viewStore.ts';
 import { closeWhy } from '../../../base/stores/whyStore.ts';
 import { Caption } from '../Caption.tsx';
 import { Clock } from '../clock/Clock.tsx';
@@ -24,7 +24,7 @@ import { BlockBody } from './BlockBody.tsx';
 import { FITS_CONTENT, IS_BARE } from './blockForm.ts';
 import { useApplied } from './useApplied.ts';
 import { useRequestedPanel } from './useRequestedPanel.ts';
-import { firstAddress, wholePage } from './wholePage.ts';
+import { firstAddress, wholePage } from '../../../base/link/wholePage.ts';
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
@@ -115,7 +115,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
   const hasSelection = useView((s) => s.selected !== '');
   const closeExtra = (): void => {
     setExtra(undefined);
-    useView.getState().select('');
+    select('');
     if (!panels.includes('why')) closeWhy();
   };
   const nameOf = (panel: BlockPanel): string => {

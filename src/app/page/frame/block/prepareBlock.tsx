@@ -18,7 +18,7 @@ import { director } from '../../../base/stores/Director.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { Brand } from '../Brand.tsx';
 import { FITS_CONTENT, followHeight } from './blockForm.ts';
-import { rememberFragment } from './wholePage.ts';
+import { rememberFragment } from '../../../base/link/wholePage.ts';
 import './block.css';
 import './fitsContent.css';
 

@@ -3,7 +3,7 @@ import type { BlockPanel } from '../../../base/link/blockPanels.ts';
 import { useLink } from '../../../base/link/linkStore.ts';
 import { editorShown, useEditor } from '../../../base/stores/editorStore.ts';
 import { selectionOfKey } from '../../../base/stores/selectedKey.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { select, setDockOpen, showView, useView } from '../../../base/stores/viewStore.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
 
 /**
@@ -23,23 +23,23 @@ export function useRequestedPanel(onRequest: (panel: BlockPanel) => void): void 
     }
     // What the link selects or opens by itself does not cover the panels that it names.
     const request = (panel: BlockPanel): void => void (used && report(panel));
-    useView.getState().setDockOpen(false);
+    setDockOpen(false);
     const stops = [
       useView.subscribe((now, was) => {
         if (now.selected !== was.selected && now.selected !== '') request('inspector');
         // A block has no tabs of views that would lead back to the map.
         if (used && now.view === 'application' && was.view === 'cluster') {
-          useView.setState({ view: was.view });
+          showView(was.view);
           report('application');
         }
         if (!now.dockOpen) return;
-        now.setDockOpen(false);
+        setDockOpen(false);
         report(now.tab);
       }),
       useWhy.subscribe((now, was) => {
         if (now.subject && now.subject !== was.subject) request('why');
         if (!now.cell || now.cell === was.cell) return;
-        useView.getState().select(selectionOfKey(`Pod/${now.name}`));
+        select(selectionOfKey(`Pod/${now.name}`));
         request('inspector');
       }),
       useEditor.subscribe((now, was) => {

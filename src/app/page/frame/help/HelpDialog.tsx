@@ -13,8 +13,8 @@ import '../../../base/kit/dialog.css';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { startFirstSteps } from '../../lessons/startFirstSteps.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
-import { useKeysOpen } from '../useShortcuts.ts';
+import { openTab } from '../../../base/stores/viewStore.ts';
+import { setKeysOpen } from '../useShortcuts.ts';
 import './help.css';
 
 const USES = [
@@ -85,7 +85,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
               type="button"
               className="btn"
               data-id="help/keys"
-              onClick={leaveFor(() => useKeysOpen.setState(true, true))}
+              onClick={leaveFor(() => setKeysOpen(true))}
             >
               {t('keys', { ns: 'frame' })}
             </button>
@@ -93,7 +93,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
               type="button"
               className={inLesson ? 'primary' : 'btn'}
               data-id="help/lessons"
-              onClick={leaveFor(() => useView.getState().openTab('lessons'))}
+              onClick={leaveFor(() => openTab('lessons'))}
             >
               {t('lessons', { ns: 'frame' })}
             </button>

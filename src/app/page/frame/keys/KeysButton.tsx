@@ -1,6 +1,6 @@
 import { Keyboard } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { useKeysOpen } from '../useShortcuts.ts';
+import { setKeysOpen } from '../useShortcuts.ts';
 
 /** Opens the list of keys, as `?` does. */
 export function KeysButton() {
@@ -13,7 +13,7 @@ export function KeysButton() {
       aria-label={t('keys')}
       title={`${t('keys')} (?)`}
       aria-haspopup="dialog"
-      onClick={() => useKeysOpen.setState(true, true)}
+      onClick={() => setKeysOpen(true)}
     >
       <Keyboard size={16} strokeWidth={1.75} aria-hidden className="ic" />
     </button>

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { KeyPlace } from '../../../base/kit/keys.ts';
 import { KEYS } from '../../../base/kit/keys.ts';
 import '../../../base/kit/dialog.css';
-import { keyName } from './keyName.ts';
+import { keyName } from '../../../base/kit/keyName.ts';
 import './keys.css';
 
 /** The keys of one place, and how its other widgets are reached. */

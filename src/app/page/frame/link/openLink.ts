@@ -6,7 +6,7 @@ import {
   stepsOf,
 } from '../../../base/link/address.ts';
 import { lookParameters } from '../../../base/link/firstLook.ts';
-import { useLink } from '../../../base/link/linkStore.ts';
+import { markLinkOpened } from '../../../base/link/linkStore.ts';
 import type { Settings } from '../../../base/link/readSettings.ts';
 import { automation } from '../../../base/session/automation.ts';
 import { director } from '../../../base/stores/Director.ts';
@@ -47,5 +47,5 @@ export async function openLink(settings: Settings): Promise<void> {
   const resumed = useVisit.getState().restored > 0;
   if (!isPlain(settings)) await run(resumed);
   if (!resumed && stepsOf(window.location).length > 0 && !settings.paused) director.play();
-  useLink.setState({ opening: false });
+  markLinkOpened();
 }

@@ -1,6 +1,5 @@
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
-import type { LinkProblem } from '../../../base/link/linkStore.ts';
-import { useLink } from '../../../base/link/linkStore.ts';
+import { reportLinkProblems, setLinkFormOpen } from '../../../base/link/linkStore.ts';
 import type { Link } from '../../../base/link/parseLink.ts';
 import { parseLink } from '../../../base/link/parseLink.ts';
 import { session } from '../../../base/session/session.ts';
@@ -9,7 +8,7 @@ import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { PANELS } from '../../../base/stores/panels.ts';
 import { keyOfSelection, selectionOfKey } from '../../../base/stores/selectedKey.ts';
 import { readTime, useTime } from '../../../base/stores/timeStore.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { openTab, select, useView } from '../../../base/stores/viewStore.ts';
 import { want } from '../../../base/stores/wanted.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { podsToExplain } from './podsToExplain.ts';
@@ -19,10 +18,6 @@ const SELECT_WAIT_US = 2e6;
 
 /** How far the picture may be behind when the clock starts, µs. */
 const DRAWN_LAG_US = 500_000;
-
-function report(problems: readonly LinkProblem[]): void {
-  useLink.setState((s) => ({ problems: [...s.problems, ...problems] }));
-}
 
 /** Resolves when a condition on the page's rows or clock is true. */
 function until(condition: () => boolean): Promise<void> {
@@ -45,20 +40,20 @@ function find(key: string): string {
   return selectionOfKey(key) || (generated?.uid ?? '');
 }
 
-async function select(key: string): Promise<void> {
+async function selectWhenCreated(key: string): Promise<void> {
   want('link', key);
   const deadline = (await session.order({ ask: 'now' })) * 1000 + SELECT_WAIT_US;
   await until(() => find(key) !== '' || readTime().now > deadline);
-  if (find(key) === '') report([{ name: 'select', value: key, reason: 'absent' }]);
-  else useView.getState().select(find(key));
+  if (find(key) === '') reportLinkProblems([{ name: 'select', value: key, reason: 'absent' }]);
+  else select(find(key));
 }
 
 async function show(link: Link): Promise<void> {
   const tab = PANELS.find((id) => id === link.panel);
-  if (tab) useView.getState().openTab(tab);
-  if (link.select !== '') await select(link.select);
+  if (tab) openTab(tab);
+  if (link.select !== '') await selectWhenCreated(link.select);
   // Again: in a narrow window a selection opens the inspector.
-  if (tab) useView.getState().openTab(tab);
+  if (tab) openTab(tab);
   if (link.panel !== 'why') return;
   const pod = (): string | undefined =>
     /^Pod\/(.*)/.exec(keyOfSelection(useView.getState().selected))?.[1] ??
@@ -70,12 +65,12 @@ async function show(link: Link): Promise<void> {
 /** Carries out the page's address. After a reload (`resumed`) the cluster already has its steps. */
 export async function runLink(resumed: boolean): Promise<void> {
   const link = parseLink(window.location);
-  useLink.setState({ form: link.panel === 'links' });
-  report(link.problems);
+  setLinkFormOpen(link.panel === 'links');
+  reportLinkProblems(link.problems);
   await session.started;
   if (!resumed && link.steps.length > 0) {
     const code = await fetchClicked(() => import('./runSteps.ts'));
-    report((await code?.runSteps(link.steps)) ?? []);
+    reportLinkProblems((await code?.runSteps(link.steps)) ?? []);
     // The result is drawn while the clock is paused; Story pace would replay what `wait` skipped.
     const now = (await session.order({ ask: 'now' })) * 1000;
     await until(() => readTime().now > now - DRAWN_LAG_US);

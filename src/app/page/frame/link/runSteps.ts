@@ -2,13 +2,18 @@ import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { appliedOf } from '../../../panels/editor/applyManifest.ts';
 import type { LinkStep } from '../../../base/link/address.ts';
 import type { LinkProblem } from '../../../base/link/linkStore.ts';
-import { useLink } from '../../../base/link/linkStore.ts';
+import { showLinkStep } from '../../../base/link/linkStore.ts';
 import { CHOICES } from '../../../base/link/parseLink.ts';
 import { durationMs } from '../../../base/session/durationMs.ts';
 import { session } from '../../../base/session/session.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
-import { openFile, setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
+import {
+  dropUnusedFiles,
+  openFile,
+  setVerdicts,
+  useEditor,
+} from '../../../base/stores/editorStore.ts';
 import { PROXY_MODES, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
 
@@ -83,7 +88,7 @@ export async function runSteps(steps: readonly LinkStep[]): Promise<readonly Lin
     session.pause();
   };
   for (const [i, step] of steps.entries()) {
-    useLink.setState({ running: { step, n: i + 1, of: steps.length, stop } });
+    showLinkStep({ step, n: i + 1, of: steps.length, stop });
     const failures = await runStep(step, stopped.signal).catch((error: unknown): Failure[] => [
       { reason: 'failed', output: String(error) },
     ]);
@@ -91,9 +96,7 @@ export async function runSteps(steps: readonly LinkStep[]): Promise<readonly Lin
     problems.push(...failures.map((failure) => ({ ...step, ...failure })));
   }
   // The link's files replace the editor's examples, unless the link used them.
-  useEditor.setState(({ files, active, verdicts }) => ({
-    files: files.filter((f) => !examples.includes(f) || f.id === active || verdicts[f.id]),
-  }));
-  useLink.setState({ running: undefined });
+  dropUnusedFiles(examples);
+  showLinkStep(undefined);
   return problems;
 }

@@ -3,12 +3,12 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ProfilesButton } from '../../../panels/profiles/ProfilesButton.tsx';
 import { PANELS } from '../../../base/stores/panels.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { openTab, useView } from '../../../base/stores/viewStore.ts';
 import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
 import { Brand } from '../Brand.tsx';
 import { ClusterMenu } from '../ClusterMenu.tsx';
 import { HelpButton } from '../help/HelpButton.tsx';
-import { LanguageMenu } from '../LanguageMenu.tsx';
+import { LanguageMenu } from '../../../base/i18n/LanguageMenu.tsx';
 import { PaceChoice } from '../PaceChoice.tsx';
 import { PaceMenu } from '../PaceMenu.tsx';
 import { PageButtons } from '../PageButtons.tsx';
@@ -32,7 +32,7 @@ function PanelButtons({ onOpened }: { onOpened: () => void }) {
           type="button"
           data-id={`tab/${id}`}
           onClick={() => {
-            useView.getState().openTab(id);
+            openTab(id);
             onOpened();
           }}
         >

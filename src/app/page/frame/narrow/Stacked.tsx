@@ -11,7 +11,7 @@ import { editorShown } from '../../../base/stores/editorStore.ts';
 import type { PanelId } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { domName } from '../../../base/stores/views.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { select, setDockOpen, useView } from '../../../base/stores/viewStore.ts';
 import { Caption } from '../Caption.tsx';
 import { MapView } from '../MapView.tsx';
 import { PanelBody } from '../PanelBody.tsx';
@@ -24,7 +24,6 @@ const SHORT: ReadonlySet<PanelId> = new Set(['terminal', 'timeline']);
 
 function OpenPanel({ panel }: { panel: PanelId }) {
   const { t, i18n } = useTranslation('frame');
-  const setOpen = useView((s) => s.setDockOpen);
   return (
     <div className="sheet">
       <header>
@@ -34,7 +33,7 @@ function OpenPanel({ panel }: { panel: PanelId }) {
           className="btn bare"
           data-id="button/close-panel"
           aria-label={t('close')}
-          onClick={() => setOpen(false)}
+          onClick={() => setDockOpen(false)}
         >
           <X size={20} strokeWidth={1.75} aria-hidden />
         </button>
@@ -46,7 +45,6 @@ function OpenPanel({ panel }: { panel: PanelId }) {
 
 /** Gives the place below the map to what was asked for last: the inspector or the editor. */
 function followRequests(): () => void {
-  const { select, setDockOpen } = useView.getState();
   const stops = [
     useView.subscribe((now, was) => {
       if (now.selected !== was.selected && now.selected !== '') setDockOpen(false);

@@ -16,7 +16,7 @@ import { PANELS } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import type { ViewId } from '../../../base/stores/views.ts';
 import { domName, VIEWS } from '../../../base/stores/views.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { openTab, setDockOpen, showView, useView } from '../../../base/stores/viewStore.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
 import { Caption } from '../Caption.tsx';
 import { MapView } from '../MapView.tsx';
@@ -62,7 +62,6 @@ function PageBody({ page, machines }: { page: Page; machines: ExpectedMachines }
 function MorePanels() {
   const { t, i18n } = useTranslation('frame');
   const open = useView((s) => (s.dockOpen ? s.tab : undefined));
-  const openTab = useView((s) => s.openTab);
   const shown = open ? panelName(open, i18n.language) : t('narrow.more');
   const entries = (): readonly MenuEntry[] =>
     PANELS.map((id) => ({
@@ -92,7 +91,7 @@ function usePage(): readonly [Page, (page: Page) => void] {
   const [page, setPage] = useState<Page>('map');
   const [choose] = useState(() => (next: Page): void => {
     setPage(next);
-    useView.getState().setDockOpen(false);
+    setDockOpen(false);
   });
   useEffect(() => {
     let leftEditor = false;
@@ -127,7 +126,7 @@ export function Tabbed({ machines }: { machines: ExpectedMachines }) {
   const panel = useView((s) => (s.dockOpen ? s.tab : undefined));
   const tab = page === 'map' ? view : page;
   const onChoose = (id: typeof tab): void => {
-    useView.setState({ view: VIEWS.find((v) => v === id) ?? view });
+    showView(VIEWS.find((v) => v === id) ?? view);
     choose(PAGES.find((p) => p === id) ?? 'map');
   };
   const label = (id: typeof tab) => {

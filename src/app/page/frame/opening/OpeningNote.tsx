@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { usePlayback } from '../../../base/stores/playback.ts';
+import { setNoRoom, usePlayback } from '../../../base/stores/playback.ts';
 import '../../../base/kit/progressBar.css';
 import '../../../panels/share/share.css';
 import './opening.css';
@@ -9,7 +9,7 @@ function NoRoom() {
   return (
     <div role="alert" className="share-tell bad">
       <p>{t('noRoom')}</p>
-      <button type="button" onClick={() => usePlayback.setState({ noRoom: false })}>
+      <button type="button" onClick={() => setNoRoom(false)}>
         {t('close')}
       </button>
     </div>

@@ -7,7 +7,7 @@ import { findLesson, outlineOf, useCatalogue } from '../catalogue.ts';
 import { FileButton } from '../index/FileButton.tsx';
 import { LessonLink } from '../index/LessonLink.tsx';
 import { openChosen } from '../openFiles.ts';
-import { useClass } from './classStore.ts';
+import { setStudents, useClass } from './classStore.ts';
 import { ClassTable, STATES } from './ClassTable.tsx';
 import { downloadClass } from './downloadClass.ts';
 import { plainTitle } from './plainTitle.ts';
@@ -74,7 +74,7 @@ export function ClassPage() {
               <Download size={14} aria-hidden />
               {t('csv')}
             </button>
-            <button type="button" className="btn bare" onClick={() => useClass.setState([], true)}>
+            <button type="button" className="btn bare" onClick={() => setStudents([])}>
               {t('clear')}
             </button>
           </>

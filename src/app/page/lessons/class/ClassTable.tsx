@@ -4,8 +4,8 @@ import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
 import type { Student } from '../../../../lessons/class/Student.ts';
 import { nameOf } from '../../../../lessons/class/Student.ts';
 import { showIndex } from '../catalogue.ts';
-import { useImported } from '../progress.ts';
-import { useClass } from './classStore.ts';
+import { showImported } from '../progress.ts';
+import { removeStudent } from './classStore.ts';
 import { plainTitle } from './plainTitle.ts';
 
 interface Props {
@@ -69,7 +69,7 @@ function Row({ students, columns, hardest, row }: Props & { row: number }) {
   const isShared = students.some((other) => other !== student && nameOf(other) === name);
   const done = columns.filter((c) => c.states[row] === 'done' || c.states[row] === 'helped');
   const show = (): void => {
-    useImported.setState(student, true);
+    showImported(student);
     showIndex('progress');
   };
   return (
@@ -85,7 +85,7 @@ function Row({ students, columns, hardest, row }: Props & { row: number }) {
             className="class-remove"
             aria-label={t('remove', { name })}
             title={t('remove', { name })}
-            onClick={() => useClass.setState((all) => all.filter((s) => s !== student), true)}
+            onClick={() => removeStudent(student)}
           >
             <X size={14} aria-hidden />
           </button>

@@ -3,8 +3,8 @@ import { STUDENTS_MAX, withStudents } from '../../../../lessons/class/Student.ts
 import { readProgress } from '../../../../lessons/Progress.ts';
 import type { Problem } from '../../../../lessons/readDocument.ts';
 import { showIndex, showProblems, useCatalogue } from '../catalogue.ts';
-import { useImported } from '../progress.ts';
-import { useClass } from './classStore.ts';
+import { showImported } from '../progress.ts';
+import { setStudents, useClass } from './classStore.ts';
 
 /** Shows one progress file by itself, or adds files to the class. A damaged file stops no other. */
 export function openProgress(
@@ -24,8 +24,8 @@ export function openProgress(
   if (!isAlone && all.length > STUDENTS_MAX) return refuseMore();
   showProblems({ problems });
   if (students.length === 0) return;
-  if (isAlone) useImported.setState(students[0], true);
-  else useClass.setState(all, true);
+  if (isAlone) showImported(students[0]);
+  else setStudents(all);
   showIndex(isAlone ? 'progress' : 'class');
 }
 

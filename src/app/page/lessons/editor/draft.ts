@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { setPresenting } from '../../../base/stores/viewStore.ts';
 import { showIndex } from '../catalogue.ts';
 import EXAMPLE from './example.yaml?raw';
 import { storedDraft, storeDraft } from './storedDraft.ts';
@@ -29,6 +29,11 @@ export function editLesson(text?: string): void {
   const typed = storedDraft();
   if (text !== undefined) useDraft.setState({ text, replaced: typed === text ? undefined : typed });
   useDraft.setState({ open: true });
-  useView.getState().setPresenting(false);
+  setPresenting(false);
   showIndex();
+}
+
+/** Closes the lesson editor; its text stays. */
+export function closeLessonEditor(): void {
+  useDraft.setState({ open: false });
 }

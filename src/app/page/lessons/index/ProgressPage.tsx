@@ -6,7 +6,14 @@ import { download } from '../../../base/kit/download.ts';
 import { entriesOf, outlineOf, taskKeys, useCatalogue } from '../catalogue.ts';
 import { LessonText } from '../LessonText.tsx';
 import { openChosen } from '../openFiles.ts';
-import { addProgress, clearProgress, setProgress, useImported, useProgress } from '../progress.ts';
+import {
+  addProgress,
+  clearProgress,
+  setProgress,
+  showImported,
+  useImported,
+  useProgress,
+} from '../progress.ts';
 import { ExamResults } from './ExamResults.tsx';
 import { FileButton } from './FileButton.tsx';
 
@@ -63,7 +70,7 @@ function ownCourses(): readonly Outline[] {
 }
 
 function closeImported(): void {
-  useImported.setState(undefined, true);
+  showImported(undefined);
 }
 
 /** The visitor's progress by course, or that of an imported file. */

@@ -9,8 +9,8 @@ import {
   X,
 } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { keyName } from '../../frame/keys/keyName.ts';
-import { LanguageMenu } from '../../frame/LanguageMenu.tsx';
+import { keyName } from '../../../base/kit/keyName.ts';
+import { LanguageMenu } from '../../../base/i18n/LanguageMenu.tsx';
 import { KEYS } from '../../../base/kit/keys.ts';
 import type { LectureToggles } from './lectureKeys.ts';
 import { leaveLecture, moveLecture, returnToScript } from './lecturePlayer.ts';

@@ -2,7 +2,7 @@ import type { RefObject } from 'react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSize } from '../../../base/kit/useSize.ts';
-import { openWindow, SecondWindow } from '../../frame/SecondWindow.tsx';
+import { openWindow, SecondWindow } from '../../../base/kit/SecondWindow.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { ChapterBar } from './ChapterBar.tsx';
@@ -14,7 +14,7 @@ import type { OpenLecture } from './lecturePlayer.ts';
 import { goLive, useOpenLecture } from './lecturePlayer.ts';
 import { LectureTools, LiveBar } from './LectureTools.tsx';
 import { SlideView } from './SlideView.tsx';
-import '../../frame/present.css';
+import '../../../base/kit/present.css';
 import './lecture.css';
 
 /** A slide is laid out at this size, and scaled to the window. */

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Lecture, StepOf } from '../../../../lessons/lecture/Lecture.ts';
 import { secondsOf } from '../../../../lessons/lecture/outline.ts';
-import { keyName } from '../../frame/keys/keyName.ts';
+import { keyName } from '../../../base/kit/keyName.ts';
 import { KEYS } from '../../../base/kit/keys.ts';
 import { LessonText } from '../LessonText.tsx';
 

@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
-import { meantFor } from '../../frame/presenterKeys.ts';
-import { keyIn } from '../../../base/kit/keys.ts';
+import { keyIn, meantFor } from '../../../base/kit/keys.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';

@@ -5,11 +5,11 @@ import { queryParameters, STEP_NAMES } from '../../../base/link/address.ts';
 import { followLink } from '../../../panels/keep/tab.ts';
 import { choosePace } from '../../../base/session/choosePace.ts';
 import { director } from '../../../base/stores/Director.ts';
-import { closeFile, openFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { useLectureMode } from '../../../base/stores/lectureMode.ts';
+import { discardFile, openFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { setLectureMode, useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { setPresenting, showView } from '../../../base/stores/viewStore.ts';
 import type { Moment } from './lectureCluster.ts';
 import { leaveLectureCluster, rehearseChapter, seekTo } from './lectureCluster.ts';
 import type { LectureEntry } from './lectureList.ts';
@@ -70,21 +70,19 @@ function setAddress(parameters: Readonly<Record<string, string>>): void {
 }
 
 function takeBackFile(): void {
-  const { files, closed } = useEditor.getState();
-  if (lent && files.some((f) => f.id === lent!.id && f.text === lent!.text)) {
-    closeFile(lent.id);
-    useEditor.setState({ closed });
-  }
+  const { files } = useEditor.getState();
+  if (lent && files.some((f) => f.id === lent!.id && f.text === lent!.text)) discardFile(lent.id);
   lent = undefined;
 }
 
 /** Gives the window to the script. Views that send requests or have the caption are closed first. */
 function enterScript(): void {
   setTrafficTab('path');
-  useView.setState({ presenting: false, view: 'cluster' });
+  setPresenting(false);
+  showView('cluster');
   director.scenes.close();
   takeBackFile();
-  useLectureMode.setState('script', true);
+  setLectureMode('script');
 }
 
 function createWalk({ entry, outline }: OpenLecture, signal: AbortSignal): Walk<Moment> {
@@ -159,10 +157,10 @@ export async function goLive(): Promise<void> {
   const { step } = outline[shown.step]!;
   const { at, file } = shown.slides[shown.slide]!;
   if (file !== undefined && 'view' in step) lendFile(step.file!, file);
-  if ('view' in step && step.view === 'application') useView.setState({ view: 'application' });
-  if (step.kind === 'scene' && step.scene === 'request') useView.setState({ view: 'traffic' });
+  if ('view' in step && step.view === 'application') showView('application');
+  if (step.kind === 'scene' && step.scene === 'request') showView('traffic');
   walk.forgetCluster();
-  useLectureMode.setState('live', true);
+  setLectureMode('live');
   if (error !== '') return;
   // Without a branch, the clock would repeat the rest of the chapter.
   branching = seekTo(at, current.abort.signal, true).catch(() => undefined);
@@ -198,7 +196,7 @@ export function leaveLecture(): Promise<unknown> {
     takeBackFile();
     await leaveLectureCluster().finally(() => {
       if (current) return;
-      useLectureMode.setState('off', true);
+      setLectureMode('off');
       useOpenLecture.setState(undefined, true);
     });
     if (isDraft && !current) (await import('../editor/draft.ts')).editLesson();

@@ -3,9 +3,9 @@ import { useEffect, useRef } from 'react';
 import { labelBoxes } from '../../../base/graph/labels.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { queueOf } from '../../../base/graph/queue.ts';
-import { useMotion } from '../../../base/stores/motion.ts';
+import { useSlowPage } from '../../../base/stores/motion.ts';
 import { traffic } from '../../../base/stores/traffic.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { openMessage, useView } from '../../../base/stores/viewStore.ts';
 import { watchLook } from '../drawOn.ts';
 import { useLitWays, useWaitingCount } from '../useLitWays.ts';
 import type { Sight } from './ToPainter.ts';
@@ -23,7 +23,7 @@ function choosing(el: HTMLCanvasElement, screen: TrafficScreen, look: () => Sigh
     const flight = under(e);
     if (!flight) return;
     e.stopPropagation();
-    useView.getState().openMessage(flight.message);
+    openMessage(flight.message);
   };
   const point = (e: MouseEvent): void => {
     stage.classList.toggle('onmark', under(e) !== undefined);
@@ -52,7 +52,7 @@ export function TrafficLayer({ l }: { l: Layout }) {
       const { clientWidth: width, clientHeight: height } = el;
       const { devicePixelRatio: ratio } = window;
       const { hidden } = useView.getState();
-      const slow = useMotion.getState().slowPage;
+      const slow = useSlowPage.getState();
       return { x, y, zoom, width, height, ratio, still: motion.matches, slow, hidden };
     };
     const seen = (): void => s.look(look());
@@ -67,7 +67,7 @@ export function TrafficLayer({ l }: { l: Layout }) {
       useView.subscribe((now, was) => {
         if (now.hidden !== was.hidden) seen();
       }),
-      useMotion.subscribe(seen),
+      useSlowPage.subscribe(seen),
       choosing(el, s, look),
     ];
     s.recolour();

@@ -5,7 +5,7 @@ import { componentMark, withoutQuorum } from '../../../base/graph/componentMark.
 import { Mark } from '../../../base/kit/Mark.tsx';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { select } from '../../../base/stores/viewStore.ts';
 
 const BINARIES = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'];
 
@@ -30,7 +30,7 @@ function Chip({ binary }: { binary: string }) {
   const word = t(stuck ? 'state.noQuorum' : `state.${state}`);
   return (
     <li data-id={id} aria-label={t('componentItem', { binary, machine, state: word })}>
-      <button type="button" onClick={() => useView.getState().select(id)}>
+      <button type="button" onClick={() => select(id)}>
         <Mark name={stuck ? 'e-noq' : componentMark(binary, state)} size={14} />
         {t(`short.${binary}`)}
         <span className={up < all ? 'failed' : 'dim'}>

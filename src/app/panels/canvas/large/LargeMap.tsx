@@ -2,7 +2,12 @@ import type { KeyboardEvent } from 'react';
 import { useDeferredValue } from 'react';
 import { useTranslation } from 'react-i18next';
 import '../../../base/kit/fields.css';
-import { LARGE_VIEWS, useLargeView } from '../../../base/stores/largeView.ts';
+import {
+  LARGE_VIEWS,
+  searchLargeView,
+  showLargeView,
+  useLargeView,
+} from '../../../base/stores/largeView.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
 import { ControlPlaneChips } from './ControlPlaneChips.tsx';
 import './large.css';
@@ -37,9 +42,7 @@ export function LargeMap() {
                 type="radio"
                 name="large-view"
                 checked={v === view}
-                onChange={() =>
-                  useLargeView.setState({ view: v, search: v === 'zones' ? '' : search })
-                }
+                onChange={() => showLargeView(v, search)}
               />
               {t(`view.${v}`)}
             </label>
@@ -54,7 +57,7 @@ export function LargeMap() {
             spellCheck={false}
             maxLength={SEARCH_MAX}
             value={search}
-            onChange={(e) => useLargeView.setState({ search: e.currentTarget.value })}
+            onChange={(e) => searchLargeView(e.currentTarget.value)}
             onKeyDown={enterResults}
           />
         </span>

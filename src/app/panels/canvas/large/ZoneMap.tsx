@@ -7,7 +7,7 @@ import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { start, stop } from '../../../base/session/actions.ts';
 import { useLatestAnswer } from '../../../base/session/useLatestAnswer.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useLargeView } from '../../../base/stores/largeView.ts';
+import { useLargeView, zoomLargeView } from '../../../base/stores/largeView.ts';
 import { useWanted } from '../../../base/stores/wanted.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { useWalk } from '../useWalk.ts';
@@ -66,7 +66,7 @@ const Zoom = memo(function Zoom({ zoom, max }: { zoom: number; max: number }) {
           aria-label={t(name)}
           title={t(name)}
           aria-disabled={next < 0 || next > max}
-          onClick={() => useLargeView.setState({ zoom: Math.max(0, Math.min(next, max)) })}
+          onClick={() => zoomLargeView(Math.max(0, Math.min(next, max)))}
         >
           <Icon {...ICON} />
         </button>

@@ -2,7 +2,7 @@ import * as monaco from 'monaco-editor/editor';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
-import { activeVerdicts, setText, useEditor } from '../../../base/stores/editorStore.ts';
+import { activeVerdicts, endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
 import type { Handover } from '../PlainText.tsx';
 import { scrollsToLit } from '../scrollsToLit.ts';
 import { actAsField } from './actAsField.ts';
@@ -221,7 +221,7 @@ export function MonacoPane({ file, from }: Props) {
       editor.current?.setPosition({ lineNumber: reveal.line, column: 1 });
       editor.current?.focus();
     }
-    useEditor.setState({ reveal: undefined });
+    endReveal();
   }, [reveal]);
 
   useLitLines(editor);

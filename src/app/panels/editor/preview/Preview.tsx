@@ -3,8 +3,9 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import '../../../base/kit/dialog.css';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { late } from '../../../base/kit/late.tsx';
+import { handedIn } from '../../../base/session/handedIn.ts';
 import { DocumentPreview } from './DocumentPreview.tsx';
-import { LateChangedCells } from './LateChangedCells.ts';
 import type { LookAhead } from './lookAhead.ts';
 import { AHEAD_S, lookAhead, NOTHING_YET } from './lookAhead.ts';
 import './preview.css';
@@ -12,6 +13,8 @@ import type { ObjectOutlook } from './outcomeOf.ts';
 import { outcomeOf } from './outcomeOf.ts';
 import { Progress } from './Progress.tsx';
 import { Summary } from './Summary.tsx';
+
+const ChangedCells = late(() => handedIn().loadChangedCells());
 
 /** Document counts up to which all are expanded, and from which a filter is offered. */
 const OPEN_MAX = 2;
@@ -39,7 +42,7 @@ function Reach({ seen }: { seen: LookAhead }) {
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
     <div className="preview-reach" tabIndex={0}>
       {seen.reach.map((each) => (
-        <LateChangedCells key={each.namespace} {...each} />
+        <ChangedCells key={each.namespace} {...each} />
       ))}
     </div>
   );

@@ -9,7 +9,7 @@ import type { Places } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';
 import { RequestLayer } from '../request/RequestLayer.tsx';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
-import { useDiagram } from './diagramStore.ts';
+import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
 import { FrameView } from './FrameView.tsx';
 import { SignView, WireView } from './figures.tsx';
 import { partsOf } from './layout/keys.ts';
@@ -30,7 +30,7 @@ function useSought(root: HTMLElement | null, frames: readonly Placed[]): void {
     const box = sheet.boxes.get(sought);
     const thing = sheet.things.find((t) => t.key === sought || t.box === box) ?? sheet.things[0]!;
     elementAt(root, { frame: sheet.ns.name, id: thing.id })?.focus();
-    useDiagram.setState({ sought: '' });
+    endSeeking();
   }, [root, frames, sought]);
 }
 
@@ -45,7 +45,7 @@ function useRoomForRequests(frames: readonly Placed[]): void {
     };
     return useApplication.subscribe(({ needed }, was) => {
       const added = needed.filter((key) => !was.needed.includes(key));
-      if (added.some(isLeftOut)) useDiagram.setState({ opened: '' });
+      if (added.some(isLeftOut)) shrinkCard();
     });
   }, [frames]);
 }

@@ -1,7 +1,7 @@
 import { Search } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { useApplication } from '../applicationStore.ts';
-import { useDiagram } from './diagramStore.ts';
+import { findInDiagram, useDiagram } from './diagramStore.ts';
 import { WORKLOADS_MAX } from './layout/frames.ts';
 import { matchesOf } from './matches.ts';
 import { goTo } from './presses.ts';
@@ -29,7 +29,7 @@ export function Find() {
         aria-label={t('find')}
         placeholder={t('find')}
         value={query}
-        onChange={(e) => useDiagram.setState({ query: e.target.value })}
+        onChange={(e) => findInDiagram(e.target.value)}
         onKeyDown={(e) => e.key === 'Enter' && goToFirst()}
       />
       {query.trim() !== '' && <span>{t('found', { n: count })}</span>}

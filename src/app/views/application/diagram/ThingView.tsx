@@ -13,7 +13,7 @@ import {
 } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
 import type { AppWorkload } from '../../../../protocol/application.ts';
-import { Replicas } from '../../inspector/Replicas.tsx';
+import { Replicas } from '../Replicas.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';

@@ -1,43 +1,36 @@
 import type { KeyboardEvent } from 'react';
 import { keyIn } from '../../../base/kit/keys.ts';
 import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
-import { useApplication } from '../applicationStore.ts';
+import { select, useView } from '../../../base/stores/viewStore.ts';
+import { setOpenedPod, setUnfolded } from '../applicationStore.ts';
 import { nextProblem } from '../problems/currentProblem.ts';
-import { useDiagram } from './diagramStore.ts';
+import { enlargeCard, shrinkCard, toggleShelf, useDiagram } from './diagramStore.ts';
 import type { Action, Thing } from './layout/Drawing.ts';
 import { partsOf } from './layout/keys.ts';
 import type { Placed } from './layout/places.ts';
 import { isTroubled } from './layout/tiles.ts';
 import { move, type Spot, thingAt } from './moves.ts';
 
-function setUnfolded(name: string, open: boolean): void {
-  useApplication.setState((s) => ({ unfolded: { ...s.unfolded, [name]: open } }));
-}
-
 /** Opens the Namespace of a key, and gives the focus to what is drawn for it. */
 export function goTo(key: string): void {
   setUnfolded(partsOf(key).namespace, true);
-  useDiagram.setState({ opened: '', sought: key });
+  shrinkCard(key);
 }
 
 const ACTIONS: Readonly<Record<Action['do'], (target: string) => void>> = {
-  pod: (pod) => useApplication.setState({ pod }),
-  open: (key) => useDiagram.setState({ opened: key, sought: key }),
-  close: () => useDiagram.setState((s) => ({ opened: '', sought: s.opened })),
+  pod: setOpenedPod,
+  open: enlargeCard,
+  close: () => shrinkCard(useDiagram.getState().opened),
   fold: (name) => setUnfolded(name, false),
   unfold: (name) => setUnfolded(name, true),
   go: goTo,
-  shelf: (name) =>
-    useDiagram.setState(({ shelves }) => ({
-      shelves: shelves.includes(name) ? shelves.filter((n) => n !== name) : [...shelves, name],
-    })),
+  shelf: toggleShelf,
 };
 
 /** Does what a click or Enter does: the thing's own action, or else it is selected. */
 export function press({ action, uid }: Thing): void {
   if (action) ACTIONS[action.do](action.target);
-  else if (uid) useView.getState().select(uid);
+  else if (uid) select(uid);
 }
 
 /** Returns the thing that an event's target lies in. */
@@ -89,7 +82,7 @@ export function pressKey(e: KeyboardEvent<HTMLElement>, frames: readonly Placed[
   else if (meant === 'address')
     document.querySelector<HTMLElement>('[data-id="browser/address"]')?.focus();
   else if (meant === 'back') {
-    if (useView.getState().selected) useView.getState().select('');
+    if (useView.getState().selected) select('');
     else if (useDiagram.getState().opened) ACTIONS.close('');
   } else if (meant === 'left' || meant === 'right' || meant === 'up' || meant === 'down') {
     elementAt(root, move(frames, spot, meant))?.focus();

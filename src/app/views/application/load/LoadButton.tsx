@@ -7,7 +7,7 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { parseAddress, urlOf } from '../request/address.ts';
 import { player } from '../request/JourneyPlayer.ts';
-import { useBrowserCover, useRequest } from '../request/requestStore.ts';
+import { coverBrowser, typeAddress } from '../request/requestStore.ts';
 import { curlArguments, visit } from '../request/sending.ts';
 import { LoadMeter, LoadStatus } from './LoadMeter.tsx';
 import { PER_SECOND, useLoad } from './loadStore.ts';
@@ -32,10 +32,10 @@ export function LoadButton({ address }: { readonly address: string }) {
   const runs = useCluster((s) => s.load);
   const repeated = useLoad((s) => (s.browser?.stoppedAt === 0 ? s.browser.address : undefined));
   useEffect(() => {
-    useBrowserCover.setState({ cover: runs ? COVER : undefined });
+    coverBrowser(runs ? COVER : undefined);
   }, [runs]);
   useEffect(() => {
-    if (repeated !== undefined) useRequest.setState({ typed: repeated });
+    if (repeated !== undefined) typeAddress(repeated);
   }, [repeated]);
   const Icon = runs ? Square : Waves;
   return (

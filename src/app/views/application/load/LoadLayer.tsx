@@ -3,7 +3,7 @@ import { watchLook } from '../../../panels/canvas/drawOn.ts';
 import { useMedia } from '../../../base/kit/useMedia.ts';
 import type { Box } from '../../../base/graph/layout.ts';
 import { allColours } from '../../../base/kit/paintMark.ts';
-import { useMotion } from '../../../base/stores/motion.ts';
+import { useSlowPage } from '../../../base/stores/motion.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../applicationStore.ts';
 import type { Places } from '../Places.ts';
@@ -33,7 +33,7 @@ function Stream({ strands, places }: { strands: readonly Strand[]; places: Place
   const [look, renew] = useReducer((n: number) => n + 1, 0);
   const isReduced = useMedia('(prefers-reduced-motion: reduce)');
   const running = useTime((s) => s.running);
-  const isSlow = useMotion((m) => m.slowPage);
+  const isSlow = useSlowPage();
   const motion = isReduced || !running ? 'still' : isSlow ? 'slow' : 'full';
   const box = useMemo(() => boxAround(strands, places), [strands, places]);
   useEffect(() => {

@@ -7,14 +7,13 @@ import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../applicationStore.ts';
-import { keepUnchanged } from '../keepUnchanged.ts';
 import { repeatAsking } from '../repeatAsking.ts';
 import { ViewCaption } from '../ViewCaption.ts';
 import type { Flow } from './flows.ts';
 import { flowsOf, sharesOf } from './flows.ts';
 import type { Rescale } from './loadBeat.ts';
 import { gaugesOf, loadBeat } from './loadBeat.ts';
-import { NO_LOAD, useLoad } from './loadStore.ts';
+import { clearLoad, NO_LOAD, showLoad } from './loadStore.ts';
 
 /** A caption stays this long, and at least this long before one of another kind, ms. */
 const CAPTION_MS = 10_000;
@@ -99,7 +98,7 @@ export function followLoad(): () => void {
     const { now, browser, flows } = reading;
     const isIdle = !browser && flows.length === 0;
     const next = isIdle ? NO_LOAD : { now, browser, flows, shares: sharesOf(flows) };
-    useLoad.setState((old) => keepUnchanged(old, next), true);
+    showLoad(next);
     captions.update(reading);
   });
   const subscriptions = [
@@ -114,6 +113,6 @@ export function followLoad(): () => void {
     stop();
     for (const unsubscribe of subscriptions) unsubscribe();
     captions.end();
-    useLoad.setState(NO_LOAD, true);
+    clearLoad();
   };
 }

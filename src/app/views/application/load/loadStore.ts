@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import type { BrowserLoad } from '../../../../protocol/stream.ts';
+import { keepUnchanged } from '../keepUnchanged.ts';
 import type { Flow } from './flows.ts';
 
 interface LoadState {
@@ -19,3 +20,13 @@ export const useLoad = create<LoadState>(() => NO_LOAD);
 
 /** The rate of the browser's load: enough for steady shares, and the engine keeps up at pace x10. */
 export const PER_SECOND = 20;
+
+/** Shows new numbers. Parts that did not change keep their identity. */
+export function showLoad(load: LoadState): void {
+  useLoad.setState((old) => keepUnchanged(old, load), true);
+}
+
+/** Removes the numbers when they are no longer followed. */
+export function clearLoad(): void {
+  useLoad.setState(NO_LOAD, true);
+}

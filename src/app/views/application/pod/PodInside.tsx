@@ -8,7 +8,7 @@ import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
-import { useRestingCaption } from '../../../base/stores/restingCaption.ts';
+import { setRestingCaption } from '../../../base/stores/restingCaption.ts';
 import { readNow } from '../../../base/stores/timeStore.ts';
 import { useCalm } from '../../../base/stores/useCalm.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
@@ -73,8 +73,8 @@ function useCaption(pod: Inside | undefined): void {
   const sentence = pod && !hidden ? podSentence(pod) : undefined;
   const text = sentence?.keys.map((key) => t(key, literals(sentence.params))).join(' ') ?? '';
   useEffect(() => {
-    useRestingCaption.setState(text, true);
-    return () => useRestingCaption.setState('', true);
+    setRestingCaption(text);
+    return () => setRestingCaption('');
   }, [text]);
 }
 

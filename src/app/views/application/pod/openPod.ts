@@ -1,14 +1,16 @@
-import { useView } from '../../../base/stores/viewStore.ts';
-import { useApplication } from '../applicationStore.ts';
+import { select, setLinkedShow, showView } from '../../../base/stores/viewStore.ts';
+import { setOpenedPod } from '../applicationStore.ts';
 
 /** Shows the inside of a Pod, from any view. The inspector closes to make room. */
 export function openPod(key: string): void {
-  useApplication.setState({ pod: key });
-  useView.setState({ view: 'application', selected: '', show: key });
+  setOpenedPod(key);
+  select('');
+  setLinkedShow(key);
+  showView('application');
 }
 
 /** Returns from an opened Pod to the diagram. */
 export function closePod(): void {
-  useApplication.setState({ pod: '' });
-  useView.setState({ show: '' });
+  setOpenedPod('');
+  setLinkedShow('');
 }

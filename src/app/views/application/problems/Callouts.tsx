@@ -13,7 +13,7 @@ import { goToProblem, leaveProblem, useCurrentProblem } from './currentProblem.t
 import type { Size, Spot } from './placeCallouts.ts';
 import { placeCallouts } from './placeCallouts.ts';
 import { ProblemText } from './ProblemText.tsx';
-import { useSpare } from './SpareCallouts.tsx';
+import { setSpareCallouts } from './SpareCallouts.tsx';
 import { useWorded } from './useWorded.ts';
 
 const OPEN_MAX = 4;
@@ -141,11 +141,8 @@ export function Callouts({ places, height }: CalloutsProps) {
     const area = { w: places.width, h: Math.max(places.height, height) };
     const placed = placeCallouts(wishes, places.taken, area);
     setSpots(new Map(open.map(({ key }, i) => [key, placed[i]])));
-    useSpare.setState(
-      open.flatMap(({ key }, i) => (placed[i] ? [] : key)),
-      true,
-    );
-    return () => useSpare.setState([], true);
+    setSpareCallouts(open.flatMap(({ key }, i) => (placed[i] ? [] : key)));
+    return () => setSpareCallouts([]);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the language changes the sizes
   }, [open, places, height, current.key, worded]);
   const isCurrentPlaced = spots.get(current.key) !== undefined;

@@ -2,7 +2,7 @@ import { useDeferredValue, useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
 import { plainText } from '../../../../protocol/markup.ts';
-import { useUnderlines } from '../../../panels/editor/underlines.ts';
+import { setUnderlines } from '../../../panels/editor/underlines.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
@@ -29,8 +29,8 @@ export function FileProblems() {
     [problems, text, namespace, worded],
   );
   useEffect(() => {
-    useUnderlines.setState(underlines, true);
-    return () => useUnderlines.setState([], true);
+    setUnderlines(underlines);
+    return () => setUnderlines([]);
   }, [underlines]);
   const own = underlines.map((u) => problems[u.n - 1]!);
   if (own.length === 0) return null;

@@ -6,7 +6,7 @@ import { isAbout, problemKey, useProblems } from '../../../base/stores/problemSt
 import { useView } from '../../../base/stores/viewStore.ts';
 import type { Drawn } from './Callouts.tsx';
 import { Callouts } from './Callouts.tsx';
-import { leaveProblem, useCurrentProblem } from './currentProblem.ts';
+import { leaveProblem, suggestProblem, useCurrentProblem } from './currentProblem.ts';
 
 /** What a callout must not cover. It may lie on the water of a node. */
 const TAKEN =
@@ -66,8 +66,7 @@ export function MapProblems({ map, l }: { map: HTMLElement; l: Layout }) {
   const key = first?.component && !l.narrow && !isInspected ? problemKey(first) : '';
   // The root cause is open even where it has to cover a part of the map.
   useEffect(() => {
-    if (key !== '' && useCurrentProblem.getState().key === '')
-      useCurrentProblem.setState({ key, isUnasked: true });
+    if (key !== '') suggestProblem(key);
     return () => void (useCurrentProblem.getState().isUnasked && leaveProblem());
   }, [key]);
   return drawn && <Callouts places={drawn} height={drawn.height} />;

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useCaptionNote } from '../../../base/stores/captionNote.ts';
+import { showCaptionNote } from '../../../base/stores/captionNote.ts';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { nextProblem, useCurrentProblem } from './currentProblem.ts';
 import { useWorded } from './useWorded.ts';
@@ -15,8 +15,7 @@ export function NextProblem() {
   const current = problems[at];
   useEffect(() => {
     if (!current) return undefined;
-    useCaptionNote.setState({ n: at + 1, tone: current.tone, text: worded(current.says) }, true);
-    return () => useCaptionNote.setState(undefined, true);
+    return showCaptionNote({ n: at + 1, tone: current.tone, text: worded(current.says) });
   }, [current, at, worded]);
   return (
     <button

@@ -2,7 +2,11 @@ import { ChevronDown, Search } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { useApplying } from '../../../panels/editor/applying.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import { useExamination, useProblems } from '../../../base/stores/problemStore.ts';
+import {
+  requestExamination,
+  useExamination,
+  useProblems,
+} from '../../../base/stores/problemStore.ts';
 import { ProblemList } from './ProblemList.tsx';
 
 function ExamineButton({ isBusy }: { isBusy: boolean }) {
@@ -16,7 +20,7 @@ function ExamineButton({ isBusy }: { isBusy: boolean }) {
       title={t('examine.why')}
       aria-label={text}
       aria-disabled={isBusy}
-      onClick={() => useExamination.setState('requested', true)}
+      onClick={() => requestExamination()}
     >
       <Search size={14} aria-hidden />
       <span className="problem-words">{text}</span>

@@ -16,3 +16,8 @@ export function SpareCallouts() {
       </div>
     ));
 }
+
+/** Names the callouts that are shown beside the diagram. */
+export function setSpareCallouts(keys: readonly string[]): void {
+  useSpare.setState(keys, true);
+}

@@ -3,8 +3,8 @@ import type { Finding } from '../../../../protocol/problems.ts';
 import { fileWith, lightField } from '../../../panels/editor/showField.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
-import { useApplication } from '../applicationStore.ts';
+import { showView } from '../../../base/stores/viewStore.ts';
+import { showApplicationTab } from '../applicationStore.ts';
 
 /** The key of the problem that the user went to, or ''. Each visit makes a new state. One that `isUnasked` takes no focus. */
 export const useCurrentProblem = create<{ readonly key: string; readonly isUnasked?: boolean }>(
@@ -28,8 +28,8 @@ usePlayback.subscribe((now, was) => {
 
 /** Goes to a problem in the diagram or on the Cluster map, and scrolls to its line if an open file has it. */
 export function goToProblem(problem: Finding): void {
-  useView.setState({ view: problem.component ? 'cluster' : 'application' });
-  useApplication.setState({ shows: 'diagram', pod: '' });
+  showView(problem.component ? 'cluster' : 'application');
+  showApplicationTab('diagram');
   useCurrentProblem.setState({ key: problemKey(problem) }, true);
   const file = fileWith(problem.object);
   if (file) lightField(file, problem.object, problem.field);
@@ -40,4 +40,9 @@ export function nextProblem(): void {
   const problems = useProblems.getState();
   const next = problems[(currentIndex() + 1) % problems.length];
   if (next) goToProblem(next);
+}
+
+/** Opens a problem that the user did not ask for, unless another is open. */
+export function suggestProblem(key: string): void {
+  if (useCurrentProblem.getState().key === '') useCurrentProblem.setState({ key, isUnasked: true });
 }

@@ -12,11 +12,10 @@ import { clusters, kubeconfig } from '../../../base/session/clusters.ts';
 import { session } from '../../../base/session/session.ts';
 import { transport } from '../../../base/session/transport.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
-import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { lightLines } from '../../../base/stores/lightLines.ts';
+import { activeFile, lightLines, useEditor } from '../../../base/stores/editorStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { openTab } from '../../../base/stores/viewStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { createInFile, editInFile } from './fixInFile.ts';
 
@@ -84,7 +83,7 @@ export async function takeRemedy({ remedy, object, field, component }: Finding):
     case 'type':
       return typeInTerminal(remedy.line);
     case 'members':
-      return useView.getState().openTab('controlplane');
+      return openTab('controlplane');
     case 'line':
       if (await showField(object, field)) revealText(component?.source?.text);
   }

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ReachCase, ReachParty } from '../../../../protocol/reach.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { useCaptionNote } from '../../../base/stores/captionNote.ts';
+import { showCaptionNote } from '../../../base/stores/captionNote.ts';
 import { CellActions } from './CellActions.tsx';
 import { GatePicture } from './GatePicture.tsx';
 import { PartyName } from './PartyName.tsx';
@@ -47,9 +47,7 @@ function Question({ shown, direction, party }: QuestionProps) {
 function useCaption(text: string | undefined): void {
   useEffect(() => {
     if (text === undefined) return undefined;
-    const note = { text };
-    useCaptionNote.setState(note, true);
-    return () => useCaptionNote.setState((now) => (now === note ? undefined : now), true);
+    return showCaptionNote({ text });
   }, [text]);
 }
 

@@ -5,7 +5,7 @@ import type { ReachCell, ReachMatrix, ReachParty } from '../../../../protocol/re
 import { PartyName } from './PartyName.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
 import type { CellKeys } from './reachStore.ts';
-import { useReach } from './reachStore.ts';
+import { showMatrix } from './reachStore.ts';
 import { cellText, nameOf, portsText } from './wording.ts';
 
 /** With more columns, cells are small and the columns' names stand upright. */
@@ -74,7 +74,7 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
               tabIndex={p.stop === to.key ? 0 : -1}
               aria-label={label}
               title={label}
-              onClick={() => useReach.setState({ namespace, cell: keys })}
+              onClick={() => showMatrix(namespace, keys)}
               onFocus={() => p.onFocus(keys)}
             >
               <PassageIcon passage={cell.passage} />

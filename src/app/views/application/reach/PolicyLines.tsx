@@ -7,7 +7,7 @@ import { lineParts } from '../../../panels/editor/lineParts.ts';
 import { fileWith, lightFields, showField } from '../../../panels/editor/showField.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
-import { useEditor } from '../../../base/stores/editorStore.ts';
+import { unlightLines, useEditor } from '../../../base/stores/editorStore.ts';
 import { excerptOf } from './excerptOf.ts';
 
 interface Props {
@@ -38,7 +38,7 @@ export function PolicyLines({ lines, decides }: Props) {
     // The editor scrolls to the first field: the rule, not the selector.
     lightFields(file, lines.policy, lines.lit.toReversed());
     const { lit } = useEditor.getState();
-    return () => useEditor.setState((now) => (now.lit === lit ? { lit: [] } : now));
+    return () => unlightLines(lit);
   }, [decides, lines]);
   if (!excerpt) return null;
   return (

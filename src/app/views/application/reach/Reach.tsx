@@ -11,7 +11,7 @@ import { useApplication } from '../applicationStore.ts';
 import { CellPanel } from './CellPanel.tsx';
 import { Matrix } from './Matrix.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
-import { useReach } from './reachStore.ts';
+import { closeMatrixCell, showMatrix, useReach } from './reachStore.ts';
 import { useFollowed } from './useFollowed.ts';
 import './reach.css';
 
@@ -57,7 +57,7 @@ function NamespaceReach({ namespace }: { namespace: string }) {
   const to = matrix.columns.find((column) => column.key === chosen?.to);
   const close = (): void => {
     box.current?.querySelector<HTMLElement>('[aria-selected=true] button')?.focus();
-    useReach.setState({ cell: undefined });
+    closeMatrixCell();
   };
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- Escape from the controls inside
@@ -99,7 +99,7 @@ export function Reach() {
     own[0]
   )?.name;
   if (name === undefined) return null;
-  const choose = (namespace: string): void => useReach.setState({ namespace, cell: undefined });
+  const choose = (namespace: string): void => showMatrix(namespace);
   return (
     <section className="reach" aria-label={t('title')}>
       <label className="reach-namespace">

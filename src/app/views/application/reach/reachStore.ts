@@ -10,3 +10,13 @@ interface ReachState {
 
 /** The user's choices. They outlast a visit to the diagram, where a tried request is drawn. */
 export const useReach = create<ReachState>(() => ({ namespace: '', cell: undefined }));
+
+/** Shows the matrix of a Namespace, with a cell opened or none. */
+export function showMatrix(namespace: string, cell?: CellKeys): void {
+  useReach.setState({ namespace, cell });
+}
+
+/** Closes the opened cell. */
+export function closeMatrixCell(): void {
+  useReach.setState({ cell: undefined });
+}

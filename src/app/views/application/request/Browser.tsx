@@ -11,7 +11,7 @@ import { BrowserPage } from './BrowserPage.tsx';
 import { followTerminal } from './followTerminal.ts';
 import { player } from './JourneyPlayer.ts';
 import type { Visited } from './requestStore.ts';
-import { addressIn, isUnderWay, useBrowserCover, useRequest, whyPast } from './requestStore.ts';
+import { addressIn, isUnderWay, typeAddress, useRequest, whyPast } from './requestStore.ts';
 import { markOf } from './results.ts';
 import { SecurityButton, SecurityDetails } from './Security.tsx';
 import { visit } from './sending.ts';
@@ -49,7 +49,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
         autoCapitalize="none"
         autoComplete="off"
         spellCheck={false}
-        onChange={(e) => useRequest.setState({ typed: e.currentTarget.value })}
+        onChange={(e) => typeAddress(e.currentTarget.value)}
       />
       <datalist id={list}>
         {[...new Map(addresses.map((a) => [a.address, a.object]))].map(([value, object]) => (
@@ -127,7 +127,7 @@ function Status({ visited, waits }: { visited: Visited | undefined; waits: boole
 /** A browser outside of the cluster. It shows an answer when the dot has brought it back. */
 export function Browser() {
   const { t } = useTranslation('request');
-  const { cover } = useBrowserCover();
+  const cover = useRequest((s) => s.cover);
   const address = useRequest(addressIn);
   const visited = useRequest((s) => s.visited);
   const own = visited && 'journey' in visited ? visited.journey : undefined;

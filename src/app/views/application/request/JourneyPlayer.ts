@@ -3,7 +3,7 @@ import { fileWith, lightField } from '../../../panels/editor/showField.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
 import { director } from '../../../base/stores/Director.ts';
-import { useEditor } from '../../../base/stores/editorStore.ts';
+import { unlightLines, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
@@ -11,18 +11,25 @@ import type { Beat, PinnedScene } from '../../../base/stores/Scene.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import type { Story } from '../../../base/story/Hop.ts';
-import { useApplication } from '../applicationStore.ts';
-import { isUnderWay, useRequest } from './requestStore.ts';
+import { forgetReached, holdColumns, keepUnfolded, markReached } from '../applicationStore.ts';
+import {
+  addTried,
+  drawJourney,
+  forgetRequests,
+  isUnderWay,
+  outdateRequests,
+  reachStop,
+  typeAddress,
+  useRequest,
+} from './requestStore.ts';
 import { callerOf, isGood, isOnPurpose } from './results.ts';
 import { showPackets } from './showPackets.ts';
 import { note, stopBeats, symptomBeat } from './stopBeats.ts';
 import { workloadOf } from './workloadOf.ts';
 
-const TRIED_MAX = 6;
-
 const WRITES: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
 
-const forgetAddress = (): void => useRequest.setState({ typed: undefined });
+const forgetAddress = (): void => typeAddress(undefined);
 
 /** Moves the dot through the stops of a request, and has the caption until the user's next change. */
 class JourneyPlayer {
@@ -88,11 +95,10 @@ class JourneyPlayer {
 
   /** Adds a request to the list of the last ones. */
   record(journey: Journey): void {
-    const others = useRequest.getState().tried.filter((j) => j.root !== journey.root);
-    useRequest.setState({ tried: [journey, ...others].slice(0, TRIED_MAX) });
+    addTried(journey);
     if (!isGood(journey)) return;
     const keys = journey.stops.filter((s) => s.at !== '').map((s) => workloadOf(s.at));
-    useApplication.setState((s) => ({ reached: [...new Set([...s.reached, ...keys])] }));
+    markReached(keys);
   }
 
   /** Draws a request. A newer result of the same request goes on at its stop. `again` repeats it. */
@@ -125,8 +131,8 @@ class JourneyPlayer {
     this.clear();
     this.root = 0;
     this.#story = 0;
-    useRequest.setState({ tried: [], visited: undefined, changed: 0 });
-    useApplication.setState({ reached: [] });
+    forgetRequests();
+    forgetReached();
     // Each lesson has a new cluster under the same name.
     if (useLessonOpen.getState()) forgetAddress();
   }
@@ -134,7 +140,7 @@ class JourneyPlayer {
   /** Removes the trail after a change, since the request might now go another way. */
   #outdate(changed: number): void {
     if (changed <= useRequest.getState().changed) return;
-    useRequest.setState({ changed });
+    outdateRequests(changed);
     this.clear();
   }
 
@@ -183,7 +189,7 @@ class JourneyPlayer {
     const isOwn = scene === this.#scene || (scene && !('onNext' in scene));
     this.#scene = undefined;
     this.#light(undefined);
-    useApplication.setState({ holding: false });
+    holdColumns(false);
     if (isOwn) director.scenes.unpin();
   }
 
@@ -197,24 +203,24 @@ class JourneyPlayer {
   }
 
   #draw(journey: Journey | undefined, stop: number): void {
-    useRequest.setState({ journey, stop });
+    drawJourney(journey, stop);
     const isHidden = useCausesHidden.getState();
-    const others = useApplication.getState().needed.filter((key) => !this.#needed.includes(key));
+    const former = this.#needed;
     this.#needed = isHidden ? [] : (journey?.stops.map((s) => s.at).filter(Boolean) ?? []);
-    const holding = isUnderWay(useRequest.getState());
-    useApplication.setState({ needed: [...others, ...this.#needed], holding });
+    holdColumns(isUnderWay(useRequest.getState()));
+    keepUnfolded(this.#needed, former);
   }
 
   #reach(stop: number): void {
-    useRequest.setState({ stop });
+    reachStop(stop);
     const state = useRequest.getState();
-    useApplication.setState({ holding: isUnderWay(state) });
+    holdColumns(isUnderWay(state));
     this.#light(state.journey?.stops[stop]?.field);
   }
 
   /** Lights the deciding field if an open file has it. */
   #light(field: Stop['field']): void {
-    if (useEditor.getState().lit === this.#lit) useEditor.setState({ lit: [] });
+    unlightLines(this.#lit);
     const file = field && fileWith(field.object);
     if (file) lightField(file, field.object, field.path);
     this.#lit = file && useEditor.getState().lit;

@@ -21,7 +21,11 @@ interface RequestState {
   readonly tried: readonly Journey[];
   /** The root of the user's newest change. Requests before it say nothing about the present. */
   readonly changed: number;
+  /** Components that replace the browser's page and status, as they do while a load runs. */
+  readonly cover: { readonly Page: ComponentType; readonly Status: ComponentType } | undefined;
 }
+
+const TRIED_MAX = 6;
 
 export const useRequest = create<RequestState>(() => ({
   typed: undefined,
@@ -32,6 +36,7 @@ export const useRequest = create<RequestState>(() => ({
   stop: 0,
   tried: [],
   changed: 0,
+  cover: undefined,
 }));
 
 /** Returns the text of the address bar. */
@@ -62,7 +67,54 @@ export function whyPast({
   return journey && journey.root > root ? 'other' : undefined;
 }
 
-/** Components that replace the browser's page and status, as they do while a load runs. */
-export const useBrowserCover = create<{
-  readonly cover?: { readonly Page: ComponentType; readonly Status: ComponentType } | undefined;
-}>(() => ({}));
+/** Replaces the browser's page and status, or gives them back. */
+export function coverBrowser(cover: RequestState['cover']): void {
+  useRequest.setState({ cover });
+}
+
+/** Sets the text of the address bar; undefined for the first known address. */
+export function typeAddress(typed: string | undefined): void {
+  useRequest.setState({ typed });
+}
+
+/** Takes the addresses that the cluster has outside. */
+export function setAddresses(addresses: readonly OutsideAddress[]): void {
+  useRequest.setState({ addresses });
+}
+
+/** Records which client waits for its request; undefined when it has ended. */
+export function setSending(sending: RequestState['sending']): void {
+  useRequest.setState({ sending });
+}
+
+/** Shows an answer, or why nothing was sent, in the browser's page. */
+export function showVisited(visited: Visited): void {
+  useRequest.setState({ visited });
+}
+
+/** Draws a request up to a stop; undefined for none. */
+export function drawJourney(journey: Journey | undefined, stop: number): void {
+  useRequest.setState({ journey, stop });
+}
+
+/** Moves the dot to a stop of the drawn request. */
+export function reachStop(stop: number): void {
+  useRequest.setState({ stop });
+}
+
+/** Puts a request first in the list of the last ones. */
+export function addTried(journey: Journey): void {
+  useRequest.setState(({ tried }) => ({
+    tried: [journey, ...tried.filter((j) => j.root !== journey.root)].slice(0, TRIED_MAX),
+  }));
+}
+
+/** Marks the requests before the change with this root as out of date. */
+export function outdateRequests(changed: number): void {
+  useRequest.setState({ changed });
+}
+
+/** Forgets the requests of a cluster that was replaced. */
+export function forgetRequests(): void {
+  useRequest.setState({ tried: [], visited: undefined, changed: 0 });
+}

@@ -2,13 +2,13 @@ import type { TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
 import type { Trust } from '../../../../engine/api/certificates/verify.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import { session, SessionError } from '../../../base/session/session.ts';
-import { useApplication } from '../applicationStore.ts';
+import { showApplicationTab } from '../applicationStore.ts';
 import type { Address, AddressProblem } from './address.ts';
 import { addressText, isIP, parseAddress, redirected, urlOf } from './address.ts';
 import { exceptionOf, useCertificates } from './certificateStore.ts';
 import { player } from './JourneyPlayer.ts';
 import type { Visited } from './requestStore.ts';
-import { useRequest } from './requestStore.ts';
+import { setSending, showVisited, typeAddress, useRequest } from './requestStore.ts';
 
 /** How long a client waits, s. The Ingress controller gives up after three tries of 60 s. */
 const BROWSER_SECONDS = 200;
@@ -68,7 +68,7 @@ async function load({ tls }: Address, args: readonly string[]): Promise<Journey 
 async function open(address: Address | AddressProblem, redirects = 0): Promise<Visited> {
   if (typeof address === 'string') return { problem: address, host: '' };
   const { host } = address;
-  useRequest.setState({ typed: addressText(address) });
+  typeAddress(addressText(address));
   if (redirects > REDIRECTS_MAX) return { problem: 'loop', host };
   const args = await curlArguments(address);
   if (!args) return { problem: 'unknown', host };
@@ -84,8 +84,8 @@ async function open(address: Address | AddressProblem, redirects = 0): Promise<V
 /** Sends one request at a time, with the diagram on the screen. */
 async function send(client: 'browser' | 'pod', request: () => Promise<void>): Promise<void> {
   if (useRequest.getState().sending) return;
-  useApplication.setState({ shows: 'diagram', pod: '' });
-  useRequest.setState({ sending: client });
+  showApplicationTab('diagram');
+  setSending(client);
   try {
     await request();
   } catch (error) {
@@ -94,7 +94,7 @@ async function send(client: 'browser' | 'pod', request: () => Promise<void>): Pr
     if (error.code === 'Left') player.clear();
     else player.explain(error.message);
   } finally {
-    useRequest.setState({ sending: undefined });
+    setSending(undefined);
   }
 }
 
@@ -102,7 +102,7 @@ async function send(client: 'browser' | 'pod', request: () => Promise<void>): Pr
 export function visit(typed: string): Promise<void> {
   return send('browser', async () => {
     const visited = await open(parseAddress(typed));
-    useRequest.setState({ visited });
+    showVisited(visited);
     if ('journey' in visited) player.play(visited.journey, () => visit(typed));
     else player.clear();
   });

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useApplication } from '../applicationStore.ts';
-import { useRequest } from './requestStore.ts';
+import { setAddresses } from './requestStore.ts';
 
 /** Reads the addresses that the browser can open, again whenever an entrance or a Service changes. */
 export function useAddresses(): void {
@@ -16,6 +16,6 @@ export function useAddresses(): void {
   );
   const { value } = useAsked({ ask: 'outsideAddresses' }, version);
   useEffect(() => {
-    if (value) useRequest.setState({ addresses: value });
+    if (value) setAddresses(value);
   }, [value]);
 }

@@ -8,7 +8,7 @@ import { useProblems } from '../../../base/stores/problemStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { nameOf } from '../diagram/layout/keys.ts';
 import { RolloutChart } from './RolloutChart.tsx';
-import { idOf, isStuck, leadingRollout, useRollouts } from './rolloutStore.ts';
+import { closeRollout, isStuck, leadingRollout, useRollouts } from './rolloutStore.ts';
 import './rollout.css';
 
 function Version({ name, isNew }: { name: string; isNew: boolean }) {
@@ -78,7 +78,7 @@ export function RolloutPanel() {
   const isHidden = useCausesHidden();
   if (!r || isHidden) return null;
   const name = nameOf(r.key);
-  const close = (): void => useRollouts.setState((s) => ({ closed: [...s.closed, idOf(r)] }));
+  const close = (): void => closeRollout(r);
   return (
     <section className={stuck ? 'rollout stuck' : 'rollout'} aria-label={t('name', { name })}>
       <header>

@@ -8,12 +8,11 @@ import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../applicationStore.ts';
-import { keepUnchanged } from '../keepUnchanged.ts';
 import { useLoad } from '../load/loadStore.ts';
 import { repeatAsking } from '../repeatAsking.ts';
 import { ViewCaption } from '../ViewCaption.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
-import { idOf, isStuck, leadingRollout, useRollouts } from './rolloutStore.ts';
+import { idOf, isStuck, leadingRollout, showRollouts, useRollouts } from './rolloutStore.ts';
 
 /** A rollout stays after its end until both times have passed: the cluster's in µs, the real in ms. */
 const STAYS_US = 30e6;
@@ -89,13 +88,13 @@ class Following {
     );
     const compacted = known.filter((k) => k.endedAt > 0 && !fresh.some((r) => r.key === k.key));
     const all = [...compacted, ...fresh].filter((r) => this.#stays(r, isFirst) && drawn.has(r.key));
-    useRollouts.setState((s) => keepUnchanged(s, { ...s, all }), true);
+    showRollouts(all);
     this.#say(useCausesHidden.getState() ? undefined : leadingRollout(useRollouts.getState()));
   }
 
   end(): void {
     this.#caption.release();
-    useRollouts.setState({ all: [] });
+    showRollouts([]);
   }
 
   /** What had ended before the view was opened gets no real time. */

@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { useApplication } from '../applicationStore.ts';
+import { keepUnchanged } from '../keepUnchanged.ts';
 
 interface RolloutState {
   /** The rollouts that last or have just ended, the oldest first. */
@@ -33,4 +34,14 @@ export function isStuck(problems: readonly Finding[], workload: string): boolean
   const pods = all?.find((w) => w.key === workload)?.pods ?? [];
   const waiting = new Set(pods.flatMap((p) => (p.updated && p.class !== 'good' ? p.key : [])));
   return own.some((p) => p.id === 'rollout-stuck' || p.pods.some((pod) => waiting.has(pod)));
+}
+
+/** Shows these rollouts. Those that did not change keep their identity. */
+export function showRollouts(all: readonly Rollout[]): void {
+  useRollouts.setState((s) => keepUnchanged(s, { ...s, all }), true);
+}
+
+/** Closes the panel of a rollout for good. */
+export function closeRollout(rollout: Rollout): void {
+  useRollouts.setState((s) => ({ closed: [...s.closed, idOf(rollout)] }));
 }

@@ -6,7 +6,7 @@ import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { showView } from '../../../base/stores/viewStore.ts';
 import { binaryOf, machineOf } from '../../../base/story/actors.ts';
 import { failedMembers, healthMark, workerCounts } from './health.ts';
 import { StripWorker, WORKER_PX } from './StripWorker.tsx';
@@ -19,7 +19,7 @@ const PARTS = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-mana
 const FIXED_PX = 290;
 
 function openCluster(): void {
-  useView.setState({ view: 'cluster' });
+  showView('cluster');
 }
 
 /** Returns the processes at both ends of the hop that the caption is reading out. */

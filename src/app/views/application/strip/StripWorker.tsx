@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { nodeMark, nodeStatus } from '../../../panels/canvas/nodeStatus.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { select } from '../../../base/stores/viewStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import type { Application } from '../../../../protocol/application.ts';
@@ -53,7 +53,7 @@ export function StripWorker({ name, room, acting }: Props) {
       data-id={`strip/${name}`}
       aria-label={label}
       title={label}
-      onClick={() => useView.getState().select(`Node/${name}`)}
+      onClick={() => select(`Node/${name}`)}
     >
       <Mark name={nodeMark(node)} />
       <b data-acting={acting || undefined}>{name}</b>

@@ -4,7 +4,7 @@ import { podMark } from '../../../base/graph/podMark.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useLargeView } from '../../../base/stores/largeView.ts';
+import { showLargeView } from '../../../base/stores/largeView.ts';
 import { Experiments } from '../experiments/Experiments.tsx';
 import './overview.css';
 
@@ -22,7 +22,7 @@ function StatusRow({ row, all }: { row: StatusCount; all: number }) {
   return (
     <tr>
       <th scope="row">
-        <button type="button" onClick={() => useLargeView.setState({ view: 'pods', search })}>
+        <button type="button" onClick={() => showLargeView('pods', search)}>
           <Mark name={podMark(row)} />
           {status === 'Running' && row.class !== 'good' ? t(`totals.${row.class}`) : status}
         </button>

@@ -2,9 +2,14 @@ import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WhySubject } from '../../../../protocol/answers.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
-import { activeFile, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
+import {
+  activeFile,
+  revealLine,
+  setLitLines,
+  useEditor,
+} from '../../../base/stores/editorStore.ts';
 import type { WhyPlace } from '../../../base/stores/whyStore.ts';
-import { useWhy } from '../../../base/stores/whyStore.ts';
+import { lightNodeFacts, showWhyAs, useWhy } from '../../../base/stores/whyStore.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { lineOfField } from './findPod.ts';
 
@@ -31,11 +36,11 @@ function useLight(facts: readonly Fact[], lines: readonly number[], node: string
     const lit = [...new Set(lines.filter((l) => l > 0))];
     const own = facts.filter((f) => f.of === 'node');
     const words = own.map((f) => `${f.value} ${t(`fact.${f.what}`, { name: f.name })}`);
-    useEditor.setState({ lit });
-    useWhy.setState({ lit: { node, facts: words } });
+    setLitLines(lit);
+    lightNodeFacts({ node, facts: words });
     return () => {
-      useEditor.setState({ lit: [] });
-      useWhy.setState({ lit: undefined });
+      setLitLines([]);
+      lightNodeFacts(undefined);
     };
   }, [facts, lines, node, t]);
 }
@@ -56,7 +61,7 @@ function FactLine({ fact, node, line }: { fact: Fact; node: string; line: number
             type="button"
             className="link"
             title={t('onMap')}
-            onClick={() => useWhy.setState({ view: 'map' })}
+            onClick={() => showWhyAs('map')}
           >
             {node}
           </button>

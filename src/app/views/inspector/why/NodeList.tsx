@@ -1,7 +1,7 @@
 import { memo, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WhyAnswer } from '../../../../protocol/answers.ts';
-import { useWhy } from '../../../base/stores/whyStore.ts';
+import { togglePinnedNode, useWhy } from '../../../base/stores/whyStore.ts';
 import type { NodeLine } from './nodeLines.ts';
 import { nodeLines } from './nodeLines.ts';
 
@@ -10,12 +10,6 @@ const LINE_PX = 28;
 const LINES_SEEN = 8;
 /** Lines that are drawn at a time: what the box shows, and some on both sides. */
 const DRAWN = 24;
-
-function pin(node: string): void {
-  const { pinned } = useWhy.getState();
-  const others = pinned.filter((n) => n !== node);
-  useWhy.setState({ pinned: others.length < pinned.length ? others : [...others, node] });
-}
 
 interface LineProps {
   readonly line: NodeLine;
@@ -39,7 +33,7 @@ const Line = memo(function Line({ line, index, all, title }: LineProps) {
         className="link cut"
         aria-pressed={on}
         title={title}
-        onClick={() => pin(line.node)}
+        onClick={() => togglePinnedNode(line.node)}
       >
         {line.node}
       </button>

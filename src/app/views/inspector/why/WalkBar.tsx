@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { WhyAnswer } from '../../../../protocol/answers.ts';
 import type { Walk, WalkRow } from '../../../base/graph/walk.ts';
 import { walkOf } from '../../../base/graph/walk.ts';
-import { useWhy } from '../../../base/stores/whyStore.ts';
+import { showWhyAs, showWhyRow, useWhy } from '../../../base/stores/whyStore.ts';
 
 /** How long a row stays while the walk plays by itself. */
 const ROW_MS = 1600;
@@ -16,7 +16,7 @@ const ROW_NAMES: Partial<Record<WalkRow['point'], string>> = {
 };
 
 function go(walk: Walk, to: number): void {
-  useWhy.setState({ row: Math.max(0, Math.min(to, walk.rows.length - 1)) });
+  showWhyRow(Math.max(0, Math.min(to, walk.rows.length - 1)));
 }
 
 /** Advances automatically until the last row, or until the user pauses. */
@@ -118,7 +118,7 @@ function Bar({ walk }: { walk: Walk }) {
         <output aria-live="polite">
           <Sentence r={walk.rows[row]!} walk={walk} />
         </output>
-        <button type="button" className="btn" onClick={() => useWhy.setState({ view: 'table' })}>
+        <button type="button" className="btn" onClick={() => showWhyAs('table')}>
           <Table2 size={14} aria-hidden /> {t('walk.table')}
         </button>
       </div>

@@ -3,7 +3,7 @@ import type { KeyboardEvent } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import { useWhy } from '../../../base/stores/whyStore.ts';
+import { openWhyCell, useWhy } from '../../../base/stores/whyStore.ts';
 import type { FilterRow, Points, ScoreRow, Verdict, WhyColumn, WhyModel } from './whyModel.ts';
 
 const MOVES: Readonly<Record<string, readonly [row: number, column: number]>> = {
@@ -53,7 +53,7 @@ function Cell({ row, at, column, plugin, point, name, children }: CellProps) {
         tabIndex={row === 0 && at === 0 ? 0 : -1}
         aria-pressed={open}
         aria-label={`${plugin}, ${column.nodes.length > 1 ? column.nodes.length : node}: ${name}`}
-        onClick={() => useWhy.setState({ cell: open ? undefined : { node, plugin, point } })}
+        onClick={() => openWhyCell(open ? undefined : { node, plugin, point })}
       >
         {children}
       </button>

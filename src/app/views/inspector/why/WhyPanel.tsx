@@ -6,7 +6,15 @@ import type { PodRow } from '../../../../protocol/rows.ts';
 import { clockParts } from '../../../base/kit/clock.ts';
 import { download } from '../../../base/kit/download.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { closeWhy, useWhy } from '../../../base/stores/whyStore.ts';
+import {
+  chooseWhyPoints,
+  chooseWhyTime,
+  closeWhy,
+  setWhyAnswer,
+  showWhyAs,
+  showWhyRow,
+  useWhy,
+} from '../../../base/stores/whyStore.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { whyCsv, whyText } from './exportWhy.ts';
 import { NodeList } from './NodeList.tsx';
@@ -54,24 +62,22 @@ function Tools({ m, answer }: { m: WhyModel; answer: WhyAnswer }) {
         type="button"
         className="btn"
         data-id="button/walk"
-        onClick={() => useWhy.setState({ view: 'map', row: 0 })}
+        onClick={() => {
+          showWhyRow(0);
+          showWhyAs('map');
+        }}
       >
         <MapIcon size={14} aria-hidden /> {t('walk.map')}
       </button>
       {answer.decision && (
-        <Choice
-          name={t('time')}
-          values={['then', 'now']}
-          value={time}
-          onChoose={(v) => useWhy.setState({ time: v, cell: undefined })}
-        />
+        <Choice name={t('time')} values={['then', 'now']} value={time} onChoose={chooseWhyTime} />
       )}
       {m.scores.length > 0 && (
         <Choice
           name={t('pointsShown')}
           values={['weighted', 'raw']}
           value={points}
-          onChoose={(v) => useWhy.setState({ points: v })}
+          onChoose={chooseWhyPoints}
         />
       )}
       <button type="button" onClick={() => download(`${file}.csv`, whyCsv(m))}>
@@ -169,7 +175,7 @@ export function WhyPanel({ subject }: { subject: WhySubject }) {
   const version = useMemo(() => ({}), [live && pod, live && nodes]);
   const { value, asking, error } = useAsked({ ask: 'why', of: subject }, version);
   useEscape();
-  useEffect(() => useWhy.setState({ answer: value }), [value]);
+  useEffect(() => setWhyAnswer(value), [value]);
   const onMap = view === 'map' && value !== undefined;
   return (
     <section

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { automation } from '../../../base/session/automation.ts';
 import { session } from '../../../base/session/session.ts';
-import { useEditor, writeFile } from '../../../base/stores/editorStore.ts';
+import { activateFile, writeFile } from '../../../base/stores/editorStore.ts';
 import { changedFile } from './changedFile.ts';
 import type { Helpful } from './changePod.ts';
 import { madeBy } from './findPod.ts';
@@ -22,7 +22,7 @@ function next(text: string, podName: string): Said {
 async function edit(change: Helpful, pod: KubeObject): Promise<Said> {
   const file = await changedFile(change, pod);
   if (!file) return { key: 'took.failed' };
-  useEditor.setState({ active: writeFile(file.name, file.text) });
+  activateFile(writeFile(file.name, file.text));
   return next(file.text, pod.metadata?.name ?? '');
 }
 

@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { activeFile, setLitLines, useEditor } from '../../../base/stores/editorStore.ts';
 import { FactsTable } from './FactsTable.tsx';
 import { litLines } from './litLines.ts';
 import { podName } from './podName.ts';
@@ -13,8 +13,8 @@ function useLitLines({ show, step }: ShowProps): void {
   const text = useEditor((s) => activeFile(s).text);
   useEffect(() => {
     const litTone = show.first.winner ? 'blue' : 'amber';
-    useEditor.setState({ lit: litLines(text, { show, step }), litTone });
-    return () => useEditor.setState({ lit: [], litTone: 'blue' });
+    setLitLines(litLines(text, { show, step }), litTone);
+    return () => setLitLines([], 'blue');
   }, [text, show, step]);
 }
 

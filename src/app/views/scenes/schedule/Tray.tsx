@@ -4,7 +4,7 @@ import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { director } from '../../../base/stores/Director.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { select } from '../../../base/stores/viewStore.ts';
 import { PodCard } from './PodTag.tsx';
 import type { ShowProps, Step } from './Show.ts';
 import { pictureAt } from './Show.ts';
@@ -36,7 +36,6 @@ function useResults(p: ShowProps): readonly string[] {
 /** The Pod that waits for its turn, or its empty slot once it has left. */
 export function Slot(p: ShowProps) {
   const { pod, uid } = pictureAt(p);
-  const select = useView((s) => s.select);
   const left = p.step === 'bind' || p.step === 'rest';
   return (
     <span className="sched-slot" aria-hidden="true">

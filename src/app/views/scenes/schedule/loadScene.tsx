@@ -6,7 +6,7 @@ import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { select } from '../../../base/stores/viewStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { beatsOf } from './beatsOf.ts';
 import { GROUPED_NODES_MIN } from './Board.ts';
@@ -33,7 +33,7 @@ export async function loadScene(
   const { key } = question;
   const { uid } = answer.first;
   const openTable = (): void => {
-    useView.getState().select(uid);
+    select(uid);
     openWhy({ key }, key);
   };
   // The page has only some rows of a large cluster.

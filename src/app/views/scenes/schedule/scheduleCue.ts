@@ -1,11 +1,11 @@
 import { BATCH_US } from '../../../../protocol/scheduling.ts';
-import { loadScheduling } from '../../../base/session/showScheduling.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import type { CueOf } from '../../../base/stores/Scene.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import { fullName, objectRef } from '../../../base/story/objectKey.ts';
+import { loadScheduling } from './loadScheduling.ts';
 
 /** The hops from a decision to the kubelet, which the Pod's flight shows. */
 const FLIGHT = new Set(['work.Decided', 'request.binding', 'watch.kubelet']);

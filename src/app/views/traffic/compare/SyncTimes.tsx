@@ -5,7 +5,7 @@ import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { useKept } from '../../../base/kit/useKept.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { LabBar } from '../LabBar.tsx';
-import { useLab } from '../labStore.ts';
+import { chooseSyncModel, useLab } from '../labStore.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { SyncSources } from './sourceTables.tsx';
@@ -48,7 +48,7 @@ export function SyncTimes() {
         <select
           aria-label={t('figures')}
           value={model}
-          onChange={(e) => useLab.setState({ syncModel: MODELS[e.currentTarget.selectedIndex]! })}
+          onChange={(e) => chooseSyncModel(MODELS[e.currentTarget.selectedIndex]!)}
         >
           {MODELS.map((id) => (
             <option key={id} value={id}>

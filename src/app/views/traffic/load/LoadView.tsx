@@ -8,7 +8,7 @@ import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useRowsOf } from '../../../base/stores/wanted.ts';
 import { LabBar } from '../LabBar.tsx';
-import { useLab } from '../labStore.ts';
+import { chooseLoad, chooseLoadTarget, useLab } from '../labStore.ts';
 import { LoadTable } from './LoadTable.tsx';
 import type { LoadChoice, Scene } from './manifests.ts';
 import { loadManifest, loadPodOf, loadPort, sceneManifest, SCENES } from './manifests.ts';
@@ -22,7 +22,6 @@ const RATES = [10, 50, 100, 200];
 const CONNECTIONS = [1, 4, 16];
 
 const nameOf = (s: ObjectRow): string => `${s.namespace}/${s.name}`;
-const onTarget = (target: string): void => useLab.setState({ target });
 
 /** Services that choose their Pods by labels. */
 function useTargets(): readonly ObjectRow[] {
@@ -87,7 +86,7 @@ function LoadForm({ targets, target }: { targets: readonly ObjectRow[]; target: 
     if (port === undefined) return setError(t('load.noPort', { service: target.name }));
     return setError(await applyObjects(loadManifest(target.name, port, choice), target.namespace));
   };
-  const change = (c: Partial<LoadChoice>): void => useLab.setState({ load: { ...choice, ...c } });
+  const change = (c: Partial<LoadChoice>): void => chooseLoad({ ...choice, ...c });
   const Icon = runs ? Square : Play;
   return (
     <form
@@ -99,13 +98,13 @@ function LoadForm({ targets, target }: { targets: readonly ObjectRow[]; target: 
       <select
         aria-label={t('service')}
         value={nameOf(target)}
-        onChange={(e) => onTarget(e.currentTarget.value)}
+        onChange={(e) => chooseLoadTarget(e.currentTarget.value)}
       >
         {targets.map((s) => (
           <option key={s.uid}>{nameOf(s)}</option>
         ))}
       </select>
-      <Finder of="services" onPick={onTarget} />
+      <Finder of="services" onPick={chooseLoadTarget} />
       <NumberChoice
         name={t('load.rate')}
         value={choice.rate}
@@ -148,7 +147,7 @@ export function LoadView() {
     return (
       <>
         <LabBar>
-          <Finder of="services" onPick={onTarget} />
+          <Finder of="services" onPick={chooseLoadTarget} />
         </LabBar>
         <p className="dim">{t('load.noService')}</p>
       </>

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackEnd } from '../../../../engine/network/latency/responseTime.ts';
 import { BACK_ENDS } from '../../../../engine/network/latency/responseTime.ts';
-import { useRace } from './raceStore.ts';
+import { chooseBackEnd, useRace } from './raceStore.ts';
 
 /** Renders the choice of iptables' back end. */
 export function BackEndChoice() {
@@ -17,7 +17,7 @@ export function BackEndChoice() {
             type="radio"
             name={name}
             checked={backEnd === chosen}
-            onChange={() => useRace.setState({ backEnd })}
+            onChange={() => chooseBackEnd(backEnd)}
           />
           {backEnd}
         </label>

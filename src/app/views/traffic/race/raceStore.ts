@@ -9,3 +9,8 @@ interface RaceChoice {
 export const useRace = create<RaceChoice>(() => ({
   backEnd: 'iptables-legacy',
 }));
+
+/** Chooses the back end of iptables. */
+export function chooseBackEnd(backEnd: BackEnd): void {
+  useRace.setState({ backEnd });
+}

@@ -4,9 +4,15 @@ import type { Beat } from '../../../base/stores/Scene.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { useCaptionLink } from '../captionLink.ts';
 import { beatsOf, QUICK_MS } from '../path/steps.ts';
-import { NO_TALLY, SLOTS, tallied } from '../path/tally.ts';
+import { SLOTS } from '../path/tally.ts';
 import { runCaption } from './runCaption.ts';
-import { useTraffic } from './trafficStore.ts';
+import {
+  clearTally,
+  countRequest,
+  drawQuickRequest,
+  drawRequest,
+  useTraffic,
+} from './trafficStore.ts';
 
 /** Requests are counted together while this stays the same. */
 export function seriesOf({ mode, scheduler, service }: PathSetting): string {
@@ -55,7 +61,7 @@ export class RequestPlayer {
   /** Shows a caption without a request. */
   say(beat: Beat): void {
     this.#endRun();
-    useTraffic.setState({ request: undefined, quick: false });
+    drawRequest(undefined);
     if (JSON.stringify([beat]) !== JSON.stringify(this.#beats)) this.#say([beat]);
   }
 
@@ -65,12 +71,12 @@ export class RequestPlayer {
     if (setting && series === this.#series) return;
     this.#series = series;
     this.#waiting = [];
-    useTraffic.setState({ tally: NO_TALLY });
+    clearTally();
   }
 
   count(request: RequestPath): void {
     this.startSeries(request.setting);
-    useTraffic.setState((s) => ({ tally: tallied(s.tally, request) }));
+    countRequest(request);
   }
 
   /** Plays a request with its captions. A newer result of the same request goes on at its beat. */
@@ -81,7 +87,7 @@ export class RequestPlayer {
     this.count(request);
     const beats = beatsOf(request, later);
     this.#say(beats, isUpdate ? Math.min(useScene.getState().beat, beats.length - 1) : 0);
-    useTraffic.setState({ request, quick: false });
+    drawRequest(request);
   }
 
   /** Plays requests one after the other, without their captions. */
@@ -104,7 +110,7 @@ export class RequestPlayer {
     const request = this.#waiting.shift();
     if (!request) return this.#say([end]);
     this.count(request);
-    useTraffic.setState({ request, quick: true, later: false });
+    drawQuickRequest(request);
     this.#timer = window.setTimeout(() => this.#next(end), QUICK_MS);
   }
 

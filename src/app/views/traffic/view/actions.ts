@@ -7,15 +7,24 @@ import { director } from '../../../base/stores/Director.ts';
 import { offeredModes } from '../../../base/stores/proxyModes.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
-import { useCaptionLink } from '../captionLink.ts';
+import { showView } from '../../../base/stores/viewStore.ts';
+import { setCaptionLink } from '../captionLink.ts';
 import { SLOTS } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
 import { adds, isFromOutside } from './cases.ts';
 import type { WantedRequest } from './Experiment.ts';
 import { Experiment, Obstacle } from './Experiment.ts';
 import { note, RequestPlayer } from './RequestPlayer.ts';
-import { missingOf, useTraffic } from './trafficStore.ts';
+import {
+  awaitCase,
+  awaitMode,
+  beginAction,
+  drawLaterPacket,
+  endAction,
+  missingOf,
+  setParties,
+  useTraffic,
+} from './trafficStore.ts';
 
 const transport = sessionTransport({ run: true, hurry: true });
 
@@ -34,7 +43,7 @@ export async function refresh(): Promise<void> {
   const setting = await experiment.setting(parties);
   const old = useTraffic.getState();
   if (!equalJson(parties, old.parties) || !equalJson(setting, old.setting))
-    useTraffic.setState({ parties, setting });
+    setParties(parties, setting);
 }
 
 /** Shows the picture without a request, and says what can be done. */
@@ -58,7 +67,7 @@ function explain(error: unknown): void {
 
 /** Runs an action after those before it, with a caption meanwhile. Resolves to whether it worked. */
 function act(doing: string | undefined, action: () => Promise<void>): Promise<boolean> {
-  useTraffic.setState((s) => ({ busy: s.busy + 1 }));
+  beginAction();
   queue = queue.then(async () => {
     try {
       if (doing) player.say({ ...note(`doing.${doing}`, 'waiting'), silent: true });
@@ -69,9 +78,7 @@ function act(doing: string | undefined, action: () => Promise<void>): Promise<bo
       explain(error);
       return false;
     } finally {
-      useTraffic.setState(({ busy }) =>
-        busy > 1 ? { busy: busy - 1 } : { busy: 0, nextMode: undefined, nextCase: undefined },
-      );
+      endAction();
     }
   });
   return queue;
@@ -122,7 +129,7 @@ export function addMissing(missing: 'service' | 'client'): Promise<boolean> {
 export function chooseMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): void {
   if (!offeredModes().includes(mode)) return;
   setTrafficTab('path');
-  useTraffic.setState({ nextMode: mode });
+  awaitMode(mode);
   void act('mode', async () => {
     await experiment.setMode(mode, scheduler);
     await demonstrate();
@@ -130,9 +137,9 @@ export function chooseMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): v
 }
 
 export function chooseCase(id: CaseId): void {
-  useTraffic.setState({ nextCase: id });
+  awaitCase(id);
   void act('case', async () => {
-    useTraffic.setState({ later: id === 'again' });
+    drawLaterPacket(id === 'again');
     player.startSeries(undefined);
     await (adds(id) ? experiment.enter(id) : experiment.leave());
     await demonstrate();
@@ -156,10 +163,10 @@ export function endCase(): void {
 
 /** Opens the view with a Pod's request to a new Service, and a link in the caption. */
 export function showService(service: string, link: NonNullable<Scene['link']>): Promise<boolean> {
-  useCaptionLink.setState({ link });
+  setCaptionLink(link);
   experiment.choice = { service, client: '' };
   setTrafficTab('path');
-  useView.setState({ view: 'traffic' });
+  showView('traffic');
   return act('rules', async () => {
     await experiment.awaitEndpoints();
     if (missingOf(await experiment.parties()) === 'client') await experiment.addClient();
@@ -169,10 +176,10 @@ export function showService(service: string, link: NonNullable<Scene['link']>): 
 
 /** Opens the view with a request that was sent elsewhere, and a link in the caption. */
 export function showRequest(wanted: WantedRequest, link: NonNullable<Scene['link']>): void {
-  useCaptionLink.setState({ link });
+  setCaptionLink(link);
   experiment.wanted = wanted;
   setTrafficTab('path');
-  useView.setState({ view: 'traffic' });
+  showView('traffic');
 }
 
 /** Sends the first request of a block, if it has a client and a Service. */

@@ -7,10 +7,10 @@ import { usePlayback } from '../../../base/stores/playback.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import { useCaptionLink } from '../captionLink.ts';
+import { setCaptionLink } from '../captionLink.ts';
 import { endCase, experiment, player, refresh, rest } from './actions.ts';
 import { seriesOf } from './RequestPlayer.ts';
-import { useTraffic } from './trafficStore.ts';
+import { drawLaterPacket, forgetRequest, useTraffic } from './trafficStore.ts';
 
 /** Time between two readings of a cluster whose clock runs, ms. */
 const READ_MS = 400;
@@ -45,7 +45,7 @@ class Following {
     experiment.lastRoot = 0;
     this.#drawn.clear();
     player.startSeries(undefined);
-    useTraffic.setState({ request: undefined, later: false });
+    forgetRequest();
   }
 
   async #tick(): Promise<void> {
@@ -104,7 +104,7 @@ class Following {
       service: `${service.namespace}/${service.name}`,
       client: client.at === 'outside' ? OUTSIDE_CLIENT : `${client.namespace}/${client.name}`,
     };
-    useTraffic.setState({ later: false });
+    drawLaterPacket(false);
     if (requests.length > 1) player.run(requests);
     else player.play(last);
   }
@@ -116,7 +116,7 @@ function close(): void {
   if (!following) return;
   following.end();
   following = undefined;
-  useCaptionLink.setState({}, true);
+  setCaptionLink(undefined);
   director.scenes.unpin();
   setTrafficTab('path');
   // A request in the past would begin a branch.

@@ -2,7 +2,7 @@ import { create } from 'zustand';
 import type { Parties } from '../../../../protocol/parties.ts';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import type { Tally } from '../path/tally.ts';
-import { NO_TALLY } from '../path/tally.ts';
+import { NO_TALLY, tallied } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
 
 /** What the view draws. */
@@ -40,4 +40,61 @@ export function missingOf(parties: Parties | undefined): 'service' | 'client' | 
   if (!parties) return undefined;
   if (!parties.target) return 'service';
   return parties.client === '' ? 'client' : undefined;
+}
+
+/** Takes who can send to whom, and the picture before a request. */
+export function setParties(parties: Parties | undefined, setting: PathSetting | undefined): void {
+  useTraffic.setState({ parties, setting });
+}
+
+/** Draws a request with captions; undefined for none. */
+export function drawRequest(request: RequestPath | undefined): void {
+  useTraffic.setState({ request, quick: false });
+}
+
+/** Draws the first packet of one of many requests, without captions. */
+export function drawQuickRequest(request: RequestPath): void {
+  useTraffic.setState({ request, quick: true, later: false });
+}
+
+/** Removes the request of a cluster that was replaced. */
+export function forgetRequest(): void {
+  useTraffic.setState({ request: undefined, later: false });
+}
+
+/** Chooses whether a request's second packet is drawn instead of its first. */
+export function drawLaterPacket(later: boolean): void {
+  useTraffic.setState({ later });
+}
+
+/** Adds a request to the tally. */
+export function countRequest(request: RequestPath): void {
+  useTraffic.setState((s) => ({ tally: tallied(s.tally, request) }));
+}
+
+/** Empties the tally. */
+export function clearTally(): void {
+  useTraffic.setState({ tally: NO_TALLY });
+}
+
+/** Records that an action has been asked for. */
+export function beginAction(): void {
+  useTraffic.setState((s) => ({ busy: s.busy + 1 }));
+}
+
+/** Records that an action has ended. After the last one no mode or case is awaited. */
+export function endAction(): void {
+  useTraffic.setState(({ busy }) =>
+    busy > 1 ? { busy: busy - 1 } : { busy: 0, nextMode: undefined, nextCase: undefined },
+  );
+}
+
+/** Shows the mode that the actions lead to. */
+export function awaitMode(nextMode: string): void {
+  useTraffic.setState({ nextMode });
+}
+
+/** Shows the case that the actions lead to. */
+export function awaitCase(nextCase: CaseId): void {
+  useTraffic.setState({ nextCase });
 }

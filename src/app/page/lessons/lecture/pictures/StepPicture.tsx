@@ -1,12 +1,12 @@
 import type { Chapter, PicturedStep } from '../../../../../lessons/lecture/Lecture.ts';
 import { fill } from '../../../../../lessons/variables.ts';
 import { LateApplicationView } from '../../../../views/application/LateApplicationView.ts';
-import { PanelBody } from '../../../frame/PanelBody.tsx';
 import { withTexts } from '../../../../base/i18n/withTexts.ts';
 import { late } from '../../../../base/kit/late.tsx';
 import type { Moment } from '../lectureCluster.ts';
 import { applyLine } from '../Rehearsal.ts';
 import type { Slide } from '../Slide.ts';
+import { handedIn } from '../../../../base/session/handedIn.ts';
 import { FileCard, leavesRoom } from './FileCard.tsx';
 import { LectureMap } from './LectureMap.tsx';
 import { ObjectTree } from './ObjectTree.tsx';
@@ -78,12 +78,14 @@ export function StepPicture(props: Props) {
       return <RequestRows requests={requests} isBefore={isBefore} />;
     case 'race':
       return <RaceCard services={step.services} />;
-    default:
+    default: {
+      const { PanelBody } = handedIn();
       return (
         <div className="slide-lab" data-view={step.view} inert>
           {!isReplaced && step.view === 'application' && <LateApplicationView alone />}
           {!isReplaced && step.view === 'controlplane' && <PanelBody tab="controlplane" />}
         </div>
       );
+    }
   }
 }

@@ -1,10 +1,10 @@
 import type { TFunction } from 'i18next';
-import type { MenuEntry } from '../kit/LazyMenu.tsx';
-import { fetchClicked } from '../kit/fetchLate.ts';
-import { readCluster } from '../stores/clusterStore.ts';
-import { useLessonOpen } from '../stores/lessonStore.ts';
-import { offeredModes } from '../stores/proxyModes.ts';
-import { useView } from '../stores/viewStore.ts';
+import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { offeredModes } from '../../base/stores/proxyModes.ts';
+import { select } from '../../base/stores/viewStore.ts';
 import {
   addWorker,
   cutOff,
@@ -18,7 +18,7 @@ import {
   setSchedulable,
   start,
   stop,
-} from './actions.ts';
+} from '../../base/session/actions.ts';
 
 type T = TFunction<'canvas'>;
 
@@ -31,7 +31,7 @@ function breakEntries(machine: string, name: string, t: T): readonly MenuEntry[]
   const node = readCluster().nodes[machine];
   if (!component || !node?.powered || !node.joined || useLessonOpen.getState()) return [];
   const open = async (): Promise<void> => {
-    const code = await fetchClicked(() => import('../../panels/breaking/openBreaking.tsx'));
+    const code = await fetchClicked(() => import('../breaking/openBreaking.tsx'));
     await code?.openBreaking(machine, component);
   };
   return [{ id: 'fault/break', label: t('menu.break'), danger: true, act: () => void open() }];
@@ -42,7 +42,7 @@ function podEntries(uid: string, t: T): readonly MenuEntry[] {
   if (!pod) return [];
   const { namespace, name } = pod;
   return [
-    { id: 'pod/show', label: t('menu.show'), act: () => useView.getState().select(uid) },
+    { id: 'pod/show', label: t('menu.show'), act: () => select(uid) },
     {
       id: 'pod/kill',
       label: t('menu.killContainer'),
@@ -105,7 +105,7 @@ function nodeEntries(name: string, t: T): readonly MenuEntry[] {
     {
       id: 'node/show',
       label: t('menu.show'),
-      act: () => useView.getState().select(`Node/${name}`),
+      act: () => select(`Node/${name}`),
     },
     {
       id: 'node/cordon',
@@ -144,7 +144,7 @@ function componentEntries(id: string, t: T): readonly MenuEntry[] {
   const row = readCluster().components[id];
   if (!row) return [];
   return [
-    { id: 'component/show', label: t('menu.show'), act: () => useView.getState().select(id) },
+    { id: 'component/show', label: t('menu.show'), act: () => select(id) },
     ...powerEntries(id, row.state !== 'down', t),
     ...breakEntries(row.machine, row.binary, t),
   ];

@@ -1,6 +1,6 @@
 import type { RefObject } from 'react';
 import { useEffect, useRef } from 'react';
-import { Sprite } from '../../base/kit/Sprite.tsx';
+import { Sprite } from './Sprite.tsx';
 
 const COPY_MS = 500;
 

@@ -1,4 +1,4 @@
-import type { BlockPanel } from '../../../base/link/blockPanels.ts';
+import type { BlockPanel } from './blockPanels.ts';
 
 let loadedHash = '';
 

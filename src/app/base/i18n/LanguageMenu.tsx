@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
-import { LANGUAGES } from '../../base/i18n/languages.ts';
-import { switchLanguage } from '../../base/i18n/startI18n.ts';
-import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
-import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
+import { LANGUAGES } from './languages.ts';
+import { switchLanguage } from './startI18n.ts';
+import { fetchClicked } from '../kit/fetchLate.ts';
+import type { MenuEntry } from '../kit/LazyMenu.tsx';
+import { LazyMenu } from '../kit/LazyMenu.tsx';
 
 /** The menu of languages. Its button names the other language, in one sign if `short`. */
 export function LanguageMenu({ short }: { short: boolean }) {

@@ -1,0 +1,30 @@
+import type { ComponentType } from 'react';
+import type { ReachChanges } from '../../../protocol/reach.ts';
+import type { SchedulingQuestion } from '../../../protocol/scheduling.ts';
+import type { Layout } from '../graph/layout.ts';
+import type { PanelId } from '../stores/panels.ts';
+import type { Scene } from '../stores/Scene.ts';
+
+/** What code needs from folders that it must not import. Each `load` fetches its code at the first call. */
+interface HandedIn {
+  readonly loadScheduling: (question: SchedulingQuestion) => Promise<Scene | undefined>;
+  readonly loadMapProblems: () => Promise<ComponentType<{ map: HTMLElement; l: Layout }>>;
+  readonly loadFileProblems: () => Promise<ComponentType>;
+  readonly loadChangedCells: () => Promise<ComponentType<ReachChanges>>;
+  /** Loads the function that opens lessons, course indexes and progress files. */
+  readonly loadOpenFiles: () => Promise<(files: readonly [name: string, text: string][]) => void>;
+  readonly PanelBody: ComponentType<{ tab: PanelId }>;
+}
+
+let parts: HandedIn | undefined;
+
+/** Takes the parts. The frame calls it before the first render. */
+export function handIn(given: HandedIn): void {
+  parts = given;
+}
+
+/** Returns the parts that the frame has handed in. */
+export function handedIn(): HandedIn {
+  if (!parts) throw new Error('The frame has not handed in its parts.');
+  return parts;
+}

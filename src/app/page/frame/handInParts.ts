@@ -1,0 +1,25 @@
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { handIn } from '../../base/session/handedIn.ts';
+import { loadScheduling } from '../../views/scenes/schedule/loadScheduling.ts';
+import { PanelBody } from './PanelBody.tsx';
+
+/** Gives the lower layers what they need from those above. Called once. */
+export function handInParts(): void {
+  handIn({
+    loadScheduling,
+    loadMapProblems: withTexts(
+      ['problems'],
+      async () => (await import('../../views/application/problems/MapProblems.tsx')).MapProblems,
+    ),
+    loadFileProblems: withTexts(
+      ['problems'],
+      async () => (await import('../../views/application/problems/FileProblems.tsx')).FileProblems,
+    ),
+    loadChangedCells: withTexts(
+      ['reach'],
+      async () => (await import('../../views/application/reach/ChangedCells.tsx')).ChangedCells,
+    ),
+    loadOpenFiles: async () => (await import('../lessons/openFiles.ts')).openFiles,
+    PanelBody,
+  });
+}
