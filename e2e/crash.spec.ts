@@ -61,3 +61,39 @@ test('a worker that hangs is reported, and a new one goes on with the stored clu
     await expect(cluster.pod(pod, 'Running')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
 });
+
+test('an exception in a reader is reported once, and the cluster runs on', async ({
+  page,
+  guard,
+}) => {
+  await page.goto('/?lang=en&seed=7&paused=1');
+  await page.evaluate(() => window.kubarium.ready);
+  const engine = page.workers().find((w) => /\/worker-/.test(w.url()))!;
+  // The repeated question for the problems becomes one on which a reader throws.
+  const spoilt = await engine.evaluateHandle(() => {
+    const receive = self.onmessage as (e: Pick<MessageEvent, 'data'>) => void;
+    const count = { questions: 0 };
+    self.onmessage = ({ data }: MessageEvent<{ order?: { ask: string } }>) => {
+      if (data.order?.ask !== 'followedProblems') return receive({ data });
+      count.questions++;
+      receive({ data: { ...data, order: { ask: 'object', key: null } } });
+    };
+    return count;
+  });
+  const failOnceMore = async (): Promise<void> => {
+    const questions = (): Promise<number> => spoilt.evaluate((count) => count.questions);
+    const before = await questions();
+    await page.evaluate(() => window.kubarium.advance('1s'));
+    await expect.poll(questions).toBeGreaterThan(before);
+  };
+  const note = page.locator('[data-id="notice/failed"]');
+  await failOnceMore();
+  await expect(note).toContainText('An error in Kubarium itself');
+  await expect(note).toContainText('TypeError');
+  await note.getByRole('button', { name: 'Close' }).click();
+  // A question is sent only after the one before it has failed.
+  await failOnceMore();
+  await failOnceMore();
+  await expect(note).toHaveCount(0);
+  expect(guard.splice(0)).toEqual([expect.stringContaining('TypeError')]);
+});

@@ -366,6 +366,16 @@ describe('the house', () => {
     expect(bad).toEqual([]);
   });
 
+  it("waits in the page only with the page's clock", () => {
+    const reasons: Readonly<Record<string, string>> = {
+      'app/base/kit/pageClock.ts': 'the clock itself',
+      'app/views/application/load/StreamPainter.ts': 'the frames of a drawing worker',
+    };
+    const timers = /\bset(Timeout|Interval)\b/;
+    const waiting = sources.filter((s) => s.path.startsWith('app/') && timers.test(s.text));
+    expect(waiting.map((s) => s.path).sort()).toEqual(Object.keys(reasons));
+  });
+
   it('posts between threads in the session and in workers only', () => {
     const allowed =
       /^(worker|standalone|app\/base\/session|app\/page\/frame\/(block|clock)|app\/panels\/canvas\/(flying|tiles)|app\/views\/application\/load)\/|^app\/panels\/editor\/[\w/]*[wW]orker\w*\.ts$/;

@@ -11,7 +11,7 @@ import { caption } from '../app/base/story/caption.ts';
 import type { Hop } from '../app/base/story/Hop.ts';
 import { useCluster } from '../app/base/stores/clusterStore.ts';
 import { Director } from '../app/base/stores/Director.ts';
-import { HandClock } from '../app/base/stores/HandClock.ts';
+import { HandClock } from './HandClock.ts';
 import { captionHop, usePlayback } from '../app/base/stores/playback.ts';
 import { captionMs } from '../app/base/stores/useSay.ts';
 

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { pageClock } from './pageClock.ts';
 
 function twoDigits(n: number): string {
   return String(n).padStart(2, '0');
@@ -11,16 +12,15 @@ export function Elapsed() {
   const text = useRef<HTMLElement>(null);
   const day = useRef<HTMLElement>(null);
   useEffect(() => {
-    const began = performance.now();
+    const began = pageClock.now();
     const write = (): void => {
       const now = new Date();
       if (day.current) day.current.textContent = `${now.getHours()}:${twoDigits(now.getMinutes())}`;
-      const s = Math.floor((performance.now() - began) / 1000);
+      const s = Math.floor((pageClock.now() - began) / 1000);
       if (text.current) text.current.textContent = `${Math.floor(s / 60)}:${twoDigits(s % 60)}`;
     };
     write();
-    const timer = window.setInterval(write, 1000);
-    return () => window.clearInterval(timer);
+    return pageClock.every(1000, write);
   }, []);
   return (
     <span className="elapsed">

@@ -1,5 +1,6 @@
 import type { RefObject } from 'react';
 import { useEffect, useRef } from 'react';
+import { pageClock } from './pageClock.ts';
 import { Sprite } from './Sprite.tsx';
 
 const COPY_MS = 500;
@@ -18,8 +19,7 @@ export function Mirror({ of }: { of: RefObject<HTMLElement | null> }) {
       to.replaceChildren(clone);
     };
     copy();
-    const timer = window.setInterval(copy, COPY_MS);
-    return () => window.clearInterval(timer);
+    return pageClock.every(COPY_MS, copy);
   }, [of]);
   return (
     <>

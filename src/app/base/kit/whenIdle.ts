@@ -1,3 +1,5 @@
+import { pageClock } from './pageClock.ts';
+
 /** Delay used in browsers without `requestIdleCallback`, ms. */
 const SOON_MS = 300;
 
@@ -10,6 +12,5 @@ export function whenIdle(work: () => void, timeout: number): () => void {
     const idle = window.requestIdleCallback(work, { timeout });
     return () => window.cancelIdleCallback(idle);
   }
-  const timer = window.setTimeout(work, SOON_MS);
-  return () => window.clearTimeout(timer);
+  return pageClock.after(SOON_MS, work);
 }

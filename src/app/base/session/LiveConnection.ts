@@ -1,6 +1,7 @@
 import type { ToLivePage } from '../../../protocol/live.ts';
 import { decodeMessage, encodeMessage, NOT_WHEN_LIVE } from '../../../protocol/live.ts';
 import type { Frame, ToPage, ToWorker } from '../../../protocol/messages.ts';
+import { pageClock } from '../kit/pageClock.ts';
 import { session } from './session.ts';
 import { director } from '../stores/Director.ts';
 import { setLiveConnection, setLiveRefused, useLive } from '../stores/liveStore.ts';
@@ -55,7 +56,7 @@ export class LiveConnection {
       this.#socket = undefined;
       setLiveConnection('lost');
       this.#failRequests();
-      window.setTimeout(() => this.#open(), RETRY_MS);
+      pageClock.after(RETRY_MS, () => this.#open());
     };
   }
 

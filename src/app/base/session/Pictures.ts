@@ -1,3 +1,5 @@
+import { Timer } from '../kit/Timer.ts';
+import { pageClock } from '../kit/pageClock.ts';
 import { isFastPace, recordPicture } from '../stores/motion.ts';
 import { rowListeners } from '../stores/rowListeners.ts';
 import { readTime } from '../stores/timeStore.ts';
@@ -30,7 +32,7 @@ function afterRender(f: () => void): void {
 export class Pictures {
   readonly #next: () => void;
   readonly #dom = new DomChanges();
-  #resting: number | undefined;
+  readonly #rest = new Timer(pageClock);
   /** When the pause after the last picture ends, and until when input is expected, ms. */
   #restedAt = 0;
   #inputUntil = 0;
@@ -44,55 +46,54 @@ export class Pictures {
   get yielding(): boolean {
     const slow =
       this.#tookMs > BLOCKING_MS && isFastPace(useView.getState().pace) && readTime().running;
-    return slow && performance.now() < this.#inputUntil;
+    return slow && pageClock.now() < this.#inputUntil;
   }
 
   /** Draws a picture: `draw` calls its argument once it is ready for the next one. */
   draw(draw: (taken: () => void) => void): void {
-    const from = performance.now();
+    const from = pageClock.now();
     draw(() => rowListeners.settle(() => afterRender(() => this.#rendered(from))));
   }
 
   /** Ends the pause early, because the user is waiting for the next picture. */
   hurry(): void {
-    if (this.#resting === undefined) return;
-    window.clearTimeout(this.#resting);
-    this.#resting = undefined;
+    if (!this.#rest.running) return;
+    this.#rest.clear();
     this.#next();
   }
 
   /** Records that a press is likely: the pointer has reached a control. */
   expectInput(): void {
-    this.#inputUntil = performance.now() + INPUT_MS;
+    this.#inputUntil = pageClock.now() + INPUT_MS;
   }
 
   /** Records a click or a key. */
   pressed(): void {
     this.expectInput();
-    afterPaint(() => performance.now() >= this.#restedAt && this.hurry());
+    afterPaint(() => pageClock.now() >= this.#restedAt && this.hurry());
   }
 
   #rested(): void {
-    const left = this.#inputUntil - performance.now();
-    if (this.yielding) this.#resting = window.setTimeout(() => this.hurry(), left);
-    else this.hurry();
+    const left = this.#inputUntil - pageClock.now();
+    if (this.yielding) this.#rest.set(this.#next, left);
+    else this.#next();
   }
 
   /** Waits for the paint. Waiting itself makes the browser render, so it is skipped where possible. */
   #rendered(from: number): void {
-    if (this.#dom.changed || performance.now() - from > SCREEN_MS)
+    if (this.#dom.changed || pageClock.now() - from > SCREEN_MS)
       afterPaint(() => this.#painted(from));
     else this.#next();
   }
 
   #painted(from: number): void {
     this.#dom.reset();
-    const took = (this.#tookMs = performance.now() - from);
+    const took = (this.#tookMs = pageClock.now() - from);
     if (!document.hidden) recordPicture(took);
     const rest = Math.min(took - SCREEN_MS, REST_MS);
     if (rest > SCREEN_MS && !document.hidden) {
-      this.#restedAt = performance.now() + rest;
-      this.#resting = window.setTimeout(() => this.#rested(), rest);
+      this.#restedAt = pageClock.now() + rest;
+      this.#rest.set(() => this.#rested(), rest);
     } else this.#next();
   }
 }

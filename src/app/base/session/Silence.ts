@@ -1,3 +1,5 @@
+import { pageClock } from '../kit/pageClock.ts';
+
 /** Seconds without a message after which the worker counts as silent. It reports every second. */
 const SILENT_SECONDS = 5;
 
@@ -7,7 +9,7 @@ const SILENT_SECONDS = 5;
  */
 export class Silence {
   readonly #changed: (silent: boolean) => void;
-  #timer: ReturnType<typeof setInterval> | undefined;
+  #stopCounting: (() => void) | undefined;
   #seconds = 0;
 
   constructor(changed: (silent: boolean) => void) {
@@ -18,15 +20,15 @@ export class Silence {
   heard(): void {
     if (this.#seconds >= SILENT_SECONDS) this.#changed(false);
     this.#seconds = 0;
-    this.#timer ??= setInterval(() => {
+    this.#stopCounting ??= pageClock.every(1000, () => {
       if (++this.#seconds === SILENT_SECONDS) this.#changed(true);
-    }, 1000);
+    });
   }
 
   /** Stops counting until the next message. */
   stop(): void {
     this.heard();
-    clearInterval(this.#timer);
-    this.#timer = undefined;
+    this.#stopCounting?.();
+    this.#stopCounting = undefined;
   }
 }

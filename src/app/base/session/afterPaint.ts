@@ -1,3 +1,5 @@
+import { pageClock } from '../kit/pageClock.ts';
+
 /** Timeout for a page that does not paint (a hidden tab, an off-screen frame), ms. */
 const UNSEEN_MS = 1000;
 
@@ -7,14 +9,14 @@ export function afterPaint(f: () => void): () => void {
   const once = (): void => {
     if (done) return;
     done = true;
-    window.clearTimeout(unseen);
+    cancelUnseen();
     f();
   };
-  const unseen = window.setTimeout(once, document.hidden ? 0 : UNSEEN_MS);
+  const cancelUnseen = pageClock.after(document.hidden ? 0 : UNSEEN_MS, once);
   // The task after an animation frame comes after its paint.
-  requestAnimationFrame(() => window.setTimeout(once));
+  requestAnimationFrame(() => pageClock.after(0, once));
   return () => {
     done = true;
-    window.clearTimeout(unseen);
+    cancelUnseen();
   };
 }

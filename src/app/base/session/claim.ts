@@ -1,3 +1,5 @@
+import { pageClock } from '../kit/pageClock.ts';
+
 /** Time within which a closing page releases its visit, ms. A live page responds sooner. */
 const PATIENCE_MS = 2000;
 
@@ -41,9 +43,9 @@ export async function claimOwn(visit: string): Promise<boolean> {
   };
   channel?.addEventListener('message', answer);
   channel?.postMessage({ asks: visit });
-  const timer = window.setTimeout(() => another.abort(), PATIENCE_MS);
+  const cancel = pageClock.after(PATIENCE_MS, () => another.abort());
   const free = await hold(visit, { signal: another.signal });
-  window.clearTimeout(timer);
+  cancel();
   channel?.removeEventListener('message', answer);
   return free;
 }

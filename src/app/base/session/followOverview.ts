@@ -5,6 +5,7 @@ import { keyOfSelection } from '../stores/selectedKey.ts';
 import { refreshClock, useTime } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { useWanted, want } from '../stores/wanted.ts';
+import { repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
 
 /** Time between two overviews while the clock moves, ms. */
@@ -47,40 +48,26 @@ function write(o: Overview): void {
   refreshClock();
 }
 
-/**
- * Keeps the totals and the wanted rows of large clusters current, with one question in flight at a
- * time. Called once.
- */
+async function ask() {
+  const keys = Object.values(useWanted.getState());
+  const overview = readCluster().large && (await session.order({ ask: 'overview', keys }));
+  return { keys, overview };
+}
+
+/** Keeps the totals and the wanted rows of large clusters current. Called once. */
 export function followOverview(): void {
-  let pending = false;
-  let outdated = false;
-  let timer: number | undefined;
-  const refresh = async (): Promise<void> => {
-    outdated = pending;
-    if (pending || !readCluster().large) return;
-    pending = true;
-    const keys = Object.values(useWanted.getState());
-    const overview = await session.order({ ask: 'overview', keys }).catch(() => undefined);
-    // An answer to other keys could remove the row of a new selection.
-    const isComplete = Object.values(useWanted.getState()).every((key) => keys.includes(key));
-    if (overview && isComplete && readCluster().large) write(overview);
-    pending = false;
-    if (outdated) void refresh();
-  };
-  const refreshSoon = (): void => {
-    timer ??= window.setTimeout(() => {
-      timer = undefined;
-      void refresh();
-    }, APART_MS);
-  };
   const wantSelection = (): void => want('selection', keyOfSelection(useView.getState().selected));
   wantSelection();
+  const { refresh, refreshSoon } = repeatAsking(
+    ask,
+    ({ keys, overview }) => {
+      // An answer to other keys could remove the row of a new selection.
+      const isComplete = Object.values(useWanted.getState()).every((key) => keys.includes(key));
+      if (overview && isComplete && readCluster().large) write(overview);
+    },
+    { restMs: APART_MS, followsClock: true },
+  );
   useView.subscribe((now, was) => now.selected !== was.selected && wantSelection());
-  useWanted.subscribe(() => void refresh());
-  useTime.subscribe((now, was) => now.now !== was.now && refreshSoon());
-  useCluster.subscribe((now, was) => {
-    if (now.epoch !== was.epoch) void refresh();
-    else if (now.past !== was.past) refreshSoon();
-  });
-  void refresh();
+  useWanted.subscribe(refresh);
+  useCluster.subscribe((now, was) => now.past !== was.past && refreshSoon());
 }

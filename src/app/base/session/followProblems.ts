@@ -1,46 +1,35 @@
-import { useCluster } from '../stores/clusterStore.ts';
+import { reportFailure } from '../stores/failureStore.ts';
 import { useCausesHidden } from '../stores/lessonStore.ts';
 import { endExamination, setProblems, useExamination } from '../stores/problemStore.ts';
-import { useTime } from '../stores/timeStore.ts';
-import { followPuzzle } from './followPuzzle.ts';
+import { isSecret } from '../stores/puzzleStore.ts';
+import { takePuzzle } from './followPuzzle.ts';
+import { repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
 
 /** Time between two questions while the clock moves, ms. */
 const APART_MS = 500;
 
-async function examine(): Promise<void> {
-  await followPuzzle();
-  if (useCausesHidden.getState()) return;
+/** Reads the puzzle, and the problems unless causes are hidden. */
+async function examine() {
+  const puzzle = await session.order({ ask: 'puzzle' });
   const before = useExamination.getState();
+  if (isSecret(puzzle) || useCausesHidden.getState()) return { puzzle, before };
   const ask = before === 'requested' ? 'problems' : 'followedProblems';
-  const found = await session.order({ ask }).catch(() => undefined);
+  return { puzzle, before, found: await session.order({ ask }) };
+}
+
+function take({ puzzle, before, found }: Awaited<ReturnType<typeof examine>>): void {
+  takePuzzle(puzzle).catch(reportFailure);
   if (!found || useCausesHidden.getState() || useExamination.getState() !== before) return;
   endExamination(found);
 }
 
-/** Keeps `useProblems` current, with one question in flight at a time. Called once. */
+/** Keeps `useProblems` and the puzzle current. Called once. */
 export function followProblems(): void {
-  let pending = false;
-  let outdated = false;
-  let timer: number | undefined;
-  const refresh = async (): Promise<void> => {
-    if (useCausesHidden.getState()) setProblems([]);
-    outdated = pending;
-    if (pending) return;
-    pending = true;
-    await examine();
-    pending = false;
-    if (outdated) void refresh();
-  };
-  const refreshSoon = (): void => {
-    timer ??= window.setTimeout(() => {
-      timer = undefined;
-      void refresh();
-    }, APART_MS);
-  };
-  useCausesHidden.subscribe(() => void refresh());
-  useExamination.subscribe((state) => state === 'requested' && void refresh());
-  useTime.subscribe((now, was) => now.now !== was.now && refreshSoon());
-  useCluster.subscribe((now, was) => now.epoch !== was.epoch && void refresh());
-  void refresh();
+  const { refresh } = repeatAsking(examine, take, { restMs: APART_MS, followsClock: true });
+  useCausesHidden.subscribe((isHidden) => {
+    if (isHidden) setProblems([]);
+    refresh();
+  });
+  useExamination.subscribe((state) => state === 'requested' && refresh());
 }

@@ -3,8 +3,10 @@ import { isKeepOrder } from '../../../protocol/keeping.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { Order, Results } from '../../../protocol/orders.ts';
 import { reportUnloaded } from '../kit/fetchLate.ts';
+import { pageClock } from '../kit/pageClock.ts';
 import { setCrash, setSilent, setSurvived } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
+import { reportFailure } from '../stores/failureStore.ts';
 import { setNoRoom, showOpening, showProgress, usePlayback } from '../stores/playback.ts';
 import { haltClock } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
@@ -92,7 +94,7 @@ class Session {
 
   /** An action is under way: a request is open, or the next one may follow at once. */
   get calling(): boolean {
-    return this.#calls > 0 || performance.now() - this.#answeredAt <= PAUSE_MS;
+    return this.#calls > 0 || pageClock.now() - this.#answeredAt <= PAUSE_MS;
   }
 
   constructor() {
@@ -223,7 +225,7 @@ class Session {
       return await this.#ask<Reply>((id) => ({ type: 'call', id, ...request, hurry, continues }));
     } finally {
       this.#calls--;
-      this.#answeredAt = performance.now();
+      this.#answeredAt = pageClock.now();
     }
   }
 
@@ -282,8 +284,7 @@ class Session {
         if (m.id === this.#starting) this.#onStarted();
         return this.#settle(m.id, (w) => w.resolve(m.value));
       case 'failed':
-        if (m.id === this.#starting) showOpening(undefined);
-        return this.#settle(m.id, (w) => w.reject(new SessionError(m.code, m.message)));
+        return this.#failed(m.id, new SessionError(m.code, m.message));
       case 'stream':
         this.#now = m.at;
         this.#streams.get(m.id)?.(m.step);
@@ -315,6 +316,13 @@ class Session {
     this.#framedAt = f.now;
     director.receive(f, taken);
     for (const resolve of this.#onFrame.splice(0)) resolve();
+  }
+
+  /** An exception in the worker is reported here, so that no caller can drop it. */
+  #failed(id: number, error: SessionError): void {
+    if (id === this.#starting) showOpening(undefined);
+    if (error.code === 'InternalError') reportFailure(error);
+    this.#settle(id, (w) => w.reject(error));
   }
 
   #settle(id: number, f: (w: Waiting) => void): void {

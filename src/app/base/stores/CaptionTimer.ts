@@ -1,6 +1,6 @@
 import type { Hop } from '../story/Hop.ts';
-import type { Clock } from './Clock.ts';
-import { Timer } from './Clock.ts';
+import type { Clock } from '../kit/Timer.ts';
+import { Timer } from '../kit/Timer.ts';
 import { setReading } from './playback.ts';
 
 /** Measures the reading time of the caption. */

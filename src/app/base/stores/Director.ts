@@ -1,12 +1,13 @@
 import type { Frame } from '../../../protocol/messages.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
+import { pageClock } from '../kit/pageClock.ts';
 import type { Hop, Story } from '../story/Hop.ts';
 import { changesPicture, happened, ranAhead } from '../story/hopTimes.ts';
 import { longer, Stories } from '../story/Stories.ts';
 import { CaptionTimer } from './CaptionTimer.ts';
-import type { Clock } from './Clock.ts';
-import { Timer } from './Clock.ts';
+import type { Clock } from '../kit/Timer.ts';
+import { Timer } from '../kit/Timer.ts';
 import { mirror, readCluster } from './clusterStore.ts';
 import { HopStepper } from './HopStepper.ts';
 import { useReading } from './reading.ts';
@@ -485,10 +486,4 @@ export class Director {
 }
 
 /** The one director of the page. */
-export const director = new Director(
-  {
-    set: (f, ms) => window.setTimeout(f, ms),
-    clear: (timer) => window.clearTimeout(timer),
-  },
-  captionMs,
-);
+export const director = new Director(pageClock, captionMs);

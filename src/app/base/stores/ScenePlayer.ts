@@ -1,7 +1,8 @@
 import type { Story } from '../story/Hop.ts';
-import type { Clock } from './Clock.ts';
-import { Timer } from './Clock.ts';
+import type { Clock } from '../kit/Timer.ts';
+import { Timer } from '../kit/Timer.ts';
 import { readCluster, useCluster } from './clusterStore.ts';
+import { reportFailure } from './failureStore.ts';
 import { usePlayback } from './playback.ts';
 import { READING_SPEEDS, useReading } from './reading.ts';
 import type { CueOf, PinnedScene, Scene, SceneCue } from './Scene.ts';
@@ -234,7 +235,10 @@ export class ScenePlayer {
       then();
     };
     // Without its scene, a hop is shown like any other.
-    load().then(done, () => done());
+    load().then(done, (error: unknown) => {
+      reportFailure(error);
+      done();
+    });
   }
 
   #begin(story: Story | undefined, beat: number): void {

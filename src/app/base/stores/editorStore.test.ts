@@ -16,7 +16,7 @@ beforeEach(() => {
     getItem: (key: string) => saved.get(key) ?? null,
     setItem: (key: string, text: string) => saved.set(key, text),
   };
-  vi.stubGlobal('window', { localStorage, setTimeout, clearTimeout });
+  vi.stubGlobal('window', { localStorage });
 });
 
 afterEach(() => {

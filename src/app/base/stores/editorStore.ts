@@ -1,4 +1,6 @@
 import { create } from 'zustand';
+import { Timer } from '../kit/Timer.ts';
+import { pageClock } from '../kit/pageClock.ts';
 import { storage } from '../kit/storage.ts';
 import NGINX from '../../../scenarios/firstPod.yaml?raw';
 import UBUNTU from '../../../scenarios/templates/ubuntu.yaml?raw';
@@ -110,12 +112,11 @@ export const useEditor = create<EditorState>(() => ({
   litTone: 'blue',
 }));
 
-let timer = 0;
+const timer = new Timer(pageClock);
 useEditor.subscribe((s, old) => {
   if (s.files === old.files && s.active === old.active) return;
   if (s.untouched && !isUntouched(s)) useEditor.setState({ untouched: false });
-  window.clearTimeout(timer);
-  timer = window.setTimeout(saveFiles, 300);
+  timer.set(saveFiles, 300);
 });
 
 /** The visit keeps its files itself; those in `localStorage` are what a new visit begins with. */

@@ -1,3 +1,4 @@
+import { pageClock } from '../kit/pageClock.ts';
 import { readTime, useTime } from './timeStore.ts';
 
 /** Bounds on the interval between calls at any clock speed, ms. */
@@ -12,13 +13,13 @@ const second = (): number => Math.floor(readTime().now / 1e6);
  * unsubscribe function.
  */
 export function onSeconds(write: () => void): () => void {
-  let last = performance.now();
+  let last = pageClock.now();
   let reported = second();
   return useTime.subscribe(({ running }) => {
-    const passed = performance.now() - last;
+    const passed = pageClock.now() - last;
     const due = second() === reported ? passed >= MOST_MS : passed >= LEAST_MS;
     if (running && !due) return;
-    last = performance.now();
+    last = pageClock.now();
     reported = second();
     write();
   });

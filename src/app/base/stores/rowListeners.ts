@@ -1,3 +1,5 @@
+import { pageClock } from '../kit/pageClock.ts';
+
 /** Returns false when it has caused no rendering. */
 type Listener = () => unknown;
 
@@ -55,7 +57,7 @@ class RowListeners {
       else n += LIGHT_WEIGHT;
     }
     if (this.#waiting.size > 0) {
-      setTimeout(() => this.#portion());
+      pageClock.after(0, () => this.#portion());
       return;
     }
     const settled = this.#settled;

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { pageClock } from '../kit/pageClock.ts';
 import { readTime } from './timeStore.ts';
 
 /** The real time between two reads of the clock. */
@@ -8,8 +9,7 @@ const POLL_MS = 400;
 export function useSampleTick(seconds = 5): number {
   const [tick, setTick] = useState(0);
   useEffect(() => {
-    const timer = setInterval(() => setTick(Math.floor(readTime().now / 1e6 / seconds)), POLL_MS);
-    return () => clearInterval(timer);
+    return pageClock.every(POLL_MS, () => setTick(Math.floor(readTime().now / 1e6 / seconds)));
   }, [seconds]);
   return tick;
 }

@@ -2,6 +2,7 @@ import { Power } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { loadElection } from '../../views/scenes/election/electionCue.ts';
 import { automation } from '../../base/session/automation.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
@@ -47,8 +48,7 @@ export function ElectionFigure() {
   const waitMs = beat > 0 && beat < beats.length - 1 ? shown!.ms : 0;
   useEffect(() => {
     if (waitMs === 0) return undefined;
-    const timer = setTimeout(() => setAt({ ...at, beat: at.beat + 1 }), waitMs);
-    return () => clearTimeout(timer);
+    return pageClock.after(waitMs, () => setAt({ ...at, beat: at.beat + 1 }));
   }, [at, waitMs]);
   const action = beat === 0 ? 'off' : waitMs > 0 ? 'next' : 'on';
   const control = (

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { repeatAsking } from '../../views/application/repeatAsking.ts';
+import { repeatAsking } from '../../base/session/repeatAsking.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { onSeconds } from '../../base/stores/onSeconds.ts';
 
@@ -8,19 +8,19 @@ export function useReading<T>(
   read: (last: T | undefined) => Promise<T>,
   on: boolean,
 ): T | undefined {
-  const [reading, setReading] = useState<{ value: T }>();
+  const [reading, setReading] = useState<T>();
   useEffect(() => {
     if (!on) return undefined;
     let last: T | undefined;
     const { refresh, stop } = repeatAsking(
-      async () => ({ value: await read(last) }),
+      () => read(last),
       (next) => {
-        last = next.value;
+        last = next;
         setReading(next);
       },
     );
     const stops = [stop, onSeconds(refresh), useCluster.subscribe(refresh)];
     return () => stops.forEach((end) => end());
   }, [read, on]);
-  return reading?.value;
+  return reading;
 }

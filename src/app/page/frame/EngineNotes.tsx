@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { session } from '../../base/session/session.ts';
 import { setCrash, setSurvived, useCluster } from '../../base/stores/clusterStore.ts';
+import { dismissFailure, useFailure } from '../../base/stores/failureStore.ts';
 import { useVisit } from '../../base/stores/visitStore.ts';
 import { restartCluster } from './startCluster.ts';
 
@@ -41,28 +42,37 @@ function SilentNote({ settings }: { readonly settings: Settings }) {
   );
 }
 
-function SurvivedNote() {
+interface ErrorNoteProps {
+  readonly kind: 'survived' | 'failed';
+  readonly error: string;
+  readonly onClose: () => void;
+}
+
+function ErrorNote({ kind, error, onClose }: ErrorNoteProps) {
   const { t } = useTranslation('faults');
-  const survived = useCluster((s) => s.survived);
-  if (survived === '') return null;
+  if (error === '') return null;
   return (
-    <output className="crash survived">
-      <p>{t('survived')}</p>
+    <output className="crash survived" data-id={`notice/${kind}`}>
+      <p>{t(kind)}</p>
       <details>
         <summary>{t('survivedWhat')}</summary>
-        <pre>{survived}</pre>
+        <pre>{error}</pre>
       </details>
-      <button type="button" onClick={() => setSurvived('')}>
+      <button type="button" onClick={onClose}>
         {t('close')}
       </button>
     </output>
   );
 }
 
-/** Faults of the simulation: it hangs, it has stopped, or it has survived one. */
+/** Faults of the simulation: it hangs, it has stopped, it has survived one, or a question has failed. */
 export function EngineNotes({ settings }: { readonly settings: Settings }) {
   const crashed = useCluster((s) => s.crash !== '');
   const silent = useCluster((s) => s.silent);
+  const survived = useCluster((s) => s.survived);
+  const failure = useFailure();
   if (silent) return <SilentNote settings={settings} />;
-  return crashed ? <CrashNote /> : <SurvivedNote />;
+  if (crashed) return <CrashNote />;
+  if (failure !== '') return <ErrorNote kind="failed" error={failure} onClose={dismissFailure} />;
+  return <ErrorNote kind="survived" error={survived} onClose={() => setSurvived('')} />;
 }

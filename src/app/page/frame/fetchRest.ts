@@ -1,3 +1,4 @@
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { whenIdle } from '../../base/kit/whenIdle.ts';
 import { session } from '../../base/session/session.ts';
 
@@ -59,7 +60,7 @@ export function fetchRest(): void {
   const jobs = [...parts.map((f) => () => fetchPart(f)), ...workers.map((f) => () => fillCache(f))];
   const next = (): void => {
     // A stylesheet restyles the whole page, which would delay input.
-    if (session.pictures.yielding) return void window.setTimeout(next, YIELD_MS);
+    if (session.pictures.yielding) return void pageClock.after(YIELD_MS, next);
     const job = jobs.shift();
     // The first failure ends it: the rest is fetched with its first use.
     if (job) whenIdle(() => void job().then((came) => void (came && next())), PATIENCE_MS);

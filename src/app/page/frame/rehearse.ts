@@ -1,4 +1,6 @@
 import { create } from 'zustand';
+import { pageClock } from '../../base/kit/pageClock.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
 import { applyActive } from '../../panels/editor/applying.ts';
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -28,7 +30,7 @@ function playbackWith(test: (p: Playback) => boolean): Promise<void> {
 export async function prepareStory(): Promise<void> {
   usePreparing.setState(true, true);
   director.pause();
-  await session.caughtUp().catch(() => undefined);
+  await session.caughtUp().catch(reportFailure);
   await rehearse(1);
   await playbackWith((p) => p.seeking === 0);
   usePreparing.setState(false, true);
@@ -50,8 +52,8 @@ export async function rehearse(n: number): Promise<void> {
   director.pause();
   if (!usePlayback.getState().story) return;
   for (let i = 0; i < STEPS_MAX && session.calling; i++) {
-    await session.order({ ask: 'step', n: 1, of: 'hop' }).catch(() => undefined);
-    await new Promise((resolve) => window.setTimeout(resolve, BETWEEN_MS));
+    await session.order({ ask: 'step', n: 1, of: 'hop' }).catch(reportFailure);
+    await new Promise<void>((resolve) => pageClock.after(BETWEEN_MS, resolve));
   }
   const hop = usePlayback.getState().story?.hops[n - 1];
   if (hop) director.rehearse(n, hop.at);

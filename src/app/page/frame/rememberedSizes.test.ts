@@ -7,7 +7,7 @@ it('writes once after dragging, keeps other sizes and drops values that are no n
   vi.useFakeTimers();
   const setItem = vi.fn<(key: string, text: string) => void>();
   const localStorage = { getItem: () => '{"dock":200,"other":"wide"}', setItem };
-  vi.stubGlobal('window', { localStorage, setTimeout, clearTimeout });
+  vi.stubGlobal('window', { localStorage });
   expect(rememberedSizes.read()).toEqual({ dock: 200 });
   rememberedSizes.write({ editor: 300, inspector: 250 });
   vi.advanceTimersByTime(200);

@@ -1,3 +1,5 @@
+import { Timer } from '../../base/kit/Timer.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { storage } from '../../base/kit/storage.ts';
 
 const KEY = 'kubarium.panels';
@@ -9,7 +11,7 @@ function read(): Sizes {
   return Object.fromEntries(kept.filter(([, v]) => typeof v === 'number'));
 }
 
-let timer = 0;
+const timer = new Timer(pageClock);
 let pending: Sizes = {};
 
 /** Sizes that the visitor gave the panels, in pixels, kept in the browser. */
@@ -18,8 +20,7 @@ export const rememberedSizes = {
   /** Written with a delay: dragging calls it with every move. */
   write(change: Sizes): void {
     pending = { ...pending, ...change };
-    window.clearTimeout(timer);
-    timer = window.setTimeout(() => {
+    timer.set(() => {
       storage.write(KEY, JSON.stringify({ ...read(), ...pending }));
       pending = {};
     }, 300);

@@ -3,6 +3,9 @@ import { Attempt } from '../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import { readLesson } from '../../../lessons/readLesson.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
+import type { Asking } from '../../base/session/repeatAsking.ts';
+import { repeatAsking } from '../../base/session/repeatAsking.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
 import { followLink } from '../../panels/keep/tab.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
@@ -39,14 +42,16 @@ import {
 import { addProgress } from './progress.ts';
 
 /** The pause between two checks is three times as long as a check took, within these bounds, ms. */
-const PAUSE_MS = { least: 250, most: 1500 };
+const restMs = (tookMs: number): number => Math.min(Math.max(250, 3 * tookMs), 1500);
 
 let current: Attempt | undefined;
+let checking: Asking | undefined;
 
 /** Clusters are started and left one after the other. */
 let switching: Promise<void> = Promise.resolve();
 
 function replaceAttempt(next: Attempt | undefined): void {
+  checking?.stop();
   current?.end();
   current = next;
   if (next) next.onEndless = (endless) => next === current && showEndless(endless);
@@ -93,18 +98,13 @@ async function refresh(attempt: Attempt): Promise<void> {
 
 /** Checks the task whenever the page shows another moment, until the attempt is replaced. */
 function watch(attempt: Attempt): void {
-  let checked = '';
-  const turn = async (): Promise<void> => {
-    if (attempt !== current) return;
-    const moment = `${readCluster().epoch} ${readTime().now}`;
-    const began = performance.now();
-    // A check fails only when the attempt has ended or the worker has crashed, which the page reports.
-    if (moment !== checked) await refresh(attempt).catch(() => undefined);
-    checked = moment;
-    const pause = Math.max(PAUSE_MS.least, 3 * (performance.now() - began));
-    window.setTimeout(() => void turn(), Math.min(pause, PAUSE_MS.most));
-  };
-  void turn();
+  if (attempt !== current) return;
+  checking?.stop();
+  checking = repeatAsking(
+    () => attempt.check(readTime().now),
+    (status) => show(attempt, status),
+    { restMs, followsClock: true },
+  );
 }
 
 /** Runs an action of the current attempt and shows its failure, unless the attempt has been replaced. */
@@ -250,7 +250,9 @@ export function fastForward(): Promise<void> {
   return act(async (attempt) => {
     setForwarding(true);
     // A seek or Undo meanwhile ends it.
-    await attempt.fastForward().catch(() => undefined);
+    await attempt.fastForward().catch((error: unknown) => {
+      if (attempt === current) reportFailure(error);
+    });
     await refresh(attempt);
     setForwarding(false);
   });

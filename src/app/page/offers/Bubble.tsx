@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { AFTER_APPLY } from '../../panels/editor/Outcome.tsx';
 import type { Box } from '../../base/graph/layout.ts';
 import './offers.css';
@@ -76,8 +77,7 @@ export function Bubble({ name, pods, onClose, children }: Props) {
       else place(bubble.current!, pods);
     };
     follow();
-    const timer = window.setInterval(follow, FOLLOW_MS);
-    return () => window.clearInterval(timer);
+    return pageClock.every(FOLLOW_MS, follow);
   }, [pods, slot]);
   return createPortal(
     <fieldset

@@ -1,3 +1,4 @@
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
@@ -25,7 +26,7 @@ class Guiding {
     // The page's keys decide whether Escape is meant for the scene or for a menu above it.
     const onKey = (e: KeyboardEvent): void => {
       if (e.key !== 'Escape' || !this.#isOpen) return;
-      window.setTimeout(() => this.#isOpen || this.end());
+      pageClock.after(0, () => this.#isOpen || this.end());
     };
     window.addEventListener('keydown', onKey, { capture: true, signal });
     const stops = [

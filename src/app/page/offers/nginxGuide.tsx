@@ -1,4 +1,5 @@
 import type { PodRow } from '../../../protocol/rows.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
 import { startFirstSteps } from '../lessons/startFirstSteps.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
@@ -84,7 +85,7 @@ class NginxGuide implements Guide {
     this.#left = this.#left.filter((o) => o !== offer);
     director.scenes.close();
     director.play();
-    this.#done = (await OFFERS[offer](pod).catch(() => false)) ? offer : 'failed';
+    this.#done = (await OFFERS[offer](pod).catch(reportFailure)) ? offer : 'failed';
     await quiet();
     this.busy = false;
   }

@@ -1,3 +1,4 @@
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
@@ -12,15 +13,15 @@ export function onQuiet(work: () => void, signal: AbortSignal): void {
     return `${story?.root} ${shown}`;
   };
   let before = '';
-  const timer = window.setInterval(() => {
+  const stop = pageClock.every(QUIET_MS, () => {
     const { playing, reading, travels, seeking } = usePlayback.getState();
     const moves = reading || travels || seeking !== 0 || director.scenes.holds;
     const isStill = playing && !moves && !useApplying.getState().pending;
     const now = isStill ? position() : '';
     if (now !== '' && now === before) work();
     before = now;
-  }, QUIET_MS);
-  signal.addEventListener('abort', () => window.clearInterval(timer));
+  });
+  signal.addEventListener('abort', stop);
 }
 
 /** Resolves when the story is quiet. */

@@ -5,6 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { KinLine } from '../../base/graph/kin.ts';
 import { kinOf } from '../../base/graph/kin.ts';
 import type { Layout } from '../../base/graph/layout.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
@@ -110,7 +111,7 @@ function useLines(l: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn
       );
     };
     // Rows move when other Pods come, go or change their height.
-    const timer = window.setInterval(update, FOLLOW_MS);
+    const stop = pageClock.every(FOLLOW_MS, update);
     const asked = requestAnimationFrame(() => {
       update();
       kin = lines.flatMap((x) => elementOf(root, x.to) ?? []);
@@ -118,7 +119,7 @@ function useLines(l: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn
     });
     return () => {
       cancelAnimationFrame(asked);
-      window.clearInterval(timer);
+      stop();
       for (const el of kin) el.classList.remove('kin');
     };
   }, [root, lines, l]);

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { litHop, usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -19,8 +20,7 @@ export function useFreshHop(): Hop | undefined {
   const key = `${lit} ${hop?.at}`;
   useEffect(() => {
     if (!ages) return;
-    const timer = window.setTimeout(() => setStale(key), LINGERS_MS);
-    return () => window.clearTimeout(timer);
+    return pageClock.after(LINGERS_MS, () => setStale(key));
   }, [ages, key]);
   return ages && stale === key ? undefined : hop;
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { PodSlot } from '../../base/graph/arrangePods.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 
 const NONE: readonly PodSlot[] = [];
@@ -18,8 +19,7 @@ export function useGone(slots: readonly PodSlot[]): readonly PodSlot[] {
   const { gone } = seen;
   useEffect(() => {
     if (gone.length === 0) return;
-    const timer = window.setTimeout(() => see((s) => ({ ...s, gone: NONE })), LEAVES_MS);
-    return () => window.clearTimeout(timer);
+    return pageClock.after(LEAVES_MS, () => see((s) => ({ ...s, gone: NONE })));
   }, [gone]);
   return gone;
 }

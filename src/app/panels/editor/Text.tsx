@@ -1,5 +1,6 @@
 import type { KeyboardEvent } from 'react';
 import { useRef } from 'react';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { activeFile, setAsVi, useEditor } from '../../base/stores/editorStore.ts';
 import { PlainText } from './PlainText.tsx';
 import { useMonaco } from './useMonaco.ts';
@@ -20,8 +21,8 @@ function dropInsertKey(e: KeyboardEvent): void {
 export function Text() {
   const file = useEditor(activeFile);
   const { Pane, from, load } = useMonaco();
-  const hover = useRef(0);
-  const leave = (): void => window.clearTimeout(hover.current);
+  const cancelLoad = useRef<() => void>(undefined);
+  const leave = (): void => cancelLoad.current?.();
   return (
     <div
       className="editor-text"
@@ -31,7 +32,7 @@ export function Text() {
         // The plain field is removed while it has the focus, which Monaco then gets.
         if (e.relatedTarget && !e.currentTarget.contains(e.relatedTarget)) setAsVi(false);
       }}
-      onPointerEnter={() => (hover.current = window.setTimeout(load, HOVER_MS))}
+      onPointerEnter={() => (cancelLoad.current = pageClock.after(HOVER_MS, load))}
       onPointerLeave={leave}
     >
       {Pane ? <Pane file={file} from={from} /> : <PlainText file={file} />}

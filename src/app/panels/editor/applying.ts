@@ -9,6 +9,7 @@ import {
   setVerdicts,
   useEditor,
 } from '../../base/stores/editorStore.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { ApplyProgress } from './applyManifest.ts';
 import { clearCommandNote } from './commandNote.ts';
@@ -56,7 +57,7 @@ async function dropUndone(): Promise<void> {
 }
 
 usePlayback.subscribe((now, was) => {
-  if (now.undone && !was.undone) dropUndone().catch(() => undefined);
+  if (now.undone && !was.undone) dropUndone().catch(reportFailure);
   // A seek cancels the open request, and further documents would begin a branch in the past.
   if (now.seeking !== 0 && was.seeking === 0 && useApplying.getState().pending) stopApplying();
 });

@@ -2,6 +2,7 @@ import { session } from '../../base/session/session.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import type { Verdict } from '../../base/stores/editorStore.ts';
 import { setText, setVerdicts, useEditor } from '../../base/stores/editorStore.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { markApplied } from './applying.ts';
 
@@ -37,7 +38,7 @@ async function takeBack(branch: number): Promise<void> {
 }
 
 usePlayback.subscribe(({ undone }, was) => {
-  if (undone && !was.undone) takeBack(undone.branch).catch(() => undefined);
+  if (undone && !was.undone) takeBack(undone.branch).catch(reportFailure);
 });
 
 useCluster.subscribe(({ past }, was) => {

@@ -3,12 +3,15 @@ import { expect, it, vi } from 'vitest';
 import { bootDriver } from '../../../library/bootDriver.ts';
 import { createShell } from '../../../library/createShell.ts';
 import { runLine } from '../../../terminal/runLine.ts';
+import { HandClock } from '../../../testing/HandClock.ts';
 import { cp949, savedForms } from '../../../testing/savedForms.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { activeFile, setText, useEditor } from '../../base/stores/editorStore.ts';
 import { EDITOR_FILES } from '../terminal/editorFiles.ts';
 import { openDropped } from './openDropped.ts';
 
-vi.stubGlobal('window', { setTimeout: () => 0, clearTimeout: () => undefined });
+vi.stubGlobal('window', {});
+pageClock.inject(new HandClock());
 
 const MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: 한}\n';
 const shell = createShell(bootDriver({ nodes: 1, controlPlanes: 1 }), EDITOR_FILES);

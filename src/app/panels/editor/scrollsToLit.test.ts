@@ -1,6 +1,9 @@
 import { expect, it, vi } from 'vitest';
+import { HandClock } from '../../../testing/HandClock.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 
-vi.stubGlobal('window', { setTimeout: () => 0, clearTimeout: () => undefined });
+vi.stubGlobal('window', {});
+pageClock.inject(new HandClock());
 const { useEditor } = await import('../../base/stores/editorStore.ts');
 const { scrollsToLit } = await import('./scrollsToLit.ts');
 

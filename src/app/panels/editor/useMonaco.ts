@@ -1,6 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { Timer } from '../../base/kit/Timer.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { whenIdle } from '../../base/kit/whenIdle.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { Handover } from './PlainText.tsx';
@@ -35,7 +37,7 @@ function betweenGestures(signal: AbortSignal): (work: () => void) => void {
   listen(ENDS, () => {
     busy = false;
     // The gesture's last input event, or the next syllable's first, follows in the same task.
-    window.setTimeout(run);
+    pageClock.after(0, run);
   });
   return (work) => {
     waiting = work;
@@ -45,16 +47,15 @@ function betweenGestures(signal: AbortSignal): (work: () => void) => void {
 
 /** Calls `work` once the page has been idle for long. Returns a cancel function. */
 function whenLongIdle(work: () => void): () => void {
-  let timer = 0;
+  const timer = new Timer(pageClock);
   const restart = (): void => {
-    window.clearTimeout(timer);
-    timer = window.setTimeout(() => whenIdle(work, IDLE_MS), IDLE_MS);
+    timer.set(() => whenIdle(work, IDLE_MS), IDLE_MS);
   };
   restart();
   const stop = usePlayback.subscribe(restart);
   return () => {
     stop();
-    window.clearTimeout(timer);
+    timer.clear();
   };
 }
 

@@ -1,3 +1,5 @@
+import { Timer } from '../../base/kit/Timer.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { reportStorage, storageProblemOf } from '../../base/kit/storage.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
@@ -16,9 +18,9 @@ const PAUSE_MS = 300;
 export function savePage(store: PageStore, id: string, touchedBefore: boolean): void {
   let touched = touchedBefore;
   let files: FilesRow | undefined;
-  let timer = 0;
+  const timer = new Timer(pageClock);
   const save = async (): Promise<void> => {
-    window.clearTimeout(timer);
+    timer.clear();
     const row: VisitRow = {
       id,
       at: Date.now(),
@@ -35,8 +37,7 @@ export function savePage(store: PageStore, id: string, touchedBefore: boolean): 
     });
   };
   const soon = (): void => {
-    window.clearTimeout(timer);
-    timer = window.setTimeout(() => void save(), PAUSE_MS);
+    timer.set(() => void save(), PAUSE_MS);
   };
   filesAreKept();
   useEditor.subscribe((s, old) => {

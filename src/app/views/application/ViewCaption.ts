@@ -1,3 +1,4 @@
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { PinnedScene, Scene } from '../../base/stores/Scene.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -43,7 +44,7 @@ export class ViewCaption {
     if (scene.kind === 'load' || scene.kind === 'rollout')
       return this.#outranks.includes(scene.kind);
     const hasEnded = beat === scene.beats.length - 1 && !director.scenes.chosen;
-    const at = performance.now();
+    const at = pageClock.now();
     if (!hasEnded || !readTime().running || this.#other?.scene !== scene)
       this.#other = { scene, at };
     return at - this.#other.at >= LAST_BEAT_MS;

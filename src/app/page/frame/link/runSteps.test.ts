@@ -1,12 +1,15 @@
 import { expect, it, vi } from 'vitest';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { HandClock } from '../../../../testing/HandClock.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useLink } from '../../../base/link/linkStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
 import { runSteps } from './runSteps.ts';
 
 // The editor stores its files after a delay.
-vi.stubGlobal('window', { setTimeout: () => 0, clearTimeout: () => undefined });
+vi.stubGlobal('window', {});
+pageClock.inject(new HandClock());
 
 const world = new LessonWorld();
 await world.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true });

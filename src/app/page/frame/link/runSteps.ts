@@ -1,4 +1,5 @@
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { appliedOf } from '../../../panels/editor/applyManifest.ts';
 import type { LinkStep } from '../../../base/link/address.ts';
 import type { LinkProblem } from '../../../base/link/linkStore.ts';
@@ -49,15 +50,13 @@ async function command(line: string, signal: AbortSignal): Promise<readonly Fail
   const interrupt = new AbortController();
   // `session.now` is 0 until the first frame.
   const untilUs = (await session.order({ ask: 'now' })) * 1000 + COMMAND_MAX_US;
-  const untilMs = performance.now() + COMMAND_MAX_MS;
-  const timer = setInterval(() => {
-    if (!signal.aborted && session.now < untilUs && performance.now() < untilMs) return;
+  const untilMs = pageClock.now() + COMMAND_MAX_MS;
+  const stopWatching = pageClock.every(50, () => {
+    if (!signal.aborted && session.now < untilUs && pageClock.now() < untilMs) return;
     interrupt.abort();
     session.pause();
-  }, 50);
-  const { exitCode, stderr } = await runInTerminal(line, interrupt.signal).finally(() =>
-    clearInterval(timer),
-  );
+  });
+  const { exitCode, stderr } = await runInTerminal(line, interrupt.signal).finally(stopWatching);
   if (interrupt.signal.aborted) return [{ reason: 'endless' }];
   return exitCode === 0 ? [] : [{ reason: 'exit', detail: String(exitCode), output: stderr }];
 }

@@ -1,6 +1,8 @@
 import type { RefObject } from 'react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Timer } from '../../../base/kit/Timer.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { openWindow, SecondWindow } from '../../../base/kit/SecondWindow.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
@@ -61,18 +63,17 @@ function useSwitches() {
 function usePointing(): boolean {
   const [pointing, setPointing] = useState(false);
   useEffect(() => {
-    let timer = 0;
+    const timer = new Timer(pageClock);
     const moved = (): void => {
       setPointing(true);
-      window.clearTimeout(timer);
-      timer = window.setTimeout(() => setPointing(false), TOOLS_MS);
+      timer.set(() => setPointing(false), TOOLS_MS);
     };
     const listening = new AbortController();
     for (const type of ['pointermove', 'pointerdown'])
       window.addEventListener(type, moved, { signal: listening.signal });
     return () => {
       listening.abort();
-      window.clearTimeout(timer);
+      timer.clear();
     };
   }, []);
   return pointing;

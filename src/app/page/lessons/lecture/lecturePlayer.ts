@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { outlineOf } from '../../../../lessons/lecture/outline.ts';
 import { queryParameters, STEP_NAMES } from '../../../base/link/address.ts';
+import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { followLink } from '../../../panels/keep/tab.ts';
 import { choosePace } from '../../../base/session/choosePace.ts';
 import { director } from '../../../base/stores/Director.ts';
@@ -44,7 +45,7 @@ let branching: Promise<unknown> | undefined;
 let lent: { readonly id: number; readonly text: string } | undefined;
 
 function inTurn(work: () => Promise<unknown>): Promise<unknown> {
-  return (switching = switching.then(work).catch(() => undefined));
+  return (switching = switching.then(work).catch(reportFailure));
 }
 
 /** Returns the page's address with a lecture and its step, or with none. */
@@ -163,7 +164,7 @@ export async function goLive(): Promise<void> {
   setLectureMode('live');
   if (error !== '') return;
   // Without a branch, the clock would repeat the rest of the chapter.
-  branching = seekTo(at, current.abort.signal, true).catch(() => undefined);
+  branching = seekTo(at, current.abort.signal, true).catch(reportFailure);
   await branching;
   if (walk !== current?.walk || useLectureMode.getState() !== 'live') return;
   choosePace('story');

@@ -2,6 +2,7 @@ import { Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamResult } from '../../../../lessons/Progress.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { finishExam, openExamTask, secondsLeft } from '../exam.ts';
 
 /** The exam's clock, which ends it at zero, and a button for each task. */
@@ -9,8 +10,7 @@ export function ExamHead({ exam, lesson }: { exam: ExamResult; lesson: string })
   const { t } = useTranslation('lessons');
   const [left, setLeft] = useState(() => secondsLeft(exam));
   useEffect(() => {
-    const timer = window.setInterval(() => setLeft(secondsLeft(exam)), 500);
-    return () => window.clearInterval(timer);
+    return pageClock.every(500, () => setLeft(secondsLeft(exam)));
   }, [exam]);
   useEffect(() => {
     if (left === 0) void finishExam();

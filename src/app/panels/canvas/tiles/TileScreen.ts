@@ -1,4 +1,6 @@
 import type { Layout } from '../../../base/graph/layout.ts';
+import { Timer } from '../../../base/kit/Timer.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { allColours } from '../../../base/kit/paintMark.ts';
 import type { Drawing } from '../drawOn.ts';
 import { drawOn } from '../drawOn.ts';
@@ -23,7 +25,7 @@ export class TileScreen {
   readonly #drawing: Drawing;
   readonly #changed = new Set<string>();
   #worker: Worker | undefined;
-  #timer = 0;
+  readonly #timer = new Timer(pageClock);
   /** Number of the last sheet sent to the worker; 0 when that sheet is for another view. */
   #sheet = 0;
   #count = 0;
@@ -37,14 +39,13 @@ export class TileScreen {
       this.#sheet = 0;
       this.#stamper.begin(g, this.#all());
       this.#show(near, far);
-      window.clearTimeout(this.#timer);
-      this.#timer = window.setTimeout(() => this.#rest(), REST_MS);
+      this.#timer.set(() => this.#rest(), REST_MS);
       return false;
     });
   }
 
   end(): void {
-    window.clearTimeout(this.#timer);
+    this.#timer.clear();
     this.#drawing.end();
     this.#worker?.terminate();
   }

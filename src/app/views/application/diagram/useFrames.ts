@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useReducer, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../../protocol/application.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
@@ -28,8 +29,8 @@ export function useHeld<T>(value: T, held: boolean): T {
 
 /** Returns the slots of all Pods. Gaps stay open while `held`. */
 function useSlots(facts: Application, held: boolean): Setting['slots'] {
-  const [slots] = useState(() => new Slots(() => performance.now()));
-  const [closed, close] = useReducer(() => performance.now(), 0);
+  const [slots] = useState(() => new Slots(() => pageClock.now()));
+  const [closed, close] = useReducer(() => pageClock.now(), 0);
   const read = useMemo((): Setting['slots'] => {
     slots.update(facts.namespaces.flatMap((ns) => ns.workloads));
     slots.closeGaps(closed);
@@ -38,8 +39,7 @@ function useSlots(facts: Application, held: boolean): Setting['slots'] {
   const { due } = slots;
   useEffect(() => {
     if (held || due === Infinity) return;
-    const timer = setTimeout(close, due - performance.now() + 10);
-    return () => clearTimeout(timer);
+    return pageClock.after(due - pageClock.now() + 10, close);
   }, [due, held]);
   return read;
 }

@@ -1,4 +1,6 @@
 import type { LoadAnswer } from '../../../../protocol/stream.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { fileWith, lightField } from '../../../panels/editor/showField.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -7,7 +9,6 @@ import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../applicationStore.ts';
-import { repeatAsking } from '../repeatAsking.ts';
 import { ViewCaption } from '../ViewCaption.ts';
 import type { Flow } from './flows.ts';
 import { flowsOf, sharesOf } from './flows.ts';
@@ -73,7 +74,7 @@ class LoadCaptions {
     const [key, text] = [`${beat.caption} ${beat.params['count']}`, JSON.stringify(beat)];
     const isNews = key !== this.#last.key;
     const waitMs = !readTime().running ? 0 : isNews ? CAPTION_MIN_MS : CAPTION_MS;
-    const at = performance.now();
+    const at = pageClock.now();
     const isDue = text !== this.#last.text && at - this.#last.at >= waitMs;
     if (this.#caption.isShown && !isDue) return;
     const link = rescale &&

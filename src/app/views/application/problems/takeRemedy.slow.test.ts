@@ -5,10 +5,13 @@ import type { Finding } from '../../../../protocol/problems.ts';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
 import type { BrokenApp } from '../../../../testing/BrokenApp.ts';
 import { BROKEN_APPS } from '../../../../testing/brokenApps.ts';
+import { HandClock } from '../../../../testing/HandClock.ts';
 import { edited, HEALTHY_APP } from '../../../../testing/smallApp.ts';
 import { Host } from '../../../../worker/Host.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 
-vi.stubGlobal('window', { setTimeout: () => 0, clearTimeout: () => undefined });
+vi.stubGlobal('window', {});
+pageClock.inject(new HandClock());
 const { useCommandNote } = await import('../../../panels/editor/commandNote.ts');
 const { automation } = await import('../../../base/session/automation.ts');
 const { session } = await import('../../../base/session/session.ts');

@@ -1,8 +1,9 @@
 import type { TraceMark } from '../../../../protocol/journey.ts';
+import type { Answers } from '../../../../protocol/questions.ts';
+import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
-import { readTime } from '../../../base/stores/timeStore.ts';
 import { player } from './JourneyPlayer.ts';
 import { useRequest } from './requestStore.ts';
 
@@ -11,12 +12,17 @@ const READ_MS = 400;
 
 const START: TraceMark = { since: 0, after: 0 };
 
+interface Reading {
+  readonly mark: TraceMark;
+  /** The root of a request to draw, or 0, and its journey if it was sent. */
+  readonly root: number;
+  readonly journey: Answers['journey'] | undefined;
+}
+
 /** Draws the requests that the user types into the terminal. */
 class TerminalRequests {
   #mark = START;
   #epoch = readCluster().epoch;
-  #now = -1;
-  #isReading = false;
   /** The root of a request whose client still waits, or 0. */
   #open = 0;
   /** Requests before this root are old. */
@@ -25,42 +31,42 @@ class TerminalRequests {
   /** Starts to read; of earlier requests, only that of the present story is drawn. Returns how to end. */
   follow(): () => void {
     this.#from = usePlayback.getState().story?.root ?? 0;
-    const timer = window.setInterval(() => readTime().now !== this.#now && this.#tick(), READ_MS);
-    // The story's first packet must not wait for the timer, or it would get a caption.
-    const stop = usePlayback.subscribe(({ story }, was) => {
-      if (story !== was.story && story?.hops.at(-1)?.code.startsWith('packet')) this.#tick();
-    });
-    this.#tick();
-    return () => {
-      window.clearInterval(timer);
-      stop();
-    };
+    const { refresh, refreshSoon, stop } = repeatAsking(
+      () => this.#read(),
+      (reading) => reading && this.#take(reading),
+      { restMs: READ_MS, followsClock: true },
+    );
+    const stops = [
+      stop,
+      // The story's first packet must not wait for the rest, or it would get a caption.
+      usePlayback.subscribe(({ story }, was) => {
+        if (story !== was.story && story?.hops.at(-1)?.code.startsWith('packet')) refresh();
+      }),
+      useRequest.subscribe(({ sending }, was) => was.sending && !sending && refreshSoon()),
+    ];
+    return () => stops.forEach((end) => end());
   }
 
-  #tick(): void {
-    if (this.#isReading || useRequest.getState().sending || usePlayback.getState().seeking) return;
-    this.#isReading = true;
-    this.#now = readTime().now;
-    // A reading fails when the cluster is replaced, and the next one is of the new cluster.
-    void this.#read()
-      .catch(() => undefined)
-      .then(() => (this.#isReading = false));
+  async #read(): Promise<Reading | undefined> {
+    if (useRequest.getState().sending) return undefined;
+    const hasJumped = readCluster().epoch !== this.#epoch;
+    const typed = await session.order({ ask: 'typedRequest', ...(hasJumped ? START : this.#mark) });
+    const isNew = typed.root >= this.#from && typed.root > player.root;
+    const open = isNew ? typed.root : this.#open;
+    const root = hasJumped || open < player.root ? 0 : open;
+    const journey = root > 0 ? await session.order({ ask: 'journey', root }) : undefined;
+    return { mark: typed.mark, root, journey };
   }
 
-  async #read(): Promise<void> {
+  #take({ mark, root, journey }: Reading): void {
     const { epoch } = readCluster();
-    const hasJumped = epoch !== this.#epoch;
-    if (hasJumped) [this.#epoch, this.#mark, this.#open, this.#from] = [epoch, START, 0, 0];
-    const { root, mark } = await session.order({ ask: 'typedRequest', ...this.#mark });
-    this.#mark = mark;
-    if (!hasJumped && root >= this.#from && root > player.root) this.#open = root;
-    if (this.#open < player.root) this.#open = 0;
-    if (this.#open > 0) await this.#draw(this.#open);
+    if (epoch !== this.#epoch) this.#from = 0;
+    [this.#epoch, this.#mark, this.#open] = [epoch, mark, root];
+    if (root > 0) this.#draw(root, journey);
   }
 
   /** A request that was dropped is drawn at once, although its client still waits. */
-  async #draw(root: number): Promise<void> {
-    const journey = await session.order({ ask: 'journey', root });
+  #draw(root: number, journey: Reading['journey']): void {
     const { journey: shown, sending, tried } = useRequest.getState();
     const waits = journey?.outcome === 'pending';
     if (!waits) this.#open = 0;

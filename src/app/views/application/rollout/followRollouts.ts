@@ -1,5 +1,8 @@
 import type { FieldPath } from '../../../../protocol/problems.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { repeatAsking } from '../../../base/session/repeatAsking.ts';
+import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { fileWith, lightFields } from '../../../panels/editor/showField.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
@@ -9,7 +12,6 @@ import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../applicationStore.ts';
 import { useLoad } from '../load/loadStore.ts';
-import { repeatAsking } from '../repeatAsking.ts';
 import { ViewCaption } from '../ViewCaption.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
 import { idOf, isStuck, leadingRollout, showRollouts, useRollouts } from './rolloutStore.ts';
@@ -100,9 +102,9 @@ class Following {
   /** What had ended before the view was opened gets no real time. */
   #stays(r: Rollout, isFirst: boolean): boolean {
     if (r.endedAt === 0) return true;
-    const seenAt = this.#endedAt.get(idOf(r)) ?? (isFirst ? -Infinity : performance.now());
+    const seenAt = this.#endedAt.get(idOf(r)) ?? (isFirst ? -Infinity : pageClock.now());
     this.#endedAt.set(idOf(r), seenAt);
-    return readTime().now - r.endedAt < STAYS_US || performance.now() - seenAt < STAYS_MS;
+    return readTime().now - r.endedAt < STAYS_US || pageClock.now() - seenAt < STAYS_MS;
   }
 
   #say(r: Rollout | undefined): void {
@@ -110,7 +112,7 @@ class Following {
     if (r.endedAt === 0 && this.#lit !== idOf(r)) lightLines(r);
     this.#lit = idOf(r);
     const beat = rolloutBeat(r, r.endedAt === 0 && isStuck(useProblems.getState(), r.key));
-    const [text, at] = [JSON.stringify(beat), performance.now()];
+    const [text, at] = [JSON.stringify(beat), pageClock.now()];
     const { now, running } = readTime();
     if (text === this.#said.text) {
       const ms = running ? at - this.#said.at : (now - this.#said.now) / 1000;
@@ -118,7 +120,7 @@ class Following {
       return;
     }
     const holdsClock = r.endedAt === 0 && useLoad.getState().flows.length === 0;
-    const onNext = (): void => void stepToNextColumn(r).catch(() => undefined);
+    const onNext = (): void => void stepToNextColumn(r).catch(reportFailure);
     if (this.#caption.show({ kind: 'rollout', beats: [beat], onNext, holdsClock }))
       this.#said = { text, at, now };
   }

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { WhyAnswer } from '../../../../protocol/answers.ts';
 import type { Walk, WalkRow } from '../../../base/graph/walk.ts';
 import { walkOf } from '../../../base/graph/walk.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { showWhyAs, showWhyRow, useWhy } from '../../../base/stores/whyStore.ts';
 
 /** How long a row stays while the walk plays by itself. */
@@ -26,8 +27,7 @@ function usePlaying(walk: Walk): readonly [boolean, (on: boolean) => void] {
   const last = row >= walk.rows.length - 1;
   useEffect(() => {
     if (!on || last) return undefined;
-    const timer = window.setTimeout(() => go(walk, row + 1), ROW_MS);
-    return () => window.clearTimeout(timer);
+    return pageClock.after(ROW_MS, () => go(walk, row + 1));
   }, [on, last, row, walk]);
   return [on && !last, play];
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 
 /**
  * Counts from 0 to `last` after mounting, one step every `stepMs`. CSS transitions fill the time
@@ -10,8 +11,7 @@ export function useSteps(last: number, stepMs: number): number {
   );
   useEffect(() => {
     if (step >= last) return;
-    const timer = window.setTimeout(() => setStep(step + 1), stepMs);
-    return () => window.clearTimeout(timer);
+    return pageClock.after(stepMs, () => setStep(step + 1));
   }, [step, last, stepMs]);
   return step;
 }

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { director } from '../../../base/stores/Director.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { useCaptionLink } from '../captionLink.ts';
@@ -33,10 +34,7 @@ export function useVerdict(all: readonly Runner[], services: number, running: bo
     [key, services, shown, times],
   );
   const [settled, settle] = useState(verdict);
-  useEffect(() => {
-    const timer = window.setTimeout(() => settle(verdict), SETTLE_MS);
-    return () => window.clearTimeout(timer);
-  }, [verdict]);
+  useEffect(() => pageClock.after(SETTLE_MS, () => settle(verdict)), [verdict]);
   return running ? STARTED : settled;
 }
 

@@ -1,4 +1,6 @@
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import { Timer } from '../../../base/kit/Timer.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { director } from '../../../base/stores/Director.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
@@ -38,7 +40,7 @@ export class RequestPlayer {
   #series = '';
   /** Requests that wait for their turn in a quick run. */
   #waiting: RequestPath[] = [];
-  #timer = 0;
+  readonly #timer = new Timer(pageClock);
 
   /** `onNext` handles a press after the last beat. */
   constructor(onNext: () => void) {
@@ -111,12 +113,12 @@ export class RequestPlayer {
     if (!request) return this.#say([end]);
     this.count(request);
     drawQuickRequest(request);
-    this.#timer = window.setTimeout(() => this.#next(end), QUICK_MS);
+    this.#timer.set(() => this.#next(end), QUICK_MS);
   }
 
   /** The requests of a run were all sent, so those that were not shown yet still count. */
   #endRun(): void {
-    window.clearTimeout(this.#timer);
+    this.#timer.clear();
     for (const request of this.#waiting.splice(0)) this.count(request);
   }
 

@@ -1,9 +1,10 @@
 import type { ClusterProxyMode, IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { Choice } from '../../../../protocol/parties.ts';
-import { session, SessionError } from '../../../base/session/session.ts';
+import { session } from '../../../base/session/session.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { director } from '../../../base/stores/Director.ts';
+import { reportFailure, wasLeft } from '../../../base/stores/failureStore.ts';
 import { offeredModes } from '../../../base/stores/proxyModes.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
@@ -37,14 +38,21 @@ export const player = new RequestPlayer(() => void next());
 
 let queue = Promise.resolve(true);
 
-/** Reads the parties and their picture from the cluster. */
-export async function refresh(): Promise<void> {
+/** The parties of the view, and the setting that the picture draws. */
+export type Picture = Pick<ReturnType<typeof useTraffic.getState>, 'parties' | 'setting'>;
+
+export async function readPicture(): Promise<Picture> {
   const parties = await experiment.parties();
-  const setting = await experiment.setting(parties);
+  return { parties, setting: await experiment.setting(parties) };
+}
+
+export function showPicture({ parties, setting }: Picture): void {
   const old = useTraffic.getState();
   if (!equalJson(parties, old.parties) || !equalJson(setting, old.setting))
     setParties(parties, setting);
 }
+
+const refresh = (): Promise<void> => readPicture().then(showPicture);
 
 /** Shows the picture without a request, and says what can be done. */
 export function rest(): void {
@@ -58,8 +66,7 @@ export function rest(): void {
 }
 
 function explain(error: unknown): void {
-  // The user went to another moment or cluster.
-  if (error instanceof SessionError && error.code === 'Left') return rest();
+  if (wasLeft(error)) return rest();
   const reason = error instanceof Obstacle ? error.reason : 'refused';
   const message = error instanceof Error ? error.message : String(error);
   player.say(note(`obstacle.${reason}`, 'failed', { message }));
@@ -74,7 +81,7 @@ function act(doing: string | undefined, action: () => Promise<void>): Promise<bo
       await action();
       return true;
     } catch (error) {
-      await refresh().catch(() => undefined);
+      await refresh().catch(reportFailure);
       explain(error);
       return false;
     } finally {

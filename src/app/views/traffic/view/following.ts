@@ -1,44 +1,61 @@
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
+import type { Asking } from '../../../base/session/repeatAsking.ts';
+import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { director } from '../../../base/stores/Director.ts';
-import { usePlayback } from '../../../base/stores/playback.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
-import { readTime } from '../../../base/stores/timeStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { setCaptionLink } from '../captionLink.ts';
-import { endCase, experiment, player, refresh, rest } from './actions.ts';
+import type { Picture } from './actions.ts';
+import { endCase, experiment, player, readPicture, rest, showPicture } from './actions.ts';
+import type { WantedRequest } from './Experiment.ts';
 import { seriesOf } from './RequestPlayer.ts';
 import { drawLaterPacket, forgetRequest, useTraffic } from './trafficStore.ts';
 
 /** Time between two readings of a cluster whose clock runs, ms. */
 const READ_MS = 400;
 
+interface Reading {
+  /** The root of the newest command that sent packets. */
+  readonly root: number;
+  readonly wanted?: WantedRequest;
+  readonly requests: readonly RequestPath[];
+}
+
 /** Keeps the open view up to date with changes and requests that come from elsewhere. */
 class Following {
-  readonly #timer = window.setInterval(() => void this.#tick(), READ_MS);
-  #isReading = false;
-  #hasEnded = false;
-  /** The moment that was read last, and the series of its picture. */
-  #now = -1;
+  readonly #stops: readonly (() => void)[];
+  /** The picture is read after the requests, which choose its parties. */
+  #picture: Asking | undefined;
   #epoch = readCluster().epoch;
+  /** The series of the picture, and whether requests were drawn since it was read. */
   #series = '';
+  #drewRequests = false;
   /** The outcomes of the requests from elsewhere that were drawn, by id. */
   #drawn = new Map<string, RequestPath['outcome']>();
 
   constructor() {
-    if (useTraffic.getState().busy === 0) this.#forget();
-    void this.#tick();
+    if (this.#mayDraw) this.#forget();
+    const { refreshSoon, stop } = repeatAsking(
+      () => this.#readRequests(),
+      (reading) => reading && this.#mayDraw && this.#takeRequests(reading),
+      { restMs: READ_MS, followsClock: true },
+    );
+    this.#stops = [
+      stop,
+      useTraffic.subscribe(({ busy }, was) => busy === 0 && was.busy > 0 && refreshSoon()),
+    ];
   }
 
   end(): void {
-    this.#hasEnded = true;
-    window.clearInterval(this.#timer);
+    for (const stop of this.#stops) stop();
+    this.#picture?.stop();
   }
 
   get #mayDraw(): boolean {
-    return !this.#hasEnded && useTraffic.getState().busy === 0;
+    return useTraffic.getState().busy === 0;
   }
 
   #forget(): void {
@@ -48,57 +65,54 @@ class Following {
     forgetRequest();
   }
 
-  async #tick(): Promise<void> {
-    const { now } = readTime();
-    const { epoch } = readCluster();
-    const isSame = now === this.#now && epoch === this.#epoch;
-    if (isSame || this.#isReading || !this.#mayDraw || usePlayback.getState().seeking) return;
-    if (epoch !== this.#epoch) this.#forget();
-    [this.#now, this.#epoch] = [now, epoch];
-    this.#isReading = true;
-    // A reading fails when the cluster is replaced, and the next one is of the new cluster.
-    await this.#read().catch(() => undefined);
-    this.#isReading = false;
+  /** Reads the requests of the newest command that sent packets, unless the view sent a later one. */
+  async #readRequests(): Promise<Reading | undefined> {
+    if (!this.#mayDraw) return undefined;
+    const [row] = await session.order({ ask: 'trace', kinds: ['packet', 'lost'], limit: 1 });
+    const root = row?.root ?? 0;
+    const { wanted } = experiment;
+    if (wanted)
+      return { root, wanted, requests: await session.order({ ask: 'requestPaths', ...wanted }) };
+    const isForeign = root > (readCluster().epoch === this.#epoch ? experiment.lastRoot : 0);
+    return { root, requests: isForeign ? await session.order({ ask: 'requestPaths', root }) : [] };
   }
 
-  async #read(): Promise<void> {
+  #takeRequests({ root, wanted, requests }: Reading): void {
+    const { epoch } = readCluster();
+    if (epoch !== this.#epoch) this.#forget();
+    this.#epoch = epoch;
+    if (wanted) {
+      experiment.wanted = undefined;
+      experiment.lastRoot = root;
+      this.#draw(requests.slice(-1));
+    } else if (requests.length > 0) {
+      this.#draw(requests.filter((r) => this.#drawn.get(r.id) !== r.outcome));
+      this.#drawn = new Map(requests.map((r) => [r.id, r.outcome]));
+    }
+    this.#picture?.refresh();
+    this.#picture ??= repeatAsking(readPicture, (p) => this.#mayDraw && this.#takePicture(p));
+  }
+
+  #takePicture(picture: Picture): void {
     const before = useTraffic.getState().parties;
-    const requests = await this.#foreignRequests();
-    if (!this.#mayDraw) return;
-    this.#draw(requests);
-    await refresh();
-    if (!this.#mayDraw) return;
+    const drewRequests = this.#drewRequests;
+    this.#drewRequests = false;
+    showPicture(picture);
     const { parties, setting, request } = useTraffic.getState();
     const series = setting ? seriesOf(setting) : '';
     const changed = series !== this.#series || parties?.client !== before?.client;
     this.#series = series;
     const isCurrent =
-      request &&
-      (requests.length > 0 || request.setting.leftover || seriesOf(request.setting) === series);
+      request && (drewRequests || request.setting.leftover || seriesOf(request.setting) === series);
     if (isCurrent || (!changed && (request || player.explainsFailure))) return;
     player.startSeries(setting);
     rest();
   }
 
-  /** Returns the requests of the newest command that sent packets, unless the view sent a later one. */
-  async #foreignRequests(): Promise<readonly RequestPath[]> {
-    const [row] = await session.order({ ask: 'trace', kinds: ['packet', 'lost'], limit: 1 });
-    const { wanted } = experiment;
-    if (wanted) {
-      experiment.wanted = undefined;
-      experiment.lastRoot = row?.root ?? 0;
-      return (await session.order({ ask: 'requestPaths', ...wanted })).slice(-1);
-    }
-    if (!row || row.root <= experiment.lastRoot) return [];
-    const all = await session.order({ ask: 'requestPaths', root: row.root });
-    const fresh = all.filter((r) => this.#drawn.get(r.id) !== r.outcome);
-    this.#drawn = new Map(all.map((r) => [r.id, r.outcome]));
-    return fresh;
-  }
-
   #draw(requests: readonly RequestPath[]): void {
     const last = requests.at(-1);
     if (!last) return;
+    this.#drewRequests = true;
     const { service, client } = last.setting;
     experiment.choice = {
       service: `${service.namespace}/${service.name}`,

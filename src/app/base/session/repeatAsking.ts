@@ -1,0 +1,91 @@
+import { Timer } from '../kit/Timer.ts';
+import { pageClock } from '../kit/pageClock.ts';
+import { readCluster, useCluster } from '../stores/clusterStore.ts';
+import { reportFailure, wasLeft } from '../stores/failureStore.ts';
+import { useTime } from '../stores/timeStore.ts';
+
+/** A question that is repeated. */
+export interface Asking {
+  /** Asks at once, or after the answer that is under way. */
+  readonly refresh: () => void;
+  /** Asks once the rest after the last answer is over. */
+  readonly refreshSoon: () => void;
+  /** Ends the asking, and drops the answer that is under way. */
+  readonly stop: () => void;
+}
+
+interface Options {
+  /** The rest after an answer in ms, or a function of how long that answer took. */
+  readonly restMs?: number | ((tookMs: number) => number);
+  /** Asks again soon whenever the cluster's clock has moved, and at once after a seek. */
+  readonly followsClock?: boolean;
+  /** Handles an error of `ask` or `take`. By default it is reported to the user. */
+  readonly fail?: (error: unknown) => void;
+}
+
+/**
+ * Asks the worker now and on each refresh, with one question in flight. An answer from before a seek
+ * or from a replaced cluster is dropped and asked for again, so `ask` only reads and `take` writes.
+ */
+export function repeatAsking<T>(
+  ask: () => Promise<T>,
+  take: (answer: T) => void,
+  { restMs = 0, followsClock = false, fail = reportFailure }: Options = {},
+): Asking {
+  const rest = new Timer(pageClock);
+  let state: 'idle' | 'asking' | 'stopped' = 'idle';
+  let wanted: 'now' | 'soon' | undefined;
+  const isStopped = (): boolean => state === 'stopped';
+
+  async function askOnce(): Promise<void> {
+    const { epoch } = readCluster();
+    const askedAt = pageClock.now();
+    try {
+      const answer = await ask();
+      if (epoch !== readCluster().epoch) wanted = 'now';
+      else if (!isStopped()) take(answer);
+    } catch (error) {
+      if (wasLeft(error)) wanted = 'now';
+      else if (!isStopped()) fail(error);
+    }
+    if (isStopped()) return;
+    state = 'idle';
+    const ms = typeof restMs === 'number' ? restMs : restMs(pageClock.now() - askedAt);
+    if (ms > 0) rest.set(askIfDue, ms);
+    askIfDue();
+  }
+
+  function askIfDue(): void {
+    if (state !== 'idle' || !wanted || (wanted === 'soon' && rest.running)) return;
+    state = 'asking';
+    wanted = undefined;
+    rest.clear();
+    void askOnce();
+  }
+
+  function refresh(): void {
+    wanted = 'now';
+    askIfDue();
+  }
+
+  function refreshSoon(): void {
+    wanted ??= 'soon';
+    askIfDue();
+  }
+
+  const subscriptions = followsClock
+    ? [
+        useTime.subscribe(({ now }, was) => now !== was.now && refreshSoon()),
+        useCluster.subscribe(({ epoch }, was) => epoch !== was.epoch && refresh()),
+      ]
+    : [];
+
+  function stop(): void {
+    state = 'stopped';
+    rest.clear();
+    for (const unsubscribe of subscriptions) unsubscribe();
+  }
+
+  refresh();
+  return { refresh, refreshSoon, stop };
+}
