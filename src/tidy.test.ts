@@ -2,18 +2,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
+import type { Import } from './testing/Layers.ts';
+import { circles, Layers } from './testing/Layers.ts';
 
 const ROOT = import.meta.dirname;
 
-/** Reads the table of ARCHITECTURE.md: each folder, and what it may import beside itself. */
-function readArrows(): Readonly<Record<string, readonly string[]>> {
-  const text = readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8');
-  const rows = [...text.matchAll(/^\| `([^`]+)` \|.*\|(.*)\|\r?$/gm)];
-  const paths = (cell: string): string[] => [...cell.matchAll(/`([^`]+)`/g)].map((m) => m[1]!);
-  return Object.fromEntries(rows.map((row) => [row[1]!, ['go', ...paths(row[2]!)]]));
-}
-
-const ARROWS = readArrows();
+const ARCHITECTURE = readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8');
+const LAYERS = new Layers(ARCHITECTURE);
 
 /** Files that hold each other by type and belong together. All other import circles are mistakes. */
 const CIRCLES = [
@@ -88,72 +83,23 @@ const E2E = join(ROOT, '../e2e');
 const recordings = readdirSync(join(E2E, 'golden'), { recursive: true, encoding: 'utf8' });
 const sources = all.filter((s) => !/\.test\.tsx?$/.test(s.path));
 
-/** The rule that a file falls under: the longest folder of the table that it lies in. */
-function ruleOf(path: string): string {
-  let best = '';
-  for (const rule of Object.keys(ARROWS)) {
-    const inside = rule.endsWith('/*')
-      ? path.startsWith(rule.slice(0, -1)) && path.slice(rule.length - 1).includes('/')
-      : path === rule || path.startsWith(`${rule}/`);
-    if (inside && rule.length > best.length) best = rule;
-  }
-  return best;
+/** Returns the imports of the project's own files, also those of types and by `import()`. */
+function importsOf({ path, program }: Source): readonly (Import & { isLate: boolean })[] {
+  const found: (Import & { isLate: boolean })[] = [];
+  visit(program, (n) => {
+    const specifier = (n['source'] as SourceNode | null | undefined)?.['value'];
+    if (typeof specifier !== 'string' || !specifier.startsWith('.')) return;
+    found.push({
+      from: path,
+      to: relative(ROOT, join(ROOT, dirname(path), specifier.replace(/\?.*$/, ''))),
+      isType: n['importKind'] === 'type' || n.type === 'TSImportType',
+      isLate: n.type === 'ImportExpression',
+    });
+  });
+  return found;
 }
 
-/** The folder that a file may import from freely. */
-function homeOf(path: string, rule: string): string {
-  if (!rule.endsWith('/*')) return rule;
-  return path.split('/').slice(0, rule.split('/').length).join('/');
-}
-
-function within(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(`${folder}/`);
-}
-
-function targetOf(source: Source, specifier: string): string {
-  const clean = specifier.replace(/\?.*$/, '');
-  return relative(ROOT, join(ROOT, dirname(source.path), clean));
-}
-
-function badArrows(source: Source): readonly string[] {
-  const rule = ruleOf(source.path);
-  if (rule === '') return [`${source.path} lies in no folder of the table`];
-  const home = homeOf(source.path, rule);
-  return source.imports
-    .filter((i) => i.startsWith('.'))
-    .map((i) => targetOf(source, i))
-    .filter((to) => !within(to, home) && !ARROWS[rule]!.some((a) => within(to, a)))
-    .map((to) => `${source.path} must not import ${to}`);
-}
-
-/** Returns groups of files that import each other, types included. Tarjan's algorithm. */
-function circles(of: readonly Source[]): readonly string[] {
-  const imports = new Map(
-    of.map((s) => [s.path, s.imports.filter((i) => i.startsWith('.')).map((i) => targetOf(s, i))]),
-  );
-  const lowest = new Map<string, number>();
-  const open: string[] = [];
-  const found: string[] = [];
-  const enter = (path: string): number => {
-    const index = lowest.size;
-    lowest.set(path, index);
-    const from = open.push(path) - 1;
-    let low = index;
-    for (const to of imports.get(path) ?? []) {
-      if (!imports.has(to)) continue;
-      if (!lowest.has(to)) low = Math.min(low, enter(to));
-      else if (open.includes(to)) low = Math.min(low, lowest.get(to)!);
-    }
-    lowest.set(path, low);
-    if (low === index) {
-      const group = open.splice(from);
-      if (group.length > 1) found.push(group.sort().join(' '));
-    }
-    return low;
-  };
-  for (const path of imports.keys()) if (!lowest.has(path)) enter(path);
-  return found.sort();
-}
+const imports = sources.flatMap(importsOf);
 
 /** A rule of a SPEC.md: its id, and the recordings that it names after `golden`. */
 interface Rule {
@@ -312,17 +258,38 @@ function foreignWrites({
 }
 
 describe('the house', () => {
-  it('has import arrows only as the table says', () => {
-    expect(sources.flatMap(badArrows)).toEqual([]);
+  it('keeps to its layers', () => {
+    expect(LAYERS.faults(imports)).toEqual([]);
   });
 
-  it('names only existing paths in the table', () => {
-    const paths = Object.entries(ARROWS).flat(2);
-    expect(paths.filter((p) => !existsSync(join(ROOT, p.replace('/*', ''))))).toEqual([]);
+  it('finds each kind of import that the layers forbid', () => {
+    const faults = (...pairs: readonly string[]): readonly string[] =>
+      LAYERS.faults(
+        pairs.map((p) => p.split(' ')).map(([from = '', to = '']) => ({ from, to, isType: false })),
+      );
+    for (const pair of [
+      'app/base/kit/a.ts app/panels/editor/b.ts',
+      'app/views/scenes/a.ts engine/scheduler/b.ts',
+      'engine/kubelet/a.ts engine/scheduler/b.ts',
+      'engine/kubelet/a.ts engine/etcd/b.ts',
+      'engine/controllers/job/a.ts engine/controllers/cronjob/b.ts',
+      'elsewhere/a.ts go/b.ts',
+    ])
+      expect(faults(pair), pair).toHaveLength(1);
+    expect(faults('worker/read/a.ts worker/rows/b.ts')).toEqual([]);
+    expect(
+      faults('worker/read/a.ts worker/rows/b.ts', 'worker/rows/c.ts worker/read/d.ts'),
+    ).toEqual(['worker/read worker/rows import each other']);
+  });
+
+  it('names only existing folders and files in ARCHITECTURE.md', () => {
+    expect(LAYERS.paths.filter((p) => !existsSync(join(ROOT, p.replace('/*', ''))))).toEqual([]);
+    const named = [...ARCHITECTURE.matchAll(/`([\w/]+\.tsx?)`/g)].map((m) => `/${m[1]}`);
+    expect(named.filter((end) => !all.some((s) => `/${s.path}`.endsWith(end)))).toEqual([]);
   });
 
   it('has no import circles, types included', () => {
-    expect(circles(sources)).toEqual(CIRCLES);
+    expect(circles(imports.filter((i) => !i.isLate))).toEqual(CIRCLES);
   });
 
   it('has one rule for each id that tests cite, and a test or a recording for each rule', () => {
@@ -334,16 +301,6 @@ describe('the house', () => {
     expect([...cited].filter((id) => !ids.includes(id))).toEqual([]);
     expect(rules.filter((r) => !cited.has(r.id) && r.recordings.length === 0)).toEqual([]);
     expect(rules.flatMap((r) => r.recordings).filter((n) => !isRecorded(n))).toEqual([]);
-  });
-
-  it('lets only the API server and etcdctl talk to etcd', () => {
-    const allowed =
-      /^engine\/(etcd|apiserver|checkers|preset)\/|^engine\/(Cluster|machine\/ControlPlanes|operations\/(EtcdCalls|restoreEtcd))|^terminal\/node\/etcd|^(worker|testing|bench)\//;
-    const others = sources.filter((s) => !allowed.test(s.path));
-    const bad = others.filter((s) =>
-      s.imports.some((i) => i.startsWith('.') && within(targetOf(s, i), 'engine/etcd')),
-    );
-    expect(bad.map((s) => s.path)).toEqual([]);
   });
 
   it('takes only pure packages into the engine', () => {
