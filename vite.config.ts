@@ -59,9 +59,12 @@ const node: BuildOptions = {
   },
 };
 
-/** Returns the test files that a mode leaves out. Slow ones take more than a few seconds. */
-function leftOut(mode: string): string[] {
-  return mode === 'quick' ? ['**/*.slow.test.ts'] : [];
+/** Returns the test files below a folder: `quick` has all but the slow ones, `long` only those. */
+function testsIn(folder: string, mode: string, ...apart: string[]) {
+  return {
+    include: [`${folder}/**/*${mode === 'long' ? '.slow' : ''}.test.ts`],
+    exclude: [...apart, ...(mode === 'quick' ? ['**/*.slow.test.ts'] : [])],
+  };
 }
 
 const licenses = licensePlugins();
@@ -75,7 +78,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     lateFilesPlugin(),
     schemaPlugin(),
     revisionPlugin(),
-    ['test', 'quick'].includes(mode) && bindImportsPlugin(),
+    ['test', 'quick', 'long'].includes(mode) && bindImportsPlugin(),
     licenses.main,
     isSsrBuild
       ? [spreadPlugin(), libraryPlugin()]
@@ -97,6 +100,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   build: isSsrBuild ? node : page,
   test: {
     environment: 'node',
+    outputFile: { json: `test-results/unit-${mode}.json` },
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // All cores: Vitest keeps one for itself, which is half of a small machine.
@@ -106,14 +110,13 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     projects: [
       {
         extends: true,
-        test: { name: 'page', include: ['src/app/**/*.test.ts'], exclude: leftOut(mode) },
+        test: { name: 'page', ...testsIn('src/app', mode) },
       },
       {
         extends: true,
         test: {
           name: 'engine',
-          include: ['src/**/*.test.ts'],
-          exclude: ['src/app/**', ...leftOut(mode)],
+          ...testsIn('src', mode, 'src/app/**'),
           // The engine keeps no state in its modules: they are read once, not for each file.
           isolate: false,
         },

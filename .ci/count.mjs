@@ -1,22 +1,58 @@
-// Adds up what the test runners wrote into test-results and prints "N passed, N failed, N skipped".
+// Reads the test runners' reports in test-results. Prints the slowest files, the tests that
+// failed or were skipped, and last "N passed, N failed, N skipped".
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 
+const SLOWEST = 20;
 const folder = process.env.KUBARIUM_REPORT ?? 'test-results';
-let passed = 0;
-let failed = 0;
-let skipped = 0;
-for (const file of readdirSync(folder).filter((f) => f.endsWith('.json'))) {
-  const report = JSON.parse(readFileSync(join(folder, file), 'utf8'));
-  if ('numPassedTests' in report) {
-    passed += report.numPassedTests;
-    failed += report.numFailedTests + report.numFailedTestSuites;
-    skipped += report.numPendingTests;
-  } else {
-    passed += report.stats.expected;
-    failed += report.stats.unexpected + report.stats.flaky;
-    skipped += report.stats.skipped;
-  }
+const PLAYWRIGHT = { expected: 'passed', skipped: 'skipped' };
+
+/** Returns the tests of Vitest's report. A file's time includes its hooks. */
+function unitTests(report) {
+  return report.testResults.flatMap(({ name, status, startTime, endTime, assertionResults }) => {
+    const file = relative('.', name);
+    const tests = assertionResults.map((t) => ({
+      file,
+      title: t.fullName,
+      status: t.status === 'passed' || t.status === 'failed' ? t.status : 'skipped',
+      ms: (endTime - startTime) / assertionResults.length,
+    }));
+    const failedOutside = status === 'failed' && !tests.some((t) => t.status === 'failed');
+    return failedOutside
+      ? [...tests, { file, title: 'its import or hooks', status, ms: 0 }]
+      : tests;
+  });
 }
+
+/** Returns the tests of Playwright's report, or of one of its suites. */
+function browserTests({ suites = [], specs = [] }) {
+  const own = specs.flatMap(({ file, title, tests }) =>
+    tests.map((t) => ({
+      file: join('e2e', file),
+      title,
+      status: PLAYWRIGHT[t.status] ?? 'failed',
+      ms: t.results.reduce((sum, r) => sum + r.duration, 0),
+    })),
+  );
+  return [...own, ...suites.flatMap(browserTests)];
+}
+
+const tests = readdirSync(folder)
+  .filter((f) => f.endsWith('.json'))
+  .map((f) => JSON.parse(readFileSync(join(folder, f), 'utf8')))
+  .flatMap((report) => ('testResults' in report ? unitTests(report) : browserTests(report)));
+
+const times = new Map();
+for (const { file, ms } of tests) times.set(file, (times.get(file) ?? 0) + ms);
+console.log(`The ${SLOWEST} slowest files:`);
+for (const [file, ms] of [...times].sort((a, b) => b[1] - a[1]).slice(0, SLOWEST))
+  console.log(`${(ms / 1000).toFixed(0).padStart(5)} s  ${file}`);
+
+for (const { status, file, title } of tests)
+  if (status !== 'passed') console.log(`${status}: ${file}: ${title}`);
+
+const [passed, failed, skipped] = ['passed', 'failed', 'skipped'].map(
+  (status) => tests.filter((t) => t.status === status).length,
+);
 console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
 process.exitCode = failed > 0 || passed === 0 ? 1 : 0;

@@ -5,22 +5,26 @@ const browser = await findBrowser();
 const port = Number(process.env['KUBARIUM_PORT'] ?? 4199);
 const address = `http://127.0.0.1:${port}/`;
 
+/** `npm test` runs the walks and `test:long` the rest; each keeps its results. */
+const part = process.argv.includes('--project=walks') ? 'walks' : 'e2e';
+
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.ts',
   outputDir: '../test-results/e2e',
-  // Tests of the page run one at a time. Two long jobs in Node run beside the first of them.
+  // Tests of the page run one at a time. The install from git runs beside the first of them.
   workers: 2,
   projects: [
+    { name: 'walks', grep: /@walk/, workers: 1 },
     { name: 'background', grep: /@background/, workers: 1 },
-    { name: 'page', grepInvert: /@background/, workers: 1 },
+    { name: 'page', grepInvert: /@background|@walk/, workers: 1 },
   ],
   fullyParallel: false,
   retries: 0,
   // Generous for slow machines; every wait ends as soon as its condition holds.
   timeout: 240_000,
   expect: { timeout: 30_000 },
-  reporter: [['list'], ['json', { outputFile: '../test-results/e2e.json' }]],
+  reporter: [['list'], ['json', { outputFile: `../test-results/${part}.json` }]],
   use: {
     baseURL: address,
     locale: 'en-US',

@@ -12,7 +12,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 20
     permissions:
       contents: read
     steps:
@@ -23,8 +23,31 @@ jobs:
           cache: npm
       - run: npm ci && npm test
 
+  # `npm run test:long`, in shards.
+  long:
+    runs-on: ubuntu-latest
+    timeout-minutes: 25
+    permissions:
+      contents: read
+    strategy:
+      matrix:
+        part:
+          - test:unit -- --mode long --shard=1/2
+          - test:unit -- --mode long --shard=2/2
+          - test:e2e -- --project=page --shard=1/3
+          - test:e2e -- --project=page --shard=2/3
+          - test:e2e -- --project=page --shard=3/3
+          - test:e2e -- --project=background
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci && npm run ${{ matrix.part }}
+
   build:
-    needs: test
+    needs: [test, long]
     runs-on: ubuntu-latest
     permissions:
       contents: read

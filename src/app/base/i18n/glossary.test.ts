@@ -16,21 +16,26 @@ const terms = read('docs/korean.md')
     return [term.trim(), new RegExp(forms.join('|'))] as const;
   });
 
-/** Every line with Hangul in a JSON or YAML file or a Korean page, without its key, code and placeholders' names. */
+/** Every line with Hangul in a JSON, YAML or source file or a Korean page, without its key, code and placeholders' names. */
 const texts = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
-  .filter((path) => /\.(json|yaml|ko\.md)$/.test(path))
+  .filter((path) => /\.(json|yaml|ko\.md)$|(?<!\.test)\.ts$/.test(path))
   .concat('../README.ko.md')
   .flatMap((path) =>
     read(path)
       .split('\n')
-      .map((line, i) => ({ where: `${path}:${i + 1}`, line }))
+      .flatMap((line, i) =>
+        (path.endsWith('.ts') ? line.split(/['`]/) : [line]).map((part) => ({
+          where: `${path}:${i + 1}`,
+          line: part,
+        })),
+      )
       .filter(({ line }) => /[가-힣]/.test(line)),
   )
   .map(({ where, line }) => ({
     where,
     text: line
       .replace(/^\s*"[^"]*": "|^.*\bko: /, '')
-      .replace(/\{\{[^}]*\}\}/g, '{{}}')
+      .replace(/\$\{[^}]*\}|\{\{[^}]*\}\}/g, '{{}}')
       .replace(/`[^`]*`/g, (code) => (code.endsWith('}}`') ? '{{}}' : '``')),
   }));
 
