@@ -4,6 +4,8 @@ import { axeFor } from './fixtures/axeFor.ts';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
+test.use({ idleLoads: 'monaco' });
+
 const STANDARD = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 const PANELS = ['terminal', 'controlplane', 'traffic', 'rules', 'sequence', 'lessons', 'timeline'];
 const DIALOGS = ['profile', 'share', 'keys', 'templates', 'preview'];

@@ -17,7 +17,7 @@ async function cutLines(page: Page): Promise<(string | null)[]> {
   );
 }
 
-test.use({ idleLoads: 'none', viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 } });
 
 test('the diagram is walked by keys, scales a workload, and cuts no text', async ({ page }) => {
   await page.goto('/?lang=en&view=application&details=0&paused=1');

@@ -6,8 +6,6 @@ import { test } from './fixtures/test.ts';
 
 const SHOP = readFileSync(new URL('../src/scenarios/templates/shop.yaml', import.meta.url), 'utf8');
 
-test.use({ idleLoads: 'none' });
-
 test('a load spreads over the Pods, goes on through a rollout, and stops from any view', async ({
   page,
 }) => {

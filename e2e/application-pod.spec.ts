@@ -46,7 +46,7 @@ function allText(page: Page): Promise<string> {
   });
 }
 
-test.use({ idleLoads: 'none', viewport: { width: 1366, height: 768 } });
+test.use({ viewport: { width: 1366, height: 768 } });
 
 test('an opened Pod shows which file a restart and a deletion take', async ({ page }) => {
   const strip = new TaskStrip(page);

@@ -1,6 +1,8 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
+test.use({ idleLoads: 'monaco' });
+
 const WEB = `apiVersion: v1
 kind: Service
 metadata: {name: web}

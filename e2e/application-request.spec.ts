@@ -3,60 +3,62 @@ import { expect } from '@playwright/test';
 import { expectCaptionAfter } from './fixtures/expectCaptionAfter.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 
-test('a request goes from stop to stop through the shop, and a curl stops at the gate that drops it', async ({
-  page,
-}) => {
-  await page.goto('/?lang=en&seed=1&paused=1&view=application#template=shop&wait=90s');
-  await page.evaluate(() => window.kubarium.ready);
-  const address = byId(page, 'browser/address');
-  const caption = byId(page, 'caption');
-  await expect(address).toHaveValue('books.example.com/');
-  await address.fill('ftp://books.example.com/');
-  await address.press('Enter');
-  await expect(byId(page, 'visit/error')).toContainText('Only HTTP and HTTPS');
+test(
+  'a request goes from stop to stop through the shop, and a curl stops at the gate that drops it',
+  { tag: '@walk' },
+  async ({ page }) => {
+    await page.goto('/?lang=en&seed=1&paused=1&view=application#template=shop&wait=90s');
+    await page.evaluate(() => window.kubarium.ready);
+    const address = byId(page, 'browser/address');
+    const caption = byId(page, 'caption');
+    await expect(address).toHaveValue('books.example.com/');
+    await address.fill('ftp://books.example.com/');
+    await address.press('Enter');
+    await expect(byId(page, 'visit/error')).toContainText('Only HTTP and HTTPS');
 
-  await address.fill('books.example.com/books/');
-  await address.press('Enter');
-  await byId(page, 'stop/1').click();
-  await expect(caption).toContainText('The Ingress bookshop has a rule for books.example.com/');
-  await expect(byId(page, 'browser/status')).toHaveText('waiting');
-  for (const sentence of [
-    'The Service web lists 2 ready Pods',
-    'passes the request on to catalog:5678',
-    'pick 1 of 2 ready Pods',
-    'rule 1 of only-web admits web on port 5678',
-    'answers 200',
-    'goes back the way the request came',
-  ]) {
-    await page.keyboard.press('.');
-    await expect(caption).toContainText(sentence);
-  }
-  await expect(byId(page, 'request/dot')).toContainText('200 OK');
-  await expect(byId(page, 'visit/page')).toHaveText('312 books in stock');
-  await expect(byId(page, 'browser/requests')).toContainText('answered by catalog');
+    await address.fill('books.example.com/books/');
+    await address.press('Enter');
+    await byId(page, 'stop/1').click();
+    await expect(caption).toContainText('The Ingress bookshop has a rule for books.example.com/');
+    await expect(byId(page, 'browser/status')).toHaveText('waiting');
+    for (const sentence of [
+      'The Service web lists 2 ready Pods',
+      'passes the request on to catalog:5678',
+      'pick 1 of 2 ready Pods',
+      'rule 1 of only-web admits web on port 5678',
+      'answers 200',
+      'goes back the way the request came',
+    ]) {
+      await page.keyboard.press('.');
+      await expect(caption).toContainText(sentence);
+    }
+    await expect(byId(page, 'request/dot')).toContainText('200 OK');
+    await expect(byId(page, 'visit/page')).toHaveText('312 books in stock');
+    await expect(byId(page, 'browser/requests')).toContainText('answered by catalog');
 
-  await byId(page, 'stop/4').click();
-  await page.getByRole('button', { name: 'Show the packets' }).click();
-  await expect(page.getByRole('list', { name: 'Hops' })).toContainText('ClusterIP of catalog');
-  const back = page.getByRole('button', { name: 'Back to the application' });
-  await expectCaptionAfter(page, () => back.click(), 'pick 1 of 2 ready Pods');
+    await byId(page, 'stop/4').click();
+    await page.getByRole('button', { name: 'Show the packets' }).click();
+    await expect(page.getByRole('list', { name: 'Hops' })).toContainText('ClusterIP of catalog');
+    const back = page.getByRole('button', { name: 'Back to the application' });
+    await expectCaptionAfter(page, () => back.click(), 'pick 1 of 2 ready Pods');
 
-  await page.evaluate(() =>
-    window.kubarium.kubectl(
-      'kubectl run guest --image=curlimages/curl --restart=Never -n bookshop -- curl catalog:5678',
-    ),
-  );
-  await page.evaluate(() => window.kubarium.advance('15s'));
-  await expect(byId(page, 'stop/1')).toContainText('From guest');
-  await byId(page, 'stop/3').click();
-  await expect(caption).toContainText('no rule of only-web admits guest on port 5678');
-  await expect(byId(page, 'request/cross')).toHaveClass(/denied/);
+    await page.evaluate(() =>
+      window.kubarium.kubectl(
+        'kubectl run guest --image=curlimages/curl --restart=Never -n bookshop -- curl catalog:5678',
+      ),
+    );
+    await page.evaluate(() => window.kubarium.advance('15s'));
+    await expect(byId(page, 'stop/1')).toContainText('From guest');
+    await byId(page, 'stop/3').click();
+    await expect(caption).toContainText('no rule of only-web admits guest on port 5678');
+    await expect(byId(page, 'request/cross')).toHaveClass(/denied/);
 
-  await page.evaluate(() => window.kubarium.kubectl('kubectl -n bookshop delete netpol only-web'));
-  await expect(byId(page, 'request/cross')).toHaveCount(0);
-  await expect(byId(page, 'browser')).toContainText('Before your change: 200');
-});
+    await page.evaluate(() =>
+      window.kubarium.kubectl('kubectl -n bookshop delete netpol only-web'),
+    );
+    await expect(byId(page, 'request/cross')).toHaveCount(0);
+    await expect(byId(page, 'browser')).toContainText('Before your change: 200');
+  },
+);

@@ -5,7 +5,7 @@ import { test } from './fixtures/test.ts';
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 
-test.use({ idleLoads: 'none', viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 } });
 
 test('the empty view runs the shop, and the strip and the address follow', async ({ page }) => {
   await page.goto('/?lang=en&view=application&details=0&pace=10');

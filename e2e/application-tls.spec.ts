@@ -16,8 +16,6 @@ const SECRET = {
   stringData: { 'tls.crt': toPem('CERTIFICATE', FACTS), 'tls.key': toPem('PRIVATE KEY', FACTS) },
 };
 
-test.use({ idleLoads: 'none' });
-
 test('the browser follows the redirect to HTTPS, warns of a self-signed certificate, and shows the lock once it is trusted', async ({
   page,
 }) => {

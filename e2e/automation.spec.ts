@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none', waitsForPage: false });
+test.use({ waitsForPage: false });
 
 const POD = `apiVersion: v1
 kind: Pod

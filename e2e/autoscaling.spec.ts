@@ -3,8 +3,6 @@ import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const LOAD = 'while sleep 0.01; do wget -q -O- http://php-apache; done';
 
 async function run(page: Page, line: string): Promise<string> {

@@ -2,8 +2,6 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const advance = (page: Page, time: string) =>
   page.evaluate((t) => window.kubarium.advance(t), time);

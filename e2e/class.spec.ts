@@ -2,8 +2,6 @@ import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const AWAKE = `apiVersion: v1
 kind: Pod
 metadata: { name: ubuntu }

@@ -3,8 +3,6 @@ import { expect } from '@playwright/test';
 import { axeFor } from './fixtures/axeFor.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const LOST = 'no new Pod, no new status';
 
 function advance(page: Page, time: string): Promise<number> {
@@ -17,41 +15,45 @@ async function leading(page: Page): Promise<string> {
   return id!.slice('member/'.length);
 }
 
-test('members are added and lost: another one leads, and without a majority nothing is written', async ({
-  page,
-}) => {
-  await page.goto('/?lang=en&seed=1&paused=1');
-  await page.evaluate(() => window.kubarium.ready);
-  await advance(page, '20s');
-  await page.locator('[data-id="tab/controlplane"]').click();
-  await expect(page.locator('.member')).toHaveCount(3);
-  await page.locator('[data-id="members/4"]').click();
-  await expect(page.locator('.member')).toHaveCount(4);
-  await expect(page.locator('.cplane .head')).toContainText(
-    '4 members need 3 for every write: 1 may be lost. 3 survive as many losses',
-  );
-  await page.locator('[data-id="members/3"]').click();
-  await expect(page.locator('.member')).toHaveCount(3);
-  await advance(page, '20s');
+test(
+  'members are added and lost: another one leads, and without a majority nothing is written',
+  { tag: '@walk' },
+  async ({ page }) => {
+    await page.goto('/?lang=en&seed=1&paused=1');
+    await page.evaluate(() => window.kubarium.ready);
+    await advance(page, '20s');
+    await page.locator('[data-id="tab/controlplane"]').click();
+    await expect(page.locator('.member')).toHaveCount(3);
+    await page.locator('[data-id="members/4"]').click();
+    await expect(page.locator('.member')).toHaveCount(4);
+    await expect(page.locator('.cplane .head')).toContainText(
+      '4 members need 3 for every write: 1 may be lost. 3 survive as many losses',
+    );
+    await page.locator('[data-id="members/3"]').click();
+    await expect(page.locator('.member')).toHaveCount(3);
+    await advance(page, '20s');
 
-  const first = await leading(page);
-  await expect(page.locator(`[data-id="member/${first}"]`)).toContainText('leader');
-  await page.locator(`[data-id="stop/${first}"]`).click();
-  await advance(page, '4s');
-  await expect(page.locator('[data-id="led/change"]')).toHaveText(/no leader for \d+(\.\d+)? m?s/);
-  await expect(page.locator('.member.leader')).toHaveCount(1);
-  const second = await leading(page);
-  expect(second).not.toBe(first);
-  await page.locator(`[data-id="cut/${second}"]`).click();
-  await advance(page, '4s');
-  await expect(page.locator('[data-id="region/quorum"]')).toContainText(LOST);
-  const barriers = await (await axeFor(page, '.cplane')).analyze();
-  expect(barriers.violations.map((v) => `${v.id}: ${v.nodes[0]?.html}`)).toEqual([]);
-  await page.locator(`[data-id="start/${first}"]`).click();
-  await advance(page, '10s');
-  await expect(page.locator('.member.leader:not(.bad)')).toHaveCount(1);
-  await expect(page.locator('[data-id="region/quorum"]')).not.toContainText(LOST);
-});
+    const first = await leading(page);
+    await expect(page.locator(`[data-id="member/${first}"]`)).toContainText('leader');
+    await page.locator(`[data-id="stop/${first}"]`).click();
+    await advance(page, '4s');
+    await expect(page.locator('[data-id="led/change"]')).toHaveText(
+      /no leader for \d+(\.\d+)? m?s/,
+    );
+    await expect(page.locator('.member.leader')).toHaveCount(1);
+    const second = await leading(page);
+    expect(second).not.toBe(first);
+    await page.locator(`[data-id="cut/${second}"]`).click();
+    await advance(page, '4s');
+    await expect(page.locator('[data-id="region/quorum"]')).toContainText(LOST);
+    const barriers = await (await axeFor(page, '.cplane')).analyze();
+    expect(barriers.violations.map((v) => `${v.id}: ${v.nodes[0]?.html}`)).toEqual([]);
+    await page.locator(`[data-id="start/${first}"]`).click();
+    await advance(page, '10s');
+    await expect(page.locator('.member.leader:not(.bad)')).toHaveCount(1);
+    await expect(page.locator('[data-id="region/quorum"]')).not.toContainText(LOST);
+  },
+);
 
 test('a voter that is added and not started is drawn, raises the majority and stops a cluster of one', async ({
   page,

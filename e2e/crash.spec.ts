@@ -3,7 +3,7 @@ import type { KubariumError } from '../src/protocol/Kubarium.ts';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ waitsForPage: false });
+test.use({ idleLoads: 'monaco', waitsForPage: false });
 
 const YAML = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: kept }\n';
 

@@ -5,7 +5,7 @@ import './fixtures/kubarium.ts';
 import { PRESET_HASH, presetHashInNode } from './fixtures/presetHash.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none', waitsForPage: false });
+test.use({ waitsForPage: false });
 
 const POD = `apiVersion: v1
 kind: Pod

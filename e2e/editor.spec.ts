@@ -3,6 +3,8 @@ import { expect } from '@playwright/test';
 import { TaskStrip } from './fixtures/TaskStrip.ts';
 import { test } from './fixtures/test.ts';
 
+test.use({ idleLoads: 'monaco' });
+
 const MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: dropped }\n';
 
 interface Dropped {

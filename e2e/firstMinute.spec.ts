@@ -32,32 +32,32 @@ async function takeOffers(page: Page, order: readonly (keyof typeof RESULTS)[]):
   await expect(byId(page, 'region/terminal')).toBeHidden();
 }
 
-test('one press runs nginx, and three offers follow Apply without taking the focus', async ({
-  page,
-  cluster,
-  editor,
-}) => {
-  await page.goto('/?lang=en');
-  await expect(editor.region).toContainText('A Kubernetes cluster, live in your tab.');
-  await expect(editor.region).toContainText('Press Apply and watch nginx find a node.');
-  await editor.apply.press('Enter');
-  await expect(editor.answers).toHaveText('pod/nginx created');
-  await expect(byId(page, 'caption')).toHaveText(/^nginx is running on worker-\d\. What next\?$/);
-  await expect(cluster.pod('default/nginx', 'Running')).toBeVisible();
-  const offers = page.getByRole('group', { name: 'What next?' });
-  await expect(offers).toBeVisible();
-  await expect(editor.apply).toBeFocused();
-  for (const name of ['Make it three', 'Send a request', 'Break it']) {
-    await page.keyboard.press('Tab');
-    await expect(offers.getByRole('button', { name })).toBeFocused();
-  }
-  expect((await (await axeFor(page, '.editor')).analyze()).violations).toEqual([]);
-  await page.keyboard.press('Escape');
-  await expect(offers).toBeHidden();
-  await expect(editor.apply).toBeFocused();
-  await page.keyboard.press('ControlOrMeta+Z');
-  await expect(editor.region).toContainText('Press Apply and watch nginx find a node.');
-});
+test(
+  'one press runs nginx, and three offers follow Apply without taking the focus',
+  { tag: '@walk' },
+  async ({ page, cluster, editor }) => {
+    await page.goto('/?lang=en');
+    await expect(editor.region).toContainText('A Kubernetes cluster, live in your tab.');
+    await expect(editor.region).toContainText('Press Apply and watch nginx find a node.');
+    await editor.apply.press('Enter');
+    await expect(editor.answers).toHaveText('pod/nginx created');
+    await expect(byId(page, 'caption')).toHaveText(/^nginx is running on worker-\d\. What next\?$/);
+    await expect(cluster.pod('default/nginx', 'Running')).toBeVisible();
+    const offers = page.getByRole('group', { name: 'What next?' });
+    await expect(offers).toBeVisible();
+    await expect(editor.apply).toBeFocused();
+    for (const name of ['Make it three', 'Send a request', 'Break it']) {
+      await page.keyboard.press('Tab');
+      await expect(offers.getByRole('button', { name })).toBeFocused();
+    }
+    expect((await (await axeFor(page, '.editor')).analyze()).violations).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(offers).toBeHidden();
+    await expect(editor.apply).toBeFocused();
+    await page.keyboard.press('ControlOrMeta+Z');
+    await expect(editor.region).toContainText('Press Apply and watch nginx find a node.');
+  },
+);
 
 test('each offer works after the others, in Korean and at another pace', async ({ page }) => {
   await page.goto('/?lang=ko&pace=10&details=0');

@@ -4,8 +4,6 @@ import { axeFor } from './fixtures/axeFor.ts';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const CONTROLS_MAX = 30;
 const WORDS_MAX = 120;
 const WINDOWS = [

@@ -2,8 +2,6 @@ import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 test('a template of Gateway API enables its add-on on a new page', async ({ page, editor }) => {
   await page.goto('/?lang=en&seed=1&pace=10');
   await page.getByRole('button', { name: 'Templates' }).click();

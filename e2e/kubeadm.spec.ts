@@ -2,8 +2,6 @@ import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 test('panels open without a cluster, and init puts a control plane on the map', async ({
   page,
   cluster,

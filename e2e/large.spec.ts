@@ -2,8 +2,6 @@ import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 test('a large cluster is explored by keyboard: map, search, lists and the lab', async ({
   page,
 }) => {

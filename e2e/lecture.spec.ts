@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
-test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce', idleLoads: 'none' });
+test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const hash = (page: Page) => page.evaluate(() => window.kubarium.hash());

@@ -23,32 +23,33 @@ async function kubectl(page: Page, line: string): Promise<string> {
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('the offers and Help lead into First steps, whose first lesson is done by its texts', async ({
-  page,
-  editor,
-}) => {
-  const strip = new TaskStrip(page);
-  await page.goto('/?lang=en&pace=10&details=0');
-  await editor.apply.click();
-  await expect(byId(page, 'button/first-steps')).toBeInViewport({ ratio: 1 });
-  await byId(page, 'button/first-steps').click();
-  await strip.expectPhase('open');
-  expect(page.url()).toContain('lesson=first-pod');
-  await editor.apply.click();
-  await strip.expectPhase('done');
-  await expect(byId(page, 'caption')).toContainText('Pods: 1 Running');
-  for (const printed of ['start worker processes', 'deleted']) {
-    await strip.press('continue');
+test(
+  'the offers and Help lead into First steps, whose first lesson is done by its texts',
+  { tag: '@walk' },
+  async ({ page, editor }) => {
+    const strip = new TaskStrip(page);
+    await page.goto('/?lang=en&pace=10&details=0');
+    await editor.apply.click();
+    await expect(byId(page, 'button/first-steps')).toBeInViewport({ ratio: 1 });
+    await byId(page, 'button/first-steps').click();
     await strip.expectPhase('open');
-    await strip.press('run');
-    await expect(byId(page, 'region/terminal')).toContainText(printed);
+    expect(page.url()).toContain('lesson=first-pod');
+    await editor.apply.click();
     await strip.expectPhase('done');
-  }
-  await strip.press('leave');
-  await byId(page, 'button/help').click();
-  await byId(page, 'help/first-steps').click();
-  await expect(byId(page, 'task/first-pod.run')).toHaveAttribute('aria-current', 'true');
-});
+    await expect(byId(page, 'caption')).toContainText('Pods: 1 Running');
+    for (const printed of ['start worker processes', 'deleted']) {
+      await strip.press('continue');
+      await strip.expectPhase('open');
+      await strip.press('run');
+      await expect(byId(page, 'region/terminal')).toContainText(printed);
+      await strip.expectPhase('done');
+    }
+    await strip.press('leave');
+    await byId(page, 'button/help').click();
+    await byId(page, 'help/first-steps').click();
+    await expect(byId(page, 'task/first-pod.run')).toHaveAttribute('aria-current', 'true');
+  },
+);
 
 test('a task hides the causes until it is done, and the whole shop is in view', async ({
   page,

@@ -2,8 +2,6 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const SCALED = '#template=deployment&do=kubectl%20scale%20deploy%20web%20--replicas=5&wait=20s';
 
 const hash = (page: Page) =>

@@ -4,8 +4,6 @@ import { axeFor } from './fixtures/axeFor.ts';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const CALM = '/?lang=en&seed=1&paused=1&pace=10&details=0';
 
 function byId(page: Page, id: string): Locator {

@@ -5,8 +5,6 @@ import { expectCaptionAfter } from './fixtures/expectCaptionAfter.ts';
 import { TaskStrip } from './fixtures/TaskStrip.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const hops = (page: Page) => page.getByRole('list', { name: 'Hops' });
 
@@ -41,53 +39,57 @@ const MODES = {
   ipvs: 'The scheduler rr takes the Pods in turn',
 };
 
-test('two clicks lead to a request, and one more to each mode', async ({ page, editor }) => {
-  await openExample(page);
-  await expect(hops(page)).toContainText(MODES.iptables);
-  await expect(editor.region).toHaveCount(0);
-  await expect(byId(page, 'button/send')).toBeFocused();
-  for (const [mode, hop] of Object.entries(MODES)) {
-    await chooseMode(page, mode);
-    await expect(hops(page)).toContainText(hop);
-    await expectCounts(page, [0, 0, 1]);
-  }
-  expect(await kubectl(page, 'get cm kube-proxy -n kube-system -o yaml')).toMatch(/mode: "?ipvs/);
-  await page.getByRole('button', { name: '× 12' }).click();
-  await expect(byId(page, 'caption')).toContainText(
-    '3 Pods answered 12 requests: they are picked in turn',
-  );
-  await expectCounts(page, [4, 4, 4]);
-  await page.getByRole('button', { name: 'About DNAT' }).click();
-  await expect(byId(page, 'path/rule')).toContainText('replaces a packet’s destination');
-  await page.keyboard.press('Escape');
-  await byId(page, 'path/scheduler').click();
-  await byId(page, 'scheduler/sh').click();
-  await expect(hops(page)).toContainText('sh hashes the client’s address');
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await byId(page, 'beat/3').click();
-  await page.getByRole('button', { name: 'Step', exact: true }).click();
-  await expect(byId(page, 'caption')).toContainText('DNAT rewrites the destination');
-  await page.getByRole('button', { name: 'Step back' }).click();
-  await expect(byId(page, 'caption')).toContainText('sh hashes');
-  expect((await (await axeFor(page, '.app')).analyze()).violations).toEqual([]);
+test(
+  'two clicks lead to a request, and one more to each mode',
+  { tag: '@walk' },
+  async ({ page, editor }) => {
+    await openExample(page);
+    await expect(hops(page)).toContainText(MODES.iptables);
+    await expect(editor.region).toHaveCount(0);
+    await expect(byId(page, 'button/send')).toBeFocused();
+    for (const [mode, hop] of Object.entries(MODES)) {
+      await chooseMode(page, mode);
+      await expect(hops(page)).toContainText(hop);
+      await expectCounts(page, [0, 0, 1]);
+    }
+    expect(await kubectl(page, 'get cm kube-proxy -n kube-system -o yaml')).toMatch(/mode: "?ipvs/);
+    await page.getByRole('button', { name: '× 12' }).click();
+    await expect(byId(page, 'caption')).toContainText(
+      '3 Pods answered 12 requests: they are picked in turn',
+    );
+    await expectCounts(page, [4, 4, 4]);
+    await page.getByRole('button', { name: 'About DNAT' }).click();
+    await expect(byId(page, 'path/rule')).toContainText('replaces a packet’s destination');
+    await page.keyboard.press('Escape');
+    await byId(page, 'path/scheduler').click();
+    await byId(page, 'scheduler/sh').click();
+    await expect(hops(page)).toContainText('sh hashes the client’s address');
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await byId(page, 'beat/3').click();
+    await page.getByRole('button', { name: 'Step', exact: true }).click();
+    await expect(byId(page, 'caption')).toContainText('DNAT rewrites the destination');
+    await page.getByRole('button', { name: 'Step back' }).click();
+    await expect(byId(page, 'caption')).toContainText('sh hashes');
+    expect((await (await axeFor(page, '.app')).analyze()).violations).toEqual([]);
 
-  await page.getByRole('button', { name: 'Present' }).click();
-  await expect(page.locator('.present [data-id="path"]')).toBeVisible();
-  await page.keyboard.press('4');
-  await expect(hops(page)).toContainText('One lookup in a map');
-  await page.keyboard.press('PageDown');
-  await expect(byId(page, 'caption')).toContainText('One lookup in a map');
-  await page.keyboard.press('End');
-  await page.keyboard.press('PageDown');
-  await expect(byId(page, 'caption')).toContainText('The client calls the ClusterIP');
-  await page.keyboard.press('r');
-  await expect(page.getByRole('table', { name: 'Race' })).toBeAttached();
-  await page.keyboard.press('Escape');
-  const back = page.getByRole('button', { name: 'Back to the path' });
-  await expectCaptionAfter(page, () => back.click(), 'The client calls the ClusterIP');
-  await page.getByRole('tab', { name: 'Cluster' }).click();
-  await expect(editor.apply).toBeVisible();
-});
+    await page.getByRole('button', { name: 'Present' }).click();
+    await expect(page.locator('.present [data-id="path"]')).toBeVisible();
+    await page.keyboard.press('4');
+    await expect(hops(page)).toContainText('One lookup in a map');
+    await page.keyboard.press('PageDown');
+    await expect(byId(page, 'caption')).toContainText('One lookup in a map');
+    await page.keyboard.press('End');
+    await page.keyboard.press('PageDown');
+    await expect(byId(page, 'caption')).toContainText('The client calls the ClusterIP');
+    await page.keyboard.press('r');
+    await expect(page.getByRole('table', { name: 'Race' })).toBeAttached();
+    await page.keyboard.press('Escape');
+    const back = page.getByRole('button', { name: 'Back to the path' });
+    await expectCaptionAfter(page, () => back.click(), 'The client calls the ClusterIP');
+    await page.getByRole('tab', { name: 'Cluster' }).click();
+    await expect(editor.apply).toBeVisible();
+  },
+);
 
 const CASES = {
   again: 'conntrack knows this connection',

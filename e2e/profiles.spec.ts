@@ -2,8 +2,6 @@ import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const POD = 'metadata: { name: web }\nspec: { containers: [{ name: web, image: "nginx:1.27" }] }';
 const MANIFEST = `apiVersion: v1\nkind: Pod\n${POD}\n`;
 

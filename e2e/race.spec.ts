@@ -1,8 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 test('the race at 360 px: its clock, keys, slider, table and hops', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 600 });
   await page.goto('/?lang=en&seed=1&embed=race');

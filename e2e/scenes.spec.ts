@@ -5,7 +5,7 @@ import { expectCaptionAfter } from './fixtures/expectCaptionAfter.ts';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none', waitsForPage: false, viewport: { width: 1280, height: 720 } });
+test.use({ waitsForPage: false, viewport: { width: 1280, height: 720 } });
 
 const ELECTION = [
   'A moment before: the leader sends a heartbeat every 0.1 s.',

@@ -2,8 +2,6 @@ import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const POD = `apiVersion: v1
 kind: Pod
 metadata: { name: web }

@@ -2,8 +2,6 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
-test.use({ idleLoads: 'none' });
-
 const WEB = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: web }
