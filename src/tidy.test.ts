@@ -361,7 +361,9 @@ describe('the house', () => {
   });
 
   it('writes a store only in the file that creates it', () => {
-    expect(sources.filter((s) => !within(s.path, 'testing')).flatMap(foreignWrites)).toEqual([]);
+    expect(sources.filter((s) => !s.path.startsWith('testing/')).flatMap(foreignWrites)).toEqual(
+      [],
+    );
     const planted = `const own = create(() => 0);
       own.setState(1);
       other.setState(1);
