@@ -6,7 +6,7 @@ import './app/page/frame/app.css';
 import { repairLocale } from './app/base/i18n/repairLocale.ts';
 import { startI18n } from './app/base/i18n/startI18n.ts';
 import { Guard } from './app/base/kit/Guard.tsx';
-import { stepsOf } from './app/base/link/address.ts';
+import { linkSteps } from './app/base/link/address.ts';
 import { readSettings } from './app/base/link/readSettings.ts';
 import { App } from './app/page/frame/App.tsx';
 import { handInParts } from './app/page/frame/handInParts.ts';
@@ -21,7 +21,7 @@ const settings = readSettings(window.location.search);
 document.documentElement.dataset['theme'] = settings.theme;
 handInParts();
 installAutomation();
-if (settings.embed !== '' || stepsOf(window.location).length > 0) ignoreSavedFiles();
+if (settings.embed !== '' || linkSteps(window.location).length > 0) ignoreSavedFiles();
 startLook(settings.embed !== '');
 
 /** The first render waits this long at most for the browser's database, ms. */

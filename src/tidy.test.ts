@@ -37,7 +37,27 @@ const BANNED: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Ambiguous names, which need a qualifier. */
-const OVERLOADED = new Set(['Event']);
+const OVERLOADED = new Set([
+  'Event',
+  'differs',
+  'fieldsOf',
+  'idOf',
+  'itemsOf',
+  'keysOf',
+  'kindOf',
+  'labelOf',
+  'listOf',
+  'messageOf',
+  'nameOf',
+  'namesOf',
+  'objectOf',
+  'outlineOf',
+  'pathOf',
+  'reasonOf',
+  'shareOf',
+  'sizeOf',
+  'viewOf',
+]);
 
 /** More positional parameters than these make calls unreadable: the rest is an object. */
 const PARAMETERS_MAX = 4;

@@ -1,6 +1,6 @@
 import type { LabClient } from '../lab/labWay.ts';
 import { labWay } from '../lab/labWay.ts';
-import { establishedRules, shareOf, spread } from '../lab/modeLatencies.ts';
+import { establishedRules, valueAtShare, spread } from '../lab/modeLatencies.ts';
 import { backgroundPorts } from '../lab/backgroundPorts.ts';
 import { rulesOfMode } from '../lab/rulesOfMode.ts';
 import { MEASURED_ROWS, publishedFigures } from '../engine/network/latency/figures.ts';
@@ -23,7 +23,7 @@ function round(x: number): number {
 
 /** µs of a first packet at p99. */
 function p99(mode: AnyMode, n: number): number {
-  return shareOf(spread(PUBLISHED, mode, metOf(n, 'any', PUBLISHED)[mode]), 0.99);
+  return valueAtShare(spread(PUBLISHED, mode, metOf(n, 'any', PUBLISHED)[mode]), 0.99);
 }
 
 function againstChart(): void {
@@ -33,7 +33,7 @@ function againstChart(): void {
       for (const { share, us } of publishedFigures(mode, n)) {
         const p = String(share * 100).padStart(2, '0');
         const what = `first packet, ${mode}, ${n} Services, times the published ${us} µs`;
-        within(`first-packet-${mode}-${n}-p${p}`, what, shareOf(values, share) / us, {
+        within(`first-packet-${mode}-${n}-p${p}`, what, valueAtShare(values, share) / us, {
           low: 0.67,
           high: 1.5,
         });
@@ -72,7 +72,7 @@ function evenly(): void {
       const p = String(share * 100).padStart(2, '0');
       const what = `first packet, iptables, ${n} Services asked evenly, times the published ${us} µs`;
       const [low, high] = share > 0.5 ? [0.67, 1.5] : [0.45, 2.25];
-      within(`first-packet-evenly-${n}-p${p}`, what, shareOf(values, share) / us, {
+      within(`first-packet-evenly-${n}-p${p}`, what, valueAtShare(values, share) / us, {
         low: low!,
         high: high!,
       });

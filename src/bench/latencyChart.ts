@@ -3,7 +3,7 @@ import type { MeasuredRow } from '../engine/network/latency/figures.ts';
 import { MEASURED_ROWS, publishedFigures } from '../engine/network/latency/figures.ts';
 import type { AnyMode } from '../engine/network/latency/firstPacket.ts';
 import { PUBLISHED } from '../engine/network/latency/published.ts';
-import { shareOf, spread } from '../lab/modeLatencies.ts';
+import { valueAtShare, spread } from '../lab/modeLatencies.ts';
 import { metOf, modelled } from './modelled.ts';
 
 const FILE = 'e2e/pictures/latency.svg';
@@ -43,7 +43,7 @@ interface Panel {
 
 function published(mode: AnyMode, share: number): Line {
   const us = SIZES.map((n) =>
-    shareOf(spread(PUBLISHED, mode, metOf(n, 'any', PUBLISHED)[mode]), share),
+    valueAtShare(spread(PUBLISHED, mode, metOf(n, 'any', PUBLISHED)[mode]), share),
   );
   const figures = [5000, 10_000, 30_000].flatMap((n) =>
     publishedFigures(mode, n)

@@ -1,5 +1,5 @@
 import type { ModeMet, Place } from '../lab/modeLatencies.ts';
-import { meetRules, shareOf, spread } from '../lab/modeLatencies.ts';
+import { meetRules, valueAtShare, spread } from '../lab/modeLatencies.ts';
 import type { MeasuredRow } from '../engine/network/latency/figures.ts';
 import type { AnyMode } from '../engine/network/latency/firstPacket.ts';
 import { fixedUs, listenUs } from '../engine/network/latency/firstPacket.ts';
@@ -28,6 +28,6 @@ export function modelled(r: MeasuredRow): number {
   const same = r.place === 'last' ? all.map((x) => ({ ...x, services: 1 })) : all;
   const own = mode === 'userspace' && r.until === 'connect';
   const asked = own ? same.map((x) => ({ ...x, dialRules: 0 })) : same;
-  const us = shareOf(spread(m, mode, asked, own ? listenUs : fixedUs), 0.5);
+  const us = valueAtShare(spread(m, mode, asked, own ? listenUs : fixedUs), 0.5);
   return r.until === 'reply' ? us + m.exchangeUs.value : us;
 }

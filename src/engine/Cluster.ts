@@ -11,7 +11,7 @@ import { Informer } from './client/Informer.ts';
 import type { ControllerManager } from './controllers/ControllerManager.ts';
 import type { EtcdActor } from './etcd/EtcdActor.ts';
 import { noteBreak } from './operations/noteBreak.ts';
-import { KubectlActor, requestOf } from './operations/KubectlActor.ts';
+import { KubectlActor, clientRequestOf } from './operations/KubectlActor.ts';
 import { applyFault, faultError } from './operations/faults.ts';
 import { startProcesses, stopProcess, systemdOf } from './machine/systemd/startProcesses.ts';
 import { Traffic } from './network/client/Traffic.ts';
@@ -301,11 +301,11 @@ export class Cluster {
         if (c.background) this.sim.endCommand();
         if (c.path === NETWORK_PATH) beginTerminalTask(this, c.body, root);
         else if (c.path === KUBEADM_PATH) this.kubeadm.submit(c.body as KubeadmRequest, root);
-        else this.kubectl.submit(requestOf(c), root);
+        else this.kubectl.submit(clientRequestOf(c), root);
         break;
       case 'open':
         if (c.request.background) this.sim.endCommand();
-        this.kubectl.open(requestOf(c.request), root);
+        this.kubectl.open(clientRequestOf(c.request), root);
         break;
       case 'cancel':
         this.kubectl.cancel(c.ticket);

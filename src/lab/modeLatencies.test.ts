@@ -9,7 +9,7 @@ import {
   responseTime,
 } from '../engine/network/latency/responseTime.ts';
 import type { Place } from './modeLatencies.ts';
-import { establishedRules, meetRules, shareOf, spread } from './modeLatencies.ts';
+import { establishedRules, meetRules, valueAtShare, spread } from './modeLatencies.ts';
 
 function met(services: number, place: Place) {
   const positions = PUBLISHED.positions.value;
@@ -39,7 +39,7 @@ it('[LB2] the time to the response is within 25 % of each median that we measure
 it('[LB3] with the published constants, first packets come near the published chart', () => {
   const all = met(5000, 'any');
   for (const mode of ['iptables', 'nftables'] as const) {
-    const p99 = shareOf(spread(PUBLISHED, mode, all[mode]), 0.99);
+    const p99 = valueAtShare(spread(PUBLISHED, mode, all[mode]), 0.99);
     expect(Math.abs(p99 / publishedFigures(mode, 5000).at(-1)!.us - 1)).toBeLessThan(0.25);
   }
 });

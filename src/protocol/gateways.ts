@@ -10,7 +10,7 @@ interface Named {
 export const rowKey = (object: string, row: string | number): string => `${object}#${row}`;
 
 /** Returns the key of the object that has a row; any other key stays. */
-export const objectOf = (key: string): string => key.split('#', 1)[0]!;
+export const objectOfRow = (key: string): string => key.split('#', 1)[0]!;
 
 export interface AppListener {
   readonly key: string;

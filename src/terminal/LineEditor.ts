@@ -197,7 +197,7 @@ export class LineEditor {
 }
 
 /** Splits a chunk of terminal input into characters and escape sequences. */
-export function keysOf(data: string): readonly string[] {
+export function splitKeys(data: string): readonly string[] {
   // oxlint-disable-next-line no-control-regex -- keys are control characters
   return data.match(/\x1b\[[0-9;]*[A-Za-z~]|\x1bO[A-Z]|\x1b[bf]|\r\n|[^]/gu) ?? [];
 }

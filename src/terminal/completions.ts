@@ -2,7 +2,7 @@ import type { Kind } from '../engine/api/Kind.ts';
 import { KINDS } from '../engine/api/kinds.ts';
 import type { Command, CommandGroup } from '../kubectl/cli/Command.ts';
 import { GLOBAL_FLAGS } from '../kubectl/cli/flags.ts';
-import { pathOf } from '../engine/api/pathOf.ts';
+import { apiPath } from '../engine/api/apiPath.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import { findKind } from '../kubectl/resources/resourceTypes.ts';
 import { VERBS } from '../kubectl/verbs/verbs.ts';
@@ -157,7 +157,7 @@ class Names {
 
   async of(kind: Kind | undefined): Promise<readonly string[]> {
     if (!kind) return [];
-    const path = pathOf(kind, kind.namespaced ? this.#namespace : '');
+    const path = apiPath(kind, kind.namespaced ? this.#namespace : '');
     const query = { includeObject: 'None', limit: String(NAMES_MAX) };
     const headers = { accept: TABLE_ACCEPT };
     const { code, body } = await this.#transport.request({ method: 'GET', path, query, headers });

@@ -7,7 +7,7 @@ import { gatewayPicture } from '../app/views/application/gateway/gatewayPicture.
 import type { Setting, Thing } from '../app/views/application/diagram/layout/Drawing.ts';
 import { drawFrame } from '../app/views/application/diagram/layout/frames.ts';
 import { drawFolded } from '../app/views/application/diagram/layout/heads.ts';
-import { nameOf } from '../app/views/application/diagram/layout/keys.ts';
+import { nameInKey } from '../app/views/application/diagram/layout/keys.ts';
 import { intersect, segmentsOf } from '../app/views/application/diagram/layout/router.ts';
 import type { Sheet } from '../app/views/application/diagram/layout/Sheet.ts';
 import type { Box } from '../app/base/graph/layout.ts';
@@ -88,7 +88,7 @@ function isCut({ text, box, look = '', key, shape }: Thing): boolean {
   const height = look.includes('dense') ? text.lines.length * 13 : text.h;
   const shown = text.lines.flatMap((line) => line.spans.map((s) => s.text)).join('');
   const showsName = key && shape !== 'gauge' && (shape !== 'tile' || look.includes('bare'));
-  return text.w > box.w || height > box.h || (!!showsName && !shown.includes(nameOf(key)));
+  return text.w > box.w || height > box.h || (!!showsName && !shown.includes(nameInKey(key)));
 }
 
 function crossings({ wires, things }: Sheet): string[] {

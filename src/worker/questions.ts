@@ -156,7 +156,7 @@ export const QUESTIONS = {
   /** What load generators in Pods have measured lately. */
   loads: loadRows,
   /** The calls of the last seconds along their way, and the results of the browser's load. */
-  stream: ({ cluster }: Run) => loadAnswer(cluster),
+  load: ({ cluster }: Run) => loadAnswer(cluster),
   /** The rollouts in etcd's history, and those of workloads that still have old Pods. */
   rollouts: ({ cluster }: Run, q: { readonly keys: readonly string[] }) =>
     rollouts(cluster, q.keys),

@@ -117,6 +117,6 @@ export type DockerCall =
     });
 
 /** Returns the size of an image with its base, in bytes. */
-export function sizeOf({ history }: Pick<BuiltImage, 'history'>): number {
+export function imageBytes({ history }: Pick<BuiltImage, 'history'>): number {
   return history.reduce((sum, { bytes }) => sum + bytes, 0);
 }

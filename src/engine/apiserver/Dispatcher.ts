@@ -42,7 +42,7 @@ import {
   unsupportedMediaType,
   unsupportedPatch,
 } from './status.ts';
-import { objectOf, prefixOf } from './storage.ts';
+import { storedObject, prefixOf } from './storage.ts';
 import { endpointOf } from './subresources/endpoints.ts';
 import { connect } from './subresources/connect.ts';
 import { version } from './version.ts';
@@ -228,7 +228,7 @@ export class Dispatcher {
       return;
     }
     const kv = response.kvs[0];
-    const ns = kv && objectOf(kv);
+    const ns = kv && storedObject(kv);
     if (!ns && isEnabled('NamespaceAutoProvision', env) && !isDryRun(call.request))
       return this.#provision(call);
     const refusal = this.#admitted(call, ns ? withNamespace(env, ns) : env);

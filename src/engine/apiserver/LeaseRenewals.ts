@@ -7,7 +7,7 @@ import { attributes } from './procedures/writing.ts';
 import type { ApiCall } from '../api/Request.ts';
 import { contextOf } from './RequestContext.ts';
 import type { RequestInfo } from './requestInfo.ts';
-import { keyOf, objectOf } from './storage.ts';
+import { storageKey, storedObject } from './storage.ts';
 import type { Environment } from './Task.ts';
 import type { Transactor } from './Transactor.ts';
 import type { WatchCache } from './WatchCache.ts';
@@ -39,10 +39,10 @@ export class LeaseRenewals {
     // A host's webhooks must not be called twice.
     if (method !== 'PUT' || query || !body || this.#env.host) return false;
     const known = keys.get(info);
-    const record = this.#cache.record(known ?? keyOf(LEASE, info.namespace, info.name));
+    const record = this.#cache.record(known ?? storageKey(LEASE, info.namespace, info.name));
     if (!record) return false;
     if (!known) keys.set(info, record.key);
-    const old = objectOf(record) as Lease;
+    const old = storedObject(record) as Lease;
     const object = body as Lease;
     if (!isRenewal(object, old) || !this.#isAdmittedAsItIs(call, object, old)) return false;
     const data = { object, warnings };

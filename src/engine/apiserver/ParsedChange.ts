@@ -2,7 +2,7 @@ import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { EtcdWatchReply } from '../etcd/EtcdApi.ts';
 import { sharing } from '../sim/sharing.ts';
 import type { WatchEvent } from '../api/Request.ts';
-import { objectOf, readForm, resourceOfKey } from './storage.ts';
+import { storedObject, readForm, resourceOfKey } from './storage.ts';
 
 /** A change received from etcd's watch. */
 export type Change = EtcdWatchReply['events'][number];
@@ -30,12 +30,12 @@ export class ParsedChange {
 
   /** Is undefined after a deletion. */
   get now(): KubeObject | undefined {
-    return this.change.type === 'PUT' ? (this.#now ??= objectOf(this.change.kv)) : undefined;
+    return this.change.type === 'PUT' ? (this.#now ??= storedObject(this.change.kv)) : undefined;
   }
 
   /** Is undefined for a creation. */
   get before(): KubeObject | undefined {
-    return this.change.prev && (this.#before ??= objectOf(this.change.prev));
+    return this.change.prev && (this.#before ??= storedObject(this.change.prev));
   }
 
   /** Returns the event of a type. DELETED has the last state with this change's resourceVersion. */

@@ -23,7 +23,14 @@ import {
   tooLargeVersion,
   storeError,
 } from './status.ts';
-import { keyOf, objectOf, placeOf, prefixEnd, prefixOf, REGISTRY } from './storage.ts';
+import {
+  storageKey,
+  storedObject,
+  storageSegment,
+  prefixEnd,
+  prefixOf,
+  REGISTRY,
+} from './storage.ts';
 import { endpointOf } from './subresources/endpoints.ts';
 import type { WatchCache } from './WatchCache.ts';
 import type { ContinueFrom } from './continueToken.ts';
@@ -64,7 +71,7 @@ const bare = new WeakMap<object, KubeObject>();
 function itemOf(kv: KeyValue): KubeObject {
   let item = bare.get(kv.value as object);
   if (!item) {
-    const { kind: _, apiVersion: __, ...rest } = objectOf(kv);
+    const { kind: _, apiVersion: __, ...rest } = storedObject(kv);
     item = rest;
     bare.set(kv.value as object, item);
   }
@@ -102,7 +109,7 @@ export class Reader {
   /** Handles a GET of one object or of its subresource. */
   get(c: RequestContext): ApiResponse | undefined {
     const asked = param(c.request, 'resourceVersion');
-    const key = keyOf(c.kind, c.info.namespace, c.info.name);
+    const key = storageKey(c.kind, c.info.namespace, c.info.name);
     if (asked === '') {
       const data: Reading = { call: c.call };
       this.#in.etcd.call({ type: 'range', key }, 'apiserver.afterGet', data);
@@ -123,7 +130,7 @@ export class Reader {
 
   #found(c: RequestContext, kv: KeyValue | undefined): ApiResponse {
     if (!kv) return notFound(c.kind, c.info.name);
-    const o = withReadDefaults(c.kind, objectOf(kv));
+    const o = withReadDefaults(c.kind, storedObject(kv));
     const { shown, unreadable } = endpointOf(c.kind, c.info.subresource)!;
     return unreadable?.(o, c.kind) ?? { code: 200, body: shown ? shown(o, c.kind) : o };
   }
@@ -141,7 +148,7 @@ export class Reader {
     else if (c.info.name === '')
       this.#fromCache(c, readListOptions(c.request, c.kind, false) as ListOptions);
     else {
-      const key = keyOf(c.kind, c.info.namespace, c.info.name);
+      const key = storageKey(c.kind, c.info.namespace, c.info.name);
       this.#in.reply(call, this.#found(c, this.#in.cache.record(key)));
     }
   }
@@ -191,9 +198,9 @@ export class Reader {
     const { cache } = this.#in;
     const kvs: KeyValue[] = [];
     const all = selectsAll(o);
-    const prefix = prefixOf(placeOf(c.kind), c.info.namespace);
+    const prefix = prefixOf(storageSegment(c.kind), c.info.namespace);
     const take = (kv: KeyValue): boolean =>
-      !(all || inView(o, c.kind, objectOf(kv))) || kvs.push(kv) !== o.limit;
+      !(all || inView(o, c.kind, storedObject(kv))) || kvs.push(kv) !== o.limit;
     const candidates = cache.index.candidates(prefix, o.fields);
     if (candidates) candidates.every(take);
     else cache.each(prefix, take);
@@ -212,7 +219,7 @@ export class Reader {
   }
 
   #fromStore(c: RequestContext, start: string, scan: Scan): undefined {
-    const prefix = prefixOf(placeOf(c.kind), c.info.namespace);
+    const prefix = prefixOf(storageSegment(c.kind), c.info.namespace);
     const { revision, limit } = scan;
     this.#in.etcd.call(
       { type: 'range', key: prefix + start, end: prefixEnd(prefix), revision, limit },
@@ -231,7 +238,7 @@ export class Reader {
       let remaining = response.count;
       for (const kv of response.kvs) {
         remaining--;
-        if (inView(o, c.kind, objectOf(kv)) && kvs.push(kv) === o.limit) break;
+        if (inView(o, c.kind, storedObject(kv)) && kvs.push(kv) === o.limit) break;
       }
       if (remaining > 0 && !isFull(o, kvs)) {
         const start = `${relativeKey(c, response.kvs.at(-1)!)}\0`;
@@ -270,7 +277,7 @@ const isFull = (o: ListOptions, kvs: readonly KeyValue[]): boolean =>
   o.limit > 0 && kvs.length === o.limit;
 
 const relativeKey = (c: RequestContext, { key }: KeyValue): string =>
-  key.slice(prefixOf(placeOf(c.kind), c.info.namespace).length);
+  key.slice(prefixOf(storageSegment(c.kind), c.info.namespace).length);
 
 /** Returns a page, with a continue token even if no remaining record matches. */
 function listOf(
@@ -290,6 +297,6 @@ function listOf(
     kind: custom?.listKind ?? `${c.kind.kind}List`,
     apiVersion: apiVersionOf(c.kind),
     metadata,
-    items: kvs.map((kv) => (custom ? withReadDefaults(c.kind, objectOf(kv)) : itemOf(kv))),
+    items: kvs.map((kv) => (custom ? withReadDefaults(c.kind, storedObject(kv)) : itemOf(kv))),
   };
 }

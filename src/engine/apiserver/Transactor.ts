@@ -12,7 +12,7 @@ import { UPDATE } from './procedures/update.ts';
 import type { ApiCall, ApiResponse } from '../api/Request.ts';
 import { requestInfo } from './requestInfo.ts';
 import { storeError } from './status.ts';
-import { firstRead, objectOf, readForm, resourceOfKey, storedForm } from './storage.ts';
+import { firstRead, storedObject, readForm, resourceOfKey, storedForm } from './storage.ts';
 import type { SimTime } from '../sim/time.ts';
 import { SECOND } from '../sim/time.ts';
 import { storedKind } from './Watchers.ts';
@@ -103,7 +103,7 @@ export class Transactor {
 
   #compute(task: Task, old: KeyValue | undefined, fresh: boolean): void {
     const procedure = PROCEDURES[task.procedure]!;
-    const outcome = procedure.compute(task as never, old && objectOf(old), this.#in.env);
+    const outcome = procedure.compute(task as never, old && storedObject(old), this.#in.env);
     if (outcome.do === 'next') this.run(outcome.task);
     else if (outcome.do === 'answer') {
       const suspended = outcome.response.code === SUSPENDED.code;
@@ -182,7 +182,7 @@ export class Transactor {
   /** Responds as if the object had been written (dry run). */
   #pretend(c: Committing): void {
     const { outcome, old } = c;
-    if (outcome.do === 'delete') this.#done(c, outcome.instead ?? objectOf(old!));
+    if (outcome.do === 'delete') this.#done(c, outcome.instead ?? storedObject(old!));
     else
       this.#done(c, old ? readForm(storedForm(outcome.object), old.modRevision) : outcome.object);
   }

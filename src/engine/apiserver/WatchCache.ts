@@ -3,7 +3,7 @@ import type { KeyValue } from '../etcd/EtcdApi.ts';
 import type { PLog } from '../sim/PLog.ts';
 import type { PMap } from '../sim/PMap.ts';
 import type { Change, ParsedChange } from './ParsedChange.ts';
-import { objectOf, prefixEnd, prefixOf, REGISTRY, resourceOfKey } from './storage.ts';
+import { storedObject, prefixEnd, prefixOf, REGISTRY, resourceOfKey } from './storage.ts';
 import { ListIndex } from './ListIndex.ts';
 
 /** The cache's part of the server's state. */
@@ -116,7 +116,7 @@ export class WatchCache {
 
   get(resource: string, namespace: string, name: string): KubeObject | undefined {
     const kv = this.#state.cache.get(prefixOf(resource, namespace) + name);
-    return kv && objectOf(kv);
+    return kv && storedObject(kv);
   }
 
   /** Returns the number of records below a prefix that follow a key. */
@@ -132,7 +132,7 @@ export class WatchCache {
   list(resource: string, namespace: string): readonly KubeObject[] {
     if (this.#isUnused(resource)) return NONE;
     const out: KubeObject[] = [];
-    this.each(prefixOf(resource, namespace), (kv) => void out.push(objectOf(kv)));
+    this.each(prefixOf(resource, namespace), (kv) => void out.push(storedObject(kv)));
     return out;
   }
 

@@ -18,7 +18,7 @@ import type { RequestContext } from './RequestContext.ts';
 import { partialOf } from './respond/partialMetadata.ts';
 import { tableOf } from './respond/table.ts';
 import { expired, plainError } from './status.ts';
-import { objectOf, placeOf, prefixOf, REGISTRY } from './storage.ts';
+import { storedObject, storageSegment, prefixOf, REGISTRY } from './storage.ts';
 import { ParsedChange } from './ParsedChange.ts';
 import type { WatchCache } from './WatchCache.ts';
 import type { Watcher } from './Watcher.ts';
@@ -107,8 +107,8 @@ export class WatchHub {
     const watcher: Watcher = {
       client: c.call.client,
       call: c.call.id,
-      resource: placeOf(c.kind),
-      prefix: prefixOf(placeOf(c.kind), c.info.namespace),
+      resource: storageSegment(c.kind),
+      prefix: prefixOf(storageSegment(c.kind), c.info.namespace),
       labels: o.labels,
       fields: one ? [...o.fields, named] : o.fields,
       bookmarks: o.bookmarks,
@@ -132,7 +132,7 @@ export class WatchHub {
     const { cache, state } = this.#in;
     const w = state.watchers.get(id)!;
     cache.each(w.prefix, (kv) => {
-      const object = objectOf(kv);
+      const object = storedObject(kv);
       if (inView(w, kind, object)) this.#sendTo(id, kind, { type: 'ADDED', object }, kv);
     });
     if (!mark) return;

@@ -5,7 +5,7 @@ import type { Audience } from '../sim/Broadcast.ts';
 import type { PMap } from '../sim/PMap.ts';
 import { inView } from './Reader.ts';
 import type { WatchEvent } from '../api/Request.ts';
-import { placeOf, REGISTRY } from './storage.ts';
+import { storageSegment, REGISTRY } from './storage.ts';
 import type { Change, ParsedChange } from './ParsedChange.ts';
 import { requiredValue } from './ListIndex.ts';
 import type { Watcher } from './Watcher.ts';
@@ -75,7 +75,7 @@ export class Watchers {
 
   /** Returns each matching watcher's event for a change, in the order the watches were opened. */
   deliveries(c: ParsedChange, kind: Kind, kindFor: (w: Watcher) => Kind): readonly Delivery[] {
-    const plain = this.#withName(this.#plain.get(placeOf(kind)) ?? NONE, c, kind);
+    const plain = this.#withName(this.#plain.get(storageSegment(kind)) ?? NONE, c, kind);
     const ids = kind.kind === 'Pod' ? this.#withNodes(plain, c.change) : plain;
     if (ids.length === 0) return NONE;
     const out: Delivery[] = [];
@@ -92,7 +92,7 @@ export class Watchers {
 
   /** Adds the watchers of this single object. */
   #withName(plain: readonly number[], c: ParsedChange, kind: Kind): readonly number[] {
-    const more = this.#named.get(placeOf(kind))?.get(c.name);
+    const more = this.#named.get(storageSegment(kind))?.get(c.name);
     return merged(plain, more);
   }
 

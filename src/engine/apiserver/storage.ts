@@ -19,7 +19,7 @@ export function prefixOf(resource: string, namespace: string): string {
 }
 
 /** Returns the key segment under which a kind's objects are stored. */
-export function placeOf(k: Pick<Kind, 'resource' | 'custom'>): string {
+export function storageSegment(k: Pick<Kind, 'resource' | 'custom'>): string {
   return k.custom?.place ?? k.resource;
 }
 
@@ -27,8 +27,8 @@ export function placeOf(k: Pick<Kind, 'resource' | 'custom'>): string {
  * Returns the key of one object.
  * Models: apiserver pkg/registry/generic/registry NamespaceKeyFunc
  */
-export function keyOf(k: Kind, namespace: string, name: string): string {
-  return prefixOf(placeOf(k), k.namespaced ? namespace : '') + name;
+export function storageKey(k: Kind, namespace: string, name: string): string {
+  return prefixOf(storageSegment(k), k.namespaced ? namespace : '') + name;
 }
 
 /** Returns the first segment of a key below the registry. */
@@ -69,11 +69,11 @@ export function readForm(value: KubeObject, revision: number): KubeObject {
  * Returns the stored object with its resourceVersion, as readers see it. A stored value belongs to
  * one revision, so the result is made once and shared by all API servers.
  */
-export function objectOf(kv: KeyValue): KubeObject {
+export function storedObject(kv: KeyValue): KubeObject {
   return firstRead(kv.value as KubeObject, kv.modRevision);
 }
 
-/** Like `objectOf`, for a value and the revision at which it was stored. */
+/** Like `storedObject`, for a value and the revision at which it was stored. */
 export function firstRead(value: KubeObject, revision: number): KubeObject {
   let o = sharing.on ? read.get(value) : undefined;
   if (!o) {
@@ -85,7 +85,7 @@ export function firstRead(value: KubeObject, revision: number): KubeObject {
 
 /** Returns the object as it is stored: without its resourceVersion. It replaces the record `was`. */
 export function storedForm(o: KubeObject, was?: KeyValue): KubeObject {
-  if (was && o.metadata === objectOf(was).metadata) {
+  if (was && o.metadata === storedObject(was).metadata) {
     return withMetadata(o, (was.value as KubeObject).metadata!);
   }
   const old = (o.metadata ?? {}) as Readonly<Record<string, unknown>>;

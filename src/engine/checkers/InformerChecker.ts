@@ -2,7 +2,7 @@ import { inView } from '../apiserver/Reader.ts';
 import { requestInfo } from '../apiserver/requestInfo.ts';
 import { parseFieldSelector } from '../apiserver/selectors/fieldSelector.ts';
 import { parseLabelSelector } from '../api/helpers/parseLabelSelector.ts';
-import { objectOf, prefixOf } from '../apiserver/storage.ts';
+import { storedObject, prefixOf } from '../apiserver/storage.ts';
 import { Informer, keyOfObject } from '../client/Informer.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { Actor } from '../sim/Actor.ts';
@@ -33,7 +33,7 @@ function truth(history: StoreHistory, informer: Informer<KubeObject>, revision: 
   const prefix = prefixOf(kind.resource, namespace);
   const out = new Map<string, string>();
   history.each(kind.resource, revision, (kv) => {
-    const o = objectOf(kv);
+    const o = storedObject(kv);
     if (kv.key.startsWith(prefix) && inView(view, kind, o)) {
       out.set(keyOfObject(o), o.metadata!.resourceVersion!);
     }

@@ -1,4 +1,4 @@
-import { objectOf, REGISTRY } from '../apiserver/storage.ts';
+import { storedObject, REGISTRY } from '../apiserver/storage.ts';
 import type { Change } from '../etcd/mvcc/Store.ts';
 import type { ObjectMeta } from '../api/meta/ObjectMeta.ts';
 
@@ -12,13 +12,13 @@ const FIXED = ['uid', 'name', 'namespace', 'creationTimestamp'] as const;
  */
 export function checkChange(c: Change): void {
   if (!c.kv.key.startsWith(REGISTRY) || !c.prev) return;
-  const old = objectOf(c.prev).metadata ?? {};
+  const old = storedObject(c.prev).metadata ?? {};
   if (c.prev.modRevision >= c.revision) fault(c, `goes back from ${c.prev.modRevision}`);
   if (c.type === 'DELETE') {
     if ((old.finalizers ?? []).length > 0) fault(c, `is gone with ${old.finalizers!.join()}`);
     return;
   }
-  const now = objectOf(c.kv).metadata ?? {};
+  const now = storedObject(c.kv).metadata ?? {};
   for (const f of FIXED) if (old[f] !== now[f]) fault(c, `${f} ${old[f]} became ${now[f]}`);
   if ((now.generation ?? 0) < (old.generation ?? 0)) fault(c, 'generation falls');
   if (old.deletionTimestamp !== undefined) checkDying(c, old, now);

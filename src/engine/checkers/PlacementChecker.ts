@@ -1,7 +1,7 @@
 import type { Node } from '../api/core/node/fields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { milliValue, quantityValue } from '../api/quantity.ts';
-import { objectOf, REGISTRY } from '../apiserver/storage.ts';
+import { storedObject, REGISTRY } from '../apiserver/storage.ts';
 import type { Change } from '../etcd/mvcc/Store.ts';
 import type { StoreHistory } from './StoreHistory.ts';
 import { podRequests } from '../scheduler/framework/podRequests.ts';
@@ -32,17 +32,17 @@ export class PlacementChecker {
   readonly #pods = new Map<string, Map<string, Pod>>();
 
   constructor(history: StoreHistory) {
-    history.each('nodes', history.revision, (kv) => this.#node(objectOf(kv) as Node));
-    history.each('pods', history.revision, (kv) => this.#pod(kv.key, objectOf(kv) as Pod));
+    history.each('nodes', history.revision, (kv) => this.#node(storedObject(kv) as Node));
+    history.each('pods', history.revision, (kv) => this.#pod(kv.key, storedObject(kv) as Pod));
   }
 
   onChange(c: Change): void {
     const { key } = c.kv;
-    if (key.startsWith(NODES) && c.type === 'PUT') this.#node(objectOf(c.kv) as Node);
+    if (key.startsWith(NODES) && c.type === 'PUT') this.#node(storedObject(c.kv) as Node);
     if (!key.startsWith(PODS)) return;
-    const old = c.prev && (objectOf(c.prev) as Pod).spec?.nodeName;
+    const old = c.prev && (storedObject(c.prev) as Pod).spec?.nodeName;
     if (c.type === 'PUT') {
-      const pod = objectOf(c.kv) as Pod;
+      const pod = storedObject(c.kv) as Pod;
       const node = pod.spec?.nodeName;
       if (old !== undefined && old !== node) throw new Error(`${key} moved from ${old} to ${node}`);
       if (node !== undefined && old === undefined) this.#existed(key, node);

@@ -13,7 +13,7 @@ import type { FailureCause } from '../startup/ProgramFailure.ts';
 import { listensAt } from '../startup/ServerStart.ts';
 import type { ApiClientOptions } from './ApiClient.ts';
 import { Informer } from './Informer.ts';
-import { goTypeAt } from './listOf.ts';
+import { goTypeAt } from './listedCollection.ts';
 import type { Election } from './start/Election.ts';
 import { isUnverified, presenting, verifyError } from '../api/certificates/goVerify.ts';
 import { CLUSTER_CA, YEAR_US } from '../api/certificates/placeholders.ts';

@@ -13,7 +13,7 @@ import type { MachineFacts } from './MachineFacts.ts';
 import type { AnyContainer } from './podSpec.ts';
 import { podDesc } from './podSpec.ts';
 import type { Fetched, Reference } from './references.ts';
-import { dataOf, envReferences, keyOf } from './references.ts';
+import { dataOf, envReferences, referenceKey } from './references.ts';
 import type { Reporter } from './Reporter.ts';
 import type { ServiceVariables } from './ServiceVariables.ts';
 import type { CriAnswer } from '../runtime/Cri.ts';
@@ -158,7 +158,7 @@ export class ContainerStarter implements Part {
   /** Models: getPullSecretsForPod, EnsureImageExists */
   #ensureImage(uid: string): void {
     const { pod, container, fetched, volumeImages = 0 } = this.state.starts.get(uid)!;
-    const missing = pullSecretsOf(pod).filter((ref) => !fetched[keyOf(ref)]);
+    const missing = pullSecretsOf(pod).filter((ref) => !fetched[referenceKey(ref)]);
     if (missing.length > 0 && volumeImages === 0) {
       const text = `Unable to retrieve some image pull secrets (${missing.map((ref) => ref.name).join(', ')}); attempting to pull the image may not succeed.`;
       this.#p.reporter.record(pod, {
@@ -236,8 +236,8 @@ export class ContainerStarter implements Part {
     }
     const seen = new Set<string>();
     const refs = envReferences(s.container).filter((r) => {
-      const fresh = !seen.has(keyOf(r));
-      seen.add(keyOf(r));
+      const fresh = !seen.has(referenceKey(r));
+      seen.add(referenceKey(r));
       return fresh;
     });
     if (refs.length === 0) this.#create(uid);
@@ -258,7 +258,7 @@ export class ContainerStarter implements Part {
     const s = this.state.starts.get(data.uid);
     if (!s) return;
     const found = response.code === 200 ? (response.body as KubeObject) : null;
-    const fetched = { ...s.fetched, [keyOf(data.ref)]: found };
+    const fetched = { ...s.fetched, [referenceKey(data.ref)]: found };
     this.state.starts.set(data.uid, { ...s, fetched, open: s.open - 1 });
     if (s.open === 1) onLast(data.uid);
   }

@@ -4,7 +4,7 @@ import type { Actor, Part } from '../sim/Actor.ts';
 import type { Steps, StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
-import { portOf, requestOf } from './ports.ts';
+import { portOf, httpGetRequest } from './ports.ts';
 import { containerNamed, podDesc } from './podSpec.ts';
 import { probeOutcome } from './probeOutcome.ts';
 import type { Redirect } from './redirect.ts';
@@ -117,7 +117,7 @@ export class HookRunner implements Part {
     const request = redirected(hook!, redirect).httpGet!;
     const port = portOf(containerNamed(pod, name), request.port) ?? 0;
     this.#cri.ask(
-      { call: 'connect', id, port, ...requestOf(request), timeoutUs: 30 * SECOND },
+      { call: 'connect', id, port, ...httpGetRequest(request), timeoutUs: 30 * SECOND },
       'hooks.done',
       running,
     );

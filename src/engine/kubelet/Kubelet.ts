@@ -40,7 +40,7 @@ import type { CriAnswer, MissingFeature } from '../runtime/Cri.ts';
 import type { PodRequest } from '../runtime/Programs.ts';
 import { DOCKER_UID } from '../runtime/docker/DockerState.ts';
 import { SandboxCreator } from './SandboxCreator.ts';
-import { differs, gatesChanged } from './podChanges.ts';
+import { podDiffersBeyondStatus, gatesChanged } from './podChanges.ts';
 
 /** Interval of the housekeeping, which removes the remains of Pods. */
 const HOUSEKEEPING_US = 2 * SECOND;
@@ -314,7 +314,7 @@ export class Kubelet implements Part {
       return;
     }
     if (isFileMirror(pod)) return this.status.observe(pod);
-    if (differs(old, pod)) {
+    if (podDiffersBeyondStatus(old, pod)) {
       this.workers.update(this.#allocated(pod));
       this.#retryResizes();
       this.status.reconsider(uid);

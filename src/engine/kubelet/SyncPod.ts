@@ -25,7 +25,7 @@ import { podStatus } from './status/podStatus.ts';
 import type { StatusManager } from './status/StatusManager.ts';
 import { statusNamed } from './status/statusNamed.ts';
 import type { Step } from './syncSteps.ts';
-import { resetSteps, stepsOf } from './syncSteps.ts';
+import { resetSteps, syncSteps } from './syncSteps.ts';
 import type { VolumeManager } from './VolumeManager.ts';
 import { needsRefresh } from './VolumeManager.ts';
 import type { Answer } from '../client/ApiClient.ts';
@@ -255,7 +255,7 @@ export class SyncPod implements Part, PodSyncer {
     this.#p.prober.addPod(s.pod);
     const steps = isRestartingAll(this.#p.status.get(uid))
       ? resetSteps(s.pod, s.runtime)
-      : stepsOf(podActions(s.pod, s.runtime, this.#p.prober));
+      : syncSteps(podActions(s.pod, s.runtime, this.#p.prober));
     if (same && steps.every((x) => x.step === 'resize')) this.#settle(uid, s);
     this.#set(uid, { steps });
     this.#next(uid);

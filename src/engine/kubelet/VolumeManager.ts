@@ -10,7 +10,7 @@ import { PMap } from '../sim/PMap.ts';
 import type { Continuation, StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Fetched, Reference } from './references.ts';
-import { isTokenVolume, keyOf, volumeReferences } from './references.ts';
+import { isTokenVolume, referenceKey, volumeReferences } from './references.ts';
 import type { Reporter } from './Reporter.ts';
 import type { MachineFacts } from './MachineFacts.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
@@ -147,7 +147,9 @@ export class VolumeManager implements Part {
     const { cause, root } = sim;
     if (!isEdited) sim.because(cause, 0);
     for (const ref of pod.spec!.volumes!.filter(followsChanges).flatMap(volumeReferences)) {
-      const { immutable } = (m.fetched[keyOf(ref)] ?? {}) as { readonly immutable?: boolean };
+      const { immutable } = (m.fetched[referenceKey(ref)] ?? {}) as {
+        readonly immutable?: boolean;
+      };
       if (!immutable) this.#get(pod, ref, 'volumes.reread');
     }
     sim.because(cause, root);
@@ -163,9 +165,9 @@ export class VolumeManager implements Part {
     const old = this.state.pods.get(uid);
     if (!old || (response.code !== 200 && response.code !== 404)) return;
     const found = response.code === 200 ? (response.body as KubeObject) : null;
-    const before = old.fetched[keyOf(ref)];
+    const before = old.fetched[referenceKey(ref)];
     if (found?.metadata?.resourceVersion === before?.metadata?.resourceVersion) return;
-    const m = { ...old, fetched: { ...old.fetched, [keyOf(ref)]: found } };
+    const m = { ...old, fetched: { ...old.fetched, [referenceKey(ref)]: found } };
     if (!this.#check(m)) return;
     this.state.pods.set(uid, m);
     this.#project(uid);
@@ -224,7 +226,9 @@ export class VolumeManager implements Part {
     const m = this.state.pods.get(uid);
     if (!m || m.mounted) return;
     const refs = (m.pod.spec?.volumes ?? []).flatMap(volumeReferences);
-    const open = refs.filter((r) => r.kind !== 'persistentvolumeclaim' || !m.fetched[keyOf(r)]);
+    const open = refs.filter(
+      (r) => r.kind !== 'persistentvolumeclaim' || !m.fetched[referenceKey(r)],
+    );
     this.state.pods.set(uid, { ...m, open: open.length, readAt: this.#actor.now });
     for (const ref of open) this.#get(m.pod, ref, 'volumes.read');
     if (open.length === 0) this.#settle(uid);
@@ -263,7 +267,7 @@ export class VolumeManager implements Part {
   #keep(data: Reading, found: KubeObject | null): void {
     const m = this.state.pods.get(data.uid);
     if (!m) return;
-    const fetched = { ...m.fetched, [keyOf(data.ref)]: found };
+    const fetched = { ...m.fetched, [referenceKey(data.ref)]: found };
     this.state.pods.set(data.uid, { ...m, fetched, open: m.open - 1 });
     if (m.open === 1) this.#settle(data.uid);
   }

@@ -3,7 +3,7 @@ import { ARGUMENT_MAX } from '../runtime/argvOf.ts';
 import type { PodOnNode } from './downwardApi.ts';
 import { downwardText } from './downwardApi.ts';
 import type { Fetched } from './references.ts';
-import { dataOf, keyOf } from './references.ts';
+import { dataOf, referenceKey } from './references.ts';
 
 type Variables = Readonly<Record<string, string>>;
 
@@ -38,7 +38,7 @@ export function environmentOf(c: Container, sources: EnvironmentSources): Variab
   for (const { configMapRef, secretRef, prefix = '' } of c.envFrom ?? []) {
     const kind = configMapRef ? 'configmap' : 'secret';
     const { name = '', optional } = configMapRef ?? secretRef ?? {};
-    const object = fetched[keyOf({ kind, name })];
+    const object = fetched[referenceKey({ kind, name })];
     if (!object && !optional) return `${kind} "${name}" not found`;
     for (const [key, value] of dataOf(object)) env[prefix + key] = value;
   }
@@ -50,7 +50,7 @@ export function environmentOf(c: Container, sources: EnvironmentSources): Variab
       continue;
     }
     const kind = valueFrom?.configMapKeyRef ? 'configmap' : 'secret';
-    const object = fetched[keyOf({ kind, name: ref.name ?? '' })];
+    const object = fetched[referenceKey({ kind, name: ref.name ?? '' })];
     const found = dataOf(object).get(ref.key ?? '');
     if (found !== undefined) env[name] = found;
     else if (!ref.optional) {

@@ -2,7 +2,7 @@ import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 
 /** Whether a Pod changed in more than its status. */
-export function differs(old: Pod, now: Pod): boolean {
+export function podDiffersBeyondStatus(old: Pod, now: Pod): boolean {
   const [a, b] = [old.metadata ?? {}, now.metadata ?? {}];
   return (
     a.deletionTimestamp !== b.deletionTimestamp ||

@@ -15,7 +15,11 @@ export function portOf(
 }
 
 /** Returns the host, path and headers of a probe's or hook's request. */
-export function requestOf({ host, path = '/', httpHeaders = [] }: NonNullable<Probe['httpGet']>) {
+export function httpGetRequest({
+  host,
+  path = '/',
+  httpHeaders = [],
+}: NonNullable<Probe['httpGet']>) {
   return {
     ...(host && { host }),
     path: path.startsWith('/') ? path : `/${path}`,

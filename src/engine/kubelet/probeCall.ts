@@ -3,7 +3,7 @@ import type { CriCall } from '../runtime/Cri.ts';
 import { SECOND } from '../sim/time.ts';
 import { expandStatic } from './environment.ts';
 import type { AnyContainer } from './podSpec.ts';
-import { portOf, requestOf } from './ports.ts';
+import { portOf, httpGetRequest } from './ports.ts';
 
 /** Returns the runtime call for a probe. */
 export function callOf(containerID: string, c: AnyContainer, probe: Probe): CriCall {
@@ -18,5 +18,5 @@ export function callOf(containerID: string, c: AnyContainer, probe: Probe): CriC
   const host = probe.tcpSocket?.host;
   if (!probe.httpGet) return { call: 'connect', id, port, timeoutUs, ...(host && { host }) };
   const tls = probe.httpGet.scheme?.toUpperCase() === 'HTTPS';
-  return { call: 'connect', id, port, timeoutUs, tls, ...requestOf(probe.httpGet) };
+  return { call: 'connect', id, port, timeoutUs, tls, ...httpGetRequest(probe.httpGet) };
 }

@@ -1,7 +1,7 @@
 import type { Container, Probe } from '../api/core/pod/containerFields.ts';
 import type { CriAnswer } from '../runtime/Cri.ts';
 import { absolutePath } from '../shell/paths.ts';
-import { portOf, requestOf } from './ports.ts';
+import { portOf, httpGetRequest } from './ports.ts';
 
 /** The target of a redirect that the kubelet follows. */
 export interface Redirect {
@@ -36,7 +36,7 @@ export function redirected<A extends Action>(action: A, to: Redirect | undefined
 
 function firstRequest({ container, action }: Origin): Redirect {
   const { scheme = 'HTTP', port } = action.httpGet!;
-  const { path } = requestOf(action.httpGet!);
+  const { path } = httpGetRequest(action.httpGet!);
   return { scheme: scheme.toLowerCase(), port: portOf(container, port) ?? 0, path, hops: 0 };
 }
 

@@ -14,7 +14,7 @@ export interface Reference {
 export type Fetched = Readonly<Record<string, KubeObject | null>>;
 
 /** Returns a reference's key in `Fetched`. */
-export function keyOf(r: Pick<Reference, 'kind' | 'name'>): string {
+export function referenceKey(r: Pick<Reference, 'kind' | 'name'>): string {
   return `${r.kind}/${r.name}`;
 }
 

@@ -14,7 +14,7 @@ export type Step =
   | { readonly step: 'start'; readonly container: AnyContainer; readonly init: boolean };
 
 /** Returns the steps that carry out a sync's actions. */
-export function stepsOf(a: PodActions): readonly Step[] {
+export function syncSteps(a: PodActions): readonly Step[] {
   const steps: Step[] = a.killPod
     ? [{ step: 'killPod' }]
     : a.kill.map((kill): Step => ({ step: 'kill', kill }));

@@ -135,6 +135,6 @@ export class KubectlActor extends Actor implements Part {
 }
 
 /** Returns a recorded request as a client sends it. */
-export function requestOf(r: RequestCommand): ClientRequest {
+export function clientRequestOf(r: RequestCommand): ClientRequest {
   return r.headers ? r : { ...r, headers: { 'content-type': 'application/json' } };
 }

@@ -19,7 +19,7 @@ import type { Records } from './Records.ts';
 import type { Sample } from './Sample.ts';
 import { SAMPLE_NODE } from './Sample.ts';
 import type { StateField } from './sampleState.ts';
-import { fieldsOf, stateAt, timeOfCopy, timersOf } from './sampleState.ts';
+import { stateFields, stateAt, timeOfCopy, timersOf } from './sampleState.ts';
 import type { Pattern } from './Stencil.ts';
 import { Stencil } from './Stencil.ts';
 
@@ -86,7 +86,7 @@ export class NodeCopier {
     }));
     this.#daemons = daemonPods.map((pod) => new PodCopier(sample, pod, stencil));
     for (const daemon of this.#daemons) daemon.avoid(sample.stored('pods', 'kube-system'));
-    this.#writes = fieldsOf(sample).flatMap((field) => this.#writeOf(field) ?? []);
+    this.#writes = stateFields(sample).flatMap((field) => this.#writeOf(field) ?? []);
     this.#timers = timersOf(sample)
       .filter((e) => !this.#isOfPod(e.data))
       .map((event) => ({ event, data: stencil.compile(event.data) }));

@@ -7,7 +7,7 @@ import type { SimEvent } from '../sim/SimEvent.ts';
 import type { Records } from './Records.ts';
 import type { Sample } from './Sample.ts';
 import type { StateField } from './sampleState.ts';
-import { fieldsOf, stateAt, timeOfCopy, timersOf } from './sampleState.ts';
+import { stateFields, stateAt, timeOfCopy, timersOf } from './sampleState.ts';
 import type { Pattern, Stencil, Token } from './Stencil.ts';
 
 /** Returns the names and ids that distinguish a Pod of the sample. */
@@ -49,7 +49,7 @@ export class PodCopier {
     this.#pod = stencil.compile(pod);
     this.#prefix = stencil.compile(pod.metadata!.generateName!);
     this.#ids = sample.runtimeIds(pod);
-    for (const field of fieldsOf(sample)) {
+    for (const field of stateFields(sample)) {
       if (!(field.value instanceof PMap)) continue;
       (field.value as PMap<string, unknown>).forEach((value, key) => {
         if (!refersTo(sample, pod, key)) return;

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import { objectOf, prefixOf } from '../apiserver/storage.ts';
+import { storedObject, prefixOf } from '../apiserver/storage.ts';
 import type { Cluster } from '../Cluster.ts';
 import type { KeyValue } from '../etcd/EtcdApi.ts';
 import { sortedRoot } from '../sim/mapRoots.ts';
@@ -33,7 +33,7 @@ export class Records {
       root: 0,
     };
     this.#all.push(kv);
-    return objectOf(kv) as T;
+    return storedObject(kv) as T;
   }
 
   /** Replaces the stores. They share one tree, and their history is compacted. */

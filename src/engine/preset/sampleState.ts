@@ -27,7 +27,7 @@ const PERIODS_US: Readonly<Record<string, number>> = {
 };
 
 /** Returns the fields of the worker's running processes. */
-export function fieldsOf({ actors }: Sample): readonly StateField[] {
+export function stateFields({ actors }: Sample): readonly StateField[] {
   return actors.flatMap(({ parts, up }, actor) =>
     [...parts]
       .filter(([part]) => up && part !== RECORDER)

@@ -33,7 +33,7 @@ import type { Waiting } from './Waiting.ts';
 import { connectToHost } from './hostConnection.ts';
 import { httpAnswer } from './httpAnswer.ts';
 import { daemonPage } from './daemons.ts';
-import { overlaps, targetOf } from './images/Image.ts';
+import { overlaps, targetSocket } from './images/Image.ts';
 
 type Connect = Extract<CriCall, { call: 'connect' }>;
 
@@ -120,7 +120,7 @@ export class Listeners implements PodServers {
   }
 
   listener(uid: string, { dst, dport }: HttpArrived['packet']): string | undefined {
-    return this.#programs.findAt(uid, targetOf(dport, dst.startsWith('127.')))?.container;
+    return this.#programs.findAt(uid, targetSocket(dport, dst.startsWith('127.')))?.container;
   }
 
   hasUdpPort(uid: string, port: number): boolean {
@@ -279,7 +279,7 @@ export class Listeners implements PodServers {
   #probed(call: Connect): Bound | undefined {
     const { port } = call;
     const { id = '', podUid = '' } = this.#runtime.container(call.id) ?? {};
-    const target = targetOf(port, Boolean(call.host));
+    const target = targetSocket(port, Boolean(call.host));
     const own = this.#programs.findIn(id, port);
     return own && overlaps(own.socket, target) ? own : this.#programs.findAt(podUid, target);
   }

@@ -1,5 +1,5 @@
 import type { Broadcast } from './Broadcast.ts';
-import { messageOf } from './Broadcast.ts';
+import { broadcastMessage } from './Broadcast.ts';
 import type { Backlog, Mailbox } from './Mailbox.ts';
 import type { SimEvent } from './SimEvent.ts';
 
@@ -48,7 +48,7 @@ export class Backlogs {
       const isDeferred =
         mailbox.deferredCall === calls[n] && mailbox.incarnation === incarnations[n];
       if (!backlog || !isDeferred || backlog.length >= BACKLOG_MAX)
-        return this.#handle(messageOf(e, n));
+        return this.#handle(broadcastMessage(e, n));
       mailbox.backlog = extended.get(backlog);
       if (!mailbox.backlog) extended.set(backlog, (mailbox.backlog = [...backlog, payload]));
     });

@@ -20,7 +20,7 @@ export interface Broadcast extends Audience {
 }
 
 /** Returns the n-th message of a broadcast's entry. */
-export function messageOf(e: SimEvent, n: number): SimEvent {
+export function broadcastMessage(e: SimEvent, n: number): SimEvent {
   const { actors, calls, incarnations, payload } = e.data as Broadcast;
   return {
     at: e.at,
@@ -38,5 +38,5 @@ export function messageOf(e: SimEvent, n: number): SimEvent {
 
 /** Returns the entries that the queue would have for an entry without broadcasts. */
 export function plainEntries(e: SimEvent): readonly SimEvent[] {
-  return e.to === MANY ? (e.data as Broadcast).actors.map((_, n) => messageOf(e, n)) : [e];
+  return e.to === MANY ? (e.data as Broadcast).actors.map((_, n) => broadcastMessage(e, n)) : [e];
 }

@@ -8,7 +8,7 @@ import {
   isDict,
   isNil,
   isTruth,
-  kindOf,
+  reflectKind,
   takes,
   TemplateLimit,
   typeName,
@@ -102,12 +102,12 @@ function equals(a: unknown, b: unknown): boolean {
   if (isNil(a) || isNil(b)) return isUnset(a) && isUnset(b);
   if (classOf(a) !== classOf(b)) throw incompatible(a, b);
   if (classOf(a) !== '') return (integerOf(a) ?? a) === (integerOf(b) ?? b);
-  if (kindOf(a) !== kindOf(b)) {
+  if (reflectKind(a) !== reflectKind(b)) {
     const shown = [a, typeName(a), typeName(b), b];
     throw new Error(sprintf('non-comparable types %s: %v, %s: %v', shown));
   }
   if (isUnset(a) || isUnset(b)) return isUnset(a) && isUnset(b);
-  if (goTypeOf(a)?.kind) return kindOf(a) === 'ptr' ? a === b : plainText(a) === plainText(b);
+  if (goTypeOf(a)?.kind) return reflectKind(a) === 'ptr' ? a === b : plainText(a) === plainText(b);
   throw new Error(sprintf('non-comparable type %s: %v', [b, typeName(b)]));
 }
 

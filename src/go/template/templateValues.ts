@@ -91,7 +91,7 @@ export function isNil(v: unknown): v is null | undefined {
 }
 
 /** Models: reflect.Kind */
-export function kindOf(v: unknown): string {
+export function reflectKind(v: unknown): string {
   if (isNil(v)) return 'invalid';
   if (typeof v === 'string') return 'string';
   if (typeof v === 'boolean') return 'bool';
@@ -103,14 +103,14 @@ export function kindOf(v: unknown): string {
 
 /** Whether it is a map of any type. */
 export function isDict(v: unknown): v is Dict {
-  return kindOf(v) === 'map';
+  return reflectKind(v) === 'map';
 }
 
 /** Go's `%T`. */
 export function typeName(v: unknown): string {
   if (isNil(v)) return '<nil>';
   if (v instanceof Bytes) return '[]uint8';
-  const kind = kindOf(v);
+  const kind = reflectKind(v);
   const plain = kind === 'map' ? 'map[string]interface {}' : '[]interface {}';
   return goTypeOf(v)?.name ?? (kind === 'map' || kind === 'slice' ? plain : kind);
 }

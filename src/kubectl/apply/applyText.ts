@@ -15,7 +15,7 @@ import type { Position } from '../manifest/positionOf.ts';
 import { positionOf } from '../manifest/positionOf.ts';
 import { learnKinds } from '../resources/customKinds.ts';
 import { APPLY_DEFAULTS, applyObject, infoKey, resultLine } from './applyObject.ts';
-import { fieldsOf } from './fieldsOf.ts';
+import { refusedFields } from './refusedFields.ts';
 
 /** With this annotation a template names the add-on without which its kinds do not exist. */
 const ENABLE_ADDON = 'kubarium/enable-addon';
@@ -159,7 +159,7 @@ function lineOfInfo(info: Info): number {
 /** Returns one problem for every field that the refusal names; else one for the whole object. */
 function problemsOf(info: Info, e: unknown, message: string): readonly Problem[] {
   const doc: ManifestDocument = info.doc!;
-  const fields = e instanceof StatusError ? fieldsOf(e.status) : [];
+  const fields = e instanceof StatusError ? refusedFields(e.status) : [];
   if (fields.length === 0) {
     return [{ ...positionOf(doc, `${info.prefix}metadata.name`), message }];
   }

@@ -4,7 +4,7 @@ import type { FieldPath } from '../../protocol/problems.ts';
 import type { Info } from '../manifest/manifestObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
 import type { Position } from '../manifest/positionOf.ts';
-import { placeIn, stepsOf } from '../manifest/positionOf.ts';
+import { placeIn, fieldPathSteps } from '../manifest/positionOf.ts';
 import type { ManifestDocument } from '../manifest/readManifest.ts';
 import { infoKey } from './applyObject.ts';
 
@@ -33,7 +33,10 @@ export function writtenObjects(
   if (last?.text === text && last.namespace === namespace) return last.objects;
   const { infos } = manifestObjects(text, 'STDIN', { namespace, enforce: false });
   const objects = new Map(
-    infos.map((info) => [infoKey(info), { info, doc: info.doc!, prefix: stepsOf(info.prefix) }]),
+    infos.map((info) => [
+      infoKey(info),
+      { info, doc: info.doc!, prefix: fieldPathSteps(info.prefix) },
+    ]),
   );
   last = { text, namespace, objects };
   return objects;
@@ -59,17 +62,17 @@ export function entryOf(node: unknown, step: string | number): Entry | undefined
 }
 
 /** Returns the offset after a node's last character. Its own range includes comments and line ends. */
-export function endOf(text: string, { key, value }: Entry): number {
+export function entryEnd(text: string, { key, value }: Entry): number {
   if (isCollection(value) && !value.flow) {
     const item = value.items.at(-1) as Node | Entry;
-    return endOf(text, isMap(value) ? (item as Entry) : { key: undefined, value: item as Node });
+    return entryEnd(text, isMap(value) ? (item as Entry) : { key: undefined, value: item as Node });
   }
   return text.slice(0, (value ?? key)!.range![1]).trimEnd().length;
 }
 
 function placeOf(doc: ManifestDocument, entry: Entry, exact: boolean): FieldPlace {
   const start = (entry.key ?? entry.value)!.range![0];
-  const end = endOf(doc.text, entry);
+  const end = entryEnd(doc.text, entry);
   const endLine = placeIn(doc, end, end).line;
   const whole = placeIn(doc, start, end);
   if (!entry.key || (exact && endLine === whole.line)) return { ...whole, endLine, exact };

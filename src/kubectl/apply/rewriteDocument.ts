@@ -5,7 +5,7 @@ import { equalJson, isMap as isJsonMap } from '../../go/json/jsonValue.ts';
 import { resolvesToText } from '../../go/yaml/yamlScalar.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import type { Entry } from './fieldPlace.ts';
-import { endOf, entryOf } from './fieldPlace.ts';
+import { entryEnd, entryOf } from './fieldPlace.ts';
 
 /** A text that replaces a range of the document. */
 type Splice = readonly [start: number, end: number, text: string];
@@ -65,7 +65,7 @@ class Splicer {
   }
 
   #add(parent: YAMLMap | YAMLSeq, last: Entry, text: string): Splice {
-    const end = endOf(this.#text, last);
+    const end = entryEnd(this.#text, last);
     if (parent.flow) {
       const lead = this.#lead(startOf(last));
       return [end, end, `,${lead.trim() === '' ? `\n${lead}` : ' '}${text}`];
@@ -77,18 +77,18 @@ class Splicer {
 
   #remove(parent: YAMLMap | YAMLSeq, entries: readonly Entry[], at: number): Splice {
     const start = startOf(entries[at]!);
-    const end = endOf(this.#text, entries[at]!);
+    const end = entryEnd(this.#text, entries[at]!);
     const lead = this.#lead(start);
     if (!parent.flow && (isSeq(parent) ? /^ *- +$/ : /^ *$/).test(lead))
       return [start - lead.length, this.#lineEnd(end) + 1, ''];
     const next = entries[at + 1];
     if (next) return [start, startOf(next), ''];
-    return [at > 0 ? endOf(this.#text, entries[at - 1]!) : start, end, ''];
+    return [at > 0 ? entryEnd(this.#text, entries[at - 1]!) : start, end, ''];
   }
 
   #replace(entry: Entry, wanted: unknown): Splice {
     const { key, value: node } = entry;
-    const end = endOf(this.#text, entry);
+    const end = entryEnd(this.#text, entry);
     const start = node?.range?.[0] ?? end;
     if (key && (start >= end || (isCollection(node) && !node.flow)))
       return [key.range![1], end, `: ${this.#inline(wanted)}`];

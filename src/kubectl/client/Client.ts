@@ -2,7 +2,7 @@ import type { Kind } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { ConnectionError, StatusError } from './errors.ts';
 import type { StatusBody } from './errors.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 import { missingControllers } from './missingControllers.ts';
 import { onAbort } from './onAbort.ts';
 import type { KubeRequest, KubeResponse, KubeWatchEvent, Transport } from './Transport.ts';
@@ -80,7 +80,7 @@ export class Client {
 
   /** Deletes an object and returns the API server's response. */
   delete(k: Kind, { namespace, name }: ObjectName, body: unknown, query: Query): Promise<unknown> {
-    const path = pathOf(k, namespace, name);
+    const path = apiPath(k, namespace, name);
     return this.ask({ method: 'DELETE', path, query, headers: JSON_TYPE, body });
   }
 
@@ -90,7 +90,7 @@ export class Client {
     body: unknown,
     query: Query,
   ): Promise<KubeObject> {
-    const r = { method: 'PUT', path: pathOf(k, namespace, name), query, headers: JSON_TYPE, body };
+    const r = { method: 'PUT', path: apiPath(k, namespace, name), query, headers: JSON_TYPE, body };
     return this.ask(r as KubeRequest) as Promise<KubeObject>;
   }
 
@@ -130,7 +130,7 @@ export class Client {
   }
 
   get(k: Kind, namespace: string, name: string, query?: Query): Promise<KubeObject> {
-    const path = pathOf(k, namespace, name);
+    const path = apiPath(k, namespace, name);
     return this.ask({ method: 'GET', path, ...(query ? { query } : {}) }) as Promise<KubeObject>;
   }
 
@@ -138,7 +138,7 @@ export class Client {
   create(k: Kind, namespace: string, object: KubeObject, query: Query): Promise<KubeObject> {
     const { resourceVersion, ...metadata } = object.metadata ?? {};
     const body = resourceVersion ? { ...object, metadata } : object;
-    const r = { method: 'POST', path: pathOf(k, namespace), query, headers: JSON_TYPE, body };
+    const r = { method: 'POST', path: apiPath(k, namespace), query, headers: JSON_TYPE, body };
     return this.ask(r as KubeRequest) as Promise<KubeObject>;
   }
 
@@ -151,7 +151,7 @@ export class Client {
   ): Promise<KubeObject> {
     const suffix = type === 'apply-patch' ? 'yaml' : 'json';
     const headers = { 'content-type': `application/${type}+${suffix}`, accept: 'application/json' };
-    const path = pathOf(k, at.namespace, at.name, at.subresource);
+    const path = apiPath(k, at.namespace, at.name, at.subresource);
     return this.ask({ method: 'PATCH', path, query, headers, body }) as Promise<KubeObject>;
   }
 }

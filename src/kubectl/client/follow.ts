@@ -3,7 +3,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { StatusError } from './errors.ts';
 import type { StatusBody } from './errors.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -26,7 +26,7 @@ export async function follow(
   timeoutUs: number,
   done: (o: KubeObject | undefined) => boolean,
 ): Promise<boolean> {
-  const path = pathOf(at.kind, at.namespace);
+  const path = apiPath(at.kind, at.namespace);
   const fieldSelector = `metadata.name=${at.name}`;
   const deadline = c.client.transport.now() + timeoutUs;
   for (;;) {

@@ -17,7 +17,7 @@ type Step = string | number;
  * Steps of a field path as the API server writes it: `spec.containers[0].ports[1].containerPort`,
  * `metadata.annotations[a.b/c]`, `data[key]`.
  */
-export function stepsOf(path: string): readonly Step[] {
+export function fieldPathSteps(path: string): readonly Step[] {
   const steps: Step[] = [];
   for (const m of path.matchAll(/\[([^\]]*)\]|([^.[\]]+)/g)) {
     if (m[2] !== undefined) steps.push(m[2]);
@@ -38,7 +38,7 @@ export function positionOf(
 ): Position {
   const root = doc.tree?.contents;
   if (!root) return { line: doc.line, column: 1, endColumn: 1 };
-  const found = descend(doc, root as Node, stepsOf(path), wrong);
+  const found = descend(doc, root as Node, fieldPathSteps(path), wrong);
   const range = (found.node ?? root).range;
   return placeIn(doc, range?.[0] ?? 0, range?.[1] ?? 0);
 }

@@ -10,7 +10,7 @@ const FRAMES: Readonly<Record<string, readonly [string, string, string]>> = {
 };
 
 /** Returns objects as kubectl's `List`. */
-export function listOf(items: readonly KubeObject[]): KubeObject {
+export function asKubeList(items: readonly KubeObject[]): KubeObject {
   return { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } } as KubeObject;
 }
 
@@ -36,7 +36,7 @@ export class ListWriter {
   add(items: readonly KubeObject[]): string {
     if (items.length === 0) return '';
     const [before, between, after] = FRAMES[this.#printer.format]!;
-    const text = this.#printer.print(listOf(items));
+    const text = this.#printer.print(asKubeList(items));
     const [start, end] = [text.indexOf(before) + before.length, text.lastIndexOf(after)];
     const lead = this.isEmpty ? text.slice(0, start) : between;
     this.#end = text.slice(end);
@@ -45,6 +45,6 @@ export class ListWriter {
 
   /** Returns the text that completes the list. */
   end(): string {
-    return this.#end ?? this.#printer.print(listOf([]));
+    return this.#end ?? this.#printer.print(asKubeList([]));
   }
 }

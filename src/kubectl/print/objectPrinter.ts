@@ -6,7 +6,7 @@ import { customColumns, parseCustomColumns } from './customColumns.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import { indentedJson } from './indentedJson.ts';
 import { JsonPath } from '../../go/jsonpath/jsonPath.ts';
-import { itemsOf, withoutManagedFields } from './objectYaml.ts';
+import { listItems, withoutManagedFields } from './objectYaml.ts';
 import { GoTemplate } from '../../go/template/GoTemplate.ts';
 import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import { kyaml } from './kyaml.ts';
@@ -21,7 +21,7 @@ const FORMATS =
   'custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml';
 
 /** `pod/web`, `deployment.apps/web`: an object as `-o name` shows it. */
-export function nameOf(o: KubeObject): string {
+export function typeAndName(o: KubeObject): string {
   const [group, version] = (o.apiVersion ?? '').split('/');
   const kind = (o.kind ?? '').toLowerCase();
   const named = version === undefined ? kind : `${kind}.${group}`;
@@ -101,7 +101,7 @@ function documents(
 }
 
 function names(o: KubeObject): string {
-  return (itemsOf(o) ?? [o]).map((x) => `${nameOf(x)}\n`).join('');
+  return (listItems(o) ?? [o]).map((x) => `${typeAndName(x)}\n`).join('');
 }
 
 function pathPrinter(format: string, template: string, mayMiss: boolean): ObjectPrinter {
@@ -152,7 +152,7 @@ function columnsPrinter(spec: string, headers: boolean): ObjectPrinter {
   const tabs = new TabWriter(TABLE_TABS);
   let count = 0;
   const print = (o: KubeObject): string => {
-    tabs.write(customColumns(columns, itemsOf(o) ?? [o], headers && count++ === 0));
+    tabs.write(customColumns(columns, listItems(o) ?? [o], headers && count++ === 0));
     return tabs.flush();
   };
   return { format: 'custom-columns', print };

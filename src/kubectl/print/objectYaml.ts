@@ -3,14 +3,14 @@ import { withoutLastApplied } from '../apply/lastApplied.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 
 /** Objects of a list; undefined for any other object. */
-export function itemsOf(o: KubeObject): readonly KubeObject[] | undefined {
+export function listItems(o: KubeObject): readonly KubeObject[] | undefined {
   const { items } = o as { items?: readonly KubeObject[] };
   return o.kind?.endsWith('List') === true && Array.isArray(items) ? items : undefined;
 }
 
 /** Returns an object or a list as kubectl shows it unless `--show-managed-fields` is given. */
 export function withoutManagedFields(o: KubeObject): KubeObject {
-  const items = itemsOf(o);
+  const items = listItems(o);
   if (items) return { ...o, items: items.map(withoutManagedFields) } as KubeObject;
   if (o.metadata?.managedFields === undefined) return o;
   const { managedFields: _, ...metadata } = o.metadata;

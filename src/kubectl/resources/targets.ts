@@ -2,7 +2,7 @@ import type { Kind } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { hasReason, KubectlError } from '../client/errors.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 import type { Info, Unusable } from '../manifest/manifestObjects.ts';
 import {
   kindsInCategory,
@@ -256,7 +256,7 @@ export async function listObjects(
   query: Readonly<Record<string, string>> = selectorQuery(c),
 ): Promise<readonly KubeObject[]> {
   const objects: KubeObject[] = [];
-  for await (const page of listPages(c, kind, { path: pathOf(kind, namespace), query })) {
+  for await (const page of listPages(c, kind, { path: apiPath(kind, namespace), query })) {
     checkHeld(objects.push(...typedItems(page, kind)), page);
   }
   return objects;

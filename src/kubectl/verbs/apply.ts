@@ -9,7 +9,7 @@ import type { ObjectPrinter } from '../print/objectPrinter.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
 import { namesFiles, readFiles } from '../resources/readFiles.ts';
 import { LAST_APPLIED } from '../apply/lastApplied.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
 import { deleteFirst } from './replace.ts';
@@ -86,7 +86,7 @@ async function prune(c: Invocation, infos: readonly Info[], o: ApplyOptions): Pr
         if (kept.has(infoKey(info)) || !(LAST_APPLIED in annotations)) continue;
         const query = { propagationPolicy: propagationOf(c) };
         if (o.dryRun === 'none')
-          await c.client.ask({ method: 'DELETE', path: pathOf(kind, namespace, name), query });
+          await c.client.ask({ method: 'DELETE', path: apiPath(kind, namespace, name), query });
         c.env.out(`${resultLine(info, 'pruned', o.dryRun)}\n`);
       }
     }

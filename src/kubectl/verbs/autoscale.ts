@@ -6,7 +6,7 @@ import { KubectlError } from '../client/errors.ts';
 import type { Found } from '../resources/targets.ts';
 import { targetsOf } from '../resources/targets.ts';
 import { forEachObject } from './changing.ts';
-import { createAndPrint, objectOf } from './create/generator.ts';
+import { createAndPrint, generatedObject } from './create/generator.ts';
 
 const DEPRECATED =
   "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).\n";
@@ -61,7 +61,10 @@ async function autoscaleOne(c: Invocation, f: Found): Promise<void> {
   const status = { currentMetrics: null, desiredReplicas: 0 };
   const metadata = { name: c.flags.text('name') || name };
   const said = dryRunOf(c.flags) === 'client' ? 'created' : 'autoscaled';
-  const object = objectOf('autoscaling/v2', 'HorizontalPodAutoscaler', metadata, { spec, status });
+  const object = generatedObject('autoscaling/v2', 'HorizontalPodAutoscaler', metadata, {
+    spec,
+    status,
+  });
   await createAndPrint(c, object, said, { manager: 'kubectl-autoscale' });
 }
 

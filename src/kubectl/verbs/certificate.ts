@@ -2,7 +2,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command } from '../cli/Command.ts';
 import { FILE_FLAGS, PRINT_FLAGS } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 import { listAt, mapAt } from '../print/read.ts';
 import { namesFiles } from '../resources/readFiles.ts';
 import { targetsOf } from '../resources/targets.ts';
@@ -25,7 +25,7 @@ function decision(type: string, reason: string): Command {
           : [...old, { type, status: 'True', reason, message }];
         const answer = await c.client.ask({
           method: 'PUT',
-          path: pathOf(kind, '', object.metadata?.name, 'approval'),
+          path: apiPath(kind, '', object.metadata?.name, 'approval'),
           headers: { 'content-type': 'application/json' },
           body: { ...object, status: { ...mapAt(object, 'status'), conditions } },
         });

@@ -5,7 +5,7 @@ import type { Invocation } from '../cli/Command.ts';
 import { dryRunOf, dryRunSuffix, writeQueryOf } from '../cli/dryRun.ts';
 import { oneOrMany } from '../client/errors.ts';
 import { inStructOrder, jsonText } from '../print/indentedJson.ts';
-import { nameOf, objectPrinter } from '../print/objectPrinter.ts';
+import { typeAndName, objectPrinter } from '../print/objectPrinter.ts';
 import type { Json } from '../print/read.ts';
 import type { Found, Targets } from '../resources/targets.ts';
 import { readTargets } from '../resources/targets.ts';
@@ -47,7 +47,7 @@ export function printResult(c: Invocation, o: KubeObject, operation: string, kin
     c.env.out(`${jsonText(inStructOrder(o, kind.fields))}\n`);
     return;
   }
-  c.env.out(printer ? printer.print(o) : `${nameOf(o)} ${operation}${suffix}\n`);
+  c.env.out(printer ? printer.print(o) : `${typeAndName(o)} ${operation}${suffix}\n`);
 }
 
 /** Returns the precondition from `--resource-version`. */

@@ -1,7 +1,7 @@
 import type { Command, Invocation } from '../cli/Command.ts';
 import { PRINT_FLAGS } from '../cli/Command.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
-import { listOf } from '../print/ListWriter.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
+import { asKubeList } from '../print/ListWriter.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
 import { listAt, textAt } from '../print/read.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
@@ -26,14 +26,15 @@ async function dumpList(c: Invocation, type: string, namespace: string) {
   const kind = kindNamed(type.replace('-', ''));
   const objects = await listObjects(c, kind, namespace);
   const printer = objectPrinter(c);
-  if (printer) write(c, `${namespace}/${type}.${printer.format}`, printer.print(listOf(objects)));
+  if (printer)
+    write(c, `${namespace}/${type}.${printer.format}`, printer.print(asKubeList(objects)));
   return objects;
 }
 
 async function dumpPods(c: Invocation, namespace: string): Promise<void> {
   for (const pod of await dumpList(c, 'pods', namespace)) {
     const name = textAt(pod, 'metadata.name');
-    const path = pathOf(kindNamed('pods'), namespace, name, 'log');
+    const path = apiPath(kindNamed('pods'), namespace, name, 'log');
     let text = '';
     for (const spec of [...listAt(pod, 'spec.initContainers'), ...listAt(pod, 'spec.containers')]) {
       const container = textAt(spec, 'name');

@@ -1,7 +1,7 @@
 import type { Command } from '../cli/Command.ts';
 import { FILE_FLAGS } from '../cli/Command.ts';
 import { KubectlError, oneOrMany } from '../client/errors.ts';
-import { nameOf } from '../print/objectPrinter.ts';
+import { typeAndName } from '../print/objectPrinter.ts';
 import { EDIT_HEADER, editableText } from '../resources/editableText.ts';
 import { readTargets, targetsOf } from '../resources/targets.ts';
 import { withChangeCause } from '../cli/changeCause.ts';
@@ -27,7 +27,9 @@ export const EDIT: Command = {
     if (!c.env.edit?.(name, text))
       throw new KubectlError('not modelled: kubectl edit (there is no editor here: use apply)');
     for (const { object } of found)
-      c.env.out(`${nameOf(object)} is open in the editor: change it there, then press Apply\n`);
+      c.env.out(
+        `${typeAndName(object)} is open in the editor: change it there, then press Apply\n`,
+      );
     await c.env.pause?.();
   },
 };

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { PRINT_FLAGS } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 import { intervalOf } from '../describe/events.ts';
 import { goSort } from '../../go/goSort.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
@@ -40,7 +40,7 @@ async function run(c: Invocation): Promise<void> {
   const query = aboutQuery(c);
   const printer = new EventPrinter(c);
   if (c.flags.bool('watch')) {
-    const r = { method: 'GET', path: pathOf(kind, namespace), query: { ...query, watch: 'true' } };
+    const r = { method: 'GET', path: apiPath(kind, namespace), query: { ...query, watch: 'true' } };
     await c.client.watch(r as { method: 'GET' } & typeof r, (e) => {
       if (e.type !== 'DELETED' && e.type !== 'BOOKMARK' && wanted(e.object)) {
         printer.print([e.object as KubeObject]);

@@ -8,7 +8,7 @@ import { groupKind } from '../resources/resourceTypes.ts';
 import type { Found } from '../resources/targets.ts';
 import { targetsOf } from '../resources/targets.ts';
 import { forEachObject } from './changing.ts';
-import { createAndPrint, objectOf, pairOf } from './create/generator.ts';
+import { createAndPrint, generatedObject, pairOf } from './create/generator.ts';
 import { overridden, OVERRIDE_FLAGS } from './overridden.ts';
 
 /** `kubectl expose`. Models: kubectl pkg/cmd/expose */
@@ -122,5 +122,5 @@ function serviceOf(c: Invocation, o: KubeObject): KubeObject {
   };
   const name = flags.text('name') || (o.metadata?.name ?? '').slice(0, 63);
   const metadata = { ...(Object.keys(labels).length > 0 ? { labels } : {}), name };
-  return objectOf('v1', 'Service', metadata, { spec, status: { loadBalancer: {} } });
+  return generatedObject('v1', 'Service', metadata, { spec, status: { loadBalancer: {} } });
 }

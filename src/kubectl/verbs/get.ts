@@ -3,7 +3,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../cli/Command.ts';
 import { ExitError, hasReason, oneOrMany } from '../client/errors.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 import type { ObjectPrinter } from '../print/objectPrinter.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
 import { sortedBy, sortObjects } from '../print/sortBy.ts';
@@ -15,7 +15,7 @@ import { getWatch } from './getWatch.ts';
 import { TABLE_ACCEPT } from './tableOptions.ts';
 import { namesFiles } from '../resources/readFiles.ts';
 import type { KubeRequest } from '../client/Transport.ts';
-import { listOf, ListWriter, printsInChunks } from '../print/ListWriter.ts';
+import { asKubeList, ListWriter, printsInChunks } from '../print/ListWriter.ts';
 import type { Page } from '../resources/listPages.ts';
 import { checkHeld, CHUNK_SIZE, listPages } from '../resources/listPages.ts';
 import { TablesWriter } from './TablesWriter.ts';
@@ -84,7 +84,7 @@ async function* readPages(
   t: Target,
   { headers, query }: Pick<KubeRequest, 'headers' | 'query'> = {},
 ): AsyncGenerator<Page & KubeObject> {
-  const path = pathOf(t.kind, t.namespace, t.name, c.flags.text('subresource'));
+  const path = apiPath(t.kind, t.namespace, t.name, c.flags.text('subresource'));
   const request = { path, ...(headers && { headers }), query: { ...query } };
   if (t.name === '') {
     yield* listPages(c, t.kind, { ...request, query: { ...selectorQuery(c), ...query } });
@@ -111,7 +111,7 @@ async function printObjects(c: Invocation, t: Targets, printer: ObjectPrinter): 
   if (t.single && failures.length > 0) throw failures[0]!;
   if (held.length > 0) {
     const objects = sortObjects(held, c.flags.text('sort-by'));
-    c.env.out(printer.print(t.single ? objects[0]! : listOf(objects)));
+    c.env.out(printer.print(t.single ? objects[0]! : asKubeList(objects)));
   } else if (!list.isEmpty || !c.flags.bool('ignore-not-found')) c.env.out(list.end());
   return raise(failures);
 }

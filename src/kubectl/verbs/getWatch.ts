@@ -2,7 +2,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { KubectlError, StatusError } from '../client/errors.ts';
 import type { StatusBody } from '../client/errors.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 import type { KubeWatchEvent } from '../client/Transport.ts';
 import type { ObjectPrinter } from '../print/objectPrinter.ts';
 import type { Table } from '../../engine/api/print/Table.ts';
@@ -30,7 +30,7 @@ export async function getWatch(
   const target = t.targets[0]!;
   const headers: Record<string, string> = printer ? {} : { accept: TABLE_ACCEPT };
   const show = shower(c, target, printer);
-  const path = pathOf(target.kind, target.namespace, target.name);
+  const path = apiPath(target.kind, target.namespace, target.name);
   const query = target.name === '' ? selectorQuery(c) : {};
   const request = { method: 'GET', path, headers, query } as const;
   const pages = target.name === '' ? listPages(c, target.kind, request) : [c.client.ask(request)];
@@ -47,7 +47,7 @@ export async function getWatch(
     resourceVersion: listed ?? '0',
     watch: 'true',
   };
-  const r = { method: 'GET', path: pathOf(target.kind, target.namespace), headers } as const;
+  const r = { method: 'GET', path: apiPath(target.kind, target.namespace), headers } as const;
   await c.client.watch({ ...r, query: watching }, (e) => onEvent(e, show));
 }
 

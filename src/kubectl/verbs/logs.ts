@@ -2,7 +2,7 @@ import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { hasReason, KubectlError } from '../client/errors.ts';
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 import { listAt, textAt } from '../print/read.ts';
 import { podSelector } from '../resources/podSelector.ts';
 import { kindNamed, requireBuiltIn } from '../resources/resourceTypes.ts';
@@ -198,7 +198,7 @@ async function readLog(c: Invocation, s: Source, { whole, stamps }: Reading): Pr
     ...(stamps ? { timestamps: 'true' } : {}),
     ...(flags.int('limit-bytes') > 0 ? { limitBytes: flags.text('limit-bytes') } : {}),
   };
-  const path = pathOf(kindOfObject('v1', 'Pod')!, namespace, name, 'log');
+  const path = apiPath(kindOfObject('v1', 'Pod')!, namespace, name, 'log');
   return String(await c.client.ask({ method: 'GET', path, query }));
 }
 

@@ -5,7 +5,7 @@ import { PRINT_FLAGS, RECORDING_FLAGS } from '../cli/Command.ts';
 import { ExitError, KubectlError, quoted } from '../client/errors.ts';
 import { attaches, attachRun } from './container/attach.ts';
 import { overridden, OVERRIDE_FLAGS } from './overridden.ts';
-import { createAndPrint, objectOf, pairOf } from './create/generator.ts';
+import { createAndPrint, generatedObject, pairOf } from './create/generator.ts';
 
 /** `kubectl run`. Models: kubectl pkg/cmd/run, pkg/generate/versioned/run.go */
 export const RUN: Command = {
@@ -110,12 +110,12 @@ function podOf(c: Invocation, name: string, image: string, restart: string): Kub
     name,
   };
   const spec = { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy: restart };
-  return objectOf('v1', 'Pod', metadata, { spec, status: {} });
+  return generatedObject('v1', 'Pod', metadata, { spec, status: {} });
 }
 
 function serviceOf(c: Invocation, name: string, pod: KubeObject): KubeObject {
   const port = Number(c.flags.text('port'));
   const selector = pod.metadata?.labels ?? {};
   const spec = { ports: [{ port, protocol: 'TCP', targetPort: port }], selector };
-  return objectOf('v1', 'Service', { name }, { spec, status: { loadBalancer: {} } });
+  return generatedObject('v1', 'Service', { name }, { spec, status: { loadBalancer: {} } });
 }

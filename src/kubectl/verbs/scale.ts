@@ -1,4 +1,4 @@
-import { pathOf } from '../../engine/api/pathOf.ts';
+import { apiPath } from '../../engine/api/apiPath.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../cli/Command.ts';
 import { dryRunOf } from '../cli/dryRun.ts';
@@ -57,7 +57,7 @@ async function checkCurrent(c: Invocation, f: Found): Promise<void> {
   const wanted = c.flags.int('current-replicas');
   if (wanted < 0) return;
   const { name = '', namespace = '' } = f.object.metadata ?? {};
-  const path = `${pathOf(f.kind, namespace, name)}/scale`;
+  const path = `${apiPath(f.kind, namespace, name)}/scale`;
   const now = numberAt(await c.client.ask({ method: 'GET', path }), 'spec.replicas') ?? 0;
   if (now !== wanted) throw new KubectlError(`Expected replicas to be ${wanted}, was ${now}`);
 }

@@ -5,7 +5,7 @@ import { hasReason, KubectlError, oneOrMany, quoted, StatusError } from '../clie
 import { follow } from '../client/follow.ts';
 import { relaxedPath } from '../print/customColumns.ts';
 import { JsonPath, valueText } from '../../go/jsonpath/jsonPath.ts';
-import { nameOf, objectPrinter } from '../print/objectPrinter.ts';
+import { typeAndName, objectPrinter } from '../print/objectPrinter.ts';
 import { listAt, numberAt, textAt } from '../print/read.ts';
 import type { Target } from '../resources/targets.ts';
 import { listObjects, targetsOf } from '../resources/targets.ts';
@@ -112,7 +112,7 @@ async function waitForOne(
     if (!met) throw new KubectlError(timedOut);
     const object = last ?? goneObject(t);
     const printer = objectPrinter(c);
-    c.env.out(printer ? printer.print(object) : `${nameOf(object)} condition met\n`);
+    c.env.out(printer ? printer.print(object) : `${typeAndName(object)} condition met\n`);
   }
 }
 

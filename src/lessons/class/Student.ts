@@ -15,13 +15,13 @@ function isSame(a: Student, b: Student): boolean {
 }
 
 /** Returns a student's name, or that of the file. */
-export function nameOf({ name, file }: Student): string {
+export function studentName({ name, file }: Student): string {
   return name.trim() || file;
 }
 
 /** Returns a class with more students, sorted by name. A later file of a student replaces the earlier one. */
 export function withStudents(known: readonly Student[], added: readonly Student[]): Student[] {
   return [...known.filter((old) => !added.some((s) => isSame(old, s))), ...added].sort((a, b) =>
-    nameOf(a).localeCompare(nameOf(b), 'ko', { numeric: true }),
+    studentName(a).localeCompare(studentName(b), 'ko', { numeric: true }),
   );
 }

@@ -3,7 +3,7 @@ import type { Outline } from '../Progress.ts';
 import { readProgress, writeProgress } from '../Progress.ts';
 import { classTable, hardestTasks, TASKS_MAX } from './classTable.ts';
 import type { Student } from './Student.ts';
-import { nameOf, withStudents } from './Student.ts';
+import { studentName, withStudents } from './Student.ts';
 import { writeCsv } from './writeCsv.ts';
 
 const lesson = (id: string, ...tasks: string[]) => ({ id, title: id.toUpperCase(), tasks });
@@ -90,7 +90,7 @@ describe('the students of a class', () => {
     const unnamed = (done: string[]) => student('', done, { file: 'progress.json' });
     const known = [student('Kim', ['a.1']), unnamed(['a.1'])];
     const added = [student('Kim', ['a.1'], { file: 'Kim (1).json' }), unnamed(['a.1', 'a.2'])];
-    expect(withStudents(known, added).map(nameOf)).toEqual([
+    expect(withStudents(known, added).map(studentName)).toEqual([
       'Kim',
       'Kim',
       'progress.json',

@@ -11,7 +11,7 @@ export interface OutlineEntry {
 }
 
 /** Returns all steps of a lecture in their order. */
-export function outlineOf({ chapters }: Lecture): readonly OutlineEntry[] {
+export function lectureOutline({ chapters }: Lecture): readonly OutlineEntry[] {
   let time = 0;
   return chapters.flatMap(({ steps }, chapter) =>
     steps.map((step, index) => {

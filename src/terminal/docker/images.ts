@@ -5,7 +5,7 @@ import type { DockerRun, DockerVerb } from './DockerRun.ts';
 import { call, counted, forEachRef, ignoreRefusal, report } from './DockerRun.ts';
 import { printRows, shortId, shownName, since, sizeText } from './format.ts';
 import { isLoggedIn, registryOf } from './login.ts';
-import { sizeOf } from '../../engine/api/DockerCall.ts';
+import { imageBytes } from '../../engine/api/DockerCall.ts';
 
 const PUSH_HINT = `hint: "minikube image load NAME" gives an image to the nodes. For a registry, run
   docker run -d -p 5000:5000 registry:3
@@ -68,7 +68,13 @@ export const IMAGE_VERBS: Readonly<Record<string, DockerVerb>> = {
         );
         const CreatedSince = image.createdAt ? `${since(run, image.createdAt)} ago` : 'N/A';
         return isWanted
-          ? { Repository, Tag, ID: shortId(image.id), CreatedSince, Size: sizeText(sizeOf(image)) }
+          ? {
+              Repository,
+              Tag,
+              ID: shortId(image.id),
+              CreatedSince,
+              Size: sizeText(imageBytes(image)),
+            }
           : [];
       }),
     );
@@ -138,7 +144,7 @@ export const IMAGE_VERBS: Readonly<Record<string, DockerVerb>> = {
         `${i < layers.length - 1 ? '├' : '└'}── Size: ${sizeText(bytes).padStart(7)} ${by}\n`,
     );
     run.out(
-      `Image ID: ${shortId(image.id)}\nTags:     [${image.tags.join(' ')}]\nSize:     ${sizeText(sizeOf(image))}\nImage Layers\n${lines.join('')}`,
+      `Image ID: ${shortId(image.id)}\nTags:     [${image.tags.join(' ')}]\nSize:     ${sizeText(imageBytes(image))}\nImage Layers\n${lines.join('')}`,
     );
     run.err(ONE_LAYER);
   },

@@ -5,7 +5,7 @@ import { rfc3339Micro } from '../../engine/sim/rfc3339.ts';
 import type { DockerRun, DockerVerb } from './DockerRun.ts';
 import { call, counted, forEachRef, ignoreRefusal } from './DockerRun.ts';
 import { formatted, shownName } from './format.ts';
-import { sizeOf } from '../../engine/api/DockerCall.ts';
+import { imageBytes } from '../../engine/api/DockerCall.ts';
 
 function configJson({ user, exposed, env, entrypoint, cmd, workingDir, labels }: ImageConfig) {
   return {
@@ -28,7 +28,7 @@ const DESCRIBE = {
       Config: configJson(image.config),
       Architecture: 'amd64',
       Os: 'linux',
-      Size: sizeOf(image),
+      Size: imageBytes(image),
     };
   },
   async container(run: DockerRun, ref: string): Promise<object> {

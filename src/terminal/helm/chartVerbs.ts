@@ -4,7 +4,7 @@ import { writeArchive } from '../../engine/shell/tools/files/tarFormat.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Command, Invocation } from '../../kubectl/cli/Command.ts';
 import type { Chart } from './chart/Chart.ts';
-import { chartTitle, loadChart, textOf } from './chart/Chart.ts';
+import { chartTitle, loadChart, chartFileText } from './chart/Chart.ts';
 import { fullPath } from './chart/chartFiles.ts';
 import { missingDependencies } from './chart/dependencies.ts';
 import { writtenMetadata } from './chart/metadata.ts';
@@ -84,8 +84,11 @@ export const CHART_VERBS: Readonly<Record<string, Command>> = {
     },
   },
   'show chart': showing(({ metadata }) => goYaml(writtenMetadata(metadata))),
-  'show values': showing(({ files }) => textOf(files, 'values.yaml')),
+  'show values': showing(({ files }) => chartFileText(files, 'values.yaml')),
   'show readme': showing(({ files }) =>
-    textOf(files, [...files.keys()].find((path) => /^readme(?:\.md|\.txt)?$/i.test(path)) ?? ''),
+    chartFileText(
+      files,
+      [...files.keys()].find((path) => /^readme(?:\.md|\.txt)?$/i.test(path)) ?? '',
+    ),
   ),
 };

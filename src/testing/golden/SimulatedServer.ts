@@ -5,7 +5,7 @@ import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { ApiServerActor } from '../../engine/apiserver/ApiServerActor.ts';
 import type { ApiReply, ApiRequest, ApiWatchReply, UserInfo } from '../../engine/api/Request.ts';
-import { keyOf, storedForm } from '../../engine/apiserver/storage.ts';
+import { storageKey, storedForm } from '../../engine/apiserver/storage.ts';
 import { EtcdActor } from '../../engine/etcd/EtcdActor.ts';
 import type { Handlers, Part } from '../../engine/sim/Actor.ts';
 import { Actor } from '../../engine/sim/Actor.ts';
@@ -246,7 +246,7 @@ function fill(etcd: EtcdActor, objects: readonly KubeObject[]): void {
     if (!kind) continue;
     const { namespace = '', name = '', resourceVersion } = o.metadata ?? {};
     const revision = Number(resourceVersion ?? 1);
-    const key = keyOf(kind, namespace, name);
+    const key = storageKey(kind, namespace, name);
     const value = storedForm(o);
     const kv = { key, value, createRevision: revision, modRevision: revision, version: 1 };
     state.kvs.set(key, { ...kv, lease: 0, cause: 0, root: 0 });

@@ -94,6 +94,6 @@ export function podsOn(c: PlainCluster, node: Node): readonly Pod[] {
 }
 
 /** A value of a node's label. */
-export function labelOf(node: Node, key: string | undefined): string | undefined {
+export function nodeLabel(node: Node, key: string | undefined): string | undefined {
   return node.metadata?.labels?.[key ?? ''];
 }

@@ -1,7 +1,7 @@
 import type { Node } from '../../engine/api/core/node/fields.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import type { PlainCluster } from './PlainCluster.ts';
-import { amount, asks, covers, labelOf, nodeMeets, podsOn, selects } from './PlainCluster.ts';
+import { amount, asks, covers, nodeLabel, nodeMeets, podsOn, selects } from './PlainCluster.ts';
 
 type Affinity = NonNullable<NonNullable<Pod['spec']>['affinity']>;
 /** A term of affinity between Pods. */
@@ -20,7 +20,7 @@ function tainted(pod: Pod, node: Node): boolean {
 
 function meetsNode({ spec }: Pod, node: Node): boolean {
   const wanted = Object.entries(spec?.nodeSelector ?? {});
-  if (!wanted.every(([k, v]) => labelOf(node, k) === v)) return false;
+  if (!wanted.every(([k, v]) => nodeLabel(node, k) === v)) return false;
   const terms =
     spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
   return !terms || terms.some((t) => nodeMeets(t, node));
@@ -78,13 +78,13 @@ function skewed(c: PlainCluster, pod: Pod, node: Node): boolean {
   const all = pod.spec?.topologySpreadConstraints ?? [];
   const hard = all.filter((s) => s.whenUnsatisfiable === 'DoNotSchedule');
   return hard.some((s) => {
-    const value = labelOf(node, s.topologyKey);
+    const value = nodeLabel(node, s.topologyKey);
     if (value === undefined) return true;
     const counts = new Map<string, number>();
     for (const n of c.nodes) {
-      if (hard.some((x) => labelOf(n, x.topologyKey) === undefined)) continue;
+      if (hard.some((x) => nodeLabel(n, x.topologyKey) === undefined)) continue;
       if (!countsFor(s, pod, n)) continue;
-      const at = labelOf(n, s.topologyKey)!;
+      const at = nodeLabel(n, s.topologyKey)!;
       const matching = podsOn(c, n).filter((p) => spreadSelects(s, pod, p)).length;
       counts.set(at, (counts.get(at) ?? 0) + matching);
     }
@@ -111,18 +111,18 @@ export function requiredTerms(pod: Pod, side: 'podAffinity' | 'podAntiAffinity')
 }
 
 function sameDomain(t: PodTerm, a: Node, b: Node): boolean {
-  const value = labelOf(a, t.topologyKey);
-  return value !== undefined && value === labelOf(b, t.topologyKey);
+  const value = nodeLabel(a, t.topologyKey);
+  return value !== undefined && value === nodeLabel(b, t.topologyKey);
 }
 
 function lonely(c: PlainCluster, pod: Pod, node: Node): boolean {
   const terms = requiredTerms(pod, 'podAffinity');
   if (terms.length === 0) return false;
-  if (terms.some((t) => labelOf(node, t.topologyKey) === undefined)) return true;
+  if (terms.some((t) => nodeLabel(node, t.topologyKey) === undefined)) return true;
   const friend = (p: Pod) => terms.every((t) => termMeans(c, pod, t, p));
   const friends = c.standing.filter((s) => friend(s.pod));
   const near = terms.every((t) => friends.some((s) => sameDomain(t, s.node, node)));
-  const counted = friends.some((s) => terms.some((t) => labelOf(s.node, t.topologyKey)));
+  const counted = friends.some((s) => terms.some((t) => nodeLabel(s.node, t.topologyKey)));
   return !near && (counted || !friend(pod));
 }
 

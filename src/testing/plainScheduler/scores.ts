@@ -3,7 +3,7 @@ import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import type { PodTerm } from './filters.ts';
 import { countsFor, requiredTerms, spreadSelects, termMeans } from './filters.ts';
 import type { PlainCluster } from './PlainCluster.ts';
-import { amount, asks, covers, labelOf, nodeMeets, podsOn } from './PlainCluster.ts';
+import { amount, asks, covers, nodeLabel, nodeMeets, podsOn } from './PlainCluster.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 const MIB = 1024 * 1024;
@@ -75,8 +75,8 @@ function company(c: PlainCluster, pod: Pod, node: Node): number {
     other: Pod,
     { at, weight }: { readonly at: Node; readonly weight: number },
   ) => {
-    const value = labelOf(node, t?.topologyKey);
-    if (!t || value === undefined || value !== labelOf(at, t.topologyKey)) return;
+    const value = nodeLabel(node, t?.topologyKey);
+    if (!t || value === undefined || value !== nodeLabel(at, t.topologyKey)) return;
     if (termMeans(c, owner, t, other)) sum += weight;
   };
   const wishes = (p: Pod, side: 'podAffinity' | 'podAntiAffinity') =>
@@ -104,21 +104,21 @@ function softConstraints(pod: Pod) {
 /** Crowding of the node's domains; undefined for a node that lacks a key. */
 function crowding(c: PlainCluster, pod: Pod, feasible: readonly Node[]): (number | undefined)[] {
   const soft = softConstraints(pod);
-  const whole = (n: Node) => soft.every((s) => labelOf(n, s.topologyKey) !== undefined);
+  const whole = (n: Node) => soft.every((s) => nodeLabel(n, s.topologyKey) !== undefined);
   const rated = feasible.filter(whole);
   return feasible.map((node) => {
     if (!whole(node)) return undefined;
     let score = 0;
     for (const s of soft) {
-      const value = labelOf(node, s.topologyKey);
+      const value = nodeLabel(node, s.topologyKey);
       const own = s.topologyKey === HOSTNAME;
       const domains = own
         ? rated.length
-        : new Set(rated.map((n) => labelOf(n, s.topologyKey))).size;
+        : new Set(rated.map((n) => nodeLabel(n, s.topologyKey))).size;
       const near = own
         ? [node]
         : c.nodes.filter(
-            (n) => labelOf(n, s.topologyKey) === value && whole(n) && countsFor(s, pod, n),
+            (n) => nodeLabel(n, s.topologyKey) === value && whole(n) && countsFor(s, pod, n),
           );
       const count = near.flatMap((n) => podsOn(c, n)).filter((p) => spreadSelects(s, pod, p));
       score += count.length * Math.log(domains + 2) + ((s.maxSkew ?? 1) - 1);

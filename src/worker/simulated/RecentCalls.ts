@@ -8,7 +8,7 @@ import type { GatewayChoice } from '../../engine/network/sockets/PodServers.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { Verdict } from '../../protocol/outcome.ts';
 import { recordedOutcome, verdictOf } from '../../protocol/outcome.ts';
-import type { Leg } from '../../protocol/stream.ts';
+import type { Leg } from '../../protocol/load.ts';
 import { answeredName, droppedBy } from './CallLog.ts';
 
 /** How long a call counts. */

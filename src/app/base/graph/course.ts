@@ -22,7 +22,7 @@ function eased(t: number): number {
 }
 
 /** Returns the progress, 0 … 1. With `still` (reduced motion) a mark stays at mid-line. */
-export function shareOf(c: Course, now: number, still: boolean): number {
+export function courseProgress(c: Course, now: number, still: boolean): number {
   const t = still ? 0.5 : Math.min((now - c.start) / c.ms, 1);
   const even = c.look.line === 'data' && !c.lit;
   return (even ? t : eased(t)) * (c.lost ? LOST_AT : 1);

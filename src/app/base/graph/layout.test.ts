@@ -7,7 +7,7 @@ import type { Box, Layout, Level, MachineInput } from './layout.ts';
 import { layout } from './layout.ts';
 import { wires } from './lines.ts';
 import { queueOf } from './queue.ts';
-import { along, pathOf, route } from './route.ts';
+import { along, routePathData, route } from './route.ts';
 import { bodyOf, interiorOf, stationsOf } from './stations.ts';
 
 function machines(masters: number, workers: number): MachineInput[] {
@@ -155,7 +155,7 @@ describe('routes', () => {
     const back = route(l, 'cp-1/kube-apiserver', 'worker-2/kubelet')!;
     expect(back.points).toEqual(there.points.toReversed());
     expect(along(there, 0).slice(0, 2)).toEqual(along(back, 1).slice(0, 2));
-    expect(pathOf(there)).not.toBe('');
+    expect(routePathData(there)).not.toBe('');
   });
   it('returns nothing for a missing machine', () => {
     expect(route(l, 'cp-9/etcd', 'cp-1/etcd')).toBeUndefined();

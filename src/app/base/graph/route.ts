@@ -121,7 +121,7 @@ export function along(r: Route, share: number): readonly [x: number, y: number, 
 }
 
 /** A route as an SVG path with the corners rounded as the lines are. */
-export function pathOf(r: Route): string {
+export function routePathData(r: Route): string {
   const p = r.points;
   if (p.length === 0) return '';
   let d = `M${p[0]![0]} ${p[0]![1]}`;

@@ -1,11 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import { reasonOf } from './reasons.ts';
+import { explanationKey } from './reasons.ts';
 import { RichText } from './RichText.tsx';
 
 /** One line in the visitor's language on a message of Kubernetes. A refusal always gets one. */
 export function Explanation({ message, refusal }: { message: string; refusal?: boolean }) {
   const { t } = useTranslation('reasons');
-  const reason = reasonOf(message) ?? (refusal ? 'other' : undefined);
+  const reason = explanationKey(message) ?? (refusal ? 'other' : undefined);
   return (
     reason && (
       <span className="explanation">

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { reasonOf } from './reasons.ts';
+import { explanationKey } from './reasons.ts';
 
 const RUNC = 'OCI runtime create failed: runc create failed: unable to start container process: ';
 const INIT = `${RUNC}error during container init: `;
@@ -13,5 +13,5 @@ it.each([
   ['unable to get OCI runtime for sandbox "a": no runtime for "runsc" is configured', 'notStarted'],
   ['failed to generate apparmor spec opts: apparmor profile not found mine', 'notStarted'],
 ])('names the cause of a refused start: %s', (message, reason) => {
-  expect(reasonOf(message)).toBe(reason);
+  expect(explanationKey(message)).toBe(reason);
 });

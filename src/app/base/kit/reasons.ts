@@ -57,13 +57,13 @@ const REASONS = Object.entries({
 const END = 2000;
 
 /** Returns the key of the explanation of a refusal, event or status message, if there is one. */
-export function reasonOf(message: string): string | undefined {
+export function explanationKey(message: string): string | undefined {
   const text = message.length > 2 * END ? message.slice(0, END) + message.slice(-END) : message;
   return REASONS.find(([, form]) => form.test(text))?.[0];
 }
 
 /** Whether a message refuses the change of a field that is fixed at creation. */
 export function isImmutable(message: string): boolean {
-  const reason = reasonOf(message);
+  const reason = explanationKey(message);
   return reason === 'immutable' || reason === 'podImmutable';
 }

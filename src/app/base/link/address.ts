@@ -26,7 +26,7 @@ export function fragmentParameters(hash: string): URLSearchParams {
 }
 
 /** Returns the steps of the query, then those of the fragment, without validating them. */
-export function stepsOf({ search, hash }: Address): readonly LinkStep[] {
+export function linkSteps({ search, hash }: Address): readonly LinkStep[] {
   return [...queryParameters(search), ...fragmentParameters(hash)].flatMap(([key, value]) =>
     STEP_NAMES.filter((name) => name === key).map((name) => ({ name, value })),
   );

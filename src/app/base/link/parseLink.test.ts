@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeParameters, stepsOf } from './address.ts';
+import { encodeParameters, linkSteps } from './address.ts';
 import { blockPanels } from './blockPanels.ts';
 import { parseLink } from './parseLink.ts';
 import { readSelection } from './selection.ts';
@@ -58,7 +58,7 @@ describe('a written link', () => {
       fc.property(fc.oneof(fc.string(), fc.string({ unit: 'grapheme' })), (value) => {
         const fragment = encodeParameters([{ name: 'do', value }]);
         expect(fragment).not.toMatch(/[\s()<>"']/);
-        expect(stepsOf(url(`#${fragment}`))).toEqual([{ name: 'do', value }]);
+        expect(linkSteps(url(`#${fragment}`))).toEqual([{ name: 'do', value }]);
       }),
     );
   });

@@ -7,7 +7,7 @@ import { PANELS } from '../stores/panels.ts';
 import { PROXY_MODES } from '../stores/proxyModes.ts';
 import { MATRIX, VIEWS } from '../stores/views.ts';
 import type { Address, LinkStep } from './address.ts';
-import { fragmentParameters, queryParameters, STEP_NAMES, stepsOf } from './address.ts';
+import { fragmentParameters, queryParameters, STEP_NAMES, linkSteps } from './address.ts';
 import { BLOCK_PANELS, embedNames, FIGURES } from './blockPanels.ts';
 import type { LinkProblem } from './linkStore.ts';
 import { PACES } from './readSettings.ts';
@@ -102,7 +102,7 @@ export function parseLink(address: Address): Link {
     ...query.flatMap(([name, value]) => parameterProblem(name, value, false) ?? []),
     ...fragment.flatMap(([name, value]) => parameterProblem(name, value, true) ?? []),
   ];
-  const steps = stepsOf(address).filter(({ name, value }) => !valueProblem(name, value));
+  const steps = linkSteps(address).filter(({ name, value }) => !valueProblem(name, value));
   const hasOwnCluster =
     LESSON_NAMES.some((name) => all.has(name)) || address.hash.startsWith('#run=');
   const [cut] = steps.splice(hasOwnCluster ? 0 : STEPS_MAX);

@@ -2,7 +2,7 @@ import type { Pace } from '../../../protocol/Pace.ts';
 import type { Language } from '../i18n/languages.ts';
 import { LANGUAGES } from '../i18n/languages.ts';
 import { storage } from '../kit/storage.ts';
-import { queryParameters, stepsOf } from './address.ts';
+import { queryParameters, linkSteps } from './address.ts';
 
 /** The values of `pace`. */
 export const PACES: readonly Pace[] = ['story', 0.1, 1, 10, 100, 1000, 'max'];
@@ -54,5 +54,5 @@ export function readSettings(search: string): Settings {
 
 /** Returns the settings with which a new cluster starts: paused, if steps of a link come first. */
 export function forNewCluster(settings: Settings): Settings {
-  return { ...settings, paused: settings.paused || stepsOf(window.location).length > 0 };
+  return { ...settings, paused: settings.paused || linkSteps(window.location).length > 0 };
 }

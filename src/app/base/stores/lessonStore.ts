@@ -6,6 +6,11 @@ export const LESSON_PROFILE = 'lesson-lab';
 /** Whether the task strip is shown. All other state of lessons loads with their first use. */
 export const useLessonOpen = create<boolean>(() => false);
 
+/** Shows or removes the task strip. */
+export function setLessonOpen(open: boolean): void {
+  useLessonOpen.setState(open, true);
+}
+
 /** Whether the page shows symptoms only, as in troubleshooting lessons, the exam and puzzles. */
 export const useCausesHidden = create<boolean>(() => false);
 
@@ -18,23 +23,20 @@ export function hideCauses(by: 'lesson' | 'puzzle', isHidden: boolean): void {
   useCausesHidden.setState(hiders.size > 0, true);
 }
 
-/** Whether the view Traffic is off. It is while causes are hidden, unless the task opens it. */
-export const useTrafficHidden = create<boolean>(() => false);
-
-/** Whether the caption shows the present state in place of the steps, which name the cluster's parts. */
-export const useStateCaptions = create<boolean>(() => false);
-
-/** Shows or removes the task strip. */
-export function setLessonOpen(open: boolean): void {
-  useLessonOpen.setState(open, true);
+interface LessonLook {
+  /** The view Traffic is off. It is while causes are hidden, unless the task opens it. */
+  readonly hidesTraffic: boolean;
+  /** The caption shows the present state in place of the steps, which name the cluster's parts. */
+  readonly captionsState: boolean;
 }
 
-/** Turns the view Traffic off or on. */
-export function hideTraffic(isHidden: boolean): void {
-  useTrafficHidden.setState(isHidden, true);
-}
+/** What the open task changes on the page. */
+export const useLessonLook = create<LessonLook>(() => ({
+  hidesTraffic: false,
+  captionsState: false,
+}));
 
-/** Lets the caption show the present state, or the steps again. */
-export function setStateCaptions(showsState: boolean): void {
-  useStateCaptions.setState(showsState, true);
+/** Gives the page the look of a task. */
+export function setLessonLook(look: LessonLook): void {
+  useLessonLook.setState(look);
 }

@@ -2,7 +2,7 @@ import i18next from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { POD, PODS } from '../../../testing/HostPage.ts';
 import { JSON_BODY, loadStoryTexts, template, TICK_MS, Viewer } from '../../../testing/Viewer.ts';
-import { reasonOf } from '../kit/reasons.ts';
+import { explanationKey } from '../kit/reasons.ts';
 import { summaryOf } from '../story/groups.ts';
 import type { Hop } from '../story/Hop.ts';
 import { useCluster } from './clusterStore.ts';
@@ -156,7 +156,7 @@ it.each([
   await v.request('POST', PODS, template(id));
   await v.watch(25);
   const { hop } = v.captions.at(-1)!;
-  expect([hop.failed, reasonOf(String(hop.params['message']))]).toEqual([true, reason]);
+  expect([hop.failed, explanationKey(String(hop.params['message']))]).toEqual([true, reason]);
 });
 
 describe('a presentation', () => {
@@ -221,7 +221,7 @@ describe('a request that stores nothing', () => {
     await v.watch(5);
     expect(codes()).toEqual([`request.${request[0]}`, `refused.${stage}`]);
     expect(hops()[1]!.failed).toBe(true);
-    expect(reasonOf(String(hops()[1]!.params['message']))).toBe(reason);
+    expect(explanationKey(String(hops()[1]!.params['message']))).toBe(reason);
   });
 
   it('is shown when it is a denied read', async () => {

@@ -5,7 +5,7 @@ import type { NewHop } from './groups.ts';
 import { Groups, RUNNING } from './groups.ts';
 import type { Hop, HopParams, HopPair, Story } from './Hop.ts';
 import type { ObjectRef } from './objectKey.ts';
-import { fullName, kindOf, objectRef } from './objectKey.ts';
+import { fullName, kindNameOf, objectRef } from './objectKey.ts';
 import { RecentMap } from './RecentMap.ts';
 import { refusalStage } from './refusalStage.ts';
 
@@ -298,7 +298,7 @@ export class StoryReader {
     const p = own ?? this.#watchByTarget.get(`${r.from} ${name}`);
     if (!p || this.#hopOfRow.has(p.row.id)) return;
     this.#watchByTarget.delete(`${r.from} ${fullName(p.ref)}`);
-    const kind = kindOf(p.ref.resource);
+    const kind = kindNameOf(p.ref.resource);
     this.#addRow(p.row, watchCode(p.row), { name: fullName(p.ref), kind });
   }
 
@@ -342,7 +342,7 @@ export class StoryReader {
     this.#codes.add(key);
     const n = this.#growing.length + 1;
     const name = fullName(ref) || (r.kind === 'work' ? r.object.replace(/^zone=/, '') : '');
-    const named = { kind: kindOf(ref.resource), name, note: r.note, ...params };
+    const named = { kind: kindNameOf(ref.resource), name, note: r.note, ...params };
     const hop = hopOf(r, n, this.#because(r), { code, params: named, failed });
     const growing: Growing = { key, hop: { ...hop, ...this.#groups.add(hop, key) } };
     this.#growing.push(growing);

@@ -79,7 +79,7 @@ const IRREGULAR: Readonly<Record<string, string>> = {
 };
 
 /** The kind that a resource holds, as Kubernetes writes it. */
-export function kindOf(resource: string): string {
+export function kindNameOf(resource: string): string {
   const known = IRREGULAR[resource];
   if (known !== undefined || resource === '') return known ?? '';
   const one = resource.endsWith('s') ? resource.slice(0, -1) : resource;

@@ -9,7 +9,7 @@ import { Figure } from './Figure.tsx';
 import type { ProbedPod, ProbeFacts } from './probeFacts.ts';
 import { barsOf, probeFacts, SECONDS } from './probeFacts.ts';
 import { NODE_PORT, PROBE, PROBED } from './setups.ts';
-import { useReading } from './useReading.ts';
+import { useFigureFacts } from './useFigureFacts.ts';
 import { useTrials } from './useTrials.ts';
 
 const VICTIM = PROBED[1];
@@ -33,7 +33,7 @@ async function setBroken(isBroken: boolean): Promise<true> {
 
 async function read(last: ProbeFacts | undefined): Promise<ProbeFacts> {
   const [load, ...pods] = await Promise.all([
-    session.order({ ask: 'stream' }),
+    session.order({ ask: 'load' }),
     ...PROBED.map((name) => session.order({ ask: 'podInside', key: `Pod/default/${name}` })),
   ]);
   return probeFacts(
@@ -43,11 +43,15 @@ async function read(last: ProbeFacts | undefined): Promise<ProbeFacts> {
   );
 }
 
+/** The height of a Pod's row in the units of the wires, which start beside the middle one of three. */
+const POD_ROW = 100;
+
 function Wires({ pods }: { pods: readonly ProbedPod[] }) {
   return (
     <svg viewBox="0 0 100 300" preserveAspectRatio="none" aria-hidden>
       {pods.map(({ name, ready, traffic }, i) => {
-        const d = `M0 150C55 150 45 ${50 + 100 * i} 100 ${50 + 100 * i}`;
+        const y = (i + 0.5) * POD_ROW;
+        const d = `M0 150C55 150 45 ${y} 100 ${y}`;
         return (
           <g key={name}>
             <path d={d} className={ready ? 'wire' : 'wire unused'} />
@@ -106,7 +110,7 @@ export function ProbeFigure() {
   const { t } = useTranslation('figures');
   const [isBroken, choose] = useState(false);
   const { result, error } = useTrials(isBroken, setBroken);
-  const facts = useReading(read, result === true);
+  const facts = useFigureFacts(read, result === true);
   const pods = facts?.pods ?? [];
   const state = `${isBroken ? 'broken' : 'works'}.${pods[1]?.ready ? 'in' : 'out'}`;
   const control = (

@@ -6,7 +6,7 @@ import { useSize } from '../../base/kit/useSize.ts';
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
 import { Figure } from './Figure.tsx';
-import { useReading } from './useReading.ts';
+import { useFigureFacts } from './useFigureFacts.ts';
 import { rewind, useTrials } from './useTrials.ts';
 import '../../views/application/rollout/rollout.css';
 
@@ -108,7 +108,7 @@ export function RolloutFigure() {
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { width } = useSize(box);
   const { result: trial, error } = useTrials(chosen, roll);
-  const newest = useReading(read, trial !== undefined);
+  const newest = useFigureFacts(read, trial !== undefined);
   const isOfTrial =
     newest && trial && `${newest.surge}/${newest.unavailable}` === idOf(trial.limits);
   const r = isOfTrial ? newest : undefined;

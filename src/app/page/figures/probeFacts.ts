@@ -1,6 +1,6 @@
 import { isFailure } from '../../../protocol/outcome.ts';
 import type { PodInside } from '../../../protocol/podInside.ts';
-import type { LoadAnswer } from '../../../protocol/stream.ts';
+import type { Leg, LoadAnswer } from '../../../protocol/load.ts';
 
 /** The seconds of the chart. */
 export const SECONDS = 30;
@@ -37,6 +37,12 @@ export function barsOf(totals: readonly Totals[]): readonly Totals[] {
   }));
 }
 
+/** A leg counts failures of the last ten seconds; they show only while requests still fail. */
+function trafficOn(leg: Leg | undefined, isFailing: boolean): ProbedPod['traffic'] {
+  if (!leg) return 'none';
+  return leg.failed > 0 && isFailing ? 'failed' : 'good';
+}
+
 /** Combines the worker's answers with the last facts. */
 export function probeFacts(
   { now, legs, browser }: LoadAnswer,
@@ -60,7 +66,7 @@ export function probeFacts(
         name,
         ready: ready > 0,
         probes: containers[0]?.probes[0]?.results ?? [],
-        traffic: !leg ? 'none' : leg.failed > 0 && isFailing ? 'failed' : 'good',
+        traffic: trafficOn(leg, isFailing),
       };
     }),
   };

@@ -6,7 +6,7 @@ import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { HopText } from '../../panels/sequence/HopText.tsx';
 import { useCaptionNote } from '../../base/stores/captionNote.ts';
-import { useStateCaptions } from '../../base/stores/lessonStore.ts';
+import { useLessonLook } from '../../base/stores/lessonStore.ts';
 import type { Playback } from '../../base/stores/playback.ts';
 import { captionHop, litHop, usePlayback } from '../../base/stores/playback.ts';
 import { useRestingCaption } from '../../base/stores/restingCaption.ts';
@@ -42,7 +42,7 @@ export function useCaptionHop(): Hop | 'now' | undefined {
     hasOwn && p.playing && !p.reading ? APPLICATION_US : outdatedAfter(p, story, isApplication),
   );
   const outdated = useTime((s) => at !== undefined && s.now - at > age);
-  const showsState = useStateCaptions();
+  const showsState = useLessonLook((look) => look.captionsState);
   if (hop && showsState && !story) return 'now';
   // The view Application explains requests itself.
   return outdated || (isApplication && hop?.code.startsWith('packet')) ? 'now' : hop;

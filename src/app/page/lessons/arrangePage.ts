@@ -15,7 +15,7 @@ import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { openTab, setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
-import { setLessonFiles, usePlayer, viewOf } from './playerStore.ts';
+import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
 
 // Every file that appears during a lesson belongs to it, also those that the terminal writes.
 useEditor.subscribe((now, was) => {
@@ -37,7 +37,7 @@ export function closeLessonFiles(which: 'all' | 'unchanged'): void {
 
 /** Opens the view that a task or an earlier one names. Without one, a lesson begins on the map. */
 function openView(attempt: Attempt, index: number): void {
-  const named = viewOf(attempt.lesson, index);
+  const named = taskView(attempt.lesson, index);
   if (!named && attempt.records.length > 1) return;
   setTrafficTab(named === 'race' ? 'race' : 'path');
   showView(named === 'race' ? 'traffic' : (named ?? 'cluster'));

@@ -126,7 +126,7 @@ export function taskKeys({ course, lesson }: Entry): readonly string[] {
 }
 
 /** Returns the titles of a course and the keys of its tasks. */
-export function outlineOf(course: SourcedCourse): Outline {
+export function courseOutline(course: SourcedCourse): Outline {
   const lessons = entriesOf(course).map((entry) => {
     const { id, title } = entry.lesson;
     return { id, title, tasks: [...taskKeys(entry)] };

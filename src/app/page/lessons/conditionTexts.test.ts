@@ -6,7 +6,7 @@ import { josa } from '../../../protocol/josa.ts';
 import { plainText } from '../../../protocol/markup.ts';
 import { readLesson } from '../../../lessons/readLesson.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
-import { foundOf, labelOf } from './conditionTexts.ts';
+import { foundOf, checkLabel } from './conditionTexts.ts';
 import en from './lessons.en.json';
 import ko from './lessons.ko.json';
 
@@ -80,7 +80,7 @@ beforeAll(async () => {
 
 function textsOf(i: number, language: string): readonly string[] {
   const t = i18n.getFixedT(language);
-  const texts = [labelOf(checks[i]!, t), foundOf(checks[i]!, results[i]!, t)];
+  const texts = [checkLabel(checks[i]!, t), foundOf(checks[i]!, results[i]!, t)];
   return texts.map((text) => plainText(text as string));
 }
 

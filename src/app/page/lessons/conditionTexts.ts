@@ -56,7 +56,7 @@ function valuePhrases(check: Check, t: TFunction): readonly string[] {
 }
 
 /** Returns the label of a check: its own, or one that is generated from its fields. */
-export function labelOf(check: Check, t: TFunction): Text {
+export function checkLabel(check: Check, t: TFunction): Text {
   if (check.label) return check.label;
   return [sourcePhrase(check, t), ...valuePhrases(check, t)].filter(Boolean).join(' · ');
 }

@@ -6,7 +6,7 @@ import type { Outcome } from '../../../lessons/runCommand.ts';
 import { readTab } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
-import { hideCauses, hideTraffic, setStateCaptions } from '../../base/stores/lessonStore.ts';
+import { hideCauses, setLessonLook } from '../../base/stores/lessonStore.ts';
 import type { Entry } from './catalogue.ts';
 import type { Home } from './spareProfile.ts';
 
@@ -61,7 +61,7 @@ export const usePlayer = create<Player>(() => ({
 }));
 
 /** Returns the view that a task or an earlier one names. */
-export function viewOf({ tasks }: Lesson, index: number): Task['view'] {
+export function taskView({ tasks }: Lesson, index: number): Task['view'] {
   return tasks.slice(0, index + 1).findLast((t) => t.view)?.view;
 }
 
@@ -74,10 +74,12 @@ function hidesCauses({ entry, status, exam, revealed }: Player): boolean {
 
 usePlayer.subscribe((player) => {
   const hidden = hidesCauses(player);
-  const view = player.entry && viewOf(player.entry.lesson, player.status?.index ?? 0);
+  const view = player.entry && taskView(player.entry.lesson, player.status?.index ?? 0);
   hideCauses('lesson', hidden);
-  setStateCaptions(player.entry?.lesson.captions === 'state');
-  hideTraffic(hidden && view !== 'traffic' && view !== 'race');
+  setLessonLook({
+    hidesTraffic: hidden && view !== 'traffic' && view !== 'race',
+    captionsState: player.entry?.lesson.captions === 'state',
+  });
 });
 
 /** The lesson of a visit. It includes the lesson's text, to which the records belong. */

@@ -1,5 +1,5 @@
 import { useApplying } from '../../panels/editor/applying.ts';
-import { stepsOf } from '../../base/link/address.ts';
+import { linkSteps } from '../../base/link/address.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
@@ -17,7 +17,7 @@ function madeService({ id }: EditorFile): boolean {
 
 function mayOpen(): boolean {
   const { details, presenting, view } = useView.getState();
-  const isLink = stepsOf(window.location).length > 0;
+  const isLink = linkSteps(window.location).length > 0;
   return view === 'cluster' && !details && !presenting && !isLink && !useLessonOpen.getState();
 }
 

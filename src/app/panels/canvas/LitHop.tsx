@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent } from 'react';
 import type { Layout } from '../../base/graph/layout.ts';
-import { pathOf } from '../../base/graph/route.ts';
+import { routePathData } from '../../base/graph/route.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { traffic } from '../../base/stores/traffic.ts';
 import { openMessage } from '../../base/stores/viewStore.ts';
@@ -27,7 +27,7 @@ export function LitHop({ l }: { l: Layout }) {
   return (
     <>
       <svg className="wires lit" width={l.width} height={l.height} aria-hidden="true">
-        {[...new Set(routes.map(pathOf))].map((d) => (
+        {[...new Set(routes.map(routePathData))].map((d) => (
           <g key={d} className={`w-${hue}`}>
             <path className="halo" d={d} />
             <path className="core" d={d} />

@@ -4,7 +4,7 @@ import type { Box } from '../../base/graph/layout.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { boxStyle } from './boxStyle.ts';
-import { percentOf } from './nodeStatus.ts';
+import { percentRequested } from './nodeStatus.ts';
 import { usePods } from './usePods.ts';
 
 const MIB = 1024 * 1024;
@@ -36,8 +36,8 @@ interface MeterProps {
 }
 
 function Meter({ label, title, used, own, all }: MeterProps) {
-  const percent = percentOf(used, all);
-  const mine = percentOf(own, all);
+  const percent = percentRequested(used, all);
+  const mine = percentRequested(own, all);
   return (
     <span title={title}>
       {label} {percent} %

@@ -14,7 +14,7 @@ const HUE: Readonly<Record<PodWait['what'], string>> = {
 };
 
 /** Returns the elapsed share of a wait, 0 … 1. */
-export function shareOf(w: PodWait, now: number): number {
+export function elapsedShare(w: PodWait, now: number): number {
   const span = w.until - w.from;
   return span <= 0 ? 1 : Math.min(Math.max((now - w.from) / span, 0), 1);
 }
@@ -34,7 +34,7 @@ export const WaitMark = memo(function WaitMark({ wait, mark, calm }: Props) {
   const ring = useRef<SVGCircleElement>(null);
   const write = useCallback(
     (now: number): void => {
-      const over = shareOf(wait, now);
+      const over = elapsedShare(wait, now);
       const shown = wait.what === 'pull' ? over : 1 - over;
       ring.current?.setAttribute('stroke-dasharray', `${(shown * ROUND).toFixed(1)} ${ROUND}`);
     },

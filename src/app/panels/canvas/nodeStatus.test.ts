@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { NodeRow } from '../../../protocol/rows.ts';
-import { nodeMark, nodeStatus, percentOf } from './nodeStatus.ts';
+import { nodeMark, nodeStatus, percentRequested } from './nodeStatus.ts';
 
 it.each<[Partial<NodeRow>, string, string]>([
   [{}, 'n-ready', 'Ready'],
@@ -18,5 +18,5 @@ it.each<[Partial<NodeRow>, string, string]>([
 });
 
 it('rounds a percentage, which is 0 when nothing is allocatable', () => {
-  expect([percentOf(2, 3), percentOf(5, 0)]).toEqual([67, 0]);
+  expect([percentRequested(2, 3), percentRequested(5, 0)]).toEqual([67, 0]);
 });

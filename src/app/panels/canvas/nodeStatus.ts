@@ -10,7 +10,7 @@ export function nodeMark(n: NodeRow): MarkName {
 }
 
 /** Returns the percentage of a node's allocatable that its Pods request, as in `CPU 26 %`. */
-export function percentOf(requested: number, allocatable: number): number {
+export function percentRequested(requested: number, allocatable: number): number {
   return allocatable === 0 ? 0 : Math.round((requested / allocatable) * 100);
 }
 

@@ -37,17 +37,19 @@ async function takeBack(branch: number): Promise<void> {
   }
 }
 
-usePlayback.subscribe(({ undone }, was) => {
-  if (undone && !was.undone) takeBack(undone.branch).catch(reportFailure);
-});
-
-useCluster.subscribe(({ past }, was) => {
-  if (!past || past.branch === was.past?.branch) return;
-  for (const fix of fixes.filter((f) => f.branch === past.branch)) {
-    fix.branch = undefined;
-    swap(fix.id, fix.before, fix.after, []);
-  }
-});
+/** Changes the files at every Undo and Redo from now on. */
+function followHistory(): void {
+  usePlayback.subscribe(({ undone }, was) => {
+    if (undone && !was.undone) takeBack(undone.branch).catch(reportFailure);
+  });
+  useCluster.subscribe(({ past }, was) => {
+    if (!past || past.branch === was.past?.branch) return;
+    for (const fix of fixes.filter((f) => f.branch === past.branch)) {
+      fix.branch = undefined;
+      swap(fix.id, fix.before, fix.after, []);
+    }
+  });
+}
 
 /** Lets Undo and Redo of the fix that is about to be written change the file too. */
 export function followUndo(name: string, after: string): void {
@@ -55,5 +57,6 @@ export function followUndo(name: string, after: string): void {
   const file = files.find((f) => f.name === name);
   if (!file) return;
   const { id, text: before } = file;
+  if (fixes.length === 0) followHistory();
   fixes.push({ id, at: session.now, before, after, verdicts: verdicts[id] ?? [] });
 }

@@ -1,5 +1,5 @@
 import type { Address } from '../../base/link/address.ts';
-import { encodeParameters, queryParameters, stepsOf } from '../../base/link/address.ts';
+import { encodeParameters, queryParameters, linkSteps } from '../../base/link/address.ts';
 
 const KEY = 'kubarium.visit';
 
@@ -21,7 +21,7 @@ export function linkOf(address: Address): string {
   const q = queryParameters(address.search);
   return (
     NAMES.flatMap((n) => (q.has(n) ? [`${n}=${q.get(n)}`] : [])).join('&') +
-    encodeParameters(stepsOf(address))
+    encodeParameters(linkSteps(address))
   );
 }
 

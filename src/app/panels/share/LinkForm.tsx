@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { create } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
-import { queryParameters, stepsOf } from '../../base/link/address.ts';
+import { queryParameters, linkSteps } from '../../base/link/address.ts';
 import { BLOCK_PANELS, figureOf, FIGURES } from '../../base/link/blockPanels.ts';
 import { lookParameters } from '../../base/link/firstLook.ts';
 import { LinkProblems } from '../../base/link/LinkProblems.tsx';
@@ -41,7 +41,7 @@ const useEdits = create<Partial<LinkDraft> & { readonly panels?: readonly string
 /** Returns the page's own link, or one that applies the manifest in the editor. */
 function firstDraft(): LinkDraft {
   const own = queryParameters(window.location.search);
-  const steps = stepsOf(window.location);
+  const steps = linkSteps(window.location);
   return {
     page: pageAddress(),
     query: {

@@ -1,4 +1,4 @@
-import { keysOf, LineEditor } from '../../../terminal/LineEditor.ts';
+import { splitKeys, LineEditor } from '../../../terminal/LineEditor.ts';
 import { textWidth } from '../../../terminal/textWidth.ts';
 import type { Change, TerminalSession } from './TerminalSession.ts';
 
@@ -64,7 +64,7 @@ export class ScreenView {
   /** Takes a key or a pasted text. */
   type(data: string): Promise<void> {
     return (this.#typing = this.#typing.then(async () => {
-      const keys = keysOf(data);
+      const keys = splitKeys(data);
       if (keys.length > 1 && keys.every((k) => (k >= ' ' && k !== '\x7f') || /^\s/.test(k)))
         this.#paste(data);
       else for (const key of keys) await this.#key(key);

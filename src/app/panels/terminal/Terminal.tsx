@@ -2,7 +2,7 @@ import './terminal.css';
 import { useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useTime } from '../../base/stores/timeStore.ts';
-import { useTerminals, useWaiting } from './pageShell.ts';
+import { useTerminals } from './pageShell.ts';
 import { TerminalChoice } from './TerminalChoice.tsx';
 import { PlainTerminal } from './PlainTerminal.tsx';
 import { late } from '../../base/kit/late.tsx';
@@ -26,7 +26,7 @@ export function Terminal() {
   const { t } = useTranslation('terminal');
   const [plain, setPlain] = useState(() => storage.read(REMEMBERED) === '1');
   const running = useTime((s) => s.running);
-  const waits = useWaiting() > 0 && !running;
+  const waits = useTerminals((s) => s.waiting > 0) && !running;
   const session = useTerminals((s) => s.shown);
   const editing = useSyncExternalStore(session.subscribe, () => session.isEditing);
   const busy = useSyncExternalStore(session.subscribe, () => session.prompt === undefined);

@@ -8,13 +8,10 @@ import { clearTerminalLines, useTerminalLines } from '../../base/stores/terminal
 import { EDITOR_FILES } from './editorFiles.ts';
 import { TerminalSession } from './TerminalSession.ts';
 
-/** The number of commands that wait for a paused clock. */
-export const useWaiting = create(() => 0);
-
 async function wait(over: Promise<unknown>): Promise<void> {
-  useWaiting.setState((n) => n + 1, true);
+  useTerminals.setState(({ waiting }) => ({ waiting: waiting + 1 }));
   await over.catch(() => undefined);
-  useWaiting.setState((n) => n - 1, true);
+  useTerminals.setState(({ waiting }) => ({ waiting: waiting - 1 }));
 }
 
 const TYPED = sessionTransport({ run: true, onStanding: (over) => void wait(over) });
@@ -32,8 +29,8 @@ const first = new TerminalSession(
   }),
 );
 
-/** The page's terminals. Their commands continue while another panel is shown. */
-export const useTerminals = create(() => ({ all: [first], shown: first }));
+/** The page's terminals. Their commands continue while another panel is shown; `waiting` of them wait for a paused clock. */
+export const useTerminals = create(() => ({ all: [first], shown: first, waiting: 0 }));
 
 /** Opens and shows another terminal. */
 export function addTerminal(): TerminalSession {

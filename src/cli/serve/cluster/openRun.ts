@@ -1,5 +1,5 @@
 import type { ConfigMap } from '../../../engine/api/core/configmap/fields.ts';
-import { keysOf } from '../../../engine/api/core/serviceaccount/token.ts';
+import { clusterKeys } from '../../../engine/api/core/serviceaccount/token.ts';
 import { MINUTE, MS, SECOND } from '../../../engine/sim/time.ts';
 import type { ClusterOptions } from '../../../library/api.ts';
 import { clusterConfig } from '../../../library/clusterConfig.ts';
@@ -41,7 +41,7 @@ function releaseLeases(run: Run, names: readonly string[]): void {
 /** Replaces the certificates that were published during the boot, or with earlier keys. */
 function publishCertificate(run: Run): void {
   const { sim, apiServers } = run.cluster;
-  const { certificate } = keysOf(sim);
+  const { certificate } = clusterKeys(sim);
   const env = apiServers.find((s) => s.apiServer.ready)?.apiServer.env;
   for (const map of (env?.list('configmaps', '') ?? []) as readonly ConfigMap[]) {
     const { namespace, name } = map.metadata!;

@@ -11,7 +11,7 @@ import {
   admissionRequest,
   isAbout,
   isMeant,
-  namesOf,
+  policyVariables,
 } from '../../../engine/apiserver/admission/policyEvaluation.ts';
 import { isOnLoopback } from '../../../engine/apiserver/admission/webhooks.ts';
 import type { WebhookResult } from '../../../engine/apiserver/HostServices.ts';
@@ -130,7 +130,7 @@ export class Webhooks {
       !isAbout({ ...hook, resourceRules: hook.rules }, a, this.#env)
     )
       return undefined;
-    const meant = !hook.matchConditions || isMeant(hook, namesOf(hook, a, this.#env));
+    const meant = !hook.matchConditions || isMeant(hook, policyVariables(hook, a, this.#env));
     if (!meant) return undefined;
     const answer =
       meant instanceof CelError ? { error: meant.message } : a.call.admission?.answers[key];

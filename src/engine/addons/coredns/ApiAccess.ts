@@ -1,5 +1,5 @@
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
-import { goTypeAt, listOf } from '../../client/listOf.ts';
+import { goTypeAt, listedCollection } from '../../client/listedCollection.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
@@ -81,7 +81,7 @@ export class ApiAccess implements Part {
   }
 
   onAnswer(step: string, response: Answer['response']): void {
-    const list = response.code !== 200 && !this.#isSynced && listOf(this.#actor, step);
+    const list = response.code !== 200 && !this.#isSynced && listedCollection(this.#actor, step);
     if (!list) return;
     this.state.hasFailed = true;
     for (const container of this.#instances.containers) report(container, list.path, response);

@@ -23,7 +23,7 @@ export function elementsOf(parent: Pick<DerElement, 'content'> | undefined): rea
 }
 
 /** Returns the elements of the first element in some bytes. */
-export function fieldsOf(content = ''): readonly DerElement[] {
+export function derFields(content = ''): readonly DerElement[] {
   return elementsOf(elementsOf({ content })[0]);
 }
 

@@ -1,7 +1,7 @@
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import type { Certificate } from './Certificate.ts';
 import type { DerElement } from './der.ts';
-import { bytesOf, elementsOf, fieldsOf, hexOf } from './der.ts';
+import { bytesOf, elementsOf, derFields, hexOf } from './der.ts';
 import type { Placeholder } from './placeholders.ts';
 import { fromPem, pemBytes, utf8Text } from './placeholders.ts';
 
@@ -66,30 +66,30 @@ function keyName(type: string, number?: DerElement): string {
 function publicKey(info: DerElement | undefined): string {
   const [algorithm, bits] = elementsOf(info);
   const type = hexOf(elementsOf(algorithm)[0]);
-  return keyName(type, type === RSA ? fieldsOf(bits?.content.slice(1))[0] : bits);
+  return keyName(type, type === RSA ? derFields(bits?.content.slice(1))[0] : bits);
 }
 
 /** Models: RFC 5280, 4.1. Signatures are not checked. */
 function realCertificate(bytes: string): Certificate | undefined {
-  const [signed, , signature] = fieldsOf(bytes);
+  const [signed, , signature] = derFields(bytes);
   const fields = elementsOf(signed);
   const [, , issuer, validity, subject, key, ...rest] = fields.slice(
     fields[0]?.tag === 0xa0 ? 1 : 0,
   );
   const [from = NaN, until = NaN] = elementsOf(validity).map(timeOf);
   if (!signature || !key || Number.isNaN(from + until)) return undefined;
-  const extensions = fieldsOf(rest.find((e) => e.tag === 0xa3)?.content).map(elementsOf);
+  const extensions = derFields(rest.find((e) => e.tag === 0xa3)?.content).map(elementsOf);
   const extension = (id: string) => extensions.find(([t]) => hexOf(t) === id)?.at(-1)?.content;
   const keyId = hexOf(elementsOf({ content: extension('551d0e') ?? '' })[0]);
-  const issuerKeyId = hexOf(fieldsOf(extension('551d23')).find((e) => e.tag === 0x80));
+  const issuerKeyId = hexOf(derFields(extension('551d23')).find((e) => e.tag === 0x80));
   return {
     key: publicKey(key),
     subject: distinguishedName(subject),
     issuer: distinguishedName(issuer),
     from,
     until,
-    names: fieldsOf(extension('551d11')).map(alternativeName),
-    isCA: fieldsOf(extension('551d13'))[0]?.content === '\xff',
+    names: derFields(extension('551d11')).map(alternativeName),
+    isCA: derFields(extension('551d13'))[0]?.content === '\xff',
     ...(keyId && { keyId }),
     ...(issuerKeyId && { issuerKeyId }),
     isReal: true,
@@ -122,7 +122,7 @@ function privateKey(fields: readonly DerElement[]): string | undefined {
   if (second?.tag === 4) return keyName(EC, elementsOf(fields.find((e) => e.tag === 0xa1))[0]);
   if (second?.tag !== 0x30 || !third) return undefined;
   const type = hexOf(elementsOf(second)[0]);
-  return type === RSA || type === EC ? privateKey(fieldsOf(third.content)) : keyName(type);
+  return type === RSA || type === EC ? privateKey(derFields(third.content)) : keyName(type);
 }
 
 /**
@@ -131,5 +131,5 @@ function privateKey(fields: readonly DerElement[]): string | undefined {
  * Models: PKCS #1, PKCS #8, SEC 1
  */
 export function readKey({ label, text }: PemBlock): string | undefined {
-  return fromPem(label, text)?.key ?? privateKey(fieldsOf(pemBytes(label, text)));
+  return fromPem(label, text)?.key ?? privateKey(derFields(pemBytes(label, text)));
 }

@@ -1,5 +1,5 @@
 import { base64Decode } from '../../../go/base64.ts';
-import { elementsOf, fieldsOf, hexOf } from './der.ts';
+import { elementsOf, derFields, hexOf } from './der.ts';
 import { fromPem, pemBytes, subjectValues } from './placeholders.ts';
 
 const LABEL = 'CERTIFICATE REQUEST';
@@ -11,7 +11,7 @@ export function requestedGroups(request: string): readonly string[] {
   const pem = base64Decode(request);
   const placeholder = fromPem(LABEL, pem);
   if (placeholder) return subjectValues(placeholder, 'O');
-  const [, subject] = elementsOf(fieldsOf(pemBytes(LABEL, pem))[0]);
+  const [, subject] = elementsOf(derFields(pemBytes(LABEL, pem))[0]);
   return elementsOf(subject)
     .flatMap((set) => elementsOf(set).map(elementsOf))
     .flatMap(([type, value]) => (hexOf(type) === ORGANIZATION ? (value?.content ?? '') : []));

@@ -15,7 +15,7 @@ import type { AdmissionPlugin } from './Admission.ts';
 import { Refusal } from './Admission.ts';
 import type { Attributes } from './Attributes.ts';
 import { decodeMutated, patchObject } from './mutation.ts';
-import { isAbout, isMeant, namesOf, tried } from './policyEvaluation.ts';
+import { isAbout, isMeant, policyVariables, tried } from './policyEvaluation.ts';
 
 type Spec = NonNullable<MutatingAdmissionPolicy['spec']>;
 
@@ -30,7 +30,7 @@ function jsonOf(value: unknown): unknown {
 function mutate(m: Mutation, spec: Spec, a: Attributes, env: Environment): KubeObject | string {
   const isPatch = m.patchType === 'JSONPatch';
   const source = (isPatch ? m.jsonPatch : m.applyConfiguration)?.expression ?? '';
-  const value = tried(source, policyScope(spec).validations, namesOf(spec, a, env));
+  const value = tried(source, policyScope(spec).validations, policyVariables(spec, a, env));
   if (value instanceof CelError) return value.message;
   const change = jsonOf(value);
   if (isPatch) return patchObject(a.kind, a.object!, change);
@@ -39,7 +39,7 @@ function mutate(m: Mutation, spec: Spec, a: Attributes, env: Environment): KubeO
 }
 
 function applyPolicy(spec: Spec, a: Attributes, env: Environment): KubeObject | string {
-  const meant = isMeant(spec, namesOf(spec, a, env));
+  const meant = isMeant(spec, policyVariables(spec, a, env));
   if (meant instanceof CelError) return meant.message;
   let object = a.object!;
   for (const mutation of meant ? (spec.mutations ?? []) : []) {

@@ -3,8 +3,8 @@ import type { KubeObject, ObjectMeta } from '../../api/meta/ObjectMeta.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import { containersOf } from '../podsecurity/Check.ts';
 import type { SecurityPolicy } from '../podsecurity/policyOf.ts';
-import { compareLevels, policyOf, textOf } from '../podsecurity/policyOf.ts';
-import { detailOf, reasonOf, violationsOf } from '../podsecurity/violationsOf.ts';
+import { compareLevels, policyOf, levelVersionText } from '../podsecurity/policyOf.ts';
+import { detailOf, violationReasons, violationsOf } from '../podsecurity/violationsOf.ts';
 import { forbiddenBy, invalidObject } from '../status.ts';
 import type { Environment } from '../Task.ts';
 import type { AdmissionPlugin } from './Admission.ts';
@@ -55,7 +55,7 @@ function refusePod(a: Attributes, env: Environment): Refusal | undefined {
   const pod = a.object as Pod;
   const all = violationsOf(enforce, pod.metadata ?? {}, pod.spec ?? {});
   if (all.length === 0) return undefined;
-  const why = `violates PodSecurity "${textOf(enforce)}": ${detailOf(all)}`;
+  const why = `violates PodSecurity "${levelVersionText(enforce)}": ${detailOf(all)}`;
   return new Refusal(forbiddenBy(a.kind, a.name, why));
 }
 
@@ -90,14 +90,15 @@ function warnNamespace(a: Attributes, env: Environment): readonly string[] {
   if (a.operation !== 'UPDATE' || a.subresource !== '') return [];
   const { enforce } = policyOf(a.object?.metadata?.labels);
   const was = policyOf(a.old?.metadata?.labels).enforce;
-  if (enforce.level === 'privileged' || textOf(enforce) === textOf(was)) return [];
+  if (enforce.level === 'privileged' || levelVersionText(enforce) === levelVersionText(was))
+    return [];
   if (enforce.minor === was.minor && compareLevels(enforce.level, was.level) < 1) return [];
   const pods = prioritized(env.list('pods', a.name));
   const found = new Map<string, string[]>();
   for (const p of pods.slice(0, MOST_PODS) as readonly Pod[]) {
     const all = violationsOf(enforce, p.metadata ?? {}, p.spec ?? {});
     if (all.length === 0) continue;
-    const reason = reasonOf(all);
+    const reason = violationReasons(all);
     found.set(reason, [...(found.get(reason) ?? []), p.metadata?.name ?? '']);
   }
   const out: string[] = [];
@@ -106,7 +107,7 @@ function warnNamespace(a: Attributes, env: Environment): readonly string[] {
     out.push(`new PodSecurity enforce level only checked against ${some}`);
   }
   if (found.size === 0) return out;
-  const level = `the new PodSecurity enforce level "${textOf(enforce)}"`;
+  const level = `the new PodSecurity enforce level "${levelVersionText(enforce)}"`;
   out.push(`existing pods in namespace "${a.name}" violate ${level}`);
   return [...out, ...[...found].map(([reason, names]) => warningText(reason, names)).toSorted()];
 }
@@ -128,7 +129,7 @@ function warnPod(a: Attributes, env: Environment): readonly string[] {
   if (!of) return [];
   const all = violationsOf(warn, of.metadata ?? {}, of.spec ?? {});
   if (all.length === 0) return [];
-  return [`would violate PodSecurity "${textOf(warn)}": ${detailOf(all)}`];
+  return [`would violate PodSecurity "${levelVersionText(warn)}": ${detailOf(all)}`];
 }
 
 /**

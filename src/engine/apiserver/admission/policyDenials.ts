@@ -10,7 +10,7 @@ import type { CelNames } from '../../api/apiextensions/cel/evaluateCel.ts';
 import { messageIn } from '../../api/apiextensions/cel/validateRules.ts';
 import type { Environment } from '../Task.ts';
 import type { Attributes } from './Attributes.ts';
-import { isAbout, isMeant, namesOf, tried } from './policyEvaluation.ts';
+import { isAbout, isMeant, policyVariables, tried } from './policyEvaluation.ts';
 
 const BINDINGS = 'validatingadmissionpolicybindings';
 const POLICIES = 'validatingadmissionpolicies';
@@ -32,7 +32,7 @@ function messageOf(v: Validation, variables: Variables, names: CelNames): string
 /** Returns a policy's denials. An evaluation error is a denial unless failures are ignored. */
 function refused(p: Policy, a: Attributes, env: Environment): readonly Omit<Denial, 'binding'>[] {
   const spec = p.spec!;
-  const names = namesOf(spec, a, env);
+  const names = policyVariables(spec, a, env);
   const { validations, messages } = policyScope(spec);
   const policy = p.metadata?.name ?? '';
   const failure = ({ message: text }: CelError): readonly Omit<Denial, 'binding'>[] =>

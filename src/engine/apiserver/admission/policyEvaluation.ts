@@ -127,7 +127,7 @@ function authorizerOf(a: Attributes, env: Environment): readonly (readonly [stri
 }
 
 /** Returns the variables available to a policy's expressions. */
-export function namesOf(spec: PolicySpec, a: Attributes, env: Environment): CelNames {
+export function policyVariables(spec: PolicySpec, a: Attributes, env: Environment): CelNames {
   const names: CelNames = new Map([
     ['object', celOf(a.object)],
     ['oldObject', celOf(a.old)],

@@ -22,7 +22,7 @@ import { difference, FieldSetBuilder, has, isEmpty, pathText } from './FieldSet.
 import type { Managers, Owned } from './Managers.ts';
 import { readManagers } from './Managers.ts';
 import { managerOf, ownershipOf, withManagers, zeroObject } from './ownership.ts';
-import { compare, fieldsOf } from './walk.ts';
+import { compare, fieldSetOf } from './walk.ts';
 import type { Alternative } from '../../api/Alternative.ts';
 import type { Kind } from '../../api/Kind.ts';
 
@@ -112,7 +112,7 @@ function lastApplied(c: RequestContext, live: KubeObject): FieldSet | undefined 
   const root = rootOf(c.kind.fields);
   if (checkApplied(root, read) !== undefined) return undefined;
   const d = compare(root, read, live);
-  const set = fieldsOf(root, read);
+  const set = fieldSetOf(root, read);
   return difference(difference(difference(set, d.modified), d.added), d.removed);
 }
 

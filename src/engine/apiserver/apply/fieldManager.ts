@@ -12,7 +12,7 @@ import {
 import type { Manager, Managers, Owned } from './Managers.ts';
 import { capped, identifier, ownedBy, withOwned } from './Managers.ts';
 import type { Comparison } from './walk.ts';
-import { compare, fieldsOf, merge, named, without } from './walk.ts';
+import { compare, fieldSetOf, merge, named, without } from './walk.ts';
 
 /** Fields that an endpoint resets; no manager owns them through that endpoint. */
 export interface Reset {
@@ -114,11 +114,11 @@ function pruned(root: Field, merged: unknown, managers: Managers, last: FieldSet
   let out = without(root, merged, lastNamed) ?? {};
   let managed: FieldSet = { members: new Set(), children: new Map() };
   for (const m of managers.values()) managed = union(managed, m.set);
-  const all = named(root, fieldsOf(root, merged));
-  const left = named(root, fieldsOf(root, out));
+  const all = named(root, fieldSetOf(root, merged));
+  const left = named(root, fieldSetOf(root, out));
   const gone = difference(all, union(left, named(root, managed)));
   out = without(root, merged, gone) ?? {};
-  const kept = named(root, fieldsOf(root, out));
+  const kept = named(root, fieldSetOf(root, out));
   return without(root, merged, intersection(difference(all, kept), lastNamed)) ?? {};
 }
 
@@ -145,7 +145,7 @@ export function applyConfig(
 ): Applied {
   const id = identifier(by);
   const last = ownedBy(managers, id);
-  const set = filtered(fieldsOf(o.root, config), o.reset);
+  const set = filtered(fieldSetOf(o.root, config), o.reset);
   const before = managers.get(id)?.time;
   const own: Owned = { ...by, set, time: before };
   const claimed = new Map(managers).set(id, own);

@@ -50,7 +50,7 @@ function collect(f: Field, v: unknown, path: readonly PathElement[], out: FieldS
 }
 
 /** Returns all fields that a value sets. Models: structured-merge-diff typed/tofieldset.go */
-export function fieldsOf(root: Field, v: unknown): FieldSet {
+export function fieldSetOf(root: Field, v: unknown): FieldSet {
   const out = new FieldSetBuilder();
   collect(root, v, [], out);
   return out;

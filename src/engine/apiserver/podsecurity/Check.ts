@@ -45,7 +45,7 @@ export function containersOf(spec: PodSpec): readonly Container[] {
 }
 
 /** Returns the names of the containers that match a predicate. */
-export function namesOf(spec: PodSpec, is: (c: Container) => boolean): readonly string[] {
+export function containerNames(spec: PodSpec, is: (c: Container) => boolean): readonly string[] {
   return containersOf(spec)
     .filter(is)
     .map((c) => c.name ?? '');

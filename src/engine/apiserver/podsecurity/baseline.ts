@@ -2,7 +2,15 @@ import { SAFE_SYSCTLS } from '../../api/core/pod/safeSysctls.ts';
 import type { Container, LifecycleHandler, Probe } from '../../api/core/pod/containerFields.ts';
 import type { PodSecurityContext, PodSpec } from '../../api/core/pod/fields.ts';
 import type { Check, Violation } from './Check.ts';
-import { containersOf, distinct, hasOwnUsers, named, namesOf, quoted, settersOf } from './Check.ts';
+import {
+  containersOf,
+  distinct,
+  hasOwnUsers,
+  named,
+  containerNames,
+  quoted,
+  settersOf,
+} from './Check.ts';
 
 type SELinuxOptions = NonNullable<PodSecurityContext['seLinuxOptions']>;
 
@@ -44,7 +52,7 @@ const APP_ARMOR_PROFILE: Check = {
       .filter(([k, v]) => k.startsWith(APP_ARMOR) && !isGoodAppArmor(v))
       .map(([k, v]) => `${k}=${JSON.stringify(v)}`)
       .toSorted();
-    const setters = [...settersOf(bad(own), namesOf(spec, isBad))];
+    const setters = [...settersOf(bad(own), containerNames(spec, isBad))];
     if (notes.length > 0) setters.push(notes.length === 1 ? 'annotation' : 'annotations');
     if (setters.length === 0) return undefined;
     const values = [...distinct(types), ...notes];
@@ -62,7 +70,7 @@ const CAPABILITIES_BASELINE: Check = {
   run(spec) {
     const odd = (c: Container): readonly string[] =>
       (c.securityContext?.capabilities?.add ?? []).filter((x) => !CAPABILITIES.has(x));
-    const names = namesOf(spec, (c) => odd(c).length > 0);
+    const names = containerNames(spec, (c) => odd(c).length > 0);
     if (names.length === 0) return undefined;
     const values = quoted(distinct(containersOf(spec).flatMap(odd)));
     const what = `must not include ${values} in securityContext.capabilities.add`;
@@ -99,7 +107,7 @@ const HOST_PORTS: Check = {
   run(spec) {
     const portsOf = (c: Container): readonly string[] =>
       (c.ports ?? []).filter((p) => p.hostPort).map((p) => `${p.hostPort}`);
-    const names = namesOf(spec, (c) => portsOf(c).length > 0);
+    const names = containerNames(spec, (c) => portsOf(c).length > 0);
     if (names.length === 0) return undefined;
     const ports = distinct(containersOf(spec).flatMap(portsOf));
     const use = names.length === 1 ? 'uses' : 'use';
@@ -127,7 +135,7 @@ const HOST_PROBES: Check = {
   level: 'baseline',
   since: 34,
   run(spec) {
-    const names = distinct(namesOf(spec, (c) => hostsOf(c).length > 0));
+    const names = distinct(containerNames(spec, (c) => hostsOf(c).length > 0));
     if (names.length === 0) return undefined;
     const hosts = distinct(containersOf(spec).flatMap(hostsOf));
     const use = names.length === 1 ? 'uses' : 'use';
@@ -142,7 +150,7 @@ const PRIVILEGED: Check = {
   level: 'baseline',
   since: 0,
   run(spec) {
-    const names = namesOf(spec, (c) => c.securityContext?.privileged === true);
+    const names = containerNames(spec, (c) => c.securityContext?.privileged === true);
     if (names.length === 0) return undefined;
     const what = 'must not set securityContext.privileged=true';
     return { reason: 'privileged', detail: `${named('container', names)} ${what}` };
@@ -155,7 +163,7 @@ export function procMounts(spec: PodSpec): Violation | undefined {
     const m = c.securityContext?.procMount;
     return m === undefined || m === 'Default' ? [] : [m];
   };
-  const names = namesOf(spec, (c) => oddOf(c).length > 0);
+  const names = containerNames(spec, (c) => oddOf(c).length > 0);
   if (names.length === 0) return undefined;
   const values = quoted(distinct(containersOf(spec).flatMap(oddOf)));
   const what = `must not set securityContext.procMount to ${values}`;
@@ -180,7 +188,7 @@ const SELINUX: Check = {
     const own = spec.securityContext?.seLinuxOptions;
     const setters = settersOf(
       isOdd(own),
-      namesOf(spec, (c) => isOdd(c.securityContext?.seLinuxOptions)),
+      containerNames(spec, (c) => isOdd(c.securityContext?.seLinuxOptions)),
     );
     if (setters.length === 0) return undefined;
     const all = [own, ...containersOf(spec).map((c) => c.securityContext?.seLinuxOptions)];
@@ -201,7 +209,7 @@ export function badSeccomp(spec: PodSpec): Violation | undefined {
     p !== undefined && !isSafeProfile(p.type);
   const own = spec.securityContext?.seccompProfile;
   const isBad = (c: Container): boolean => bad(c.securityContext?.seccompProfile);
-  const setters = settersOf(bad(own), namesOf(spec, isBad));
+  const setters = settersOf(bad(own), containerNames(spec, isBad));
   if (setters.length === 0) return undefined;
   const all = [own, ...containersOf(spec).map((c) => c.securityContext?.seccompProfile)];
   const values = quoted(distinct(all.filter(bad).map((p) => p?.type ?? '')));
@@ -252,7 +260,7 @@ const WINDOWS_HOST_PROCESS: Check = {
   run(spec) {
     const setters = settersOf(
       spec.securityContext?.windowsOptions?.hostProcess === true,
-      namesOf(spec, (c) => c.securityContext?.windowsOptions?.hostProcess === true),
+      containerNames(spec, (c) => c.securityContext?.windowsOptions?.hostProcess === true),
     );
     if (setters.length === 0) return undefined;
     const what = 'must not set securityContext.windowsOptions.hostProcess=true';

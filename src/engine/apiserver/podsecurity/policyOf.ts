@@ -26,7 +26,7 @@ const NONE: SecurityPolicy = { enforce: LAX, warn: LAX, errors: [] };
 const VERSION = /^v1\.([0-9]|[1-9][0-9]*)$/;
 
 /** `baseline:latest`, `restricted:v1.24`. */
-export function textOf(v: LevelVersion): string {
+export function levelVersionText(v: LevelVersion): string {
   return `${v.level}:${v.minor === undefined ? 'latest' : `v1.${v.minor}`}`;
 }
 

@@ -8,7 +8,7 @@ import {
   hasOwnUsers,
   isWindows,
   named,
-  namesOf,
+  containerNames,
   quoted,
   settersOf,
 } from './Check.ts';
@@ -31,7 +31,10 @@ const ESCALATION: Check = {
   since: 8,
   run(spec, _, minor) {
     if (minor >= 25 && isWindows(spec)) return undefined;
-    const names = namesOf(spec, (c) => c.securityContext?.allowPrivilegeEscalation !== false);
+    const names = containerNames(
+      spec,
+      (c) => c.securityContext?.allowPrivilegeEscalation !== false,
+    );
     if (names.length === 0) return undefined;
     const what = 'must set securityContext.allowPrivilegeEscalation=false';
     const reason = 'allowPrivilegeEscalation != false';
@@ -46,10 +49,13 @@ const CAPABILITIES_RESTRICTED: Check = {
   instead: 'capabilities_baseline',
   run(spec, _, minor) {
     if (minor >= 25 && isWindows(spec)) return undefined;
-    const keeping = namesOf(spec, (c) => !c.securityContext?.capabilities?.drop?.includes('ALL'));
+    const keeping = containerNames(
+      spec,
+      (c) => !c.securityContext?.capabilities?.drop?.includes('ALL'),
+    );
     const addedBy = (c: Container): readonly string[] =>
       (c.securityContext?.capabilities?.add ?? []).filter((x) => x !== 'NET_BIND_SERVICE');
-    const adding = namesOf(spec, (c) => addedBy(c).length > 0);
+    const adding = containerNames(spec, (c) => addedBy(c).length > 0);
     const values = quoted(distinct(containersOf(spec).flatMap(addedBy)));
     const details = [
       ...(keeping.length > 0
@@ -102,13 +108,13 @@ const NON_ROOT: Check = {
     const own = spec.securityContext?.runAsNonRoot;
     const setters = settersOf(
       own === false,
-      namesOf(spec, (c) => c.securityContext?.runAsNonRoot === false),
+      containerNames(spec, (c) => c.securityContext?.runAsNonRoot === false),
     );
     if (setters.length > 0) {
       const what = 'must not set securityContext.runAsNonRoot=false';
       return { reason, detail: `${setters.join(' and ')} ${what}` };
     }
-    const silent = namesOf(spec, (c) => c.securityContext?.runAsNonRoot === undefined);
+    const silent = containerNames(spec, (c) => c.securityContext?.runAsNonRoot === undefined);
     if (own === true || silent.length === 0) return undefined;
     const what = 'must set securityContext.runAsNonRoot=true';
     return { reason, detail: `pod or ${named('container', silent)} ${what}` };
@@ -123,7 +129,7 @@ const RUN_AS_USER: Check = {
     if (minor >= 35 && hasOwnUsers(spec)) return undefined;
     const setters = settersOf(
       spec.securityContext?.runAsUser === 0,
-      namesOf(spec, (c) => c.securityContext?.runAsUser === 0),
+      containerNames(spec, (c) => c.securityContext?.runAsUser === 0),
     );
     if (setters.length === 0) return undefined;
     return { reason: 'runAsUser=0', detail: `${setters.join(' and ')} must not set runAsUser=0` };
@@ -132,7 +138,7 @@ const RUN_AS_USER: Check = {
 
 function silentSeccomp(spec: PodSpec): Violation | undefined {
   if (isSafeProfile(spec.securityContext?.seccompProfile?.type)) return undefined;
-  const silent = namesOf(spec, (c) => c.securityContext?.seccompProfile === undefined);
+  const silent = containerNames(spec, (c) => c.securityContext?.seccompProfile === undefined);
   if (silent.length === 0) return undefined;
   const what = 'must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"';
   return { reason: 'seccompProfile', detail: `pod or ${named('container', silent)} ${what}` };

@@ -33,6 +33,6 @@ export function detailOf(all: readonly Violation[]): string {
 }
 
 /** Formats violations as `reason, …` */
-export function reasonOf(all: readonly Violation[]): string {
+export function violationReasons(all: readonly Violation[]): string {
   return all.map((v) => v.reason).join(', ');
 }

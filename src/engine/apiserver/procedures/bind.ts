@@ -16,7 +16,7 @@ import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import { badRequest, conflict, conflictNamed, notFound, plainError, warned } from '../status.ts';
-import { keyOf } from '../storage.ts';
+import { storageKey } from '../storage.ts';
 import { metaOf } from '../strategy/metaOf.ts';
 import { withPodCondition } from '../subresources/podCondition.ts';
 import type { Environment, Procedure, Task } from '../Task.ts';
@@ -78,7 +78,7 @@ export function beginBind(c: RequestContext, env: Environment): Task<Bound> | Ap
   return {
     call: c.call,
     procedure: 'bind',
-    key: keyOf(c.kind, c.info.namespace, c.info.name),
+    key: storageKey(c.kind, c.info.namespace, c.info.name),
     data: { binding, warnings: decoded.warnings },
     dryRun,
   };

@@ -8,7 +8,7 @@ import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import { alreadyExists, isResponse, plainError, warned, withMessage } from '../status.ts';
-import { keyOf } from '../storage.ts';
+import { storageKey } from '../storage.ts';
 import { allocated } from '../strategy/allocated.ts';
 import { beforeCreate, withSystemFields } from '../strategy/beforeCreate.ts';
 import { onceOwned } from '../strategy/onceOwned.ts';
@@ -88,7 +88,7 @@ function taskFor(
   return {
     call: c.call,
     procedure: 'create',
-    key: keyOf(c.kind, meta.namespace ?? '', meta.name!),
+    key: storageKey(c.kind, meta.namespace ?? '', meta.name!),
     data: { object, warnings, tries },
     dryRun: isDryRun(c.request),
   };

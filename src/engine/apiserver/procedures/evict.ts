@@ -14,7 +14,7 @@ import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import { badRequest, invalidOptions, notFound, plainError } from '../status.ts';
-import { keyOf } from '../storage.ts';
+import { storageKey } from '../storage.ts';
 import { checkPreconditions } from '../strategy/beforeDelete.ts';
 import { withPodCondition } from '../subresources/podCondition.ts';
 import type { Environment, Outcome, Procedure, Step, Task } from '../Task.ts';
@@ -62,7 +62,7 @@ export function beginEvict(c: RequestContext): Task<Evicting> | ApiResponse {
   return {
     call: c.call,
     procedure: 'evict',
-    key: keyOf(c.kind, c.info.namespace, c.info.name),
+    key: storageKey(c.kind, c.info.namespace, c.info.name),
     data: { stage: 'ask', options, budget: '', fixed: false },
     dryRun: isDryRun(request) || options.dryRun?.includes('All') === true,
   };
@@ -157,7 +157,7 @@ function remove(task: Task<Evicting>, pod: KubeObject, env: Environment): Outcom
 
 function afterBudget(task: Task<Evicting>): Step {
   const c = contextOf(task.call);
-  return { task: next(task, { stage: 'tell' }, keyOf(c.kind, c.info.namespace, c.info.name)) };
+  return { task: next(task, { stage: 'tell' }, storageKey(c.kind, c.info.namespace, c.info.name)) };
 }
 
 /** After the condition is written, moves a resourceVersion precondition to the new version. */

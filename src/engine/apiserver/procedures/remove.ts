@@ -11,7 +11,7 @@ import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import { conflict, deleted, notFound, warned } from '../status.ts';
 import { endingDefinition } from '../custom/endingDefinition.ts';
-import { keyOf } from '../storage.ts';
+import { storageKey } from '../storage.ts';
 import { beforeDelete, checkPreconditions } from '../strategy/beforeDelete.ts';
 import { deletionFinalizers, withFinalizers } from '../strategy/dependents.ts';
 import { metaOf } from '../strategy/metaOf.ts';
@@ -34,7 +34,7 @@ export function beginRemove(c: RequestContext): Task<Removing> | ApiResponse {
   return {
     call: c.call,
     procedure: 'remove',
-    key: keyOf(c.kind, c.info.namespace, c.info.name),
+    key: storageKey(c.kind, c.info.namespace, c.info.name),
     data: { options },
     dryRun: isDryRun(c.request) || options.dryRun?.includes('All') === true,
   };

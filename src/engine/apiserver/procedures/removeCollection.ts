@@ -5,7 +5,7 @@ import { isDryRun } from '../options/writeOptions.ts';
 import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
-import { keyOf } from '../storage.ts';
+import { storageKey } from '../storage.ts';
 import { metaOf } from '../strategy/metaOf.ts';
 import type { Procedure, Step, Task } from '../Task.ts';
 import type { Removing } from './remove.ts';
@@ -23,7 +23,7 @@ function taskAt(task: Pick<Task, 'call' | 'dryRun'>, data: RemovingAll): Step {
   if (!item) return { response: { code: 200, body: data.list } };
   const { kind } = contextOf(task.call);
   const meta = metaOf(item);
-  const key = keyOf(kind, meta.namespace ?? '', meta.name ?? '');
+  const key = storageKey(kind, meta.namespace ?? '', meta.name ?? '');
   return {
     task: { call: task.call, procedure: 'removeCollection', key, data, dryRun: task.dryRun },
   };

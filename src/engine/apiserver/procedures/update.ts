@@ -25,7 +25,7 @@ import {
   versionRequired,
   warned,
 } from '../status.ts';
-import { keyOf } from '../storage.ts';
+import { storageKey } from '../storage.ts';
 import { allocated } from '../strategy/allocated.ts';
 import { beforeUpdate } from '../strategy/beforeUpdate.ts';
 import { checkName, inNamespace, metaOf } from '../strategy/metaOf.ts';
@@ -92,7 +92,7 @@ export function beginUpdate(c: RequestContext): Task<Updating> | ApiResponse {
   return {
     call: c.call,
     procedure: 'update',
-    key: keyOf(c.kind, c.info.namespace, c.info.name),
+    key: storageKey(c.kind, c.info.namespace, c.info.name),
     data: typeof asked === 'string' ? { patch: asked } : asked,
     dryRun: isDryRun(c.request),
   };

@@ -15,7 +15,7 @@ import { selects } from '../../api/helpers/labelSelector.ts';
 import { followPods } from './ownedPods.ts';
 import { isPodReady } from './podCondition.ts';
 import { isPodActive, isPodTerminating, pathOfPod, replicaFromTemplate, podsPath } from './pods.ts';
-import { isNamespaceTerminating, messageOf } from './refusal.ts';
+import { isNamespaceTerminating, refusalMessage } from './refusal.ts';
 import { podsToDelete } from './podRank.ts';
 import type { Replicated } from './Replicated.ts';
 import type { Counts } from './replicaStatus.ts';
@@ -225,7 +225,7 @@ export abstract class ReplicaController extends Controller<Own, ReplicaControlle
 
   #createFailed({ key, response, data }: Step<Batch>): void {
     this.#expectations.creationObserved(key);
-    const message = messageOf(response);
+    const message = refusalMessage(response);
     if (!isNamespaceTerminating(response)) {
       this.event(data.rs, 'Warning', 'FailedCreate', `Error creating: ${message}`);
       if (!this.state.errors.has(key)) this.state.errors.set(key, message);
@@ -279,7 +279,7 @@ export abstract class ReplicaController extends Controller<Own, ReplicaControlle
 
   #deleteFailed({ key, response, data }: Step<Deleting>): void {
     this.#expectations.deletionObserved(key, data.pod);
-    const message = messageOf(response);
+    const message = refusalMessage(response);
     this.event(data.rs, 'Warning', 'FailedDelete', `Error deleting: ${message}`);
     if (!this.state.errors.has(key))
       this.state.errors.set(key, `unable to delete pods: ${message}`);

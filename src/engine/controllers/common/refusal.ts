@@ -6,7 +6,7 @@ interface Refused {
 }
 
 /** The message of a refused request, as client-go's error prints it. */
-export function messageOf(r: ApiResponse): string {
+export function refusalMessage(r: ApiResponse): string {
   if (typeof r.body === 'string') return r.body;
   return (r.body as Refused | undefined)?.message ?? '';
 }

@@ -14,7 +14,7 @@ import { Controller } from '../common/Controller.ts';
 import { controllerOf } from '../common/controllerRef.ts';
 import type { Informers } from '../common/Informers.ts';
 import { reference } from '../common/reference.ts';
-import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';
+import { isNamespaceTerminating, refusalMessage } from '../common/refusal.ts';
 import { doomedJobs, finishedType, isActive, jobOf, pathOfJob, withoutActive } from './jobs.ts';
 import type { Calendar } from './schedule.ts';
 import { dueTime, rfc1123, untilNext } from './schedule.ts';
@@ -135,7 +135,8 @@ export class CronJobController extends Controller<Own, CronJobController> {
   /** Records a deletion's result as an Event; returns whether the Job is gone. */
   #recordDeletion(key: string, { response }: Step, job: Job, kept: boolean): boolean {
     const look = this.state.looks.get(key)!;
-    if (kept) this.event(look.cj, 'Warning', 'FailedDelete', `Deleted job: ${messageOf(response)}`);
+    if (kept)
+      this.event(look.cj, 'Warning', 'FailedDelete', `Deleted job: ${refusalMessage(response)}`);
     else {
       this.state.looks.set(key, withoutJob(look, job.metadata?.uid));
       this.event(look.cj, 'Normal', 'SuccessfulDelete', `Deleted job ${job.metadata?.name}`);
@@ -333,7 +334,7 @@ export class CronJobController extends Controller<Own, CronJobController> {
   #createFailed({ key, response }: Step<Due>): void {
     if (isNamespaceTerminating(response)) return;
     const { cj } = this.state.looks.get(key)!;
-    this.event(cj, 'Warning', 'FailedCreate', `Error creating job: ${messageOf(response)}`);
+    this.event(cj, 'Warning', 'FailedCreate', `Error creating job: ${refusalMessage(response)}`);
   }
 
   #write(key: string): void {

@@ -19,7 +19,7 @@ import { isEmptySelector, sameLabels, selects } from '../../api/helpers/labelSel
 import { followPods } from '../common/ownedPods.ts';
 import { isPodReady } from '../common/podCondition.ts';
 import { pathOfPod, podFromTemplate, podsPath } from '../common/pods.ts';
-import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';
+import { isNamespaceTerminating, refusalMessage } from '../common/refusal.ts';
 import {
   claimPatch,
   HASH,
@@ -30,7 +30,7 @@ import {
   surplusRevisions,
 } from './history.ts';
 import type { DeadPod, NodeChanges, View } from './plan.ts';
-import { manage, newStatus, rollingUpdate, viewOf } from './plan.ts';
+import { manage, newStatus, rollingUpdate, daemonView } from './plan.ts';
 import { daemonTemplate, daemonTolerations, fitOf } from './placement.ts';
 
 const BURST = 250;
@@ -303,7 +303,7 @@ export class DaemonSetController extends Controller<Own, DaemonSetController> {
     const pods = this.#pods
       .byIndex('controller', ds.metadata?.uid ?? '')
       .filter((p) => selects(ds.spec?.selector, p.metadata?.labels));
-    return viewOf(ds, hash, this.#nodes.list(), { pods, now: this.actor.now });
+    return daemonView(ds, hash, this.#nodes.list(), { pods, now: this.actor.now });
   }
 
   #go(key: string, w: Work): void {
@@ -368,7 +368,7 @@ export class DaemonSetController extends Controller<Own, DaemonSetController> {
   #createFailed({ key, response, data }: Step<Changing>): void {
     if (!isNamespaceTerminating(response)) {
       this.#expectations.creationObserved(key);
-      const text = `Error creating: ${messageOf(response)}`;
+      const text = `Error creating: ${refusalMessage(response)}`;
       this.event(data.work.ds, 'Warning', 'FailedCreate', text);
     }
     this.#batchEnds(key, data, true);
@@ -406,7 +406,7 @@ export class DaemonSetController extends Controller<Own, DaemonSetController> {
 
   #deleteFailed({ key, response, data }: Step<Changing>): void {
     this.#expectations.deletionObserved(key, data.pod ?? '');
-    const text = `Error deleting: ${messageOf(response)}`;
+    const text = `Error deleting: ${refusalMessage(response)}`;
     this.event(data.work.ds, 'Warning', 'FailedDelete', text);
     if (this.isLast(key)) this.#changed(key, data.work);
   }

@@ -31,7 +31,7 @@ export interface View {
 }
 
 /** Models: getNodesToDaemonPods */
-export function viewOf(
+export function daemonView(
   ds: DaemonSet,
   hash: string,
   nodes: readonly Node[],

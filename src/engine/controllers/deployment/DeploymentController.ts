@@ -12,12 +12,12 @@ import { adoptPatch, claimOf, controllerOf, releasePatch } from '../common/contr
 import type { Informers } from '../common/Informers.ts';
 import { isEmptySelector, selects } from '../../api/helpers/labelSelector.ts';
 import { isPodTerminal } from '../common/pods.ts';
-import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';
+import { isNamespaceTerminating, refusalMessage } from '../common/refusal.ts';
 import { newCondition, withCondition } from './conditions.ts';
 import type { Action, Work } from './plan.ts';
 import { advance, newWork } from './plan.ts';
 import { hasDeadline, nextCheck } from './progress.ts';
-import { equalTemplates, isRolling, REVISION, sizeOf } from './replicaSets.ts';
+import { equalTemplates, isRolling, REVISION, specReplicas } from './replicaSets.ts';
 import { withRevision } from './revision.ts';
 import type { Resize } from './scale.ts';
 import { resized } from './scale.ts';
@@ -230,8 +230,8 @@ export class DeploymentController extends Controller<object, DeploymentControlle
     }
     const own = response.body as ReplicaSet;
     const name = own.metadata?.name;
-    if (sizeOf(own) > 0) {
-      const text = `Scaled up replica set ${name} from 0 to ${sizeOf(own)}`;
+    if (specReplicas(own) > 0) {
+      const text = `Scaled up replica set ${name} from 0 to ${specReplicas(own)}`;
       this.event(work.d, 'Normal', 'ScalingReplicaSet', text);
     }
     let d = withRevision(work.d, own.metadata?.annotations?.[REVISION] ?? '');
@@ -273,7 +273,7 @@ export class DeploymentController extends Controller<object, DeploymentControlle
     const { action, work } = data;
     if (action.do !== 'create' || isNamespaceTerminating(response)) return;
     const name = action.rs.metadata?.name;
-    const text = `Failed to create new replica set "${name}": ${messageOf(response)}`;
+    const text = `Failed to create new replica set "${name}": ${refusalMessage(response)}`;
     if (hasDeadline(work.d)) {
       const d = this.#withProgress(work.d, 'False', 'ReplicaSetCreateError', text);
       this.update(key, `${pathOf(d)}/status`, d);

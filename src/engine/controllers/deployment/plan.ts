@@ -4,7 +4,14 @@ import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { conditionOf, newCondition, withCondition } from './conditions.ts';
 import { hasDeadline, isComplete } from './progress.ts';
-import { activeSets, byRevision, findNew, isRolling, REVISION, sizeOf } from './replicaSets.ts';
+import {
+  activeSets,
+  byRevision,
+  findNew,
+  isRolling,
+  REVISION,
+  specReplicas,
+} from './replicaSets.ts';
 import { madeNew, nextRevision, updatedNew, withRevision } from './revision.ts';
 import { scaleNew, scaleOld } from './rolling.ts';
 import type { Resize } from './scale.ts';
@@ -126,7 +133,7 @@ function rollOld(w: Work): Work {
 
 /** Models: pkg/controller/deployment/recreate.go */
 function recreateDown(w: Work): Work {
-  const steps = activeSets(w.old).map((rs) => ({ rs, from: sizeOf(rs), to: 0 }));
+  const steps = activeSets(w.old).map((rs) => ({ rs, from: specReplicas(rs), to: 0 }));
   if (steps.length > 0) return to(w, 'rolloutStatus', resizes(w, steps));
   const running = w.oldPods || w.old.some((rs) => (rs.status?.replicas ?? 0) > 0);
   if (running) return to(w, 'rolloutStatus');
@@ -135,7 +142,7 @@ function recreateDown(w: Work): Work {
 }
 
 function recreateUp(w: Work): Work {
-  const step = resize(w.own!, sizeOf(w.d));
+  const step = resize(w.own!, specReplicas(w.d));
   return to(w, 'cleanup', step ? resizes(w, [step]) : []);
 }
 
@@ -149,7 +156,7 @@ function surplus(w: Work): readonly Action[] {
     .slice(0, Math.max(0, alive.length - limit))
     .filter((rs) => {
       const unseen = (rs.metadata?.generation ?? 0) > (rs.status?.observedGeneration ?? 0);
-      return (rs.status?.replicas ?? 0) === 0 && sizeOf(rs) === 0 && !unseen;
+      return (rs.status?.replicas ?? 0) === 0 && specReplicas(rs) === 0 && !unseen;
     })
     .map((rs) => ({ do: 'delete', rs }));
 }

@@ -13,18 +13,18 @@ export const REVISION = 'deployment.kubernetes.io/revision';
 type Sets = readonly ReplicaSet[];
 
 /** Returns `spec.replicas`. */
-export function sizeOf(o: ReplicaSet | Deployment): number {
+export function specReplicas(o: ReplicaSet | Deployment): number {
   return o.spec?.replicas ?? 0;
 }
 
 /** Returns the sum of `spec.replicas`. */
 export function totalSize(sets: Sets): number {
-  return sets.reduce((n, rs) => n + sizeOf(rs), 0);
+  return sets.reduce((n, rs) => n + specReplicas(rs), 0);
 }
 
 /** Returns the ReplicaSets with more than zero replicas. */
 export function activeSets(sets: Sets): Sets {
-  return sets.filter((rs) => sizeOf(rs) > 0);
+  return sets.filter((rs) => specReplicas(rs) > 0);
 }
 
 function created(rs: ReplicaSet): string {
@@ -38,12 +38,12 @@ export function byCreation(a: ReplicaSet, b: ReplicaSet): number {
 
 /** Orders by size, largest first, then by age, oldest first. */
 export function bySizeOlder(a: ReplicaSet, b: ReplicaSet): number {
-  return sizeOf(b) - sizeOf(a) || byCreation(a, b);
+  return specReplicas(b) - specReplicas(a) || byCreation(a, b);
 }
 
 /** Orders by size, largest first, then by age, newest first. */
 export function bySizeNewer(a: ReplicaSet, b: ReplicaSet): number {
-  return sizeOf(b) - sizeOf(a) || byCreation(b, a);
+  return specReplicas(b) - specReplicas(a) || byCreation(b, a);
 }
 
 /** Whether two templates are the same but for the hash label. */
@@ -80,8 +80,8 @@ export function isRolling(d: Deployment): boolean {
 /** Returns how many Pods may be missing or too many during a rollout. */
 function fenceposts(d: Deployment): { readonly surge: number; readonly unavailable: number } {
   const { maxSurge, maxUnavailable } = d.spec?.strategy?.rollingUpdate ?? {};
-  const surge = scaledValue(maxSurge, sizeOf(d), true);
-  const unavailable = scaledValue(maxUnavailable, sizeOf(d), false);
+  const surge = scaledValue(maxSurge, specReplicas(d), true);
+  const unavailable = scaledValue(maxUnavailable, specReplicas(d), false);
   // Both may round to zero; a rollout would never move.
   return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable };
 }
@@ -91,8 +91,8 @@ export function maxSurge(d: Deployment): number {
 }
 
 export function maxUnavailable(d: Deployment): number {
-  if (!isRolling(d) || sizeOf(d) === 0) return 0;
-  return Math.min(fenceposts(d).unavailable, sizeOf(d));
+  if (!isRolling(d) || specReplicas(d) === 0) return 0;
+  return Math.min(fenceposts(d).unavailable, specReplicas(d));
 }
 
 /**
@@ -100,16 +100,16 @@ export function maxUnavailable(d: Deployment): number {
  * Models: deployment_util.go NewRSNewReplicas
  */
 export function newSize(d: Deployment, all: Sets, own: number): number {
-  if (!isRolling(d)) return sizeOf(d);
-  const max = sizeOf(d) + maxSurge(d);
+  if (!isRolling(d)) return specReplicas(d);
+  const max = specReplicas(d) + maxSurge(d);
   const current = totalSize(all);
   if (current >= max) return own;
-  return own + Math.min(max - current, sizeOf(d) - own);
+  return own + Math.min(max - current, specReplicas(d) - own);
 }
 
 /** Returns the annotations that record the Deployment's size in a ReplicaSet. */
 export function sizeAnnotations(d: Deployment): Readonly<Record<string, string>> {
-  return { [DESIRED]: String(sizeOf(d)), [MAX]: String(sizeOf(d) + maxSurge(d)) };
+  return { [DESIRED]: String(specReplicas(d)), [MAX]: String(specReplicas(d) + maxSurge(d)) };
 }
 
 /** Returns a non-negative number in an annotation. */

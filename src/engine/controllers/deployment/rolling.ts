@@ -7,7 +7,7 @@ import {
   byCreation,
   maxUnavailable,
   newSize,
-  sizeOf,
+  specReplicas,
   totalSize,
 } from './replicaSets.ts';
 
@@ -17,9 +17,9 @@ export function scaleNew(
   own: ReplicaSet,
   old: readonly ReplicaSet[],
 ): Resize | undefined {
-  if (sizeOf(own) === sizeOf(d)) return undefined;
-  if (sizeOf(own) > sizeOf(d)) return resize(own, sizeOf(d));
-  return resize(own, newSize(d, [...old, own], sizeOf(own)));
+  if (specReplicas(own) === specReplicas(d)) return undefined;
+  if (specReplicas(own) > specReplicas(d)) return resize(own, specReplicas(d));
+  return resize(own, newSize(d, [...old, own], specReplicas(own)));
 }
 
 function available(rs: ReplicaSet): number {
@@ -52,13 +52,13 @@ export function scaleOld(
 ): readonly Resize[] {
   const active = activeSets(old);
   if (active.length === 0) return [];
-  const minAvailable = sizeOf(d) - maxUnavailable(d);
-  const unavailable = sizeOf(own) - available(own);
+  const minAvailable = specReplicas(d) - maxUnavailable(d);
+  const unavailable = specReplicas(own) - available(own);
   const max = totalSize([...old, own]) - minAvailable - unavailable;
   if (max <= 0) return [];
   const sizes = [...active]
     .sort(byCreation)
-    .map((rs) => ({ rs, from: sizeOf(rs), to: sizeOf(rs) }));
+    .map((rs) => ({ rs, from: specReplicas(rs), to: specReplicas(rs) }));
   const cleaned = takeAway(sizes, max, (rs, size) => size - available(rs));
   const has = [...active, own].reduce((n, rs) => n + available(rs), 0);
   const down = takeAway(cleaned, Math.max(0, has - minAvailable), (_, size) => size);

@@ -11,7 +11,7 @@ import {
   maxSurge,
   numberAnnotation,
   sizeAnnotations,
-  sizeOf,
+  specReplicas,
   totalSize,
 } from './replicaSets.ts';
 
@@ -24,7 +24,7 @@ export interface Resize {
 
 /** Returns a change of size; undefined when there is none. Models: scaleReplicaSet */
 export function resize(rs: ReplicaSet, to: number): Resize | undefined {
-  return sizeOf(rs) === to ? undefined : { rs, from: sizeOf(rs), to };
+  return specReplicas(rs) === to ? undefined : { rs, from: specReplicas(rs), to };
 }
 
 /** Applies a resize to its ReplicaSet; returns undefined when nothing changes. */
@@ -44,7 +44,7 @@ export function resized(d: Deployment, r: Resize): ReplicaSet | undefined {
 export function isScaling(d: Deployment, all: readonly ReplicaSet[]): boolean {
   return activeSets(all).some((rs) => {
     const desired = numberAnnotation(rs, DESIRED);
-    return desired !== undefined && desired !== sizeOf(d);
+    return desired !== undefined && desired !== specReplicas(d);
   });
 }
 
@@ -62,9 +62,9 @@ function activeOrLatest(
 function isSaturated(d: Deployment, rs: ReplicaSet | undefined): boolean {
   return (
     rs !== undefined &&
-    numberAnnotation(rs, DESIRED) === sizeOf(d) &&
-    sizeOf(rs) === sizeOf(d) &&
-    (rs.status?.availableReplicas ?? 0) === sizeOf(d)
+    numberAnnotation(rs, DESIRED) === specReplicas(d) &&
+    specReplicas(rs) === specReplicas(d) &&
+    (rs.status?.availableReplicas ?? 0) === specReplicas(d)
   );
 }
 
@@ -75,15 +75,15 @@ function round(x: number): number {
 
 /** Returns one ReplicaSet's share of a size change. Models: GetReplicaSetProportion */
 function share(d: Deployment, rs: ReplicaSet, toAdd: number, added: number): number {
-  if (sizeOf(rs) === 0 || toAdd === 0 || toAdd === added) return 0;
+  if (specReplicas(rs) === 0 || toAdd === 0 || toAdd === added) return 0;
   const before = numberAnnotation(rs, MAX) || (d.status?.replicas ?? 0);
-  const max = sizeOf(d) + maxSurge(d);
+  const max = specReplicas(d) + maxSurge(d);
   const fraction =
-    sizeOf(d) === 0
-      ? -sizeOf(rs)
+    specReplicas(d) === 0
+      ? -specReplicas(rs)
       : before === 0
         ? 0
-        : round((sizeOf(rs) * max) / before) - sizeOf(rs);
+        : round((specReplicas(rs) * max) / before) - specReplicas(rs);
   const allowed = toAdd - added;
   return toAdd > 0 ? Math.min(fraction, allowed) : Math.max(fraction, allowed);
 }
@@ -91,7 +91,7 @@ function share(d: Deployment, rs: ReplicaSet, toAdd: number, added: number): num
 /** Proportional scaling of several ReplicaSets in the middle of a rollout. */
 function proportional(d: Deployment, all: readonly ReplicaSet[]): readonly Resize[] {
   const active = activeSets(all);
-  const allowed = sizeOf(d) > 0 ? sizeOf(d) + maxSurge(d) : 0;
+  const allowed = specReplicas(d) > 0 ? specReplicas(d) + maxSurge(d) : 0;
   const toAdd = allowed - totalSize(active);
   const sorted = [...active];
   if (toAdd > 0) sorted.sort(bySizeNewer);
@@ -100,10 +100,10 @@ function proportional(d: Deployment, all: readonly ReplicaSet[]): readonly Resiz
   const sizes = sorted.map((rs) => {
     const part = share(d, rs, toAdd, added);
     added += part;
-    return sizeOf(rs) + part;
+    return specReplicas(rs) + part;
   });
   if (toAdd !== 0 && sizes.length > 0) sizes[0] = Math.max(0, sizes[0]! + toAdd - added);
-  return sorted.map((rs, i) => ({ rs, from: sizeOf(rs), to: sizes[i]! }));
+  return sorted.map((rs, i) => ({ rs, from: specReplicas(rs), to: sizes[i]! }));
 }
 
 /**
@@ -117,9 +117,10 @@ export function scaleAll(
 ): readonly Resize[] {
   const one = activeOrLatest(own, old);
   if (one) {
-    const r = resize(one, sizeOf(d));
+    const r = resize(one, specReplicas(d));
     return r ? [r] : [];
   }
-  if (isSaturated(d, own)) return activeSets(old).map((rs) => ({ rs, from: sizeOf(rs), to: 0 }));
+  if (isSaturated(d, own))
+    return activeSets(old).map((rs) => ({ rs, from: specReplicas(rs), to: 0 }));
   return isRolling(d) ? proportional(d, own ? [...old, own] : old) : [];
 }

@@ -7,7 +7,7 @@ import type { ReplicaSet } from '../../api/apps/replicaset/fields.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { conditionOf, newCondition, withCondition, withoutCondition } from './conditions.ts';
 import { hasDeadline, isComplete, isProgressing, isTimedOut } from './progress.ts';
-import { maxUnavailable, sizeOf, totalSize } from './replicaSets.ts';
+import { maxUnavailable, specReplicas, totalSize } from './replicaSets.ts';
 
 type Sets = readonly ReplicaSet[];
 
@@ -30,7 +30,7 @@ function nonZero<K extends string>(name: K, n: number): Partial<Record<K, number
 }
 
 function availability(d: Deployment, available: number, now: SimTime): DeploymentCondition {
-  const enough = available >= sizeOf(d) - maxUnavailable(d);
+  const enough = available >= specReplicas(d) - maxUnavailable(d);
   return enough
     ? newCondition('Available', 'True', 'MinimumReplicasAvailable', {
         message: 'Deployment has minimum availability.',

@@ -10,7 +10,7 @@ import { PMap } from '../../sim/PMap.ts';
 import type { Step } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
-import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';
+import { isNamespaceTerminating, refusalMessage } from '../common/refusal.ts';
 import type { TriggerTimes } from '../common/servicePods.ts';
 import { followServicePods, podsOfService, triggerTime } from '../common/servicePods.ts';
 import { OVER_CAPACITY, subsetsOf, withinCapacity } from './subsets.ts';
@@ -128,7 +128,7 @@ export class EndpointsController extends Controller<Own, EndpointsController> {
   #refused({ response, data }: Step<Endpoints>): void {
     if (isNamespaceTerminating(response)) return;
     const { namespace, name, resourceVersion } = data.metadata ?? {};
-    const why = messageOf(response);
+    const why = refusalMessage(response);
     const about = { ...data, kind: 'Endpoints', apiVersion: 'v1' };
     if (resourceVersion === undefined) {
       const text = `Failed to create endpoint for service ${namespace}/${name}: ${why}`;

@@ -11,7 +11,7 @@ import { SECOND } from '../../sim/time.ts';
 import type { Step } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
-import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';
+import { isNamespaceTerminating, refusalMessage } from '../common/refusal.ts';
 import type { TriggerTimes } from '../common/servicePods.ts';
 import { followServicePods, podsOfService, triggerTime } from '../common/servicePods.ts';
 import { MANAGED_BY, MANAGER, SERVICE_NAME } from './endpoints.ts';
@@ -190,7 +190,7 @@ export class EndpointSliceController extends Controller<Own, EndpointSliceContro
 
   #refused({ key, response, data: s }: Step<Service>): void {
     if (isNamespaceTerminating(response)) return;
-    this.#fails(key, s, messageOf(response));
+    this.#fails(key, s, refusalMessage(response));
   }
 }
 

@@ -7,7 +7,7 @@ import { adoptPatch, claimOf, controllerOf, releasePatch } from '../common/contr
 import { selects } from '../../api/helpers/labelSelector.ts';
 import { isPodReady } from '../common/podCondition.ts';
 import { pathOfPod, podsPath } from '../common/pods.ts';
-import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';
+import { isNamespaceTerminating, refusalMessage } from '../common/refusal.ts';
 import { NO_FAILURES, remainingUs } from './backoff.ts';
 import { ensured, newCondition } from './conditions.ts';
 import type { Work } from './context.ts';
@@ -179,7 +179,7 @@ export class JobController extends JobWatcher<JobController> {
     const name = data.pod.metadata?.name;
     if (kept) {
       this.#lose(key);
-      const text = `Error deleting: ${messageOf(response)}`;
+      const text = `Error deleting: ${refusalMessage(response)}`;
       this.event(data.work.job, 'Warning', 'FailedDelete', text);
     } else if (response.code !== 404) {
       this.event(data.work.job, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`);
@@ -255,7 +255,7 @@ export class JobController extends JobWatcher<JobController> {
     if (!isNamespaceTerminating(response)) {
       this.expectations.creationObserved(key);
       this.#lose(key);
-      const text = `Error creating: ${messageOf(response)}`;
+      const text = `Error creating: ${refusalMessage(response)}`;
       this.event(data.work.job, 'Warning', 'FailedCreate', text);
     }
     this.#batchEnds(key, data);

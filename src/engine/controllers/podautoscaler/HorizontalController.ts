@@ -14,7 +14,7 @@ import { SECOND } from '../../sim/time.ts';
 import type { Step } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
-import { messageOf } from '../common/refusal.ts';
+import { refusalMessage } from '../common/refusal.ts';
 import { metricRequest } from './metricsClient.ts';
 import type { Past } from './normalize.ts';
 import type { Fetched, Outcome, Scale } from './reconcile.ts';
@@ -48,7 +48,7 @@ export class HorizontalController extends Controller<Own, HorizontalController> 
       this.#fetch(key, { ...data, responses: [...data.responses, response] }),
     noScale: (s: Step<HorizontalPodAutoscaler>) => this.#noScale(s.key, s.data, s.response),
     rescaled: (s: Step<Outcome>) => this.#rescaled(s, undefined),
-    notRescaled: (s: Step<Outcome>) => this.#rescaled(s, messageOf(s.response)),
+    notRescaled: (s: Step<Outcome>) => this.#rescaled(s, refusalMessage(s.response)),
     notWritten: (s: Step<HorizontalPodAutoscaler>) => this.#notWritten(s),
   };
   readonly #autoscalers: Informer<HorizontalPodAutoscaler>;
@@ -100,7 +100,7 @@ export class HorizontalController extends Controller<Own, HorizontalController> 
   }
 
   #noScale(key: string, hpa: HorizontalPodAutoscaler, response: ApiResponse): void {
-    const message = messageOf(response);
+    const message = refusalMessage(response);
     this.event(hpa, 'Warning', 'FailedGetScale', message);
     this.state.decisions.delete(key);
     this.#write(key, withCondition(hpa, 'FailedGetScale', this.actor.now, message));
@@ -179,7 +179,7 @@ export class HorizontalController extends Controller<Own, HorizontalController> 
   }
 
   #notWritten({ response, data }: Step<HorizontalPodAutoscaler>): void {
-    this.event(data, 'Warning', 'FailedUpdateStatus', messageOf(response));
+    this.event(data, 'Warning', 'FailedUpdateStatus', refusalMessage(response));
   }
 }
 

@@ -6,7 +6,7 @@ import { milliValue } from '../../api/quantity.ts';
 import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import { SECOND } from '../../sim/time.ts';
-import { messageOf } from '../common/refusal.ts';
+import { refusalMessage } from '../common/refusal.ts';
 import type { Samples } from './podMetrics.ts';
 
 const segment = (name = ''): string => encodeURIComponent(name);
@@ -38,8 +38,8 @@ export function metricRequest(
 }
 
 function errorOf(response: ApiResponse, api: string, resource: string): string {
-  if (response.code === 503) return `${messageOf(response)} (get ${resource}.metrics.k8s.io)`;
-  if (response.code !== 404 || typeof response.body !== 'string') return messageOf(response);
+  if (response.code === 503) return `${refusalMessage(response)} (get ${resource}.metrics.k8s.io)`;
+  if (response.code !== 404 || typeof response.body !== 'string') return refusalMessage(response);
   return api === 'custom'
     ? 'no custom metrics API (custom.metrics.k8s.io) registered'
     : `the server could not find the requested resource (get ${resource}.metrics.k8s.io)`;

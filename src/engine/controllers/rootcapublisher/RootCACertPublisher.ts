@@ -5,7 +5,7 @@ import type { Informer } from '../../client/Informer.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
-import { keysOf } from '../../api/core/serviceaccount/token.ts';
+import { clusterKeys } from '../../api/core/serviceaccount/token.ts';
 
 const NAME = 'kube-root-ca.crt';
 const DESCRIPTION = 'kubernetes.io/description';
@@ -48,7 +48,7 @@ export class RootCACertPublisher extends Controller {
   protected sync(key: string): void {
     const path = `/api/v1/namespaces/${key}/configmaps`;
     const cm = this.#configMaps.get(`${key}/${NAME}`);
-    const data = { 'ca.crt': keysOf(this.actor.sim).certificate };
+    const data = { 'ca.crt': clusterKeys(this.actor.sim).certificate };
     if (!cm) {
       if (this.#namespaces.get(key)?.metadata?.deletionTimestamp !== undefined) return;
       const metadata = { name: NAME, namespace: key, annotations: { [DESCRIPTION]: TEXT } };

@@ -1,7 +1,7 @@
 import type { Secret } from '../../api/core/secret/fields.ts';
 import { base64Encode } from '../../../go/base64.ts';
 import type { ServiceAccount } from '../../api/core/serviceaccount/fields.ts';
-import { issueLegacyToken, keysOf } from '../../api/core/serviceaccount/token.ts';
+import { issueLegacyToken, clusterKeys } from '../../api/core/serviceaccount/token.ts';
 import type { ApiClient } from '../../client/ApiClient.ts';
 import type { Informer } from '../../client/Informer.ts';
 import { keyOfObject } from '../../client/Informer.ts';
@@ -65,7 +65,7 @@ export class TokensController extends Controller<object, TokensController> {
       return this.remove(key, path, { preconditions: { uid: secret.metadata!.uid } });
     const old = secret.data ?? {};
     if (old['ca.crt'] && old['namespace'] && old['token']) return;
-    const keys = keysOf(this.actor.sim);
+    const keys = clusterKeys(this.actor.sim);
     const token = issueLegacyToken(namespace, name, { name: annotations[NAME]!, uid }, keys);
     const data = {
       ...old,

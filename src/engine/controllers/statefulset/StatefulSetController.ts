@@ -16,10 +16,10 @@ import { selects } from '../../api/helpers/labelSelector.ts';
 import { followPods } from '../common/ownedPods.ts';
 import { isPodReady } from '../common/podCondition.ts';
 import { pathOfPod, podsPath } from '../common/pods.ts';
-import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';
+import { isNamespaceTerminating, refusalMessage } from '../common/refusal.ts';
 import { claimsOf, ordinalOf } from './identity.ts';
 import type { Plan } from './plan.ts';
-import { differs, pendingPods, planOf } from './plan.ts';
+import { statusDiffers, pendingPods, planOf } from './plan.ts';
 import { isOf, newRevision, revisionOf, sorted, surplusRevisions } from './revisions.ts';
 import { isStale, withPolicyOwner } from './retention.ts';
 
@@ -240,7 +240,7 @@ export class StatefulSetController extends Controller<object, StatefulSetControl
     const fine = response.code < 300;
     if (fine) this.#recordClaimEvent(set, pod, claim);
     else if (response.code !== 409) {
-      const text = `Create Claim ${claim} for Pod ${pod.metadata?.name} in StatefulSet ${set.metadata?.name} failed error: ${messageOf(response)}`;
+      const text = `Create Claim ${claim} for Pod ${pod.metadata?.name} in StatefulSet ${set.metadata?.name} failed error: ${refusalMessage(response)}`;
       this.event(set, 'Warning', 'FailedCreate', text);
     }
     if (!this.isLast(key)) return;
@@ -340,7 +340,7 @@ export class StatefulSetController extends Controller<object, StatefulSetControl
     if (!fine || response.code === 404) this.#unexpect(key, verb, pod);
     if (fine) this.event(data.set, 'Normal', `Successful${verb}`, `${about} successful`);
     else if (!isNamespaceTerminating(response)) {
-      const text = `${about} failed error: ${messageOf(response)}`;
+      const text = `${about} failed error: ${refusalMessage(response)}`;
       this.event(data.set, 'Warning', `Failed${verb}`, text);
     }
     if (this.isLast(key)) this.#batchEnds(key, data, fine && !this.hasFailed(key));
@@ -363,7 +363,7 @@ export class StatefulSetController extends Controller<object, StatefulSetControl
 
   /** Writes the status and deletes unused revisions. */
   #finish(key: string, { set, all }: Work, { status }: Plan): void {
-    if (differs(set.status, status)) {
+    if (statusDiffers(set.status, status)) {
       this.update(key, statusPath(set), { ...set, status } as StatefulSet);
     }
     const pods = this.#pods.byIndex('controller', set.metadata?.uid ?? '');

@@ -191,7 +191,7 @@ export function pendingPods(v: View): readonly Pod[] {
 }
 
 /** Whether the set's status has changed. Models: inconsistentStatus */
-export function differs(old: StatefulSetStatus | undefined, s: StatefulSetStatus): boolean {
+export function statusDiffers(old: StatefulSetStatus | undefined, s: StatefulSetStatus): boolean {
   return (
     (s.observedGeneration ?? 0) > (old?.observedGeneration ?? 0) ||
     (s.replicas ?? 0) !== (old?.replicas ?? 0) ||

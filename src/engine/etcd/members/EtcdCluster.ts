@@ -31,7 +31,7 @@ export interface EtcdCluster {
 }
 
 /** Returns an ID as etcd prints it. Reduced: it is another hash than etcd's. */
-export const idOf = (text: string): string => hashHex(hashString(text));
+export const etcdId = (text: string): string => hashHex(hashString(text));
 
 /** Returns a new cluster. Processes with the same names and token compute the same IDs. */
 export function newCluster(
@@ -41,10 +41,10 @@ export function newCluster(
   const members = founders.map((m, i) => ({
     ...m,
     id: i + 1,
-    key: idOf(m.name + token),
+    key: etcdId(m.name + token),
     isLearner: false,
   }));
-  const id = members.length === 0 ? '' : idOf(members.map((m) => m.key).join());
+  const id = members.length === 0 ? '' : etcdId(members.map((m) => m.key).join());
   return { id, members, removed: [] };
 }
 

@@ -1,6 +1,6 @@
 import type { EtcdRequest, MemberChange, MemberError } from '../EtcdApi.ts';
 import type { EtcdCluster } from './EtcdCluster.ts';
-import { editMember, idOf, keepMembers } from './EtcdCluster.ts';
+import { editMember, etcdId, keepMembers } from './EtcdCluster.ts';
 
 /** A cluster after a change, and the member that was changed. */
 export interface Changed {
@@ -29,7 +29,7 @@ function added(
   if (isTaken(cluster, peerUrls)) return 'peerUrlExists';
   if (isLearner && members.some((m) => m.isLearner)) return 'tooManyLearners';
   const id = members.length + removed.length + 1;
-  const key = idOf(`${cluster.id} ${id} ${peerUrls.join()}`);
+  const key = etcdId(`${cluster.id} ${id} ${peerUrls.join()}`);
   const member = { id, key, name: '', peerUrls, clientUrls: [], isLearner };
   return { cluster: { ...cluster, members: [...members, member] }, key };
 }

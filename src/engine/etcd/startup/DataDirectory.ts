@@ -7,7 +7,7 @@ import type { FailureCause } from '../../startup/ProgramFailure.ts';
 import type { Etcd } from '../Etcd.ts';
 import type { KeyValue } from '../EtcdApi.ts';
 import type { EtcdCluster } from '../members/EtcdCluster.ts';
-import { idOf, keepMembers, newCluster, votersOf } from '../members/EtcdCluster.ts';
+import { etcdId, keepMembers, newCluster, votersOf } from '../members/EtcdCluster.ts';
 import { newStoreState } from '../mvcc/Store.ts';
 import { newRaftState } from '../raft/RaftState.ts';
 import { replaceData } from '../replaceData.ts';
@@ -100,7 +100,7 @@ export class DataDirectory {
   #beginAlone(cluster: EtcdCluster, values: ReadonlyMap<string, unknown>): void {
     const etcd = this.#etcd;
     etcd.state.id = cluster.members[0]!.id;
-    etcd.configure({ ...cluster, id: idOf(cluster.id + this.#process.now) });
+    etcd.configure({ ...cluster, id: etcdId(cluster.id + this.#process.now) });
     replaceData([this.#process], values);
   }
 

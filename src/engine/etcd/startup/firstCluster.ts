@@ -1,6 +1,6 @@
 import { initialMembers, urlsError } from '../../api/etcdUrls.ts';
 import type { EtcdCluster, Member } from '../members/EtcdCluster.ts';
-import { idOf, newCluster, sortedMembers } from '../members/EtcdCluster.ts';
+import { etcdId, newCluster, sortedMembers } from '../members/EtcdCluster.ts';
 import type { Launch } from './Launch.ts';
 
 type Initial = ReturnType<typeof initialMembers>;
@@ -91,7 +91,7 @@ export function firstCluster(launch: Launch, ask: AskPeer): FirstCluster {
     return { id: known!.id, cluster: existing!, joins };
   }
   const token = flags.text('initial-cluster-token').replace(/^etcd-cluster$/, '');
-  if (known?.key === idOf(`${known?.name}${token}`) && known.clientUrls.length > 0)
+  if (known?.key === etcdId(`${known?.name}${token}`) && known.clientUrls.length > 0)
     throw launch.exit(
       'data-dir',
       'file',

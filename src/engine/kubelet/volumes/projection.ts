@@ -5,7 +5,7 @@ import { absolutePath } from '../../shell/paths.ts';
 import type { PodOnNode } from '../downwardApi.ts';
 import { downwardText } from '../downwardApi.ts';
 import type { Fetched } from '../references.ts';
-import { dataOf, isTokenVolume, keyOf } from '../references.ts';
+import { dataOf, isTokenVolume, referenceKey } from '../references.ts';
 import type { ProjectedFiles, TokenSource } from '../../runtime/files/ContainerMount.ts';
 
 /** A Pod with the objects behind its volumes. */
@@ -57,7 +57,7 @@ export function projectedFiles(v: Volume, from: VolumeSources): ProjectedFiles |
     const ref = source.configMap ?? source.secret;
     if (!ref) continue;
     const kind = source.configMap ? 'configmap' : 'secret';
-    const object = from.fetched[keyOf({ kind, name: ref.name ?? '' })];
+    const object = from.fetched[referenceKey({ kind, name: ref.name ?? '' })];
     if (!object && !isTokenVolume(v)) {
       if (!ref.optional) errors.push(`${kind} "${ref.name}" not found`);
       continue;

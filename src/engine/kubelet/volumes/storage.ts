@@ -7,7 +7,7 @@ import { allocatableOf } from '../allocatable.ts';
 import type { MachineFacts } from '../MachineFacts.ts';
 import { podCgroupOf } from '../podCgroup.ts';
 import type { Fetched } from '../references.ts';
-import { keyOf } from '../references.ts';
+import { referenceKey } from '../references.ts';
 import type { ContainerMount } from '../../runtime/files/ContainerMount.ts';
 import { AREA } from '../../runtime/files/Disk.ts';
 import type { VolumeSources } from './projection.ts';
@@ -27,7 +27,8 @@ export function driverOf(source: object | undefined): string | undefined {
 /** Returns the PersistentVolume of a Pod's volume; it is stored under the key of its claim. */
 export function persistentVolumeOf(v: Volume, fetched: Fetched): PersistentVolume | undefined {
   const name = v.persistentVolumeClaim?.claimName ?? '';
-  return (fetched[keyOf({ kind: 'persistentvolumeclaim', name })] ?? undefined) as PersistentVolume;
+  return (fetched[referenceKey({ kind: 'persistentvolumeclaim', name })] ??
+    undefined) as PersistentVolume;
 }
 
 function keyPath(path = ''): string {

@@ -2,7 +2,7 @@ import { goQuote } from '../../../go/goQuote.ts';
 import type { FindMachine } from '../../api/kubeconfig/reachServer.ts';
 import { reachServer } from '../../api/kubeconfig/reachServer.ts';
 import type { Answer } from '../../client/ApiClient.ts';
-import { listOf } from '../../client/listOf.ts';
+import { listedCollection } from '../../client/listedCollection.ts';
 import type { ProxyMode } from '../../network/kernel/NodeRules.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import { SECOND } from '../../sim/time.ts';
@@ -68,7 +68,7 @@ export class ProxyConfiguration implements Part {
 
   /** Reports a list that fails for its kubeconfig or its rights. */
   onAnswer(step: string, { code, body }: Answer['response']): void {
-    const list = listOf(this.#actor, step);
+    const list = listedCollection(this.#actor, step);
     if (!list) return;
     if (code === 200 && this.state.failedList === list.path) {
       this.state.failedList = '';

@@ -18,7 +18,14 @@ import { hasArrived, resendUs } from '../sockets/resend.ts';
 import type { Outgoing, Sender } from '../sockets/Sender.ts';
 import type { Handshake } from '../tls/handshake.ts';
 import { clientHello, isClientHello, judgeHandshake } from '../tls/handshake.ts';
-import { asksAtOnce, attemptOf, inOrder, lookupEnd, namesOf, questionsOf } from './dnsQuestions.ts';
+import {
+  asksAtOnce,
+  attemptOf,
+  inOrder,
+  lookupEnd,
+  queriedNames,
+  questionsOf,
+} from './dnsQuestions.ts';
 import type { HostFetch } from './hostFetch.ts';
 import { hostTask } from './hostFetch.ts';
 import type { HttpRequest, TaskRequest } from './NetRequest.ts';
@@ -26,7 +33,7 @@ import type { Asked, Finding, Heard, NetTask, Outcome, Source } from './NetTask.
 import { requestLine } from './requestLine.ts';
 import { arrivedAt, FIRST_PACKETS, tcp, verdictOf } from './taskPackets.ts';
 import type { Then } from './Then.ts';
-import { keysOf } from '../../api/core/serviceaccount/token.ts';
+import { clusterKeys } from '../../api/core/serviceaccount/token.ts';
 
 /**
  * Retransmission timeouts of a SYN: the kernel's default gives up after 135 s.
@@ -120,7 +127,7 @@ export class NetClients implements Part {
       startedAt: this.#actor.now,
       phase: 'resolve',
       round: 0,
-      names: namesOf(request, resolver),
+      names: queriedNames(request, resolver),
       server: attemptOf(request, resolver, 0)?.server ?? '',
       tries: 0,
       askedAt: 0,
@@ -376,7 +383,7 @@ export class NetClients implements Part {
         t.request,
         r.response,
         this.#actor.now,
-        keysOf(this.#actor.sim).certificate,
+        clusterKeys(this.#actor.sim).certificate,
       );
       return this.#greeted(r.task, { ...t, handshake }, t.request, handshake);
     }

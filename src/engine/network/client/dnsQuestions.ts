@@ -31,7 +31,7 @@ function typesOf(r: TaskRequest): readonly DnsType[] {
 }
 
 /** Returns the names that a program queries, in their order. */
-export function namesOf(r: TaskRequest, c: ResolverConfig): readonly string[] {
+export function queriedNames(r: TaskRequest, c: ResolverConfig): readonly string[] {
   if ('host' in r) return candidates(r.host, c);
   if (r.kind === 'relay') return [r.name];
   const { search } = c;

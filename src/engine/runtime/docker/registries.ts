@@ -1,7 +1,7 @@
 import type { BuiltImage } from '../../api/DockerCall.ts';
 import type { FileSystem } from '../../shell/FileSystem.ts';
 import { withDigest } from '../images/builtImage.ts';
-import { sizeOf } from '../../api/DockerCall.ts';
+import { imageBytes } from '../../api/DockerCall.ts';
 import { findImage } from '../images/catalogue.ts';
 import { parseImageName } from '../images/imageName.ts';
 import { lookUpImage, pullError } from '../images/registry.ts';
@@ -60,7 +60,7 @@ export function storeOnNode(
   full: string,
   built: BuiltImage | undefined,
 ): void {
-  state.images.set(full, built ? sizeOf(built) : findImage(full).sizeBytes);
+  state.images.set(full, built ? imageBytes(built) : findImage(full).sizeBytes);
   const { [full]: old, ...others } = state.builtImages;
   if (built ?? old) state.builtImages = built ? { ...others, [full]: built } : others;
 }

@@ -1,5 +1,5 @@
 import type { ClusterKeys } from '../../api/core/serviceaccount/token.ts';
-import { keysOf } from '../../api/core/serviceaccount/token.ts';
+import { clusterKeys } from '../../api/core/serviceaccount/token.ts';
 import type { FileNode, FileSystem } from '../../shell/FileSystem.ts';
 import { absolutePath, dirName, isWithin } from '../../shell/paths.ts';
 import type { Actor } from '../../sim/Actor.ts';
@@ -62,7 +62,7 @@ export class MachineFiles {
 
   /** The keys for mounted tokens. */
   get keys(): ClusterKeys {
-    return keysOf(this.#actor.sim);
+    return clusterKeys(this.#actor.sim);
   }
 
   /** Returns the file system of a container. It follows later updates of projected volumes. */

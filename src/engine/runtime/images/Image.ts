@@ -49,6 +49,6 @@ export function overlaps(a: Socket, b: Socket): boolean {
 }
 
 /** Returns the target of a client that connects to 127.0.0.1 or to the Pod's address. */
-export function targetOf(port: number, isLoopback: boolean): Socket {
+export function targetSocket(port: number, isLoopback: boolean): Socket {
   return isLoopback ? { port, loopback: true } : { port, ownAddress: true };
 }

@@ -2,7 +2,7 @@ import { BuildError, inContext } from '../BuildError.ts';
 import type { Gvk } from '../ResourceId.ts';
 import { gvkText, isSelected, sortedByKind } from '../ResourceId.ts';
 import { readValue } from '../tree/readTrees.ts';
-import { decodeStruct, listOf, struct } from './decodeStruct.ts';
+import { decodeStruct, sliceType, struct } from './decodeStruct.ts';
 import { each, FIELD_SPEC, GVK } from './goTypes.ts';
 import type { FieldSpec } from './Kustomization.ts';
 
@@ -29,11 +29,11 @@ export type FieldTables = { readonly [T in (typeof TABLES)[number]]?: readonly F
   readonly nameReference?: readonly NameReference[];
 };
 
-const SPECS = listOf(FIELD_SPEC, 'types.FsSlice');
+const SPECS = sliceType(FIELD_SPEC, 'types.FsSlice');
 const REFERENCE = struct('builtinconfig.NameBackReferences', { fieldSpecs: SPECS }, GVK);
 const CONFIGURATION = struct('builtinconfig.TransformerConfig', {
   ...each(SPECS, TABLES.join(' ')),
-  nameReference: listOf(REFERENCE, 'builtinconfig.nbrSlice'),
+  nameReference: sliceType(REFERENCE, 'builtinconfig.nbrSlice'),
 });
 
 /** Adds specs to a table. One is left out if it selects the kind of a spec with the same path. */

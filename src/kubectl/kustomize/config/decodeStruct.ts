@@ -18,7 +18,7 @@ export const BOOL: GoType = { name: 'bool', json: 'bool' };
 export const STRING_MAP: GoType = { name: 'map[string]string', json: 'object', item: STRING };
 
 /** Returns the type of a list. */
-export function listOf(item: GoType, name = `[]${item.name}`): GoType {
+export function sliceType(item: GoType, name = `[]${item.name}`): GoType {
   return { name, json: 'array', item };
 }
 

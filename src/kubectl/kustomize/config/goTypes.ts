@@ -1,5 +1,5 @@
 import type { GoType } from './decodeStruct.ts';
-import { BOOL, listOf, STRING, STRING_MAP, struct } from './decodeStruct.ts';
+import { BOOL, sliceType, STRING, STRING_MAP, struct } from './decodeStruct.ts';
 
 // The types by which kustomize decodes its files. Models: sigs.k8s.io/kustomize/api/types
 
@@ -8,7 +8,7 @@ export function each(type: GoType, names: string): Record<string, GoType> {
   return Object.fromEntries(names.split(' ').map((name) => [name, type]));
 }
 
-const STRINGS = listOf(STRING);
+const STRINGS = sliceType(STRING);
 const strings = (names: string): Record<string, GoType> => each(STRING, names);
 
 export const GVK = struct('resid.Gvk', strings('group version kind'));
@@ -24,7 +24,7 @@ export const PATCH = struct('types.Patch', {
   target: SELECTOR,
   options: struct('types.PatchArgs', each(BOOL, 'allowNameChange allowKindChange')),
 });
-export const MERGE_PATCHES = listOf({ name: 'types.PatchStrategicMerge', json: 'string' });
+export const MERGE_PATCHES = sliceType({ name: 'types.PatchStrategicMerge', json: 'string' });
 export const IMAGE = struct('types.Image', strings('name newName tagSuffix newTag digest'));
 export const REPLICA = struct('types.Replica', {
   name: STRING,
@@ -50,21 +50,23 @@ const FIELD_OPTIONS = struct('types.FieldOptions', {
 });
 const TARGET = struct('types.TargetSelector', {
   select: SELECTOR,
-  reject: listOf(SELECTOR, '[]*types.Selector'),
+  reject: sliceType(SELECTOR, '[]*types.Selector'),
   fieldPaths: STRINGS,
   options: FIELD_OPTIONS,
 });
 export const REPLACEMENT = struct('types.Replacement', {
   source: struct('types.SourceSelector', { fieldPath: STRING, options: FIELD_OPTIONS }, ID),
-  targets: listOf(TARGET, '[]*types.TargetSelector'),
+  targets: sliceType(TARGET, '[]*types.TargetSelector'),
   sourceValue: STRING,
 });
-export const REPLACEMENTS = listOf(struct('types.ReplacementField', { path: STRING }, REPLACEMENT));
+export const REPLACEMENTS = sliceType(
+  struct('types.ReplacementField', { path: STRING }, REPLACEMENT),
+);
 
 const LABEL = struct('types.Label', {
   pairs: STRING_MAP,
   ...each(BOOL, 'includeSelectors includeTemplates'),
-  fields: listOf(FIELD_SPEC),
+  fields: sliceType(FIELD_SPEC),
 });
 const VAR = struct('types.Var', {
   name: STRING,
@@ -80,19 +82,19 @@ export const KUSTOMIZATION = struct(
     ...each(STRING_MAP, 'openapi commonLabels commonAnnotations'),
     ...each(STRINGS, 'resources components crds bases configurations'),
     ...each(STRINGS, 'generators transformers validators buildMetadata'),
-    ...each(listOf(PATCH), 'patches patchesJson6902'),
-    ...each(listOf(IMAGE), 'images imageTags'),
-    labels: listOf(LABEL),
+    ...each(sliceType(PATCH), 'patches patchesJson6902'),
+    ...each(sliceType(IMAGE), 'images imageTags'),
+    labels: sliceType(LABEL),
     patchesStrategicMerge: MERGE_PATCHES,
     replacements: REPLACEMENTS,
-    replicas: listOf(REPLICA),
-    vars: listOf(VAR),
+    replicas: sliceType(REPLICA),
+    vars: sliceType(VAR),
     sortOptions: struct('types.SortOptions', {
       order: { name: 'types.SortOrder', json: 'string' },
       legacySortOptions: struct('types.LegacySortOptions', each(STRINGS, 'orderFirst orderLast')),
     }),
-    configMapGenerator: listOf(CONFIG_MAP),
-    secretGenerator: listOf(SECRET),
+    configMapGenerator: sliceType(CONFIG_MAP),
+    secretGenerator: sliceType(SECRET),
     generatorOptions: OPTIONS,
     // A build with charts is refused before it is decoded.
     ...each(STRINGS, 'helmCharts helmChartInflationGenerator'),

@@ -1,6 +1,13 @@
 import { BuildError, inContext, notModelled } from '../BuildError.ts';
 import type { GoType } from '../config/decodeStruct.ts';
-import { BOOL, decodeStruct, listOf, STRING, STRING_MAP, struct } from '../config/decodeStruct.ts';
+import {
+  BOOL,
+  decodeStruct,
+  sliceType,
+  STRING,
+  STRING_MAP,
+  struct,
+} from '../config/decodeStruct.ts';
 import * as types from '../config/goTypes.ts';
 import type {
   Generator,
@@ -44,7 +51,7 @@ interface Plugin {
   readonly configure: (config: Config, root: Root) => Step;
 }
 
-const fieldSpecs = listOf(types.FIELD_SPEC);
+const fieldSpecs = sliceType(types.FIELD_SPEC);
 const metadata = types.METADATA;
 
 function affixes(fields: Plugin['fields']): Plugin {

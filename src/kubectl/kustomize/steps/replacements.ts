@@ -1,7 +1,7 @@
 import { goJson } from '../../../go/json/goJson.ts';
 import { quoted } from '../../client/errors.ts';
 import { BuildError, inContext, notModelled } from '../BuildError.ts';
-import { decodeStruct, listOf } from '../config/decodeStruct.ts';
+import { decodeStruct, sliceType } from '../config/decodeStruct.ts';
 import { REPLACEMENT } from '../config/goTypes.ts';
 import type { FieldOptions, Replacement, ReplacementTarget } from '../config/Kustomization.ts';
 import type { Resource } from '../Resource.ts';
@@ -166,7 +166,7 @@ function loaded(root: Root, entry: Replacement): readonly Replacement[] {
     );
   }
   return inContext('error unmarshaling JSON: while decoding JSON', () =>
-    decodeStruct([value].flat(), listOf(REPLACEMENT), { converting: true }),
+    decodeStruct([value].flat(), sliceType(REPLACEMENT), { converting: true }),
   ) as Replacement[];
 }
 

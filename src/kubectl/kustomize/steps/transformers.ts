@@ -9,7 +9,7 @@ import {
   asScalar,
   fieldOf,
   isNull,
-  itemsOf,
+  treeItems,
   Mapping,
   Scalar,
   scalarAt,
@@ -101,7 +101,7 @@ export function setNamespace(namespace: string, options: NamespaceOptions): Step
     const { group, version, kind, scope } = r.id;
     r.rememberId();
     if (scope !== CLUSTER) visitFields(r, [{ path: 'metadata/namespace', create: true }], visitor);
-    const subjects = isBinding(kind) ? itemsOf(r.tree.get('subjects')) : [];
+    const subjects = isBinding(kind) ? treeItems(r.tree.get('subjects')) : [];
     for (const subject of subjects.filter(isMoved) as Mapping[]) {
       if (!subject.has('namespace')) subject.set('namespace', emptyScalar());
       visit(subject.get('namespace')!);

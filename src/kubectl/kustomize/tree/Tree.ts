@@ -154,7 +154,7 @@ export function fieldOf(node: Tree, key: string): Tree | undefined {
 }
 
 /** Returns the items of a node that must be a list or null. */
-export function itemsOf(node: Tree | undefined): Tree[] {
+export function treeItems(node: Tree | undefined): Tree[] {
   if (Array.isArray(node)) return node;
   if (isNull(node)) return [];
   throw wrongKind('SequenceNode', node);

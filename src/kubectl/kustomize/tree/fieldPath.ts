@@ -1,7 +1,7 @@
 import { goPattern, patternMistake } from '../../../go/regexp.ts';
 import { BuildError, notModelled } from '../BuildError.ts';
 import type { Tree } from './Tree.ts';
-import { fieldOf, isNull, itemsOf, Mapping, nodeAt, Scalar, scalarAt } from './Tree.ts';
+import { fieldOf, isNull, treeItems, Mapping, nodeAt, Scalar, scalarAt } from './Tree.ts';
 
 /** Splits a path at a separator that has no backslash before it. */
 export function splitPath(path: string, separator: '.' | '/'): string[] {
@@ -31,13 +31,13 @@ function itemCondition(part: string): readonly [key: string, value: string] | un
 }
 
 function step(node: Tree, part: string): Tree | undefined {
-  if (/^\+?\d+$/.test(part)) return itemsOf(node)[Number(part)];
+  if (/^\+?\d+$/.test(part)) return treeItems(node)[Number(part)];
   if (/^-\d+$/.test(part)) throw new BuildError(`array index ${part} cannot be negative`);
-  if (part === '-') return itemsOf(node).at(-1);
+  if (part === '-') return treeItems(node).at(-1);
   if (part === '*') throw new BuildError('wildcard is not supported in PathGetter');
   const [key, value] = itemCondition(part) ?? [];
   if (key === undefined) return fieldOf(node, part);
-  return itemsOf(node).find((item) => {
+  return treeItems(node).find((item) => {
     const field = key === '' ? item : nodeAt(item, key);
     return field && scalarAt(field) === value;
   });
@@ -107,7 +107,7 @@ export function findPlaces(from: Place, path: readonly string[], create?: Tree):
   if (create && isNull(node))
     throw notModelled(`a replacement that creates "${part}" below a field that is null`);
   if (node instanceof Scalar && !isNull(node)) return [{ ...from, inside: path }];
-  if (/^(?:\d+|\*|\[.*\])$/.test(part)) return matchingItems(itemsOf(node), path, create);
+  if (/^(?:\d+|\*|\[.*\])$/.test(part)) return matchingItems(treeItems(node), path, create);
   if (create && !fieldOf(node, part)) (node as Mapping).put(part, emptyFor(rest, create));
   const field = fieldOf(node, part);
   const replace = (value: Tree): unknown => (node as Mapping).set(part, value);

@@ -4,7 +4,7 @@ import type { Invocation } from '../../cli/Command.ts';
 import { dryRunOf } from '../../cli/dryRun.ts';
 import { ExitError, KubectlError, quoted, usageError } from '../../client/errors.ts';
 import { follow } from '../../client/follow.ts';
-import { pathOf } from '../../../engine/api/pathOf.ts';
+import { apiPath } from '../../../engine/api/apiPath.ts';
 import type { Json } from '../../print/read.ts';
 import { listAt, maybeMap, numberAt, textAt } from '../../print/read.ts';
 import { runSession } from './session.ts';
@@ -74,7 +74,7 @@ export async function attachNew(c: Invocation, name: string, container: string):
     String(
       await c.client.ask({
         method: 'GET',
-        path: pathOf(POD_KIND, c.namespace, name, 'log'),
+        path: apiPath(POD_KIND, c.namespace, name, 'log'),
         query,
       }),
     ),

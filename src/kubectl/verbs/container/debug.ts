@@ -3,11 +3,11 @@ import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import { KubectlError, quoted } from '../../client/errors.ts';
-import { pathOf } from '../../../engine/api/pathOf.ts';
+import { apiPath } from '../../../engine/api/apiPath.ts';
 import type { Json } from '../../print/read.ts';
 import { listAt, mapAt, textAt } from '../../print/read.ts';
 import { patchObject } from '../changing.ts';
-import { objectOf, pairOf } from '../create/generator.ts';
+import { generatedObject, pairOf } from '../create/generator.ts';
 import { changeContainers } from '../set/podSpec.ts';
 import { attaches, attachNew } from './attach.ts';
 import { STREAM_FLAGS } from './session.ts';
@@ -122,13 +122,13 @@ async function copyPod(c: Invocation, pod: KubeObject): Promise<Debugger> {
     annotations: flags.bool('keep-annotations') ? mapAt(pod, 'metadata.annotations') : {},
     labels: flags.bool('keep-labels') ? mapAt(pod, 'metadata.labels') : {},
   };
-  await c.client.create(POD_KIND, c.namespace, objectOf('v1', 'Pod', metadata, { spec }), {
+  await c.client.create(POD_KIND, c.namespace, generatedObject('v1', 'Pod', metadata, { spec }), {
     fieldManager: MANAGER,
   });
   if (flags.bool('replace'))
     await c.client.ask({
       method: 'DELETE',
-      path: pathOf(POD_KIND, c.namespace, pod.metadata?.name),
+      path: apiPath(POD_KIND, c.namespace, pod.metadata?.name),
     });
   return [metadata.name, name];
 }
@@ -153,7 +153,7 @@ async function onNode(c: Invocation, node: KubeObject): Promise<Debugger> {
     restartPolicy: 'Never',
     tolerations: [{ operator: 'Exists' }],
   };
-  await c.client.create(POD_KIND, c.namespace, objectOf('v1', 'Pod', { name }, { spec }), {
+  await c.client.create(POD_KIND, c.namespace, generatedObject('v1', 'Pod', { name }, { spec }), {
     fieldManager: MANAGER,
   });
   return [name, container];

@@ -2,7 +2,7 @@ import { POD_KIND } from '../../../engine/api/core/pod/pod.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../../cli/Command.ts';
 import { KubectlError } from '../../client/errors.ts';
-import { pathOf } from '../../../engine/api/pathOf.ts';
+import { apiPath } from '../../../engine/api/apiPath.ts';
 import type { KubeRequest } from '../../client/Transport.ts';
 import { listAt, textAt } from '../../print/read.ts';
 import { podSelector } from '../../resources/podSelector.ts';
@@ -92,7 +92,7 @@ export function streamRequest(
   subresource: string,
   message: Pick<KubeRequest, 'query' | 'body'>,
 ): KubeRequest {
-  const path = pathOf(POD_KIND, pod.metadata?.namespace ?? '', pod.metadata?.name, subresource);
+  const path = apiPath(POD_KIND, pod.metadata?.namespace ?? '', pod.metadata?.name, subresource);
   return {
     method: 'POST',
     path,

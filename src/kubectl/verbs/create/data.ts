@@ -2,7 +2,7 @@ import { keyPairError } from '../../../engine/api/certificates/keyPair.ts';
 import { configMapKey, envVarName } from '../../../engine/api/meta/names.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import { KubectlError, quoted } from '../../client/errors.ts';
-import { generator, objectOf } from './generator.ts';
+import { generator, generatedObject } from './generator.ts';
 import { base64Bytes } from '../../../go/base64.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { childPath } from '../../../engine/shell/paths.ts';
@@ -76,7 +76,7 @@ function named(c: Invocation, kind: string, name: string, content: object): Kube
   const suffix = c.flags.bool('append-hash')
     ? `-${contentHash({ ...empty, ...content, kind, name })}`
     : '';
-  return objectOf('v1', kind, { name: name + suffix }, content);
+  return generatedObject('v1', kind, { name: name + suffix }, content);
 }
 
 function literalPair(literal: string): [string, string] {

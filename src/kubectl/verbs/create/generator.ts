@@ -80,7 +80,7 @@ export async function createAndPrint(
 }
 
 /** Builds an object of a group version. The order of its fields does not matter. */
-export function objectOf(
+export function generatedObject(
   apiVersion: string,
   kind: string,
   metadata: object,

@@ -3,19 +3,19 @@ import type { Command, Invocation } from '../../cli/Command.ts';
 import { ExitError, KubectlError, UnknownTypeError } from '../../client/errors.ts';
 import { kindNamed } from '../../resources/resourceTypes.ts';
 import { amounts } from '../set/others.ts';
-import { generator, objectOf } from './generator.ts';
+import { generator, generatedObject } from './generator.ts';
 
 /** Models: kubectl pkg/cmd/create/create_namespace.go */
 export const CREATE_NAMESPACE: Command = generator({
   flags: {},
-  make: (_, name) => objectOf('v1', 'Namespace', { name }, { spec: {}, status: {} }),
+  make: (_, name) => generatedObject('v1', 'Namespace', { name }, { spec: {}, status: {} }),
 });
 
 /** Models: kubectl pkg/cmd/create/create_serviceaccount.go */
 export const CREATE_SERVICE_ACCOUNT: Command = generator({
   flags: {},
   failure: 'failed to create serviceaccount:',
-  make: (_, name) => objectOf('v1', 'ServiceAccount', { name }),
+  make: (_, name) => generatedObject('v1', 'ServiceAccount', { name }),
 });
 
 /** Models: kubectl pkg/cmd/create/create_quota.go */
@@ -29,7 +29,7 @@ export const CREATE_QUOTA: Command = generator({
       ...(Object.keys(hard).length > 0 ? { hard } : {}),
       ...(scopes === '' ? {} : { scopes: scopes.split(',') }),
     };
-    return objectOf('v1', 'ResourceQuota', { name }, { spec, status: {} });
+    return generatedObject('v1', 'ResourceQuota', { name }, { spec, status: {} });
   },
 });
 
@@ -79,7 +79,7 @@ export const CREATE_ROLE: Command = generator({
   make: (c, name) => {
     const rules = rulesOf(c);
     if (rules.length === 0) throw new KubectlError('at least one resource must be specified');
-    return objectOf(`${RBAC}/v1`, 'Role', { name }, { rules });
+    return generatedObject(`${RBAC}/v1`, 'Role', { name }, { rules });
   },
 });
 
@@ -100,7 +100,12 @@ export const CREATE_CLUSTER_ROLE: Command = generator({
   make: (c, name) => {
     if (c.flags.has('aggregation-rule')) {
       const aggregationRule = aggregationOf(c.flags.text('aggregation-rule'));
-      return objectOf(`${RBAC}/v1`, 'ClusterRole', { name }, { aggregationRule, rules: null });
+      return generatedObject(
+        `${RBAC}/v1`,
+        'ClusterRole',
+        { name },
+        { aggregationRule, rules: null },
+      );
     }
     const urls = c.flags.list('non-resource-url');
     const rules = rulesOf(c);
@@ -108,7 +113,7 @@ export const CREATE_CLUSTER_ROLE: Command = generator({
       throw new KubectlError('one of resource or nonResourceURL must be specified');
     }
     const paths = urls.length > 0 ? [{ nonResourceURLs: urls, verbs: c.flags.list('verb') }] : [];
-    return objectOf(`${RBAC}/v1`, 'ClusterRole', { name }, { rules: [...rules, ...paths] });
+    return generatedObject(`${RBAC}/v1`, 'ClusterRole', { name }, { rules: [...rules, ...paths] });
   },
 });
 
@@ -146,7 +151,7 @@ export const CREATE_ROLE_BINDING: Command = generator({
     const roleRef = { apiGroup: RBAC, ...ref };
     const subjects = subjectsOf(c);
     const some = subjects.length > 0 ? { subjects } : {};
-    return objectOf(`${RBAC}/v1`, 'RoleBinding', { name }, { roleRef, ...some });
+    return generatedObject(`${RBAC}/v1`, 'RoleBinding', { name }, { roleRef, ...some });
   },
 });
 
@@ -159,7 +164,7 @@ export const CREATE_CLUSTER_ROLE_BINDING: Command = generator({
     const roleRef = { apiGroup: RBAC, kind: 'ClusterRole', name: c.flags.text('clusterrole') };
     const subjects = subjectsOf(c);
     const some = subjects.length > 0 ? { subjects } : {};
-    return objectOf(`${RBAC}/v1`, 'ClusterRoleBinding', { name }, { roleRef, ...some });
+    return generatedObject(`${RBAC}/v1`, 'ClusterRoleBinding', { name }, { roleRef, ...some });
   },
 });
 
@@ -192,7 +197,7 @@ export const CREATE_PDB: Command = generator({
       selector: { matchLabels },
     };
     const status = { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 };
-    return objectOf('policy/v1', 'PodDisruptionBudget', { name }, { spec, status });
+    return generatedObject('policy/v1', 'PodDisruptionBudget', { name }, { spec, status });
   },
 });
 
@@ -207,7 +212,7 @@ export const CREATE_PRIORITY_CLASS: Command = generator({
   failure: 'failed to create priorityclass:',
   make: (c, name) => {
     const description = c.flags.text('description');
-    return objectOf(
+    return generatedObject(
       'scheduling.k8s.io/v1',
       'PriorityClass',
       { name },

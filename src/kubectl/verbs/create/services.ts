@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import { KubectlError } from '../../client/errors.ts';
-import { generator, objectOf } from './generator.ts';
+import { generator, generatedObject } from './generator.ts';
 
 const TCP = { tcp: { type: 'list' } } as const;
 
@@ -38,7 +38,7 @@ function serviceOf(c: Invocation, name: string, type: string, more: object = {})
     selector: labels,
     type,
   };
-  return objectOf('v1', 'Service', { labels, name }, { spec, status: { loadBalancer: {} } });
+  return generatedObject('v1', 'Service', { labels, name }, { spec, status: { loadBalancer: {} } });
 }
 
 /** Models: kubectl pkg/cmd/create/create_service.go */
@@ -107,7 +107,7 @@ export const CREATE_INGRESS: Command = generator({
       c.flags.list('annotation').map((a) => [a.split('=')[0]!, a.slice(a.indexOf('=') + 1)]),
     );
     const metadata = { ...(Object.keys(annotations).length > 0 ? { annotations } : {}), name };
-    return objectOf('networking.k8s.io/v1', 'Ingress', metadata, {
+    return generatedObject('networking.k8s.io/v1', 'Ingress', metadata, {
       spec,
       status: { loadBalancer: {} },
     });

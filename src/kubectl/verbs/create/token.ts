@@ -2,7 +2,7 @@ import { kindOfObject } from '../../../engine/api/kinds.ts';
 import type { Command } from '../../cli/Command.ts';
 import { PRINT_FLAGS } from '../../cli/Command.ts';
 import { ExitError, KubectlError } from '../../client/errors.ts';
-import { pathOf } from '../../../engine/api/pathOf.ts';
+import { apiPath } from '../../../engine/api/apiPath.ts';
 import { textAt } from '../../print/read.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { objectPrinter } from '../../print/objectPrinter.ts';
@@ -41,7 +41,7 @@ export const CREATE_TOKEN: Command = {
       metadata: {},
       spec,
     };
-    const path = pathOf(kindOfObject('v1', 'ServiceAccount')!, c.namespace, name, 'token');
+    const path = apiPath(kindOfObject('v1', 'ServiceAccount')!, c.namespace, name, 'token');
     try {
       const headers = { 'content-type': 'application/json' };
       const answer = await c.client.ask({ method: 'POST', path, headers, body });

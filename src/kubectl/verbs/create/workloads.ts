@@ -3,7 +3,7 @@ import type { Command, Invocation } from '../../cli/Command.ts';
 import { KubectlError } from '../../client/errors.ts';
 import { labelsAt, mapAt } from '../../print/read.ts';
 import { kindNamed } from '../../resources/resourceTypes.ts';
-import { generator, objectOf } from './generator.ts';
+import { generator, generatedObject } from './generator.ts';
 
 /** A container's name out of its image: the last part, without tag and digest. */
 function nameOfImage(image: string): string {
@@ -43,7 +43,7 @@ export const CREATE_DEPLOYMENT: Command = generator({
       strategy: {},
       template,
     };
-    return objectOf('apps/v1', 'Deployment', { labels, name }, { spec, status: {} });
+    return generatedObject('apps/v1', 'Deployment', { labels, name }, { spec, status: {} });
   },
 });
 
@@ -66,7 +66,7 @@ export const CREATE_JOB: Command = generator({
       return jobFrom(c, name, from);
     }
     const spec = jobSpec(name, image, command, 'Never');
-    return objectOf('batch/v1', 'Job', { name }, { spec, status: {} });
+    return generatedObject('batch/v1', 'Job', { name }, { spec, status: {} });
   },
 });
 
@@ -94,7 +94,10 @@ async function jobFrom(c: Invocation, name: string, from: string): Promise<KubeO
     name,
     ownerReferences: [owner],
   };
-  return objectOf('batch/v1', 'Job', metadata, { spec: mapAt(template, 'spec'), status: {} });
+  return generatedObject('batch/v1', 'Job', metadata, {
+    spec: mapAt(template, 'spec'),
+    status: {},
+  });
 }
 
 /** Models: kubectl pkg/cmd/create/create_cronjob.go */
@@ -110,6 +113,6 @@ export const CREATE_CRON_JOB: Command = generator({
     const job = jobSpec(name, c.flags.text('image'), command, c.flags.text('restart'));
     const jobTemplate = { metadata: { name }, spec: job };
     const spec = { jobTemplate, schedule: c.flags.text('schedule') };
-    return objectOf('batch/v1', 'CronJob', { name }, { spec, status: {} });
+    return generatedObject('batch/v1', 'CronJob', { name }, { spec, status: {} });
   },
 });

@@ -5,7 +5,7 @@ import type { Invocation } from '../../cli/Command.ts';
 import { dryRunOf, dryRunSuffix } from '../../cli/dryRun.ts';
 import { durationText } from '../../../go/duration.ts';
 import { hasReason, KubectlError, quoted, StatusError } from '../../client/errors.ts';
-import { pathOf } from '../../../engine/api/pathOf.ts';
+import { apiPath } from '../../../engine/api/apiPath.ts';
 import { printResult } from '../changing.ts';
 import { isLongDeleted } from './chosenPods.ts';
 
@@ -119,7 +119,7 @@ async function evict(c: Invocation, pod: KubeObject): Promise<Error | undefined>
     metadata,
     deleteOptions: deleteOptions(c),
   };
-  const path = pathOf(podKind(), metadata.namespace, metadata.name, 'eviction');
+  const path = apiPath(podKind(), metadata.namespace, metadata.name, 'eviction');
   const headers = { 'content-type': 'application/json', accept: 'application/json' };
   try {
     await c.client.ask({ method: 'POST', path, headers, body });

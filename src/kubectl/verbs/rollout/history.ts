@@ -5,7 +5,7 @@ import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../../cli/Command.ts';
 import { KubectlError } from '../../client/errors.ts';
 import { writePodTemplate } from '../../describe/podTemplate.ts';
 import { Writer } from '../../describe/Writer.ts';
-import { nameOf, objectPrinter } from '../../print/objectPrinter.ts';
+import { typeAndName, objectPrinter } from '../../print/objectPrinter.ts';
 import type { Json } from '../../print/read.ts';
 import { mapAt } from '../../print/read.ts';
 import { tabbed } from '../../../go/tabWriter.ts';
@@ -48,7 +48,7 @@ async function showHistory(c: Invocation, f: Found, revision: number): Promise<v
   const text = shown
     ? templateText(isDeployment ? withCause(shown) : shown.template)
     : tableOf(revisions);
-  c.env.out(`${nameOf(f.object)} ${head}\n${text}\n`);
+  c.env.out(`${typeAndName(f.object)} ${head}\n${text}\n`);
 }
 
 /** Returns a DaemonSet or StatefulSet with the template of a revision. */

@@ -20,7 +20,7 @@ export interface Chart {
 const LEVELS_MAX = 10;
 
 /** Returns the text of a file that Helm parses; undefined when the chart lacks it. */
-export function textOf(files: ChartFiles, path: string): string | undefined {
+export function chartFileText(files: ChartFiles, path: string): string | undefined {
   const content = files.get(path);
   return content === undefined ? undefined : decodeFile(path, content);
 }
@@ -29,7 +29,7 @@ export function textOf(files: ChartFiles, path: string): string | undefined {
 function metadataOf(files: ChartFiles): Metadata {
   if (!files.has('Chart.yaml')) throw new Error('Chart.yaml file is missing');
   const [own, old] = ['Chart.yaml', 'requirements.yaml'].map((name) =>
-    prefixing(`cannot load ${name}: `, () => readMetadata(textOf(files, name) ?? '')),
+    prefixing(`cannot load ${name}: `, () => readMetadata(chartFileText(files, name) ?? '')),
   ) as [Metadata, Metadata];
   if (own.apiVersion === 'v3') throw new Error('not modelled: charts of apiVersion v3');
   if (!/^(?:v1|v2|)$/.test(own.apiVersion ?? '')) throw new Error('unsupported chart version');
@@ -89,7 +89,7 @@ export function crdsOf({
 }: Chart): readonly (readonly [path: string, text: string])[] {
   const own = [...files.keys()].filter((path) => /^crds\/.*\.(?:ya?ml|json)$/i.test(path));
   return [
-    ...own.map((path) => [`${metadata.name}/${path}`, textOf(files, path)!] as const),
+    ...own.map((path) => [`${metadata.name}/${path}`, chartFileText(files, path)!] as const),
     ...subcharts
       .flatMap(crdsOf)
       .map(([path, text]) => [`${metadata.name}/charts/${path}`, text] as const),

@@ -3,7 +3,7 @@ import { isMap } from '../../../go/json/jsonValue.ts';
 import { goPattern } from '../../../go/regexp.ts';
 import { valueAt } from '../../../go/template/templateValues.ts';
 import type { Chart } from './Chart.ts';
-import { textOf } from './Chart.ts';
+import { chartFileText } from './Chart.ts';
 import type { Schema } from './SchemaDocument.ts';
 import { SchemaDocument } from './SchemaDocument.ts';
 import { firstMistake, limitMistakes, missingOf, singleQuoted } from './schemaLimits.ts';
@@ -234,7 +234,7 @@ export function schemaMistakes(text: string, values: Json): string {
 }
 
 function chartMistakes({ metadata, files, subcharts }: Chart, values: Json): string {
-  const schema = textOf(files, 'values.schema.json');
+  const schema = chartFileText(files, 'values.schema.json');
   const own = schema === undefined ? '' : schemaMistakes(schema, values);
   const others = subcharts.map((sub) => chartMistakes(sub, values[sub.metadata.name] as Json));
   return (own && `${metadata.name}:\n${own}`) + others.join('');

@@ -2,7 +2,7 @@ import { fromBytes, toBytes } from '../../../engine/shell/text/bytes.ts';
 import { goQuote } from '../../../go/goQuote.ts';
 import { percentEncoded } from '../../../go/template/templateFunctions.ts';
 import type { Dict, Functions } from '../../../go/template/templateValues.ts';
-import { kindOf, takes, TemplateLimit, valueAt } from '../../../go/template/templateValues.ts';
+import { reflectKind, takes, TemplateLimit, valueAt } from '../../../go/template/templateValues.ts';
 
 /** Returns the shortest form of a path. Models: Go's path.Clean */
 export function cleanPath(path: string): string {
@@ -95,7 +95,9 @@ function joinUrl(parts: Dict): string {
   const [scheme, host = '', path = '', query, opaque, fragment = '', user] = names.map((key) => {
     const v = valueAt(parts, key) ?? '';
     if (typeof v === 'string') return v;
-    throw new Error(`unable to parse ${key} key, must be of type string, but ${kindOf(v)} found`);
+    throw new Error(
+      `unable to parse ${key} key, must be of type string, but ${reflectKind(v)} found`,
+    );
   });
   const slashes = host || user || (scheme && path) ? '//' : '';
   const authority =

@@ -6,7 +6,7 @@ import {
   isDict,
   isNil,
   isTruth,
-  kindOf,
+  reflectKind,
   mapValues,
   setKey,
   sortedKeys,
@@ -120,6 +120,6 @@ export const DICT_FUNCTIONS: Functions = {
   typeIsLike: takes('string any', (name: string, v: unknown) =>
     [name, `*${name}`].includes(typeName(v)),
   ),
-  kindOf: takes('any', kindOf),
-  kindIs: takes('string any', (kind: string, v: unknown) => kindOf(v) === kind),
+  reflectKind: takes('any', reflectKind),
+  kindIs: takes('string any', (kind: string, v: unknown) => reflectKind(v) === kind),
 };

@@ -6,7 +6,7 @@ import {
   goTypeOf,
   isNil,
   isTruth,
-  kindOf,
+  reflectKind,
   takes,
   TemplateLimit,
   typed,
@@ -32,7 +32,7 @@ function deepEqual(a: unknown, b: unknown, depth = 0): boolean {
 function items(v: unknown, refusal: string): unknown[] {
   if (Array.isArray(v)) return v;
   if (v instanceof Bytes) throw new TemplateLimit('bytes as a list');
-  throw new Error(isNil(v) ? NIL_POINTER : refusal.replace('%', kindOf(v)));
+  throw new Error(isNil(v) ? NIL_POINTER : refusal.replace('%', reflectKind(v)));
 }
 
 const holds = (all: readonly unknown[], v: unknown): boolean => all.some((x) => deepEqual(x, v));

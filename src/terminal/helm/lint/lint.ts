@@ -13,7 +13,7 @@ import { deepCopy } from '../functions/dicts.ts';
 import { logTo } from '../messages.ts';
 import { assumedCapabilities } from '../render/capabilities.ts';
 import { render } from '../render/render.ts';
-import { targetOf } from '../render/renderRelease.ts';
+import { renderTarget } from '../render/renderRelease.ts';
 import { givenValues, readMap, VALUE_FLAGS } from '../values.ts';
 import type { Finding } from './Finding.ts';
 import { findings } from './Finding.ts';
@@ -57,7 +57,11 @@ function lintValues(c: Invocation, { read }: Source, given: Dict): readonly Find
 
 function lintTemplates(c: Invocation, loaded: Chart, given: Dict): readonly Finding[] {
   const capabilities = assumedCapabilities(c.flags);
-  const target = targetOf(c, { name: 'test-release', version: 0, action: 'lint' }, capabilities);
+  const target = renderTarget(
+    c,
+    { name: 'test-release', version: 0, action: 'lint' },
+    capabilities,
+  );
   const { log } = target;
   try {
     const chart = resolveDependencies(loaded, given, log);

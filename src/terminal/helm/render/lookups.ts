@@ -1,4 +1,4 @@
-import { pathOf } from '../../../engine/api/pathOf.ts';
+import { apiPath } from '../../../engine/api/apiPath.ts';
 import type { Dict } from '../../../go/template/templateValues.ts';
 import { withIntegers } from '../../../go/template/templateValues.ts';
 import type { Client } from '../../../kubectl/client/Client.ts';
@@ -26,7 +26,7 @@ async function ask(
   const place = kind.namespaced ? namespace : '';
   try {
     if (object !== '') return await client.get(kind, place, object);
-    const list = (await client.ask({ method: 'GET', path: pathOf(kind, place) })) as Dict;
+    const list = (await client.ask({ method: 'GET', path: apiPath(kind, place) })) as Dict;
     return {
       ...list,
       items: listAt(list, 'items').map((item) => ({ apiVersion, kind: name, ...item })),

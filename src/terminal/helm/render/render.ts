@@ -5,7 +5,7 @@ import { TemplateSet } from '../../../go/template/TemplateSet.ts';
 import type { Dict, Functions } from '../../../go/template/templateValues.ts';
 import { Int, isNil, takes } from '../../../go/template/templateValues.ts';
 import type { Chart } from '../chart/Chart.ts';
-import { textOf } from '../chart/Chart.ts';
+import { chartFileText } from '../chart/Chart.ts';
 import { ambientFunctions, PURE_FUNCTIONS } from '../functions/chartFunctions.ts';
 import type { Surroundings } from '../functions/secrets.ts';
 import { asValues } from '../functions/valuesType.ts';
@@ -114,7 +114,7 @@ function sourcesOf(root: Chart, rootValues: Dict, target: Target): readonly Sour
     for (const path of chart.files.keys()) {
       const isUsed = chart.metadata.type !== 'library' || baseName(path).startsWith('_');
       if (!path.startsWith('templates/') || !isUsed) continue;
-      const text = textOf(chart.files, path)!;
+      const text = chartFileText(chart.files, path)!;
       sources.push({ path: `${folder}/${path}`, text, objects, basePath: `${folder}/templates` });
     }
     return objects;

@@ -56,7 +56,7 @@ export function installableChart({ env }: Invocation, path: string): Chart {
 }
 
 /** Returns what templates get from a command's surroundings. */
-export function targetOf(
+export function renderTarget(
   { env, namespace }: Invocation,
   wanted: Pick<Target, 'name' | 'version' | 'action'>,
   capabilities: Capabilities,
@@ -99,7 +99,7 @@ export async function renderRelease(
   const upgrades = c.verb === 'upgrade' && wanted.action === 'upgrade';
   const capabilities =
     wanted.seesCluster || upgrades ? await clusterCapabilities(c) : assumedCapabilities(c.flags);
-  const target = targetOf(c, wanted, capabilities);
+  const target = renderTarget(c, wanted, capabilities);
   const { log } = target;
   const prefix = upgrades ? '' : 'chart dependencies processing failed: ';
   const chart = prefixing(prefix, () => resolveDependencies(given, wanted.config, log));

@@ -1,5 +1,5 @@
 import { Cluster } from '../../../engine/Cluster.ts';
-import { requestOf } from '../../../engine/operations/KubectlActor.ts';
+import { clientRequestOf } from '../../../engine/operations/KubectlActor.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Loss, LossRun } from '../../../protocol/failover.ts';
 import { Refusal } from '../../run/Refusal.ts';
@@ -13,7 +13,9 @@ const MEMBERS_MAX = 6;
 function tryWrite(c: Cluster, n: number): Loss {
   const path = '/api/v1/namespaces/default/configmaps';
   const body = { metadata: { name: `write-${n}` } };
-  const { response } = c.kubectl.ask(requestOf({ do: 'request', method: 'POST', path, body }));
+  const { response } = c.kubectl.ask(
+    clientRequestOf({ do: 'request', method: 'POST', path, body }),
+  );
   return { members: memberStates(c), committed: response.code === 201 };
 }
 

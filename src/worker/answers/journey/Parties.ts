@@ -12,7 +12,7 @@ import { newestMember } from '../../simulated/newestMember.ts';
 import { StoredObjects } from '../../read/StoredObjects.ts';
 import { Directory } from '../path/Directory.ts';
 import { addressKind } from '../path/requestPaths.ts';
-import { targetOf } from '../../../engine/runtime/images/Image.ts';
+import { targetSocket } from '../../../engine/runtime/images/Image.ts';
 
 /** A Pod, or an address without one, whose `key` is ''. */
 export interface Party {
@@ -79,7 +79,7 @@ export class Parties {
     if (end.end !== 'pod' && end.end !== 'host') return { ...this.at(dst), port };
     const { containerd } = this.cluster.runtimes.find((r) => r.machine === end.machine) ?? {};
     const uid = end.end === 'pod' ? end.uid : 'host';
-    const target = targetOf(port, dst.startsWith('127.'));
+    const target = targetSocket(port, dst.startsWith('127.'));
     const bound = containerd?.programs.findAt(uid, target) ?? containerd?.programs.find(uid, port);
     const owner = (bound && containerd?.container(bound.container)?.podUid) ?? uid;
     const pod = this.directory.pod(containerd?.pod(owner).key ?? '')?.party;

@@ -2,7 +2,7 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import type { LoadCall } from '../../../engine/network/load/LoadCall.ts';
 import { NO_CALLS, rank, withCall } from '../../../engine/network/load/LoadCall.ts';
 import { recordedOutcome } from '../../../protocol/outcome.ts';
-import type { BrowserLoad, LoadAnswer, LoadResult } from '../../../protocol/stream.ts';
+import type { BrowserLoad, LoadAnswer, LoadResult } from '../../../protocol/load.ts';
 import { RECENT_US } from '../../simulated/RecentCalls.ts';
 import { recentLegs } from './recentLegs.ts';
 

@@ -3,9 +3,9 @@ import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { isPodTerminal } from '../../../engine/controllers/common/pods.ts';
 import { PATIENCE_US } from '../../../engine/network/load/LoadRuns.ts';
-import { objectOf, rowKey } from '../../../protocol/gateways.ts';
-import type { Leg } from '../../../protocol/stream.ts';
-import { GONE } from '../../../protocol/stream.ts';
+import { objectOfRow, rowKey } from '../../../protocol/gateways.ts';
+import type { Leg } from '../../../protocol/load.ts';
+import { GONE } from '../../../protocol/load.ts';
 import { calledServices } from '../application/serviceNamed.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
@@ -88,7 +88,7 @@ export function recentLegs(cluster: Cluster): readonly Leg[] {
   const ways = calls.flatMap((call) => waysOf(call, addresses).map((way) => ({ call, way })));
   for (const { call, way } of ways) {
     const { at, verdict, gate } = call;
-    if (at <= stoppedAt + TAIL_US && loaded.has(objectOf(way.from))) {
+    if (at <= stoppedAt + TAIL_US && loaded.has(objectOfRow(way.from))) {
       loaded.add(way.via).add(way.to);
       continue;
     }

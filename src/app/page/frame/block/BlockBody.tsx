@@ -8,7 +8,7 @@ import { Editor } from '../../../panels/editor/Editor.tsx';
 import { Inspector } from '../../../views/inspector/Inspector.tsx';
 import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
-import { stepsOf } from '../../../base/link/address.ts';
+import { linkSteps } from '../../../base/link/address.ts';
 import type { BlockPanel } from '../../../base/link/blockPanels.ts';
 import { useLink } from '../../../base/link/linkStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -36,7 +36,7 @@ function FittingMap({ machines }: { machines: ExpectedMachines }) {
 
 /** While the link's steps run, the editor still has the examples, which a quick reader would apply. */
 function LinkedEditor() {
-  const isEarly = useLink((s) => s.opening) && stepsOf(window.location).length > 0;
+  const isEarly = useLink((s) => s.opening) && linkSteps(window.location).length > 0;
   return !isEarly && <Editor />;
 }
 

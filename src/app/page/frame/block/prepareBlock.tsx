@@ -7,7 +7,7 @@ import {
   encodeParameters,
   queryParameters,
   STEP_NAMES,
-  stepsOf,
+  linkSteps,
 } from '../../../base/link/address.ts';
 import type { BlockPanel, FigureName } from '../../../base/link/blockPanels.ts';
 import { blockPanels, embedNames, figureOf } from '../../../base/link/blockPanels.ts';
@@ -110,7 +110,7 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
   const isEmpty =
     location.hash === '' &&
     !['lesson', 'course', 'exam'].some((name) => query.has(name)) &&
-    stepsOf(location).every((s) => s.name === 'mode');
+    linkSteps(location).every((s) => s.name === 'mode');
   if (example && isEmpty) window.history.replaceState(null, '', `#${example}`);
   rememberFragment();
   await new Promise<void>((start) => {

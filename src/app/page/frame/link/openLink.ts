@@ -3,7 +3,7 @@ import {
   encodeParameters,
   hasParameters,
   queryParameters,
-  stepsOf,
+  linkSteps,
 } from '../../../base/link/address.ts';
 import { lookParameters } from '../../../base/link/firstLook.ts';
 import { markLinkOpened } from '../../../base/link/linkStore.ts';
@@ -34,7 +34,7 @@ async function run(resumed: boolean): Promise<void> {
 
 /** Other steps in the fragment need a new cluster, and the browser does not load the page for them. */
 async function onHashChange({ oldURL, newURL }: HashChangeEvent): Promise<void> {
-  const [before, now] = [oldURL, newURL].map((url) => encodeParameters(stepsOf(new URL(url))));
+  const [before, now] = [oldURL, newURL].map((url) => encodeParameters(linkSteps(new URL(url))));
   if (!hasParameters(new URL(newURL).hash)) return;
   if (now === before || now === '') return run(true);
   await automation.keep().catch(() => undefined);
@@ -46,6 +46,6 @@ export async function openLink(settings: Settings): Promise<void> {
   window.addEventListener('hashchange', (event) => void onHashChange(event));
   const resumed = useVisit.getState().restored > 0;
   if (!isPlain(settings)) await run(resumed);
-  if (!resumed && stepsOf(window.location).length > 0 && !settings.paused) director.play();
+  if (!resumed && linkSteps(window.location).length > 0 && !settings.paused) director.play();
   markLinkOpened();
 }

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
 import { classTable, hardestTasks, TASKS_MAX } from '../../../../lessons/class/classTable.ts';
-import { findLesson, outlineOf, useCatalogue } from '../catalogue.ts';
+import { findLesson, courseOutline, useCatalogue } from '../catalogue.ts';
 import { FileButton } from '../index/FileButton.tsx';
 import { LessonLink } from '../index/LessonLink.tsx';
 import { openChosen } from '../openFiles.ts';
@@ -51,7 +51,7 @@ export function ClassPage() {
   const { t } = useTranslation('class');
   const students = useClass();
   const courses = useCatalogue((c) => c.courses);
-  const all = useMemo(() => classTable(students, courses.map(outlineOf)), [students, courses]);
+  const all = useMemo(() => classTable(students, courses.map(courseOutline)), [students, courses]);
   const columns = all.slice(0, TASKS_MAX);
   const hardest = hardestTasks(columns);
   const hasStudents = students.length > 0;

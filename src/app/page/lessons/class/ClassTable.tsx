@@ -2,7 +2,7 @@ import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
 import type { Student } from '../../../../lessons/class/Student.ts';
-import { nameOf } from '../../../../lessons/class/Student.ts';
+import { studentName } from '../../../../lessons/class/Student.ts';
 import { showIndex } from '../catalogue.ts';
 import { showImported } from '../progress.ts';
 import { removeStudent } from './classStore.ts';
@@ -65,8 +65,8 @@ function Head({ students, columns, hardest }: Props) {
 function Row({ students, columns, hardest, row }: Props & { row: number }) {
   const { t } = useTranslation('class');
   const student = students[row]!;
-  const name = nameOf(student);
-  const isShared = students.some((other) => other !== student && nameOf(other) === name);
+  const name = studentName(student);
+  const isShared = students.some((other) => other !== student && studentName(other) === name);
   const done = columns.filter((c) => c.states[row] === 'done' || c.states[row] === 'helped');
   const show = (): void => {
     showImported(student);

@@ -1,7 +1,7 @@
 import type { TFunction } from 'i18next';
 import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
 import type { Student } from '../../../../lessons/class/Student.ts';
-import { nameOf } from '../../../../lessons/class/Student.ts';
+import { studentName } from '../../../../lessons/class/Student.ts';
 import { writeCsv } from '../../../../lessons/class/writeCsv.ts';
 import { download } from '../../../base/kit/download.ts';
 import { plainTitle } from './plainTitle.ts';
@@ -19,7 +19,7 @@ export function downloadClass(
   const rows = students.map((student, i) => {
     const states = columns.map((c) => (c.states[i] === 'stuck' ? 'open' : c.states[i]!));
     const counts = ['done', 'helped', 'open'].map((s) => states.filter((x) => x === s).length);
-    return [nameOf(student), student.file, ...counts, ...states.map((state) => t(state))];
+    return [studentName(student), student.file, ...counts, ...states.map((state) => t(state))];
   });
   download('kubarium-class.csv', writeCsv([head, ...rows]));
 }

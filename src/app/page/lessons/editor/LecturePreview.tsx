@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Lecture, LectureStep } from '../../../../lessons/lecture/Lecture.ts';
-import { outlineOf, secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.ts';
 import type { Text } from '../../../../lessons/Lesson.ts';
 import { clockOf } from '../lecture/clockOf.ts';
 import { LessonText } from '../LessonText.tsx';
@@ -31,7 +31,7 @@ export function LecturePreview({ lecture, onTry }: Props) {
         {t('minutes', { minutes: Math.ceil(secondsOf(lecture.chapters) / 60) })}
       </p>
       <ol>
-        {outlineOf(lecture).map(({ step, chapter, begins }, i) => (
+        {lectureOutline(lecture).map(({ step, chapter, begins }, i) => (
           <li key={step.id}>
             <h4>
               <span>

@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Lesson, Text } from '../../../../lessons/Lesson.ts';
-import { labelOf } from '../conditionTexts.ts';
+import { checkLabel } from '../conditionTexts.ts';
 import { LessonText } from '../LessonText.tsx';
 import { solutionLines } from '../solutionLines.ts';
 
@@ -43,7 +43,7 @@ export function LessonPreview({
             )}
             {task.check.map((check, n) => (
               <p key={n}>
-                <b>{t('condition', { n: n + 1 })}</b> {say(labelOf(check, t))}
+                <b>{t('condition', { n: n + 1 })}</b> {say(checkLabel(check, t))}
               </p>
             ))}
             {task.hints.map((hint, n) => (

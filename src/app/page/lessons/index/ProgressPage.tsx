@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Outline, Progress } from '../../../../lessons/Progress.ts';
 import { writeProgress } from '../../../../lessons/Progress.ts';
 import { download } from '../../../base/kit/download.ts';
-import { entriesOf, outlineOf, taskKeys, useCatalogue } from '../catalogue.ts';
+import { entriesOf, courseOutline, taskKeys, useCatalogue } from '../catalogue.ts';
 import { LessonText } from '../LessonText.tsx';
 import { openChosen } from '../openFiles.ts';
 import {
@@ -66,7 +66,7 @@ function CourseTable({ progress: { done, helped } }: { progress: Progress }) {
 }
 
 function ownCourses(): readonly Outline[] {
-  return useCatalogue.getState().courses.flatMap((c) => (c.folder ? [outlineOf(c)] : []));
+  return useCatalogue.getState().courses.flatMap((c) => (c.folder ? [courseOutline(c)] : []));
 }
 
 function closeImported(): void {

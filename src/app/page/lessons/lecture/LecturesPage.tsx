@@ -1,7 +1,7 @@
 import { Pencil, Presentation } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { useTranslation } from 'react-i18next';
-import { outlineOf, secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.ts';
 import { editLesson } from '../editor/draft.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import { LessonText } from '../LessonText.tsx';
@@ -33,7 +33,7 @@ function Card({ entry }: { entry: LectureEntry }) {
       </a>
       <p>
         <span className="grow dim">
-          {t('index.facts', { minutes, steps: outlineOf(lecture).length })}
+          {t('index.facts', { minutes, steps: lectureOutline(lecture).length })}
         </span>
         <button type="button" className="link" onClick={() => editLesson(source)}>
           {t('index.edit')}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { outlineOf } from '../../../../lessons/lecture/outline.ts';
+import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
 import type { Move } from './Walk.ts';
@@ -14,7 +14,7 @@ const { value } = readLecture(
 /** A walk through three chapters, each a title and a step of three slides. */
 function start() {
   const page = { cluster: '', chapter: -1, shown: '', rehearsals: 0, fails: false };
-  const walk = new Walk(outlineOf(value), {
+  const walk = new Walk(lectureOutline(value), {
     async rehearse(n) {
       if (page.fails) throw new Error('no room');
       page.rehearsals++;

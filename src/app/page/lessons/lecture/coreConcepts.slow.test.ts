@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { outlineOf, secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.ts';
 import { stringsIn } from '../../../../lessons/readLesson.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
@@ -37,7 +37,7 @@ function entryOf(source: string): LectureEntry {
 
 describe('the lecture core-concepts', () => {
   const entry = useLectures.getState()[0]!;
-  const outline = outlineOf(entry.lecture);
+  const outline = lectureOutline(entry.lecture);
   let slides: Record<string, readonly Slide[]>;
   beforeAll(async () => void (slides = await rehearse(entry)), 120_000);
   const beatsOf = (id: string): string[] =>

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
-import { outlineOf } from '../../../../lessons/lecture/outline.ts';
+import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
 import { queryParameters, STEP_NAMES } from '../../../base/link/address.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { followLink } from '../../../panels/keep/tab.ts';
@@ -124,7 +124,7 @@ function endWalk(): void {
 /** Opens a lecture at a place. The visitor's cluster waits in its own profile. */
 export function openLecture(entry: LectureEntry, place: Place = { step: 0, slide: 0 }): void {
   endWalk();
-  const outline = outlineOf(entry.lecture);
+  const outline = lectureOutline(entry.lecture);
   const open = { entry, outline, shown: undefined, busy: true, rehearsing: true, error: '' };
   const abort = new AbortController();
   useOpenLecture.setState(open, true);

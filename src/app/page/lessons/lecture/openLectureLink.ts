@@ -1,4 +1,4 @@
-import { outlineOf } from '../../../../lessons/lecture/outline.ts';
+import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
 import type { Read } from '../../../../lessons/readDocument.ts';
 import { refusal } from '../../../../lessons/readDocument.ts';
 import { fragmentParameters } from '../../../base/link/address.ts';
@@ -29,7 +29,7 @@ async function findLecture(name: string): Promise<Read<LectureEntry>> {
 /** Reads a step's id or its number from 1, with the number of a slide after a dot. */
 function findPlace({ lecture }: LectureEntry, text: string): Read<Place> {
   const [, name, slide = '1'] = /^([^.]*)(?:\.([1-9]\d*))?$/.exec(text) ?? [];
-  const outline = outlineOf(lecture);
+  const outline = lectureOutline(lecture);
   const byId = outline.findIndex(({ step }) => step.id === name);
   const step = byId >= 0 ? byId : Number(name || (name === '' ? 1 : NaN)) - 1;
   if (!outline[step]) return refusal('noStep', text, 0);

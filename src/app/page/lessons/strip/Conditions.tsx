@@ -6,7 +6,7 @@ import { listedConditions } from '../../../../lessons/conditions.ts';
 import { excerpt } from '../../../../lessons/findings.ts';
 import type { Lesson } from '../../../../lessons/Lesson.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
-import { foundOf, labelOf } from '../conditionTexts.ts';
+import { foundOf, checkLabel } from '../conditionTexts.ts';
 import { LessonText } from '../LessonText.tsx';
 
 const MARKS = { met: CircleCheck, unmet: CircleDashed, unknown: Circle };
@@ -21,7 +21,7 @@ function Tick({ lesson, status: { vars }, condition }: Props & { condition: Cond
   const { index, check, result, isMasked } = condition;
   const state = result ? (result.passed ? 'met' : 'unmet') : 'unknown';
   const Mark = MARKS[state];
-  const label = isMasked ? t('condition', { n: index + 1 }) : labelOf(check, t);
+  const label = isMasked ? t('condition', { n: index + 1 }) : checkLabel(check, t);
   const found = result && !isMasked && foundOf(check, result, t);
   const languageOf = (isOwn: boolean) => (isOwn ? lesson.language : undefined);
   return (

@@ -1,7 +1,7 @@
-import { shareOf } from '../../../base/graph/course.ts';
+import { courseProgress } from '../../../base/graph/course.ts';
 import type { Box } from '../../../base/graph/layout.ts';
 import type { Route } from '../../../base/graph/route.ts';
-import { along, pathOf } from '../../../base/graph/route.ts';
+import { along, routePathData } from '../../../base/graph/route.ts';
 import { MarkSprites } from '../../../base/kit/MarkSprites.ts';
 import type { Pen } from '../../../base/kit/paintMark.ts';
 import { colour, setColours } from '../../../base/kit/paintMark.ts';
@@ -133,7 +133,7 @@ export class TrafficPainter {
     const left = w.x * w.ratio - edge / 2;
     const top = w.y * w.ratio - edge / 2;
     const at = courses.map((c) => {
-      const [x, y] = along(this.#ways[c.way]!, shareOf(c, now, w.still));
+      const [x, y] = along(this.#ways[c.way]!, courseProgress(c, now, w.still));
       return [Math.round(x * k + left), Math.round(y * k + top)] as const;
     });
     g.fillStyle = colour('panel');
@@ -145,7 +145,7 @@ export class TrafficPainter {
   #single(g: Pen, c: NumberedCourse, now: number, w: Sight): void {
     const { look, lit } = c;
     const way = this.#ways[c.way]!;
-    const share = shareOf(c, now, w.still);
+    const share = courseProgress(c, now, w.still);
     const [x, y, angle] = along(way, share);
     const k = w.zoom * w.ratio;
     const px = x * k + w.x * w.ratio;
@@ -176,7 +176,7 @@ export class TrafficPainter {
       g.strokeStyle = colour(way.kind);
       g.lineWidth = 9;
       g.lineCap = 'round';
-      g.stroke(new Path2D(pathOf(way)));
+      g.stroke(new Path2D(routePathData(way)));
     }
     g.globalAlpha = 1;
     g.setTransform(1, 0, 0, 1, 0, 0);

@@ -1,4 +1,4 @@
-import { isNear, shareOf } from '../../../base/graph/course.ts';
+import { isNear, courseProgress } from '../../../base/graph/course.ts';
 import type { Box, Layout } from '../../../base/graph/layout.ts';
 import type { MessageLook } from '../../../base/graph/messageMark.ts';
 import type { Route } from '../../../base/graph/route.ts';
@@ -108,7 +108,7 @@ export class TrafficScreen {
       const way = this.#way(f.line, f.look);
       if (!way || !this.#shows(f) || now < f.start) return false;
       if (!f.lit && s.hidden[f.look.filter]) return false;
-      return isNear(way.route, shareOf(f, now, s.still), x, { y, reach: REACH_PX });
+      return isNear(way.route, courseProgress(f, now, s.still), x, { y, reach: REACH_PX });
     });
   }
 

@@ -4,7 +4,7 @@ import type { ObjectRow, PodRow } from '../../../../protocol/rows.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import { nodeMark, nodeStatus, percentOf } from '../nodeStatus.ts';
+import { nodeMark, nodeStatus, percentRequested } from '../nodeStatus.ts';
 
 function PodStatus({ pod }: { pod: PodRow }) {
   const { t } = useTranslation('canvas');
@@ -17,7 +17,7 @@ function Readiness({ object: { ready, wanted } }: { object: ObjectRow }) {
   return (
     <>
       <span className={ready < wanted ? 'readiness short' : 'readiness'}>
-        <i style={{ width: `${Math.min(percentOf(ready, wanted), 100)}%` }} />
+        <i style={{ width: `${Math.min(percentRequested(ready, wanted), 100)}%` }} />
       </span>
       {formatNumber(ready)}/{formatNumber(wanted)}
     </>

@@ -1,6 +1,6 @@
 import * as monaco from 'monaco-editor/editor';
 import i18next from 'i18next';
-import { reasonOf } from '../../../base/kit/reasons.ts';
+import { explanationKey } from '../../../base/kit/reasons.ts';
 import { PROBLEM_MARKERS } from './ProblemMarks.tsx';
 
 /**
@@ -16,7 +16,7 @@ export function addHoverHints(): void {
       const problems = monaco.editor
         .getModelMarkers({ resource: model.uri })
         .filter((m) => m.owner !== PROBLEM_MARKERS && monaco.Range.containsPosition(m, position));
-      const keys = problems.map((m) => `reasons:${reasonOf(m.message) ?? 'other'}`);
+      const keys = problems.map((m) => `reasons:${explanationKey(m.message) ?? 'other'}`);
       if (word === field && i18next.exists(`hints:${field}`)) keys.push(`hints:${field}`);
       return { contents: [...new Set(keys)].map((key) => ({ value: i18next.t(key) })) };
     },

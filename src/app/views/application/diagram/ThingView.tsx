@@ -22,7 +22,7 @@ import { PodShare } from '../load/PodShare.tsx';
 import { SendButton } from '../request/SendButton.tsx';
 import { RolloutBar } from '../rollout/RolloutBar.tsx';
 import type { Thing } from './layout/Drawing.ts';
-import { nameOf } from './layout/keys.ts';
+import { nameInKey } from './layout/keys.ts';
 import { Lines } from './Lines.tsx';
 
 /** The end of the id of the note above a Service. */
@@ -69,7 +69,7 @@ function treeProps({ thing, isCurrent, isSelected }: Props) {
   return {
     role: 'treeitem',
     tabIndex: isCurrent ? 0 : -1,
-    title: thing.key && !isFrame ? nameOf(thing.key) : undefined,
+    title: thing.key && !isFrame ? nameInKey(thing.key) : undefined,
     'aria-label': thing.label,
     'aria-description': thing.description,
     'aria-level': thing.level ?? 2,

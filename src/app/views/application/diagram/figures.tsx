@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react';
 import type { Box } from '../../../base/graph/layout.ts';
-import { pathOf } from '../request/trail.ts';
+import { wayPathData } from '../request/trail.ts';
 import type { Sign, Wire } from './layout/Drawing.ts';
 
 const PLUG = <path d="M0 -6h-4a6 6 0 0 0 0 12h4z" />;
@@ -85,7 +85,7 @@ export const WireView = memo(function WireView({ wire }: { wire: Wire }) {
       data-look={look}
       data-tone={tone}
       style={style}
-      d={pathOf(points)}
+      d={wayPathData(points)}
     />
   );
 });

@@ -11,7 +11,7 @@ import type { Box } from '../../../base/graph/layout.ts';
 import type { Point } from '../../../base/graph/route.ts';
 import type { Thing } from '../diagram/layout/Drawing.ts';
 import { BESIDE_TEXT, DISC_X } from '../diagram/layout/entrances.ts';
-import { nameOf, partsOf } from '../diagram/layout/keys.ts';
+import { nameInKey, partsOf } from '../diagram/layout/keys.ts';
 import type { Port } from '../diagram/layout/router.ts';
 import { type Sheet, toneOf, verticalPort } from '../diagram/layout/Sheet.ts';
 import { span, type Text, type Tone, wrap } from '../diagram/layout/text.ts';
@@ -271,7 +271,7 @@ export class Band {
     };
     const shares = backends.map((b) =>
       setting.t('gateway:say.to', {
-        name: nameOf(b.service),
+        name: nameInKey(b.service),
         share: isSplit ? percentText(b.percent) : '',
       }),
     );

@@ -9,7 +9,7 @@ import type {
   AppRule,
 } from '../../../../protocol/gateways.ts';
 import type { Setting } from '../diagram/layout/Drawing.ts';
-import { nameOf, partsOf } from '../diagram/layout/keys.ts';
+import { nameInKey, partsOf } from '../diagram/layout/keys.ts';
 import { rich, type Span, span } from '../diagram/layout/text.ts';
 
 /** The lines of a box. Those of a rule's backends are apart, because each has a wire. */
@@ -80,7 +80,7 @@ export function routeLines(
 export function spokenParents({ t }: Setting, { parents }: AppHttpRoute): string[] {
   return parents.map(({ gateway, listeners, failure }) =>
     t(failure ? 'gateway:say.refused' : 'gateway:say.attached', {
-      name: nameOf(gateway),
+      name: nameInKey(gateway),
       listeners: listeners.join(' '),
     }),
   );

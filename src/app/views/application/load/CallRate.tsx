@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { nameOf } from '../diagram/layout/keys.ts';
+import { nameInKey } from '../diagram/layout/keys.ts';
 import { workloadOf } from '../request/workloadOf.ts';
 import { roundRate } from './flows.ts';
 import { useLoad } from './loadStore.ts';
@@ -16,7 +16,7 @@ export function CallRate({ service, children }: { service: string; children: Rea
     const pods = flow?.callers.filter((c) => c.key.startsWith('Pod/')) ?? [];
     if (!flow || pods.length === 0) return '';
     const calls = flow.callers.reduce((n, c) => n - (pods.includes(c) ? 0 : c.calls), flow.calls);
-    const names = new Set(pods.map((c) => nameOf(workloadOf(c.key))));
+    const names = new Set(pods.map((c) => nameInKey(workloadOf(c.key))));
     return [roundRate((flow.rate * calls) / flow.calls), ...[...names].sort()].join(' ');
   });
   if (text === '') return children;

@@ -10,7 +10,7 @@ import type { Places } from '../Places.ts';
 import { useLoad } from './loadStore.ts';
 import type { Strand } from './strands.ts';
 import { strandsOf } from './strands.ts';
-import type { ToStreamPainter } from './StreamPainter.ts';
+import type { ToLoadPainter } from './LoadPainter.ts';
 import './load.css';
 
 /** The canvases end on this grid, so that their size rarely changes. */
@@ -38,9 +38,9 @@ function Stream({ strands, places }: { strands: readonly Strand[]; places: Place
   const box = useMemo(() => boxAround(strands, places), [strands, places]);
   useEffect(() => {
     const el = element.current!;
-    const painter = new Worker(new URL('./streamWorker.ts', import.meta.url), { type: 'module' });
+    const painter = new Worker(new URL('./loadWorker.ts', import.meta.url), { type: 'module' });
     const add = () => el.appendChild(document.createElement('canvas')).transferControlToOffscreen();
-    const canvases = { ribbons: add(), drops: add() } satisfies ToStreamPainter;
+    const canvases = { ribbons: add(), drops: add() } satisfies ToLoadPainter;
     painter.postMessage(canvases, Object.values(canvases));
     worker.current = painter;
     const unwatch = watchLook(el, renew, renew);
@@ -53,7 +53,7 @@ function Stream({ strands, places }: { strands: readonly Strand[]; places: Place
   useEffect(() => {
     const colours = { ...allColours(), frame: getComputedStyle(element.current!).color };
     const picture = { strands, box, ratio: window.devicePixelRatio, colours };
-    worker.current?.postMessage({ ...picture, motion } satisfies ToStreamPainter);
+    worker.current?.postMessage({ ...picture, motion } satisfies ToLoadPainter);
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a new theme or zoom needs a new picture
   }, [strands, box, motion, look]);
   return (

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { isFailure } from '../../../../protocol/outcome.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { roundRate } from './flows.ts';
-import { isSuccess, percentOf } from './loadBeat.ts';
+import { isSuccess, percentOfResults } from './loadBeat.ts';
 import { useLoad } from './loadStore.ts';
 import './load.css';
 
@@ -19,8 +19,8 @@ export function LoadMeter() {
       <b>{t('rate', { rate: roundRate(browser.rate) })}</b>
       <p>{t('clients', { n: browser.clients, time })}</p>
       <div aria-hidden="true">
-        <i style={{ width: `${percentOf(browser, isSuccess)}%` }} />
-        <i className="failing" style={{ width: `${percentOf(browser, isFailure)}%` }} />
+        <i style={{ width: `${percentOfResults(browser, isSuccess)}%` }} />
+        <i className="failing" style={{ width: `${percentOfResults(browser, isFailure)}%` }} />
       </div>
     </div>
   );
@@ -30,11 +30,13 @@ export function LoadMeter() {
 export function LoadStatus() {
   const browser = useLoad((s) => s.browser);
   if (!browser?.results.length || browser.stoppedAt > 0) return null;
-  const percent = percentOf(browser, isSuccess);
+  const percent = percentOfResults(browser, isSuccess);
   return (
     <span className="load-status" data-id="load-status">
       <Mark
-        name={percent === 100 ? 'ready' : percentOf(browser, isFailure) ? 'error' : 'notready'}
+        name={
+          percent === 100 ? 'ready' : percentOfResults(browser, isFailure) ? 'error' : 'notready'
+        }
       />
       <b>{percent}&#x202f;%</b> <span className="dim">2xx</span>
     </span>

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { isFailure } from '../../../../protocol/outcome.ts';
-import type { LoadResult } from '../../../../protocol/stream.ts';
+import type { LoadResult } from '../../../../protocol/load.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { isSuccess } from './loadBeat.ts';

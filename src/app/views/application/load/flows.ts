@@ -1,7 +1,7 @@
 import type { Application } from '../../../../protocol/application.ts';
-import { objectOf } from '../../../../protocol/gateways.ts';
-import type { Leg, LoadAnswer } from '../../../../protocol/stream.ts';
-import { GONE } from '../../../../protocol/stream.ts';
+import { objectOfRow } from '../../../../protocol/gateways.ts';
+import type { Leg, LoadAnswer } from '../../../../protocol/load.ts';
+import { GONE } from '../../../../protocol/load.ts';
 
 /** Fewer calls in ten seconds are single requests, and a stream ends after this silence, µs. */
 const CALLS_MIN = 5;
@@ -72,7 +72,7 @@ function splitOf(own: readonly Leg[], all: readonly Leg[]): Pick<Flow, 'split'> 
 export function flowsOf({ legs, now }: LoadAnswer, facts: Application): readonly Flow[] {
   const services = new Map(facts.namespaces.flatMap((n) => n.services).map((s) => [s.key, s]));
   const failed = legs.filter((l) => l.failed > 0);
-  const passesOn = new Set(failed.map((l) => objectOf(l.from)));
+  const passesOn = new Set(failed.map((l) => objectOfRow(l.from)));
   return grouped(legs, 'via').flatMap(([via, own]): Flow[] => {
     const [calls, last] = [sum(own, 'calls'), lastOf(own)];
     if (calls < CALLS_MIN || now - last > SILENCE_US) return [];

@@ -1,4 +1,4 @@
-import type { LoadAnswer } from '../../../../protocol/stream.ts';
+import type { LoadAnswer } from '../../../../protocol/load.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { fileWith, lightField } from '../../../panels/editor/showField.ts';
@@ -44,7 +44,7 @@ async function newestRescale(flows: readonly Flow[], now: number): Promise<Resca
 }
 
 async function read(): Promise<Reading> {
-  const answer = await session.order({ ask: 'stream' });
+  const answer = await session.order({ ask: 'load' });
   const { now, browser } = answer;
   const { facts } = useApplication.getState();
   const flows = facts && !useCausesHidden.getState() ? flowsOf(answer, facts) : [];

@@ -1,10 +1,10 @@
 import type { ScalingDecision } from '../../../../engine/api/metrics/ScalingDecision.ts';
 import type { AppGauge, Application } from '../../../../protocol/application.ts';
-import { objectOf } from '../../../../protocol/gateways.ts';
+import { objectOfRow } from '../../../../protocol/gateways.ts';
 import { isFailure } from '../../../../protocol/outcome.ts';
-import type { BrowserLoad } from '../../../../protocol/stream.ts';
+import type { BrowserLoad } from '../../../../protocol/load.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
-import { nameOf } from '../diagram/layout/keys.ts';
+import { nameInKey } from '../diagram/layout/keys.ts';
 import type { Flow } from './flows.ts';
 import { roundRate } from './flows.ts';
 
@@ -23,7 +23,10 @@ function beat(key: string, result: NonNullable<Beat['result']>, params: Beat['pa
 }
 
 /** Returns the part of the last ten seconds' requests that pass a test, in per cent. */
-export function percentOf({ results }: BrowserLoad, test: (status: number) => boolean): number {
+export function percentOfResults(
+  { results }: BrowserLoad,
+  test: (status: number) => boolean,
+): number {
   const all = results.reduce((n, r) => n + r.recent, 0);
   const part = results.reduce((n, r) => n + (test(r.status) ? r.recent : 0), 0);
   if (part === 0 || part === all) return part === 0 ? 0 : 100;
@@ -47,7 +50,7 @@ export function gaugesOf(flows: readonly Flow[], facts: Application) {
 
 function failureBeat({ via, callers, pods, endsAt, calls }: Flow): Beat {
   const failing = callers.reduce((n, c) => n + c.failing * c.calls, 0) / calls;
-  const params = { percent: Math.max(1, Math.round(100 * failing)), name: nameOf(via) };
+  const params = { percent: Math.max(1, Math.round(100 * failing)), name: nameInKey(via) };
   if ([...callers, ...pods].some((b) => b.gate !== '')) return beat('fails.gate', 'failed', params);
   if (via.startsWith('Ingress/')) return beat('fails.entrance', 'failed', params);
   if (via.startsWith('Gateway/')) return beat('fails.gateway', 'failed', params);
@@ -55,21 +58,25 @@ function failureBeat({ via, callers, pods, endsAt, calls }: Flow): Beat {
   const ends = pods.filter((p) => endsAt.includes(p.key));
   if (ends.length === 0)
     return beat(pods.length > 0 ? 'fails.gone' : 'fails.empty', 'failed', params);
-  return beat('fails.pods', 'failed', { ...params, count: ends.length, pod: nameOf(ends[0]!.key) });
+  return beat('fails.pods', 'failed', {
+    ...params,
+    count: ends.length,
+    pod: nameInKey(ends[0]!.key),
+  });
 }
 
 function browserBeat(browser: BrowserLoad): Beat {
-  const [rate, failing] = [roundRate(browser.rate), percentOf(browser, isFailure)];
+  const [rate, failing] = [roundRate(browser.rate), percentOfResults(browser, isFailure)];
   if (browser.results.length === 0) return beat('begins', 'waiting', { address: browser.address });
   if (failing > 0) return beat('fails.browser', 'failed', { percent: failing });
-  return beat('sends', 'good', { rate, percent: percentOf(browser, isSuccess) });
+  return beat('sends', 'good', { rate, percent: percentOfResults(browser, isSuccess) });
 }
 
 function splitBeat(rule: string, flows: readonly Flow[]): Beat {
   const shares = flows.flatMap(({ via, split }) =>
-    split?.rule === rule ? `${nameOf(via)} ${Math.round(100 * split.part)} %` : [],
+    split?.rule === rule ? `${nameInKey(via)} ${Math.round(100 * split.part)} %` : [],
   );
-  return beat('splits', 'good', { name: nameOf(objectOf(rule)), shares: shares.join(', ') });
+  return beat('splits', 'good', { name: nameInKey(objectOfRow(rule)), shares: shares.join(', ') });
 }
 
 /** Returns the caption of the present load: a failure, a rescale, or how it spreads. */
@@ -86,8 +93,8 @@ export function loadBeat(
   const callers = new Set(services.flatMap((f) => f.callers.map((c) => c.key)));
   const isLast = (f: Flow): boolean => !f.pods.some((p) => callers.has(p.key));
   const flow = services.find((f) => f.via === rescale?.via) ?? services.find(isLast) ?? services[0];
-  if (!flow || (own && percentOf(own, isFailure) > 0)) return own && browserBeat(own);
-  const params = { name: nameOf(flow.via), rate: roundRate(flow.rate), count: flow.pods.length };
+  if (!flow || (own && percentOfResults(own, isFailure) > 0)) return own && browserBeat(own);
+  const params = { name: nameInKey(flow.via), rate: roundRate(flow.rate), count: flow.pods.length };
   if (flow.split && flow.via !== rescale?.via) return splitBeat(flow.split.rule, services);
   if (flow.via !== rescale?.via) return beat('spreads', 'good', params);
   const { current: from, desired: to } = rescale.decision;

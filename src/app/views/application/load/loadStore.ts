@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { BrowserLoad } from '../../../../protocol/stream.ts';
+import type { BrowserLoad } from '../../../../protocol/load.ts';
 import { keepUnchanged } from '../keepUnchanged.ts';
 import type { Flow } from './flows.ts';
 

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ReachCase, ReachParty } from '../../../../protocol/reach.ts';
 import { createInFile, editInFile } from '../problems/fixInFile.ts';
 import { sendFrom } from '../request/sending.ts';
-import { nameOf } from './wording.ts';
+import { partyName } from './wording.ts';
 
 function writeRule({ remedy, egress, ingress }: ReachCase): void {
   const dropping = egress.passage === 'dropped' ? egress : ingress;
@@ -35,7 +35,7 @@ export function CellActions({ from, to, shown, onWrite }: Props) {
           onClick={() => void sendFrom(pod, `${address}:${port}`)}
         >
           <Send size={14} className="ic" aria-hidden />
-          {t('try', { name: nameOf(t, from) })}
+          {t('try', { name: partyName(t, from) })}
         </button>
       )}
       {shown.remedy && (

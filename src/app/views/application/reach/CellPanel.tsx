@@ -10,7 +10,7 @@ import { PartyName } from './PartyName.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
 import { PolicyLines } from './PolicyLines.tsx';
 import { useFollowed } from './useFollowed.ts';
-import { captionText, caseText, nameOf, portsText, reasonText } from './wording.ts';
+import { captionText, caseText, partyName, portsText, reasonText } from './wording.ts';
 
 interface QuestionProps {
   readonly shown: ReachCase;
@@ -21,7 +21,7 @@ interface QuestionProps {
 function Question({ shown, direction, party }: QuestionProps) {
   const { t } = useTranslation('reach');
   const gate = shown[direction];
-  const name = nameOf(t, party);
+  const name = partyName(t, party);
   const isDropped = gate.passage === 'dropped';
   const outside = direction === 'egress' ? 'fromOutside' : 'outside';
   const deciding =
@@ -64,7 +64,7 @@ export function CellPanel({ namespace, from, to, onClose }: Props) {
   const cases = useFollowed({ ask: 'reachCases', namespace, from: from.key, to: to.key }) ?? [];
   const [chosen, choose] = useState<number>();
   const shown = cases[chosen ?? -1] ?? cases.find((c) => c.passage === 'dropped') ?? cases[0];
-  const names = { from: nameOf(t, from), to: nameOf(t, to) };
+  const names = { from: partyName(t, from), to: partyName(t, to) };
   useCaption(cases.length > 0 ? captionText(t, cases, names) : undefined);
   const panel = useRef<HTMLElement>(null);
   const isFilled = shown !== undefined;

@@ -6,7 +6,7 @@ import { PartyName } from './PartyName.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
 import type { CellKeys } from './reachStore.ts';
 import { showMatrix } from './reachStore.ts';
-import { cellText, nameOf, portsText } from './wording.ts';
+import { cellText, partyName, portsText } from './wording.ts';
 
 /** With more columns, cells are small and the columns' names stand upright. */
 const WIDE_CELLS_MAX = 7;
@@ -65,7 +65,7 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
         const cell = cells[i]!;
         const keys = { from: from.key, to: to.key };
         const result = cellText(t, cell, true);
-        const label = t('cell', { from: nameOf(t, from), to: nameOf(t, to), result });
+        const label = t('cell', { from: partyName(t, from), to: partyName(t, to), result });
         return (
           <td key={to.key} aria-selected={p.chosen === to.key}>
             <button
@@ -115,7 +115,7 @@ export function Matrix({ matrix: { rows, columns, cells }, namespace, chosen }: 
               {t('corner')}
             </th>
             {columns.map((to) => (
-              <th key={to.key} scope="col" title={`${nameOf(t, to)} ${portsText(t, to.ports)}`}>
+              <th key={to.key} scope="col" title={`${partyName(t, to)} ${portsText(t, to.ports)}`}>
                 <PartyName party={to} />
                 {to.role === 'workload' && to.namespace !== namespace && (
                   <span className="reach-sub">{t('role.foreign', { ...to })}</span>

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ReachParty } from '../../../../protocol/reach.ts';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
-import { nameOf } from './wording.ts';
+import { partyName } from './wording.ts';
 
 const ICONS = {
   controller: LogIn,
@@ -29,7 +29,7 @@ export function PartyName({ party }: { party: ReachParty }) {
   return (
     <span className="reach-name">
       <PartyMark party={party} />
-      <b>{nameOf(t, party)}</b>
+      <b>{partyName(t, party)}</b>
     </span>
   );
 }

@@ -20,7 +20,7 @@ function listed(items: readonly string[]): string {
 
 const code = (text: string): string => `\`${text}\``;
 
-export function nameOf(t: Say, { role, name, namespace }: ReachParty): string {
+export function partyName(t: Say, { role, name, namespace }: ReachParty): string {
   if (role === 'others' || role === 'outside') return t(`party.${role}`);
   return role === 'controller' && name === `${namespace}-controller` ? namespace : name;
 }

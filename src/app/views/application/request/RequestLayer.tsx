@@ -8,7 +8,7 @@ import { LoserTags } from './LoserTags.tsx';
 import { useRequest } from './requestStore.ts';
 import { isGood } from './results.ts';
 import type { Leg } from './trail.ts';
-import { legsOf, looseEnd, outlineOf, pathOf, symptomWay } from './trail.ts';
+import { legsOf, looseEnd, stopOutline, wayPathData, symptomWay } from './trail.ts';
 import { useEnding } from './useEnding.ts';
 import { isGone, workloadOf } from './workloadOf.ts';
 import './request.css';
@@ -72,10 +72,10 @@ function Wire({ leg: { points, dot, box }, stop, tone }: { leg: Leg; stop: Stop;
   const hasTip = dot && !stop.at.startsWith('Pod/');
   return (
     <>
-      <path className="halo" d={pathOf(points)} pathLength={1} />
-      <path d={pathOf(hasTip ? dot : points)} pathLength={1} />
-      {hasTip && <path className="tip" d={pathOf(points)} markerEnd="url(#request-tip)" />}
-      {box && <path className={`outline ${tone}`} d={outlineOf(box, stop.at)} />}
+      <path className="halo" d={wayPathData(points)} pathLength={1} />
+      <path d={wayPathData(hasTip ? dot : points)} pathLength={1} />
+      {hasTip && <path className="tip" d={wayPathData(points)} markerEnd="url(#request-tip)" />}
+      {box && <path className={`outline ${tone}`} d={stopOutline(box, stop.at)} />}
     </>
   );
 }
@@ -93,7 +93,7 @@ function Dot({ journey, index, leg }: { journey: Journey; index: number; leg: Le
       <i
         className={`request-dot ${stops[index]!.last ? 'ends' : look}`}
         data-id="request/dot"
-        style={{ offsetPath: `path('${pathOf(points)}')` }}
+        style={{ offsetPath: `path('${wayPathData(points)}')` }}
       >
         {index + 1}
         {isBack && (
@@ -115,7 +115,7 @@ function LooseEnd({ caller, name, places }: { caller: string; name: string; plac
   return (
     <>
       <svg className="request-trail failed" width={places.width} height={places.height}>
-        <path className="outline" d={pathOf(points)} />
+        <path className="outline" d={wayPathData(points)} />
       </svg>
       <p
         className="request-unknown"
@@ -179,7 +179,7 @@ function Symptom({ journey, places }: Drawn) {
   return (
     <>
       <svg className="request-trail" width={places.width} height={places.height}>
-        <path className="cut-off" d={pathOf(way.points)} />
+        <path className="cut-off" d={wayPathData(way.points)} />
       </svg>
       {client === '' ? (
         <Cross point={way.middle} tone="failed" />

@@ -1,4 +1,4 @@
-import { objectOf } from '../../../../protocol/gateways.ts';
+import { objectOfRow } from '../../../../protocol/gateways.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import type { Box } from '../../../base/graph/layout.ts';
 import type { Point } from '../../../base/graph/route.ts';
@@ -144,7 +144,7 @@ class Walk {
     if (!box) return { points: stub(places.box(from)) };
     [this.#at, this.#done] = [key, 0];
     const number = numberAt(box, later);
-    const isInside = objectOf(from) === objectOf(key);
+    const isInside = objectOfRow(from) === objectOfRow(key);
     if (isInside) return { points: [], dot: [number], box, number };
     const way = places.way(from, key);
     if (!way) return { points: [[box.x - BEFORE, centre(box)[1]]], box, number };
@@ -208,7 +208,7 @@ export function looseEnd(
 }
 
 /** Returns SVG path data for a way, with round corners. */
-export function pathOf(points: readonly Point[], radius = 10): string {
+export function wayPathData(points: readonly Point[], radius = 10): string {
   const room = (i: number, j: number): number =>
     distance(points[i]!, points[j]!) / (j === 0 || j === points.length - 1 ? 1 : 2);
   const steps = points.map((p, i) => {
@@ -225,7 +225,7 @@ export function pathOf(points: readonly Point[], radius = 10): string {
 }
 
 /** Returns SVG path data for the outline of a stop. That of a Pod's tile leaves room for its socket. */
-export function outlineOf({ x, y, w, h }: Box, key: string): string {
+export function stopOutline({ x, y, w, h }: Box, key: string): string {
   const [left, top, right, bottom, middle] = [x + 1, y + 1, x + w - 1, y + h - 1, y + h / 2];
   const isPod = key.startsWith('Pod/');
   const gap = isPod && w > 2 * h ? SOCKET / 2 : 0;
@@ -236,5 +236,5 @@ export function outlineOf({ x, y, w, h }: Box, key: string): string {
     [left, bottom],
   ];
   const radius = key.startsWith('Service/') ? 26 : isPod || key.includes('#') ? 5 : 9;
-  return pathOf([[left, middle - gap], ...corners, [left, middle + gap]], radius);
+  return wayPathData([[left, middle - gap], ...corners, [left, middle + gap]], radius);
 }

@@ -6,7 +6,7 @@ import { setPaused } from '../../../base/session/actions.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
-import { nameOf } from '../diagram/layout/keys.ts';
+import { nameInKey } from '../diagram/layout/keys.ts';
 import { RolloutChart } from './RolloutChart.tsx';
 import { closeRollout, isStuck, leadingRollout, useRollouts } from './rolloutStore.ts';
 import './rollout.css';
@@ -77,7 +77,7 @@ export function RolloutPanel() {
   const stuck = useProblems((all) => r?.endedAt === 0 && isStuck(all, r.key));
   const isHidden = useCausesHidden();
   if (!r || isHidden) return null;
-  const name = nameOf(r.key);
+  const name = nameInKey(r.key);
   const close = (): void => closeRollout(r);
   return (
     <section className={stuck ? 'rollout stuck' : 'rollout'} aria-label={t('name', { name })}>

@@ -14,7 +14,7 @@ import { useApplication } from '../applicationStore.ts';
 import { useLoad } from '../load/loadStore.ts';
 import { ViewCaption } from '../ViewCaption.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
-import { idOf, isStuck, leadingRollout, showRollouts, useRollouts } from './rolloutStore.ts';
+import { rolloutId, isStuck, leadingRollout, showRollouts, useRollouts } from './rolloutStore.ts';
 
 /** A rollout stays after its end until both times have passed: the cluster's in µs, the real in ms. */
 const STAYS_US = 30e6;
@@ -85,7 +85,7 @@ class Following {
     const fresh = answer.map((r) =>
       withEarlier(
         r,
-        known.find((k) => idOf(k) === idOf(r)),
+        known.find((k) => rolloutId(k) === rolloutId(r)),
       ),
     );
     const compacted = known.filter((k) => k.endedAt > 0 && !fresh.some((r) => r.key === k.key));
@@ -102,15 +102,15 @@ class Following {
   /** What had ended before the view was opened gets no real time. */
   #stays(r: Rollout, isFirst: boolean): boolean {
     if (r.endedAt === 0) return true;
-    const seenAt = this.#endedAt.get(idOf(r)) ?? (isFirst ? -Infinity : pageClock.now());
-    this.#endedAt.set(idOf(r), seenAt);
+    const seenAt = this.#endedAt.get(rolloutId(r)) ?? (isFirst ? -Infinity : pageClock.now());
+    this.#endedAt.set(rolloutId(r), seenAt);
     return readTime().now - r.endedAt < STAYS_US || pageClock.now() - seenAt < STAYS_MS;
   }
 
   #say(r: Rollout | undefined): void {
     if (!r) return this.#caption.release();
-    if (r.endedAt === 0 && this.#lit !== idOf(r)) lightLines(r);
-    this.#lit = idOf(r);
+    if (r.endedAt === 0 && this.#lit !== rolloutId(r)) lightLines(r);
+    this.#lit = rolloutId(r);
     const beat = rolloutBeat(r, r.endedAt === 0 && isStuck(useProblems.getState(), r.key));
     const [text, at] = [JSON.stringify(beat), pageClock.now()];
     const { now, running } = readTime();

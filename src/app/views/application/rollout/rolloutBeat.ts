@@ -1,6 +1,6 @@
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
-import { nameOf } from '../diagram/layout/keys.ts';
+import { nameInKey } from '../diagram/layout/keys.ts';
 
 /** The time to read a caption, ms. */
 const READ_MS = 3000;
@@ -24,7 +24,7 @@ function sentenceOf({ columns, strategy, unavailable, wanted, paused, endedAt }:
 /** Returns the caption for a rollout's newest column. */
 export function rolloutBeat(r: Rollout, isStuck: boolean): Beat {
   const { change, old, updated } = r.columns.at(-1)!;
-  const workload = nameOf(r.key);
+  const workload = nameInKey(r.key);
   const pod = change?.pod ?? '';
   const params = {
     workload,

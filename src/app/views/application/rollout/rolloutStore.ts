@@ -14,13 +14,13 @@ interface RolloutState {
 export const useRollouts = create<RolloutState>(() => ({ all: [], closed: [] }));
 
 /** Returns an id that differs from those of the workload's earlier rollouts. */
-export function idOf({ key, to, revision }: Rollout): string {
+export function rolloutId({ key, to, revision }: Rollout): string {
   return `${key} ${revision || to}`;
 }
 
 /** Returns the rollout for the panel and the caption: the newest, and one that lasts before others. */
 export function leadingRollout({ all, closed }: RolloutState): Rollout | undefined {
-  const open = all.filter((r) => !closed.includes(idOf(r)));
+  const open = all.filter((r) => !closed.includes(rolloutId(r)));
   return open.findLast((r) => r.endedAt === 0) ?? open.at(-1);
 }
 
@@ -43,5 +43,5 @@ export function showRollouts(all: readonly Rollout[]): void {
 
 /** Closes the panel of a rollout for good. */
 export function closeRollout(rollout: Rollout): void {
-  useRollouts.setState((s) => ({ closed: [...s.closed, idOf(rollout)] }));
+  useRollouts.setState((s) => ({ closed: [...s.closed, rolloutId(rollout)] }));
 }

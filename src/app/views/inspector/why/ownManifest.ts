@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { kindOfObject } from '../../../../engine/api/kinds.ts';
-import { pathOf } from '../../../../engine/api/pathOf.ts';
+import { apiPath } from '../../../../engine/api/apiPath.ts';
 import { editableText } from '../../../../kubectl/resources/editableText.ts';
 import { session } from '../../../base/session/session.ts';
 
@@ -14,7 +14,7 @@ async function makerOf(pod: KubeObject): Promise<KubeObject> {
     if (!kind || kind.kind === 'CronJob') return found;
     const { code, body } = await session.call({
       method: 'GET',
-      path: pathOf(kind, namespace, owner.name),
+      path: apiPath(kind, namespace, owner.name),
       run: true,
     });
     if (code !== 200) return found;

@@ -5,7 +5,7 @@ import { useSize } from '../../../base/kit/useSize.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { linkOpened } from '../../../base/link/linkStore.ts';
-import { useLessonOpen, useTrafficHidden } from '../../../base/stores/lessonStore.ts';
+import { useLessonLook, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
@@ -107,5 +107,6 @@ function PathOrRace({ only }: Props) {
 
 /** The view Traffic: a request's path through kube-proxy's rules, or the race of the modes. */
 export function TrafficView(props: Props) {
-  return useTrafficHidden() ? <HiddenNote about="panel" /> : <PathOrRace {...props} />;
+  const isHidden = useLessonLook((look) => look.hidesTraffic);
+  return isHidden ? <HiddenNote about="panel" /> : <PathOrRace {...props} />;
 }

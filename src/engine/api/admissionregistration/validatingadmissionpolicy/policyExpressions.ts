@@ -1,8 +1,8 @@
 import type { CelType } from '../../apiextensions/cel/CelType.ts';
 import {
   DYN,
-  listOf,
-  mapOf,
+  listType,
+  mapType,
   objectType,
   readType,
   STRING,
@@ -23,11 +23,11 @@ function object(name: string, fields: string, more: Readonly<Record<string, CelT
   return objectType(`kubernetes.${name}`, new Map([...own, ...Object.entries(more)]));
 }
 
-const TEXTS = mapOf(STRING, STRING);
+const TEXTS = mapType(STRING, STRING);
 const KIND = object('GroupVersionKind', 'group string, version string, kind string');
 const RESOURCE = object('GroupVersionResource', 'group string, version string, resource string');
 const USER = object('UserInfo', 'username string, uid string, groups list(string)', {
-  extra: mapOf(STRING, listOf(STRING)),
+  extra: mapType(STRING, listType(STRING)),
 });
 
 /** Models: apiserver pkg/admission/plugin/cel BuildRequestType */
@@ -50,7 +50,7 @@ const NAMESPACE = object('Namespace', 'spec dyn', {
     { labels: TEXTS, annotations: TEXTS },
   ),
   spec: object('NamespaceSpec', 'finalizers list(string)'),
-  status: object('NamespaceStatus', 'phase string', { conditions: listOf(CONDITION) }),
+  status: object('NamespaceStatus', 'phase string', { conditions: listType(CONDITION) }),
 });
 
 const BASE: readonly (readonly [string, CelType])[] = [

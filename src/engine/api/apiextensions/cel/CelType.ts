@@ -31,11 +31,11 @@ const NAMED = new Map(
   [DYN, BOOL, INT, UINT, DOUBLE, STRING, BYTES, NULL, TIMESTAMP, DURATION].map((t) => [t.name, t]),
 );
 
-export function listOf(element: CelType): CelType {
+export function listType(element: CelType): CelType {
   return simple('list', [element]);
 }
 
-export function mapOf(key: CelType, value: CelType): CelType {
+export function mapType(key: CelType, value: CelType): CelType {
   return simple('map', [key, value]);
 }
 

@@ -129,7 +129,7 @@ export function numberOf(v: CelValue): bigint | number | undefined {
 }
 
 /** Returns a value's map key; equal whole numbers of all types share one key. */
-export function keyOf(v: CelValue): CelKey | undefined {
+export function celMapKey(v: CelValue): CelKey | undefined {
   if (typeof v === 'string' || typeof v === 'boolean' || typeof v === 'bigint') return v;
   if (v instanceof CelUint) return v.value;
   return typeof v === 'number' && Number.isInteger(v) ? BigInt(v) : undefined;

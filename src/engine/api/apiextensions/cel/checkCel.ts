@@ -5,8 +5,8 @@ import {
   DYN,
   ERROR,
   INT,
-  listOf,
-  mapOf,
+  listType,
+  mapType,
   optionalOf,
   param,
   readType,
@@ -107,7 +107,7 @@ class Checker {
       case 'call':
         return this.#call(e);
       case 'list':
-        return listOf(this.#joined(e.items, (i) => i.value));
+        return listType(this.#joined(e.items, (i) => i.value));
       case 'map':
         if (e.message === undefined) return this.#map(e.entries);
         for (const { value } of e.entries) this.check(value);
@@ -167,7 +167,7 @@ class Checker {
 
   #map(entries: readonly Entry[]): CelType {
     const key = this.#joined(entries, (x) => x.key);
-    return mapOf(
+    return mapType(
       key,
       this.#joined(entries, (x) => x.value),
     );

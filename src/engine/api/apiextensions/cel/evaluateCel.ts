@@ -1,6 +1,6 @@
 import { CelError } from './CelError.ts';
 import type { CelKey, CelMap, CelValue } from './CelValue.ts';
-import { CelOptional, fits, keyOf, numberOf, runtimeName, typeNameOf } from './CelValue.ts';
+import { CelOptional, fits, celMapKey, numberOf, runtimeName, typeNameOf } from './CelValue.ts';
 import type { Call, Cel, Fold, Item } from './celTree.ts';
 import { TYPE_VALUES } from './functions/conversions.ts';
 import { FUNCTIONS } from './functions/functions.ts';
@@ -119,7 +119,7 @@ class Evaluation {
       if (key instanceof CelError) return key;
       const v = this.run(x.value, scope);
       if (v instanceof CelError) return v;
-      const name = keyOf(key);
+      const name = celMapKey(key);
       if (name === undefined) return new CelError('unsupported key type');
       if (!x.optional) out.set(name, v);
       else if (!(v instanceof CelOptional)) return noOverload();
@@ -175,11 +175,11 @@ class Evaluation {
     if (of instanceof CelOptional)
       return of.value === undefined ? of : this.#optional(of.value, key);
     if (of instanceof Map) {
-      const name = keyOf(key);
+      const name = celMapKey(key);
       const v = name === undefined ? undefined : (of as CelMap).get(name);
       return v ?? (v === null ? null : noKey(name ?? (key as number)));
     }
-    if (!Array.isArray(of)) return noKey(keyOf(key) ?? (key as number));
+    if (!Array.isArray(of)) return noKey(celMapKey(key) ?? (key as number));
     const n = numberOf(key);
     if (n === undefined) {
       return new CelError(`unsupported index type '${typeof key}' in list`);
@@ -219,7 +219,8 @@ class Evaluation {
     }
     if (name !== 'cel.@mapInsert') return undefined;
     const map = to as Map<CelKey, CelValue>;
-    const added = rest.length === 2 ? [[keyOf(rest[0]!), rest[1]!] as const] : (rest[0] as CelMap);
+    const added =
+      rest.length === 2 ? [[celMapKey(rest[0]!), rest[1]!] as const] : (rest[0] as CelMap);
     for (const [k, v] of added) {
       if (k === undefined) return new CelError('unsupported key type');
       if (map.has(k)) return new CelError(`insert failed: key ${String(k)} already exists`);

@@ -8,8 +8,8 @@ import {
   DURATION,
   DYN,
   INT,
-  listOf,
-  mapOf,
+  listType,
+  mapType,
   objectType,
   optionalOf,
   STRING,
@@ -55,7 +55,7 @@ function objectOf(s: SchemaProps, path: string): CelType | undefined {
   const other = otherSchema(s);
   if (other) {
     const value = typeOfSchema(other, `${path}.@elem`);
-    return value && mapOf(STRING, value);
+    return value && mapType(STRING, value);
   }
   const fields = new Map<string, CelType>();
   for (const [k, p] of Object.entries(s.properties ?? {})) {
@@ -76,7 +76,7 @@ function typeOfSchema(given: SchemaProps, path: string): CelType | undefined {
   switch (s.type) {
     case 'array': {
       const item = s.items && typeOfSchema(s.items, `${path}.@idx`);
-      return item && listOf(item);
+      return item && listType(item);
     }
     case 'object':
       return objectOf(s, path);

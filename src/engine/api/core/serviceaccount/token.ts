@@ -69,7 +69,7 @@ export function installKeys(sim: Simulation, keys: ClusterKeys): void {
 }
 
 /** Returns the keys of a cluster, or placeholders. */
-export function keysOf(sim: Simulation): ClusterKeys {
+export function clusterKeys(sim: Simulation): ClusterKeys {
   return installed.get(sim) ?? KEYLESS;
 }
 

@@ -2,7 +2,7 @@ import type { DnsQuestion } from '../../dns/Dns.ts';
 import { datagramMax, messageSize } from '../../dns/messageSize.ts';
 import { answerIn, tcpQuery } from '../../dns/overTcp.ts';
 import type { ResolverConfig } from '../../dns/ResolverConfig.ts';
-import { attemptOf, lookupEnd, namesOf } from '../dnsQuestions.ts';
+import { attemptOf, lookupEnd, queriedNames } from '../dnsQuestions.ts';
 import type { Looked } from '../lookupOutput.ts';
 import type { LookupRequest } from '../NetRequest.ts';
 import type { Asked, Unanswered } from '../NetTask.ts';
@@ -38,7 +38,7 @@ function* askOverTcp(
 }
 
 function* searchOverTcp(r: LookupRequest, asker: Asker): Exchange<Looked> {
-  const names = namesOf(r, asker.resolver);
+  const names = queriedNames(r, asker.resolver);
   const asked: Asked[] = [];
   const unanswered: Unanswered[] = [];
   let server = '';

@@ -3,7 +3,7 @@ import { apiVersionOf } from '../../../api/Kind.ts';
 import { matchKind } from '../../../api/kindNames.ts';
 import { KINDS } from '../../../api/kinds.ts';
 import type { KubeObject } from '../../../api/meta/ObjectMeta.ts';
-import { pathOf } from '../../../api/pathOf.ts';
+import { apiPath } from '../../../api/apiPath.ts';
 import { NotModelled } from '../../../shell/ToolError.ts';
 import type { InClusterCall } from './InClusterCall.ts';
 import { Failure } from './InClusterCall.ts';
@@ -39,12 +39,12 @@ export function pathsOf(
     encodeURIComponent(o.value(name) ?? ''),
   );
   if (names.length === 0)
-    return [`${pathOf(kind, namespace)}?labelSelector=${labels}&fieldSelector=${fields}`];
+    return [`${apiPath(kind, namespace)}?labelSelector=${labels}&fieldSelector=${fields}`];
   if (labels || fields)
     throw new Failure('error: name cannot be provided when a selector is specified');
   if (kind.namespaced && namespace === '')
     throw new Failure('error: a resource cannot be retrieved by name across all namespaces');
-  return names.map((name) => pathOf(kind, namespace, name));
+  return names.map((name) => apiPath(kind, namespace, name));
 }
 
 /** Reads the objects of a target, without their managed fields. */
@@ -76,6 +76,6 @@ export function changedObjects(call: InClusterCall, target: Target) {
   return all.map(({ name = '', namespace = '' }) => ({
     name,
     namespace,
-    path: pathOf(kind, namespace, name),
+    path: apiPath(kind, namespace, name),
   }));
 }

@@ -7,7 +7,7 @@ import { forOperands, printLines } from '../input.ts';
 import type { Options } from '../options.ts';
 import { parseOptions } from '../options.ts';
 import { alignRows, humanSize, parseSize } from '../units.ts';
-import { diskUsage, sizeOf, walk } from './walk.ts';
+import { diskUsage, nodeBytes, walk } from './walk.ts';
 
 /** The size of a mount that has none of its own. */
 const DISK_BYTES = 100 * 1024 * 1024 * 1024;
@@ -27,7 +27,7 @@ const du: Tool = (c) => {
     "cannot access '%'",
     (root) => {
       for (const { path, node, depth } of walk(c, root, { entriesFirst: true })) {
-        const bytes = (o.has('b') ? sizeOf(node) : diskUsage(node)) + (sums[depth + 1] ?? 0);
+        const bytes = (o.has('b') ? nodeBytes(node) : diskUsage(node)) + (sums[depth + 1] ?? 0);
         [sums[depth], sums[depth + 1]] = [(sums[depth] ?? 0) + bytes, 0];
         const isShown = depth === 0 || o.has('a') || node.kind === 'directory';
         if (isShown && depth <= maxDepth) c.out(`${amount(c, o, bytes)}\t${path}\n`);
@@ -89,7 +89,7 @@ const resize: Tool = (c) => {
   const size = parseSize(o.value('size') ?? '');
   return forOperands(c, o.operands, "cannot open '%'", (path) => {
     const old = c.files.find(path);
-    if (old && !shrinks && sizeOf(old) >= size) return;
+    if (old && !shrinks && nodeBytes(old) >= size) return;
     const text = sliceBytes(old?.text ?? '', 0, size);
     c.files.write(path, text, size - byteLength(text));
   });

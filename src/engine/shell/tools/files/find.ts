@@ -12,7 +12,7 @@ import { changedMode } from './modes.ts';
 import type { FindCommand, FindExpression } from './parseFind.ts';
 import { parseFind } from './parseFind.ts';
 import type { Entry } from './walk.ts';
-import { sizeOf, walk } from './walk.ts';
+import { nodeBytes, walk } from './walk.ts';
 
 interface Search {
   readonly entries: readonly Entry[];
@@ -47,10 +47,10 @@ function passes(
   if (name === '-user') return [String(node.uid), nameOrId(c, 'passwd', node.uid)].includes(arg);
   if (name === '-executable') return c.files.allows(node, ACCESS.execute);
   if (name === '-empty')
-    return (node.kind === 'directory' ? c.files.list(path).length : sizeOf(node)) === 0;
+    return (node.kind === 'directory' ? c.files.list(path).length : nodeBytes(node)) === 0;
   if (name === '-size') {
     const unit = arg.endsWith('c') ? 1 : /\d$/.test(arg) ? 512 : parseSize(`1${arg.at(-1)}`);
-    return compares(arg, Math.ceil(sizeOf(node) / unit));
+    return compares(arg, Math.ceil(nodeBytes(node) / unit));
   }
   if (name !== '-perm') return name !== '-false';
   const bits = changedMode({ ...node, mode: 0 }, arg.replace(/^[-/]/, ''));
@@ -63,7 +63,7 @@ function formatted(format: string, { path, node }: Entry): string {
     p: path,
     f: baseName(path),
     h: dirName(path),
-    s: sizeOf(node),
+    s: nodeBytes(node),
     m: node.mode.toString(8),
   };
   return expandEscapes(format).replace(/%(.)/g, (all, key: keyof typeof fields) => {

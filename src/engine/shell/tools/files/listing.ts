@@ -9,7 +9,7 @@ import type { Options } from '../options.ts';
 import { parseOptions } from '../options.ts';
 import { alignRows, humanSize } from '../units.ts';
 import { modeText } from './modes.ts';
-import { diskUsage, sizeOf } from './walk.ts';
+import { diskUsage, nodeBytes } from './walk.ts';
 
 const TERMINAL_WIDTH = 80;
 
@@ -45,7 +45,7 @@ function longRow(c: ToolContext, o: Options, item: Listed): readonly string[] {
     String(linkCount(c, item.path, node)).padStart(links),
     (o.has('n') ? String(node.uid) : nameOrId(c, 'passwd', node.uid)).padEnd(names),
     (o.has('n') ? String(node.gid) : nameOrId(c, 'group', node.gid)).padEnd(names),
-    (o.has('h') ? humanSize(sizeOf(node), c.busybox) : String(sizeOf(node))).padStart(bytes),
+    (o.has('h') ? humanSize(nodeBytes(node), c.busybox) : String(nodeBytes(node))).padStart(bytes),
     formatTime('%b %e %R', node.modifiedAt),
     label(o, item),
   ];
@@ -62,7 +62,7 @@ function inColumns(labels: readonly string[]): readonly string[] {
 
 function sorted(o: Options, items: readonly Listed[]): readonly Listed[] {
   const key = ({ node }: Listed): number =>
-    o.has('t') ? node.modifiedAt : o.has('S') ? sizeOf(node) : 0;
+    o.has('t') ? node.modifiedAt : o.has('S') ? nodeBytes(node) : 0;
   const all = items.toSorted(
     (a, b) => key(b) - key(a) || Number(a.name > b.name) - Number(a.name < b.name),
   );
@@ -137,11 +137,11 @@ export const stat: Tool = (c) => {
   const o = parseOptions(c.args, 'c|format= L|dereference');
   return forOperands(c, o.operands, "cannot stat '%'", (path) => {
     const node = c.files.stat(path, o.has('L'));
-    const file = `regular ${sizeOf(node) === 0 ? 'empty ' : ''}file`;
+    const file = `regular ${nodeBytes(node) === 0 ? 'empty ' : ''}file`;
     const fields: Readonly<Record<string, string | number>> = {
       n: path,
       N: node.kind === 'link' ? `'${path}' -> '${node.text}'` : path,
-      s: sizeOf(node),
+      s: nodeBytes(node),
       b: diskUsage(node) / 512,
       F: { file, directory: 'directory', link: 'symbolic link' }[node.kind],
       a: node.mode.toString(8),

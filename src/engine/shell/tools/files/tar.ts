@@ -11,7 +11,7 @@ import { fromGzip, isGzip, toGzip } from './gzip.ts';
 import { modeText } from './modes.ts';
 import type { Member } from './tarFormat.ts';
 import { readArchive, writeArchive } from './tarFormat.ts';
-import { sizeOf, walk } from './walk.ts';
+import { nodeBytes, walk } from './walk.ts';
 
 const OPTIONS = `c|create x|extract t|list f|file= C|directory= z|gzip v|verbose m|touch p h|dereference
   O|to-stdout o|no-same-owner no-same-permissions strip-components= exclude=`;
@@ -76,7 +76,7 @@ function unpack(c: ToolContext, o: Options, base: string): boolean {
     .filter((m) => o.operands.length === 0 || o.operands.some((name) => isWithin(m.path, name)))
     .filter((m) => !isExcluded(o, m.path));
   for (const { path, node } of o.has('t') || o.has('v') ? wanted : []) {
-    const size = String(node.kind === 'file' ? sizeOf(node) : 0).padStart(9);
+    const size = String(node.kind === 'file' ? nodeBytes(node) : 0).padStart(9);
     const facts = `${modeText(node)} ${node.uid}/${node.gid} ${size} ${formatTime('%F %R', node.modifiedAt)} `;
     c.out(`${o.has('t') && o.has('v') ? facts : ''}${path}\n`);
   }

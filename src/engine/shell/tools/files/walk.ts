@@ -43,11 +43,11 @@ export function walk(c: ToolContext, root: string, options: WalkOptions = {}): r
 }
 
 /** Returns the size of a node in bytes. */
-export function sizeOf(node: FileNode): number {
+export function nodeBytes(node: FileNode): number {
   return node.kind === 'directory' ? 4096 : byteLength(node.text) + (node.zeros ?? 0);
 }
 
 /** Returns the bytes of the disk blocks that a node takes. */
 export function diskUsage(node: FileNode): number {
-  return node.kind === 'link' ? 0 : Math.ceil(sizeOf(node) / 4096) * 4096;
+  return node.kind === 'link' ? 0 : Math.ceil(nodeBytes(node) / 4096) * 4096;
 }

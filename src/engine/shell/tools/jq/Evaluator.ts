@@ -3,7 +3,7 @@ import { NotModelled } from '../../ToolError.ts';
 import type { Definition, Filter, Pattern } from './Filter.ts';
 import { FilterParser } from './FilterParser.ts';
 import type { SimpleFunction } from './functions.ts';
-import { FUNCTIONS, number, objectOf, path } from './functions.ts';
+import { FUNCTIONS, number, objectFromPairs, path } from './functions.ts';
 import { NESTING_MAX } from './JsonReader.ts';
 import { OPERATORS } from './operators.ts';
 import { PRELUDE } from './prelude.ts';
@@ -327,7 +327,7 @@ export class Evaluator {
   *#apply(name: string, input: Item, args: Value[]): Items {
     const host = this.#host;
     const [arg = null] = args;
-    if (name.startsWith('_object/')) yield this.#made(objectOf(args));
+    if (name.startsWith('_object/')) yield this.#made(objectFromPairs(args));
     else if (name === 'getpath/1') yield path(arg).reduce((of: Item, key) => child(of, key), input);
     else if (name === 'delpaths/1')
       yield this.#delete(

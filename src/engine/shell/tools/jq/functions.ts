@@ -44,7 +44,7 @@ export function path(v: Value): readonly Value[] {
 }
 
 /** Returns the object of alternating keys and values. */
-export function objectOf(parts: readonly Value[]): Value {
+export function objectFromPairs(parts: readonly Value[]): Value {
   const object = new Map<string, Value>();
   for (let i = 0; i < parts.length; i += 2) {
     const key = parts[i]!;

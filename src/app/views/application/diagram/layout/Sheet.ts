@@ -9,6 +9,12 @@ import type { Text, Tone } from './text.ts';
 
 /** The y of a frame's upper edge. Its name lies across it. */
 export const FRAME_TOP = 16;
+/** The room between a frame's left edge and what is drawn in it. */
+export const FRAME_PADDING = 18;
+/** The distance between two wires in a gap between rows. */
+export const LANE = 6;
+/** The height of a small card or a stand-in whose text fits. Wires meet it at half of this. */
+export const SMALL_H = 50;
 
 /** A tether that is still to be routed. */
 export interface Tether {
@@ -100,6 +106,11 @@ export class Sheet {
     return this.setting.findings.filter((f) => f.at === key);
   }
 
+  /** Returns the one of two sizes that this sheet uses. */
+  sized({ usual, flat }: { readonly usual: number; readonly flat: number }): number {
+    return this.isFlat ? flat : usual;
+  }
+
   /** Adds a thing. The problems at its key are its description. */
   put(thing: Thing): Box {
     const { language } = this.setting;
@@ -118,8 +129,8 @@ export class Sheet {
 
   /** Adds the lanes of a gap between two rows, and returns the gap's lower edge. */
   gap(y: number, lanes: number): number {
-    for (let i = 0; i < lanes; i++) this.streets.push(y + 6 + 6 * i);
-    return y + 6 + 6 * lanes;
+    for (let i = 0; i < lanes; i++) this.streets.push(y + LANE * (i + 1));
+    return y + LANE * (lanes + 1);
   }
 }
 

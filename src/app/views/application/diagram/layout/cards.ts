@@ -8,6 +8,14 @@ import { span, widthOf, wrap } from './text.ts';
 import { drawPods, pitchOf, type Seat, slotCount, tileOf } from './tiles.ts';
 
 const PADDING = 10;
+/** The room between a card's edge and its tiles. */
+const TILE_INSET = 8;
+/** What the paddings add to the text of a card's head. */
+const AROUND_HEAD = { usual: 19, flat: 15 };
+/** The room between a card's name and its count. */
+const COUNT_GAP = 6;
+/** What a gauge's bar adds to its texts, and the room below it. */
+const GAUGE = { bar: 15, below: 7 };
 
 export interface Card {
   readonly workload: AppWorkload;
@@ -35,12 +43,12 @@ function headOf(sheet: Sheet, w: AppWorkload, width: number) {
   const count = countOf(w, sheet.setting);
   // The room is that of the widest count, so that no line breaks anew when a Pod turns ready.
   const longest = widthOf(span(countOf({ ...w, ready: w.wanted }, sheet.setting), 'strong'));
-  const isShort = count !== '' && widthOf(name) + longest + 6 > width;
-  const fitting = widthOf(name, span(count, 'strong')) + 6 <= width || w.ready <= w.wanted;
+  const isShort = count !== '' && widthOf(name) + longest + COUNT_GAP > width;
+  const fitting = widthOf(name, span(count, 'strong')) + COUNT_GAP <= width || w.ready <= w.wanted;
   const long = fitting ? count : sheet.setting.t('count.bare', { ready: w.ready });
   const aside = wrap([[span(isShort ? `${w.ready}/${w.wanted}` : long, 'strong')]], width);
   const kept = isShort ? widthOf(span(`${w.wanted}/${w.wanted}`, 'strong')) : longest;
-  const title = wrap([[name]], width - kept - 6);
+  const title = wrap([[name]], width - kept - COUNT_GAP);
   const image = w.image.replace(/@.*/, '').replace(/.*\//, '');
   const kind = span(`${w.kind} · `, 'plain');
   const fits = widthOf(kind, span(image, 'code')) <= width + 6;
@@ -70,13 +78,13 @@ function drawGauge(sheet: Sheet, w: AppWorkload, at: Omit<Box, 'h'>, column: num
   if (!w.gauge) return 0;
   const { key, uid, ratio } = w.gauge;
   const texts = gaugeOf(sheet, w.gauge, at.w);
-  const box = { ...at, h: texts.text.h + texts.aside.h + 15 };
+  const box = { ...at, h: texts.text.h + texts.aside.h + GAUGE.bar };
   const tone = toneOf(sheet.setting.findings.filter((f) => f.object === key || f.other === key));
   const look = ratio === undefined ? 'empty' : ratio > 1 ? 'over' : '';
   const fill = Math.min(1, (ratio ?? 0) / 2);
   const place = { box, column, level: 3, within: w.key };
   sheet.put({ id: key, key, uid, shape: 'gauge', tone, look, fill, ...texts, ...place });
-  return box.h + 7;
+  return box.h + GAUGE.below;
 }
 
 /** Draws a card with its Pods. Room is kept for `kept` tiles, or for more while it uses them. */
@@ -86,17 +94,18 @@ export function drawCard(
   { x, y, w: width, column }: Omit<Box, 'h'> & { column: number },
   kept: number,
 ): Card {
-  const pitch = pitchOf(sheet, w, width - 16);
+  const tiles = { x: x + TILE_INSET, w: width - 2 * TILE_INSET };
+  const pitch = pitchOf(sheet, w, tiles.w);
   if (w.kind === 'Pod') {
-    const { seats } = drawPods(sheet, w, { x: x + 8, y, w: width - 16, h: pitch, pitch, column });
-    const box = { x: x + 8, y, w: width - 16, h: pitch - 6 };
+    const { seats } = drawPods(sheet, w, { ...tiles, y, h: pitch, pitch, column });
+    const box = { x: tiles.x, y, w: tiles.w, h: pitch - 6 };
     return { workload: w, box, seats, first: y + 21, end: y + box.h };
   }
   const head = headOf(sheet, w, width - 2 * PADDING);
-  const top = y + head.text.h + (sheet.isFlat ? 15 : 19);
+  const top = y + head.text.h + sheet.sized(AROUND_HEAD);
   const most = TILES_MAX - (w.gauge ? GAUGE_TILES : 0);
   const rows = Math.min(most, Math.max(kept, slotCount(sheet, w)));
-  const room = { x: x + 8, y: top, w: width - 16, h: rows * pitch, pitch, column };
+  const room = { ...tiles, y: top, h: rows * pitch, pitch, column };
   const index = sheet.things.length;
   const { seats, h } = drawPods(sheet, w, room);
   const gauge = drawGauge(sheet, w, { x: x + PADDING, y: top + h, w: width - 2 * PADDING }, column);

@@ -1,8 +1,8 @@
 import type { AppEntrance, AppRoute } from '../../../../../protocol/application.ts';
 import type { Box } from '../../../../base/graph/layout.ts';
 import type { Thing } from './Drawing.ts';
-import { nameOf } from './keys.ts';
-import { type Column, leftPort, type Sheet, toneOf, verticalPort } from './Sheet.ts';
+import { nameInKey } from './keys.ts';
+import { LANE, leftPort, toneOf, type Column, type Sheet, verticalPort } from './Sheet.ts';
 import { spokenEntrance } from './spoken.ts';
 import { type Span, span, widthOf, wrap } from './text.ts';
 
@@ -10,9 +10,26 @@ import { type Span, span, widthOf, wrap } from './text.ts';
 export const BESIDE_TEXT = 94;
 /** The x of a disc's centre in its entrance or pill. */
 export const DISC_X = 26;
+/** The least width of an entrance or a pill that has the room. */
+export const USUAL_W = 204;
+const WIDTH_MAX = 460;
+/** Entrances stand side by side only in columns of this width. */
+const IN_ROW_W = 190;
+const LEAST_H = { usual: 64, flat: 44 };
+/** The paddings above and below the text, together. */
+const AROUND_TEXT = { usual: 12, flat: 9 };
+/** The room that stays free at the right of the frame. */
+const RIGHT_MARGIN = 36;
+/** How far the browser's wire runs straight above an entrance. */
+const STUB_ABOVE = 4;
+/** The note about the controller: its distance from the entrance, and the least width of its text. */
+const NOTE = { gap: 14, least: 136 };
+/** The lanes for wires between two entrances, and below the last. */
+const LANES_BETWEEN = 3;
+const LANES_BELOW = { usual: 2, flat: 1 };
 
 function routeLine({ setting }: Sheet, { path, service, port }: AppRoute): Span[] {
-  const backend = nameOf(service) ? ` → ${nameOf(service)}:${port}` : '';
+  const backend = nameInKey(service) ? ` → ${nameInKey(service)}:${port}` : '';
   // A slash alone would read as the end of the host above it.
   const word = span(path === '/' ? `${setting.t('path')} ` : '', 'dim');
   return [word, span(path || '*', 'id'), span(backend, 'address')];
@@ -25,7 +42,7 @@ function hostLine(sheet: Sheet, { key, tls }: AppEntrance, host: string): Span[]
   const secret = tls?.find((entry) => entry.host === host)?.secret;
   if (secret === undefined) return [name];
   const tone = toneOf(sheet.findingsAt(key).filter((f) => f.other === secret));
-  const source = secret && !reached ? `  Secret ${nameOf(secret)}` : '';
+  const source = secret && !reached ? `  Secret ${nameInKey(secret)}` : '';
   return [span('lock', 'lock'), name, span(source, 'dim', tone)];
 }
 
@@ -76,46 +93,51 @@ function drawEntrance(
   column: Column,
   at: { y: number; w: number },
 ): Box {
-  const [{ x }, { y }] = [column, at];
-  const text = wrap(linesOf(sheet, e, at.w - BESIDE_TEXT), at.w - BESIDE_TEXT);
-  const least = sheet.isFlat ? 44 : 64;
-  const w = Math.max(Math.min(204, at.w), text.w + BESIDE_TEXT);
-  const box = { x, y, w, h: Math.max(least, text.h + (sheet.isFlat ? 9 : 12)) };
+  const { x } = column;
+  const { y } = at;
+  const room = at.w - BESIDE_TEXT;
+  const text = wrap(linesOf(sheet, e, room), room);
+  const least = sheet.sized(LEAST_H);
+  const w = Math.max(Math.min(USUAL_W, at.w), text.w + BESIDE_TEXT);
+  const box = { x, y, w, h: Math.max(least, text.h + sheet.sized(AROUND_TEXT)) };
   sheet.put({ ...entranceThing(sheet, e), box, text, column: column.index, sends: true });
   sheet.blocks.push(box);
   const bottom = y + box.h;
   sheet.ins.set(e.key, leftPort(column, x, y + least / 2));
-  if (sheet.setting.stacked) sheet.tops.set(e.key, verticalPort([x + DISC_X, y], y - 4, []));
-  sheet.outs.set(e.key, verticalPort([x + DISC_X, bottom], bottom + 6, column.before));
+  if (sheet.setting.stacked)
+    sheet.tops.set(e.key, verticalPort([x + DISC_X, y], y - STUB_ABOVE, []));
+  sheet.outs.set(e.key, verticalPort([x + DISC_X, bottom], bottom + LANE, column.before));
   return box;
 }
 
 function drawController(sheet: Sheet, e: AppEntrance, box: Box): void {
   const { t, reached, findings } = sheet.setting;
-  const room = sheet.width - box.x - box.w - 50;
+  const x = box.x + box.w + NOTE.gap;
+  const room = sheet.width - RIGHT_MARGIN - x;
   // Callouts need the room of the note.
-  if (!e.controller || reached || findings.length > 0 || room < 136) return;
+  if (!e.controller || reached || findings.length > 0 || room < NOTE.least) return;
   const note = wrap([[span(t('servedBy', { name: e.controller }), 'dim')]], room);
-  const y = box.y + (Math.min(box.h, 64) - note.h) / 2;
-  sheet.blocks.push(sheet.note(`${e.key}#by`, note, [box.x + box.w + 14, y]));
+  const y = box.y + (Math.min(box.h, LEAST_H.usual) - note.h) / 2;
+  sheet.blocks.push(sheet.note(`${e.key}#by`, note, [x, y]));
 }
 
 /** Draws the entrances from `top`, in a flat frame side by side, and returns their lower edge. */
 export function drawEntrances(sheet: Sheet, columns: readonly Column[], top: number): number {
   const { entrances } = sheet.ns;
-  const fitsRow = entrances.every((_, i) => (columns[i]?.w ?? 0) >= 190);
+  const fitsRow = entrances.every((_, i) => (columns[i]?.w ?? 0) >= IN_ROW_W);
   if (sheet.isFlat && entrances.length > 1 && fitsRow) {
     const boxes = entrances.map((e, i) =>
       drawEntrance(sheet, e, columns[i]!, { y: top, w: columns[i]!.w }),
     );
-    return sheet.gap(top + Math.max(...boxes.map((box) => box.h)), 1);
+    return sheet.gap(top + Math.max(...boxes.map((box) => box.h)), LANES_BELOW.flat);
   }
-  const w = Math.min(sheet.width - columns[0]!.x - 36, 460);
+  const w = Math.min(sheet.width - columns[0]!.x - RIGHT_MARGIN, WIDTH_MAX);
   let y = top;
   for (const e of entrances) {
     const box = drawEntrance(sheet, e, columns[0]!, { y, w });
     drawController(sheet, e, box);
-    y = sheet.gap(y + box.h, e !== entrances.at(-1) ? 3 : sheet.isFlat ? 1 : 2);
+    const isLast = e === entrances.at(-1);
+    y = sheet.gap(y + box.h, isLast ? sheet.sized(LANES_BELOW) : LANES_BETWEEN);
   }
   return y;
 }

@@ -3,10 +3,16 @@ import type { Point } from '../../../../base/graph/route.ts';
 import { gateKey } from '../../Places.ts';
 import type { Card } from './cards.ts';
 import { dropsAll } from './drops.ts';
+import { DISC_X } from './entrances.ts';
 import { partsOf } from './keys.ts';
 import type { Trunk } from './pills.ts';
 import { type Column, type Sheet, toneOf } from './Sheet.ts';
 import { type Span, span, type Text, type Tone, wrap } from './text.ts';
+
+/** The width of a gate that one wire passes. */
+const GATE = 26;
+/** What the paddings add to the height of a label's text, and the room below the label. */
+const PLATE = { padding: 7, gap: 4 };
 
 type Direction = 'ingress' | 'egress';
 
@@ -72,12 +78,15 @@ export function platesOf(sheet: Sheet, w: AppWorkload, width: number): Plate[] {
 
 /** Returns the height that the labels take above their card. */
 export function platesHeight(plates: readonly Plate[]): number {
-  return plates.reduce((sum, plate) => sum + plate.text.h + 11, plates.length > 0 ? 5 : 0);
+  return plates.reduce(
+    (sum, plate) => sum + plate.text.h + PLATE.padding + PLATE.gap,
+    plates.length > 0 ? 5 : 0,
+  );
 }
 
 /** Returns the x of the labels: right of the gate that the trunks pass. */
 export function plateX(column: Column, trunks: readonly Trunk[]): number {
-  return Math.max(column.x + 26, ...trunks.map((trunk) => trunk.x)) + 18;
+  return Math.max(column.x + DISC_X, ...trunks.map((trunk) => trunk.x)) + 18;
 }
 
 function drawGate(
@@ -89,7 +98,7 @@ function drawGate(
   const { isShut, ...posts } = gate;
   sheet.signs.push({ id, shape: 'gate', at, ...posts });
   if (isShut) sheet.signs.push({ id: `${id}#shut`, shape: 'cross', at, tone: gate.tone });
-  sheet.boxes.set(id, { x: at[0] - 13, y: at[1] - 13, w: 26, h: 26 });
+  sheet.boxes.set(id, { x: at[0] - GATE / 2, y: at[1] - GATE / 2, w: GATE, h: GATE });
 }
 
 /** Draws the fence around a card, with its labels from `top` on. */
@@ -103,7 +112,7 @@ export function drawFence(
   const { key } = card.workload;
   const edge = top + 20;
   const x = plateX(column, trunks);
-  const left = Math.min(column.x + 26, ...trunks.map((trunk) => trunk.x)) - 13;
+  const left = Math.min(column.x + DISC_X, ...trunks.map((trunk) => trunk.x)) - GATE / 2;
   const bottom = card.box.y + card.box.h + FENCE_GAP;
   sheet.fences.push({ x: column.x, y: edge, w: column.w, h: bottom - edge });
   let y = top;
@@ -112,7 +121,7 @@ export function drawFence(
     const words = text.lines.map((l) =>
       l.spans.map((s) => (s.style === 'chip' ? '' : s.text)).join(''),
     );
-    const box = { x, y, w: text.w + PADDING, h: text.h + 7 };
+    const box = { x, y, w: text.w + PADDING, h: text.h + PLATE.padding };
     const policy = { key: gate.policies[0]?.key ?? id, uid: gate.policies[0]?.uid };
     const label = words.join(' ');
     sheet.put({
@@ -125,8 +134,8 @@ export function drawFence(
       column: column.index,
       ...policy,
     });
-    y += box.h + 4;
-    const size = direction === 'ingress' ? x - 5 - left : 26;
+    y += box.h + PLATE.gap;
+    const size = direction === 'ingress' ? x - 5 - left : GATE;
     const look = { size, tone, isShut: tone !== undefined || dropsAll(sheet, key, direction) };
     if (direction === 'ingress') drawGate(sheet, id, [left + size / 2, edge], { ...look, turn: 0 });
     else drawGate(sheet, id, [column.x + column.w, card.first], { ...look, turn: 90 });

@@ -3,10 +3,10 @@ import type { Form, GatewayPart, Setting } from './Drawing.ts';
 import { drawFull, type FullPlan, GUTTER } from './fullFrame.ts';
 import { type Cell, fill, inOneColumn, rank, type Ranking } from './grid.ts';
 import { drawName } from './heads.ts';
-import { nameOf, partsOf } from './keys.ts';
+import { nameInKey, partsOf } from './keys.ts';
 import { drawLinks } from './links.ts';
 import { indentOf } from './pills.ts';
-import { type Column, Sheet } from './Sheet.ts';
+import { FRAME_PADDING, Sheet, SMALL_H, type Column } from './Sheet.ts';
 import { TILES_MAX } from './Slots.ts';
 import { BESIDE_NAME, drawSmall } from './smallFrame.ts';
 import { shownCalls } from './spoken.ts';
@@ -15,7 +15,7 @@ import { span, widthOf } from './text.ts';
 import {
   foreignUnits,
   isOpenToOutside,
-  keysOf,
+  unitKeys,
   neighboursOf,
   routedIn,
   standIns,
@@ -35,6 +35,10 @@ const STAND_IN = 136;
 const CLASS_H = 32;
 /** Below this width there is one column. */
 const SINGLE_BELOW = 470;
+/** What a full column needs beside the name of a lone Pod, of a card and of a pill. */
+const BESIDE = { pod: 170, card: 166, pill: 142 };
+/** The width in which a LoadBalancer's type and address share a line. */
+const LOAD_BALANCER_W = 270;
 
 interface Frame {
   readonly ns: AppNamespace;
@@ -59,7 +63,7 @@ function drawn(
   const end = gateways?.draw(sheet) ?? 0;
   // Small cards are as high as rules, so they begin beside the first one.
   const [, rule = 0] = sheet.routed.find((wire) => wire.start)?.start!.stub[0] ?? [];
-  sheet.drop = sheet.indent === 0 ? end : form === 'small' ? rule - 25 : 0;
+  sheet.drop = sheet.indent === 0 ? end : form === 'small' ? rule - SMALL_H / 2 : 0;
   drawRest(sheet);
   sheet.height = Math.max(sheet.height, end);
   return sheet;
@@ -90,11 +94,18 @@ function wantedWidth({ units }: Frame): number {
   const cards = units
     .flatMap((u) => u.workloads)
     .map((w) =>
-      w.kind === 'Pod' ? widthOf(span(w.name, 'id')) + 170 : widthOf(span(w.name, 'title')) + 166,
+      w.kind === 'Pod'
+        ? widthOf(span(w.name, 'id')) + BESIDE.pod
+        : widthOf(span(w.name, 'title')) + BESIDE.card,
     );
   const pills = units
     .flatMap((u) => u.services)
-    .map((s) => Math.max(widthOf(span(s.name, 'name')) + 142, s.type === 'LoadBalancer' ? 270 : 0));
+    .map((s) =>
+      Math.max(
+        widthOf(span(s.name, 'name')) + BESIDE.pill,
+        s.type === 'LoadBalancer' ? LOAD_BALANCER_W : 0,
+      ),
+    );
   return clamp(FULL.usual, Math.max(...cards, ...pills), FULL.most);
 }
 
@@ -213,8 +224,8 @@ function largestGrid(frame: Frame, ranking: Ranking): Grid | undefined {
 
 /** Returns the width of a small card in which no name of these cells breaks inside a word. */
 function longestWord(cells: readonly Cell[]): number {
-  const keys = cells.flatMap(({ unit }) => keysOf(unit));
-  const words = keys.flatMap((key) => nameOf(key).split(/(?<=[-.])/));
+  const keys = cells.flatMap(({ unit }) => unitKeys(unit));
+  const words = keys.flatMap((key) => nameInKey(key).split(/(?<=[-.])/));
   const longest = Math.max(0, ...words.map((word) => widthOf(span(word, 'label'))));
   return Math.min(SMALL.most, longest + BESIDE_NAME + 2);
 }
@@ -259,18 +270,18 @@ function small(frame: Frame): Sheet {
 function opened(frame: Frame): Sheet | undefined {
   const { setting } = frame;
   const unit = frame.units.find(
-    (u) => u.standIns.length === 0 && keysOf(u).includes(setting.opened),
+    (u) => u.standIns.length === 0 && unitKeys(u).includes(setting.opened),
   );
   const entrance = frame.ns.entrances.find((e) => e.key === setting.opened);
   if (!unit && !entrance) return undefined;
-  const keys = unit ? keysOf(unit) : [];
+  const keys = unit ? unitKeys(unit) : [];
   const entrances = frame.ns.entrances.filter(
     (e) => e === entrance || e.routes.some((r) => keys.includes(r.service)),
   );
   const ns = { ...frame.ns, entrances };
   const { callers, called } = neighboursOf(unit ? [unit] : [], shownCalls(setting));
   const parts = unit ? [standIns(callers), unit, standIns(called)] : [standIns([...routedIn(ns)])];
-  const units = parts.filter((part) => keysOf(part).length > 0);
+  const units = parts.filter((part) => unitKeys(part).length > 0);
   const cells = units.map((part, column) => ({ unit: part, column, row: 0 }));
   const ranking = { cells, loose: [], columns: cells.length };
   const near = { ...frame, ns, units };
@@ -308,7 +319,7 @@ export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
       (u) => u.isRouted ?? u.services.some((s) => routed.has(s.key) || isOpenToOutside(s)),
     ),
   );
-  const x = beside || left + 18;
+  const x = beside || left + FRAME_PADDING;
   const { sheet, isOpened } = arrange({
     ns,
     setting,

@@ -4,11 +4,11 @@ import { type Card, drawCard } from './cards.ts';
 import { drawEntrances } from './entrances.ts';
 import { drawFence, FENCE_GAP, platesHeight, platesOf, plateX } from './fences.ts';
 import { type Cell, rowsOf } from './grid.ts';
-import { cardOffset, drawPills, noteOf, type Trunk } from './pills.ts';
+import { CALL_NOTE, cardOffset, drawPills, noteOf, type Trunk } from './pills.ts';
 import { drawStraightShelf } from './straightShelf.ts';
 import { drawElsewhere, drawSockets, drawTrunk } from './plugs.ts';
-import { type Column, rightPort, type Sheet, verticalPort } from './Sheet.ts';
-import { drawOwnShelf, drawShelf, itemsOf, TETHER_X, type User } from './shelf.ts';
+import { LANE, rightPort, type Column, type Sheet, verticalPort } from './Sheet.ts';
+import { drawOwnShelf, drawShelf, shelfItems, TETHER_X, type User } from './shelf.ts';
 import { drawStandIn } from './standIns.ts';
 import type { Unit } from './units.ts';
 
@@ -16,6 +16,18 @@ import type { Unit } from './units.ts';
 const ABOVE_CARD = 40;
 const TOP = 40;
 export const GUTTER = 30;
+/** What a flat frame saves of that room. */
+const FLAT_SAVES = 6;
+/** The room above a Pod that has no card. */
+const ABOVE_POD = 14;
+/** Cards of a row line up if their tops differ by at most this. */
+const LINE_UP_MAX = 110;
+/** The distance between the tethers of a card. */
+const TETHER_PITCH = 12;
+/** The room below a Service without cards: before what it leads to outside, or for its loose end. */
+const BELOW_PILL = { outside: 14, dangling: 32 };
+const STAND_IN_GAP = 12;
+const LANES_BETWEEN_ROWS = 3;
 
 /** How the cells of a frame are drawn at full size. */
 export interface FullPlan {
@@ -47,7 +59,8 @@ function platesIn(sheet: Sheet, { column, trunks }: Started, w: AppWorkload) {
 function headroom(sheet: Sheet, cell: Started, w: AppWorkload): number {
   const plates = platesHeight(platesIn(sheet, cell, w));
   if (plates > 0) return plates + 6;
-  return w.kind === 'Pod' ? 14 : ABOVE_CARD - (sheet.isFlat ? 6 : 0);
+  if (w.kind === 'Pod') return ABOVE_POD;
+  return sheet.isFlat ? ABOVE_CARD - FLAT_SAVES : ABOVE_CARD;
 }
 
 function addCallers(sheet: Sheet, { workload, box, seats, first }: Card, column: Column): void {
@@ -62,17 +75,17 @@ function userOf(card: Card, column: Column, free: number, isLast: boolean): User
   const port = (n: number) => {
     const x = column.x + cardOffset(column) + TETHER_X;
     const start: Point = [
-      Math.max(x, box.x + 16) + ((n * 12) % (box.w - 2 * TETHER_X)),
+      Math.max(x, box.x + 16) + ((n * TETHER_PITCH) % (box.w - 2 * TETHER_X)),
       box.y + box.h,
     ];
-    const down = verticalPort(start, free + 6, column.after);
+    const down = verticalPort(start, free + LANE, column.after);
     if (isLast) return down;
     return {
-      stub: [...down.stub, [column.x + column.w + 2, free + 6] as Point],
+      stub: [...down.stub, [column.x + column.w + 2, free + LANE] as Point],
       lanes: column.after,
     };
   };
-  return { workload, column: column.index, port, box, free: free + 6 };
+  return { workload, column: column.index, port, box, free: free + LANE };
 }
 
 /** Draws the cards of a unit, the first at `top`. Returns their lower edge. */
@@ -102,7 +115,9 @@ function drawCards(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
     drawTrunk(sheet, trunk, cards, cell.end);
     if (cards.length > 0) continue;
     const isOutside = trunk.service.elsewhere.length > 0;
-    end = isOutside ? drawElsewhere(sheet, trunk, { x, y: end + 14, w }) : end + 32;
+    end = isOutside
+      ? drawElsewhere(sheet, trunk, { x, y: end + BELOW_PILL.outside, w })
+      : end + BELOW_PILL.dangling;
   }
   return { end, users };
 }
@@ -130,7 +145,9 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
   const columnOf = (cell: Cell): Column => plan.columns[cell.column]!;
   const notes = row.flatMap((cell) => {
     const [service] = cell.unit.services;
-    return service ? [Math.max(16, noteOf(sheet, service, columnOf(cell).w).h) + 4] : [];
+    return service
+      ? [Math.max(CALL_NOTE.h, noteOf(sheet, service, columnOf(cell).w).h) + CALL_NOTE.gap]
+      : [];
   });
   const y = top + Math.max(0, ...notes);
   const started = row.map((cell): Started => {
@@ -144,11 +161,11 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
   });
   const drawn = started.map((cell, i) => {
     // Cards line up unless that takes much room, as beside a unit with several Services.
-    const level = Math.max(...tops.filter((other) => other - tops[i]! <= 110));
+    const level = Math.max(...tops.filter((other) => other - tops[i]! <= LINE_UP_MAX));
     const draw = cell.unit === plan.pair ? drawPair : drawCards;
     const { end, users } = draw(sheet, cell, level, plan);
     const last = cell.unit.standIns.reduce(
-      (at, key) => drawStandIn(sheet, key, cell.column, at) + 12,
+      (at, key) => drawStandIn(sheet, key, cell.column, at) + STAND_IN_GAP,
       end,
     );
     sheet.blocks.push({ x: cell.column.x, y: top, w: cell.column.w, h: last - top });
@@ -160,11 +177,11 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
 /** Draws a Namespace at full size: entrances, then rows of Services with their cards, then the shelf. */
 export function drawFull(sheet: Sheet, plan: FullPlan): void {
   const { columns, isSingle } = plan;
-  sheet.streets.push(TOP - 6);
+  sheet.streets.push(TOP - LANE);
   let y = drawEntrances(sheet, columns, Math.max(TOP, sheet.drop));
   const users: User[] = [];
   for (const [i, row] of rowsOf(plan.cells).entries()) {
-    const drawn = drawRow(sheet, row, i === 0 ? y : sheet.gap(y + 2, 3), plan);
+    const drawn = drawRow(sheet, row, i === 0 ? y : sheet.gap(y + 2, LANES_BETWEEN_ROWS), plan);
     users.push(...drawn.users);
     y = drawn.end;
   }
@@ -173,7 +190,7 @@ export function drawFull(sheet: Sheet, plan: FullPlan): void {
     sheet.tops.forEach((port, key) => key.startsWith('Service/') && sheet.ins.set(key, port));
   const drawn = new Set(sheet.things.map((thing) => thing.key));
   const workloads = users.map((user) => user.workload);
-  const items = itemsOf(sheet, workloads, plan.isWhole).filter((item) => !drawn.has(item.key));
+  const items = shelfItems(sheet, workloads, plan.isWhole).filter((item) => !drawn.has(item.key));
   const wide = columns.filter((column) => column.w === Math.max(...columns.map((c) => c.w)));
   const placed = users.map((u) => ({ ...u, column: wide.findIndex((c) => c.index === u.column) }));
   const indent = users.length > 0 && !isSingle ? cardOffset(wide[0]!) : 0;

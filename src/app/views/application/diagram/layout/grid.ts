@@ -1,5 +1,5 @@
 import type { AppCall } from '../../../../../protocol/application.ts';
-import { keysOf, type Unit } from './units.ts';
+import { unitKeys, type Unit } from './units.ts';
 
 export interface Cell {
   readonly unit: Unit;
@@ -16,7 +16,7 @@ export interface Ranking {
 
 /** Returns the callers of each unit that has calls. A cycle is cut at its newest call. */
 function callersOf(units: readonly Unit[], calls: readonly AppCall[], entered: Set<Unit>) {
-  const byKey = new Map(units.flatMap((unit) => keysOf(unit).map((key) => [key, unit] as const)));
+  const byKey = new Map(units.flatMap((unit) => unitKeys(unit).map((key) => [key, unit] as const)));
   const callers = new Map<Unit, Unit[]>();
   const leadsTo = (from: Unit, to: Unit, seen = new Set<Unit>()): boolean => {
     if (from === to || seen.has(to)) return from === to;

@@ -4,6 +4,6 @@ export function partsOf(key: string): { kind: string; namespace: string; name: s
   return { kind, namespace, name };
 }
 
-export const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
+export const nameInKey = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 
 export const namespaceKey = (name: string): string => `Namespace/${name}`;

@@ -1,25 +1,29 @@
 import type { AppCall } from '../../../../../protocol/application.ts';
-import { objectOf } from '../../../../../protocol/gateways.ts';
+import { objectOfRow } from '../../../../../protocol/gateways.ts';
 import type { Point } from '../../../../base/graph/route.ts';
 import { BROWSER } from '../../Places.ts';
 import type { Wire } from './Drawing.ts';
 import { needsCross } from './drops.ts';
 import { DISC_X } from './entrances.ts';
 import { between, findWires, joined, type Port, straighten } from './router.ts';
-import { type Routed, type Sheet, type Tether, toneOf } from './Sheet.ts';
+import { FRAME_PADDING, toneOf, type Routed, type Sheet, type Tether } from './Sheet.ts';
 import { shownCalls } from './spoken.ts';
 import { isOpenToOutside } from './units.ts';
 
 /** The y at which the browser's wire leaves it, unless it can run straight. */
 const DOOR_Y = 72;
 const DOOR_MAX = 130;
+/** A wire arrives from above if its end is less than this below its start. */
+const FROM_ABOVE_MAX = 40;
+/** How far before a wire's end its cross is, on a level wire and on an upright one. */
+const CROSS_BACK = { x: 11, y: 19 };
 
 type Link = Tether & Partial<Pick<Routed, 'width' | 'isCut'>>;
 
 /** Returns the port for a wire from an entrance or the browser: from above in the first row. */
 function arrival(sheet: Sheet, key: string, from: number): Port | undefined {
   const top = sheet.tops.get(key);
-  return top && top.stub[1]![1] - from < 40 ? top : sheet.ins.get(key);
+  return top && top.stub[1]![1] - from < FROM_ABOVE_MAX ? top : sheet.ins.get(key);
 }
 
 function fromBrowser(sheet: Sheet): Link[] {
@@ -37,7 +41,7 @@ function fromBrowser(sheet: Sheet): Link[] {
   });
   if (!ends[0]) return [];
   const y = ends[0].port.stub[0]![1];
-  const x = sheet.left + 18 + DISC_X;
+  const x = sheet.left + FRAME_PADDING + DISC_X;
   const door: Point = stacked ? [x, 4] : [10, y < DOOR_MAX ? y : DOOR_Y];
   const start = { stub: [door], lanes: stacked ? [x, sheet.left + 7] : [10] };
   sheet.door = door;
@@ -108,7 +112,7 @@ function drawEnd(sheet: Sheet, link: Link, points: readonly Point[]): void {
   const refused = sheet.setting.findings.filter(
     (f) => f.at === link.to && f.other === link.from && f.id === 'service-port-missing',
   );
-  const back: Point = turn === 0 ? [at[0] - 11, at[1]] : [at[0], at[1] - 19];
+  const back: Point = turn === 0 ? [at[0] - CROSS_BACK.x, at[1]] : [at[0], at[1] - CROSS_BACK.y];
   if (link.isCut) sheet.signs.push({ id: `${id}#x`, shape: 'cross', at: back, tone: link.tone });
   else if (refused[0] || needsCross(sheet, link.from, link.to))
     sheet.signs.push({ id: `${id}#x`, shape: 'cross', at: back, tone: toneOf(refused) });
@@ -132,7 +136,7 @@ function drawLink(sheet: Sheet, link: Link, points: readonly Point[]): void {
   sheet.ways.set(id, points);
   if (look === 'tether') return;
   sheet.links.push([from, to]);
-  if (objectOf(from) !== from) sheet.links.push([objectOf(from), to]);
+  if (objectOfRow(from) !== from) sheet.links.push([objectOfRow(from), to]);
   drawEnd(sheet, link, points);
   const { pods = [], bus = 0 } = sheet.callers.get(from) ?? {};
   const rows = new Map(pods.map(([, start]) => [start[1], start]));

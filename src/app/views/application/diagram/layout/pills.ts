@@ -2,8 +2,8 @@ import type { AppCall, AppService } from '../../../../../protocol/application.ts
 import type { Box } from '../../../../base/graph/layout.ts';
 import type { Point } from '../../../../base/graph/route.ts';
 import type { Thing } from './Drawing.ts';
-import { BESIDE_TEXT, DISC_X } from './entrances.ts';
-import { nameOf } from './keys.ts';
+import { BESIDE_TEXT, DISC_X, USUAL_W } from './entrances.ts';
+import { nameInKey } from './keys.ts';
 import { type Column, leftPort, type Sheet, toneOf, verticalPort } from './Sheet.ts';
 import { dropNote, shownCalls, spokenService } from './spoken.ts';
 import { rich, type Span, span, type Text, widthOf, wrap } from './text.ts';
@@ -13,6 +13,18 @@ import type { Unit } from './units.ts';
 const INDENT = 24;
 const NOTE_X = 38;
 const NAMES_MAX = 2;
+const RADIUS = { usual: 26, flat: 22 };
+/** The paddings above and below the text, together. */
+const AROUND_TEXT = { usual: 14, flat: 9 };
+/** The room that is kept above a pill for one line of its note, and the gap below that. */
+export const CALL_NOTE = { h: 16, gap: 4 };
+/** The room between a pill and its selector. */
+const ABOVE_SELECTOR = { usual: 5, flat: 2 };
+/** Where the wire of one of several pills begins: from the pill's left edge, and above its lower one. */
+const SHARED_TRUNK = { x: 14, inset: 4 };
+/** How far a card is from the left edge of its column, and in a column below `NARROW_W`. */
+const CARD_X = { usual: 58, narrow: 50 };
+const NARROW_W = 230;
 
 /** The wire that leaves a pill downwards. */
 export interface Trunk {
@@ -32,8 +44,8 @@ export function indentOf(unit: Unit): number {
 
 /** Returns how far a card is from the left edge of its column. */
 export function cardOffset(column: Column, unit?: Unit): number {
-  if (unit && unit.services.length > 1) return 58 + indentOf(unit);
-  return column.w < 230 ? 50 : 58;
+  if (unit && unit.services.length > 1) return CARD_X.usual + indentOf(unit);
+  return column.w < NARROW_W ? CARD_X.narrow : CARD_X.usual;
 }
 
 function callNote(sheet: Sheet, s: AppService, calls: readonly AppCall[], width: number): Span[] {
@@ -45,7 +57,7 @@ function callNote(sheet: Sheet, s: AppService, calls: readonly AppCall[], width:
   const dropped = dropNote(own, sheet.setting);
   if (dropped) return [span(dropped, 'plain')];
   if (seen.length === 0) {
-    const values = { name: nameOf(named.from), where: nameOf(named.namedIn) };
+    const values = { name: nameInKey(named.from), where: nameInKey(named.namedIn) };
     const usual = rich(t('namedIn', values), 'dim');
     const long = [...usual, span(`, ${t('noCall')}`, 'dim')];
     const short = rich(t('namedInShort', values), 'dim');
@@ -54,7 +66,7 @@ function callNote(sheet: Sheet, s: AppService, calls: readonly AppCall[], width:
   const names =
     seen.length > NAMES_MAX
       ? t('workloads', { count: seen.length })
-      : seen.map((c) => nameOf(c.from)).join(', ');
+      : seen.map((c) => nameInKey(c.from)).join(', ');
 
   const age = { ...span(t('ago.minutes', { n: 59 }), 'dim'), ageOf: s.key };
   return [span(`${t('calledBy', { names })}, `, 'dim'), age];
@@ -120,8 +132,6 @@ export function serviceThing(sheet: Sheet, s: AppService): Omit<Thing, 'box' | '
   };
 }
 
-const radiusOf = (sheet: Sheet): number => (sheet.isFlat ? 22 : 26);
-
 function drawPill(
   sheet: Sheet,
   s: AppService,
@@ -131,9 +141,9 @@ function drawPill(
   const room = column.x + column.w - x;
   const head = [span(`${s.name} `, 'name'), span('Service', 'dim')];
   const text = wrap([head, ...portLines(sheet, s), typeLine(sheet, s)], room - BESIDE_TEXT);
-  const w = Math.min(room, Math.max(204, text.w + BESIDE_TEXT));
-  const box = { x, y, w, h: Math.max(2 * radiusOf(sheet), text.h + (sheet.isFlat ? 9 : 14)) };
-  sheet.ins.set(s.key, leftPort(column, x, y + radiusOf(sheet)));
+  const w = Math.min(room, Math.max(USUAL_W, text.w + BESIDE_TEXT));
+  const box = { x, y, w, h: Math.max(2 * sheet.sized(RADIUS), text.h + sheet.sized(AROUND_TEXT)) };
+  sheet.ins.set(s.key, leftPort(column, x, y + sheet.sized(RADIUS)));
   return sheet.put({ ...serviceThing(sheet, s), box, text, column: column.index, sends: !!s.uid });
 }
 
@@ -149,21 +159,21 @@ export function drawPills(
     const x = column.x + i * INDENT;
     const room = column.w - i * INDENT;
     const note = noteOf(sheet, s, room);
-    if (i > 0) end += Math.max(16, note.h) + 8;
+    if (i > 0) end += Math.max(CALL_NOTE.h, note.h) + 2 * CALL_NOTE.gap;
     // A callout needs the room above a Service that has a problem.
     if (sheet.findingsAt(s.key).length === 0 || isCalled(sheet, s))
-      sheet.note(`${s.key}#calls`, note, [x + NOTE_X, end - note.h - 4]);
+      sheet.note(`${s.key}#calls`, note, [x + NOTE_X, end - note.h - CALL_NOTE.gap]);
     const box = drawPill(sheet, s, column, [x, end]);
     if (i === 0) sheet.tops.set(s.key, verticalPort([x + DISC_X, y], top - 2, column.before));
     const selector = wrap([selectorLine(sheet, s)], room - NOTE_X);
-    end += box.h + (sheet.isFlat ? 2 : 5);
+    end += box.h + sheet.sized(ABOVE_SELECTOR);
     end += sheet.note(`${s.key}#selector`, selector, [x + NOTE_X, end]).h;
     const isAlone = services.length === 1;
     const side: Point = [x + box.w, box.y + box.h / 2];
     return {
       service: s,
-      x: x + (isAlone ? DISC_X : 14),
-      y: box.y + box.h - (isAlone ? 0 : 4),
+      x: x + (isAlone ? DISC_X : SHARED_TRUNK.x),
+      y: box.y + box.h - (isAlone ? 0 : SHARED_TRUNK.inset),
       side,
     };
   });

@@ -1,4 +1,4 @@
-import { objectOf } from '../../../../../protocol/gateways.ts';
+import { objectOfRow } from '../../../../../protocol/gateways.ts';
 import type { Box } from '../../../../base/graph/layout.ts';
 import { boxAround, type Point } from '../../../../base/graph/route.ts';
 import { BROWSER, type Places } from '../../Places.ts';
@@ -56,7 +56,7 @@ export function leadOf(frames: readonly Placed[], frame: Placed): Point[] {
 function boxIn({ sheet, top }: Placed, key: string): Box {
   const own = sheet.boxes.get(key) ?? sheet.things.find((thing) => thing.key === key)?.box;
   const workload = GATE.test(key) && sheet.things.find((t) => t.key === key.replace(GATE, ''))?.box;
-  if (!own && objectOf(key) !== key) return boxIn({ sheet, top }, objectOf(key));
+  if (!own && objectOfRow(key) !== key) return boxIn({ sheet, top }, objectOfRow(key));
   const box = own ?? (workload || sheet.things[0]!.box);
   return { ...box, y: box.y + top };
 }
@@ -176,7 +176,7 @@ export function placesOf(frames: readonly Placed[]): Places {
   const frameOf = (key: string) => byName.get(partsOf(key).namespace);
   const origin = originOf(frames);
   const way = (from: string, row: string): readonly Point[] | undefined => {
-    const to = objectOf(row);
+    const to = objectOfRow(row);
     const [a, b] = [frameOf(from), frameOf(to)];
     if (!b || (!a && from !== BROWSER)) return undefined;
     const inside = (!a || a === b) && (wayIn(b.sheet, from, to) ?? wayByService(b.sheet, from, to));

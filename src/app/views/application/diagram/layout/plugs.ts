@@ -5,11 +5,15 @@ import type { Card } from './cards.ts';
 import type { Sign } from './Drawing.ts';
 import type { Trunk } from './pills.ts';
 import { type Sheet, toneOf } from './Sheet.ts';
+import { ITEM } from './shelf.ts';
 import { span, wrap } from './text.ts';
 import type { Seat } from './tiles.ts';
 
 /** How far a socket stands out of its tile. */
 const SOCKET_OUT = 16;
+/** How far below a tile's wire a plug hangs that fits no socket. */
+const MISFIT_DROP = { usual: 17, flat: 13 };
+const ELSEWHERE_MAX = 4;
 
 interface Branch {
   readonly seat: Seat;
@@ -97,7 +101,7 @@ function drawBranch(sheet: Sheet, trunk: Trunk, { seat, endpoint }: Branch, card
   const [port] = endpoint.ports;
   if (isReady && socket && port !== undefined && !endpoint.ports.includes(socket.port)) {
     const tone = toneOf(sheet.findingsAt(service.key));
-    const at: Point = [trunk.x, seat.y + (sheet.isFlat ? 13 : 17)];
+    const at: Point = [trunk.x, seat.y + sheet.sized(MISFIT_DROP)];
     sheet.wires.push({ id, points: down(trunk, at).slice(0, -1), look: 'solid', tone });
     sheet.signs.push({ id: `${id}#misfit`, shape: 'misfit', at, text: String(port), tone });
     return;
@@ -181,13 +185,14 @@ export function drawElsewhere(
   at: { x: number; y: number; w: number },
 ): number {
   const { key, elsewhere } = trunk.service;
-  const names = elsewhere.slice(0, 4).map((name) => [span(name, 'code')]);
-  const more = elsewhere.length > 4 ? [span(`+${elsewhere.length - 4}`, 'dim')] : [];
+  const names = elsewhere.slice(0, ELSEWHERE_MAX).map((name) => [span(name, 'code')]);
+  const more =
+    elsewhere.length > ELSEWHERE_MAX ? [span(`+${elsewhere.length - ELSEWHERE_MAX}`, 'dim')] : [];
   const text = wrap([...names, more, [span(sheet.setting.t('noPod'), 'dim')]], at.w - 52);
-  const box = { ...at, h: Math.max(48, text.h + 14) };
+  const box = { ...at, h: Math.max(ITEM.h, text.h + ITEM.aroundText) };
   const id = `${key}#elsewhere`;
   sheet.put({ id, shape: 'item', look: 'outline', icon: 'outside', box, text, column: -1 });
-  const end: Point = [box.x, box.y + 24];
+  const end: Point = [box.x, box.y + ITEM.h / 2];
   sheet.wires.push({ id, points: down(trunk, end), look: 'solid' });
   sheet.signs.push({ id, shape: 'tip', at: end });
   return box.y + box.h;

@@ -16,6 +16,12 @@ const LABELS_MAX = 3;
 const BESIDE_TEXT = 52;
 /** The x of a tether in a card, and in the item below it. */
 export const TETHER_X = 24;
+/** The width and height of an item whose text fits, and what the paddings add to a longer text. */
+export const ITEM = { w: 182, h: 48, aroundText: 14 };
+/** The room between a tether and its label. */
+export const LABEL_X = 8;
+/** The height of an item right below its card. */
+const OWN_ITEM_H = 44;
 
 /** A card from which tethers may start. `port(n)` is the start of its nth. */
 export interface User {
@@ -34,7 +40,7 @@ function itemOf(sheet: Sheet, key: string): AppShelfItem {
 }
 
 /** Returns the items that `workloads` use, and if `all`, the others too. Tiles show their own claims. */
-export function itemsOf(
+export function shelfItems(
   sheet: Sheet,
   workloads: readonly AppWorkload[],
   all: boolean,
@@ -67,7 +73,7 @@ export function itemThing(
   const about = aboutItem(sheet, item);
   const text = wrap([[span(name, 'label')], about], at.w - BESIDE_TEXT);
   const named = sheet.setting.findings.filter((f) => !uid && f.other === key);
-  const w = Math.min(at.w, Math.max(182, text.w + BESIDE_TEXT));
+  const w = Math.min(at.w, Math.max(ITEM.w, text.w + BESIDE_TEXT));
   return {
     id: key,
     key,
@@ -77,7 +83,7 @@ export function itemThing(
     look: !uid || (kind === CLAIM && phase !== 'Bound') ? 'outline' : '',
     tone: toneOf([...sheet.findingsAt(key), ...named]),
     label: `${name}, ${about.map((s) => s.text).join('')}`,
-    box: { ...at, w, h: Math.max(48, text.h + 14) },
+    box: { ...at, w, h: Math.max(ITEM.h, text.h + ITEM.aroundText) },
     text,
   } satisfies Partial<Thing>;
 }
@@ -148,7 +154,7 @@ export function drawShelf(
     const aside = row.filter((cell) => cell.users.some((user) => user.column !== cell.column));
     const free = sheet.gap(y, Math.min(4, Math.max(1, aside.length))) + 4;
     const labels = row.map((cell) => {
-      const width = columns[cell.column]!.w - indent - TETHER_X - 8;
+      const width = columns[cell.column]!.w - indent - TETHER_X - LABEL_X;
       return wrap(cell.users.length > 0 ? useLines(sheet, cell.item.key, cell.users) : [], width);
     });
     const at = free + Math.max(12, ...labels.map((label) => label.h));
@@ -162,7 +168,7 @@ export function drawShelf(
       });
       const box = sheet.put({ ...thing, column: cell.column });
       const pin: Point = [box.x + TETHER_X, at];
-      sheet.note(`${key}#use`, labels[i]!, [pin[0] + 8, at - labels[i]!.h - 2]);
+      sheet.note(`${key}#use`, labels[i]!, [pin[0] + LABEL_X, at - labels[i]!.h - 2]);
       sheet.blocks.push({ ...box, w: column.w - indent, y: free - 2, h: at - free + box.h + 2 });
       y = Math.max(y, at + box.h);
       if (cell.users.length > 0) sheet.signs.push({ id: `${key}#pin`, shape: 'pin', at: pin });
@@ -185,7 +191,7 @@ export function drawShelf(
 export function drawOwnShelf(sheet: Sheet, card: Card, top: number): number {
   const { workload, box: above } = card;
   let y = top;
-  for (const item of itemsOf(sheet, [workload], false)) {
+  for (const item of shelfItems(sheet, [workload], false)) {
     const isRepeated = sheet.things.some((thing) => thing.key === item.key);
     const id = isRepeated ? `${item.key}#${workload.key}` : item.key;
     const thing = itemThing(sheet, item, {
@@ -196,13 +202,13 @@ export function drawOwnShelf(sheet: Sheet, card: Card, top: number): number {
     const how = rich(howUsed(sheet, usesOf(workload, item.key)), 'dim');
     const about = item.uid && item.kind !== CLAIM ? [] : aboutItem(sheet, item);
     const text = wrap([[span(item.name, 'label')], about, how], above.w - TETHER_X - BESIDE_TEXT);
-    const box = { ...thing.box, w: above.w - TETHER_X, h: Math.max(44, text.h + 10) };
+    const box = { ...thing.box, w: above.w - TETHER_X, h: Math.max(OWN_ITEM_H, text.h + 10) };
     sheet.put({ ...thing, id, box, text, column: 0 });
     const x = above.x + TETHER_X / 2;
     const points: Wire['points'] = [
       [x, above.y + above.h],
-      [x, box.y + 22],
-      [box.x, box.y + 22],
+      [x, box.y + OWN_ITEM_H / 2],
+      [box.x, box.y + OWN_ITEM_H / 2],
     ];
     sheet.wires.push({
       id,

@@ -7,25 +7,42 @@ import { workloadThing } from './cards.ts';
 import { entranceThing } from './entrances.ts';
 import { type Cell, rowsOf } from './grid.ts';
 import { serviceThing } from './pills.ts';
-import { type Column, leftPort, rightPort, type Sheet, toneOf } from './Sheet.ts';
-import { drawShelf, itemsOf, kindName } from './shelf.ts';
+import {
+  FRAME_PADDING,
+  leftPort,
+  rightPort,
+  SMALL_H,
+  toneOf,
+  type Column,
+  type Sheet,
+} from './Sheet.ts';
+import { drawShelf, shelfItems, kindName } from './shelf.ts';
 import { drawStandIn } from './standIns.ts';
 import { type Span, span, widthOf, wrap } from './text.ts';
 import { isTroubled } from './tiles.ts';
 import type { Unit } from './units.ts';
 
 const TOP = 47;
-const HEIGHT = 50;
 const DISC = 22;
 /** The chip and the paddings of a small card. */
 export const BESIDE_NAME = 48;
 const MARKS_MAX = 5;
+/** The room between two rows, and between two cards of a unit. */
+const ROW_GAP = 20;
+const CARD_GAP = 6;
+/** The distance between the discs of a card. */
+const DISC_PITCH = DISC + 2;
+const MARK_W = 15;
+/** The paddings beside a card's marks, together. */
+const BESIDE_MARKS = 22;
+/** The least width of a shelf's item with its gap, and that gap. */
+const ITEM = { pitch: 230, gap: 12 };
 
 /** Returns the marks of a workload's Pods, troubled ones first if not all fit. */
 function podLine(sheet: Sheet, w: AppWorkload, width: number): Span[] {
   const count = span(` × ${w.pods.length}`, 'dim');
   const fit = (beside: Span): number =>
-    Math.min(MARKS_MAX, Math.floor((width - widthOf(beside)) / 15));
+    Math.min(MARKS_MAX, Math.floor((width - widthOf(beside)) / MARK_W));
   const marks = (pods: AppWorkload['pods']): Span[] =>
     pods.map((pod) => span(podMark(pod), 'mark'));
   if (w.pods.length === 0)
@@ -47,8 +64,8 @@ function drawSmallCard(
   const others = at.services.filter((s) => s.name !== w.name);
   const named = others.map((s) => [span('Service ', 'dim'), span(s.name, 'plain')]);
   const text = wrap([[span(w.name, 'label')], ...named], column.w - BESIDE_NAME);
-  const aside = wrap([podLine(sheet, w, column.w - 22)], column.w - 22);
-  const h = Math.max(HEIGHT, text.h + 33, at.services.length * (DISC + 2) + 18);
+  const aside = wrap([podLine(sheet, w, column.w - BESIDE_MARKS)], column.w - BESIDE_MARKS);
+  const h = Math.max(SMALL_H, text.h + 33, at.services.length * DISC_PITCH + 18);
   const box = { x: column.x, y: at.y, w: column.w, h };
   sheet.put({
     ...workloadThing(sheet, w),
@@ -63,8 +80,13 @@ function drawSmallCard(
   });
   const inside = [...w.pods.map((pod) => pod.key), gateKey(w.key, 'egress'), w.gauge?.key ?? ''];
   for (const key of inside) sheet.boxes.set(key, box);
-  sheet.boxes.set(gateKey(w.key, 'ingress'), { x: box.x - 11, y: box.y + 14, w: DISC, h: DISC });
-  sheet.outs.set(w.key, rightPort(column, box.x + box.w, box.y + 25));
+  sheet.boxes.set(gateKey(w.key, 'ingress'), {
+    x: box.x - DISC / 2,
+    y: box.y + (SMALL_H - DISC) / 2,
+    w: DISC,
+    h: DISC,
+  });
+  sheet.outs.set(w.key, rightPort(column, box.x + box.w, box.y + SMALL_H / 2));
   return box;
 }
 
@@ -89,7 +111,7 @@ function drawDisc(
   sheet.ins.set(s.key, leftPort(column, box.x, on.y));
   for (const [w, card] of on.cards) {
     if (!s.workloads.includes(w.key) && !sheet.setting.reached) continue;
-    const [x, y] = [column.x - 7, w === first ? on.y : card.y + 25];
+    const [x, y] = [column.x - 7, w === first ? on.y : card.y + SMALL_H / 2];
     const points: Point[] = [
       [x, on.y],
       [x, y],
@@ -108,11 +130,11 @@ function drawLone(sheet: Sheet, o: AppService | AppEntrance, column: Column, y: 
   const thing = isEntrance ? entranceThing(sheet, o) : serviceThing(sheet, o);
   const kind = isEntrance ? 'Ingress' : o.uid ? 'Service' : sheet.setting.t('missing');
   const text = wrap([[span(o.name, 'label')], [span(kind, 'dim')]], column.w - BESIDE_NAME - 2);
-  const box = { x: column.x, y, w: column.w, h: Math.max(HEIGHT, text.h + 14) };
+  const box = { x: column.x, y, w: column.w, h: Math.max(SMALL_H, text.h + 14) };
   const action = { do: 'open', target: o.key } as const;
   sheet.put({ ...thing, look: `${thing.look} little`, box, text, action, column: column.index });
-  sheet.ins.set(o.key, leftPort(column, box.x, y + 25));
-  sheet.outs.set(o.key, rightPort(column, box.x + box.w, y + 25));
+  sheet.ins.set(o.key, leftPort(column, box.x, y + SMALL_H / 2));
+  sheet.outs.set(o.key, rightPort(column, box.x + box.w, y + SMALL_H / 2));
   return y + box.h;
 }
 
@@ -130,18 +152,18 @@ function drawUnit(sheet: Sheet, unit: Unit, column: Column, top: number): number
       services: cards.size === 0 ? unit.services : [],
     });
     cards.set(w, box);
-    y += box.h + 6;
+    y += box.h + CARD_GAP;
   }
   unit.services.forEach((s, i) =>
-    drawDisc(sheet, s, column, { y: top + 25 + i * (DISC + 2), cards }),
+    drawDisc(sheet, s, column, { y: top + SMALL_H / 2 + i * DISC_PITCH, cards }),
   );
-  return y - 6;
+  return y - CARD_GAP;
 }
 
 /** Draws the count of the shelf's items, and below it the items if they are shown. */
 function drawCount(sheet: Sheet, top: number): number {
   const { t, shelves } = sheet.setting;
-  const items = itemsOf(sheet, sheet.ns.workloads, true);
+  const items = shelfItems(sheet, sheet.ns.workloads, true);
   if (items.length === 0) return top;
   const existing = sheet.ns.shelf.filter(({ key }) => items.some((item) => item.key === key));
   const counts = [...new Set(existing.map((item) => item.kind))].map(
@@ -151,20 +173,20 @@ function drawCount(sheet: Sheet, top: number): number {
   if (missing > 0) counts.push(t('shelf.missing', { n: missing }));
   const isShown = shelves.includes(sheet.ns.name);
   const verb = t(isShown ? 'shelf.hide' : 'shelf.show');
-  const x = sheet.indent || sheet.left + 18;
-  const width = Math.min(sheet.width, sheet.setting.width) - x - 18;
+  const x = sheet.indent || sheet.left + FRAME_PADDING;
+  const width = Math.min(sheet.width, sheet.setting.width) - x - FRAME_PADDING;
   const text = wrap([[span(`${counts.join(' · ')}  `, 'dim'), span(verb, 'link')]], width);
   const box = { x: x + width - text.w, y: top + 18, w: text.w, h: text.h + 8 };
   const action = { do: 'shelf', target: sheet.ns.name } as const;
   const label = `${counts.join(', ')}, ${verb}`;
   sheet.put({ id: `${sheet.ns.name}#shelf`, shape: 'note', box, text, action, label, column: 0 });
   sheet.blocks.push(box);
-  const across = Math.max(1, Math.floor((width + 12) / 230));
-  const pitch = Math.floor((width + 12) / across);
+  const across = Math.max(1, Math.floor((width + ITEM.gap) / ITEM.pitch));
+  const pitch = Math.floor((width + ITEM.gap) / across);
   const columns = Array.from({ length: across }, (_, index) => ({
     index,
     x: x + index * pitch,
-    w: pitch - 12,
+    w: pitch - ITEM.gap,
     before: [],
     after: [],
   }));
@@ -176,9 +198,9 @@ function drawCount(sheet: Sheet, top: number): number {
 /** Draws a Namespace with small cards. An entrance is a unit with its key as the only stand-in. */
 export function drawSmall(sheet: Sheet, cells: readonly Cell[], columns: readonly Column[]): void {
   sheet.streets.push(TOP - 8);
-  let y = Math.max(TOP, sheet.drop) - 20;
+  let y = Math.max(TOP, sheet.drop) - ROW_GAP;
   for (const row of rowsOf(cells)) {
-    const top = y + 20;
+    const top = y + ROW_GAP;
     for (const { unit, column: index } of row) {
       const column = columns[index]!;
       const end = drawUnit(sheet, unit, column, top);
@@ -188,5 +210,5 @@ export function drawSmall(sheet: Sheet, cells: readonly Cell[], columns: readonl
     sheet.streets.push(y + 10, y + 5, y + 15);
   }
   sheet.cardsEnd = y;
-  sheet.height = drawCount(sheet, y) + 20;
+  sheet.height = drawCount(sheet, y) + ROW_GAP;
 }

@@ -6,7 +6,7 @@ import type {
   AppWorkload,
 } from '../../../../../protocol/application.ts';
 import type { Setting } from './Drawing.ts';
-import { nameOf } from './keys.ts';
+import { nameInKey } from './keys.ts';
 import { isOpenToOutside } from './units.ts';
 
 const list = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(', ');
@@ -25,7 +25,7 @@ export function dropNote(calls: readonly AppCall[], { t }: Setting): string {
   if (!first) return '';
   return more[0]
     ? t('dropsMany', { n: more.length + 1 })
-    : t('drops', { name: nameOf(first.from) });
+    : t('drops', { name: nameInKey(first.from) });
 }
 
 /** Returns `2 of 3 ready`, or what takes its place for a kind. */
@@ -36,14 +36,14 @@ export function countOf(w: AppWorkload, { t }: Setting): string {
 }
 
 /** Returns the end of a Pod's name, which differs between the Pods of a workload. */
-export function endOf(pod: AppPod, w: AppWorkload): string {
+export function podNameEnd(pod: AppPod, w: AppWorkload): string {
   if (w.kind === 'Pod' || w.kind === 'StatefulSet') return pod.name;
   const end = pod.name.slice(pod.name.lastIndexOf('-') + 1);
   return end.length > 8 ? end.slice(-5) : end;
 }
 
 /** Returns what is wrong with a Pod or what it is doing; '' for a ready one. */
-export function reasonOf(pod: AppPod, { t }: Setting): string {
+export function podReason(pod: AppPod, { t }: Setting): string {
   if (pod.class === 'good') return '';
   if (pod.status === 'ContainerCreating') return t('pod.starting');
   if (pod.status !== 'Running') return pod.status;
@@ -55,18 +55,18 @@ export function spokenPod(pod: AppPod, setting: Setting): string {
   const ports = pod.sockets.map((s) => (s.loopback ? `127.0.0.1:${s.port}` : s.port)).join(' ');
   return list(
     `Pod ${pod.name}`,
-    reasonOf(pod, setting) || t('pod.ready'),
+    podReason(pod, setting) || t('pod.ready'),
     pod.node && t('say.on', { node: pod.node }),
     pod.version,
     ports && t('say.listens', { ports }),
-    ...pod.claims.map((key) => `PVC ${nameOf(key)}`),
+    ...pod.claims.map((key) => `PVC ${nameInKey(key)}`),
   );
 }
 
 export function spokenWorkload(w: AppWorkload, setting: Setting): string {
   const called = shownCalls(setting).filter((c) => c.from === w.key && c.first > 0);
-  const names = called.map((c) => nameOf(c.service)).join(', ');
-  const uses = [...new Set(w.uses.map((use) => nameOf(use.object)))].join(', ');
+  const names = called.map((c) => nameInKey(c.service)).join(', ');
+  const uses = [...new Set(w.uses.map((use) => nameInKey(use.object)))].join(', ');
   return list(
     `${w.kind} ${w.name}`,
     countOf(w, setting),
@@ -81,7 +81,7 @@ export function spokenService(s: AppService, setting: Setting): string {
   if (!s.uid) return list(`Service ${s.name}`, t('missing'));
   const calls = shownCalls(setting).filter((c) => c.service === s.key);
   const names = (seen: boolean): string =>
-    calls.flatMap((c) => (c.first > 0 === seen ? [nameOf(c.from)] : [])).join(', ');
+    calls.flatMap((c) => (c.first > 0 === seen ? [nameInKey(c.from)] : [])).join(', ');
   const ready = s.endpoints.filter((e) => e.ready).length;
   return list(
     `Service ${s.name}`,
@@ -102,8 +102,10 @@ export function spokenEntrance(e: AppEntrance, { t, reached }: Setting): string 
   if (reached) return list(`Ingress ${e.name}`, ...new Set(e.routes.map((r) => r.host || '*')));
   return list(
     `Ingress ${e.name}`,
-    ...e.routes.map((r) => t('say.route', { from: r.host + r.path || '*', to: nameOf(r.service) })),
-    ...(e.tls ?? []).map(({ host, secret }) => `HTTPS ${host} ${nameOf(secret)}`.trim()),
+    ...e.routes.map((r) =>
+      t('say.route', { from: r.host + r.path || '*', to: nameInKey(r.service) }),
+    ),
+    ...(e.tls ?? []).map(({ host, secret }) => `HTTPS ${host} ${nameInKey(secret)}`.trim()),
     e.controller ? t('servedBy', { name: e.controller }) : t('noController'),
   );
 }

@@ -1,5 +1,5 @@
 import { partsOf } from './keys.ts';
-import { type Column, leftPort, rightPort, type Sheet } from './Sheet.ts';
+import { leftPort, rightPort, SMALL_H, type Column, type Sheet } from './Sheet.ts';
 import { span, wrap } from './text.ts';
 
 const BESIDE_TEXT = 46;
@@ -16,7 +16,7 @@ export function drawStandIn(sheet: Sheet, key: string, column: Column, y: number
   const notes = isMissing ? [where, t('missing')] : [where];
   const lines = [[span(name, 'label')], ...notes.map((note) => [span(note, 'dim')])];
   const text = wrap(lines, w - BESIDE_TEXT);
-  const box = { x: column.x, y, w, h: Math.max(50, text.h + 12) };
+  const box = { x: column.x, y, w, h: Math.max(SMALL_H, text.h + 12) };
   sheet.put({
     id: `${key}#standIn`,
     shape: 'item',
@@ -29,7 +29,7 @@ export function drawStandIn(sheet: Sheet, key: string, column: Column, y: number
     text,
   });
   if (!isForeign) sheet.boxes.set(key, box);
-  if (kind === 'Service') sheet.ins.set(key, leftPort(column, box.x, y + 25));
-  else sheet.outs.set(key, rightPort(column, box.x + w, y + 25));
+  if (kind === 'Service') sheet.ins.set(key, leftPort(column, box.x, y + SMALL_H / 2));
+  else sheet.outs.set(key, rightPort(column, box.x + w, y + SMALL_H / 2));
   return y + box.h;
 }

@@ -1,14 +1,25 @@
 import type { AppShelfItem } from '../../../../../protocol/application.ts';
 import { intersect } from './router.ts';
-import { type Sheet, verticalPort } from './Sheet.ts';
-import { howUsed, itemThing, TETHER_X, tetherTone, type User, usesOf } from './shelf.ts';
+import { FRAME_PADDING, type Sheet, verticalPort } from './Sheet.ts';
+import {
+  howUsed,
+  ITEM,
+  itemThing,
+  LABEL_X,
+  TETHER_X,
+  tetherTone,
+  type User,
+  usesOf,
+} from './shelf.ts';
 import { rich, type Text, wrap } from './text.ts';
 
 const GAP = 14;
 /** The usual and the least width of an item. */
-const WIDTH = { usual: 182, least: 150 };
-/** The room between a tether and its label. */
-const LABEL_X = 8;
+const WIDTH = { usual: ITEM.w, least: 150 };
+/** How far left of its card a narrow item begins. */
+const NARROW_SHIFT = 44;
+/** Tethers are further apart than this. */
+const TETHERS_APART = 40;
 
 interface Drop {
   readonly user: User;
@@ -34,10 +45,10 @@ function stretch(sheet: Sheet, items: readonly AppShelfItem[], all: readonly Use
     .map((item) => ({ item, users: sorted.filter((u) => usesOf(u.workload, item.key)[0]) }))
     .sort((a, b) => middle(a.users) - middle(b.users));
   const row: Stretch[] = [];
-  let next = sheet.indent || sheet.left + 18;
+  let next = sheet.indent || sheet.left + FRAME_PADDING;
   for (const { item, users } of entries) {
     // Narrow items begin further left, which makes room for a second one below a card.
-    const x = Math.max(next, (users[0]?.box.x ?? 0) - (w < WIDTH.usual ? 44 : 0));
+    const x = Math.max(next, (users[0]?.box.x ?? 0) - (w < WIDTH.usual ? NARROW_SHIFT : 0));
     const drops = users.map((user) => ({ user, x: Math.max(x, user.box.x) + TETHER_X }));
     if (drops.some((drop) => drop.x > drop.user.box.x + drop.user.box.w - 10)) return undefined;
     const last = drops.at(-1);
@@ -54,7 +65,7 @@ function isClear(sheet: Sheet, drops: readonly Drop[], top: number): boolean {
   const boxes = [...sheet.blocks, ...sheet.things.map((thing) => thing.box)];
   return drops.every(({ x, user: { free } }, i) => {
     const line = { x, y: free, w: 0, h: Math.max(0, top - free) };
-    return x - (drops[i - 1]?.x ?? 0) > 40 && !boxes.some((box) => intersect(line, box));
+    return x - (drops[i - 1]?.x ?? 0) > TETHERS_APART && !boxes.some((box) => intersect(line, box));
   });
 }
 

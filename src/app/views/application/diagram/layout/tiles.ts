@@ -3,10 +3,10 @@ import type { Box } from '../../../../base/graph/layout.ts';
 import { podMark } from '../../../../base/graph/podMark.ts';
 import { shortName } from '../../../../base/kit/shortName.ts';
 import type { Thing } from './Drawing.ts';
-import { nameOf } from './keys.ts';
+import { nameInKey } from './keys.ts';
 import { type Sheet, toneOf } from './Sheet.ts';
 import { ordinalOf } from './Slots.ts';
-import { endOf, reasonOf, spokenPod } from './spoken.ts';
+import { podNameEnd, podReason, spokenPod } from './spoken.ts';
 import { type Span, span, type Text, type Tone, widthOf, wrap } from './text.ts';
 
 const TILE = { h: 42, gap: 6 };
@@ -53,11 +53,11 @@ export function ownClaims(sheet: Sheet, w: AppWorkload): string[] {
 function claimLine(sheet: Sheet, key: string): Span[] {
   const isBound = sheet.ns.shelf.find((item) => item.key === key)?.phase === 'Bound';
   const tone = toneOf(sheet.findingsAt(key));
-  return [span(isBound ? 'bound' : 'unbound', 'disk', tone), span(nameOf(key), 'code', tone)];
+  return [span(isBound ? 'bound' : 'unbound', 'disk', tone), span(nameInKey(key), 'code', tone)];
 }
 
 function nameLine(pod: AppPod, w: AppWorkload, width: number): Span[] {
-  const name = span(endOf(pod, w), 'id');
+  const name = span(podNameEnd(pod, w), 'id');
   const version = span(shortName(pod.version, 14), pod.updated ? 'updated' : 'version');
   if (pod.version) return [name, span(' ', 'dim'), version];
   const kind = span('Pod ', 'dim');
@@ -86,7 +86,7 @@ function flatText(name: readonly Span[], reason: Span, inner: number) {
 /** Returns a tile's text. A long text takes the place of the chip. */
 function tileText(sheet: Sheet, pod: AppPod, w: AppWorkload, width: number) {
   // The longest status would take two lines.
-  const reason = reasonOf(pod, sheet.setting).replace(/CreateContainer(?=Config)/, '…');
+  const reason = podReason(pod, sheet.setting).replace(/CreateContainer(?=Config)/, '…');
   const state = [span(reason || pod.node, reason ? 'plain' : 'dim', TONES[pod.class])];
   const claims = pod.claims.map((key) => claimLine(sheet, key));
   const inner = width - PADDING - (pod.sockets.length > 0 ? SOCKET_W : 0);

@@ -4,7 +4,7 @@ import type {
   AppService,
   AppWorkload,
 } from '../../../../../protocol/application.ts';
-import { nameOf, partsOf } from './keys.ts';
+import { nameInKey, partsOf } from './keys.ts';
 
 /** What is drawn in one cell: Services with the workloads that they select, or stand-ins. */
 export interface Unit {
@@ -16,7 +16,7 @@ export interface Unit {
   readonly isRouted?: boolean;
 }
 
-export function keysOf(unit: Unit): string[] {
+export function unitKeys(unit: Unit): string[] {
   return [...unit.services, ...unit.workloads].map((o) => o.key).concat(unit.standIns);
 }
 
@@ -29,7 +29,7 @@ export const standIns = (keys: readonly string[]): Unit => ({
 /** A Service without a uid does not exist: an Ingress or a route only names it. */
 function outline(key: string): AppService {
   const lists = { ports: [], selector: [], workloads: [], endpoints: [], elsewhere: [] };
-  return { key, uid: '', name: nameOf(key), type: 'ClusterIP', outside: [], ...lists };
+  return { key, uid: '', name: nameInKey(key), type: 'ClusterIP', outside: [], ...lists };
 }
 
 export const isOpenToOutside = (s: AppService): boolean =>
@@ -37,7 +37,7 @@ export const isOpenToOutside = (s: AppService): boolean =>
 
 /** Returns the keys of the Services that the entrances lead to. */
 export function routedIn(ns: AppNamespace): Set<string> {
-  return new Set(ns.entrances.flatMap((e) => e.routes.map((r) => r.service)).filter(nameOf));
+  return new Set(ns.entrances.flatMap((e) => e.routes.map((r) => r.service)).filter(nameInKey));
 }
 
 /** Groups Services and workloads. A Service that selects nothing joins the workload of its name. Those of `named` that do not exist get an outline. */
@@ -72,7 +72,7 @@ export function withBackends(
   backends: readonly string[],
 ): Unit[] {
   const unitOf = (key: string): Unit[] => {
-    const unit = units.find((u) => keysOf(u).includes(key));
+    const unit = units.find((u) => unitKeys(u).includes(key));
     return unit ? [unit] : partsOf(key).namespace === ns ? [] : [standIns([key])];
   };
   const routed = new Set(backends.flatMap(unitOf));
@@ -82,7 +82,7 @@ export function withBackends(
 
 /** Returns the far ends of the calls that enter and leave some units. */
 export function neighboursOf(units: readonly Unit[], calls: readonly AppCall[]) {
-  const own = new Set(units.flatMap(keysOf));
+  const own = new Set(units.flatMap(unitKeys));
   const entering = calls.filter((c) => own.has(c.service) && !own.has(c.from));
   const leaving = calls.filter((c) => own.has(c.from) && !own.has(c.service));
   return {

@@ -1,6 +1,6 @@
 import { CelError } from '../CelError.ts';
 import type { CelMap, CelValue } from '../CelValue.ts';
-import { CelOptional, compare, equals, keyOf, typeNameOf } from '../CelValue.ts';
+import { CelOptional, compare, equals, celMapKey, typeNameOf } from '../CelValue.ts';
 import { add } from './numbers.ts';
 import { indexOfText, lastIndexOfText } from './strings.ts';
 
@@ -14,7 +14,7 @@ function size(v: CelValue): bigint {
 
 function isIn(v: CelValue, all: CelValue): boolean {
   if (Array.isArray(all)) return (all as List).some((x) => equals(x, v));
-  const key = keyOf(v);
+  const key = celMapKey(v);
   return key !== undefined && (all as CelMap).has(key);
 }
 

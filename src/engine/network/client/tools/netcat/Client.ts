@@ -8,7 +8,7 @@ import type { Finding } from '../../NetTask.ts';
 import type { NetAccess } from '../NetAccess.ts';
 import { canBind, isUnresolved, plainRequest } from '../NetAccess.ts';
 import { connectionText, errorText } from './connectionText.ts';
-import { messageOf } from './messageOf.ts';
+import { typedMessage } from './typedMessage.ts';
 import type { Netcat } from './parseNetcat.ts';
 import { idleUs, portOf, portsOf } from './parseNetcat.ts';
 
@@ -113,7 +113,7 @@ export class Client {
     else if (text === '')
       net.send(c.pid, { kind: 'dial', ...peer, connectTimeoutUs: waitUs, keep });
     else {
-      const { line, isHttp } = messageOf(text, true)!;
+      const { line, isHttp } = typedMessage(text, true)!;
       net.send(c.pid, plainRequest({ ...peer, ...line, connectTimeoutUs: waitUs }));
       this.#set({ last: isHttp ? 'http' : 'text', sent: byteLength(text) });
     }
@@ -238,7 +238,7 @@ export class Client {
     const { pending = '', last } = this.#state;
     const net = this.#net;
     const all = pending + text;
-    const message = messageOf(all, hasEnded);
+    const message = typedMessage(all, hasEnded);
     this.#set({ pending: message ? '' : all });
     if (!message) return true;
     const { line, isHttp, endsConnection } = message;

@@ -14,7 +14,7 @@ const anything = (): boolean => true;
  * Returns the fields that a Status names: its causes, or the paths that strict decoding and JSON
  * unmarshalling write into the message.
  */
-export function fieldsOf(s: StatusBody): readonly RefusedField[] {
+export function refusedFields(s: StatusBody): readonly RefusedField[] {
   const causes = s.details?.causes ?? [];
   if (causes.length > 0) {
     return causes

@@ -4,7 +4,7 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { onSeconds } from '../../base/stores/onSeconds.ts';
 
 /** Repeats a question every second of the cluster and when a Pod changes. `read` gets the last result. */
-export function useReading<T>(
+export function useFigureFacts<T>(
   read: (last: T | undefined) => Promise<T>,
   on: boolean,
 ): T | undefined {

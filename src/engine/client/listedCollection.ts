@@ -9,7 +9,7 @@ export function goTypeAt(path: string): string {
 }
 
 /** Returns the collection whose list a step of an informer handles; undefined for any other step. */
-export function listOf(actor: Actor, step: string) {
+export function listedCollection(actor: Actor, step: string) {
   const informer = step.endsWith('.listed') && actor.parts.get(step.replace(/\.\w+$/, ''));
   if (!(informer instanceof Informer)) return undefined;
   const { path } = informer.options;

@@ -13,7 +13,7 @@ export interface Message {
  * Parses a typed HTTP request; other text is the body of a request marked `raw`.
  * Returns undefined while the head of a request is not complete and more input can follow.
  */
-export function messageOf(text: string, hasEnded: boolean): Message | undefined {
+export function typedMessage(text: string, hasEnded: boolean): Message | undefined {
   const [head = '', body] = text.split(/\r?\n\r?\n(.*)/s);
   const [, method, path, version] = /^([A-Z]+) (\/\S*)(?: HTTP\/(1\.[01]))?/.exec(head) ?? [];
   const isComplete = body !== undefined || version === undefined;

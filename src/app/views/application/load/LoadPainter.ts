@@ -1,6 +1,6 @@
 import type { Box } from '../../../base/graph/layout.ts';
 import type { Route } from '../../../base/graph/route.ts';
-import { along, pathOf, routeThrough } from '../../../base/graph/route.ts';
+import { along, routePathData, routeThrough } from '../../../base/graph/route.ts';
 import { colour, paintMark, setColours } from '../../../base/kit/paintMark.ts';
 import type { Strand } from './strands.ts';
 
@@ -15,7 +15,7 @@ const WIRE_PX = 4;
 const PLUG_PX = 7;
 
 /** What the worker draws. */
-export interface StreamPicture {
+export interface LoadPicture {
   readonly strands: readonly Strand[];
   /** The part of the diagram that the canvases cover, and device pixels per pixel. */
   readonly box: Box;
@@ -25,9 +25,9 @@ export interface StreamPicture {
 }
 
 /** Messages from the page. Ribbons have a canvas of their own, since they change once a second. */
-export type ToStreamPainter =
+export type ToLoadPainter =
   | { readonly ribbons: OffscreenCanvas; readonly drops: OffscreenCanvas }
-  | StreamPicture;
+  | LoadPicture;
 
 interface Drop {
   /** Distance from the start of the strand, px. */
@@ -72,15 +72,15 @@ function tipOf({ wire, tip }: Strand): Path2D {
 }
 
 /** Draws the streams of the Application view in a worker. */
-export class StreamPainter {
+export class LoadPainter {
   #ribbons: OffscreenCanvasRenderingContext2D | undefined;
   #pen: OffscreenCanvasRenderingContext2D | undefined;
-  #picture: StreamPicture | undefined;
+  #picture: LoadPicture | undefined;
   #drops = new Map<string, Drops>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #paintedAt = 0;
 
-  receive(m: ToStreamPainter): void {
+  receive(m: ToLoadPainter): void {
     if ('ribbons' in m) {
       this.#ribbons = m.ribbons.getContext('2d')!;
       this.#pen = m.drops.getContext('2d')!;
@@ -127,9 +127,11 @@ export class StreamPainter {
       Object.assign(g, { lineWidth: width, strokeStyle: colour(token), globalAlpha: alpha });
       g.stroke(path);
     };
-    const all = [...this.#drops.values()].map((d) => [new Path2D(pathOf(d.route)), d] as const);
+    const all = [...this.#drops.values()].map(
+      (d) => [new Path2D(routePathData(d.route)), d] as const,
+    );
     for (const { wire } of this.#picture!.strands)
-      stroke(new Path2D(pathOf(routeThrough('data', wire))), WIRE_PX, 'frame', 1);
+      stroke(new Path2D(routePathData(routeThrough('data', wire))), WIRE_PX, 'frame', 1);
     g.fillStyle = colour('frame');
     for (const strand of this.#picture!.strands) if (strand.tip > 0) g.fill(tipOf(strand));
     for (const [path, { strand }] of all) stroke(path, strand.width, 'panel', 1);
