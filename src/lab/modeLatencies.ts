@@ -4,7 +4,7 @@ import { Prng } from '../engine/sim/Prng.ts';
 import type { AnyMode, Met } from '../engine/network/latency/firstPacket.ts';
 import { fixedUs, rulesUs } from '../engine/network/latency/firstPacket.ts';
 import type { LatencyModel, Points } from '../engine/network/latency/LatencyModel.ts';
-import { valueAtShare } from '../engine/network/latency/LatencyModel.ts';
+import { quantile } from '../engine/network/latency/LatencyModel.ts';
 import { judgeAtNode } from '../engine/network/netfilter/judgeAtNode.ts';
 import { backgroundPorts } from './backgroundPorts.ts';
 
@@ -36,7 +36,7 @@ function targets(
   if (place === 'first') return [ports[0]!];
   if (place === 'last') return [ports.at(-1)!];
   return partsOf(PLACES).map((u) => {
-    const i = Math.round(valueAtShare(positions, u) * (ports.length - 1));
+    const i = Math.round(quantile(positions, u) * (ports.length - 1));
     return ports[i]!;
   });
 }
