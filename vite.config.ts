@@ -3,12 +3,14 @@ import type { BuildOptions, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CSP } from './src/cli/csp.ts';
 import { bindImportsPlugin } from './src/build/bindImportsPlugin.ts';
+import { layersPlugin } from './src/build/layersPlugin.ts';
 import { libraryPlugin } from './src/build/libraryPlugin.ts';
 import { licensePlugins } from './src/build/licensePlugins.ts';
 import { newerApisPlugin } from './src/build/newerApis.ts';
 import { previewPlugin } from './src/build/previewPlugin.ts';
 import { standalonePlugin } from './src/build/standalonePlugin.ts';
 import { lateFilesPlugin } from './src/build/lateFilesPlugin.ts';
+import { retryStylesPlugin } from './src/build/retryStylesPlugin.ts';
 import { revisionPlugin } from './src/build/revisionPlugin.ts';
 import { schemaPlugin } from './src/build/reference/schemaPlugin.ts';
 import { spreadPlugin } from './src/build/spreadPlugin.ts';
@@ -82,8 +84,9 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     licenses.main,
     isSsrBuild
       ? [spreadPlugin(), libraryPlugin()]
-      : [previewPlugin(), standalonePlugin(), newerApisPlugin()],
+      : [previewPlugin(), standalonePlugin(), newerApisPlugin(), retryStylesPlugin()],
   ],
+  css: { postcss: { plugins: [layersPlugin()] } },
   // The package has no dependencies at run time: its builds include them.
   ...(isSsrBuild ? { ssr: { noExternal: true as const } } : {}),
   worker: {

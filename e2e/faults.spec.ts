@@ -194,6 +194,29 @@ for (const [what, file] of [
   });
 }
 
+test('a stylesheet that is not fetched fails only the code that needs it, until it is there', async ({
+  page,
+}) => {
+  await page.addInitScript(() => (window.requestIdleCallback = () => 0));
+  await page.goto('/?lang=en&seed=1&paused=1&details=1');
+  await page.evaluate(() => window.kubarium.ready);
+  const missing = /assets\/dialog-.*css/;
+  await page.route(missing, (r) => r.abort());
+  const fault = page.getByRole('alert').filter({ hasText: 'could not be fetched' });
+
+  await page.getByRole('button', { name: 'Share' }).click();
+  await fault.getByRole('button', { name: 'Close' }).click();
+  const { stdout } = await page.evaluate(() => window.kubarium.kubectl('get ns'));
+  expect(stdout).toContain('kube-system');
+
+  // Another dialog needs the same stylesheet.
+  await page.locator('[data-id="button/keys"]').click();
+  await expect(fault).toBeVisible();
+  await page.unroute(missing);
+  await fault.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.getByRole('dialog', { name: 'Keys' })).toHaveCSS('position', 'fixed');
+});
+
 test('copying without a clipboard, as on plain http; where no script may copy, the text is selected', async ({
   page,
   context,

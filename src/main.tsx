@@ -1,7 +1,9 @@
 import { createRoot } from 'react-dom/client';
 import './app/base/kit/fonts.css';
 import './app/base/kit/tokens.css';
+import './app/base/kit/reset.css';
 import './app/base/kit/base.css';
+import './app/base/kit/controls.css';
 import './app/page/frame/app.css';
 import { repairLocale } from './app/base/i18n/repairLocale.ts';
 import { startI18n } from './app/base/i18n/startI18n.ts';

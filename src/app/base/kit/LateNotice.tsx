@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useEffect } from 'react';
 import { Fault } from './Fault.tsx';
-import { onPreloadError, rememberClick, rememberStyle, useLateFault } from './fetchLate.ts';
+import { onPreloadError, rememberClick, useLateFault } from './fetchLate.ts';
 
 const WIDTH = 380;
 const MARGIN = 8;
@@ -23,12 +23,10 @@ export function LateNotice() {
   useEffect(() => {
     window.addEventListener('click', rememberClick, true);
     window.addEventListener('contextmenu', rememberClick, true);
-    window.addEventListener('error', rememberStyle, true);
     window.addEventListener('vite:preloadError', onPreloadError);
     return () => {
       window.removeEventListener('click', rememberClick, true);
       window.removeEventListener('contextmenu', rememberClick, true);
-      window.removeEventListener('error', rememberStyle, true);
       window.removeEventListener('vite:preloadError', onPreloadError);
     };
   }, []);

@@ -20,34 +20,10 @@ export const useLateFault = create<{ readonly fault: LateFault | undefined }>(()
 
 let fetching = 0;
 
-const failedStyles = new Set<HTMLLinkElement>();
-
-/** Records a stylesheet that failed to load. */
-export function rememberStyle({ target }: Event): void {
-  if (target instanceof HTMLLinkElement && target.rel === 'stylesheet') failedStyles.add(target);
-}
-
-/** Reloads failed stylesheets, since Vite requests each only once. */
-async function renewStyles(): Promise<void> {
-  const links = [...failedStyles];
-  failedStyles.clear();
-  await Promise.all(
-    links.map((link) => {
-      const fresh = link.cloneNode() as HTMLLinkElement;
-      return new Promise<unknown>((resolve, reject) => {
-        fresh.addEventListener('load', resolve);
-        fresh.addEventListener('error', () => reject(new Error(`not fetched: ${link.href}`)));
-        link.replaceWith(fresh);
-      });
-    }),
-  );
-}
-
-/** Fetches code with a dynamic import; rejects with a `LateError` on failure. */
+/** Fetches code and its stylesheets with a dynamic import; rejects with a `LateError` on failure. */
 export async function fetchLate<T>(load: () => Promise<T>): Promise<T> {
   fetching++;
   try {
-    await renewStyles();
     return await load();
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);

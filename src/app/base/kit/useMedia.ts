@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react';
 
 /**
  * Windows that have no room for editor, map and inspector beside each other: phones, and laptops at
- * 150 % and more. `app.css` has the same number.
+ * 150 % and more. Stylesheets select by the frame that this chooses: `.narrow` or `.app`.
  */
 export const NARROW = '(max-width: 900px)';
 

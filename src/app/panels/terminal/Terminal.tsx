@@ -37,7 +37,7 @@ export function Terminal() {
   };
   return (
     <div className="terminal">
-      <div className="bar">
+      <div className="terminal-bar">
         <output>{t(editing ? 'editing' : waits ? 'standing' : slow ? 'story' : 'hint')}</output>
         <TerminalChoice />
         <label>

@@ -21,7 +21,7 @@ function Row({ condition: c }: { condition: Condition }) {
         <td className="mono">{c.reason ?? ''}</td>
       </tr>
       {!good && c.message && (
-        <tr className="why">
+        <tr className="condition-why">
           <td colSpan={3}>
             {c.message}
             <Explanation message={c.message} />

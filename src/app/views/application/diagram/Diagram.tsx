@@ -1,6 +1,7 @@
 import { memo, type MouseEvent, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
+import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplication } from '../applicationStore.ts';
@@ -14,12 +15,15 @@ import { FrameView } from './FrameView.tsx';
 import { SignView, WireView } from './figures.tsx';
 import { partsOf } from './layout/keys.ts';
 import { bridgesOf, leadOf, type Placed, placesOf } from './layout/places.ts';
+import { ROOMS } from './layout/text.ts';
 import { matchesOf } from './matches.ts';
 import { type Spot, thingAt } from './moves.ts';
 import { elementAt, press, pressKey, spotOf } from './presses.ts';
 import { type Room, useFrames, useHeld } from './useFrames.ts';
 import './diagram.css';
 import './ink.css';
+
+const ROOM_PROPERTIES = pxProperties(ROOMS);
 
 /** Gives the focus to the sought thing once it is drawn, or to what contains it. */
 function useSought(root: HTMLElement | null, frames: readonly Placed[]): void {
@@ -180,7 +184,13 @@ export function Diagram({ stacked }: { stacked: boolean }) {
   }, [element, size.width, width]);
   const room = { width, height: stacked ? Infinity : size.height, stacked };
   return (
-    <div className="dg" data-id="diagram" data-stacked={stacked || undefined} ref={setElement}>
+    <div
+      className="dg"
+      style={ROOM_PROPERTIES}
+      data-id="diagram"
+      data-stacked={stacked || undefined}
+      ref={setElement}
+    >
       {facts && width > 0 && <Drawing facts={facts} {...room} />}
     </div>
   );

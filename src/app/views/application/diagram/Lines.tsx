@@ -5,7 +5,7 @@ import type { MarkName } from '../../../base/kit/marks.ts';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../applicationStore.ts';
-import type { Span, Text } from './layout/text.ts';
+import { fontSizeOf, type Span, type Text } from './layout/text.ts';
 
 function Age({ service }: { service: string }) {
   const since = useApplication(({ facts }) =>
@@ -25,7 +25,7 @@ function Run({ text, style, tone, hue = 1, ageOf }: Span) {
   if (style === 'lock') return <Lock className="dg-lock" size={13} strokeWidth={2.25} />;
   if (style === 'disk') return <i className={`dg-disk dg-${text}`} data-tone={tone} />;
   return (
-    <span className={`dg-${style}`} data-tone={tone}>
+    <span className={`dg-${style}`} style={{ fontSize: fontSizeOf(style) }} data-tone={tone}>
       {ageOf ? <Age service={ageOf} /> : text}
     </span>
   );

@@ -15,6 +15,7 @@ import { type CSSProperties, memo } from 'react';
 import type { AppWorkload } from '../../../../protocol/application.ts';
 import { Replicas } from '../Replicas.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
+import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { CallRate } from '../load/CallRate.tsx';
@@ -102,7 +103,7 @@ export const ThingView = memo(function ThingView(props: Props) {
   return (
     <div
       className={`dg-thing dg-${shape}`}
-      style={{ ...style, ...card } as CSSProperties}
+      style={{ ...style, ...card, ...pxProperties(thing.sizes ?? {}) } as CSSProperties}
       data-thing={id}
       data-id={key}
       data-look={look}

@@ -133,7 +133,8 @@ export class Band {
     const box = { x, y, w, h: this.#y - y + 2 };
     const tone = toneOf(sheet.findingsAt(own.key));
     const column = sheet.bandColumn;
-    sheet.put({ id: own.key, shape: 'table', box, text, tone, column, sends: true, ...own });
+    const sizes = { head: HEAD_H };
+    sheet.put({ id: own.key, shape: 'table', box, text, tone, column, sends: true, sizes, ...own });
     sheet.things.splice(at, 0, sheet.things.pop()!);
     sheet.blocks.push(box);
     sheet.ins.set(own.key, this.#left(y + HEAD_H / 2));
@@ -145,7 +146,8 @@ export class Band {
     const { x, w } = this.#place;
     const box = { x: x + 2, y: this.#y, w: w - 4, h: text.h + 2 * ROW.y + 1 };
     const column = this.#sheet.bandColumn;
-    this.#sheet.put({ id, within, shape: 'row', level: 3, box, text, column, ...more });
+    const sizes = { 'row-x': ROW.x, 'row-y': ROW.y };
+    this.#sheet.put({ id, within, shape: 'row', level: 3, box, text, column, sizes, ...more });
     this.#sheet.boxes.set(id, box);
     this.#y += box.h;
     return box;

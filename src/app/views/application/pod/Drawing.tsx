@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { InsideContainer, InsideVolume, PodInside } from '../../../../protocol/podInside.ts';
+import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import type { Workload } from '../../../base/stores/workloads.ts';
@@ -11,7 +12,7 @@ import { Plugs, plugsOf } from './Plugs.tsx';
 import { PodHead } from './PodHead.tsx';
 import { VolumeBox } from './VolumeBox.tsx';
 import type { Wiring } from './wiring.ts';
-import { PATH_MAX, wire } from './wiring.ts';
+import { GAP, PADDING, PATH_MAX, wire } from './wiring.ts';
 
 /** The width of the Services beside the Pod, px. */
 const PLUGS_W = 112;
@@ -34,12 +35,14 @@ function orderOf({ role }: InsideContainer, i: number, all: readonly InsideConta
   return i === 0 ? 'order.alone' : 'order.last';
 }
 
+const SPACING = pxProperties({ 'containers-gap': GAP, 'containers-padding': PADDING });
+
 function Containers({ pod, style }: { pod: PodInside; style?: CSSProperties }) {
   const { t } = useTranslation('pod');
   const all = pod.containers;
   const firstMain = all.findIndex((c) => c.role === 'main');
   return (
-    <ol className="inside-containers" style={style} aria-label={t('containers')}>
+    <ol className="inside-containers" style={{ ...SPACING, ...style }} aria-label={t('containers')}>
       {all.map((c, i) => (
         <li key={c.name} className={i > 0 && i <= firstMain ? 'follows' : undefined}>
           <p className="inside-role">

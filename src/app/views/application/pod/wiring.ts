@@ -1,8 +1,8 @@
 import type { InsideContainer, InsideVolume } from '../../../../protocol/podInside.ts';
 
-/** Measures in px. `pod.css` has the same padding and gap. */
-const PADDING = 24;
-const GAP = 32;
+/** Measures in px. The room beside the containers, and between them: */
+export const PADDING = 24;
+export const GAP = 32;
 const CONTAINER_MIN = 220;
 /** A probe's name, action and results need one line. */
 const PROBED_MIN = 290;

@@ -60,7 +60,7 @@ function Rows({ walk, row, onChoose }: RowsProps) {
         <li key={`${r.point} ${r.plugin}`}>
           <button
             type="button"
-            className={`walk-row ${r.point}${i < row ? ' past' : ''}`}
+            className={`walk-row ${r.point}${i < row ? ' walked' : ''}`}
             aria-current={i === row ? 'step' : undefined}
             tabIndex={i === row ? 0 : -1}
             onClick={() => onChoose(i)}

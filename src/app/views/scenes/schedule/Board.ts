@@ -6,6 +6,9 @@ export const GROUPED_NODES_MIN = 10;
 /** The number of nodes that then get bars. */
 export const BEST = 3;
 
+/** The tray's width and padding, and the width of the slot at its right end, em. */
+export const TRAY_EM = { width: 32, padding: 0.5, slot: 11.6 };
+
 /** A position in the board's pixels. */
 export interface Point {
   readonly x: number;

@@ -1,6 +1,6 @@
 import { Equal } from 'lucide-react';
 import type { Board, Card } from './Board.ts';
-import { onBox, variables } from './Board.ts';
+import { onBox, TRAY_EM, variables } from './Board.ts';
 import { Flights } from './Flights.tsx';
 import type { NodeProps } from './NodeBody.tsx';
 import { NodeBody, NodeRings, NodeScore, nodeState } from './NodeBody.tsx';
@@ -10,9 +10,8 @@ import { pictureAt } from './Show.ts';
 import { Stamp } from './Stamp.tsx';
 import { Slot, Tray } from './Tray.tsx';
 
-/** The tray's width, and the distance of its slot's middle from its right end, em. The style sheet has the same. */
-const TRAY_EM = 32;
-const SLOT_EM = 6.3;
+/** The distance of the slot's middle from the tray's left end, em. */
+const SLOT_EM = TRAY_EM.width - TRAY_EM.padding - TRAY_EM.slot / 2;
 /** The width from which a body has room for the plugins' names, em. */
 const PLUGIN_NAMES_EM = 14;
 
@@ -85,8 +84,8 @@ function Ties({ board, ...p }: ShowProps & { board: Board }) {
 export function OnBoard({ board, tray, ...p }: ShowProps & { board: Board; tray: boolean }) {
   const { em, junction, cards, width } = board;
   const { nodes } = pictureAt(p);
-  const left = Math.max(em, Math.min(junction.x - (TRAY_EM - SLOT_EM) * em, width - TRAY_EM * em));
-  const from = tray ? { x: left + (TRAY_EM - SLOT_EM) * em, y: junction.y } : junction;
+  const left = Math.max(em, Math.min(junction.x - SLOT_EM * em, width - TRAY_EM.width * em));
+  const from = tray ? { x: left + SLOT_EM * em, y: junction.y } : junction;
   const labelsOf = ({ body }: Card) => (tray && body.w > PLUGIN_NAMES_EM * em ? 'both' : 'words');
   return (
     <>

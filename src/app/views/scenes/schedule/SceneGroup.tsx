@@ -2,11 +2,18 @@ import type { CSSProperties, ReactNode } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { activeFile, setLitLines, useEditor } from '../../../base/stores/editorStore.ts';
+import { TRAY_EM, variables } from './Board.ts';
 import { FactsTable } from './FactsTable.tsx';
 import { litLines } from './litLines.ts';
 import { podName } from './podName.ts';
 import type { ShowProps } from './Show.ts';
 import { pictureAt } from './Show.ts';
+
+const TRAY_SIZES = variables({
+  'tray-width': `${TRAY_EM.width}em`,
+  'tray-padding': `${TRAY_EM.padding}em`,
+  'slot-width': `${TRAY_EM.slot}em`,
+});
 
 /** Lights the lines of the shown manifest that a step is about. */
 function useLitLines({ show, step }: ShowProps): void {
@@ -32,7 +39,7 @@ export function SceneGroup({ className, style, children, ...p }: Props) {
   return (
     <fieldset
       className={`sched ${className}`}
-      style={style}
+      style={{ ...TRAY_SIZES, ...style }}
       aria-label={t('scene', { pod: podName(picture.pod) })}
       data-id="scene/schedule"
       data-step={p.step}

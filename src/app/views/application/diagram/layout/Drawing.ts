@@ -73,6 +73,8 @@ export interface Thing {
   readonly icon?: Icon;
   readonly chip?: Workload | undefined;
   readonly mark?: MarkName;
+  /** Sizes that the stylesheet of its shape reads as custom properties, px. */
+  readonly sizes?: Readonly<Record<string, number>>;
   /** It has a button that sends a request. */
   readonly sends?: boolean;
   readonly workload?: AppWorkload;

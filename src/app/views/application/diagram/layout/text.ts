@@ -1,4 +1,4 @@
-/** Font size, line height, padding and font of each style. `diagram.css` has the same values. */
+/** Font size, line height, padding and font of each style. The padding is the room beside the letters. */
 const STYLES = {
   title: [16, 19, 0, 'bold'],
   name: [14, 18, 0, 'bold'],
@@ -21,6 +21,16 @@ const STYLES = {
 
 type Style = keyof typeof STYLES;
 export type Tone = 'red' | 'amber' | 'blue';
+
+/** Returns the font size of a style, px. */
+export const fontSizeOf = (style: Style): number => STYLES[style][0];
+
+/** The paddings of the styles that have one, by the names of their custom properties. */
+export const ROOMS = Object.fromEntries(
+  Object.entries(STYLES).flatMap(([style, [, , room]]) =>
+    room > 0 ? [[`room-${style}`, room]] : [],
+  ),
+);
 
 /** A run of text in one style. The text of a `chip` is its letter, that of a `mark` its name. */
 export interface Span {

@@ -1,0 +1,85 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type { Declaration } from 'postcss';
+import postcss from 'postcss';
+import { describe, expect, it } from 'vitest';
+import { layersPlugin } from './layersPlugin.ts';
+
+const APP = fileURLToPath(new URL('../app/', import.meta.url));
+
+const sheets = readdirSync(APP, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.css'))
+  .map((file) => ({ file, root: postcss.parse(readFileSync(APP + file, 'utf8')) }));
+
+const tokens = new Set<string>();
+const declarations: { file: string; declaration: Declaration }[] = [];
+for (const { file, root } of sheets) {
+  root.walkDecls((declaration) => {
+    if (file.endsWith('tokens.css')) tokens.add(declaration.prop);
+    else declarations.push({ file, declaration });
+  });
+}
+
+type Check = (property: string, value: string) => boolean;
+
+function offenders(isWrong: Check): string[] {
+  return declarations
+    .filter(({ declaration }) => isWrong(declaration.prop, declaration.value))
+    .map(({ file, declaration: d }) => `${file}:${d.source?.start?.line} ${d.toString()}`);
+}
+
+/** A size in `em` or of the viewport follows a token, and the default of a custom property is its owner's. */
+const hasOwnFontSize: Check = (property, value) => {
+  if (property !== 'font' && property !== 'font-size') return false;
+  const size = value.split('/')[0]!.replaceAll(/, \d+px\)| - \d+px/g, '');
+  return /\d(px|pt|rem)\b|\b(small|medium|large)(?!\))/.test(size);
+};
+
+const hasOwnZIndex: Check = (property, value) =>
+  property === 'z-index' && !/^(auto|var\(--z-\w+\)|calc\(var\(--z-\w+\) [+-] 1\))$/.test(value);
+
+const hasOwnColour: Check = (_, value) =>
+  /#[\da-f]{3,8}\b|\b(rgb|hsl|hwb|lab|lch|oklab|oklch)a?\((?!from)/i.test(value) ||
+  /(?<![\w'-])(white|black|gr[ae]y|red|green|blue|orange|yellow)(?![\w'-])/.test(value);
+
+const hasUnknownToken: Check = (_, value) =>
+  (value.match(/--[tz]-\w+/g) ?? []).some((name) => !tokens.has(name));
+
+describe('the stylesheets take from tokens.css', () => {
+  it.each([
+    ['font sizes', hasOwnFontSize, 'font', '600 12.5px / 16px var(--mono)'],
+    ['z-index', hasOwnZIndex, 'z-index', '3'],
+    ['colours', hasOwnColour, 'border', '1px solid #c00'],
+    ['only steps that exist', hasUnknownToken, 'font-size', 'var(--t-17)'],
+  ])('%s', (_, isWrong, property, wrongValue) => {
+    expect(isWrong(property, wrongValue)).toBe(true);
+    expect(offenders(isWrong)).toEqual([]);
+  });
+});
+
+it('no two animations have the same name, of which the last to load would win', () => {
+  const names: string[] = [];
+  for (const { root } of sheets) root.walkAtRules('keyframes', (k) => void names.push(k.params));
+  expect(names.length).toBeGreaterThan(0);
+  expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
+});
+
+describe('layers', () => {
+  const ORDER = '@layerreset,base,panels,views,page,variant;';
+  const layered = (from: string, css: string): string =>
+    postcss([layersPlugin()]).process(css, { from }).css.replaceAll(/\s/g, '');
+
+  it('a stylesheet starts with the order, and gets the layer of its folder', () => {
+    expect(layered('/k/src/app/views/a/a.css', 'a{top:0}@layer variant{b{top:0}}i{top:0}')).toBe(
+      `${ORDER}@layerviews{a{top:0}i{top:0}}@layervariant{b{top:0}}`,
+    );
+  });
+
+  it('a library gets none', () => {
+    expect(layered('/k/node_modules/uplot/a.css', 'a{top:0}')).toBe('a{top:0}');
+  });
+
+  it('an unknown layer, which would beat all others, is an error', () => {
+    expect(() => layered('/k/src/app/page/a.css', '@layer view{}')).toThrow('unknown layer "view"');
+  });
+});
