@@ -21,11 +21,11 @@ test('the order of the stylesheets changes no computed style', async ({ page }) 
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await page.getByRole('tab', { name: 'Lessons' }).click();
   await expectSame('lessons', '.lesson-cards');
-  await page.goto('/?lang=en&seed=1&paused=1&view=traffic#template=deployment&wait=20s');
+  await page.goto('/?lang=en&seed=1&paused=1&details=0&view=traffic#template=deployment&wait=20s');
   await expectSame('Traffic', '.traffic-stage');
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await page.setViewportSize({ width: 390, height: 844 });
-  await expectSame('the map on a phone', '.narrow .pod');
+  await expectSame('the map on a phone', '.stacked .pod:visible');
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('/?lang=en&lecture=core-concepts&step=apply');
   await expectSame('a lecture', '.slide-picture *');
