@@ -21,15 +21,16 @@ test('the order of the stylesheets changes no computed style', async ({ page }) 
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await page.getByRole('tab', { name: 'Lessons' }).click();
   await expectSame('lessons', '.lesson-cards');
-  await page.goto('/?lang=en&seed=1&paused=1&details=0&view=traffic#template=deployment&wait=20s');
+  await page.getByRole('tab', { name: 'Traffic', exact: true }).click();
   await expectSame('Traffic', '.traffic-stage');
-  await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await page.setViewportSize({ width: 390, height: 844 });
-  await expectSame('the map on a phone', '.stacked .pod:visible');
+  await page.locator('.tabbar').getByRole('tab', { name: 'Application' }).click();
+  await expectSame('a phone', '.narrow .dg-row');
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('/?lang=en&lecture=core-concepts&step=apply');
   await expectSame('a lecture', '.slide-picture *');
 
+  // The comparison finds a tie that is put in on purpose.
   const tie = ['1', '2'].map((order) => `@layer views { .slide-picture { order: ${order} } }`);
   expect((await differences(tie)).join()).toContain('order: 2 | 1');
 });
