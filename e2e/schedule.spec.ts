@@ -52,6 +52,48 @@ test('a Pod that fits nowhere shows what is missing, and one press gives it a no
   await expectCaptionAfter(page, () => watch.click(), 'search goes to worker-');
 });
 
+test('the scene of a waiting Pod closes with the view Cluster, and comes back in neither view', async ({
+  page,
+  cluster,
+  editor,
+}) => {
+  await page.clock.install();
+  await page.addInitScript(() => localStorage.setItem('kubarium.reading', '{"speed":"none"}'));
+  await page.goto('/?lang=en&seed=1&details=0');
+  const fits = SEARCH.replaceAll('search', 'web').replace('cpu: 5', 'cpu: 1');
+  await editor.paste(`${SEARCH}---\n${fits}`);
+  const application = page.getByRole('tab', { name: 'Application' });
+  // The view changes while the scene makes room for the second Pod, and waits to come back.
+  const seen = await application.evaluateHandle((tab: HTMLElement) => {
+    const count = { openings: 0, isOpen: false };
+    new MutationObserver(() => {
+      const isOpen = document.querySelector('[aria-label="Scheduling of search"]') !== null;
+      if (isOpen && !count.isOpen) count.openings++;
+      if (!isOpen && count.isOpen) tab.click();
+      count.isOpen = isOpen;
+    }).observe(document.body, { childList: true, subtree: true });
+    return count;
+  });
+  await editor.apply.click();
+  const caption = page.locator('[data-id="caption"]');
+  await expect(caption).toContainText('1 of 2 wanted Pods', { timeout: 60_000 });
+  await expect(application).toHaveAttribute('aria-selected', 'true');
+  await page.clock.runFor(2000);
+  await expect(page.locator('[data-scene]')).toHaveCount(0);
+
+  await page.getByRole('tab', { name: 'Cluster' }).click();
+  await expect(cluster.pod('default/web', 'Running')).toBeVisible();
+  await page.clock.runFor(2000);
+  await expect(caption).not.toContainText('No node fits');
+  expect(await seen.jsonValue()).toEqual({ openings: 1, isOpen: false });
+
+  await cluster.pod('default/web', 'Running').getByRole('button').click();
+  await application.click();
+  await page.getByRole('button', { name: 'Watch it being scheduled' }).click();
+  await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
+  await expect(sceneOf(page, 'web')).toBeVisible();
+});
+
 test('a presentation shows each beat of scheduling with one key press, in large print', async ({
   page,
 }) => {

@@ -1,11 +1,16 @@
 import type { PodRow } from '../../../protocol/rows.ts';
 import { director } from '../stores/Director.ts';
 import { useCausesHidden } from '../stores/lessonStore.ts';
+import { showView } from '../stores/viewStore.ts';
 import { handedIn } from './handedIn.ts';
 
-/** Opens the scene of a Pod's last decision: at its start if the Pod has a node, else at its result. */
+/**
+ * Opens the scene of a Pod's last decision in the view Cluster: at its start if the Pod has a node,
+ * else at its result.
+ */
 export function showScheduling({ namespace, name, node }: PodRow): void {
   if (useCausesHidden.getState()) return;
+  showView('cluster');
   director.scenes.open(
     () => handedIn().loadScheduling({ key: `${namespace}/${name}` }),
     node === '' ? -1 : 0,

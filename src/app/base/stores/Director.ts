@@ -2,23 +2,24 @@ import type { Frame } from '../../../protocol/messages.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { pageClock } from '../kit/pageClock.ts';
-import type { Hop, Story } from '../story/Hop.ts';
-import { changesPicture, happened, ranAhead } from '../story/hopTimes.ts';
-import { longer, Stories } from '../story/Stories.ts';
-import { CaptionTimer } from './CaptionTimer.ts';
 import type { Clock } from '../kit/Timer.ts';
 import { Timer } from '../kit/Timer.ts';
+import type { Hop, Story } from '../story/Hop.ts';
+import { changesPicture, ranAhead } from '../story/hopTimes.ts';
+import { CaptionPlayer } from './CaptionPlayer.ts';
+import { CaptionTimer } from './CaptionTimer.ts';
 import { mirror, readCluster } from './clusterStore.ts';
+import { reportFailure } from './failureStore.ts';
 import { HopStepper } from './HopStepper.ts';
 import { useReading } from './reading.ts';
 import { recent } from './recent.ts';
 import * as playback from './playback.ts';
 import { captionHop, usePlayback } from './playback.ts';
-import type { PinnedScene } from './Scene.ts';
 import { ScenePlayer } from './ScenePlayer.ts';
 import { useScene } from './sceneStore.ts';
 import type { Seek, Seeker } from './SeekQueue.ts';
 import { SeekQueue } from './SeekQueue.ts';
+import { StoryFeed } from './StoryFeed.ts';
 import { advanceClock, readTime } from './timeStore.ts';
 import { traffic } from './traffic.ts';
 import { captionMs } from './useSay.ts';
@@ -28,8 +29,6 @@ import { useView } from './viewStore.ts';
 export const HOP_MS = 450;
 /** Number of queued frames with hops from which they are no longer shown hop by hop. */
 const BEHIND_MIN = 3;
-/** Story refresh interval at paces other than Story, where every frame has hops, ms. */
-const CALM_MS = 400;
 /** How far a rehearsal runs beyond the last known hop, and in the story of a fault, µs. */
 const AHEAD_US = 30e6;
 const FAULT_AHEAD_US = 380e6;
@@ -58,8 +57,9 @@ export interface Worker extends Seeker {
  */
 export class Director {
   #worker: Worker | undefined;
+  readonly captions: CaptionPlayer;
   readonly scenes: ScenePlayer;
-  readonly #stories = new Stories();
+  readonly #stories: StoryFeed;
   readonly #seeks = new SeekQueue(
     () => this.#worker,
     () => this.#resumes && this.play(),
@@ -73,7 +73,6 @@ export class Director {
   readonly #stepper = new HopStepper(() => this.#worker?.stepHop());
   /** When the clock was paused; Infinity while it runs. */
   #pausedAt = Infinity;
-  #branch = 0;
   /** The clock runs again when the seeks have ended, as after Undo. */
   #resumes = false;
   /** The last frame whose rows were drawn. */
@@ -82,14 +81,13 @@ export class Director {
   #recalling = false;
   /** Called once the next frame can be taken. */
   #taken: () => void = () => undefined;
-  /** When the story was last updated, ms, and whether rows were read since. */
-  #publishedAt = -Infinity;
-  #unpublished = false;
 
   constructor(clock: Clock, readingTime: (hop: Hop) => number) {
     this.#timer = new Timer(clock);
     this.#reading = new CaptionTimer(clock, readingTime, () => this.#pump());
-    this.scenes = new ScenePlayer(clock, () => this.#pump());
+    this.#stories = new StoryFeed(clock);
+    this.captions = new CaptionPlayer(clock, () => this.#skipStory());
+    this.scenes = new ScenePlayer(clock, this.captions, () => this.#pump());
   }
 
   /** Sets the worker; called once by the frame. */
@@ -114,7 +112,7 @@ export class Director {
     this.#stepper.stop();
     traffic.thaw();
     this.#worker?.play();
-    this.scenes.resume();
+    this.captions.resume();
     this.#pump();
   }
 
@@ -123,7 +121,7 @@ export class Director {
     this.#worker?.pause();
     playback.setPlaying(false);
     this.#stepper.stop();
-    this.scenes.resume();
+    this.captions.resume();
     if (!this.#timer.running) traffic.freeze();
   }
 
@@ -168,7 +166,7 @@ export class Director {
     const own = scene && this.#seeks.targetHop === 0 ? this.scenes.hop : undefined;
     if (own !== undefined && beat > 0) {
       this.pause();
-      return own === 0 || own === shown ? this.scenes.goTo(beat - 1) : this.look(own, beat - 1);
+      return own === 0 || own === shown ? this.captions.goTo(beat - 1) : this.look(own, beat - 1);
     }
     if (own === 0) return this.scenes.close();
     const lit = own ?? (this.#seeks.targetHop || shown);
@@ -196,11 +194,8 @@ export class Director {
   /** Selects hop `n` of the story that begins with the command `root`; the moment stays. */
   async select(root: number, n: number): Promise<void> {
     const rows = (await this.#worker?.recall()) ?? [];
-    this.#stories.clear();
-    this.#stories.push(rows.filter((r) => r.root >= root));
-    const story = this.#stories.newest;
-    const shown = story?.hops.length ?? 0;
-    playback.jumpToStory(story, Math.min(n, shown), shown);
+    const later = rows.filter((r) => r.root >= root);
+    const shown = this.#stories.select(later, n);
     // A request becomes a hop only with its result, which is later than its own moment.
     if (n > shown) this.rehearse(n, readTime().now);
   }
@@ -225,13 +220,13 @@ export class Director {
   /** Handles a change of pace. */
   paceChanged(pace: Pace): void {
     if (pace !== 'story') this.#interrupt();
-    if (pace === 'story' ? this.#publishStory() > 0 : this.#waiting > 0) this.#showAll();
+    if (pace === 'story' ? this.#stories.publish() > 0 : this.#waiting > 0) this.#showAll();
     this.#pump();
   }
 
-  /** Gives the caption to a view's scene. Until `scenes.unpin`, frames are drawn as they come. */
-  pin(scene: PinnedScene, beat = 0): void {
-    this.scenes.pin(scene, beat);
+  /** Leaves the caption to a view: the story's scenes end, and frames are drawn as they come. */
+  #skipStory(): void {
+    if (!this.scenes.chosen) this.scenes.reset();
     this.#clearTimer();
     this.#pump();
   }
@@ -249,18 +244,10 @@ export class Director {
   #restart(f: Frame): void {
     this.#clearTimer();
     this.scenes.reset();
-    this.#stories.rewind();
     this.#queue = [];
     this.#waiting = 0;
-    const branch = f.past?.branch ?? 0;
-    const same = this.#seeks.running !== undefined && branch === this.#branch;
-    this.#branch = branch;
     traffic.clear();
-    const latest = usePlayback.getState().story;
-    if (!same) {
-      this.#stories.clear();
-      playback.showStory(undefined, 0, 0);
-    } else if (latest) this.#stories.remember(latest);
+    const root = this.#stories.restart(f, this.#seeks.running !== undefined);
     // From its first acknowledgement on, the worker waits for the page.
     this.#worker?.shown(-1);
     this.#recalling = true;
@@ -268,8 +255,10 @@ export class Director {
     const done = (rows: readonly TraceRowView[]): void => {
       if (epoch === this.#epoch()) this.#recalled(rows, now);
     };
-    const roots = same && latest ? this.#stories.rootsOf(latest.root) : [];
-    void this.#recall(roots.length === 1 ? roots[0] : undefined).then(done, () => done([]));
+    void this.#recall(root).then(done, (error: unknown) => {
+      reportFailure(error);
+      done([]);
+    });
   }
 
   /** Fetches the rows of the displayed chain, or of all chains if it has not begun. */
@@ -278,23 +267,17 @@ export class Director {
     return rows && rows.length > 0 ? rows : ((await this.#worker?.recall()) ?? []);
   }
 
-  /** Selects a moment's story: the newest that has begun, or else the first future one. */
+  /** Displays the story of the new moment, and starts the next seek. */
   #recalled(rows: readonly TraceRowView[], now: number): void {
-    const old = usePlayback.getState().story;
-    this.#stories.push(rows);
-    if (this.#seeks.running?.unseen) {
-      const story = this.#stories.whole;
-      if (story && story.root >= (old?.root ?? 0)) playback.extendStory(story);
+    const seek = this.#seeks.running;
+    if (seek?.unseen) {
+      this.#stories.lookAhead(rows);
       this.#current = this.#queue.splice(0).at(-1);
     } else {
-      const wanted = this.#seeks.running?.lit ?? 0;
-      const story = wanted > 0 ? old : this.#stories.whole;
-      const hops = story?.hops ?? [];
-      const lit = Math.min(wanted, hops.length) || happened(hops, now);
-      const shown = Math.max(lit, this.#hopsRead(story));
-      playback.jumpToStory(story, lit, shown);
-      if (story && wanted > 0 && this.#seeks.waiting.length === 0)
-        this.scenes.reach(story, lit, this.#seeks.running?.beat);
+      this.#stories.arrive(rows, now, seek?.lit ?? 0);
+      const { story, lit } = usePlayback.getState();
+      if (story && seek?.lit && this.#seeks.waiting.length === 0)
+        this.scenes.reach(story, lit, seek.beat);
     }
     this.#recalling = false;
     this.#pump();
@@ -318,7 +301,8 @@ export class Director {
     while (!this.#timer.running && !this.#recalling) {
       if (this.#waiting > 0) {
         const moved = this.#queue.some((f) => f.trace.length > 0);
-        if (this.scenes.pinned || this.#behind() || (moved && !this.#mayShow())) this.#showAll();
+        if (this.captions.skipsStory || this.#behind() || (moved && !this.#mayShow()))
+          this.#showAll();
         else if (!this.#mayShow() || !this.#advance()) return;
         continue;
       }
@@ -364,14 +348,14 @@ export class Director {
 
   #take(f: Frame): void {
     const { pace } = useView.getState();
-    const calm = pace !== 'story' && f.running && performance.now() - this.#publishedAt < CALM_MS;
-    this.#follow(f);
-    const found = calm ? 0 : this.#publishStory();
+    const calm = pace !== 'story' && f.running && this.#stories.isFresh;
+    this.#stories.read(f);
+    const found = calm ? 0 : this.#stories.publish();
     this.#pausedAt = f.running ? Infinity : Math.min(this.#pausedAt, f.now);
     if (!f.base) traffic.receive(f.trace, pace, f.now > this.#pausedAt);
     this.#current = f;
     this.#waiting = found;
-    const hops = this.#stories.newest?.hops.slice(-found) ?? [];
+    const hops = this.#stories.newestHops(found);
     if (found === 0) this.#draw(f);
     else if (pace !== 'story' || !this.#mayShow() || ranAhead(hops, f.now)) this.#showAll();
     else if (!hops.some(changesPicture)) this.#mirror(f);
@@ -386,48 +370,9 @@ export class Director {
     if (!this.scenes.chosen) this.scenes.reset();
     if (this.#current) this.#draw(this.#current);
     const { story, shown, playing } = usePlayback.getState();
-    const all = Math.max(this.#hopsRead(story), shown);
+    const all = Math.max(this.#stories.hopsRead(story), shown);
     const grouped = useReading.getState().grouped && playing;
     playback.reachHop(all, { grouped });
-  }
-
-  /** Returns how many hops of a story the rows up to the present moment contain. */
-  #hopsRead(story: Story | undefined): number {
-    const read = this.#stories.newest;
-    return read && read.root === story?.root ? read.hops.length : 0;
-  }
-
-  /** Reads a frame's rows into their stories. */
-  #follow(f: Frame): void {
-    if (f.past && f.past.branch !== this.#branch) {
-      this.#branch = f.past.branch;
-      this.#stories.forgetFuture();
-      const story = this.#stories.newest;
-      const shown = story?.hops.length ?? 0;
-      playback.showStory(story, shown, shown);
-    }
-    this.#stories.push(f.trace, f.omitted);
-    this.#unpublished ||= f.trace.length > 0;
-  }
-
-  /** Publishes the newest story so far. Returns the number of hops not yet shown. */
-  #publishStory(): number {
-    const latest = this.#stories.newest;
-    if (!latest || !this.#unpublished) return 0;
-    this.#unpublished = false;
-    this.#publishedAt = performance.now();
-    const { root } = latest;
-    const { story, shown } = usePlayback.getState();
-    if (story?.root !== root) {
-      // At the moment of a story's first hop, the newest one that was read is the story before.
-      if (story && story.root > root && shown > 0) return 0;
-      if (story) this.#stories.remember(story);
-      playback.showStory(this.#stories.whole, 0, 0);
-      return latest.hops.length;
-    }
-    const newer = longer(story, latest);
-    if (newer !== story) playback.extendStory(newer);
-    return Math.max(0, latest.hops.length - shown);
   }
 
   #showNext(story: Story): true {
@@ -469,7 +414,7 @@ export class Director {
   #draw(f: Frame): void {
     this.#mirror(f);
     const n = f.trace.findLast((r) => r.root !== 0)?.n;
-    if (n !== undefined) this.scenes.whenMapShows(() => this.#worker?.shown(n));
+    if (n !== undefined) this.captions.whenRead(() => this.#worker?.shown(n));
   }
 
   #interrupt(): void {

@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import type { Finding } from '../../../protocol/problems.ts';
 import type { Layout } from '../graph/layout.ts';
 import type { Hop, HopParams, Story } from '../story/Hop.ts';
 import type { ClusterView } from './clusterStore.ts';
@@ -38,12 +39,21 @@ export interface Scene {
   readonly link?: { readonly text: string; readonly act: () => void };
 }
 
-/** A scene that a view draws itself. It stays until the view removes it. */
-export interface PinnedScene extends Scene {
+/** A scene that a view draws itself. It stays until the view releases its claim. */
+export interface ViewScene extends Scene {
   /** Handles a press after the last beat. */
   readonly onNext: () => void;
   /** At Story pace the clock waits until the last beat was read. */
   readonly holdsClock?: boolean;
+  /** Called when the last beat was read, and a scene of a lower rank has waited for some seconds. */
+  readonly giveWay?: () => void;
+}
+
+/** A sentence about the problem or the cell that the user went to. */
+export interface CaptionNote extends Partial<Pick<Finding, 'tone'>> {
+  /** A problem's number. */
+  readonly n?: number;
+  readonly text: string;
 }
 
 /** Announces the scene of a hop. */

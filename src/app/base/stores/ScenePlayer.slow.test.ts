@@ -3,7 +3,8 @@ import { PODS } from '../../../testing/HostPage.ts';
 import { loadStoryTexts, template, Viewer } from '../../../testing/Viewer.ts';
 import { litHop, usePlayback } from './playback.ts';
 import type { Scene } from './Scene.ts';
-import { useScene } from './sceneStore.ts';
+import { showClaim, useScene } from './sceneStore.ts';
+import { showView } from './viewStore.ts';
 
 const BEAT_MS = 2000;
 const COVERED = ['request.binding', 'storeAgain', 'watch.kubelet'];
@@ -18,7 +19,7 @@ async function viewer(more: Partial<Scene> = {}): Promise<Viewer> {
       ? { load: () => Promise.resolve(scene), covers: (h) => COVERED.includes(h.code) }
       : undefined,
   );
-  useScene.setState({ scene: undefined });
+  showClaim();
   await v.request('POST', PODS, template('nginx'));
   return v;
 }
@@ -39,12 +40,16 @@ async function watched(v: Viewer, seconds: number): Promise<Map<string, number>>
 
 beforeAll(loadStoryTexts);
 
-describe('a pinned scene', () => {
+describe("a view's scene", () => {
   it('keeps the caption while a story runs to its end, and passes on a press after its last beat', async () => {
     const v = await viewer();
     const beat = { name: '', caption: '', params: {}, ms: BEAT_MS };
     let presses = 0;
-    v.director.pin({ kind: 'path', beats: [beat, beat], onNext: () => presses++ });
+    const release = v.director.captions.claim('path', {
+      kind: 'path',
+      beats: [beat, beat],
+      onNext: () => presses++,
+    });
     v.director.action();
     expect([...(await watched(v, 8)).keys()]).toEqual(['beat 0', 'beat 1']);
     const { story, shown: hops } = usePlayback.getState();
@@ -55,7 +60,7 @@ describe('a pinned scene', () => {
     v.director.step();
     v.director.step();
     expect([shown(), presses]).toEqual(['beat 1', 1]);
-    v.director.scenes.unpin();
+    release();
     expect(useScene.getState().scene).toBeUndefined();
   });
 });
@@ -138,4 +143,23 @@ describe('a scene', () => {
     v.director.action();
     expect(useScene.getState().scene).toBeUndefined();
   });
+
+  it.each(['plays', 'waits to come back'])(
+    'that %s closes with its view for good',
+    async (state) => {
+      const v = await viewer({ staysWhile: () => true });
+      await v.watch(9);
+      expect(shown()).toBe('beat 0');
+      if (state !== 'plays') {
+        await v.watch(6.5);
+        expect(useScene.getState().scene).toBeUndefined();
+      }
+      showView('application');
+      const there = await watched(v, 20);
+      showView('cluster');
+      const seen = [...there.keys(), ...(await watched(v, 5)).keys()];
+      expect(seen).toContain('StartContainer');
+      expect(seen.filter((s) => s.startsWith('beat'))).toEqual([]);
+    },
+  );
 });

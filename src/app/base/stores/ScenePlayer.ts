@@ -1,21 +1,28 @@
-import type { Story } from '../story/Hop.ts';
 import type { Clock } from '../kit/Timer.ts';
 import { Timer } from '../kit/Timer.ts';
+import type { Story } from '../story/Hop.ts';
+import type { CaptionPlayer } from './CaptionPlayer.ts';
 import { readCluster, useCluster } from './clusterStore.ts';
 import { reportFailure } from './failureStore.ts';
-import { usePlayback } from './playback.ts';
-import { READING_SPEEDS, useReading } from './reading.ts';
-import type { CueOf, PinnedScene, Scene, SceneCue } from './Scene.ts';
-import { clearScene, showBeat, showScene, useScene } from './sceneStore.ts';
+import type { CueOf, Scene, SceneCue } from './Scene.ts';
 import { useView } from './viewStore.ts';
 
-/** How long a scene stays after its last beat, and the shortest beat, ms. */
+/** How long a scene stays after its last beat, and waits before it comes back, ms. */
 const AFTER_MS = 1000;
-const BEAT_MIN_MS = 450;
 
-/** Opens the scenes of a story's hops, and moves through their beats by time or by presses. */
+/** A scene and its hop, which is 0 if the user opened it. */
+interface HopScene {
+  readonly scene: Scene;
+  readonly hop: number;
+}
+
+/**
+ * Opens and closes the scenes of a story's hops, and those that the user asks for. A scene belongs to
+ * the view in which it was opened, and closes with it.
+ */
 export class ScenePlayer {
   #cueOf: CueOf = () => undefined;
+  readonly #captions: CaptionPlayer;
   readonly #timer: Timer;
   /** Called when the story may go on. */
   readonly #released: () => void;
@@ -24,23 +31,20 @@ export class ScenePlayer {
   #root = 0;
   /** The load in progress or its result. `hop` is 0 for a scene that the user opened. */
   #next: { readonly hop: number; loaded: boolean; scene?: Scene | undefined } | undefined;
-  /** The hop of the open scene, or 0. */
-  #hop = 0;
-  #ended = false;
-  /** The user opened the scene and has not stepped in it, so it plays even while the clock is paused. */
-  #runsAlone = false;
+  #open: HopScene | undefined;
+  #release: (() => void) | undefined;
   /** A scene that stays, while later hops need the map. */
-  #hidden: Scene | undefined;
-  #pinned: PinnedScene | undefined;
-  #deferred: (() => void) | undefined;
+  #hidden: HopScene | undefined;
 
-  constructor(clock: Clock, released: () => void) {
+  constructor(clock: Clock, captions: CaptionPlayer, released: () => void) {
     this.#timer = new Timer(clock);
+    this.#captions = captions;
     this.#released = released;
     useCluster.subscribe((cluster) => {
-      const scene = this.#hidden ?? useScene.getState().scene;
-      if (this.#ended && scene?.staysWhile?.(cluster) === false) this.close();
+      const staysWhile = (this.#hidden ?? this.#open)?.scene.staysWhile;
+      if (!this.#isPlaying && staysWhile?.(cluster) === false) this.close();
     });
+    useView.subscribe(({ view }, was) => view !== was.view && this.close());
   }
 
   /** Sets the rule for which hops have scenes; called once by the frame. */
@@ -48,47 +52,23 @@ export class ScenePlayer {
     this.#cueOf = cueOf;
   }
 
+  get #isPlaying(): boolean {
+    return this.#open !== undefined && this.#captions.isPlaying;
+  }
+
   /** Is true while a scene loads or has beats to show. */
   get holds(): boolean {
-    if (this.#pinned) return false;
-    return (
-      this.#next?.loaded === false || (useScene.getState().scene !== undefined && !this.#ended)
-    );
+    return this.#next?.loaded === false || this.#isPlaying;
   }
 
   /** Is true while a scene that the user opened loads or has beats to show. Later hops do not close it. */
   get chosen(): boolean {
-    return this.holds && (this.#next?.hop ?? this.#hop) === 0;
+    return this.holds && (this.#next ?? this.#open)?.hop === 0;
   }
 
-  /** Is true while a view has the caption. The story then neither waits nor opens scenes. */
-  get pinned(): boolean {
-    return this.#pinned !== undefined;
-  }
-
-  /** Plays a view's scene from `beat`, also if the clock is paused. */
-  pin(scene: PinnedScene, beat = 0): void {
-    this.#runDeferred();
-    this.#pinned = scene;
-    this.#next = this.#hidden = undefined;
-    this.#hop = 0;
-    this.#runsAlone = !usePlayback.getState().playing;
-    showScene(scene, beat);
-    this.#show(beat);
-  }
-
-  /** Removes a view's scene, so that the story has the caption again. */
-  unpin(): void {
-    this.#pinned = undefined;
-    this.reset();
-  }
-
-  /** Calls `f` now, or when a hop's scene no longer covers the map, so that nothing happens behind it. */
-  whenMapShows(f: () => void): void {
-    const { scene } = useScene.getState();
-    const isRead = this.#pinned?.holdsClock && this.#timer.running;
-    if (isRead || (scene && !scene.OnMap && this.holds && this.#hop > 0)) this.#deferred = f;
-    else f();
+  /** The hop of the open scene; 0 if the user opened it, or if none is open. */
+  get hop(): number {
+    return this.#open?.hop ?? 0;
   }
 
   /** Returns the hop whose scene has already shown hop `n`, or 0. */
@@ -118,7 +98,7 @@ export class ScenePlayer {
 
   /** Handles hop `n` being lit: opens its scene at `beat` (-1: the last), or makes room for the hop. */
   reach(story: Story, n: number, beat = 0): void {
-    if (this.#pinned) return;
+    if (this.#captions.skipsStory) return;
     const next = this.#next;
     if (next?.hop === n && next.loaded) return this.#begin(story, beat);
     const cue = this.#cue(story, n);
@@ -133,61 +113,20 @@ export class ScenePlayer {
 
   /** Shows the next beat. Returns false if there is none, so that the press belongs to the story. */
   forward(): boolean {
-    if (this.#next?.loaded === false) return true;
-    const { scene, beat } = useScene.getState();
-    if (scene && beat < scene.beats.length - 1) {
-      this.goTo(beat + 1);
-      return true;
-    }
-    if (this.#pinned && scene === this.#pinned) {
-      this.#pinned.onNext();
-      return true;
-    }
+    if (this.#next?.loaded === false || this.#captions.forward()) return true;
     this.#timer.clear();
-    this.#ended = true;
-    this.#runDeferred();
-    if (!scene || this.#hop > 0) return false;
+    if (this.#open?.hop !== 0) return false;
     this.close();
     return true;
   }
 
-  /** The hop of the open scene; 0 if the user opened it. */
-  get hop(): number {
-    return this.#hop;
-  }
-
-  /** Shows a beat that the user chose. */
-  goTo(beat: number): void {
-    this.#runsAlone = false;
-    this.#show(beat);
-  }
-
-  #show(beat: number): void {
-    this.#ended = false;
-    showBeat(beat);
-    this.resume();
-  }
-
-  /** Lets the beats follow each other by time while the story plays, and stops that otherwise. */
-  resume(): void {
-    const { scene, beat } = useScene.getState();
-    if (!scene || this.#ended) return;
-    this.#timer.clear();
-    const alone = this.#runsAlone && !useView.getState().presenting;
-    if (!alone && !usePlayback.getState().playing) return;
-    const ms = scene.beats[beat]!.ms * READING_SPEEDS[useReading.getState().speed];
-    const next =
-      beat < scene.beats.length - 1 ? () => this.#show(beat + 1) : () => this.#end(scene);
-    this.#timer.set(next, Math.max(BEAT_MIN_MS, ms));
-  }
-
   /** Brings back a scene that stays, once the story has nothing to show. */
   idle(): void {
-    const scene = this.#hidden;
-    if (!scene || this.#timer.running) return;
+    const hidden = this.#hidden;
+    if (!hidden || this.#timer.running || this.holds || this.#captions.skipsStory) return;
     this.#timer.set(() => {
       this.#hidden = undefined;
-      showScene(scene, scene.beats.length - 1);
+      this.#show(hidden, hidden.scene.beats.length - 1, true);
     }, AFTER_MS);
   }
 
@@ -198,14 +137,11 @@ export class ScenePlayer {
     if (held) this.#released();
   }
 
-  /** Closes the scene; the caller continues the story. */
+  /** Closes the scene, also one that loads or waits to come back; the caller continues the story. */
   cancel(): void {
-    if (this.#pinned) return this.#backToPinned(this.#pinned);
-    this.#timer.clear();
-    this.#runDeferred();
     this.#next = this.#next?.hop ? { hop: this.#next.hop, loaded: true } : undefined;
     this.#hidden = undefined;
-    clearScene();
+    this.#remove();
   }
 
   /** Closes the scene and drops what was loaded, because the clock has jumped. */
@@ -221,7 +157,7 @@ export class ScenePlayer {
       this.#root = story.root;
     }
     const hop = story.hops[n - 1];
-    const isStory = useView.getState().pace === 'story' && !this.#pinned;
+    const isStory = useView.getState().pace === 'story' && !this.#captions.skipsStory;
     const wanted = isStory && this.coveredBy(story, n) === 0;
     return hop && wanted ? this.#cueOf(hop, story) : undefined;
   }
@@ -252,41 +188,39 @@ export class ScenePlayer {
     if (cue) this.#opened.set(hop, cue);
     if (scene.staysWhile || hop === 0) this.#hidden = undefined;
     else this.#hide();
-    this.#hop = hop;
-    showScene(scene, 0);
-    this.#runsAlone = hop === 0;
-    this.#show(beat < 0 ? scene.beats.length - 1 : Math.min(beat, scene.beats.length - 1));
+    const last = scene.beats.length - 1;
+    this.#show({ scene, hop }, beat < 0 ? last : Math.min(beat, last), false);
   }
 
-  /** Closes a scene that the user has opened over a view's scene. */
-  #backToPinned(scene: PinnedScene): void {
-    if (useScene.getState().scene !== scene) this.pin(scene, scene.beats.length - 1);
+  #show(open: HopScene, beat: number, hasEnded: boolean): void {
+    const { scene, hop } = open;
+    this.#timer.clear();
+    this.#open = open;
+    this.#release = this.#captions.claimStage(scene, {
+      beat,
+      hasEnded,
+      runsAlone: hop === 0,
+      // Nothing may happen behind a hop's scene that covers the map.
+      holdsClock: hop > 0 && !scene.OnMap,
+      onEnd: () => this.#end(scene),
+    });
   }
 
   #end(scene: Scene): void {
-    this.#ended = true;
-    this.#runDeferred();
-    if (scene === this.#pinned) return;
-    if (!scene.staysWhile?.(readCluster())) this.#timer.set(() => this.#remove(), AFTER_MS);
+    // Meanwhile the user may go back to a beat.
+    if (!scene.staysWhile?.(readCluster()))
+      this.#timer.set(() => this.#isPlaying || this.#remove(), AFTER_MS);
     this.#released();
   }
 
-  #runDeferred(): void {
-    const f = this.#deferred;
-    this.#deferred = undefined;
-    if (usePlayback.getState().seeking === 0) f?.();
-  }
-
   #hide(): void {
-    const { scene } = useScene.getState();
-    if (scene?.staysWhile?.(readCluster())) this.#hidden = scene;
+    if (this.#open?.scene.staysWhile?.(readCluster())) this.#hidden = this.#open;
     this.#remove();
   }
 
   #remove(): void {
-    if (this.#pinned) return this.#backToPinned(this.#pinned);
     this.#timer.clear();
-    this.#ended = true;
-    clearScene();
+    this.#open = undefined;
+    this.#release?.();
   }
 }

@@ -1,4 +1,5 @@
 import { readCluster } from './clusterStore.ts';
+import { reportFailure } from './failureStore.ts';
 import { setLiveRefused, useLive } from './liveStore.ts';
 import { beginSeek, endSeek, lightHop, offerRedo } from './playback.ts';
 
@@ -73,7 +74,7 @@ export class SeekQueue {
       endSeek();
       return this.#ended();
     }
-    const succeeded = await this.#perform(seek).catch(() => false);
+    const succeeded = await this.#perform(seek).catch(reportFailure);
     // A seek that failed sends no frame.
     if (!succeeded && this.#running === seek) await this.next();
   }

@@ -23,20 +23,10 @@ export function hideCauses(by: 'lesson' | 'puzzle', isHidden: boolean): void {
   useCausesHidden.setState(hiders.size > 0, true);
 }
 
-interface LessonLook {
-  /** The view Traffic is off. It is while causes are hidden, unless the task opens it. */
-  readonly hidesTraffic: boolean;
-  /** The caption shows the present state in place of the steps, which name the cluster's parts. */
-  readonly captionsState: boolean;
-}
+/** Whether the view Traffic is off. It is while causes are hidden, unless the task opens it. */
+export const useTrafficHidden = create<boolean>(() => false);
 
-/** What the open task changes on the page. */
-export const useLessonLook = create<LessonLook>(() => ({
-  hidesTraffic: false,
-  captionsState: false,
-}));
-
-/** Gives the page the look of a task. */
-export function setLessonLook(look: LessonLook): void {
-  useLessonLook.setState(look);
+/** Turns the view Traffic off or on. */
+export function hideTraffic(isHidden: boolean): void {
+  useTrafficHidden.setState(isHidden, true);
 }

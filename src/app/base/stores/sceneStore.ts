@@ -1,31 +1,26 @@
 import { create } from 'zustand';
-import type { Beat, Scene } from './Scene.ts';
+import type { Owner } from './Claims.ts';
+import type { Beat, CaptionNote, Scene } from './Scene.ts';
 
-/** The scene that is open. */
-interface OpenScene {
-  readonly scene: Scene | undefined;
+/** The claim that has the caption and the stage. */
+interface Shown {
+  readonly owner: Owner;
+  readonly scene?: Scene | undefined;
   /** Index of the current beat. */
   readonly beat: number;
+  readonly note?: CaptionNote | undefined;
 }
 
-export const useScene = create<OpenScene>(() => ({ scene: undefined, beat: 0 }));
+const STORY: Shown = { owner: 'story', beat: 0 };
+
+export const useScene = create<Shown>(() => STORY);
 
 /** Returns the current beat, if a scene is open. */
-export function currentBeat({ scene, beat }: OpenScene): Beat | undefined {
+export function currentBeat({ scene, beat }: Shown): Beat | undefined {
   return scene?.beats[beat];
 }
 
-/** Shows a scene at a beat. */
-export function showScene(scene: Scene, beat: number): void {
-  useScene.setState({ scene, beat });
-}
-
-/** Shows another beat of the open scene. */
-export function showBeat(beat: number): void {
-  useScene.setState({ beat });
-}
-
-/** Removes the open scene. */
-export function clearScene(): void {
-  if (useScene.getState().scene) useScene.setState({ scene: undefined, beat: 0 });
+/** Shows the highest claim, or the story if there is none. It is for `CaptionPlayer` only. */
+export function showClaim({ owner, scene, beat, note }: Shown = STORY): void {
+  useScene.setState({ owner, scene, beat, note });
 }

@@ -1,15 +1,16 @@
 import { useTranslation } from 'react-i18next';
+import { drawsBeats } from '../../base/stores/Claims.ts';
 import { director } from '../../base/stores/Director.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 
 /** The beats of a view's scene: a dash for each, which jumps to it. */
 export function BeatDashes() {
   const { t } = useTranslation('story');
-  const { scene, beat } = useScene();
-  if (!scene || !('onNext' in scene) || scene.beats.length < 2) return null;
+  const { owner, scene, beat } = useScene();
+  if (!scene || !drawsBeats(owner) || scene.beats.length < 2) return null;
   const show = (i: number): void => {
     director.pause();
-    director.scenes.goTo(i);
+    director.captions.goTo(i);
   };
   return (
     <nav className="beat-dashes" aria-label={t('scene.beats')}>

@@ -3,7 +3,6 @@ import { plainText } from '../../../protocol/markup.ts';
 import { LateNextProblem } from '../../views/application/problems/lateProblems.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
-import { useCaptionNote } from '../../base/stores/captionNote.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
@@ -18,6 +17,7 @@ import { IdleText } from './IdleText.tsx';
 import { redo } from './undo.ts';
 import { ReadingMenu } from './ReadingMenu.tsx';
 import { StopLoad } from './StopLoad.tsx';
+import { useApplicationInSight } from './useApplicationInSight.ts';
 import { Way } from './Way.tsx';
 
 /** Opens the hops that share the caption, and pauses so that they stay. */
@@ -69,10 +69,10 @@ export function Caption() {
   const about = useCaptionHop();
   const scene = useScene((s) => s.scene);
   const undone = usePlayback((p) => p.undone);
-  const onProblem = useCaptionNote((note) => note !== undefined);
+  const onProblem = useScene((s) => s.note !== undefined);
   const hop = !details || scene || undone || onProblem || about === 'now' ? undefined : about;
   const troubled = useProblems((all) => all.length > 0);
-  const inApplication = useView((s) => s.view === 'application');
+  const inApplication = useApplicationInSight();
   const isStatus = inApplication && about === 'now';
   const back = useCluster((s) => s.past?.inPast === true);
   return (

@@ -5,8 +5,6 @@ import { literals } from '../../../protocol/markup.ts';
 import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { HopText } from '../../panels/sequence/HopText.tsx';
-import { useCaptionNote } from '../../base/stores/captionNote.ts';
-import { useLessonLook } from '../../base/stores/lessonStore.ts';
 import type { Playback } from '../../base/stores/playback.ts';
 import { captionHop, litHop, usePlayback } from '../../base/stores/playback.ts';
 import { useRestingCaption } from '../../base/stores/restingCaption.ts';
@@ -16,6 +14,7 @@ import { useView } from '../../base/stores/viewStore.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { BeatMark } from './BeatMark.tsx';
 import { NowText } from './lateNowText.ts';
+import { useApplicationInSight } from './useApplicationInSight.ts';
 
 /** The view Application has a line on its state, which follows a story sooner, µs. */
 const APPLICATION_US = 4e6;
@@ -36,13 +35,13 @@ export function useCaptionHop(): Hop | 'now' | undefined {
   const hop = usePlayback(captionHop);
   const at = usePlayback((p) => (p.lit === p.shown ? litHop(p)?.at : undefined));
   const story = useView((s) => s.pace === 'story');
-  const isApplication = useView((s) => s.view === 'application');
+  const isApplication = useApplicationInSight();
   const hasOwn = useRestingCaption((text) => text !== '');
   const age = usePlayback((p) =>
     hasOwn && p.playing && !p.reading ? APPLICATION_US : outdatedAfter(p, story, isApplication),
   );
   const outdated = useTime((s) => at !== undefined && s.now - at > age);
-  const showsState = useLessonLook((look) => look.captionsState);
+  const showsState = useScene((s) => s.owner === 'lesson');
   if (hop && showsState && !story) return 'now';
   // The view Application explains requests itself.
   return outdated || (isApplication && hop?.code.startsWith('packet')) ? 'now' : hop;
@@ -72,7 +71,7 @@ export function CaptionText({ hop: about, idle }: CaptionTextProps) {
   const grouped = usePlayback((p) => p.grouped);
   const beat = useScene(currentBeat);
   const undone = usePlayback((p) => p.undone !== undefined) && !beat;
-  const note = useCaptionNote((n) => (beat ? undefined : n));
+  const note = useScene((s) => s.note);
   const hop = beat || undone || note ? null : about;
   return (
     <>

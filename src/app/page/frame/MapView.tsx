@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { BySize } from '../../panels/canvas/BySize.tsx';
 import { Canvas } from '../../panels/canvas/Canvas.tsx';
@@ -22,7 +23,12 @@ function ClusterView({ machines }: Props) {
 const BODIES: Readonly<Record<ViewId, ComponentType<Props>>> = {
   cluster: ClusterView,
   application: () => <LateApplicationView />,
-  traffic: () => <LateTrafficView />,
+  traffic: () => (
+    <>
+      <LateTrafficView />
+      <SceneCover />
+    </>
+  ),
 };
 
 /** Renders the chosen view of the map. */

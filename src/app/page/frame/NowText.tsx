@@ -2,6 +2,7 @@ import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Totals } from '../../../protocol/overview.ts';
 import type { NodeRow } from '../../../protocol/rows.ts';
+import { useScene } from '../../base/stores/sceneStore.ts';
 import { useApplication } from '../../views/application/applicationStore.ts';
 import { StatusText } from '../../views/application/StatusText.tsx';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
@@ -68,6 +69,7 @@ export function NowText() {
   const healthy = useCluster(allNodesRun);
   const hidden = useCausesHidden();
   const resting = useRestingCaption();
+  if (useScene((s) => s.owner === 'panel')) return <ClusterText />;
   if (resting !== '' && healthy) return <RichText text={resting} />;
   return facts && healthy && !hidden ? <StatusText facts={facts} /> : <ClusterText />;
 }

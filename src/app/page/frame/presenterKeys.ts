@@ -37,12 +37,14 @@ export function pressForward(): void {
 /** Shows the first or last hop, or that beat of a view's scene. */
 function jump(to: 'first' | 'last'): void {
   const beats = useScene.getState().scene?.beats.length ?? 1;
-  if (director.scenes.pinned) director.scenes.goTo(to === 'first' ? 0 : beats - 1);
+  if (director.captions.skipsStory) director.captions.goTo(to === 'first' ? 0 : beats - 1);
   else director.look(to === 'first' ? 1 : (usePlayback.getState().story?.hops.length ?? 0));
 }
 
+const showsTraffic = (): boolean => ['path', 'race'].includes(useScene.getState().owner);
+
 function switchMode(mode: (typeof PROXY_MODES)[number]): void {
-  if (director.scenes.pinned) void loadActions().then((code) => code?.chooseMode(mode));
+  if (showsTraffic()) void loadActions().then((code) => code?.chooseMode(mode));
 }
 
 const TRAFFIC = {
@@ -51,8 +53,7 @@ const TRAFFIC = {
   ipvs: () => switchMode('ipvs'),
   nftables: () => switchMode('nftables'),
   race: () =>
-    director.scenes.pinned &&
-    setTrafficTab(useTrafficTab.getState().tab === 'race' ? 'path' : 'race'),
+    showsTraffic() && setTrafficTab(useTrafficTab.getState().tab === 'race' ? 'path' : 'race'),
 } as const;
 
 const TIME = {
@@ -61,7 +62,7 @@ const TIME = {
   first: () => jump('first'),
   last: () => jump('last'),
   play: () => (usePlayback.getState().playing ? director.pause() : director.play()),
-  even: () => !director.scenes.pinned && director.scenes.open(loadEven),
+  even: () => !director.captions.skipsStory && director.scenes.open(loadEven),
 } as const;
 
 /** Listens to the presenter's keys in a window: the class's, or that of the notes. */

@@ -5,9 +5,9 @@ import { scheduleCue } from '../../views/scenes/schedule/scheduleCue.ts';
 import type { CueOf } from '../../base/stores/Scene.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 
-/** Leaves out a scene that is drawn on the Cluster map while the view Application is shown. */
+/** Leaves out a scene that is drawn on the Cluster map while another view is shown. */
 function onMap(rule: CueOf): CueOf {
-  return (hop, story) => (useView.getState().view === 'application' ? undefined : rule(hop, story));
+  return (hop, story) => (useView.getState().view === 'cluster' ? rule(hop, story) : undefined);
 }
 
 /** The rules for which hops open a scene. The first that has a cue wins. */

@@ -1,6 +1,4 @@
-import { director } from '../../base/stores/Director.ts';
 import { isPlain, prefersLessMotion } from '../../base/stores/motion.ts';
-import { useScene } from '../../base/stores/sceneStore.ts';
 import type { ViewId } from '../../base/stores/views.ts';
 import { domName } from '../../base/stores/views.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -88,13 +86,12 @@ async function glide(from: HTMLElement, view: ViewId): Promise<void> {
 }
 
 /**
- * Animates the switch between the views Cluster and Application, and closes a scene that is drawn on
- * the Cluster map. It runs before React replaces the old view. Called once.
+ * Animates the switch between the views Cluster and Application. It runs before React
+ * replaces the old view. Called once.
  */
 export function switchViews(): void {
   useView.subscribe(({ view }, was) => {
     if (view === was.view) return;
-    if (view === 'application' && useScene.getState().scene?.OnMap) director.scenes.close();
     const old = panelOf(was.view);
     if (!old || view === 'traffic' || was.view === 'traffic' || isPlain()) return;
     fadeOut(overlay(old, 'fading-view', old.cloneNode(true)));

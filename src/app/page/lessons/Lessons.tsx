@@ -6,6 +6,7 @@ import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { MapSwitch } from '../../base/kit/MapSwitch.tsx';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useHidesView } from '../../base/stores/useHidesView.ts';
 import { entriesOf, taskKeys, turnToPage, useCatalogue } from './catalogue.ts';
 import { useClass } from './class/classStore.ts';
 import { closeLessonEditor, editLesson, useDraft } from './editor/draft.ts';
@@ -48,6 +49,7 @@ export function Lessons() {
   const inExam = usePlayer((p) => p.exam !== undefined);
   // Below the task strip the dock is too low for the index.
   const [whole, setWhole] = useState(useLessonOpen.getState);
+  useHidesView(whole);
   const showsClass = useClass((students) => students.length > 0) && page === 'class';
   const [showedClass, setShowedClass] = useState(false);
   if (showsClass !== showedClass) {

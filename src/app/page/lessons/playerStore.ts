@@ -3,10 +3,11 @@ import type { TaskRecord, TaskStatus } from '../../../lessons/Attempt.ts';
 import type { Lesson, Task } from '../../../lessons/Lesson.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import type { Outcome } from '../../../lessons/runCommand.ts';
+import { director } from '../../base/stores/Director.ts';
 import { readTab } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
-import { hideCauses, setLessonLook } from '../../base/stores/lessonStore.ts';
+import { hideCauses, hideTraffic } from '../../base/stores/lessonStore.ts';
 import type { Entry } from './catalogue.ts';
 import type { Home } from './spareProfile.ts';
 
@@ -72,14 +73,19 @@ function hidesCauses({ entry, status, exam, revealed }: Player): boolean {
   return causes === 'hidden' && !(status && revealed.includes(status.index));
 }
 
+let releaseCaption: (() => void) | undefined;
+
+usePlayer.subscribe(({ entry }, was) => {
+  if (entry === was.entry) return;
+  releaseCaption?.();
+  if (entry?.lesson.captions === 'state') releaseCaption = director.captions.claimStory('lesson');
+});
+
 usePlayer.subscribe((player) => {
   const hidden = hidesCauses(player);
   const view = player.entry && taskView(player.entry.lesson, player.status?.index ?? 0);
   hideCauses('lesson', hidden);
-  setLessonLook({
-    hidesTraffic: hidden && view !== 'traffic' && view !== 'race',
-    captionsState: player.entry?.lesson.captions === 'state',
-  });
+  hideTraffic(hidden && view !== 'traffic' && view !== 'race');
 });
 
 /** The lesson of a visit. It includes the lesson's text, to which the records belong. */

@@ -61,7 +61,7 @@ class Guiding {
   }
 
   #reopen(): void {
-    if (useView.getState().view === 'application') return;
+    if (useView.getState().view !== 'cluster') return;
     if (!useScene.getState().scene && !this.guide.busy && this.guide.isDue())
       director.scenes.open(this.load);
   }

@@ -1,15 +1,23 @@
 import type { PodRow } from '../../../protocol/rows.ts';
+import { summarize } from '../../base/stores/summarize.ts';
 import { noteCommand } from '../../panels/editor/commandNote.ts';
 import { deleteAtOnce } from '../../panels/editor/deleteAtOnce.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
-import { director } from '../../base/stores/Director.ts';
 import { FIRST_FILE, useEditor } from '../../base/stores/editorStore.ts';
-import type { PinnedScene } from '../../base/stores/Scene.ts';
-import { useScene } from '../../base/stores/sceneStore.ts';
+import type { Beat } from '../../base/stores/Scene.ts';
 import { quiet } from './onQuiet.ts';
 
 const REPLICAS = 3;
+
+/** The caption in place of the hops of the deletion. */
+const RETIRES: Beat = {
+  name: 'offers:three',
+  caption: 'offers:retire',
+  params: {},
+  ms: 0,
+  result: 'good',
+};
 
 function runsBeside({ namespace, uid }: PodRow): number {
   return [...readCluster().pods.values()].filter(
@@ -19,20 +27,6 @@ function runsBeside({ namespace, uid }: PodRow): number {
       p.labels['app'] === 'nginx' &&
       p.class === 'good',
   ).length;
-}
-
-/** Shows one caption in place of the hops of the deletion. Returns the function that removes it. */
-function explain(): () => void {
-  const remove = (): void => {
-    if (useScene.getState().scene === scene) director.scenes.unpin();
-  };
-  const scene: PinnedScene = {
-    kind: 'offers',
-    beats: [{ name: 'offers:three', caption: 'offers:retire', params: {}, ms: 0, result: 'good' }],
-    onNext: remove,
-  };
-  if (!director.scenes.pinned) director.pin(scene);
-  return remove;
 }
 
 /**
@@ -45,7 +39,7 @@ export async function retire(single: PodRow): Promise<boolean> {
   do await quiet();
   while (isWanted() && runsBeside(single) < REPLICAS);
   if (!isWanted()) return false;
-  const remove = explain();
+  const remove = summarize('offers', RETIRES);
   try {
     await quiet();
     if (!isWanted()) return false;

@@ -14,7 +14,7 @@ export function BeatBar({ scene, beat }: { scene: Scene; beat: number }) {
           className={i > beat ? 'later' : undefined}
           data-id={`beat/${i + 1}`}
           aria-current={i === beat ? 'step' : undefined}
-          onClick={() => director.scenes.goTo(i)}
+          onClick={() => director.captions.goTo(i)}
         >
           {t(name, params)}
         </button>

@@ -1,8 +1,7 @@
+import { summarize } from '../../base/stores/summarize.ts';
 import { applyActive } from '../../panels/editor/applying.ts';
 import { director } from '../../base/stores/Director.ts';
 import { openFile } from '../../base/stores/editorStore.ts';
-import type { PinnedScene } from '../../base/stores/Scene.ts';
-import { useScene } from '../../base/stores/sceneStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { readTime, useTime } from '../../base/stores/timeStore.ts';
 import { applicationStatus } from './applicationStatus.ts';
@@ -26,22 +25,14 @@ function isStarting(): boolean {
 /** Opens and applies the gallery's shop. One caption replaces the story, which would take over a minute. */
 export async function runShop(): Promise<void> {
   openFile('shop', await templateText('shop'));
-  const remove = (): void => {
-    if (useScene.getState().scene === scene) director.scenes.unpin();
-  };
-  const beat = {
+  director.play();
+  const remove = summarize('application', {
     name: 'application:tabs',
     caption: 'application:empty.starting',
     params: {},
     ms: 0,
-  };
-  const scene: PinnedScene = {
-    kind: 'application',
-    beats: [{ ...beat, result: 'waiting' }],
-    onNext: remove,
-  };
-  director.play();
-  director.pin(scene);
+    result: 'waiting',
+  });
   if (!(await applyActive())) return remove();
   const begun = readTime().now;
   const stop = useTime.subscribe(({ now }) => {

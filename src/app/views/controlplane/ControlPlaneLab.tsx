@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView } from '../../../protocol/controlPlane.ts';
+import { useHidesView } from '../../base/stores/useHidesView.ts';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
 import { MapSwitch } from '../../base/kit/MapSwitch.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
@@ -36,6 +37,7 @@ function useControlPlane(): ControlPlaneView | undefined {
 export function ControlPlaneLab() {
   const { t } = useTranslation('controlplane');
   const [whole, setWhole] = useState(true);
+  useHidesView(whole);
   const view = useControlPlane();
   if (!view) return null;
   const { members } = view;

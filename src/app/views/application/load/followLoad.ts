@@ -1,6 +1,9 @@
 import type { LoadAnswer } from '../../../../protocol/load.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
+import { director } from '../../../base/stores/Director.ts';
+import { reportFailure } from '../../../base/stores/failureStore.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
 import { fileWith, lightField } from '../../../panels/editor/showField.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -9,7 +12,6 @@ import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../applicationStore.ts';
-import { ViewCaption } from '../ViewCaption.ts';
 import type { Flow } from './flows.ts';
 import { flowsOf, sharesOf } from './flows.ts';
 import type { Rescale } from './loadBeat.ts';
@@ -65,7 +67,7 @@ function showArithmetic({ key }: Rescale['gauge']): void {
 
 /** Writes a caption about the load every ten seconds. */
 class LoadCaptions {
-  readonly #caption = new ViewCaption([]);
+  #release: (() => void) | undefined;
   #last = { at: -Infinity, key: '', text: '' };
 
   update({ browser, flows, rescale }: Reading): void {
@@ -76,18 +78,20 @@ class LoadCaptions {
     const waitMs = !readTime().running ? 0 : isNews ? CAPTION_MIN_MS : CAPTION_MS;
     const at = pageClock.now();
     const isDue = text !== this.#last.text && at - this.#last.at >= waitMs;
-    if (this.#caption.isShown && !isDue) return;
+    if (useScene.getState().owner === 'load' && !isDue) return;
     const link = rescale &&
       'metric' in beat.params && {
         link: { text: 'stream:arithmetic', act: () => showArithmetic(rescale.gauge) },
       };
-    const onNext = (): void => void session.order({ ask: 'advance', us: STEP_US });
+    const onNext = (): void =>
+      void session.order({ ask: 'advance', us: STEP_US }).catch(reportFailure);
     const scene = { kind: 'load', beats: [beat], onNext, ...link };
-    if (this.#caption.show(scene)) this.#last = { at, key, text };
+    this.#release = director.captions.claim('load', scene);
+    this.#last = { at, key, text };
   }
 
   end(): void {
-    this.#caption.release();
+    this.#release?.();
     this.#last = { at: -Infinity, key: '', text: '' };
   }
 }

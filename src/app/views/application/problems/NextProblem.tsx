@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { showCaptionNote } from '../../../base/stores/captionNote.ts';
+import { director } from '../../../base/stores/Director.ts';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { nextProblem, useCurrentProblem } from './currentProblem.ts';
 import { useWorded } from './useWorded.ts';
@@ -15,7 +15,11 @@ export function NextProblem() {
   const current = problems[at];
   useEffect(() => {
     if (!current) return undefined;
-    return showCaptionNote({ n: at + 1, tone: current.tone, text: worded(current.says) });
+    return director.captions.claimNote('problem', {
+      n: at + 1,
+      tone: current.tone,
+      text: worded(current.says),
+    });
   }, [current, at, worded]);
   return (
     <button

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ReachCase, ReachParty } from '../../../../protocol/reach.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { showCaptionNote } from '../../../base/stores/captionNote.ts';
+import { director } from '../../../base/stores/Director.ts';
 import { CellActions } from './CellActions.tsx';
 import { GatePicture } from './GatePicture.tsx';
 import { PartyName } from './PartyName.tsx';
@@ -47,7 +47,7 @@ function Question({ shown, direction, party }: QuestionProps) {
 function useCaption(text: string | undefined): void {
   useEffect(() => {
     if (text === undefined) return undefined;
-    return showCaptionNote({ text });
+    return director.captions.claimNote('cell', { text });
   }, [text]);
 }
 

@@ -7,7 +7,7 @@ import { unlightLines, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import type { Beat, PinnedScene } from '../../../base/stores/Scene.ts';
+import type { Beat, ViewScene } from '../../../base/stores/Scene.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import type { Story } from '../../../base/story/Hop.ts';
@@ -36,7 +36,8 @@ class JourneyPlayer {
   /** The root of the newest request. */
   root = 0;
   #isVisible = false;
-  #scene: PinnedScene | undefined;
+  #scene: ViewScene | undefined;
+  #releaseClaim: (() => void) | undefined;
   /** The beats of `#scene` are the stops of the drawn request. */
   #hasStops = false;
   /** The root of the story when the caption was taken. */
@@ -47,10 +48,7 @@ class JourneyPlayer {
 
   constructor() {
     useScene.subscribe(({ scene, beat }) => {
-      if (!this.#scene) return;
-      if (scene === this.#scene) return this.#hasStops && this.#reach(beat);
-      // A load or a rollout has taken the caption.
-      if (!scene || 'onNext' in scene) this.#finish();
+      if (scene && scene === this.#scene && this.#hasStops) this.#reach(beat);
     });
     usePlayback.subscribe(({ story }, was) => {
       if (!story || story === was.story || !this.#isLater(story)) return;
@@ -70,7 +68,7 @@ class JourneyPlayer {
     this.#resume();
     return () => {
       this.#isVisible = false;
-      this.#unpin();
+      this.#release();
     };
   }
 
@@ -79,7 +77,7 @@ class JourneyPlayer {
     if (root === this.root) return;
     this.root = root;
     this.#draw(undefined, 0);
-    this.#pin([{ ...note('underWay', 'waiting'), silent: true }]);
+    this.#claim([{ ...note('underWay', 'waiting'), silent: true }]);
   }
 
   /** Returns the caption to the story if it waits for a command that has sent no request after all. */
@@ -90,7 +88,7 @@ class JourneyPlayer {
   /** Says why a request could not be sent. */
   explain(message: string): void {
     this.#draw(undefined, 0);
-    this.#pin([note('notSent', 'failed', { message })]);
+    this.#claim([note('notSent', 'failed', { message })]);
   }
 
   /** Adds a request to the list of the last ones. */
@@ -118,12 +116,12 @@ class JourneyPlayer {
     if (!journey) return;
     director.pause();
     if (!this.#scene) this.#narrate(journey);
-    director.scenes.goTo(stop);
+    director.captions.goTo(stop);
   }
 
   /** Removes the trail, and leaves the caption to the story. */
   clear(): void {
-    this.#unpin();
+    this.#release();
     this.#draw(undefined, 0);
   }
 
@@ -156,7 +154,7 @@ class JourneyPlayer {
   /** Leaves the whole trail on the diagram, and the caption to the story. */
   #finish(): void {
     const { journey } = useRequest.getState();
-    this.#unpin();
+    this.#release();
     if (journey) this.#draw(journey, journey.stops.length - 1);
   }
 
@@ -167,30 +165,38 @@ class JourneyPlayer {
 
   #narrate(journey: Journey): void {
     if (useCausesHidden.getState() || journey.stops.length === 0)
-      return this.#pin([symptomBeat(journey)]);
+      return this.#claim([symptomBeat(journey)]);
     const isFault = (i: number): boolean =>
       !isOnPurpose(journey.stops[i]!, workloadOf(callerOf(journey, i)), useProblems.getState());
-    this.#pin(stopBeats(journey, useView.getState().pace === 'story', isFault), journey);
+    this.#claim(stopBeats(journey, useView.getState().pace === 'story', isFault), journey);
   }
 
-  #pin(beats: readonly Beat[], journey?: Journey): void {
+  #claim(beats: readonly Beat[], journey?: Journey): void {
     if (!this.#isVisible) return;
     const act = (): void => void showPackets(journey!, useRequest.getState().stop);
     const link = journey?.stops.some((s) => s.sender) && { link: { text: 'request:packets', act } };
-    this.#scene = { kind: 'path', beats, onNext: () => void this.#next(), ...link };
+    this.#scene = {
+      kind: 'path',
+      beats,
+      onNext: () => void this.#next(),
+      giveWay: () => this.#finish(),
+      ...link,
+    };
     this.#hasStops = journey !== undefined;
     this.#story = usePlayback.getState().story?.root ?? 0;
-    director.pin(this.#scene, journey ? useRequest.getState().stop : 0);
+    this.#releaseClaim = director.captions.claim(
+      'request',
+      this.#scene,
+      journey ? useRequest.getState().stop : 0,
+    );
   }
 
-  #unpin(): void {
+  #release(): void {
     if (!this.#scene) return;
-    const { scene } = useScene.getState();
-    const isOwn = scene === this.#scene || (scene && !('onNext' in scene));
     this.#scene = undefined;
     this.#light(undefined);
     holdColumns(false);
-    if (isOwn) director.scenes.unpin();
+    this.#releaseClaim?.();
   }
 
   /** Handles a press after the last stop. A repeated request waits at its first stop. */
@@ -199,7 +205,7 @@ class JourneyPlayer {
     if (sending) return;
     if (!this.#again || !journey) return this.#finish();
     await this.#again();
-    if (this.#scene) director.scenes.goTo(0);
+    if (this.#scene) director.captions.goTo(0);
   }
 
   #draw(journey: Journey | undefined, stop: number): void {

@@ -2,7 +2,9 @@ import type { FieldPath } from '../../../../protocol/problems.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
+import { director } from '../../../base/stores/Director.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
 import { fileWith, lightFields } from '../../../panels/editor/showField.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
@@ -12,7 +14,6 @@ import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../applicationStore.ts';
 import { useLoad } from '../load/loadStore.ts';
-import { ViewCaption } from '../ViewCaption.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
 import { rolloutId, isStuck, leadingRollout, showRollouts, useRollouts } from './rolloutStore.ts';
 
@@ -68,7 +69,7 @@ function withEarlier(r: Rollout, known: Rollout | undefined): Rollout {
 
 /** Chooses the rollouts that are shown, and writes their captions. */
 class Following {
-  readonly #caption = new ViewCaption(['load']);
+  #release: (() => void) | undefined;
   /** The real time at which each rollout was first seen ended, by id. */
   readonly #endedAt = new Map<string, number>();
   /** The epoch of the last answer, and the rollout whose lines were lit. */
@@ -95,7 +96,7 @@ class Following {
   }
 
   end(): void {
-    this.#caption.release();
+    this.#endCaption();
     showRollouts([]);
   }
 
@@ -108,21 +109,29 @@ class Following {
   }
 
   #say(r: Rollout | undefined): void {
-    if (!r) return this.#caption.release();
+    if (!r) return this.#endCaption();
     if (r.endedAt === 0 && this.#lit !== rolloutId(r)) lightLines(r);
     this.#lit = rolloutId(r);
     const beat = rolloutBeat(r, r.endedAt === 0 && isStuck(useProblems.getState(), r.key));
     const [text, at] = [JSON.stringify(beat), pageClock.now()];
     const { now, running } = readTime();
     if (text === this.#said.text) {
+      // The time of a caption that waits behind another one has not begun.
+      if (this.#release && useScene.getState().owner !== 'rollout') this.#said = { text, at, now };
       const ms = running ? at - this.#said.at : (now - this.#said.now) / 1000;
-      if (ms > CAPTION_MS) this.#caption.release();
+      if (ms > CAPTION_MS) this.#endCaption();
       return;
     }
     const holdsClock = r.endedAt === 0 && useLoad.getState().flows.length === 0;
     const onNext = (): void => void stepToNextColumn(r).catch(reportFailure);
-    if (this.#caption.show({ kind: 'rollout', beats: [beat], onNext, holdsClock }))
-      this.#said = { text, at, now };
+    const scene = { kind: 'rollout', beats: [beat], onNext, holdsClock };
+    this.#release = director.captions.claim('rollout', scene);
+    this.#said = { text, at, now };
+  }
+
+  #endCaption(): void {
+    this.#release?.();
+    this.#release = undefined;
   }
 }
 

@@ -41,6 +41,8 @@ export function useVerdict(all: readonly Runner[], services: number, running: bo
 /** Shows a beat as the caption of the view Traffic. A clicker's press calls `onNext`. */
 export function useCaption(beat: Beat | undefined, onNext: () => void): void {
   useEffect(() => {
-    if (beat) director.pin({ kind: 'race', beats: [beat], onNext, ...useCaptionLink.getState() });
+    if (!beat) return undefined;
+    const scene = { kind: 'race', beats: [beat], onNext, ...useCaptionLink.getState() };
+    return director.captions.claim('race', scene);
   }, [beat, onNext]);
 }

@@ -37,6 +37,7 @@ export class RequestPlayer {
   /** The beat at which the captions go on when the path is on the screen again. */
   #beat = 0;
   #isVisible = false;
+  #release: (() => void) | undefined;
   #series = '';
   /** Requests that wait for their turn in a quick run. */
   #waiting: RequestPath[] = [];
@@ -125,10 +126,8 @@ export class RequestPlayer {
   #say(beats: readonly Beat[], beat = 0): void {
     this.#beats = beats;
     this.#beat = beat;
-    if (this.#isVisible && beats.length > 0)
-      director.pin(
-        { kind: 'path', beats, onNext: this.#onNext, ...useCaptionLink.getState() },
-        beat,
-      );
+    if (!this.#isVisible || beats.length === 0) return this.#release?.();
+    const scene = { kind: 'path', beats, onNext: this.#onNext, ...useCaptionLink.getState() };
+    this.#release = director.captions.claim('path', scene, beat);
   }
 }

@@ -5,7 +5,7 @@ import { useSize } from '../../../base/kit/useSize.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { linkOpened } from '../../../base/link/linkStore.ts';
-import { useLessonLook, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useLessonOpen, useTrafficHidden } from '../../../base/stores/lessonStore.ts';
 import { useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
@@ -31,7 +31,7 @@ function selectBackend({ namespace, name }: PathBackend): void {
 function Path() {
   const { t } = useTranslation('trafficView');
   const { parties, setting, request, quick, later, tally } = useTraffic();
-  const beat = useScene((s) => (s.scene?.kind === 'path' ? s.beat : undefined));
+  const beat = useScene((s) => (s.owner === 'path' ? s.beat : undefined));
   const drawn = request?.setting ?? setting;
   const missing = request ? undefined : missingOf(parties);
   const menus = useMemo(() => parties && drawn && menusOf(parties, drawn, t), [parties, drawn, t]);
@@ -107,6 +107,6 @@ function PathOrRace({ only }: Props) {
 
 /** The view Traffic: a request's path through kube-proxy's rules, or the race of the modes. */
 export function TrafficView(props: Props) {
-  const isHidden = useLessonLook((look) => look.hidesTraffic);
+  const isHidden = useTrafficHidden();
   return isHidden ? <HiddenNote about="panel" /> : <PathOrRace {...props} />;
 }

@@ -113,7 +113,7 @@ async function next(): Promise<void> {
   const { busy, parties } = useTraffic.getState();
   if (busy > 0) return;
   const missing = missingOf(parties);
-  if (await (missing ? addMissing(missing) : send())) director.scenes.goTo(0);
+  if (await (missing ? addMissing(missing) : send())) director.captions.goTo(0);
 }
 
 /** Sends twelve requests, which are counted from zero. */

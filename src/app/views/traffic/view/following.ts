@@ -4,7 +4,6 @@ import type { Asking } from '../../../base/session/repeatAsking.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { director } from '../../../base/stores/Director.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { setCaptionLink } from '../captionLink.ts';
@@ -131,7 +130,6 @@ function close(): void {
   following.end();
   following = undefined;
   setCaptionLink(undefined);
-  director.scenes.unpin();
   setTrafficTab('path');
   // A request in the past would begin a branch.
   if (!readCluster().past?.inPast) endCase();

@@ -1,0 +1,17 @@
+import { director } from './Director.ts';
+import type { Beat } from './Scene.ts';
+import { useView } from './viewStore.ts';
+
+/**
+ * Shows one caption in place of the story's hops, until the returned function is called, the user
+ * presses Step, or the view changes.
+ */
+export function summarize(kind: string, beat: Beat): () => void {
+  const release = director.captions.claim('summary', { kind, beats: [beat], onNext: end });
+  const unsubscribe = useView.subscribe(({ view }, was) => view !== was.view && end());
+  function end(): void {
+    unsubscribe();
+    release();
+  }
+  return end;
+}
