@@ -3,7 +3,7 @@ import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { ProblemText } from './ProblemText.tsx';
 
 /** The keys of the callouts that found no room in the diagram. */
-export const useSpare = create<readonly string[]>(() => []);
+const useSpare = create<readonly string[]>(() => []);
 
 /** Renders those callouts beside the diagram. Their octagons show where they belong. Problems of components have no place in it. */
 export function SpareCallouts() {
