@@ -67,10 +67,9 @@ test('the walkthrough of the autoscaler scales up, and down five minutes after t
   await pods.click();
   await expect(page.getByRole('region', { name: 'Usage' })).toContainText('limit 500m');
 
-  await page.locator('[data-id="tab/traffic"]').click();
-  await page.locator('[data-id="lab/load"]').click();
-  await page.locator('[data-id="button/load"]').click();
-  await expect(page.locator('[data-id="Pod/default/load-php-apache"]')).toBeVisible();
+  await page.getByRole('tab', { name: 'Traffic lab' }).click();
+  await page.getByRole('button', { name: 'Start load' }).click();
+  await page.getByText('Figures and replicas').click();
   await advance(page, '90s');
   await expect(page.getByRole('region', { name: 'Load over time' })).toContainText(
     /Requests a second [45]\d.*Running replicas ([5-9]|10)/,

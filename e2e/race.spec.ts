@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
-test('the race at 360 px: its clock, keys, slider, table and hops', async ({ page }) => {
+test('the race at 360 px: its clock, keys, slider, table and sources', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 600 });
   await page.goto('/?lang=en&seed=1&embed=race');
   await page.keyboard.press('Shift');
@@ -26,18 +26,44 @@ test('the race at 360 px: its clock, keys, slider, table and hops', async ({ pag
   await slider.press('ArrowRight');
   await expect(slider).toHaveValue('1000');
   await expect(race.locator('[data-going]')).toHaveCount(0);
-  await slider.press('End');
-  await expect(verdict).toContainText(/With 30\s000 Services iptables takes 2\.\d times/);
+  await race.getByRole('button', { name: /^30\s000$/ }).click();
+  await expect(verdict).toContainText(
+    /iptables grows with its rules: 2\.\d times as long at 30\s000/,
+  );
   expect((await widths()).map((px, i) => px > before[i]!)).toEqual([true, true, false, false]);
   expect(await race.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
   await expect(race.getByText('Figures and sources')).toBeInViewport({ ratio: 1 });
   await slider.press('Home');
   await expect(slider).toHaveAttribute('aria-valuetext', /as in this cluster/);
 
-  await race.getByRole('button', { name: 'Hops in ipvs' }).press('Enter');
-  await expect(race.getByRole('list', { name: 'Hops in ipvs' })).toContainText('One hash lookup');
   await page.evaluate(() => window.kubarium.ready);
   await expect(page.getByRole('region', { name: 'Editor' })).toHaveCount(0);
   await race.getByText('Figures and sources').click();
   await expect(race.getByRole('radio', { name: 'iptables-legacy' })).toBeChecked();
+  await race.getByRole('button', { name: /^10\s000$/ }).click();
+  const percentiles = race.getByRole('table', { name: /^Percentiles with 10\s000/ });
+  await expect(percentiles.getByRole('row', { name: /^iptables/ })).toContainText(
+    /104 µs.*p50 124/,
+  );
+  const syncs = race.getByRole('table', { name: /^Writing the rules/ }).locator('tbody tr');
+  await expect(syncs).toHaveCount(8);
+  await expect(syncs.nth(2)).toContainText(/iptables.*40\.1 s.*40\.1 s/);
+  await race.locator('label', { hasText: 'iptables-nft' }).click();
+  await expect(rows.nth(2)).toContainText('171 µs');
+});
+
+test('the race fails in every mode while the Service has no ready Pod', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/?lang=en&seed=1&embed=race');
+  const times = page.getByRole('table', { name: 'Race' }).locator('td:nth-child(2)');
+  await expect(times).toHaveText(Array(4).fill(/\d µs/));
+  await expect(page.locator('[data-going]')).toHaveCount(0);
+  await page.evaluate(async () => {
+    await window.kubarium.ready;
+    await window.kubarium.kubectl('kubectl scale deploy web --replicas=0');
+    await window.kubarium.advance('5s');
+  });
+  await expect(times).toHaveText(Array(4).fill('failed'));
+  await expect(page.locator('.race-bar')).toHaveCount(0);
+  await expect(page.locator('[data-id="caption"]')).toContainText('web has no ready Pod');
 });

@@ -39,8 +39,8 @@ function advance(page: Page, time: string): Promise<number> {
 }
 
 /** Opens a paused cluster with the server `web` and the client `shell`. */
-async function open(page: Page): Promise<void> {
-  await page.goto('/?lang=en&seed=1&paused=1');
+async function open(page: Page, query = ''): Promise<void> {
+  await page.goto(`/?lang=en&seed=1&paused=1${query}`);
   await page.evaluate(async (yaml) => {
     await window.kubarium.ready;
     await window.kubarium.apply(yaml);
@@ -48,27 +48,31 @@ async function open(page: Page): Promise<void> {
   await advance(page, '40s');
 }
 
-/** Switches all nodes to another mode and lets them write their rules. */
-async function switchTo(page: Page, mode: string): Promise<void> {
-  await page.locator('[data-id="button/proxy-mode"]').click();
-  await page.locator(`[data-id="proxy/${mode}"]`).click();
-}
-
-/** Starts the load and waits until its Pod exists, so that the next `advance` cannot overtake it. */
+/** Starts the load in the region that `panel=traffic` opens, and pauses the clock again. */
 async function startLoad(page: Page): Promise<void> {
-  const button = page.locator('[data-id="button/load"]');
-  const label = (await button.textContent())!;
-  await button.click();
-  await expect(button).not.toHaveText(label);
+  const lab = page.getByRole('region', { name: 'Traffic lab' });
+  await lab.getByRole('button', { name: 'Start load' }).click();
+  await expect(lab.getByRole('figure', { name: 'Response time under load' })).toBeVisible();
+  await page.evaluate(() => window.kubarium.pause());
 }
 
-/** What a rule of each mode is recognised by. */
-const MODES = [
-  ['iptables', /KUBE-SVC-[A-Z0-9]{16}/],
-  ['ipvs', /TCP +10\.1?\d\d\.\d+\.\d+:80|10\.1?\d\d\.\d+\.\d+:80/],
-  ['nftables', /service-[A-Z0-9]{8}-default\/web\/tcp/],
-  ['userspace', /KUBE-PORTALS-CONTAINER/],
-] as const;
+async function chooseMode(page: Page, mode: string): Promise<void> {
+  const radio = page.getByRole('radio', { name: mode, exact: true });
+  await radio.click();
+  await expect(radio).toBeChecked();
+}
+
+/** Turns on an entry of the menu `Break an endpoint`, and waits until the cluster has it. */
+async function breakEndpoint(page: Page, name: RegExp): Promise<void> {
+  const menu = page.getByRole('button', { name: 'Break an endpoint' });
+  const entry = page.getByRole('menuitemcheckbox', { name });
+  await menu.click();
+  await entry.click();
+  await expect(entry).toHaveCount(0);
+  await menu.click();
+  await expect(entry).toBeChecked();
+  await page.keyboard.press('Escape');
+}
 
 test('a request from the browser outside', async ({ page }) => {
   await open(page);
@@ -81,38 +85,6 @@ test('a request from the browser outside', async ({ page }) => {
   await advance(page, '10s');
   await page.locator('[data-id="visit/open"]').click();
   await expect(page.locator('[data-id="visit/error"]')).toContainText('refused');
-});
-
-test('the lab opens below the map, has percentiles and sync times, and keeps its choices', async ({
-  page,
-}) => {
-  await open(page);
-  const hash = await page.evaluate(() => window.kubarium.hash());
-  await page.locator('[data-id="tab/traffic"]').click();
-  const lab = page.getByRole('region', { name: 'Traffic lab' });
-  await lab.getByRole('combobox', { name: 'requests/s' }).selectOption('200');
-  await expect(page.locator('[data-id="Node/worker-1"]')).toBeInViewport();
-  await lab.getByRole('radio', { name: 'Load' }).press('ArrowRight');
-  await expect(lab.getByRole('radio', { name: 'Percentiles' })).toBeFocused();
-  const slider = lab.getByRole('slider', { name: 'Services' });
-  await expect(slider).toHaveValue('3');
-  await slider.fill('10000');
-  const spread = page.locator('[data-id="chart/spread"]');
-  await spread.getByRole('button').click();
-  await expect(spread.getByRole('row', { name: /^iptables/ })).toContainText('p50 124');
-  await page.locator('[data-id="lab/syncs"]').click();
-  const syncs = page.locator('[data-id="table/lab-syncs"] tbody tr');
-  await expect(syncs).toHaveCount(8);
-  await expect(syncs.nth(2)).toContainText(/iptables.*40\.1 s.*40\.1 s/);
-  await expect(syncs.nth(7)).toContainText(/nftables.*141 ?ms.*141 ?ms/);
-  await lab.getByRole('button', { name: 'Whole page' }).click();
-  await lab.getByText('Show the map').click();
-  await page.locator('[data-id="tab/rules"]').click();
-  await page.locator('[data-id="tab/traffic"]').click();
-  await expect(slider).toHaveValue('10000');
-  await page.locator('[data-id="lab/load"]').click();
-  await expect(lab.getByRole('combobox', { name: 'requests/s' })).toHaveValue('200');
-  expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
 });
 
 /** Finds a mark on the Pod network, which lies lowest on the map, and clicks on it. */
@@ -156,64 +128,72 @@ test('a packet is opened on the map while the clock is paused', async ({ page })
   await expect(hops.locator('code', { hasText: '-j KUBE-SVC-' })).toHaveCount(1);
 });
 
-test('four modes under load: latencies, rules, and who fails by an endpoint that refuses', async ({
+test('load keeps the times of the race in each mode, and shows who fails by an endpoint that refuses', async ({
   page,
 }) => {
-  await open(page);
-  await page.locator('[data-id="tab/traffic"]').click();
-  await page.locator('[data-id="lab/load"]').click();
-  const button = page.locator('[data-id="scene/refuses"]');
-  await button.click();
-  await expect(button).toHaveAttribute('aria-pressed', 'true');
+  await open(page, '&panel=traffic');
   await startLoad(page);
-  await advance(page, '10s');
-  const failed: Record<string, number> = {};
-  for (const [mode, rule] of MODES) {
-    await switchTo(page, mode);
-    await advance(page, '25s');
-    const row = page.locator(`[data-id^="load/${mode}"]`);
-    await expect(row).toContainText(/µs|ms/);
-    const share = row.locator('[data-id="load/failed"]');
-    if (mode === 'userspace') await expect(share).toHaveText('0 %');
-    failed[mode] = parseInt(await share.innerText());
-    await page.locator('[data-id="tab/rules"]').click();
-    await expect(page.locator('[data-id="region/rules"]')).toContainText(rule);
-    await page.locator('[data-id="tab/traffic"]').click();
+  const rows = page.getByRole('table', { name: 'Load', exact: true }).getByRole('row');
+  const cells = (mode: string) =>
+    rows.filter({ hasText: new RegExp(`^${mode}`) }).getByRole('cell');
+  for (const [mode, raceUs] of Object.entries({
+    userspace: 177,
+    iptables: 79,
+    ipvs: 79,
+    nftables: 79,
+  })) {
+    await chooseMode(page, mode);
+    await advance(page, '12s');
+    await expect(cells(mode)).toHaveText([/\d µs/, /\d µs/, '0 %', /\d ms/]);
+    await expect
+      .poll(async () => Math.abs(parseInt((await cells(mode).first().textContent())!) / raceUs - 1))
+      .toBeLessThan(0.12);
+    await expect(page.getByRole('radio', { name: mode })).toHaveAccessibleDescription(/^\d+ µs/);
   }
-  await expect(page.locator('[data-id="table/load"] tbody tr')).toHaveCount(4);
-  await expect(page.locator('.time-bands li')).toHaveText([/iptables/, /ipvs/, /nft/, /user/]);
-  expect(failed['ipvs']).toBe(25);
-  expect(failed['iptables']).toBeGreaterThan(0);
-  expect(failed['nftables']).toBeGreaterThan(0);
-  const log = await page.evaluate(() => window.kubarium.kubectl('kubectl logs load-web --tail=1'));
-  expect(log.stdout).toContain('All done');
+  await expect(page.locator('[data-id="caption"]')).toContainText('nftables and ipvs tie');
+
+  await breakEndpoint(page, /refuses connections/);
+  await advance(page, '20s');
+  await expect(cells('nftables').nth(2)).toHaveText(/^[1-3]\d %/);
+  await expect(page.locator('[data-id="caption"]')).toContainText(/fail in nftables.*refused/);
+  await chooseMode(page, 'userspace');
+  await advance(page, '15s');
+  await expect(page.locator('[data-id="period/userspace"]')).toHaveCount(2);
+  await expect(cells('userspace').nth(2)).toHaveText('0 %');
+
+  await page.getByRole('tab', { name: 'Application' }).click();
+  await expect(page.getByRole('region', { name: 'What Pod shell got' })).toContainText(
+    /200.*median.*p99/,
+  );
+  await expect(page.getByRole('button', { name: 'Add load' })).toBeVisible();
+  await page.locator('[data-id="button/stop-load"]').click();
+  await expect(page.locator('[data-id="button/stop-load"]')).toHaveCount(0);
 });
 
 test('an endpoint leaves while connections are open; ipvs spreads by its scheduler', async ({
   page,
 }) => {
-  await open(page);
-  await page.locator('[data-id="tab/traffic"]').click();
-  await page.locator('[data-id="lab/load"]').click();
+  await open(page, '&panel=traffic');
   // Round robin gives every endpoint a connection; random choice may leave one out.
-  await page.locator('[data-id="lab/proxy"]').selectOption('ipvs rr');
-  await advance(page, '5s');
-  await page.getByRole('checkbox', { name: 'keep-alive' }).check();
+  await chooseMode(page, 'ipvs');
+  const keepAlive = page.getByRole('checkbox', { name: 'keep-alive' });
+  await keepAlive.check();
   await startLoad(page);
-  await advance(page, '10s');
-  await page.locator('[data-id="scene/leaves"]').click();
-  await expect(page.locator('[data-id="scene/leaves"]')).toHaveAttribute('aria-pressed', 'true');
+  await breakEndpoint(page, /open connections/);
   await advance(page, '3s');
-  await expect(page.locator('[data-id="scene/standing"]')).toContainText(
-    /[1-4] connections? to web/,
-  );
-  await advance(page, '40s');
-  await expect(page.locator('[data-id="scene/standing"]')).toContainText('0 connections to web');
-  await page.locator('[data-id="lab/proxy"]').selectOption('ipvs sh');
-  await advance(page, '45s');
-  const endpoints = page.locator('[data-id="load/ipvs sh"] li');
-  await expect(endpoints).toHaveCount(1);
-  await expect(endpoints).toContainText('100 %');
+  const standing = page.locator('[data-id="scene/standing"]');
+  await expect(standing).toContainText(/[1-4] connections? to web/);
+  await keepAlive.uncheck();
+  const scheduler = page.getByRole('combobox', { name: 'Scheduler of ipvs' });
+  await scheduler.selectOption('sh');
+  await expect(scheduler).toHaveValue('sh');
+  await advance(page, '15s');
+  await expect(standing).toContainText('0 connections to web');
+  await expect(page.getByRole('list', { name: 'Answered by' }).getByRole('listitem')).toHaveText([
+    /100 %/,
+  ]);
+  await page.getByRole('button', { name: 'Stop load' }).click();
+  await expect(page.getByRole('button', { name: 'Start load' })).toBeVisible();
 });
 
 test('a node has its own mode; its rules show connections, their way, and syncs', async ({

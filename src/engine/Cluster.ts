@@ -37,7 +37,7 @@ import { Simulation } from './sim/Simulation.ts';
 import type { Steps } from './sim/Steps.ts';
 import { SECOND } from './sim/time.ts';
 import { beginTerminalTask, beginTraffic, trafficError } from './operations/traffic.ts';
-import { beginLoad, loadError } from './operations/browserLoad.ts';
+import { beginLoad, endlessLoads, loadError } from './operations/endlessLoad.ts';
 import { outsideIP } from './operations/outsideHosts.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
 import { NETWORK_PATH } from './network/client/TerminalTask.ts';
@@ -272,7 +272,7 @@ export class Cluster {
       case 'traffic':
         return trafficError(this, c);
       case 'load':
-        return loadError(c);
+        return loadError(this, c);
       case 'addWorker':
         return c.machine && this.sim.actors.some((a) => a.machine === c.machine!.name)
           ? `machine ${c.machine.name} exists`
@@ -339,10 +339,10 @@ export class Cluster {
         break;
       case 'load':
         this.sim.endCommand();
-        beginLoad(this.outside, c);
+        beginLoad(this, c);
         break;
       case 'stopLoad':
-        this.outside.loads.stopEndless();
+        endlessLoads(this)?.stopEndless();
         break;
       case 'kubeadm':
         this.kubeadm.take(c);

@@ -33,11 +33,14 @@ export interface LoadResult {
   readonly recent: number;
   /** Of the last 1,000 requests, µs; 0 if none of them got this answer. */
   readonly medianUs: number;
+  readonly p99Us: number;
   readonly slowestUs: number;
 }
 
-/** The load that the browser sends or has sent. */
-export interface BrowserLoad {
+/** The load that the browser or a Pod sends or has sent. A cluster has one at a time. */
+export interface EndlessLoad {
+  /** `default/client`; '' for the browser. */
+  readonly pod: string;
   /** `books.example.com/` */
   readonly address: string;
   /** Requests per second, and the clients that take turns to send them. */
@@ -54,5 +57,48 @@ export interface BrowserLoad {
 export interface LoadAnswer {
   readonly now: number;
   readonly legs: readonly Leg[];
-  readonly browser: BrowserLoad | undefined;
+  readonly load: EndlessLoad | undefined;
+}
+
+/** Percentiles of response times without the hop between nodes, µs. */
+export interface Percentiles {
+  readonly p50: number;
+  readonly p99: number;
+}
+
+/** A time in which a client sent load under one mode. Times of the clock are in µs. */
+export interface LoadPeriod {
+  /** Of ipvs with its scheduler: `ipvs rr`. */
+  readonly mode: string;
+  readonly keepAlive: boolean;
+  readonly since: number;
+  readonly until: number;
+  /** The duration of kube-proxy's full sync; 0 if unknown. */
+  readonly syncUs: number;
+  /** Is undefined if no call succeeded. */
+  readonly times: Percentiles | undefined;
+  /** Its course: the percentiles of the last seconds, and the failures since the point before. */
+  readonly points: readonly {
+    readonly at: number;
+    readonly times: Percentiles | undefined;
+    readonly failed: number;
+  }[];
+  /** The calls of its last ten seconds: all, those that each Pod answered, and failures by reason. */
+  readonly calls: number;
+  readonly answered: readonly (readonly [pod: string, calls: number])[];
+  readonly failed: readonly (readonly [reason: string, calls: number])[];
+}
+
+/** The load that one Pod has sent to a Service. */
+export interface LoadCourse {
+  readonly now: number;
+  /** The cluster's endless load, whatever it calls. */
+  readonly load: EndlessLoad | undefined;
+  /** The sender's name and node; '' without calls. */
+  readonly client: string;
+  readonly node: string;
+  /** Oldest first. Those that ended more than five minutes before the last have no points. */
+  readonly periods: readonly LoadPeriod[];
+  /** The name of a Pod that an earlier release created to send load to this Service, or ''. */
+  readonly generator: string;
 }

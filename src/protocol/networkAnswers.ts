@@ -106,34 +106,3 @@ export interface ExplainedGroup {
     readonly says: SaidOfRule;
   }[];
 }
-
-/** The results of a Pod's load generator over the last seconds of virtual time. */
-export interface LoadRow {
-  /** Address of the Pod. */
-  readonly ip: string;
-  /** The mode whose rules were in force on its node; of ipvs with its scheduler: `ipvs rr`. */
-  readonly mode: string;
-  /** When the node switched to this mode, µs, and whether it has switched again. */
-  readonly since: number;
-  readonly ended: boolean;
-  /** Completed requests per second. */
-  readonly rate: number;
-  readonly calls: number;
-  /** Calls without a response, or with an error status. */
-  readonly failed: number;
-  /** µs to the response of successful calls, for Pods on the client's node and for the others. */
-  readonly times: readonly {
-    readonly sameNode: boolean;
-    readonly p50: number;
-    readonly p90: number;
-    readonly p99: number;
-  }[];
-  /** The calls by how they ended. */
-  readonly results: readonly {
-    /** IP of the Pod that answered; '' when none did. */
-    readonly by: string;
-    /** `HTTP 504`, `refused`, `timeout` …; '' for a success. */
-    readonly failure: string;
-    readonly calls: number;
-  }[];
-}

@@ -17,22 +17,12 @@ export interface UsageHistory {
   readonly parts: readonly (Usage & { readonly name: string })[];
 }
 
-/** A time in which kube-proxy ran in one mode; ipvs is named with its scheduler: `ipvs rr`. */
-export interface ModePeriod {
-  readonly since: number;
-  readonly mode: string;
-}
-
 /** The recent load on a Service, and the Pods that it selects. */
 export interface LoadHistory {
   readonly times: readonly number[];
   /** Finished and failed requests per second. */
   readonly rate: readonly number[];
   readonly errors: readonly number[];
-  /** The mean; null without requests. */
-  readonly latencyUs: readonly (number | null)[];
-  /** The modes of the node that sent load last. */
-  readonly modes: readonly ModePeriod[];
   /** The number of running Pods, and their mean usage. */
   readonly replicas: readonly number[];
   readonly cpu: UsageSeries;

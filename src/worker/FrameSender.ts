@@ -1,3 +1,4 @@
+import { endlessLoads } from '../engine/operations/endlessLoad.ts';
 import type { Cluster } from '../engine/Cluster.ts';
 import type { ToPage } from '../protocol/messages.ts';
 import type { Pace } from '../protocol/Pace.ts';
@@ -98,7 +99,7 @@ export class FrameSender {
     this.#pastSeen = seen;
     const head = { epoch: this.#epoch, version, base, now, running, pace };
     const reached = speed === undefined ? {} : { reached: speed };
-    const load = run.cluster.outside.loads.isEndlessRunning ? ({ load: true } as const) : {};
+    const load = endlessLoads(run.cluster)?.isEndlessRunning ? ({ load: true } as const) : {};
     this.#send({ type: 'frame', ...head, ...reached, ...load, ...rows, ...more });
   }
 

@@ -1,3 +1,4 @@
+import { endlessLoads } from '../engine/operations/endlessLoad.ts';
 import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
 import type { StepFault } from '../engine/sim/StepFault.ts';
 import { stoppingFault } from '../engine/sim/StepFault.ts';
@@ -345,7 +346,7 @@ export class Host {
   #advance(run: Run, started: number): void {
     const { sim } = run.cluster;
     this.#pacer.look(started, sim);
-    this.#pacer.underLoad = run.cluster.outside.loads.isEndlessRunning;
+    this.#pacer.underLoad = endlessLoads(run.cluster)?.isEndlessRunning === true;
     const until = this.#pacer.until(started, sim);
     if (until === -Infinity) return;
     let n = 0;

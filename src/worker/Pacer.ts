@@ -56,7 +56,7 @@ export class Pacer {
   pace: Pace = 'story';
   /** In a large cluster thousands of processes repeat a step; the clock waits only for the first. */
   large = false;
-  /** While the browser sends a load, story pace does not hurry through the gaps of a chain. */
+  /** While a load runs, story pace does not hurry through the gaps of a chain. */
   underLoad = false;
   /** Rows that the clock waited for, by root and verb. */
   readonly #repeats = new Map<string, number>();

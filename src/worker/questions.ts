@@ -28,7 +28,7 @@ import { machineWithLogs } from './answers/machine/machineWithLogs.ts';
 import { loadAnswer } from './answers/load/loadAnswer.ts';
 import { rollouts } from './answers/rollout/rollouts.ts';
 import { kindSummary } from './answers/object/kindSummary.ts';
-import { loadRows } from './answers/load/loadRows.ts';
+import { loadCourse } from './answers/load/loadCourse.ts';
 import { partiesAnswer } from './answers/traffic/partiesAnswer.ts';
 import { listPage } from './answers/overview/listPage.ts';
 import { nodeField } from './answers/overview/nodeField.ts';
@@ -153,15 +153,15 @@ export const QUESTIONS = {
     { cluster }: Run,
     q: { readonly model: LatencyModel['id']; readonly services: number },
   ) => modeSyncs(q.model, q.services, cluster.proxies.at(-1)!.proxier.config),
-  /** What load generators in Pods have measured lately. */
-  loads: loadRows,
-  /** The calls of the last seconds along their way, and the results of the browser's load. */
+  /** The response times of a Pod's load on a Service (`default/web`), by mode. */
+  loadCourse: ({ cluster }: Run, q: OfObject) => loadCourse(cluster, q.key),
+  /** The calls of the last seconds along their way, and the results of the endless load. */
   load: ({ cluster }: Run) => loadAnswer(cluster),
   /** The rollouts in etcd's history, and those of workloads that still have old Pods. */
   rollouts: ({ cluster }: Run, q: { readonly keys: readonly string[] }) =>
     rollouts(cluster, q.keys),
   /** The load on a Service over time, with the replicas and the CPU of its Pods. */
-  loadHistory: (run: Run, q: OfObject) => loadHistory(run, q.key),
+  loadHistory: ({ cluster }: Run, q: OfObject) => loadHistory(cluster, q.key),
   /** The latest CPU and memory of all nodes and Pods. */
   usage: ({ cluster }: Run) => currentUsage(cluster),
   usageHistory: ({ cluster }: Run, q: OfObject) => usageHistory(cluster, q.key),

@@ -110,8 +110,17 @@ export type ClusterCommand =
       /** Replaces the options of an HTTP client about certificates. */
       readonly trust?: Trust;
     }
-  /** Repeats the request of a `curl` command line from outside, until `stopLoad`. It begins no chain. */
-  | { readonly do: 'load'; readonly command: readonly string[]; readonly perSecond: number }
+  /** Repeats the request of a `curl` command line until `stopLoad` or the next load. It begins no chain. */
+  | {
+      readonly do: 'load';
+      readonly command: readonly string[];
+      readonly perSecond: number;
+      /** The Pod that sends it (`default/client`); without one it comes from outside. */
+      readonly pod?: string;
+      /** Requests that can be under way at once; by default enough to hold the rate. */
+      readonly connections?: number;
+      readonly keepAlive?: boolean;
+    }
   | { readonly do: 'stopLoad' }
   /** Writes to a machine's disk; null removes the entry. */
   | {

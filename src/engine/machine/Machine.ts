@@ -122,6 +122,11 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     models: context.proxyModels,
     onDemand: cluster.preset !== undefined,
   });
+  kernel.loads.node = {
+    ownerOf: (ip) => runtime.cni.ownerOf(ip),
+    isOwn: (ip) => ip === config.ip || runtime.cni.ownerOf(ip) !== undefined,
+    syncUs: () => proxy.proxier.state.syncs.find((s) => s.full)?.us ?? 0,
+  };
   const dns = new CoreDnsActor(sim, name, servers, runtime.daemonContainers('coredns'));
   const agent = new OverlayCniActor(sim, name, servers, {
     cni: () => runtime.cni,

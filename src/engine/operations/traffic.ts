@@ -15,7 +15,7 @@ import type { Actor } from '../sim/Actor.ts';
 type TrafficCommand = Extract<ClusterCommand, { do: 'traffic' }>;
 
 /** The parts of a cluster that traffic uses. */
-interface Networked {
+export interface Networked {
   readonly kernels: readonly KernelActor[];
   readonly runtimes: readonly ContainerdActor[];
   readonly outside: KernelActor;
@@ -29,7 +29,7 @@ export const OUTSIDE_IP = '198.51.100.10';
 const NO_RESOLVER: ResolverConfig = { nameservers: [], search: [], ndots: 1, hosts: {} };
 
 /** The client outside of the cluster. */
-export const OUTSIDE_PLACE = {
+const OUTSIDE_PLACE = {
   source: { from: 'outside', machine: OUTSIDE, ip: OUTSIDE_IP },
   resolver: NO_RESOLVER,
 } as const;
@@ -56,7 +56,8 @@ function inPod(c: Networked, key: string): Place | undefined {
   return undefined;
 }
 
-function placeOf(c: Networked, from: TrafficFrom): Place | string {
+/** Returns where a client runs, or why it cannot. */
+export function placeOf(c: Networked, from: TrafficFrom): Place | string {
   if (from.at === 'outside') return { ...OUTSIDE_PLACE, kernel: c.outside };
   if (from.at === 'pod') return inPod(c, from.name) ?? `no running container in Pod ${from.name}`;
   const machine = c.present().find((m) => m.name === from.name);

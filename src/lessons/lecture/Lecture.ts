@@ -96,7 +96,7 @@ const drawing = {
   light: v.optional(list(lit), []),
   file: v.optional(words),
   lines: v.optional(list(whole(1, 9999)), []),
-  services: v.optional(whole(1, 10_000)),
+  services: v.optional(whole(1, 30_000)),
 };
 
 const pictured = { ...common, ...acting, ...drawing };

@@ -656,19 +656,19 @@ chapters:
           en: '**With few Services, only userspace is slow.** The three modes in the kernel hardly differ.'
           ko: '**Service가 적을 때는 userspace만 느립니다.** 커널에서 처리하는 세 모드는 거의 차이가 없습니다.'
         notes:
-          en: The times are from a model that is fitted to published benchmarks. Each row says whether its figure is published or assumed.
-          ko: 시간은 공개 벤치마크에 맞춘 모델의 값입니다. 공개된 수치인지 추정값인지는 줄마다 적혀 있습니다.
+          en: The times are from a model that is fitted to measurements on one small machine. The time of ipvs is assumed, so its bar is dashed.
+          ko: 시간은 작은 머신 한 대의 실측값에 맞춘 모델의 값입니다. ipvs는 추정값이라 막대가 점선입니다.
         ask:
-          en: Which row will grow with 10,000 Services?
-          ko: Service가 10,000개가 되면 어느 줄이 길어질까요?
+          en: Which row will grow with 30,000 Services?
+          ko: Service가 30,000개가 되면 어느 줄이 길어질까요?
       - id: race-large
         kind: lab
         view: race
-        services: 10000
+        services: 30000
         takes: 50s
         text:
-          en: '**With 10,000 Services, the long list of rules takes time.** ipvs and nftables still need one lookup.'
-          ko: '**Service가 10,000개면 규칙 목록이 길어진 만큼 느려집니다.** ipvs와 nftables는 여전히 한 번만 조회합니다.'
+          en: '**With 30,000 Services, the long list of rules takes time.** ipvs and nftables still need one lookup.'
+          ko: '**Service가 30,000개면 규칙 목록이 길어진 만큼 느려집니다.** ipvs와 nftables는 여전히 한 번만 조회합니다.'
         notes:
           en: This is why ipvs and later nftables were added. userspace finds its Service through iptables rules too, so it grows as well.
           ko: ipvs가, 그리고 뒤이어 nftables가 나온 이유입니다. userspace도 iptables 규칙으로 Service를 찾기 때문에 함께 느려집니다.

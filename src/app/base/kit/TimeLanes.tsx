@@ -21,14 +21,6 @@ export interface Lane {
   readonly intervals?: boolean;
 }
 
-/** A named time, drawn behind all lanes. It lasts until the next one begins. */
-interface Band {
-  readonly name: string;
-  readonly since: number;
-  /** A colour token: `--api`. */
-  readonly colour: string;
-}
-
 /** The least distance between two labels, in percent of the height. */
 const LABEL_GAP = 28;
 
@@ -67,33 +59,13 @@ function LanePlot({ lane, index }: { lane: Lane; index: number }) {
   );
 }
 
-function Bands({ times, bands }: { times: readonly number[]; bands: readonly Band[] }) {
-  const [first, last] = [times[0]!, times.at(-1)!];
-  const place = (time: number): number =>
-    Math.max(0, Math.min(100, (100 * (time - first)) / (last - first)));
-  return (
-    <ol className="time-bands">
-      {bands.map(({ name, since, colour }, i) => {
-        const width = place(bands[i + 1]?.since ?? last) - place(since);
-        if (width <= 0) return null;
-        return (
-          <li key={`${since} ${name}`} style={{ width: `${width}%`, color: `var(${colour})` }}>
-            <b className="cut">{name}</b>
-          </li>
-        );
-      })}
-    </ol>
-  );
-}
-
 interface Props {
   readonly times: readonly number[];
   readonly lanes: readonly Lane[];
-  readonly bands?: readonly Band[];
 }
 
 /** Lines on one time axis. The pointer or the arrow keys select the moment whose values are shown. */
-export function TimeLanes({ times, lanes, bands }: Props) {
+export function TimeLanes({ times, lanes }: Props) {
   const { t } = useTranslation('usage');
   const [chosen, choose] = useState<number>();
   const last = times.length - 1;
@@ -108,7 +80,6 @@ export function TimeLanes({ times, lanes, bands }: Props) {
   };
   return (
     <div className="time-lanes" onPointerMove={point} onPointerLeave={() => choose(undefined)}>
-      {bands && <Bands times={times} bands={bands} />}
       {lanes.map((lane, i) => (
         <div key={lane.name} className="time-lane">
           <p>

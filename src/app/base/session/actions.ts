@@ -115,7 +115,7 @@ export function setProxyMode(machine: string, mode: ClusterProxyMode): void {
   void session.order(proxyModeOrder(mode, { machine }));
 }
 
-/** Ends the load that the browser outside sends. */
+/** Ends the load that the browser or a Pod sends. */
 export function stopLoad(): void {
   command({ do: 'stopLoad' });
 }

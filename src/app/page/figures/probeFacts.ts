@@ -45,12 +45,12 @@ function trafficOn(leg: Leg | undefined, isFailing: boolean): ProbedPod['traffic
 
 /** Combines the worker's answers with the last facts. */
 export function probeFacts(
-  { now, legs, browser }: LoadAnswer,
+  { now, legs, load }: LoadAnswer,
   pods: readonly PodInside[],
   last: ProbeFacts | undefined,
 ): ProbeFacts {
   const calls = (failed: boolean): number =>
-    (browser?.results ?? [])
+    (load?.results ?? [])
       .filter((r) => isFailure(r.status) === failed)
       .reduce((n, r) => n + r.calls, 0);
   const newest = { second: Math.floor(now / 1e6), good: calls(false), failed: calls(true) };

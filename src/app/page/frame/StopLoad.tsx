@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { stopLoad } from '../../base/session/actions.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 
-/** Stops the browser's load from any view. `load.css` hides it while the browser has its own button. */
+/** Stops the load from any view. CSS hides it where the view has its own button. */
 export function StopLoad() {
   const { t } = useTranslation('story');
   if (!useCluster((s) => s.load)) return null;

@@ -13,6 +13,7 @@ export const LateApplicationView = late(
       'security',
       'reach',
       'stream',
+      'loadResults',
       'rollout',
     ],
     async () => (await import('./ApplicationView.tsx')).ApplicationView,

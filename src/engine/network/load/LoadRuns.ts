@@ -7,10 +7,13 @@ import type { Then } from '../client/Then.ts';
 import type { ResolverConfig } from '../dns/ResolverConfig.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 import { modeName } from '../kernel/NodeRules.ts';
+import { OTHER_NODE_US } from '../latency/responseTime.ts';
 import { ipv4Number } from '../netfilter/ranges.ts';
 import type { CallTotals, LoadCall } from './LoadCall.ts';
 import { isFailure, NO_CALLS, withCall } from './LoadCall.ts';
 import { fortioOutput } from './fortioOutput.ts';
+import type { LoadSecond } from './loadSeconds.ts';
+import { addToSecond } from './loadSeconds.ts';
 import type { LoadRequest } from './parseFortio.ts';
 import { HISTORY_US, SAMPLE_US } from '../../sim/sampling.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
@@ -29,11 +32,22 @@ export interface LoadOrder {
   readonly then: Then;
 }
 
+/** What the loads of a node read from its other components. */
+interface LoadNode {
+  /** Returns the uid of the node's Pod that has an address. */
+  readonly ownerOf: (ip: string) => string | undefined;
+  readonly isOwn: (ip: string) => boolean;
+  /** Returns how long kube-proxy's first full sync took, µs; 0 if unknown. */
+  readonly syncUs: () => number;
+}
+
 /** A load under way. */
 interface Run extends Omit<LoadOrder, 'then'> {
   /** Is absent for an endless load, which runs until it is stopped and is then kept for display. */
   readonly then?: Then;
   readonly stoppedAt?: number;
+  /** The Pod that sends an endless load (`default/client`). The load stops when it is gone. */
+  readonly pod?: { readonly key: string; readonly uid: string | undefined };
   /** Address of the host, once it is known. */
   readonly ip: string;
   readonly startedAt: number;
@@ -50,7 +64,6 @@ interface LoadSample {
   readonly ip: string;
   readonly calls: number;
   readonly failed: number;
-  readonly totalUs: number;
 }
 
 interface Turn {
@@ -60,6 +73,8 @@ interface Turn {
   readonly sent?: number;
   /** When its request was due. */
   readonly at: number;
+  /** The request is sent on a connection that was open before. */
+  readonly reused?: true;
 }
 
 function key(a: number | string, b: number): string {
@@ -87,6 +102,8 @@ export class LoadRuns implements Part {
     numbers: new PMap<string, number>(),
     /** Recent totals by interval and target. */
     samples: new PMap<string, LoadSample>(),
+    /** Response times and results by client, host, mode and second. */
+    seconds: new PMap<string, LoadSecond>(),
   };
   readonly handlers = {
     found: (f: Finished<number>) => this.#found(f),
@@ -96,6 +113,8 @@ export class LoadRuns implements Part {
   };
   /** Returns the address that a host of an endless load has now, or ''. */
   hosts: (host: string) => string = () => '';
+  /** Is undefined outside of the cluster. */
+  node: LoadNode | undefined;
   readonly #actor: Actor;
   readonly #kernel: Kernel;
   readonly #clients: NetClients;
@@ -112,6 +131,7 @@ export class LoadRuns implements Part {
     this.state.runs.clear();
     this.state.kept.clear();
     this.state.calls.clear();
+    this.state.seconds.clear();
   }
 
   /** Returns the newest calls of a client, oldest first. */
@@ -173,23 +193,40 @@ export class LoadRuns implements Part {
     return run !== undefined && run.stoppedAt === undefined;
   }
 
-  /** Starts an endless load. It replaces all earlier loads and their calls. */
-  beginEndless(order: Omit<LoadOrder, 'then'>): void {
+  /** Starts an endless load; `pod` names the Pod that sends it. `dropEndless` comes first. */
+  beginEndless(order: Omit<LoadOrder, 'then'>, pod?: string): void {
     this.#kernel.touched();
-    const { runs, calls } = this.state;
-    runs.clear();
-    calls.clear();
     const run = this.state.next++;
     const { host: ip, connections: threads } = order.request;
-    runs.set(run, { ...order, ip, startedAt: this.#actor.now, threads, sockets: 0 });
+    const uid = this.node?.ownerOf(order.source.ip);
+    const sender = pod === undefined ? {} : { pod: { key: pod, uid } };
+    const startedAt = this.#actor.now;
+    this.state.runs.set(run, { ...order, ...sender, ip, startedAt, threads, sockets: 0 });
     this.#start(run);
+  }
+
+  #endlessId(): number | undefined {
+    const { runs } = this.state;
+    return [...runs.keys()].find((run) => !runs.get(run)!.then);
   }
 
   /** Stops the endless load. Requests that are under way still count. */
   stopEndless(): void {
+    const run = this.#endlessId();
+    if (run === undefined) return;
     this.#kernel.touched();
-    const { runs, next } = this.state;
-    runs.change(next - 1, (r) => ({ stoppedAt: this.#actor.now, ...r }));
+    this.state.runs.change(run, (r) => ({ stoppedAt: this.#actor.now, ...r }));
+  }
+
+  /** Removes the endless load with its calls. Each thread closes its connection at its next step. */
+  dropEndless(): void {
+    const run = this.#endlessId();
+    if (run === undefined) return;
+    const { runs, calls } = this.state;
+    const { ip } = runs.get(run)!.source;
+    this.#kernel.touched();
+    runs.delete(run);
+    for (const k of calls.keys()) if (k.startsWith(`${ip} `)) calls.delete(k);
   }
 
   #found({ data: run, finding }: Finished<number>): void {
@@ -215,22 +252,27 @@ export class LoadRuns implements Part {
   #turn(t: Turn): void {
     this.#kernel.touched();
     const r = this.state.runs.get(t.run);
-    if (!r || r.stoppedAt !== undefined) return;
+    if (!r || r.stoppedAt !== undefined) return this.#close(key(t.run, t.thread));
     const { calls, connections, durationUs } = r.request;
     const isOver = calls
       ? (t.sent ?? 0) * connections + t.thread >= calls
       : this.#actor.now >= r.startedAt + durationUs;
     if (isOver && r.then) return this.#leave(t, r);
-    const then = (what: 'loads.opened' | 'loads.done'): Then => ({
+    if (r.pod && this.node?.ownerOf(r.source.ip) !== r.pod.uid) {
+      this.stopEndless();
+      return this.#close(key(t.run, t.thread));
+    }
+    const then = (what: 'loads.opened' | 'loads.done', data = t): Then => ({
       actor: this.#actor.id,
       what,
-      data: t,
+      data,
     });
     const target = r.request;
     const kept = this.state.kept.get(key(t.run, t.thread));
     if (kept !== undefined && this.#clients.isOpen(kept)) {
       const line = { path: target.path, headers: {} };
-      return this.#clients.write(kept, line, then('loads.done'), { maxTimeUs: PATIENCE_US });
+      const done = then('loads.done', { ...t, reused: true });
+      return this.#clients.write(kept, line, done, { maxTimeUs: PATIENCE_US });
     }
     this.state.kept.delete(key(t.run, t.thread));
     const ip = r.then ? r.ip : this.hosts(target.host) || target.host;
@@ -262,7 +304,7 @@ export class LoadRuns implements Part {
     this.#kernel.touched();
     const t = f.data;
     const r = this.state.runs.get(t.run);
-    if (!r) return this.#clients.close(f.task);
+    if (!r || r.stoppedAt !== undefined) return this.#clients.close(f.task);
     if (f.finding.outcome !== 'ok') return this.#done(f);
     this.state.kept.set(key(t.run, t.thread), f.task);
     const then: Then = { actor: this.#actor.id, what: 'loads.done', data: t };
@@ -270,24 +312,25 @@ export class LoadRuns implements Part {
     return this.#clients.write(f.task, line, then, { maxTimeUs: PATIENCE_US });
   }
 
-  #done({ data: t, finding }: Finished<Turn>): void {
+  #done({ data: { reused, ...t }, finding }: Finished<Turn>): void {
     this.#kernel.touched();
     const r = this.state.runs.get(t.run);
-    if (!r) return;
     const own = key(t.run, t.thread);
+    if (!r) return this.#close(own);
     const failed = finding.outcome !== 'ok';
     const kept = this.state.kept.has(own);
     if (failed) this.state.kept.delete(own);
     // A kept connection that the other side had closed is no failure: the request is sent anew.
     if (failed && kept && finding.outcome !== 'timeout') return this.#turn(t);
-    this.#note(r.source.ip, t, finding);
+    const call = this.#note(r.source.ip, t, finding);
+    this.#time(r, call, reused ? undefined : finding);
     const every = r.request.qps === 0 ? 0 : (r.request.connections * SECOND) / r.request.qps;
     const at = Math.max(this.#actor.now, Math.round(t.at + every));
     this.#actor.at(at, 'loads.turn', { ...t, at, sent: (t.sent ?? 0) + 1 } satisfies Turn);
     return undefined;
   }
 
-  #note(ip: string, t: Turn, f: Finding): void {
+  #note(ip: string, t: Turn, f: Finding): LoadCall {
     const { state } = this;
     const status = f.response?.status ?? -1;
     const endpoint = f.response?.by ?? f.endpoint ?? '';
@@ -301,6 +344,17 @@ export class LoadRuns implements Part {
     state.calls.set(key(ip, number), call);
     this.#drop(ip, key(ip, number - KEPT));
     this.#sample(state.runs.get(t.run)!.ip, call);
+    return call;
+  }
+
+  /** Records a call's response time. `opened` is given if the call opened its connection. */
+  #time({ source, ip, request }: Run, call: LoadCall, opened: Finding | undefined): void {
+    if (!this.node) return;
+    // Without a handshake the wire is crossed half as often.
+    const hop = this.node.isOwn(call.endpoint) ? 0 : OTHER_NODE_US / (opened ? 1 : 2);
+    const us = Math.max(0, call.us - hop - (opened?.resolvedUs ?? 0));
+    const series = { client: source.ip, host: ip, mode: call.mode, keepAlive: request.keepAlive };
+    addToSecond(this.state.seconds, series, call, { us, syncUs: this.node.syncUs });
   }
 
   /** Removes a client's oldest call. The run that made it keeps it in its totals. */
@@ -319,13 +373,12 @@ export class LoadRuns implements Part {
   #sample(ip: string, call: LoadCall): void {
     const { samples } = this.state;
     const at = Math.ceil(this.#actor.now / SAMPLE_US) * SAMPLE_US;
-    const { calls = 0, failed = 0, totalUs = 0 } = samples.get(`${at} ${ip}`) ?? {};
+    const { calls = 0, failed = 0 } = samples.get(`${at} ${ip}`) ?? {};
     samples.set(`${at} ${ip}`, {
       at,
       ip,
       calls: calls + 1,
       failed: failed + Number(isFailure(call)),
-      totalUs: totalUs + call.us,
     });
     const oldest = samples.firstKey()!;
     if (samples.get(oldest)!.at < at - HISTORY_US - SAMPLE_US) samples.delete(oldest);

@@ -2,19 +2,22 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import type { LoadCall } from '../../../engine/network/load/LoadCall.ts';
 import { NO_CALLS, rank, withCall } from '../../../engine/network/load/LoadCall.ts';
 import { recordedOutcome } from '../../../protocol/outcome.ts';
-import type { BrowserLoad, LoadAnswer, LoadResult } from '../../../protocol/load.ts';
+import { endlessLoads } from '../../../engine/operations/endlessLoad.ts';
+import type { EndlessLoad, LoadAnswer, LoadResult } from '../../../protocol/load.ts';
 import { RECENT_US } from '../../simulated/RecentCalls.ts';
 import { recentLegs } from './recentLegs.ts';
 
 /** Sorts the requests without an answer after every status. */
 const order = ({ status }: LoadResult): number => (status < 0 ? 1000 : status);
 
-function browserLoad({ outside: { loads }, sim }: Cluster): BrowserLoad | undefined {
-  const run = loads.endless;
-  if (!run) return undefined;
+/** Returns the results of the cluster's endless load. */
+export function endlessLoad(cluster: Cluster): EndlessLoad | undefined {
+  const loads = endlessLoads(cluster);
+  const run = loads?.endless;
+  if (!loads || !run) return undefined;
   const { request, startedAt, stoppedAt } = run;
   const kept = loads.callsOf(run.source.ip);
-  const until = stoppedAt ?? sim.now;
+  const until = stoppedAt ?? cluster.sim.now;
   const isRecent = (c: LoadCall): boolean => c.at + c.us > until - RECENT_US;
   const { byStatus } = kept.reduce(withCall, run.dropped ?? NO_CALLS);
   const results = Object.entries(byStatus).map(([status, calls]): LoadResult => {
@@ -27,10 +30,12 @@ function browserLoad({ outside: { loads }, sim }: Cluster): BrowserLoad | undefi
       calls,
       recent: own.filter(isRecent).length,
       medianUs: rank(us, 50),
+      p99Us: rank(us, 99),
       slowestUs: rank(us, 100),
     };
   });
   return {
+    pod: run.pod?.key ?? '',
     address: request.url,
     rate: request.qps,
     clients: request.connections,
@@ -40,7 +45,7 @@ function browserLoad({ outside: { loads }, sim }: Cluster): BrowserLoad | undefi
   };
 }
 
-/** Returns the calls of the last seconds and the results of the browser's load. */
+/** Returns the calls of the last seconds and the results of the endless load. */
 export function loadAnswer(cluster: Cluster): LoadAnswer {
-  return { now: cluster.sim.now, legs: recentLegs(cluster), browser: browserLoad(cluster) };
+  return { now: cluster.sim.now, legs: recentLegs(cluster), load: endlessLoad(cluster) };
 }

@@ -3,6 +3,7 @@ import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { isPodTerminal } from '../../../engine/controllers/common/pods.ts';
 import { PATIENCE_US } from '../../../engine/network/load/LoadRuns.ts';
+import { endlessLoads } from '../../../engine/operations/endlessLoad.ts';
 import { objectOfRow, rowKey } from '../../../protocol/gateways.ts';
 import type { Leg } from '../../../protocol/load.ts';
 import { GONE } from '../../../protocol/load.ts';
@@ -82,9 +83,9 @@ export function recentLegs(cluster: Cluster): readonly Leg[] {
   if (calls.length === 0) return [];
   const addresses = new Addresses(new StoredObjects(newestMember(cluster)));
   const legs = new Map<string, { -readonly [K in keyof Leg]: Leg[K] }>();
-  const stoppedAt = cluster.outside.loads.endless?.stoppedAt ?? -Infinity;
-  // The outside, and the entrances, routes and Pods that its calls have reached.
-  const loaded = new Set(['']);
+  const { stoppedAt = -Infinity, pod } = endlessLoads(cluster)?.endless ?? {};
+  // The load's sender, and the entrances, routes and Pods that its calls have reached.
+  const loaded = new Set([pod ? `Pod/${pod.key}` : '']);
   const ways = calls.flatMap((call) => waysOf(call, addresses).map((way) => ({ call, way })));
   for (const { call, way } of ways) {
     const { at, verdict, gate } = call;

@@ -14,8 +14,6 @@ import { HISTORY_US, SAMPLE_US } from '../../../engine/sim/sampling.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import type { LoadHistory, Usage, UsageHistory } from '../../../protocol/usage.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
-import type { Commanded } from './modePeriods.ts';
-import { modePeriods } from './modePeriods.ts';
 
 /** Returns the ends of the complete sampling intervals from `since` on, for at least a minute. */
 function sampleTimes({ sim: { now } }: Cluster, since: number): readonly number[] {
@@ -130,15 +128,14 @@ export function scalingDecisions(cluster: Cluster, key: string): readonly Scalin
 }
 
 /** Returns the recent load on a Service (`default/web`) with its Pods; undefined without load. */
-export function loadHistory(run: Commanded, key: string): LoadHistory | undefined {
-  const { cluster } = run;
+export function loadHistory(cluster: Cluster, key: string): LoadHistory | undefined {
   const { spec, metadata } = (stored(cluster, `services/${key}`) ?? {}) as Service;
   const samples = cluster.kernels
-    .flatMap(({ loads, machine }) => loads.state.samples.values().map((s) => ({ ...s, machine })))
+    .flatMap(({ loads }) => loads.state.samples.values())
     .filter((s) => s.ip === spec?.clusterIP && s.at > cluster.sim.now - HISTORY_US);
   if (samples.length === 0) return undefined;
   const times = sampleTimes(cluster, Math.min(...samples.map((s) => s.at)) - 3 * SAMPLE_US);
-  const sums = (field: 'calls' | 'failed' | 'totalUs'): readonly number[] =>
+  const sums = (field: 'calls' | 'failed'): readonly number[] =>
     times.map((at) => samples.reduce((sum, s) => sum + (s.at === at ? s[field] : 0), 0));
   const tracks = cluster.runtimes
     .flatMap((runtime) => runtime.containerd.cgroups.tracks())
@@ -152,13 +149,10 @@ export function loadHistory(run: Commanded, key: string): LoadHistory | undefine
   const example = tracks.findLast((t) => t.container.state === 'running');
   const onePod = tracks.filter((t) => t.key === example?.key);
   const { cpu } = usageOf(times, (at) => totalAt(tracks, at), runningResources(onePod));
-  const calls = sums('calls');
   return {
     times,
-    rate: calls.map((n) => (n * SECOND) / SAMPLE_US),
+    rate: sums('calls').map((n) => (n * SECOND) / SAMPLE_US),
     errors: sums('failed').map((n) => (n * SECOND) / SAMPLE_US),
-    latencyUs: sums('totalUs').map((us, i) => (calls[i] ? us / calls[i] : null)),
-    modes: modePeriods(run, samples.reduce((a, b) => (b.at > a.at ? b : a)).machine),
     replicas,
     cpu: { ...cpu, values: cpu.values.map((milli, i) => Math.round(milli / (replicas[i] || 1))) },
   };

@@ -53,7 +53,7 @@ function withNeighbours(index: ClusterIndex, key: string): readonly Stored[] {
     return objects.below(prefix, 1).map((kv) => kv.value as Stored);
   }
   if (o?.kind !== 'Service') return o ? [o] : [];
-  // The traffic lab's own Pods have no owner.
+  // The Pods that break an endpoint have no owner.
   const bare = objects
     .list('pods', o.metadata?.namespace)
     .filter((p) => !p.metadata?.ownerReferences);

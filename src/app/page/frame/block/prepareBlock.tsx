@@ -57,7 +57,6 @@ async function adaptTexts(lang: string, panels: readonly BlockPanel[]): Promise<
     ['story', 'idle', panels.join() === 'terminal' ? 'idle.terminal' : 'idle'],
     ['timeline', 'empty', 'noStory'],
     ['sequence', 'empty', 'noStory'],
-    ['lab', 'load.noService', 'noService'],
   ] as const;
   await loadTexts(lang, ['block', ...replaced.map(([namespace]) => namespace)]);
   for (const [namespace, key, own] of replaced) {

@@ -9,11 +9,11 @@ import { parseAddress, urlOf } from '../request/address.ts';
 import { player } from '../request/JourneyPlayer.ts';
 import { coverBrowser, typeAddress } from '../request/requestStore.ts';
 import { curlArguments, visit } from '../request/sending.ts';
-import { LoadMeter, LoadStatus } from './LoadMeter.tsx';
+import { BrowserStatus, LoadMeter } from './LoadMeter.tsx';
 import { PER_SECOND, useLoad } from './loadStore.ts';
 import './load.css';
 
-const COVER = { Page: LoadMeter, Status: LoadStatus };
+const COVER = { Page: LoadMeter, Status: BrowserStatus };
 
 /** An address that cannot be opened is visited once, so that the browser says why. */
 async function startLoad(typed: string): Promise<void> {
@@ -29,8 +29,11 @@ async function startLoad(typed: string): Promise<void> {
 /** Starts and stops the browser's load, and shows it in the browser while it runs. */
 export function LoadButton({ address }: { readonly address: string }) {
   const { t } = useTranslation('stream');
-  const runs = useCluster((s) => s.load);
-  const repeated = useLoad((s) => (s.browser?.stoppedAt === 0 ? s.browser.address : undefined));
+  const isFromPod = useLoad(({ load }) => load?.stoppedAt === 0 && load.pod !== '');
+  const runs = useCluster((s) => s.load) && !isFromPod;
+  const repeated = useLoad(({ load }) =>
+    load?.stoppedAt === 0 && load.pod === '' ? load.address : undefined,
+  );
   useEffect(() => {
     coverBrowser(runs ? COVER : undefined);
   }, [runs]);
@@ -43,6 +46,7 @@ export function LoadButton({ address }: { readonly address: string }) {
       type="button"
       className="btn load-button"
       data-id="browser/load"
+      data-runs={runs || undefined}
       title={runs ? t('stopHint') : t('loadHint', { rate: PER_SECOND })}
       onClick={() => (runs ? stopLoad() : void startLoad(address))}
     >

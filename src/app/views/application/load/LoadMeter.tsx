@@ -1,15 +1,15 @@
 import { useTranslation } from 'react-i18next';
 import { isFailure } from '../../../../protocol/outcome.ts';
-import { Mark } from '../../../base/kit/Mark.tsx';
+import { LoadStatus } from '../../../panels/load/LoadResults.tsx';
+import { isSuccess, percentOfResults } from '../../../panels/load/percentOfResults.ts';
 import { roundRate } from './flows.ts';
-import { isSuccess, percentOfResults } from './loadBeat.ts';
 import { useLoad } from './loadStore.ts';
 import './load.css';
 
 /** The browser's page under load: the rate, and a bar of the last ten seconds' answers. */
 export function LoadMeter() {
   const { t } = useTranslation('stream');
-  const { browser, now } = useLoad();
+  const { load: browser, now } = useLoad();
   if (!browser || browser.stoppedAt > 0) return <p className="load-meter">{t('starting')}</p>;
   const seconds = Math.floor((now - browser.startedAt) / 1e6);
   const time =
@@ -26,19 +26,7 @@ export function LoadMeter() {
   );
 }
 
-/** The browser's status under load: the part of the last ten seconds' answers that were 2xx. */
-export function LoadStatus() {
-  const browser = useLoad((s) => s.browser);
-  if (!browser?.results.length || browser.stoppedAt > 0) return null;
-  const percent = percentOfResults(browser, isSuccess);
-  return (
-    <span className="load-status" data-id="load-status">
-      <Mark
-        name={
-          percent === 100 ? 'ready' : percentOfResults(browser, isFailure) ? 'error' : 'notready'
-        }
-      />
-      <b>{percent}&#x202f;%</b> <span className="dim">2xx</span>
-    </span>
-  );
+/** The browser's status under load. */
+export function BrowserStatus() {
+  return <LoadStatus load={useLoad((s) => s.load)} />;
 }

@@ -27,7 +27,7 @@ const RESCALE_US = 120e6;
 /** A press of Step advances the clock by this much, µs. */
 const STEP_US = 1e6;
 
-interface Reading extends Pick<LoadAnswer, 'now' | 'browser'> {
+interface Reading extends Pick<LoadAnswer, 'now' | 'load'> {
   readonly flows: readonly Flow[];
   readonly rescale: Rescale | undefined;
 }
@@ -47,13 +47,13 @@ async function newestRescale(flows: readonly Flow[], now: number): Promise<Resca
 
 async function read(): Promise<Reading> {
   const answer = await session.order({ ask: 'load' });
-  const { now, browser } = answer;
+  const { now, load } = answer;
   const { facts } = useApplication.getState();
   const flows = facts && !useCausesHidden.getState() ? flowsOf(answer, facts) : [];
-  const isOld = browser && browser.stoppedAt > 0 && now - browser.stoppedAt > RESULTS_US;
+  const isOld = load && load.stoppedAt > 0 && now - load.stoppedAt > RESULTS_US;
   return {
     now,
-    browser: isOld ? undefined : browser,
+    load: isOld ? undefined : load,
     flows,
     rescale: await newestRescale(flows, now),
   };
@@ -70,8 +70,8 @@ class LoadCaptions {
   #release: (() => void) | undefined;
   #last = { at: -Infinity, key: '', text: '' };
 
-  update({ browser, flows, rescale }: Reading): void {
-    const beat = loadBeat(browser, flows, rescale);
+  update({ load, flows, rescale }: Reading): void {
+    const beat = loadBeat(load, flows, rescale);
     if (!beat) return this.end();
     const [key, text] = [`${beat.caption} ${beat.params['count']}`, JSON.stringify(beat)];
     const isNews = key !== this.#last.key;
@@ -100,10 +100,9 @@ class LoadCaptions {
 export function followLoad(): () => void {
   const captions = new LoadCaptions();
   const { refresh, stop } = repeatAsking(read, (reading) => {
-    const { now, browser, flows } = reading;
-    const isIdle = !browser && flows.length === 0;
-    const next = isIdle ? NO_LOAD : { now, browser, flows, shares: sharesOf(flows) };
-    showLoad(next);
+    const { now, load, flows } = reading;
+    const isIdle = !load && flows.length === 0;
+    showLoad(isIdle ? NO_LOAD : { now, load, flows, shares: sharesOf(flows) });
     captions.update(reading);
   });
   const subscriptions = [

@@ -34,7 +34,7 @@ function world(driver: Driver) {
     answer,
     flows,
     flow: (via: string) => flows().find((f) => f.via === via)!,
-    caption: () => loadBeat(answer().browser, flows(), undefined),
+    caption: () => loadBeat(answer().load, flows(), undefined),
     wait: (seconds: number) => driver.sleep(seconds * 1e6),
     async sh(line: string) {
       let text = '';
@@ -77,7 +77,7 @@ describe('a load from the browser', () => {
     expect(flows.map((f) => f.via)).toEqual(['Ingress/bookshop/bookshop', CATALOG, WEB]);
     expect(flows.map((f) => roundRate(f.rate))).toEqual(flows.map(() => PER_SECOND));
     expect(loadBeat(undefined, flows, undefined)?.params).toMatchObject({ name: 'catalog' });
-    const [result] = w.answer().browser!.results;
+    const [result] = w.answer().load!.results;
     expect(result).toMatchObject({ status: 200, calls: 8 * PER_SECOND + 1 });
     const shares = Object.entries(sharesOf(flows));
     expect(shares).toHaveLength(4);
@@ -94,14 +94,12 @@ describe('a load from the browser', () => {
     const w = world(driver);
     await applyText(SHOP, driver, { namespace: 'default' });
     await w.load('/', 1);
-    expect(w.answer().browser!.results).toMatchObject([{ status: -1 }]);
+    expect(w.answer().load!.results).toMatchObject([{ status: -1 }]);
     const first = w.run.cluster.outside.loads.endless!.ip;
     await applyText(await templateText('shop'), driver, { namespace: 'default' });
     await w.wait(35);
     expect(w.run.cluster.outside.loads.endless!.ip).not.toBe(first);
-    expect(w.answer().browser!.results.filter((r) => r.recent > 0)).toMatchObject([
-      { status: 200 },
-    ]);
+    expect(w.answer().load!.results.filter((r) => r.recent > 0)).toMatchObject([{ status: 200 }]);
   });
 
   it('leaves a Pod whose probe fails', async () => {
@@ -125,7 +123,7 @@ describe('a load from the browser', () => {
       (d) => d.current === 2,
     );
     const rescale = { ...gaugesOf(w.flows(), w.facts())[0]!, decision: decision! };
-    expect(loadBeat(w.answer().browser, w.flows(), rescale)).toMatchObject({
+    expect(loadBeat(w.answer().load, w.flows(), rescale)).toMatchObject({
       caption: 'stream:scaledUp',
       params: { name: 'catalog', rate: PER_SECOND, count: 3, from: 2, to: 3 },
     });
@@ -136,7 +134,7 @@ describe('a load from the browser', () => {
     await w.sh(`${KUBECTL} patch netpol only-web --type merge -p '{"spec":{"ingress":[]}}'`);
     await w.wait(1);
     await w.load('/books/', 7);
-    expect(w.answer().browser!.results).toMatchObject([{ status: -1, outcome: 'timeout' }]);
+    expect(w.answer().load!.results).toMatchObject([{ status: -1, outcome: 'timeout' }]);
     expect(w.caption()).toMatchObject({ caption: 'stream:fails.gate', params: { percent: 100 } });
     const places = {
       box: () => ({ x: -5, y: 35, w: 10, h: 10 }),
@@ -164,7 +162,7 @@ describe('a load from the browser', () => {
     await w.wait(3);
     await w.load('/books/', 6);
     expect(w.flows().flatMap((f) => f.endsAt)).toEqual([CATALOG]);
-    expect(w.answer().browser!.results[0]!.status).toBe(502);
+    expect(w.answer().load!.results[0]!.status).toBe(502);
     expect(w.caption()?.caption).toBe('stream:fails.empty');
   });
 
@@ -181,7 +179,7 @@ describe('a load from the browser', () => {
     for (const other of [restored, replayed])
       expect(other.run.cluster.sim.hash()).toBe(cluster.sim.hash());
     w.run.seek(lastChange(w.run) - 1, undefined);
-    expect(w.answer()).toMatchObject({ browser: undefined, legs: [] });
+    expect(w.answer()).toMatchObject({ load: undefined, legs: [] });
   });
 
   it('is refused without an HTTP request or with an absurd rate', () => {

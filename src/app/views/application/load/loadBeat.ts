@@ -2,8 +2,9 @@ import type { ScalingDecision } from '../../../../engine/api/metrics/ScalingDeci
 import type { AppGauge, Application } from '../../../../protocol/application.ts';
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import { isFailure } from '../../../../protocol/outcome.ts';
-import type { BrowserLoad } from '../../../../protocol/load.ts';
+import type { EndlessLoad } from '../../../../protocol/load.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
+import { isSuccess, percentOfResults } from '../../../panels/load/percentOfResults.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
 import type { Flow } from './flows.ts';
 import { roundRate } from './flows.ts';
@@ -21,19 +22,6 @@ export interface Rescale {
 function beat(key: string, result: NonNullable<Beat['result']>, params: Beat['params']): Beat {
   return { name: 'stream:load', caption: `stream:${key}`, params, ms: 0, result };
 }
-
-/** Returns the part of the last ten seconds' requests that pass a test, in per cent. */
-export function percentOfResults(
-  { results }: BrowserLoad,
-  test: (status: number) => boolean,
-): number {
-  const all = results.reduce((n, r) => n + r.recent, 0);
-  const part = results.reduce((n, r) => n + (test(r.status) ? r.recent : 0), 0);
-  if (part === 0 || part === all) return part === 0 ? 0 : 100;
-  return Math.min(99, Math.max(1, Math.round((100 * part) / all)));
-}
-
-export const isSuccess = (status: number): boolean => status >= 200 && status < 300;
 
 /** Returns the autoscalers of the workloads that streams reach, by Service. */
 export function gaugesOf(flows: readonly Flow[], facts: Application) {
@@ -65,7 +53,7 @@ function failureBeat({ via, callers, pods, endsAt, calls }: Flow): Beat {
   });
 }
 
-function browserBeat(browser: BrowserLoad): Beat {
+function browserBeat(browser: EndlessLoad): Beat {
   const [rate, failing] = [roundRate(browser.rate), percentOfResults(browser, isFailure)];
   if (browser.results.length === 0) return beat('begins', 'waiting', { address: browser.address });
   if (failing > 0) return beat('fails.browser', 'failed', { percent: failing });
@@ -81,11 +69,11 @@ function splitBeat(rule: string, flows: readonly Flow[]): Beat {
 
 /** Returns the caption of the present load: a failure, a rescale, or how it spreads. */
 export function loadBeat(
-  browser: BrowserLoad | undefined,
+  load: EndlessLoad | undefined,
   flows: readonly Flow[],
   rescale: Rescale | undefined,
 ): Beat | undefined {
-  const own = browser?.stoppedAt === 0 ? browser : undefined;
+  const own = load?.stoppedAt === 0 && load.pod === '' ? load : undefined;
   const fast = flows.filter((f) => own ?? f.rate >= RATE_MIN);
   const failing = fast.findLast((f) => f.endsAt.length > 0);
   if (failing) return failureBeat(failing);

@@ -1,20 +1,20 @@
 import { create } from 'zustand';
-import type { BrowserLoad } from '../../../../protocol/load.ts';
+import type { EndlessLoad } from '../../../../protocol/load.ts';
 import { keepUnchanged } from '../keepUnchanged.ts';
 import type { Flow } from './flows.ts';
 
 interface LoadState {
   /** The moment of the numbers, µs. */
   readonly now: number;
-  /** The browser's load, while it runs and for a while afterwards. */
-  readonly browser: BrowserLoad | undefined;
+  /** The cluster's load, while it runs and for a while afterwards. */
+  readonly load: EndlessLoad | undefined;
   /** Both are empty while causes are hidden. */
   readonly flows: readonly Flow[];
   /** Per cent, by Pod. */
   readonly shares: Readonly<Record<string, number>>;
 }
 
-export const NO_LOAD: LoadState = { now: 0, browser: undefined, flows: [], shares: {} };
+export const NO_LOAD: LoadState = { now: 0, load: undefined, flows: [], shares: {} };
 
 export const useLoad = create<LoadState>(() => NO_LOAD);
 

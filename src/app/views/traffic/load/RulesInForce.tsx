@@ -1,33 +1,21 @@
 import { useTranslation } from 'react-i18next';
 import { duration } from '../../../base/kit/clock.ts';
-import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
-import { useTime } from '../../../base/stores/timeStore.ts';
+import { useSampleTick } from '../../../base/stores/useSampleTick.ts';
 import { programmed } from './programmed.ts';
 
 const KINDS = ['request', 'work'] as const;
-const NODES_MAX = 30;
 
-/** How long it took from a Pod's readiness until the rules of each node led to it. */
+/** How long it took from the newest Pod's readiness until the rules of every node led to it. */
 export function RulesInForce() {
-  const { t } = useTranslation('lab');
-  const second = useTime((s) => Math.floor(s.now / 1_000_000));
-  const { value } = useAsked({ ask: 'trace', kinds: KINDS }, second);
+  const { t } = useTranslation('load');
+  const { value } = useAsked({ ask: 'trace', kinds: KINDS }, useSampleTick());
   const newest = programmed(value ?? []);
   if (!newest) return null;
-  const more = newest.nodes.length - NODES_MAX;
+  const { node, us } = newest.nodes.reduce((a, b) => (b.us > a.us ? b : a));
   return (
-    <section className="in-force" aria-label={t('inForce')} data-id="table/in-force">
-      <h3>{t('inForceOf', { pod: newest.pod })}</h3>
-      <dl>
-        {newest.nodes.slice(0, NODES_MAX).map(({ node, us }) => (
-          <div key={node}>
-            <dt>{node}</dt>
-            <dd>{duration(us)}</dd>
-          </div>
-        ))}
-      </dl>
-      {more > 0 && <p className="dim">{t('andMore', { n: formatNumber(more) })}</p>}
-    </section>
+    <p className="load-in-force" title={t('inForceOf', { pod: newest.pod, node })}>
+      {t('inForce')} <b>{duration(us)}</b>
+    </p>
   );
 }

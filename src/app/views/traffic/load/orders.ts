@@ -1,18 +1,16 @@
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 
-/** Creates objects as `kubectl apply` does; an error's text, or ''. */
-export async function applyObjects(all: readonly object[], namespace: string): Promise<string> {
+/** Creates objects as `kubectl apply` does. Throws if one is refused. */
+export async function applyObjects(all: readonly object[], namespace: string): Promise<void> {
   const code = await fetchClicked(() => import('../../../../kubectl/apply/applyText.ts'));
-  if (!code) return '';
+  if (!code) return;
   const text = all.map((o) => JSON.stringify(o)).join('\n---\n');
   const results = await code.applyText(text, sessionTransport({ run: true, hurry: true }), {
     namespace,
   });
-  return results
-    .filter((r) => r.code >= 400)
-    .map((r) => r.message)
-    .join('\n');
+  const refused = results.find((r) => r.code >= 400);
+  if (refused) throw new Error(refused.message);
 }
 
 /** Deletes objects as `kubectl delete` does. */

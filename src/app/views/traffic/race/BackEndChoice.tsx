@@ -2,13 +2,13 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackEnd } from '../../../../engine/network/latency/responseTime.ts';
 import { BACK_ENDS } from '../../../../engine/network/latency/responseTime.ts';
-import { chooseBackEnd, useRace } from './raceStore.ts';
+import { setBackEnd, useBackEnd } from './raceStore.ts';
 
 /** Renders the choice of iptables' back end. */
 export function BackEndChoice() {
   const { t } = useTranslation('race');
   const name = useId();
-  const chosen = useRace((s) => s.backEnd);
+  const chosen = useBackEnd();
   return (
     <div className="seg" role="radiogroup" aria-label={t('backEnd')}>
       {(Object.keys(BACK_ENDS) as BackEnd[]).map((backEnd) => (
@@ -17,7 +17,7 @@ export function BackEndChoice() {
             type="radio"
             name={name}
             checked={backEnd === chosen}
-            onChange={() => chooseBackEnd(backEnd)}
+            onChange={() => setBackEnd(backEnd)}
           />
           {backEnd}
         </label>

@@ -4,24 +4,30 @@ import {
   PUBLISHED_COUNTS,
   publishedFigures,
 } from '../../../../engine/network/latency/figures.ts';
-import { OTHER_NODE_US } from '../../../../engine/network/latency/responseTime.ts';
+import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
+import {
+  BACK_ENDS,
+  basisOf,
+  MODES_BY_AGE,
+  OTHER_NODE_US,
+  responseTime,
+} from '../../../../engine/network/latency/responseTime.ts';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import { FigureTable } from '../FigureTable.tsx';
+import { useRevealed } from '../useRevealed.ts';
 import { BackEndChoice } from './BackEndChoice.tsx';
-import { useRace } from './raceStore.ts';
-import type { Runner } from './runners.ts';
+import { useBackEnd } from './raceStore.ts';
+import { LatencySources } from './sourceTables.tsx';
+import { SyncTimes } from './SyncTimes.tsx';
 
-const CHAINS: Readonly<Record<Runner['mode'], string>> = {
-  userspace: 'KUBE-PORTALS-CONTAINER → REDIRECT → kube-proxy → KUBE-PORTALS-HOST',
-  iptables: 'KUBE-SERVICES → KUBE-SVC-… → KUBE-SEP-… → DNAT',
-  ipvs: 'KUBE-CLUSTER-IP → kube-ipvs0 → virtual server',
-  nftables: 'service-ips → service-… → numgen random → dnat',
-};
+const PERCENTILES = [50, 90, 99];
 
-function Facts({ runner: { mode, basis, total }, services }: { runner: Runner; services: number }) {
+function PercentileRow({ mode, services }: { mode: AnyMode; services: number }) {
   const { t } = useTranslation('race');
-  const backEnd = useRace((s) => s.backEnd);
+  const backEnd = useBackEnd();
+  const model = BACK_ENDS[backEnd];
   const measured =
     mode === 'ipvs' ? undefined : nearestReply(mode === 'iptables' ? backEnd : mode, services);
   const near = PUBLISHED_COUNTS.reduce((a, b) =>
@@ -29,9 +35,13 @@ function Facts({ runner: { mode, basis, total }, services }: { runner: Runner; s
   );
   const published = publishedFigures(mode, near).find((f) => f.share === 0.5);
   return (
-    <li>
-      <b>{mode === 'iptables' ? backEnd : mode}</b> {total.toFixed(0)} µs · {t(`basis.${basis}`)}
-      <p>
+    <tr>
+      <th scope="row">{mode}</th>
+      {PERCENTILES.map((p) => (
+        <td key={p}>{responseTime(model, mode, services, p / 100).total.toFixed(0)} µs</td>
+      ))}
+      <td>{t(`basis.${basisOf(model, mode)}`)}</td>
+      <td>
         {measured
           ? t('fact.measured', {
               ...measured,
@@ -39,32 +49,38 @@ function Facts({ runner: { mode, basis, total }, services }: { runner: Runner; s
               shown: formatNumber(measured.services),
             })
           : t('fact.assumed')}
-      </p>
-      {published && <p>{t('fact.published', { us: published.us, shown: formatNumber(near) })}</p>}
-      <code>{CHAINS[mode]}</code>
-    </li>
+        {published && <p>{t('fact.published', { us: published.us, shown: formatNumber(near) })}</p>}
+      </td>
+    </tr>
   );
 }
 
-/** Renders the measured and published figures beside the race's own, and how they were taken. */
-export function RaceDetails({ all, services }: { all: readonly Runner[]; services: number }) {
+/** Renders the model's percentiles and sync times, beside measured and published figures. */
+export function RaceDetails({ services }: { services: number }) {
   const { t } = useTranslation('race');
+  const backEnd = useBackEnd();
+  const percentiles = PERCENTILES.map((p) => `p${p}`);
   return (
-    <div className="race-facts">
-      <ul>
-        {all.map((runner) => (
-          <Facts key={runner.mode} runner={runner} services={services} />
-        ))}
-      </ul>
-      <div className="race-back-end">
+    <div ref={useRevealed()} className="traffic-figures">
+      <div className="figures-choice">
         <BackEndChoice />
         <p>{t('about.backEnd')}</p>
       </div>
+      <FigureTable
+        name={t('percentiles', { count: services, shown: formatNumber(services) })}
+        columns={[t('column.mode'), ...percentiles, t('column.basis'), t('column.compared')]}
+      >
+        {MODES_BY_AGE.map((mode) => (
+          <PercentileRow key={mode} mode={mode} services={services} />
+        ))}
+      </FigureTable>
       {['time', 'measured', 'published'].map((key) => (
         <p key={key}>
           <RichText text={t(`about.${key}`, { wire: duration(OTHER_NODE_US) })} />
         </p>
       ))}
+      <LatencySources model={BACK_ENDS[backEnd]} />
+      <SyncTimes services={services} />
     </div>
   );
 }

@@ -1,100 +1,92 @@
-import { ChevronDown } from 'lucide-react';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import { proxyMark } from '../../../base/kit/proxyMark.ts';
-import { RichText } from '../../../base/kit/RichText.tsx';
-import type { Ends } from './CourseDrawing.tsx';
-import { CourseDrawing } from './CourseDrawing.tsx';
+import { ModeMark } from '../../../base/kit/ModeMark.tsx';
+import { Mechanism } from './Mechanism.tsx';
 import type { Runner } from './runners.ts';
-import { AXIS_US } from './runners.ts';
 
 /** The causes of a response's time, in the order of a bar's parts. */
-export const PARTS = ['network', 'proxy', 'rules'] as const;
+const PARTS = ['network', 'proxy', 'rules'] as const;
 
-const IN_KERNEL = ['dnat', 'arrive', 'conntrack'];
-const HOPS: Readonly<Record<Runner['mode'], readonly string[]>> = {
-  userspace: ['call', 'redirect', 'accept', 'turn', 'dial', 'copy'],
-  iptables: ['call', 'list', 'dice', ...IN_KERNEL],
-  ipvs: ['call', 'hash', 'scheduler', ...IN_KERNEL],
-  nftables: ['call', 'map', 'number', ...IN_KERNEL],
-};
+/** A bar that is longer than the axis breaks off at this share of it. */
+const BREAK_AT = 1.04;
 
-/** Above this, the number of compared rules is rounded and shown. */
-const FEW_RULES = 25;
+/** A part that is shorter than this share of the axis has its label beside it. */
+const LABEL_ROOM = 0.4;
 
-const onAxis = (us: number) => ({ width: `${(100 * us) / AXIS_US}%` });
+interface Props {
+  readonly runner: Runner;
+  readonly axisUs: number;
+  /** More Services are assumed than the cluster has. */
+  readonly grown: boolean;
+  /** The name of the Service, if it has no ready Pod. */
+  readonly failing: string | undefined;
+}
 
-function Bar({ runner }: { runner: Runner }) {
+function Bar({ runner, axisUs, grown }: Omit<Props, 'failing'>) {
   const { t } = useTranslation('race');
+  const { mode, total, rules } = runner;
+  const isThin = mode === 'userspace';
+  const beside = !isThin && rules < LABEL_ROOM * axisUs;
+  const label = (part: (typeof PARTS)[number]): string => {
+    const us = runner[part].toFixed(0);
+    if (isThin) return t(`thin.${part}`, { us });
+    return part === 'rules' && !beside ? t('slower', { us }) : '';
+  };
+  const shownUs = Math.min(total, BREAK_AT * axisUs);
   return (
-    <div className="race-track" aria-hidden="true">
-      <div className="race-bar" style={onAxis(runner.total)}>
+    <>
+      <div
+        className={shownUs < total ? 'race-bar broken' : 'race-bar'}
+        style={{ width: `${(100 * shownUs) / axisUs}%` }}
+      >
         {PARTS.filter((part) => runner[part] >= 1).map((part) => (
-          <i key={part} className={`race-part ${part}`} style={{ flexGrow: runner[part] }}>
-            <span>{t(`part.${part}`)}</span>
+          <i key={part} className={part} style={{ width: `${(100 * runner[part]) / shownUs}%` }}>
+            <span>{label(part)}</span>
           </i>
         ))}
       </div>
-      {runner.withNft !== undefined && (
-        <>
-          <i className="race-nft" style={onAxis(runner.withNft - runner.total)} />
-          <span>
-            <RichText text={t('nft', { us: runner.withNft.toFixed(0) })} />
-          </span>
-        </>
-      )}
-    </div>
+      {beside && rules >= 1 && <b className="race-gain">+{rules.toFixed(0)} µs</b>}
+      {grown && runner.compared === 0 && <b className="race-gain">{t('same')}</b>}
+    </>
   );
 }
 
-interface Props extends Ends {
-  readonly runner: Runner;
-  readonly services: number;
-}
-
-/** Renders one mode: its name, its drawing, its bar and its time. In a narrow box it opens its hops. */
-export function RaceRow({ runner, services, ...ends }: Props) {
+/** Renders one mode: its name, its mechanism, its bar and its time. */
+export function RaceRow({ failing, ...bar }: Props) {
   const { t } = useTranslation('race');
-  const [open, setOpen] = useState(false);
-  const { mode, basis, total, compared } = runner;
-  const work = mode === 'iptables' && compared > FEW_RULES ? 'manyRules' : mode;
+  const { mode, basis, total, compared } = bar.runner;
+  const shownUs = Math.min(total, BREAK_AT * bar.axisUs);
   return (
-    <div className={`race-row ${mode} ${basis}`} data-id={`race/${mode}`} data-us={total}>
-      <p className="race-name" aria-hidden="true">
-        <b>
-          <Mark name={proxyMark(mode)} size={22} />
-          {mode}
-        </b>
-        <span>{t(`work.${work}`, { shown: formatNumber(compared) })}</span>
+    <div
+      className={`race-row ${mode} ${basis}`}
+      data-id={`race/${mode}`}
+      data-us={failing ? undefined : shownUs}
+      aria-hidden="true"
+    >
+      <p className="race-name">
+        <ModeMark mode={mode} />
+        {mode}
       </p>
-      <button
-        type="button"
-        className="race-open"
-        aria-label={t('hops', { mode })}
-        aria-expanded={open}
-        onClick={() => setOpen(!open)}
-      >
-        <ChevronDown size={18} aria-hidden="true" />
-      </button>
-      <CourseDrawing mode={mode} services={services} {...ends} />
-      <Bar runner={runner} />
-      <p className="race-time" aria-hidden="true">
-        <span>
-          <b data-count />
-          <b>{total.toFixed(0)}</b> µs
-        </span>
-        <small>{t(`basis.${basis}`)}</small>
-      </p>
-      {open && (
-        <ol className="race-hops" aria-label={t('hops', { mode })}>
-          {HOPS[mode].map((hop) => (
-            <li key={hop}>
-              <RichText text={t(`hop.${hop}`)} />
-            </li>
-          ))}
-        </ol>
+      <Mechanism mode={mode} compared={compared} />
+      <div className="race-track">
+        {failing ? (
+          <b className="race-failure">{t('noPods', { service: failing })}</b>
+        ) : (
+          <Bar {...bar} />
+        )}
+      </div>
+      {failing ? (
+        <p className="race-time race-failure">
+          <Mark name="m-lost" size={22} /> {t('failed')}
+        </p>
+      ) : (
+        <p className="race-time">
+          <span>
+            <b data-count />
+            <b>{total.toFixed(0)}</b> µs
+          </span>
+          {basis === 'assumed' && <small>{t('basis.assumed')}</small>}
+        </p>
       )}
     </div>
   );

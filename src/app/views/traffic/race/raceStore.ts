@@ -1,16 +1,10 @@
 import { create } from 'zustand';
 import type { BackEnd } from '../../../../engine/network/latency/responseTime.ts';
 
-interface RaceChoice {
-  readonly backEnd: BackEnd;
-}
+/** The back end of iptables that the race assumes. It changes nothing in the cluster. */
+export const useBackEnd = create<BackEnd>(() => 'iptables-legacy');
 
-/** The race's settings. They change nothing in the cluster, and are kept while the race is closed. */
-export const useRace = create<RaceChoice>(() => ({
-  backEnd: 'iptables-legacy',
-}));
-
-/** Chooses the back end of iptables. */
-export function chooseBackEnd(backEnd: BackEnd): void {
-  useRace.setState({ backEnd });
+/** Chooses the back end that the race assumes. */
+export function setBackEnd(backEnd: BackEnd): void {
+  useBackEnd.setState(backEnd, true);
 }

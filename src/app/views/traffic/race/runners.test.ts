@@ -1,26 +1,24 @@
 import { expect, it } from 'vitest';
-import { courseOf, COURSE } from './course.ts';
-import { AXIS_US, runners, verdictOf } from './runners.ts';
+import { axisEnd, rungsFor, runners, verdictOf } from './runners.ts';
 import { nextCount, SERVICES_MAX } from '../services/serviceCount.ts';
 
 it('only the modes with a list of rules grow with the Services', () => {
   const [few, many] = [runners(3, 'iptables-legacy'), runners(10_000, 'iptables-legacy')];
   expect(many.map((r, i) => r.total > few[i]!.total)).toEqual([true, true, false, false]);
-  const grown = many.map(({ mode }) => courseOf(mode, 10_000).rungs > courseOf(mode, 3).rungs);
+  const grown = many.map((r, i) => rungsFor(r.compared) > rungsFor(few[i]!.compared));
   expect(grown).toEqual([true, true, false, false]);
   expect([verdictOf(few).key, verdictOf(many).key]).toEqual(['tie', 'grown']);
   expect(few.filter((r) => r.basis === 'assumed').map((r) => r.mode)).toEqual(['ipvs']);
 });
 
-it.each(['iptables-legacy', 'iptables-nft'] as const)(
-  '%s fits the axis and the drawing',
-  (backEnd) => {
-    for (const { mode, total } of runners(SERVICES_MAX, backEnd)) {
-      expect(total).toBeLessThan(AXIS_US);
-      expect(courseOf(mode, SERVICES_MAX).podX + 12).toBeLessThanOrEqual(COURSE.width);
-    }
-  },
-);
+it.each([
+  ['iptables-legacy', 200],
+  ['iptables-nft', 500],
+] as const)('the axis of %s ends at %i µs, and only userspace passes it', (backEnd, us) => {
+  expect(axisEnd(backEnd)).toBe(us);
+  const beyond = runners(SERVICES_MAX, backEnd).filter((r) => r.total > us);
+  expect(beyond.map((r) => r.mode)).toEqual(['userspace']);
+});
 
 it.each([
   [3, 4, 1000],

@@ -7,9 +7,13 @@ import {
   MODES_BY_AGE,
   responseTime,
 } from '../../../../engine/network/latency/responseTime.ts';
+import { SERVICES_MAX } from '../services/serviceCount.ts';
 
-/** The end of the time axis, µs. It holds the slowest mode at the slider's end. */
-export const AXIS_US = 600;
+/** The axis ends at a multiple of this, µs. */
+const AXIS_STEP_US = 100;
+
+const RUNGS_MIN = 4;
+const RUNGS_MAX = 34;
 
 /** Two times are a tie below this ratio. */
 const TIE = 1.05;
@@ -20,8 +24,6 @@ export interface Runner extends ResponseTime {
   readonly basis: ReturnType<typeof basisOf>;
   /** The number of Service rules that the client's packet is compared with. */
   readonly compared: number;
-  /** Its time with iptables-nft, if that is clearly longer. */
-  readonly withNft: number | undefined;
 }
 
 /** Returns the median request of each mode. */
@@ -29,15 +31,25 @@ export function runners(services: number, backEnd: BackEnd): readonly Runner[] {
   const model = BACK_ENDS[backEnd];
   return MODES_BY_AGE.map((mode) => {
     const time = responseTime(model, mode, services);
-    const nft = responseTime(BACK_ENDS['iptables-nft'], mode, services).total;
     return {
       ...time,
       mode,
       basis: basisOf(model, mode),
       compared: Math.ceil(growingRules(mode, services).rules),
-      withNft: nft > TIE * time.total ? nft : undefined,
     };
   });
+}
+
+/** Returns the end of the time axis, µs. It fits the slowest kernel mode at the slider's end. */
+export function axisEnd(backEnd: BackEnd): number {
+  const kernel = runners(SERVICES_MAX, backEnd).filter((r) => r.proxy === 0);
+  return Math.ceil(Math.max(...kernel.map((r) => r.total)) / AXIS_STEP_US) * AXIS_STEP_US;
+}
+
+/** Returns the rungs that are drawn for a number of rules. Not to scale, so that 500 already show. */
+export function rungsFor(compared: number): number {
+  const most = growingRules('iptables', SERVICES_MAX).rules;
+  return Math.round(RUNGS_MIN + (RUNGS_MAX - RUNGS_MIN) * Math.sqrt(compared / most));
 }
 
 /** Returns the key of the race's conclusion, and the ratio that it names. */

@@ -1,6 +1,5 @@
 import type { RefObject } from 'react';
 import { useCallback, useLayoutEffect, useState } from 'react';
-import { AXIS_US } from './runners.ts';
 
 /** Real time for one simulated µs. */
 const MS_PER_US = 16;
@@ -10,7 +9,6 @@ const MS_PER_US = 16;
  * of this time that has passed, `data-going` is set until then, and `[data-count]` shows the µs.
  */
 function paint(root: HTMLElement, now: number): void {
-  root.style.setProperty('--now', String(now / AXIS_US));
   for (const timed of root.querySelectorAll<HTMLElement>('[data-us]')) {
     const share = Math.min(1, now / Number(timed.dataset['us']));
     timed.style.setProperty('--share', String(share));

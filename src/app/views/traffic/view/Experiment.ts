@@ -5,7 +5,7 @@ import type {
 } from '../../../../engine/api/ClusterCommand.ts';
 import type { KubeRequest, KubeResponse } from '../../../../kubectl/client/Transport.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
-import type { Choice, Parties } from '../../../../protocol/parties.ts';
+import type { Choice, Parties, Target } from '../../../../protocol/parties.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
 import type { PathQuestion, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import { proxyModeOrder } from '../../../base/stores/proxyModes.ts';
@@ -77,21 +77,23 @@ function isOutside({ client, target }: Parties): boolean {
   return client === OUTSIDE_CLIENT || isFromOutside(target?.case ?? '');
 }
 
+/** Returns the host and port at which a Pod calls a Service. */
+export function addressOf({ name, namespace, clusterIP, port, targetPort }: Target): string {
+  if (clusterIP) return `${clusterIP}:${port}`;
+  // No rule translates the port of a headless Service.
+  return `${name}.${namespace}:${typeof targetPort === 'number' ? targetPort : port}`;
+}
+
 /** Returns who sends a request, and the host and port that it calls. */
 function callOf(parties: Parties): { from: TrafficFrom; address: string } {
   const { target, client, entry } = parties;
   if (!target || client === '') throw new Obstacle('noClient');
-  const { name, namespace, clusterIP, port, targetPort, balancerIP, nodePort } = target;
+  const { port, balancerIP, nodePort } = target;
   if (isOutside(parties)) {
     const address = balancerIP ? `${balancerIP}:${port}` : `${entry?.ip}:${nodePort}`;
     return { from: { at: 'outside' }, address };
   }
-  // No rule translates the port of a headless Service.
-  const direct = `${name}.${namespace}:${typeof targetPort === 'number' ? targetPort : port}`;
-  return {
-    from: { at: 'pod', name: client },
-    address: clusterIP ? `${clusterIP}:${port}` : direct,
-  };
+  return { from: { at: 'pod', name: client }, address: addressOf(target) };
 }
 
 /** Without a client, a node takes its place, and without a Service the cluster's DNS. */

@@ -9,9 +9,9 @@ import { useLessonOpen, useTrafficHidden } from '../../../base/stores/lessonStor
 import { useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
-import { workloadNamed } from '../../../base/stores/workloads.ts';
+import { LoadTab } from '../load/LoadTab.tsx';
 import { PathPicture } from '../path/PathPicture.tsx';
-import { Race } from '../race/Race.tsx';
+import { RaceTab } from '../race/RaceTab.tsx';
 import { player, showStart } from './actions.ts';
 import { followCluster } from './following.ts';
 import { menusOf } from './menus.ts';
@@ -52,20 +52,6 @@ function Path() {
   );
 }
 
-function ChosenRace({ inView }: { inView: boolean }) {
-  const client = useTraffic((s) => s.setting?.client);
-  const service = useTraffic((s) => s.parties?.target);
-  return (
-    <div className="traffic-race">
-      <Race
-        inView={inView}
-        client={client?.at === 'pod' ? workloadNamed(client.namespace, client.workload) : undefined}
-        service={service && workloadNamed(service.namespace, service.name)}
-      />
-    </div>
-  );
-}
-
 interface Props {
   readonly only?: 'path' | 'race';
 }
@@ -74,11 +60,11 @@ function PathOrRace({ only }: Props) {
   const { t } = useTranslation('trafficView');
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { width } = useSize(box);
-  const racing = useTrafficTab((s) => s.tab === 'race');
+  const tab = useTrafficTab((s) => s.tab);
   const inLesson = useLessonOpen();
   const busy = useTraffic((s) => s.busy > 0);
   const fits = window.innerWidth >= WINDOW_MIN && width >= BESIDE_PANELS_MIN && only !== 'race';
-  const showsPath = fits && !racing;
+  const showsPath = fits && tab === 'path';
   // The tasks of a lesson name the controls, so they are there without the picture too.
   const hasControls = showsPath || (width > 0 && !fits && inLesson);
   useEffect(followCluster, []);
@@ -100,7 +86,7 @@ function PathOrRace({ only }: Props) {
     >
       {hasControls ? <Toolbar short={!fits} /> : fits && <RaceBar />}
       {width > 0 && !fits && only !== 'race' && <p className="traffic-narrow">{t('narrow')}</p>}
-      {showsPath ? <Path /> : width > 0 && <ChosenRace inView={!hasControls} />}
+      {showsPath ? <Path /> : width > 0 && (tab === 'load' ? <LoadTab /> : <RaceTab />)}
     </section>
   );
 }

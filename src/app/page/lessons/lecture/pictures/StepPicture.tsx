@@ -15,7 +15,9 @@ import { RequestRows } from './RequestRows.tsx';
 import { TerminalCard } from './TerminalCard.tsx';
 import './pictures.css';
 
-const RaceCard = late(withTexts(['race'], async () => (await import('./RaceCard.tsx')).RaceCard));
+const RaceCard = late(
+  withTexts(['race', 'trafficView'], async () => (await import('./RaceCard.tsx')).RaceCard),
+);
 
 /** The map's width when it is alone and beside a file, px. */
 const MAP_WIDTH = { alone: 1184, beside: 720 };

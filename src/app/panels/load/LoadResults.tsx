@@ -1,0 +1,58 @@
+import { useTranslation } from 'react-i18next';
+import { isFailure } from '../../../protocol/outcome.ts';
+import type { EndlessLoad, LoadResult } from '../../../protocol/load.ts';
+import { formatNumber } from '../../base/kit/formatNumber.ts';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { isSuccess, percentOfResults } from './percentOfResults.ts';
+import './loadResults.css';
+
+const ms = (us: number): string =>
+  us < 950 ? (us / 1000).toFixed(1) : formatNumber(Math.round(us / 1000));
+
+function Result({ result }: { result: LoadResult }) {
+  const { t } = useTranslation('loadResults');
+  const { status, outcome, calls, medianUs, p99Us, slowestUs } = result;
+  return (
+    <li data-id={`load-result/${status}`}>
+      <Mark name={isSuccess(status) ? 'ready' : isFailure(status) ? 'error' : 'notready'} />
+      {status < 0 ? <span>{t('noAnswer')}</span> : <code>{status}</code>}
+      <b>{t('requests', { count: calls, n: formatNumber(calls) })}</b>
+      {slowestUs > 0 && (
+        <p>
+          {status < 0
+            ? t([`outcome.${outcome}`, 'outcome.other'])
+            : t('times', { median: ms(medianUs), p99: ms(p99Us), slowest: ms(slowestUs) })}
+        </p>
+      )}
+    </li>
+  );
+}
+
+/** The requests of a load, by their HTTP answer. */
+export function LoadResults({ load: { results, pod } }: { readonly load: EndlessLoad }) {
+  const { t } = useTranslation('loadResults');
+  if (results.length === 0) return null;
+  const title = pod === '' ? t('got') : t('gotPod', { pod: pod.split('/')[1] });
+  return (
+    <section className="load-results" aria-label={title}>
+      <h3>{title}</h3>
+      <ul>
+        {results.map((r) => (
+          <Result key={r.status} result={r} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** The part of a running load's last ten seconds' answers that were 2xx. */
+export function LoadStatus({ load }: { readonly load: EndlessLoad | undefined }) {
+  if (!load?.results.length || load.stoppedAt > 0) return null;
+  const percent = percentOfResults(load, isSuccess);
+  return (
+    <span className="load-status" data-id="load-status">
+      <Mark name={percent === 100 ? 'ready' : percentOfResults(load, isFailure) ? 'error' : 'notready'} />
+      <b>{percent}&#x202f;%</b> <span className="dim">2xx</span>
+    </span>
+  );
+}

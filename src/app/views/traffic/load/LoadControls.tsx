@@ -1,0 +1,87 @@
+import { Square, Waves } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { Parties, Target } from '../../../../protocol/parties.ts';
+import { stopLoad } from '../../../base/session/actions.ts';
+import { Finder } from '../../../base/session/Finder.tsx';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { BreakMenu } from './BreakMenu.tsx';
+import { attempt, changeLoad, chooseService, startLoad } from './loadActions.ts';
+import { useLoadTab } from './loadStore.ts';
+import { deleteObjects } from './orders.ts';
+
+const NUMBERS = [
+  { field: 'perSecond', name: 'rate', text: 'perSecond', all: [10, 50, 100, 200] },
+  { field: 'connections', name: 'connections', text: 'connectionCount', all: [1, 4, 16] },
+] as const;
+
+interface Props {
+  readonly parties: Parties;
+  readonly target: Target;
+  /** The cluster's load is sent by a Pod. */
+  readonly isFromPod: boolean;
+  /** As in `LoadCourse`. */
+  readonly generator: string;
+}
+
+/** The settings of the load, and the buttons that break an endpoint and start or stop the load. */
+export function LoadControls({ parties, target, isFromPod, generator }: Props) {
+  const { t } = useTranslation('load');
+  const { choice, doing } = useLoadTab();
+  const isEndless = useCluster((s) => s.load);
+  const runs = isEndless || generator !== '';
+  const follows = isEndless && isFromPod;
+  const press = (): void => {
+    if (isEndless) stopLoad();
+    if (generator) attempt(() => deleteObjects([`pod/${generator}`], target.namespace));
+    if (!runs && doing === '') startLoad();
+  };
+  const Icon = runs ? Square : Waves;
+  return (
+    <div className="load-controls fields">
+      <select
+        aria-label={t('service')}
+        value={parties.service}
+        onChange={(e) => chooseService(e.currentTarget.value, follows)}
+      >
+        {parties.services.map((key) => (
+          <option key={key}>{key}</option>
+        ))}
+      </select>
+      <Finder of="services" onPick={(key) => chooseService(key, follows)} />
+      {NUMBERS.map(({ field, name, text, all }) => (
+        <select
+          key={field}
+          aria-label={t(name)}
+          value={choice[field]}
+          onChange={(e) => changeLoad({ [field]: Number(e.currentTarget.value) }, follows)}
+        >
+          {all.map((count) => (
+            <option key={count} value={count}>
+              {t(text, { count })}
+            </option>
+          ))}
+        </select>
+      ))}
+      <label>
+        <input
+          type="checkbox"
+          checked={choice.keepAlive}
+          onChange={(e) => changeLoad({ keepAlive: e.currentTarget.checked }, follows)}
+        />
+        keep-alive
+      </label>
+      <div>
+        <BreakMenu service={target} />
+        <button
+          type="button"
+          className="btn primary"
+          data-id="button/load"
+          aria-disabled={doing !== ''}
+          onClick={press}
+        >
+          <Icon size={14} aria-hidden /> {t(runs ? 'stop' : 'start')}
+        </button>
+      </div>
+    </div>
+  );
+}

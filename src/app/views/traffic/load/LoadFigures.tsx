@@ -1,0 +1,70 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MODES_BY_AGE } from '../../../../engine/network/latency/responseTime.ts';
+import type { LoadCourse } from '../../../../protocol/load.ts';
+import { duration } from '../../../base/kit/clock.ts';
+import { LoadResults } from '../../../panels/load/LoadResults.tsx';
+import { FigureTable } from '../FigureTable.tsx';
+import { useRevealed } from '../useRevealed.ts';
+import { failedPercent, lastByMode } from './readings.ts';
+import { ReplicaLanes } from './ReplicaLanes.tsx';
+
+const time = (us: number | undefined): string => (us ? duration(us) : '–');
+
+function LoadTable({ periods }: Pick<LoadCourse, 'periods'>) {
+  const { t } = useTranslation('load');
+  const last = lastByMode(periods);
+  return (
+    <FigureTable
+      name={t('name')}
+      columns={[t('column.mode'), 'p50', 'p99', t('failed'), t('column.sync')]}
+    >
+      {MODES_BY_AGE.flatMap((mode) => last[mode] ?? []).map((period) => (
+        <tr key={period.mode}>
+          <th scope="row">{period.mode}</th>
+          <td>{time(period.times?.p50)}</td>
+          <td>{time(period.times?.p99)}</td>
+          <td>{failedPercent(period)} %</td>
+          <td>{time(period.syncUs)}</td>
+        </tr>
+      ))}
+    </FigureTable>
+  );
+}
+
+interface Props {
+  readonly course: LoadCourse;
+  /** `default/web` */
+  readonly service: string;
+}
+
+function Unfolded({ course: { periods, client, load }, service }: Props) {
+  const { t } = useTranslation('load');
+  return (
+    <div ref={useRevealed()} className="traffic-figures">
+      <LoadTable periods={periods} />
+      <p>{t('about', { client })}</p>
+      {load && <LoadResults load={load} />}
+      <ReplicaLanes service={service} />
+    </div>
+  );
+}
+
+/** The figures below the chart. Screen readers get the table while they are folded, too. */
+export function LoadFigures(props: Props) {
+  const { t } = useTranslation('load');
+  const [open, setOpen] = useState(false);
+  return (
+    <>
+      {!open && (
+        <div className="sr">
+          <LoadTable periods={props.course.periods} />
+        </div>
+      )}
+      <details onToggle={(e) => setOpen(e.currentTarget.open)}>
+        <summary>{t('details')}</summary>
+        {open && <Unfolded {...props} />}
+      </details>
+    </>
+  );
+}

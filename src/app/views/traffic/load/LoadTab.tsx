@@ -1,0 +1,162 @@
+import { useTranslation } from 'react-i18next';
+import type { IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
+import type { LoadCourse, LoadPeriod } from '../../../../protocol/load.ts';
+import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { shortName } from '../../../base/kit/shortName.ts';
+import { session } from '../../../base/session/session.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { IPVS_SCHEDULERS } from '../../../base/stores/proxyModes.ts';
+import { useRowsOf } from '../../../base/stores/wanted.ts';
+import { LoadResults, LoadStatus } from '../../../panels/load/LoadResults.tsx';
+import { useServices } from '../services/useServices.ts';
+import { useCaption } from '../useCaption.ts';
+import { ModeToggle } from '../view/ModeToggle.tsx';
+import { useTraffic } from '../view/trafficStore.ts';
+import { OpenConnections } from './BreakMenu.tsx';
+import { addExample, switchMode } from './loadActions.ts';
+import { LoadChart } from './LoadChart.tsx';
+import { LoadControls } from './LoadControls.tsx';
+import { LoadFigures } from './LoadFigures.tsx';
+import { useLoadTab } from './loadStore.ts';
+import { lastByMode, partsOf } from './readings.ts';
+import { RulesInForce } from './RulesInForce.tsx';
+import { useLoadCourse } from './useLoadCourse.ts';
+import { useLoadNote, useSteady } from './useLoadNote.ts';
+import '../../../base/kit/fields.css';
+import './loadTab.css';
+
+/** Number of Pods whose share is listed. */
+const SHARES_MAX = 5;
+
+const stepSecond = (): void => void session.order({ ask: 'advance', us: 1e6 });
+
+function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
+  const { t } = useTranslation('load');
+  const { own } = useServices();
+  const mode = useTraffic((s) => s.setting?.mode);
+  const scheduler = useTraffic((s) => s.setting?.scheduler);
+  const times = Object.entries(lastByMode(periods)).map(
+    ([name, p]) => [name, p.times ? partsOf(p, p.times.p50, own) : 'failed'] as const,
+  );
+  return (
+    <div className="load-modes">
+      <p className="service-count">
+        <span>
+          <RichText
+            text={t('trafficView:services.count', { count: own, shown: formatNumber(own) })}
+          />
+        </span>
+        <small>{t('trafficView:services.here')}</small>
+      </p>
+      <div className="load-hint fields">
+        {mode === 'ipvs' ? (
+          <select
+            aria-label={t('scheduler')}
+            value={scheduler}
+            onChange={(e) => switchMode('ipvs', e.currentTarget.value as IpvsScheduler)}
+          >
+            {IPVS_SCHEDULERS.map((id) => (
+              <option key={id} value={id}>
+                {id} · {t(`scheduler.${id}`)}
+              </option>
+            ))}
+          </select>
+        ) : (
+          t('hint')
+        )}
+      </div>
+      <ModeToggle
+        current={mode}
+        times={Object.fromEntries(times)}
+        note={t('median')}
+        onChoose={(next) => next !== mode && switchMode(next)}
+      />
+    </div>
+  );
+}
+
+function Shares({ period: { answered, calls } }: { period: LoadPeriod }) {
+  const { t } = useTranslation('load');
+  const more = answered.length - SHARES_MAX;
+  if (answered.length === 0) return null;
+  return (
+    <>
+      {t('answeredBy')}
+      <ul aria-label={t('answeredBy')}>
+        {answered.slice(0, SHARES_MAX).map(([pod, n]) => (
+          <li key={pod} title={pod}>
+            {shortName(pod, 14)} <b>{Math.round((100 * n) / calls)} %</b>
+          </li>
+        ))}
+        {more > 0 && <li>{t('lab:andMore', { n: formatNumber(more) })}</li>}
+      </ul>
+    </>
+  );
+}
+
+/** The tab Load: a Pod's load on a Service, with its response times in each mode. It fills its box. */
+export function LoadTab() {
+  const { t } = useTranslation('load');
+  const parties = useTraffic((s) => s.parties);
+  const target = parties?.target;
+  const service = target ? `${target.namespace}/${target.name}` : '';
+  useRowsOf(`Service/${service}`);
+  const course = useLoadCourse(service);
+  const { own } = useServices();
+  const runs = useCluster((s) => s.load);
+  const isBusy = useLoadTab((s) => s.doing !== '');
+  const note = useSteady(useLoadNote(parties, course));
+  useCaption('load', note, stepSecond);
+  const { periods = [], load, generator = '' } = course ?? {};
+  const isBrowser = runs && load?.pod === '';
+  const last = isBrowser ? undefined : periods.at(-1);
+  return (
+    <section className="load-tab" aria-label={t('region')} data-id="region/traffic">
+      <Modes periods={periods} />
+      <div className="load-board">
+        <div className="load-main">
+          {parties && target && (
+            <LoadControls {...{ parties, target, generator }} isFromPod={!isBrowser} />
+          )}
+          {last ? (
+            <LoadChart periods={periods} services={own} runs={last.until === course?.now} />
+          ) : (
+            <div className="load-empty">
+              {note ? (
+                <p>
+                  <RichText text={t(note.caption, note.params)} />
+                </p>
+              ) : (
+                <Loading />
+              )}
+              {isBrowser && <LoadResults load={load} />}
+              {parties && !target && (
+                <button
+                  type="button"
+                  className="btn primary"
+                  disabled={isBusy}
+                  onClick={addExample}
+                >
+                  {t('addExample')}
+                </button>
+              )}
+            </div>
+          )}
+          {last && target && course && (
+            <>
+              <OpenConnections service={target} node={course.node} />
+              <div className="load-footer">
+                <LoadStatus load={load} />
+                <Shares period={last} />
+                <RulesInForce />
+              </div>
+            </>
+          )}
+        </div>
+        {last && course && <LoadFigures course={course} service={service} />}
+      </div>
+    </section>
+  );
+}

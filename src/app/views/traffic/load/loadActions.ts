@@ -1,0 +1,80 @@
+import i18next from 'i18next';
+import type { ClusterProxyMode, IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
+import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
+import { session } from '../../../base/session/session.ts';
+import { director } from '../../../base/stores/Director.ts';
+import { wasLeft } from '../../../base/stores/failureStore.ts';
+import { experiment, readPicture, showPicture } from '../view/actions.ts';
+import { Obstacle } from '../view/Experiment.ts';
+import { loadCommand } from './loadCommand.ts';
+import type { LoadChoice } from './loadStore.ts';
+import { setDoing, setLoadChoice, useLoadTab } from './loadStore.ts';
+
+function messageOf(error: unknown): string {
+  if (wasLeft(error)) return '';
+  if (!(error instanceof Obstacle)) return error instanceof Error ? error.message : String(error);
+  const { reason, message } = error;
+  return i18next.t(`trafficView:obstacle.${reason}`, { message }).replaceAll('**', '');
+}
+
+/** Runs an action of the tab, which then shows its failure. */
+export function attempt(action: () => Promise<unknown>): void {
+  setDoing('');
+  void action()
+    .then(readPicture)
+    .then(showPicture)
+    .then(
+      () => setDoing(''),
+      (error: unknown) => setDoing('', messageOf(error)),
+    );
+}
+
+async function begin(): Promise<void> {
+  if ((await experiment.parties()).client === OUTSIDE_CLIENT)
+    experiment.choice = { ...experiment.choice, client: '' };
+  if (['', OUTSIDE_CLIENT].includes((await experiment.parties()).client)) {
+    setDoing('client');
+    await experiment.addClient();
+  }
+  const { target, client } = await experiment.parties();
+  if (!target) return;
+  const command = loadCommand(target, client, useLoadTab.getState().choice);
+  await session.order({ ask: 'command', command });
+}
+
+/** Starts the load and the clock. A missing client is added first, without a story. */
+export function startLoad(): void {
+  attempt(async () => {
+    setDoing('start');
+    await begin();
+    director.play();
+  });
+}
+
+/** Changes the settings. A load that `runs` begins anew with them. */
+export function changeLoad(change: Partial<LoadChoice>, runs: boolean): void {
+  setLoadChoice(change);
+  if (runs) attempt(begin);
+}
+
+/** Chooses the Service (`default/web`). A load that `runs` moves to it. */
+export function chooseService(service: string, runs: boolean): void {
+  attempt(async () => {
+    await experiment.leave();
+    experiment.choice = { ...experiment.choice, service };
+    if (runs) await begin();
+  });
+}
+
+/** Switches all kube-proxies, and runs the clock until the new rules are in force. */
+export function switchMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): void {
+  attempt(() => experiment.setMode(mode, scheduler));
+}
+
+/** Adds a Service with backends and a client. */
+export function addExample(): void {
+  attempt(() => {
+    setDoing('example');
+    return experiment.addExample();
+  });
+}

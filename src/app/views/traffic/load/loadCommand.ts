@@ -1,0 +1,9 @@
+import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
+import type { Target } from '../../../../protocol/parties.ts';
+import { addressOf } from '../view/Experiment.ts';
+import type { LoadChoice } from './loadStore.ts';
+
+/** Returns the command with which a Pod (`default/client`) sends load to a Service. */
+export function loadCommand(target: Target, pod: string, choice: LoadChoice): ClusterCommand {
+  return { do: 'load', command: ['curl', `http://${addressOf(target)}/`], pod, ...choice };
+}

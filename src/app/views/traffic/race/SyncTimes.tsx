@@ -1,0 +1,69 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Answers } from '../../../../protocol/questions.ts';
+import { duration } from '../../../base/kit/clock.ts';
+import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { useKept } from '../../../base/kit/useKept.ts';
+import { useAsked } from '../../../base/session/useAsked.ts';
+import { FigureTable } from '../FigureTable.tsx';
+import { SyncSources } from './sourceTables.tsx';
+
+const COLUMNS = ['column.mode', 'sync.when', 'sync.writes', 'sync.takes', 'column.basis'];
+const MODELS = ['published', 'measured', 'measuredNft'] as const;
+
+function Row({ row }: { row: Answers['labSyncs'][number] }) {
+  const { t } = useTranslation('race');
+  const { mode, full, lines, calls, ms, heldMs, basis } = row;
+  const counted = (key: string, count: number): string[] =>
+    count > 0 ? [t(key, { count, shown: formatNumber(count) })] : [];
+  const written = [
+    ...counted('sync.lines', lines),
+    ...counted(mode === 'userspace' ? 'sync.runs' : 'sync.calls', calls),
+  ];
+  return (
+    <tr>
+      <th scope="row">{mode}</th>
+      <td>{t(full ? 'sync.all' : 'sync.one')}</td>
+      <td>{written.join(', ')}</td>
+      <td>
+        <b>{duration(ms * 1000)}</b>
+      </td>
+      <td>
+        {t(`basis.${basis}`)}
+        {heldMs > 0 && ` (${duration(heldMs * 1000)})`}
+      </td>
+    </tr>
+  );
+}
+
+/** What kube-proxy writes in each mode and how long that takes, beside what was published or measured. */
+export function SyncTimes({ services }: { services: number }) {
+  const { t } = useTranslation('race');
+  const [model, setModel] = useState<(typeof MODELS)[number]>('published');
+  const rows = useKept(useAsked({ ask: 'labSyncs', model, services }, 0).value) ?? [];
+  return (
+    <>
+      <select
+        className="btn"
+        aria-label={t('figures')}
+        value={model}
+        onChange={(e) => setModel(MODELS[e.currentTarget.selectedIndex]!)}
+      >
+        {MODELS.map((id) => (
+          <option key={id} value={id}>
+            {t(`model.${id}`)}
+          </option>
+        ))}
+      </select>
+      <FigureTable
+        name={t('sync.title', { n: formatNumber(services) })}
+        columns={COLUMNS.map((c) => t(c))}
+      >
+        {rows.map((row) => (
+          <Row key={`${row.mode} ${row.full}`} row={row} />
+        ))}
+      </FigureTable>
+      <SyncSources model={model} />
+    </>
+  );
+}

@@ -1,0 +1,17 @@
+import { useEffect } from 'react';
+import { director } from '../../base/stores/Director.ts';
+import type { Beat } from '../../base/stores/Scene.ts';
+import { useCaptionLink } from './captionLink.ts';
+
+/** Shows a beat as the caption of the view Traffic. A clicker's press calls `onNext`. */
+export function useCaption(
+  kind: 'race' | 'load',
+  beat: Beat | undefined,
+  onNext: () => void,
+): void {
+  useEffect(() => {
+    if (!beat) return undefined;
+    const scene = { kind, beats: [beat], onNext, ...useCaptionLink.getState() };
+    return director.captions.claim('race', scene);
+  }, [kind, beat, onNext]);
+}
