@@ -11,6 +11,7 @@ import { installedFiles } from '../bootstrap/files/installedFiles.ts';
 import { systemImages, VERSION } from '../bootstrap/manifests.ts';
 import { KubeletActor } from '../kubelet/KubeletActor.ts';
 import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
+import { firstFullSync } from '../kubeproxy/syncHistory.ts';
 import type { ProxyModels } from '../network/rules/model/ProxyModel.ts';
 import { KernelActor } from '../network/kernel/KernelActor.ts';
 import type { ClusterFabric } from '../network/path/ClusterFabric.ts';
@@ -125,7 +126,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   kernel.loads.node = {
     ownerOf: (ip) => runtime.cni.ownerOf(ip),
     isOwn: (ip) => ip === config.ip || runtime.cni.ownerOf(ip) !== undefined,
-    syncUs: () => proxy.proxier.state.syncs.find((s) => s.full)?.us ?? 0,
+    syncUs: () => firstFullSync(proxy.proxier.state.syncs)?.us ?? 0,
   };
   const dns = new CoreDnsActor(sim, name, servers, runtime.daemonContainers('coredns'));
   const agent = new OverlayCniActor(sim, name, servers, {

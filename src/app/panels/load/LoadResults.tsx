@@ -7,7 +7,7 @@ import { isSuccess, percentOfResults } from './percentOfResults.ts';
 import './loadResults.css';
 
 const ms = (us: number): string =>
-  us < 950 ? (us / 1000).toFixed(1) : formatNumber(Math.round(us / 1000));
+  us < 9950 ? (us / 1000).toFixed(1) : formatNumber(Math.round(us / 1000));
 
 function Result({ result }: { result: LoadResult }) {
   const { t } = useTranslation('loadResults');
@@ -51,7 +51,9 @@ export function LoadStatus({ load }: { readonly load: EndlessLoad | undefined })
   const percent = percentOfResults(load, isSuccess);
   return (
     <span className="load-status" data-id="load-status">
-      <Mark name={percent === 100 ? 'ready' : percentOfResults(load, isFailure) ? 'error' : 'notready'} />
+      <Mark
+        name={percent === 100 ? 'ready' : percentOfResults(load, isFailure) ? 'error' : 'notready'}
+      />
       <b>{percent}&#x202f;%</b> <span className="dim">2xx</span>
     </span>
   );

@@ -1,7 +1,10 @@
 import type { EndlessLoad } from '../../../protocol/load.ts';
 
 /** Returns the part of the last ten seconds' requests that pass a test, in per cent. */
-export function percentOfResults({ results }: EndlessLoad, test: (status: number) => boolean): number {
+export function percentOfResults(
+  { results }: EndlessLoad,
+  test: (status: number) => boolean,
+): number {
   const all = results.reduce((n, r) => n + r.recent, 0);
   const part = results.reduce((n, r) => n + (test(r.status) ? r.recent : 0), 0);
   if (part === 0 || part === all) return part === 0 ? 0 : 100;

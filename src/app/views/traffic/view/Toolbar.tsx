@@ -129,7 +129,7 @@ export function RaceBar() {
   const { t } = useTranslation('trafficView');
   return (
     <div className="traffic-tools" onMouseDownCapture={keepFocus}>
-      <h2>{t('race:title')}</h2>
+      <h2>{t('race:name')}</h2>
       <button
         type="button"
         className="btn"
