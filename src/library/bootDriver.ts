@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { forgetKinds } from '../kubectl/resources/customKinds.ts';
 import type { Origin } from '../worker/run/Run.ts';
 import { Run } from '../worker/run/Run.ts';
 import { decodeSnapshot } from '../worker/run/snapshot.ts';
@@ -24,5 +25,6 @@ export function bootDriver(options: ClusterOptions): Driver {
   const key = `${config.seed}-${options.scenario ?? size}`;
   const run = new Run(config, earlierBoot(key));
   lastBoot = { key, origin: { cluster: run.cluster.save(), commands: [] } };
+  forgetKinds();
   return new Driver(run);
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { expectedEnd } from '../../testing/packets/expectedEnd.ts';
 import { printedRules } from '../../testing/packets/printedRules.ts';
 import type { Probe } from '../../testing/packets/Prober.ts';
@@ -77,8 +77,9 @@ describe.each([1, 2, 3])('random Services and packets in a running cluster, seed
   const prober = new Prober(world, seed);
 
   describe.each(WAYS)('mode: $name', ({ modes }) => {
+    beforeAll(() => switchTo(c, modes));
+
     it('[NW28] a packet ends where its Service says, and its answer finds back', () => {
-      switchTo(c, modes);
       const bad = wrong(prober, (p) => {
         const there = prober.fly(p.origin, p.packet, 'open');
         const want = expectedEnd(p.attempt, backends);

@@ -14,6 +14,11 @@ const EVERYTHING = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDisco
  */
 let learned: readonly Kind[] = [];
 
+/** Empties that cache, so that a new cluster does not inherit the kinds of another. */
+export function forgetKinds(): void {
+  learned = [];
+}
+
 /** Returns all built-in and discovered kinds. */
 export function everyKind(): readonly Kind[] {
   return [...KINDS, ...learned];

@@ -1,7 +1,15 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { askForPersistence, storage, useStorageProblems } from './storage.ts';
+import {
+  askForPersistence,
+  dismissStorageProblems,
+  storage,
+  useStorageProblems,
+} from './storage.ts';
 
-afterEach(() => void vi.unstubAllGlobals());
+afterEach(() => {
+  vi.unstubAllGlobals();
+  dismissStorageProblems();
+});
 
 function stored(entries: Record<string, string>): Record<string, string> {
   const getItem = (key: string): string | null => entries[key] ?? null;

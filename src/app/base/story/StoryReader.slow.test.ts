@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { Cluster } from '../../../engine/Cluster.ts';
 import type { Hop } from './Hop.ts';
 import { caption } from './caption.ts';
@@ -132,7 +132,8 @@ function said(hops: readonly Hop[]): readonly string[] {
 }
 
 describe('chains of workloads and faults', () => {
-  const cluster = start();
+  let cluster: Cluster;
+  beforeEach(() => void (cluster = start()));
   const path = '/apis/apps/v1/namespaces/default/deployments';
   const apply = (): number =>
     cluster.kubectl.ask({ method: 'POST', path, body: deployment('nginx') }).root;
@@ -149,6 +150,7 @@ describe('chains of workloads and faults', () => {
   });
   it('a lost node: silence, NotReady, taints, evictions after five minutes, new Pods', () => {
     const { sim } = cluster;
+    chain(cluster, 10, apply);
     const fault = { kind: 'stop', target: 'worker-2' } as const;
     const hops = chain(cluster, 400, () => cluster.command({ do: 'fault', fault }));
     expect(hops[0]!.code).toBe('work.Stopped');

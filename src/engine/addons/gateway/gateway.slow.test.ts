@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { applyText } from '../../../kubectl/apply/applyText.ts';
 import { TerminalLab } from '../../../testing/TerminalLab.ts';
 import { Run } from '../../../worker/run/Run.ts';
@@ -15,7 +15,7 @@ const PROGRAMMED = `k get gtw store -o jsonpath='{.status.conditions[1].reason}'
 describe('the template of a Gateway on a new cluster', () => {
   let lab: TerminalLab;
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     lab = new TerminalLab();
     await applyText(readFileSync(TEMPLATE, 'utf8'), lab.driver, { namespace: 'default' });
     await lab.run('k wait --for=condition=Programmed gtw/store');
@@ -46,13 +46,12 @@ describe('the template of a Gateway on a new cluster', () => {
   });
 
   it('[AD47] is down with the node of its Pod, and returns with it', async () => {
-    const ask = ASK.replace('store', 'moved');
     const node = await lab.run(`k get pod ${PROXY} -o jsonpath='{.items[0].spec.nodeName}'`);
     lab.driver.command({ do: 'fault', fault: { kind: 'stop', target: node, how: 'power' } });
-    expect(await lab.run(ask)).toMatch(/^000\[exit/);
+    expect(await lab.run(ASK)).toMatch(/^000\[exit/);
     lab.driver.command({ do: 'fault', fault: { kind: 'start', target: node } });
     await lab.run('sleep 40');
-    expect(await lab.run(`${ask}; ${PROGRAMMED}`)).toBe('200Programmed');
+    expect(await lab.run(`${ASK}; ${PROGRAMMED}`)).toBe('200Programmed');
   });
 
   it('[AD40] restores its Service, and reports a Deployment without Pods', async () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedServer } from '../../../testing/golden/SimulatedServer.ts';
 import { kubectl } from '../../../kubectl/kubectl.ts';
+import { forgetKinds } from '../../../kubectl/resources/customKinds.ts';
 
 const DEFINITION = `
 apiVersion: apiextensions.k8s.io/v1
@@ -39,6 +40,7 @@ const NAMESPACE = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'defa
 
 /** Returns a kubectl runner that resolves to the output, errors included. */
 function terminal(): (line: string, stdin?: string) => Promise<string> {
+  forgetKinds();
   const transport = new SimulatedServer([NAMESPACE], 0);
   const config = { context: 'a', cluster: 'a', user: 'a', server: '', namespace: 'default' };
   return async (line, stdin = '') => {

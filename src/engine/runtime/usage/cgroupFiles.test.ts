@@ -38,6 +38,7 @@ describe('[US6] the files of cgroups', () => {
     expect(await lab.sh('sized', `cat ${slice}/*.scope/cpu.weight`)).toBe('100');
     expect(await lab.sh('sized', `cat ${slice}/io.max`)).toContain('not modelled: the file');
     expect(await lab.sh('sized', `echo 1 > ${slice}/cpu.max`)).toContain('not modelled');
+    expect(await lab.sh('sized', 'cat /proc/1/oom_score_adj')).toBe('875');
   });
 
   it('follow a resize of Pod-level limits', async () => {
@@ -57,6 +58,5 @@ describe('[US6] the files of cgroups', () => {
     expect(await read('free', '/sys/fs/cgroup')).toEqual(['1', 'max 100000', 'max']);
     expect(await lab.sh('free', 'mount -t cgroup2')).toMatch(/^cgroup on \/sys\/fs\/cgroup /);
     expect(await lab.sh('free', 'cat /proc/1/oom_score_adj')).toBe('1000');
-    expect(await lab.sh('sized', 'cat /proc/1/oom_score_adj')).toBe('875');
   });
 });

@@ -143,11 +143,9 @@ function measured(passed: ReadonlySet<string>, row: ReachParty, column: ReachPar
 }
 
 describe('the matrix and real packets', () => {
-  const seen = new Set<string>();
-
-  it.each(Array.from({ length: ROUNDS }, (_, i) => i + 1))(
-    '[WO80] agree for the seed %i',
-    (seed) => {
+  it('[WO80] agree for random policies, which meet every kind of reason and of count', () => {
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= ROUNDS; seed++) {
       const prng = new Prng(seed);
       for (const namespace of NAMESPACES) {
         const path = `/apis/networking.k8s.io/v1/namespaces/${namespace}/networkpolicies`;
@@ -164,7 +162,7 @@ describe('the matrix and real packets', () => {
         );
         for (const [row, column, { passage, share }] of all) {
           if (row.role === 'outside') continue;
-          const where = `${row.key} → ${column.key}`;
+          const where = `seed ${seed}: ${row.key} → ${column.key}`;
           const cases = reachCases(c, { namespace, from: row.key, to: column.key });
           for (const each of cases) {
             expect(isDropped(each.example), where).toBe(each.passage === 'dropped');
@@ -183,10 +181,7 @@ describe('the matrix and real packets', () => {
           if (share) seen.add(share.unit);
         }
       }
-    },
-  );
-
-  it('have met every kind of reason and of count', () => {
+    }
     expect([...seen].sort().join(' ')).toBe(
       'connections hostNetwork noRule node outside peer port ports receivers rule self senders unselected',
     );

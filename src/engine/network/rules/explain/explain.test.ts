@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { goldenNames, readGolden } from '../../../../testing/golden/goldenFiles.ts';
 import type { ProxyCase } from '../../../../testing/golden/ProxyReplay.ts';
 import { LOAD_CONFIG, loadService, loadSlice } from '../../../../testing/proxyLoad.ts';
@@ -100,75 +100,77 @@ function iptablesOf(w: World, t: ProxyTracker, family: 'IPv4' | 'IPv6'): Iptable
   return applyIptables(FRESH_KERNEL, sync, true);
 }
 
-describe('[PX12] every rule has an explanation in both languages', () => {
-  it('iptables', () => {
-    let n = 0;
-    for (const name of cases) {
-      for (const w of worlds(name)) {
-        for (const [t, family] of w.trackers) n += checkTables(iptablesOf(w, t, family));
-      }
+function checkIptables(): void {
+  let n = 0;
+  for (const name of cases) {
+    for (const w of worlds(name)) {
+      for (const [t, family] of w.trackers) n += checkTables(iptablesOf(w, t, family));
     }
-    expect(n).toBeGreaterThan(3000);
-    expect(BUILT_IN_JUMPS.length).toBeGreaterThan(10);
-  });
+  }
+  expect(n).toBeGreaterThan(3000);
+  expect(BUILT_IN_JUMPS.length).toBeGreaterThan(10);
+}
 
-  it('nftables', () => {
-    for (const name of cases) {
-      for (const w of worlds(name)) {
-        for (const [t, family] of w.trackers) {
-          const p = new NftablesProxier(w.config, family);
-          p.sync(t, 0);
-          const { chains, elements } = contentsOf(p.table.data());
-          for (const { spec, rules } of chains) {
-            check(explainNftChain(spec.name), spec.name);
-            for (const r of rules) check(explainNft(r), r.chain);
-          }
-          for (const e of elements) {
-            check(explainNftElement(e), e.key);
-            check(explainNftSet(e.set), e.set);
-          }
+function checkNftables(): void {
+  for (const name of cases) {
+    for (const w of worlds(name)) {
+      for (const [t, family] of w.trackers) {
+        const p = new NftablesProxier(w.config, family);
+        p.sync(t, 0);
+        const { chains, elements } = contentsOf(p.table.data());
+        for (const { spec, rules } of chains) {
+          check(explainNftChain(spec.name), spec.name);
+          for (const r of rules) check(explainNft(r), r.chain);
+        }
+        for (const e of elements) {
+          check(explainNftElement(e), e.key);
+          check(explainNftSet(e.set), e.set);
         }
       }
     }
-  });
+  }
+}
 
-  it('ipvs', () => {
-    for (const name of cases) {
-      for (const w of worlds(name)) {
-        for (const [t, family] of w.trackers) {
-          const p = new IpvsProxier(w.config, family);
-          p.sync(t);
-          checkTables(p.kernel.tables);
-          for (const [key, s] of p.kernel.servers) {
-            check(explainVirtualServer(s), key);
-            for (const r of s.realServers) check(explainRealServer(r), key);
-          }
+function checkIpvs(): void {
+  for (const name of cases) {
+    for (const w of worlds(name)) {
+      for (const [t, family] of w.trackers) {
+        const p = new IpvsProxier(w.config, family);
+        p.sync(t);
+        checkTables(p.kernel.tables);
+        for (const [key, s] of p.kernel.servers) {
+          check(explainVirtualServer(s), key);
+          for (const r of s.realServers) check(explainRealServer(r), key);
         }
       }
     }
-    for (const s of IPSET_NAMES) check(explainIpset(s), s);
-    check(explainRealServer({ address: '10.0.0.1', port: 80, weight: 0 }), 'leaving');
-    const schedulers = 'rr wrr lc wlc lblc lblcr sh dh sed nq mh'.split(' ');
-    for (const s of schedulers) check(explainScheduler(s), s);
-  });
+  }
+  for (const s of IPSET_NAMES) check(explainIpset(s), s);
+  check(explainRealServer({ address: '10.0.0.1', port: 80, weight: 0 }), 'leaving');
+  const schedulers = 'rr wrr lc wlc lblc lblcr sh dh sed nq mh'.split(' ');
+  for (const s of schedulers) check(explainScheduler(s), s);
+}
 
-  it('userspace', () => {
-    const tracker = new ProxyTracker('IPv4', 'node-1');
-    const s = loadService(1);
-    const ports = [{ ...s.spec!.ports![0]!, nodePort: 30080 }];
-    tracker.setService({ ...s, spec: { ...s.spec, ports, externalIPs: ['198.51.100.7'] } });
-    tracker.setSlice(loadSlice(1, 2));
-    const p = new UserspaceProxier(LOAD_CONFIG);
-    p.sync(tracker.take(), 0, () => 0);
-    expect(checkTables(p.state.tables)).toBe(13);
-    expect(checkTables(EMPTY_KERNEL)).toBe(0);
-  });
+function checkUserspace(): void {
+  const tracker = new ProxyTracker('IPv4', 'node-1');
+  const s = loadService(1);
+  const ports = [{ ...s.spec!.ports![0]!, nodePort: 30080 }];
+  tracker.setService({ ...s, spec: { ...s.spec, ports, externalIPs: ['198.51.100.7'] } });
+  tracker.setSlice(loadSlice(1, 2));
+  const p = new UserspaceProxier(LOAD_CONFIG);
+  p.sync(tracker.take(), 0, () => 0);
+  expect(checkTables(p.state.tables)).toBe(13);
+  expect(checkTables(EMPTY_KERNEL)).toBe(0);
+}
 
-  it('no text is there for nothing', () => {
-    check(explainChain('KUBE-PROXY-CANARY'), 'canary');
-    const foreign = explainIptables({ chain: 'CNI', matches: [], target: { to: 'ACCEPT' } });
-    expect(foreign.id).toBe('rule.other');
-    used.add(foreign.id);
-    expect(Object.keys(EN).filter((id) => !used.has(id))).toEqual([]);
-  });
+it('[PX12] every rule of every mode has an explanation in both languages, and every text is used', () => {
+  checkIptables();
+  checkNftables();
+  checkIpvs();
+  checkUserspace();
+  check(explainChain('KUBE-PROXY-CANARY'), 'canary');
+  const foreign = explainIptables({ chain: 'CNI', matches: [], target: { to: 'ACCEPT' } });
+  expect(foreign.id).toBe('rule.other');
+  used.add(foreign.id);
+  expect(Object.keys(EN).filter((id) => !used.has(id))).toEqual([]);
 });
