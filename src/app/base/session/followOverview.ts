@@ -2,7 +2,7 @@ import type { Overview } from '../../../protocol/overview.ts';
 import { readCluster, useCluster, writeRows } from '../stores/clusterStore.ts';
 import { sameRow } from '../stores/patchRecord.ts';
 import { keyOfSelection } from '../stores/selectedKey.ts';
-import { refreshClock, useTime } from '../stores/timeStore.ts';
+import { refreshClock } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { useWanted, want } from '../stores/wanted.ts';
 import { repeatAsking } from './repeatAsking.ts';
