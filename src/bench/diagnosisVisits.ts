@@ -2,6 +2,7 @@ import { openPreset } from '../engine/preset/openPreset.ts';
 import { SECOND } from '../engine/sim/time.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { Diagnosis } from '../worker/answers/diagnosis/Diagnosis.ts';
+import { sourceOf } from '../worker/simulated/sourceOf.ts';
 import { cpuSeconds, figure, print } from './Figure.ts';
 
 const STEADY_SECONDS = 20;
@@ -9,7 +10,7 @@ const STEADY_SECONDS = 20;
 function measure(nodes: number) {
   const preset = { nodes, pods: 30 * nodes, services: 2 * nodes };
   const cluster = openPreset({ ...scenarioConfig('large-500', 1), preset });
-  const diagnosis = Diagnosis.of(cluster);
+  const diagnosis = Diagnosis.of(sourceOf(cluster));
   const firstMs = 1000 * cpuSeconds(() => void diagnosis.findings());
   const first = diagnosis.visits;
   for (let i = 0; i < STEADY_SECONDS; i++) {

@@ -1,4 +1,5 @@
 import type { KubeadmAction } from '../engine/api/KubeadmCall.ts';
+import type { LabelSelector } from '../engine/api/meta/ObjectMeta.ts';
 
 /** A component of a machine as the picture shows it. */
 export interface ComponentRow {
@@ -136,8 +137,10 @@ export interface ObjectRow {
   readonly revision?: string;
   /** Secondary text: a Service's type and address, a rollout's revision. */
   readonly detail: string;
-  /** Labels of the Pods that it selects (a Service's selector, `matchLabels`); null: it has none. */
+  /** A Service's selector; null for other kinds and without one. */
   readonly selector: Readonly<Record<string, string>> | null;
+  /** A PodDisruptionBudget's selector. */
+  readonly podSelector?: LabelSelector;
 }
 
 /** An event of the cluster (kind Event). */

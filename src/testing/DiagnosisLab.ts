@@ -3,7 +3,9 @@ import { applyText } from '../kubectl/apply/applyText.ts';
 import { bootDriver } from '../library/bootDriver.ts';
 import { createShell } from '../library/createShell.ts';
 import type { Finding } from '../protocol/problems.ts';
+import { clusterProblems } from '../worker/answers/components/clusterProblems.ts';
 import { Diagnosis } from '../worker/answers/diagnosis/Diagnosis.ts';
+import { sourceOf } from '../worker/simulated/sourceOf.ts';
 import type { BrokenApp } from './BrokenApp.ts';
 
 /** A small cluster in which applications are broken and diagnosed. */
@@ -14,11 +16,15 @@ export class DiagnosisLab {
   readonly #shell = createShell(this.driver);
 
   get diagnosis(): Diagnosis {
-    return Diagnosis.of(this.driver.run.cluster);
+    return Diagnosis.of(sourceOf(this.driver.run.cluster));
+  }
+
+  findings(): readonly Finding[] {
+    return clusterProblems(this.driver.run.cluster);
   }
 
   ids(): readonly string[] {
-    return this.diagnosis.findings().map((f) => f.id);
+    return this.findings().map((f) => f.id);
   }
 
   async apply(manifest: string): Promise<void> {
@@ -43,7 +49,7 @@ export class DiagnosisLab {
   async run(seconds: number, step = 0.5): Promise<void> {
     for (let passed = 0; passed < seconds; passed += step) {
       await this.driver.sleep(step * SECOND);
-      this.seen.push(this.diagnosis.findings());
+      this.seen.push(this.findings());
     }
   }
 

@@ -18,7 +18,7 @@ import { checkRoom } from './run/presetLimits.ts';
 import type { Profiles } from './run/profiles.ts';
 import { profileOrder } from './run/profiles.ts';
 import { QUESTIONS } from './questions.ts';
-import { Refusal, textOf } from './run/Refusal.ts';
+import { Refusal, errorText } from './run/Refusal.ts';
 import { Run } from './run/Run.ts';
 import { decodeSnapshot } from './run/snapshot.ts';
 import { SurvivedFaults } from './SurvivedFaults.ts';
@@ -240,7 +240,7 @@ export class Host {
       if (value !== PENDING) this.#post({ type: 'done', id, value });
     } catch (error) {
       const code = error instanceof Refusal ? error.code : 'InternalError';
-      const message = error instanceof Refusal ? error.message : textOf(error);
+      const message = error instanceof Refusal ? error.message : errorText(error);
       this.#post({ type: 'failed', id, code, message });
     }
   }
@@ -387,13 +387,13 @@ export class Host {
     const faults = run.cluster.sim.faults.splice(0);
     if (faults.length === 0) return;
     const describe = ({ event, error }: StepFault): string =>
-      `${run.cluster.sim.actor(event.to).name} ${event.what}: ${textOf(error)}`;
+      `${run.cluster.sim.actor(event.to).name} ${event.what}: ${errorText(error)}`;
     this.#survived.take(faults, describe);
     const fault = stoppingFault(faults);
     if (!fault) return;
     this.#crashed = true;
     this.#running = false;
-    this.#goals.fail('Crashed', textOf(fault.error));
+    this.#goals.fail('Crashed', errorText(fault.error));
     this.#post({ type: 'crash', message: describe(fault), keyframe: run.lastKeyframe });
   }
 }

@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { drawAll, ROOMS } from '../testing/diagramFaults.ts';
 import { DiagnosisLab } from '../testing/DiagnosisLab.ts';
 import { applicationAnswer } from './answers/application/applicationAnswer.ts';
+import { sourceOf } from './simulated/sourceOf.ts';
 
 /** A loop or an array of this length would not end, or would exceed the heap. */
 const N = 2 ** 31 - 1;
@@ -108,7 +109,7 @@ describe('[CN1] the largest number in every count', () => {
   it('is diagnosed and drawn', () => {
     expect(lab.driver.run.cluster.sim.faults).toEqual([]);
     expect(lab.ids()).toContain('quota-exceeded');
-    const { facts } = applicationAnswer(lab.driver.run, { open: namespaces });
+    const { facts } = applicationAnswer(sourceOf(lab.driver.run.cluster), { open: namespaces });
     const drawn = Object.values(ROOMS).flatMap((room) =>
       drawAll(facts!, { ...room, language: 'en' }),
     );

@@ -11,10 +11,11 @@ import type { ReachPair } from '../protocol/reach.ts';
 import type { PathQuestion } from '../protocol/requestPath.ts';
 import type { RunInput } from '../protocol/RunInput.ts';
 import { applicationAnswer } from './answers/application/applicationAnswer.ts';
+import type { ApplicationQuestion } from './answers/application/applicationAnswer.ts';
+import { clusterProblems, problemsIfCheap } from './answers/components/clusterProblems.ts';
 import { controlPlaneView } from './answers/controlplane/controlPlaneView.ts';
 import { containerView, imageNotes } from './answers/machine/imageAnswers.ts';
 import { puzzleOf } from './answers/tasks/puzzle.ts';
-import { Diagnosis } from './answers/diagnosis/Diagnosis.ts';
 import { plainProblem } from './answers/diagnosis/wording.ts';
 import { election } from './answers/failover/election.ts';
 import { losses } from './answers/failover/losses.ts';
@@ -74,6 +75,7 @@ import {
 import { checkSize, runHash } from './run/presetLimits.ts';
 import type { ExperimentId } from './answers/overview/experiments.ts';
 import { experiments } from './answers/overview/experiments.ts';
+import { sourceOf } from './simulated/sourceOf.ts';
 
 /** A question about one node. */
 interface OfNode {
@@ -92,20 +94,21 @@ interface OfObject {
  */
 export const QUESTIONS = {
   /** An object as etcd has it, and its history. */
-  object: ({ cluster }: Run, q: OfObject) => objectAnswer(cluster, q.key),
+  object: ({ cluster }: Run, q: OfObject) => objectAnswer(sourceOf(cluster), q.key),
   /** What the inspector shows first of a Service, an Ingress, a policy or a workload. */
-  kindSummary,
+  kindSummary: ({ cluster }: Run, q: OfObject) => kindSummary(sourceOf(cluster), q.key),
   /** Owners, owned, selected objects and endpoints of an object. */
-  related: ({ cluster }: Run, q: OfObject) => relatedGroups(cluster, q.key),
+  related: ({ cluster }: Run, q: OfObject) => relatedGroups(sourceOf(cluster), q.key),
   /** The totals of a large cluster, and the rows for some keys. */
   overview: ({ cluster }: Run, q: { readonly keys: readonly string[] }) =>
     overview(cluster, q.keys),
   /** All workers in a few bytes each, with the Pods or the placement of an object highlighted. */
   nodeField: ({ cluster }: Run, q: OfObject) => nodeField(cluster, q.key),
   /** A part of the objects that match a search. */
-  list: ({ cluster }: Run, q: ListQuestion) => listPage(cluster, q),
+  list: ({ cluster }: Run, q: ListQuestion) => listPage(sourceOf(cluster), q),
   /** What the view Application draws, unless the page has it already. */
-  application: applicationAnswer,
+  application: ({ cluster }: Run, q: ApplicationQuestion) =>
+    applicationAnswer(sourceOf(cluster), q),
   /** Which of these image names are stand-ins or cannot be pulled. */
   imageNotes: (run: Run, q: { readonly images: readonly string[] }) =>
     imageNotes(run.cluster, q.images),
@@ -159,7 +162,7 @@ export const QUESTIONS = {
   load: ({ cluster }: Run) => loadAnswer(cluster),
   /** The rollouts in etcd's history, and those of workloads that still have old Pods. */
   rollouts: ({ cluster }: Run, q: { readonly keys: readonly string[] }) =>
-    rollouts(cluster, q.keys),
+    rollouts(sourceOf(cluster), q.keys),
   /** The load on a Service over time, with the replicas and the CPU of its Pods. */
   loadHistory: ({ cluster }: Run, q: OfObject) => loadHistory(cluster, q.key),
   /** The latest CPU and memory of all nodes and Pods. */
@@ -215,12 +218,11 @@ export const QUESTIONS = {
   experiments: ({ cluster }: Run, q: { readonly only?: ExperimentId }) =>
     experiments(cluster, q.only),
   /** What is broken in the applications, in the order in which a request meets it. */
-  problems: ({ cluster }: Run) => Diagnosis.of(cluster).findings(),
+  problems: ({ cluster }: Run) => clusterProblems(cluster),
   /** The same, but a large cluster is not examined before it was first asked for its problems. */
-  followedProblems: ({ cluster }: Run) =>
-    Diagnosis.ifCheap(cluster)?.findings() ?? ('unexamined' as const),
+  followedProblems: ({ cluster }: Run) => problemsIfCheap(cluster) ?? ('unexamined' as const),
   /** The same for programs. */
-  plainProblems: ({ cluster }: Run) => Diagnosis.of(cluster).findings().map(plainProblem),
+  plainProblems: ({ cluster }: Run) => clusterProblems(cluster).map(plainProblem),
   /** The newest fault that was set as a puzzle, and whether it is mended. */
   puzzle: puzzleOf,
   /** State hash: 16 hexadecimal digits. */

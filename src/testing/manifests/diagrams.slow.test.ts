@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { applyText } from '../../kubectl/apply/applyText.ts';
 import { bootDriver } from '../../library/bootDriver.ts';
 import { applicationAnswer } from '../../worker/answers/application/applicationAnswer.ts';
+import { sourceOf } from '../../worker/simulated/sourceOf.ts';
 import { diagramFaults, drawAll, ROOMS } from '../diagramFaults.ts';
 import { FOLDER, IS_CHOSEN } from './folder.ts';
 
@@ -19,7 +20,7 @@ async function faultsOf(path: string): Promise<string[]> {
   const driver = bootDriver({ nodes: 2, controlPlanes: 1 });
   await applyText(text, driver, { namespace: 'default' });
   if (text.includes('containers')) await driver.sleep(15e6);
-  const facts = applicationAnswer(driver.run, { open: [] }).facts!;
+  const facts = applicationAnswer(sourceOf(driver.run.cluster), { open: [] }).facts!;
   return Object.values(ROOMS).flatMap((room) =>
     (['en', 'ko'] as const).flatMap((language) =>
       drawAll(facts, { ...room, language }).flatMap(diagramFaults),

@@ -1,86 +1,84 @@
 import type { Node } from '../../engine/api/core/node/fields.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
-import type { Cluster } from '../../engine/Cluster.ts';
-import type { Etcd } from '../../engine/etcd/Etcd.ts';
-import type { KeyValue } from '../../engine/etcd/EtcdApi.ts';
-import { differences } from '../../engine/sim/mapRoots.ts';
-import type { PMapRoot } from '../../engine/sim/PMap.ts';
 import type { StatusCount } from '../../protocol/overview.ts';
 import { CELL, CELL_BYTES } from '../../protocol/overview.ts';
 import type { NodeRow, PodRow } from '../../protocol/rows.ts';
-import { newestMember } from '../simulated/newestMember.ts';
-import { nodeRow, statusOf, ZONE } from '../rows/nodeRow.ts';
+import { statusOf, ZONE } from '../rows/nodeRow.ts';
 import { podRow, podState } from '../rows/podRow.ts';
-import { podWait, worksiteOf } from '../rows/podWait.ts';
-import type { Stored } from './StoredObjects.ts';
-import { StoredObjects } from './StoredObjects.ts';
+import { podWait } from '../rows/podWait.ts';
+import type { Internals, Machine, PodSocket, Source } from './Internals.ts';
+import type { Change, Stored } from './ObjectSource.ts';
+import { fullNameOf, objectKey, StoredObjects } from './StoredObjects.ts';
 
 /** A node name with its Node, machine and Pods. */
 export interface NodeEntry {
   readonly name: string;
-  /** Index in `Cluster.machines`; -1 without a machine. */
-  machine: number;
   zone: string;
+  /** Is true for every Node of a source without machines. */
+  isPowered: boolean;
   status: NodeRow['status'];
   schedulable: boolean;
-  /** Keys of its Pods in etcd. */
-  readonly pods: string[];
+  readonly pods: Stored[];
   /** Numbers of its Pods, at the offsets of `CELL`. */
   readonly counts: number[];
 }
 
 const EVENTS_MAX = 60;
 
-function toggle(list: string[], key: string, sign: 1 | -1): void {
-  if (sign > 0) list.push(key);
-  else list.splice(list.indexOf(key), 1);
+function toggle(list: Stored[], o: Stored, sign: 1 | -1): void {
+  if (sign > 0) list.push(o);
+  else list.splice(list.indexOf(o), 1);
 }
 
-/**
- * Counts and reverse references over the objects in etcd. An update compares two snapshots of the
- * store, so its cost is proportional to the changes, also after a seek. It is not part of the state.
- */
+function byKey(list: readonly Stored[]): readonly Stored[] {
+  return list
+    .map((o) => ({ o, key: objectKey(o) }))
+    .sort((a, b) => (a.key < b.key ? -1 : 1))
+    .map(({ o }) => o);
+}
+
+/** Counts and reverse references over the objects of a source. An update reads only their changes. */
 export class ClusterIndex {
-  static readonly #known = new WeakMap<Cluster, ClusterIndex>();
-  readonly cluster: Cluster;
+  static readonly #known = new WeakMap<Source, ClusterIndex>();
+  readonly source: Source;
+  readonly internals: Internals | undefined;
   objects: StoredObjects;
-  /** Entries of the existing machines, in their order. */
+  /** Entries of the existing machines in their order, or else of the Nodes. */
   machines: readonly NodeEntry[] = [];
   services = 0;
   readonly statuses = new Map<string, StatusCount>();
-  /** STATUS of the Pods that are not running and ready, by key in etcd. */
+  /** STATUS of the Pods that are not running and ready, by full name. */
   readonly unready = new Map<string, string>();
   /** Their number, by Namespace. */
   readonly unreadyIn = new Map<string, number>();
   /** How many of these have completed. */
   readonly completedIn = new Map<string, number>();
-  /** Keys of the most recently written Events. */
+  /** Full names of the most recently written Events. */
   recentEvents: string[] = [];
   readonly #nodes = new Map<string, NodeEntry>();
-  /** Keys of objects by the uid of an owner. */
-  readonly #owned = new Map<string, string[]>();
-  #member: Etcd;
-  #snapshot: PMapRoot<string, KeyValue>;
+  /** Objects by the uid of an owner. */
+  readonly #owned = new Map<string, Stored[]>();
+  readonly #catchUp: () => void;
   #changes = 0;
 
-  /** Returns the index of a cluster, updated to its present state. */
-  static of(cluster: Cluster): ClusterIndex {
-    const index = this.#known.get(cluster) ?? new ClusterIndex(cluster);
-    this.#known.set(cluster, index);
+  /** Returns the index of a source, updated to its present state. */
+  static of(source: Source): ClusterIndex {
+    const index = this.#known.get(source) ?? new ClusterIndex(source);
+    this.#known.set(source, index);
     index.#update();
     return index;
   }
 
-  private constructor(cluster: Cluster) {
-    this.cluster = cluster;
-    this.#member = newestMember(cluster);
-    this.objects = new StoredObjects(this.#member);
-    this.#snapshot = this.#member.state.kvs.snap();
-    this.#member.state.kvs.forEach((kv) => this.#count(kv, 1));
+  private constructor(source: Source) {
+    this.source = source;
+    this.internals = source.internals;
+    this.objects = new StoredObjects(source);
+    this.#catchUp = source.follow((change) => this.#take(change));
   }
 
+  /** Changes with the processes, and with every object but Events and Leases. */
   get version(): string {
-    return `${this.#changes} ${this.cluster.sim.lifecycle}`;
+    return `${this.#changes} ${this.internals?.processesVersion() ?? 0}`;
   }
 
   /** Returns the entry for a node name; Pods without a node are under ''. */
@@ -90,8 +88,8 @@ export class ClusterIndex {
       const counts = Array<number>(CELL_BYTES).fill(0);
       entry = {
         name,
-        machine: -1,
         zone: '',
+        isPowered: false,
         status: 'Absent',
         schedulable: true,
         pods: [],
@@ -102,16 +100,12 @@ export class ClusterIndex {
     return entry;
   }
 
-  isPowered({ machine }: NodeEntry): boolean {
-    return this.cluster.kernels[machine]?.up ?? false;
-  }
-
   podsOn(node: string): readonly Stored[] {
-    return this.#read(this.node(node).pods);
+    return byKey(this.node(node).pods);
   }
 
   ownedBy(o: Stored): readonly Stored[] {
-    return this.#read(this.#owned.get(o.metadata?.uid ?? '') ?? []);
+    return byKey(this.#owned.get(o.metadata?.uid ?? '') ?? []);
   }
 
   /** Returns the Pods of a workload, including those of its ReplicaSets or Jobs. */
@@ -128,78 +122,67 @@ export class ClusterIndex {
     );
   }
 
-  podRow(pod: Stored): PodRow {
-    const site = worksiteOf(this.cluster, this.node(pod.spec?.nodeName).machine);
-    return podRow(pod as Pod, podWait(pod as Pod, site));
+  /** Returns the ports on which a Pod listens; none without internals. */
+  socketsOf(pod: Stored): readonly PodSocket[] {
+    return this.internals?.socketsOf(pod as Pod) ?? [];
+  }
+
+  podRow(stored: Stored): PodRow {
+    const pod = stored as Pod;
+    return podRow(pod, this.internals?.waitOf(pod) ?? podWait(pod, undefined));
   }
 
   /** Returns a machine's row, or undefined if there is no such machine. */
   nodeRow(name: string): NodeRow | undefined {
-    const entry = this.node(name);
-    const { machines, kubeadm } = this.cluster;
-    const machine = machines[entry.machine];
-    const node = this.objects.get(`Node/${name}`) as Node | undefined;
-    return machine && nodeRow(machine, node, kubeadm, this.isPowered(entry));
-  }
-
-  #read(keys: readonly string[]): readonly Stored[] {
-    return keys.toSorted().map((key) => this.objects.at(key)!);
+    return this.internals?.nodeRow(name, this.objects.get(`Node/${name}`) as Node | undefined);
   }
 
   #update(): void {
-    const newest = newestMember(this.cluster);
-    // Snapshots of one member share more than those of two.
-    if (newest.state.revision !== this.#member.state.revision) this.#member = newest;
-    const snapshot = this.#member.state.kvs.snap();
-    for (const { old, now } of differences(this.#snapshot, snapshot)) {
-      if (old?.value === now?.value) continue;
-      if (old) this.#count(old, -1);
-      if (now) this.#count(now, 1);
-    }
-    this.#snapshot = snapshot;
-    this.objects = new StoredObjects(this.#member);
+    this.#catchUp();
+    this.objects = new StoredObjects(this.source);
     this.recentEvents = this.recentEvents.slice(-EVENTS_MAX);
-    this.#updateMachines();
-  }
-
-  #updateMachines(): void {
-    const { machines, removed } = this.cluster;
-    for (const entry of this.machines) entry.machine = -1;
-    const present: NodeEntry[] = [];
-    machines.forEach(({ name, labels }, i) => {
-      if (removed.includes(name)) return;
-      const entry = this.node(name);
-      entry.machine = i;
-      entry.zone = labels[ZONE] ?? '';
-      present.push(entry);
+    for (const entry of this.machines) entry.isPowered = false;
+    this.machines = (this.internals?.machines() ?? this.#nodesAsMachines()).map((machine) => {
+      const entry = this.node(machine.name);
+      entry.zone = machine.zone;
+      entry.isPowered = machine.isPowered;
+      return entry;
     });
-    this.machines = present;
   }
 
-  #count({ key, value }: KeyValue, sign: 1 | -1): void {
-    const o = value as Stored;
+  #nodesAsMachines(): readonly Machine[] {
+    return this.objects.list('nodes').map(({ metadata: { name = '', labels } = {} }) => {
+      return { name, zone: labels?.[ZONE] ?? '', isPowered: true };
+    });
+  }
+
+  #take({ resource, old, object }: Change): void {
+    if (old) this.#count(resource, old, -1);
+    if (object) this.#count(resource, object, 1);
+    if (resource !== 'events' && resource !== 'leases') this.#changes++;
+  }
+
+  #count(resource: string, o: Stored, sign: 1 | -1): void {
     for (const { uid = '' } of o.metadata?.ownerReferences ?? []) {
-      const keys = this.#owned.get(uid) ?? [];
-      toggle(keys, key, sign);
-      if (keys.length > 0) this.#owned.set(uid, keys);
+      const owned = this.#owned.get(uid) ?? [];
+      toggle(owned, o, sign);
+      if (owned.length > 0) this.#owned.set(uid, owned);
       else this.#owned.delete(uid);
     }
-    const resource = key.slice('/registry/'.length, key.indexOf('/', '/registry/'.length));
-    if (resource === 'pods') this.#countPod(key, o as Pod, sign);
+    if (resource === 'pods') this.#countPod(o as Pod, sign);
     else if (resource === 'services') this.services += sign;
-    else if (resource === 'events' && sign > 0) this.recentEvents.push(key);
+    else if (resource === 'events' && sign > 0) this.recentEvents.push(fullNameOf(o));
     else if (resource === 'nodes') {
       const entry = this.node(o.metadata?.name);
       entry.status = statusOf(sign > 0 ? (o as Node) : undefined);
       entry.schedulable = (o as Node).spec?.unschedulable !== true;
     }
-    if (!['events', 'leases', 'masterleases'].includes(resource)) this.#changes++;
   }
 
-  #countPod(key: string, pod: Pod, sign: 1 | -1): void {
+  #countPod(pod: Pod, sign: 1 | -1): void {
     const { status, class: podClass } = podState(pod);
     const node = this.node(pod.spec?.nodeName);
-    toggle(node.pods, key, sign);
+    toggle(node.pods, pod, sign);
     node.counts[CELL[podClass]]! += sign;
     const id = podClass === 'good' ? podClass : status;
     const count = (this.statuses.get(id)?.count ?? 0) + sign;
@@ -209,7 +192,7 @@ export class ClusterIndex {
     this.unreadyIn.set(namespace, (this.unreadyIn.get(namespace) ?? 0) + sign);
     if (podClass === 'finished')
       this.completedIn.set(namespace, (this.completedIn.get(namespace) ?? 0) + sign);
-    if (sign < 0) this.unready.delete(key);
-    else this.unready.set(key, status);
+    if (sign < 0) this.unready.delete(fullNameOf(pod));
+    else this.unready.set(fullNameOf(pod), status);
   }
 }

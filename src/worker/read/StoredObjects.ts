@@ -1,99 +1,70 @@
-import { hasLabels } from '../../engine/api/helpers/labelSelector.ts';
-import { KINDS } from '../../engine/api/kinds.ts';
+import { selects } from '../../engine/api/helpers/labelSelector.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { prefixEnd, prefixOf } from '../../engine/apiserver/storage.ts';
-import type { Etcd } from '../../engine/etcd/Etcd.ts';
-import type { KeyValue } from '../../engine/etcd/EtcdApi.ts';
-
-/** An object of any kind, with the fields that relate it to others. */
-export type Stored = KubeObject & {
-  readonly kind?: string;
-  readonly spec?: { readonly selector?: unknown; readonly nodeName?: string };
-};
+import { parseKey } from '../../protocol/keys.ts';
+import type { Entry, KindName, ObjectSource, Stored } from './ObjectSource.ts';
+import { podSelectorOf } from './podSelector.ts';
 
 /** Reads objects by the page's keys. */
 export type ObjectReader = Pick<StoredObjects, 'get'>;
 
-interface Definition {
-  readonly spec: {
-    readonly group: string;
-    readonly names: { readonly kind: string; readonly plural: string };
-  };
+/** Returns the name by which a source has an object: `default/web`, `worker-1`. */
+export function fullNameOf(o: KubeObject): string {
+  const { namespace, name } = o.metadata ?? {};
+  return namespace ? `${namespace}/${name}` : `${name}`;
 }
 
 /** Returns the page's key of an object: `Pod/default/web`, `Node/worker-1`. */
 export function objectKey(o: KubeObject): string {
-  const { namespace, name } = o.metadata ?? {};
-  return namespace ? `${o.kind}/${namespace}/${name}` : `${o.kind}/${name}`;
+  return `${o.kind}/${fullNameOf(o)}`;
 }
 
-/** Matches simple selectors (Service) and `matchLabels`; ignores expressions. */
-export function selects(o: Stored, pod: Stored): boolean {
-  const selector = o.spec?.selector as Record<string, unknown> | undefined;
-  if (!selector) return false;
-  const wanted = (selector['matchLabels'] ?? selector) as Record<string, string>;
-  return Object.keys(wanted).length > 0 && hasLabels(wanted, pod.metadata?.labels);
-}
+const inside = (namespace: string): string => namespace && `${namespace}/`;
 
-/** Reads the objects in a member of etcd by kind and name, without a pass over the whole store. */
+/** Reads the objects of a source by the page's keys and by Namespace; '' is every Namespace. */
 export class StoredObjects {
-  readonly #kvs: Etcd['state']['kvs'];
-  /** Every kind, including custom ones, with its segment in the keys of etcd. */
-  readonly kinds: readonly { readonly kind: string; readonly resource: string }[];
+  readonly source: ObjectSource;
+  /** Every kind at the time of construction, including custom ones. */
+  readonly kinds: readonly KindName[];
 
-  constructor(member: Etcd) {
-    this.#kvs = member.state.kvs;
-    const custom = this.below(prefixOf('customresourcedefinitions', '')).map((kv) => {
-      const { group, names } = (kv.value as Definition).spec;
-      return { kind: names.kind, resource: `${group}/${names.plural}` };
-    });
-    this.kinds = [...KINDS, ...custom];
+  constructor(source: ObjectSource) {
+    this.source = source;
+    this.kinds = source.kinds();
   }
 
-  /** Returns the object under a key of etcd. */
-  at(path: string): Stored | undefined {
-    return this.#kvs.get(path)?.value as Stored | undefined;
-  }
-
-  /** Returns the entry for a key of the page. */
-  entry(key: string): KeyValue | undefined {
+  /** Returns the entry for a key. Of two kinds with one name, the first that has the object counts. */
+  entry(key: string): (Entry & KindName) | undefined {
+    const { kind: wanted, fullName } = parseKey(key);
     for (const { kind, resource } of this.kinds) {
-      if (!key.startsWith(`${kind}/`)) continue;
-      const kv = this.#kvs.get(prefixOf(resource, '') + key.slice(kind.length + 1));
-      if (kv) return kv;
+      const entry = kind === wanted && this.source.entry(resource, fullName);
+      if (entry) return { kind, resource, ...entry };
     }
     return undefined;
   }
 
-  /** Returns the object for a key of the page. */
   get(key: string): Stored | undefined {
-    return this.entry(key)?.value as Stored | undefined;
+    return this.entry(key)?.object;
   }
 
-  /** Returns the first entries whose keys begin with a prefix. */
-  below(prefix: string, limit = Infinity): readonly KeyValue[] {
-    const found: KeyValue[] = [];
-    this.#kvs.range(prefix, prefixEnd(prefix), (kv) => found.push(kv) < limit);
-    return found;
+  /** Returns the first objects of a resource whose full names begin with a prefix. */
+  below(resource: string, prefix: string, limit?: number): readonly Stored[] {
+    return this.source.entries(resource, prefix, limit).map((entry) => entry.object);
   }
 
-  /** Returns the number of keys with a prefix. */
-  count(prefix: string): number {
-    return this.#kvs.count(prefix, prefixEnd(prefix));
+  /** Returns the first objects of a resource in a Namespace, by name. */
+  list(resource: string, namespace = '', limit?: number): readonly Stored[] {
+    return this.below(resource, inside(namespace), limit);
   }
 
-  /** Returns the keys with a prefix that pass a test. It is fastest when the test reads only the key. */
-  paths(prefix: string, test: (path: string, kv: KeyValue) => boolean): string[] {
-    const found: string[] = [];
-    this.#kvs.range(prefix, prefixEnd(prefix), (kv, path) => {
-      if (test(path, kv)) found.push(path);
-    });
-    return found;
+  /** Returns the objects of some resources in a Namespace, in the order of their creation. */
+  byAge(resources: readonly string[], namespace: string): readonly Stored[] {
+    return resources
+      .flatMap((resource) => this.source.entries(resource, inside(namespace)))
+      .sort((a, b) => a.created - b.created)
+      .map((entry) => entry.object);
   }
 
-  /** Returns the first objects of a resource in a namespace, or in all for ''. */
-  list(resource: string, namespace = '', limit = Infinity): readonly Stored[] {
-    return this.below(prefixOf(resource, namespace), limit).map((kv) => kv.value as Stored);
+  count(resource: string, namespace: string): number {
+    return this.source.count(resource, inside(namespace));
   }
 
   /** Returns the existing owners of an object. */
@@ -108,7 +79,8 @@ export class StoredObjects {
   /** Returns the Pods that an object's selector matches. */
   selectedBy(o: Stored): readonly Stored[] {
     const namespace = o.metadata?.namespace;
-    if (!namespace || !o.spec?.selector) return [];
-    return this.list('pods', namespace).filter((pod) => selects(o, pod));
+    const selector = podSelectorOf(o);
+    if (!namespace || !selector) return [];
+    return this.list('pods', namespace).filter((pod) => selects(selector, pod.metadata?.labels));
   }
 }

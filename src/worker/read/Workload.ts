@@ -1,5 +1,5 @@
-import { prefixOf } from '../../engine/apiserver/storage.ts';
-import type { Stored, StoredObjects } from './StoredObjects.ts';
+import type { Stored } from './ObjectSource.ts';
+import type { StoredObjects } from './StoredObjects.ts';
 import { objectKey } from './StoredObjects.ts';
 import type { PodTemplate } from './workloadOf.ts';
 import { templateOf, WORKLOAD_RESOURCES, workloadOf } from './workloadOf.ts';
@@ -14,12 +14,6 @@ export interface Workload {
   readonly pods: readonly Stored[];
 }
 
-function entriesOf(objects: StoredObjects, resources: Iterable<string>, namespace: string) {
-  return [...resources]
-    .flatMap((resource) => objects.below(prefixOf(resource, namespace)))
-    .sort((a, b) => a.createRevision - b.createRevision);
-}
-
 /** Returns the objects of some resources in a Namespace, in the order of their creation. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the resource decides the type
 export function inOrder<T = Stored>(
@@ -27,7 +21,7 @@ export function inOrder<T = Stored>(
   namespace: string,
   ...resources: readonly string[]
 ): readonly T[] {
-  return entriesOf(objects, resources, namespace).map((kv) => kv.value as T);
+  return objects.byAge(resources, namespace) as readonly T[];
 }
 
 /** Returns the key, uid and name of an object. */

@@ -1,5 +1,6 @@
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
-import type { Stored, StoredObjects } from './StoredObjects.ts';
+import type { Stored } from './ObjectSource.ts';
+import type { StoredObjects } from './StoredObjects.ts';
 
 /** The resources of the kinds that make Pods, by kind. */
 export const WORKLOAD_RESOURCES: ReadonlyMap<string, string> = new Map([

@@ -106,11 +106,13 @@ export function controllerOf(o: KubeObject): string {
   return o.metadata?.ownerReferences?.find((r) => r.controller === true)?.uid ?? '';
 }
 
-/** Returns the labels of a Service's selector or of `matchLabels`; ignores expressions. */
-function selectorOf(o: Loose): Readonly<Record<string, string>> | null {
-  const s = o.spec?.selector as Record<string, unknown> | undefined;
-  const wanted = (s && 'matchLabels' in s ? s['matchLabels'] : s) as Record<string, string>;
-  return wanted && !('matchExpressions' in wanted) ? wanted : null;
+function selectorsOf({
+  kind,
+  spec,
+}: KubeObject & Loose): Pick<ObjectRow, 'selector' | 'podSelector'> {
+  const given = spec?.selector as Record<string, string> | undefined;
+  if (kind === 'PodDisruptionBudget' && given) return { selector: null, podSelector: given };
+  return { selector: (kind === 'Service' && given) || null };
 }
 
 /** Returns the row for an object of any kind but Pod, Node and Event. */
@@ -118,8 +120,16 @@ export function objectRow(o: KubeObject & { readonly kind?: string }): ObjectRow
   const { uid = '', namespace = '', name = '', annotations } = o.metadata ?? {};
   const revision = annotations?.[REVISION] ?? '';
   const owner = controllerOf(o);
-  const selector = selectorOf(o as Loose);
   const counts = countsOf(o as Loose, revision);
   const versions = versionsOf(o as KubeObject & Loose);
-  return { uid, kind: o.kind ?? '', namespace, name, owner, ...counts, ...versions, selector };
+  return {
+    uid,
+    kind: o.kind ?? '',
+    namespace,
+    name,
+    owner,
+    ...counts,
+    ...versions,
+    ...selectorsOf(o as KubeObject & Loose),
+  };
 }

@@ -8,6 +8,6 @@ export class Refusal extends Error {
 }
 
 /** Returns the message and stack of whatever was thrown. */
-export function textOf(error: unknown): string {
+export function errorText(error: unknown): string {
   return error instanceof Error ? `${error.message}\n${error.stack}` : String(error);
 }

@@ -7,73 +7,26 @@ import type { Flight } from '../../engine/network/path/Flight.ts';
 import type { ClientRef } from '../../engine/network/sockets/messages.ts';
 import type { PMapRoot } from '../../engine/sim/PMap.ts';
 import { PMap } from '../../engine/sim/PMap.ts';
-import { newestMember } from './newestMember.ts';
-import { objectKey, StoredObjects } from '../read/StoredObjects.ts';
+import type {
+  CallEnd,
+  Caller,
+  ObservedCall,
+  ObservedCalls,
+  Unrouted,
+} from '../read/ObservedCall.ts';
+import { storedObjects } from './EtcdSource.ts';
+import { objectKey } from '../read/StoredObjects.ts';
 import { workloadOf } from '../read/workloadOf.ts';
-
-export type CallOutcome =
-  | 'accepted'
-  /** Nothing listens on the port. */
-  | 'refused'
-  /** A rule of kube-proxy refused it: the Service has no ready endpoint. */
-  | 'rejected'
-  | 'ingress policy'
-  | 'egress policy'
-  /** No rule or machine took the packet, as for a port that the Service lacks. */
-  | 'lost'
-  | 'resolved'
-  | 'no such name'
-  /** A NetworkPolicy dropped the DNS query. */
-  | 'dns dropped';
-
-/** A Pod that has made a call, and its workload at that time. Both may be gone. */
-interface Caller {
-  readonly pod: string;
-  readonly podUid: string;
-  readonly workload: string;
-  readonly workloadUid: string;
-}
-
-/** A Pod's connections to one address, or its lookups of one name, that had the same outcome. */
-export interface ObservedCall extends Caller {
-  /** The host as the program was given it: a name or an address. */
-  readonly host: string;
-  /** The full name that DNS answered for; '' without one. */
-  readonly name: string;
-  /** The destination before any translation; '' and 0 for a lookup. */
-  readonly ip: string;
-  readonly port: number;
-  readonly outcome: CallOutcome;
-  /** The address at which the last connection arrived or was dropped. */
-  readonly endpoint: string;
-  /** The keys of the NetworkPolicies that dropped it. */
-  readonly policies: readonly string[];
-  /** µs */
-  readonly first: number;
-  readonly last: number;
-  /** No later call of this Pod to this destination had another outcome. */
-  readonly latest: boolean;
-}
-
-/** A request for which an Ingress controller had no rule. */
-export interface Unrouted {
-  /** Without its port. */
-  readonly host: string;
-  /** Without its query. */
-  readonly path: string;
-  /** The client's address. */
-  readonly from: string;
-}
 
 type Details = Partial<Pick<ObservedCall, 'endpoint' | 'policies'>>;
 
-/** The calls of one Pod to one destination, by outcome; the latest is first. */
+/** The calls of one Pod to one destination, by their end; the latest is first. */
 type Calls = readonly ObservedCall[];
 
 /** Above this number of pairs of Pod and destination, the least recent quarter is dropped. */
 const PAIRS_MAX = 4000;
 
-const LOOKUPS: ReadonlySet<CallOutcome> = new Set(['resolved', 'no such name', 'dns dropped']);
+const LOOKUPS: ReadonlySet<CallEnd> = new Set(['resolved', 'unresolved', 'dns dropped']);
 
 /** Returns the NetworkPolicies that dropped a packet, and their direction. */
 export function droppedBy({ hops }: Flight) {
@@ -96,7 +49,7 @@ export function answeredName({ asked }: NetTask): string {
  * Records the connections and DNS lookups of Pods. It is not part of the state: a `Run` keeps it
  * beside each keyframe, and it starts empty at a keyframe that was stored or made elsewhere.
  */
-export class CallLog implements ClientListener {
+export class CallLog implements ClientListener, ObservedCalls {
   static readonly #known = new WeakMap<Cluster, CallLog>();
   readonly #cluster: Cluster;
   readonly #calls = new PMap<string, Calls>();
@@ -117,17 +70,14 @@ export class CallLog implements ClientListener {
     cluster.fabric.listeners.push(this);
   }
 
-  /** Increases when a call is new or has another outcome, and after a seek; not when it repeats. */
   get changes(): number {
     return this.#changes;
   }
 
-  /** When a Pod's connection was last accepted, µs. */
   get acceptedAt(): number {
     return this.#acceptedAt;
   }
 
-  /** The last request without a rule, until its client or one outside of the Pods finds a rule. */
   get lastUnrouted(): Unrouted | undefined {
     return this.#unrouted;
   }
@@ -160,8 +110,7 @@ export class CallLog implements ClientListener {
     if (task.tries === 0 && task.asked.length > 0) this.#note(task, 'resolved');
     if (dropped) {
       const endpoint = flight.hops.at(-1)!.packet.dst;
-      const outcome = dropped.egress ? 'egress policy' : 'ingress policy';
-      this.#note(task, outcome, { ...details, endpoint });
+      this.#note(task, dropped.egress ? 'egress' : 'ingress', { ...details, endpoint });
     } else if (end === 'rejected') this.#note(task, end, details);
     else if (end !== 'pod' && end !== 'host') this.#note(task, 'lost', details);
   }
@@ -172,7 +121,7 @@ export class CallLog implements ClientListener {
 
   reported(task: NetTask, { outcome }: Finding): void {
     if (task.phase !== 'resolve' || (outcome !== 'ok' && outcome !== 'not found')) return;
-    this.#note(task, answeredName(task) === '' ? 'no such name' : 'resolved');
+    this.#note(task, answeredName(task) === '' ? 'unresolved' : 'resolved');
   }
 
   unrouted(client: ClientRef, host: string, path: string): void {
@@ -192,10 +141,10 @@ export class CallLog implements ClientListener {
     return (this.#cluster.sim.actor(kernel) as KernelActor).clients.state.tasks.get(task);
   }
 
-  #note(task: NetTask, outcome: CallOutcome, details: Details = {}): void {
+  #note(task: NetTask, end: CallEnd, details: Details = {}): void {
     const { source, request } = task;
     if (source.from !== 'pod' || request.kind === 'relay' || task.ip.startsWith('127.')) return;
-    const isLookup = LOOKUPS.has(outcome);
+    const isLookup = LOOKUPS.has(end);
     if (request.kind === 'echo' && !isLookup) return;
     const uid = this.#cluster.fabric.byName(source.machine)?.cni.ownerOf(source.ip);
     const host = 'host' in request ? request.host : request.name;
@@ -205,20 +154,20 @@ export class CallLog implements ClientListener {
     const caller = old[0] ?? this.#callerOf(source.machine, uid ?? '');
     if (!caller) return;
     const last = this.#cluster.sim.now;
-    const first = old.find((c) => c.outcome === outcome)?.first ?? last;
+    const first = old.find((c) => c.end === end)?.first ?? last;
     const { endpoint = task.endpoint ?? '', policies = [] } = details;
     const to = { host, name: answeredName(task), ip, port, endpoint };
-    const call = { ...caller, ...to, outcome, policies, first, last, latest: true };
-    const others = old.filter((c) => c.outcome !== outcome).map((c) => ({ ...c, latest: false }));
+    const call = { ...caller, ...to, end, policies, first, last, latest: true };
+    const others = old.filter((c) => c.end !== end).map((c) => ({ ...c, latest: false }));
     this.#calls.set(key, [call, ...others]);
-    if (old[0]?.outcome !== outcome) this.#changes++;
-    if (outcome === 'accepted') this.#acceptedAt = last;
+    if (old[0]?.end !== end) this.#changes++;
+    if (end === 'accepted') this.#acceptedAt = last;
     if (this.#calls.size > PAIRS_MAX) this.#dropOldest();
   }
 
   #callerOf(machine: string, podUid: string): Caller | undefined {
     const runtime = this.#cluster.runtimes.find((r) => r.machine === machine);
-    const objects = new StoredObjects(newestMember(this.#cluster));
+    const objects = storedObjects(this.#cluster);
     const pod = objects.get(`Pod/${runtime?.containerd.state.pods.get(podUid)?.key}`);
     if (!pod) return undefined;
     const workload = workloadOf(objects, pod);

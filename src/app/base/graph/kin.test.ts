@@ -87,6 +87,11 @@ describe('lines between kin', () => {
   it('go from a Pod up to its owners and to the Services that select it', () => {
     expect(lines('a')).toEqual(['web-new owns a', 'web owns web-new', 'front selects a']);
   });
+  it('go from a PodDisruptionBudget to the Pods that meet its expressions', () => {
+    const podSelector = { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['web'] }] };
+    const budget = object('PodDisruptionBudget', 'budget', { podSelector });
+    expect(kinOf('budget', { budget }, PODS).map((l) => l.to)).toEqual(['c']);
+  });
   it('an unrelated object has none', () => {
     expect(lines('c')).toEqual([]);
     expect(lines('nobody')).toEqual([]);

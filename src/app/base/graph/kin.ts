@@ -1,3 +1,4 @@
+import { selects } from '../../../engine/api/helpers/labelSelector.ts';
 import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
 import type { Pods } from './shelf.ts';
 import { ownersOf } from './shelf.ts';
@@ -10,18 +11,16 @@ export interface KinLine {
   readonly to: string;
 }
 
-/** Kinds whose selector is a relation by itself; a workload's is shown as ownership. */
-const SELECTORS = new Set(['Service', 'NetworkPolicy', 'PodDisruptionBudget']);
-
 const NONE: readonly KinLine[] = [];
 
 /** Lines drawn at most. */
 const LINES_MAX = 60;
 
-function selects(o: ObjectRow, p: PodRow): boolean {
-  if (!o.selector || !SELECTORS.has(o.kind) || o.namespace !== p.namespace) return false;
-  const wanted = Object.entries(o.selector);
-  return wanted.length > 0 && wanted.every(([k, v]) => p.labels[k] === v);
+/** A workload's selector is shown as ownership. */
+function selectsRow({ kind, namespace, selector, podSelector }: ObjectRow, p: PodRow): boolean {
+  const isService = kind === 'Service' && selector && Object.keys(selector).length > 0;
+  const wanted = isService ? { matchLabels: selector } : podSelector;
+  return namespace === p.namespace && selects(wanted, p.labels);
 }
 
 function ofPod(p: PodRow, objects: Readonly<Record<string, ObjectRow>>): readonly KinLine[] {
@@ -32,7 +31,7 @@ function ofPod(p: PodRow, objects: Readonly<Record<string, ObjectRow>>): readonl
     to = from;
   }
   for (const o of Object.values(objects)) {
-    if (selects(o, p)) lines.push({ why: 'selects', from: o.uid, to: p.uid });
+    if (selectsRow(o, p)) lines.push({ why: 'selects', from: o.uid, to: p.uid });
   }
   return lines;
 }
@@ -56,7 +55,7 @@ function ofObject(
   }
   for (const p of pods.values()) {
     if (below.has(p.owner)) lines.push({ why: 'owns', from: p.owner, to: p.uid });
-    else if (selects(o, p)) lines.push({ why: 'selects', from: o.uid, to: p.uid });
+    else if (selectsRow(o, p)) lines.push({ why: 'selects', from: o.uid, to: p.uid });
   }
   return lines;
 }

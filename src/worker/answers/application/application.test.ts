@@ -7,6 +7,7 @@ import SHOP from '../../../scenarios/templates/shop.yaml?raw';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Origin } from '../../run/Run.ts';
 import { Run } from '../../run/Run.ts';
+import { sourceOf } from '../../simulated/sourceOf.ts';
 import { applicationAnswer } from './applicationAnswer.ts';
 import { CallLog } from '../../simulated/CallLog.ts';
 import { namedHosts } from './namedHosts.ts';
@@ -16,7 +17,7 @@ function world(driver: Driver) {
   const { run } = driver;
   const shell = createShell(driver);
   const io = { out: () => undefined, err: () => undefined, clear: () => undefined };
-  const facts = (open: string[] = []) => applicationAnswer(run, { open }).facts!;
+  const facts = (open: string[] = []) => applicationAnswer(sourceOf(run.cluster), { open }).facts!;
   const wait = (seconds: number) => driver.sleep(seconds * 1e6);
   return {
     run,
@@ -102,18 +103,20 @@ describe('the facts of an application', () => {
 
   it('[WA3] sends nothing while nothing changes', async () => {
     const { run, wait } = shop();
-    const { version } = applicationAnswer(run, {});
+    const { version } = applicationAnswer(sourceOf(run.cluster), {});
     await wait(20);
-    expect(applicationAnswer(run, { known: version })).toEqual({ version });
+    expect(applicationAnswer(sourceOf(run.cluster), { known: version })).toEqual({ version });
   });
 
   it('[WA3] sends only the calls when nothing else has changed', async () => {
     const { run, sh, facts } = shop();
-    const { version: known } = applicationAnswer(run, {});
+    const { version: known } = applicationAnswer(sourceOf(run.cluster), {});
     await sh(`${IN_WEB} curl localhost/books/`);
-    const { version, ...sent } = applicationAnswer(run, { known });
+    const { version, ...sent } = applicationAnswer(sourceOf(run.cluster), { known });
     expect(sent).toEqual({ calls: facts().calls });
-    expect(applicationAnswer(run, { known: version, open: ['kube-system'] }).facts).toBeDefined();
+    expect(
+      applicationAnswer(sourceOf(run.cluster), { known: version, open: ['kube-system'] }).facts,
+    ).toBeDefined();
   });
 
   it('[WA1] has every kind of workload and Service', async () => {
@@ -174,7 +177,7 @@ describe('the facts of an application', () => {
   });
 
   it('[WA5] finds the field that names a host, also without a Service', () => {
-    const { objects } = ClusterIndex.of(shop().run.cluster);
+    const { objects } = ClusterIndex.of(sourceOf(shop().run.cluster));
     const env = [
       { name: 'DB_HOST', value: 'db' },
       { name: 'DB_PORT', value: '5432' },
@@ -189,16 +192,16 @@ describe('the facts of an application', () => {
 });
 
 describe('observed calls', () => {
-  it('[WA4] records the outcome of each connection and lookup', async () => {
+  it('[WA4] records the end of each connection and lookup', async () => {
     const { sh, run, apply, wait } = shop();
     const curl = (host: string) => sh(`${IN_WEB} curl -m 2 ${host}`);
     const latest = (): string[] => {
-      const serviceOf = calledServices(ClusterIndex.of(run.cluster).objects);
+      const serviceOf = calledServices(ClusterIndex.of(sourceOf(run.cluster)).objects);
       const calls = CallLog.of(run.cluster).all();
       return calls
-        .filter((c) => c.latest && c.outcome !== 'resolved' && c.workload.endsWith('/web'))
+        .filter((c) => c.latest && c.end !== 'resolved' && c.workload.endsWith('/web'))
         .sort((a, b) => a.last - b.last)
-        .map((c) => `${serviceOf(c).split('/')[2] ?? c.host}:${c.port} ${c.outcome}`);
+        .map((c) => `${serviceOf(c).split('/')[2] ?? c.host}:${c.port} ${c.end}`);
     };
     await sh('kubectl -n bookshop create service clusterip none --tcp=80');
     await sh('kubectl -n bookshop expose deploy/stock --name=deaf --port=81');
@@ -209,12 +212,12 @@ describe('observed calls', () => {
       'catalog:80 lost',
       'none:80 rejected',
       'deaf:81 refused',
-      'db:0 no such name',
+      'db:0 unresolved',
     ]);
     await sh('kubectl -n bookshop patch netpol only-web -p \'{"spec":{"ingress":[]}}\'');
     await wait(3);
     await curl('catalog:5678');
-    expect(latest().at(-1)).toBe('catalog:5678 ingress policy');
+    expect(latest().at(-1)).toBe('catalog:5678 ingress');
     const closed = object(
       'NetworkPolicy networking.k8s.io/v1',
       'closed, namespace: bookshop',
@@ -223,10 +226,7 @@ describe('observed calls', () => {
     await apply(closed, 3);
     await curl('localhost/books/');
     await curl('stock');
-    expect(latest().slice(-2).sort()).toEqual([
-      'catalog:5678 egress policy',
-      'stock:0 dns dropped',
-    ]);
+    expect(latest().slice(-2).sort()).toEqual(['catalog:5678 egress', 'stock:0 dns dropped']);
   });
 
   it('[WA6] knows that a policy would drop a call before one is sent', async () => {

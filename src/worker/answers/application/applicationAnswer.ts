@@ -1,14 +1,12 @@
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { AppCall, Application } from '../../../protocol/application.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
-import { tablesVersion } from '../reach/tablesVersion.ts';
-import type { Run } from '../../run/Run.ts';
+import type { Source } from '../../read/Internals.ts';
 import { applicationOf } from './applicationOf.ts';
 import { callFacts } from './callFacts.ts';
-import { CallLog } from '../../simulated/CallLog.ts';
-import { socketsVersion } from './socketsOf.ts';
 
-interface ApplicationQuestion {
+/** The parameters of the question `application`. */
+export interface ApplicationQuestion {
   /** Namespaces that must be complete. */
   readonly open?: readonly string[];
   /** The version that the page has. */
@@ -37,7 +35,7 @@ interface Computed {
   readonly calls: Part<readonly AppCall[]>;
 }
 
-const computed = new WeakMap<Run, Computed>();
+const computed = new WeakMap<Source, Computed>();
 
 /** Versions are unique among all clusters of a worker. */
 let versions = 0;
@@ -56,28 +54,29 @@ function updated<T>(
 }
 
 /** Answers the question `application` with what has changed since the page's version. */
-export function applicationAnswer(run: Run, q: ApplicationQuestion): ApplicationAnswer {
+export function applicationAnswer(source: Source, q: ApplicationQuestion): ApplicationAnswer {
   const { open = [], known = 0 } = q;
-  const index = ClusterIndex.of(run.cluster);
-  const last = computed.get(run);
+  const index = ClusterIndex.of(source);
+  const { internals } = source;
+  const last = computed.get(source);
   const objects = updated(
     last?.objects,
-    [index.version, socketsVersion(index), ...open].join(' '),
+    [index.version, internals?.socketsVersion(), ...open].join(' '),
     () => applicationOf(index, open),
     (value) => value.namespaces,
   );
   const { namespaces, callers } = objects.value;
-  const { changes, acceptedAt } = CallLog.of(run.cluster);
+  const { changes = 0, acceptedAt = 0 } = internals?.calls ?? {};
   // The time of the last call is shown in seconds.
   const second = Math.floor(acceptedAt / SECOND);
-  const inputs = [objects.inputs, changes, tablesVersion(index), second].join(' ');
+  const inputs = [objects.inputs, changes, internals?.tablesVersion(), second].join(' ');
   const calls = updated(
     last?.calls,
     inputs,
     () => callFacts(index, callers),
     (value) => value,
   );
-  computed.set(run, { objects, calls });
+  computed.set(source, { objects, calls });
   const version = Math.max(objects.since, calls.since);
   if (known === version) return { version };
   if (known >= objects.since && known < version) return { version, calls: calls.value };

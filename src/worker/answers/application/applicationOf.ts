@@ -1,10 +1,8 @@
-import { prefixOf } from '../../../engine/apiserver/storage.ts';
 import type { AppNamespace } from '../../../protocol/application.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { gatewayApiFacts } from '../gateway/gatewayFacts.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import { isLarge } from '../../simulated/isLarge.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
 import { entranceFacts } from './entranceFacts.ts';
 import { serviceFacts } from './serviceFacts.ts';
 import { shelfFacts } from './shelfFacts.ts';
@@ -31,7 +29,7 @@ function controllersIn({ objects }: ClusterIndex, namespace: string): readonly S
 }
 
 function summaryOf(index: ClusterIndex, name: string, workloads: readonly Stored[]) {
-  const all = index.objects.count(prefixOf('pods', name));
+  const all = index.objects.count('pods', name);
   const ready = all - (index.unreadyIn.get(name) ?? 0);
   const pods = all - (index.completedIn.get(name) ?? 0);
   return {
@@ -76,7 +74,7 @@ function isEmpty({ totals, entrances, services, shelf, gatewayApi }: AppNamespac
  */
 export function applicationOf(index: ClusterIndex, open: readonly string[]) {
   const { objects } = index;
-  const large = isLarge(index.cluster);
+  const large = index.source.isLarge;
   const names = inOrder(objects, '', 'namespaces').map((o) => o.metadata?.name ?? '');
   const isComplete = (name: string): boolean =>
     open.includes(name) || (!large && !isSystemNamespace(name));

@@ -1,8 +1,7 @@
 import type { AppCall } from '../../../protocol/application.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import { selects } from '../../read/StoredObjects.ts';
+import { selectsPod } from '../../read/podSelector.ts';
 import { droppedCall } from '../reach/droppedCall.ts';
-import { CallLog } from '../../simulated/CallLog.ts';
 import { namedHosts } from './namedHosts.ts';
 import { API_SERVICE } from './serviceFacts.ts';
 import { calledServices } from './serviceNamed.ts';
@@ -10,23 +9,23 @@ import type { Workload } from '../../read/Workload.ts';
 
 /** Returns the Services that workloads name or have connected to. Failed attempts are left out. */
 export function callFacts(index: ClusterIndex, workloads: readonly Workload[]): readonly AppCall[] {
-  const { objects, cluster } = index;
+  const { objects, internals } = index;
   const calls = new Map<string, AppCall>();
   for (const { key: from, namespace, template } of workloads) {
     for (const { service, where } of namedHosts(objects, namespace, template.spec)) {
       const id = `${from} ${service}`;
       if (service === '' || calls.has(id)) continue;
       const isOwn =
-        service.startsWith(`Service/${namespace}/`) && selects(objects.get(service)!, template);
+        service.startsWith(`Service/${namespace}/`) && selectsPod(objects.get(service)!, template);
       const namedIn = where.slice(where.lastIndexOf('/') + 1);
       if (!isOwn) calls.set(id, { from, service, namedIn, first: 0, last: 0 });
     }
   }
   const uids = new Set(workloads.map((w) => w.object.metadata?.uid));
   const serviceOf = calledServices(objects);
-  const accepted = CallLog.of(cluster)
-    .all()
-    .filter((c) => c.outcome === 'accepted' && uids.has(c.workloadUid));
+  const accepted = (internals?.calls.all() ?? []).filter(
+    (c) => c.end === 'accepted' && uids.has(c.workloadUid),
+  );
   for (const call of accepted.sort((a, b) => a.first - b.first)) {
     const service = serviceOf(call);
     const id = `${call.workload} ${service}`;

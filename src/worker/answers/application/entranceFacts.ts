@@ -1,22 +1,18 @@
-import { IngressControllerActor } from '../../../engine/addons/ingress/IngressControllerActor.ts';
 import type { Ingress } from '../../../engine/api/networking/ingress/fields.ts';
 import type { AppEntrance, AppRoute } from '../../../protocol/application.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
-import { socketsOf } from './socketsOf.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { inOrder, named } from '../../read/Workload.ts';
 import { workloadOf } from '../../read/workloadOf.ts';
 
 type Backend = NonNullable<Ingress['spec']>['defaultBackend'];
 
 /** Returns the workload of a running controller that serves an Ingress. */
-export function controllerFor(index: ClusterIndex, ingress: Ingress): Stored | undefined {
-  const process = index.cluster.sim.actors.find(
-    (a) => a instanceof IngressControllerActor && a.up && a.ingress.serves(ingress),
-  );
+function controllerFor(index: ClusterIndex, ingress: Ingress): Stored | undefined {
+  const node = index.internals?.nodeServing(ingress);
   const isOwn = (pod: Stored): boolean =>
-    socketsOf(index, pod).some((s) => s.program === 'nginx-ingress-controller');
-  const pod = process && index.podsOn(process.machine).find(isOwn);
+    index.socketsOf(pod).some((s) => s.program === 'nginx-ingress-controller');
+  const pod = node === undefined ? undefined : index.podsOn(node).find(isOwn);
   return pod && workloadOf(index.objects, pod);
 }
 

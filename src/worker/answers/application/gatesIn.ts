@@ -2,15 +2,15 @@ import { selectorText, selects } from '../../../engine/api/helpers/labelSelector
 import type {
   NetworkPolicy,
   NetworkPolicyPeer,
-  NetworkPolicyPort,
 } from '../../../engine/api/networking/networkpolicy/fields.ts';
 import type { LabelSelector } from '../../../engine/api/meta/ObjectMeta.ts';
-import { prefixOf } from '../../../engine/apiserver/storage.ts';
 import type { AppGate, AppPeer, AppWorkload } from '../../../protocol/application.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
-import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
 import type { Workload } from '../../read/Workload.ts';
 import { inOrder, named } from '../../read/Workload.ts';
+import { portText } from '../reach/portText.ts';
 
 /** Returns whether a selector matches a workload's template or one of its Pods. */
 export function matches(
@@ -18,12 +18,6 @@ export function matches(
   { template, pods }: Workload,
 ): boolean {
   return [template, ...pods].some((pod) => selects(selector, pod.metadata?.labels));
-}
-
-/** Returns `80`, `http`, `8000-9000` or `53/UDP`. */
-export function portText({ port, endPort, protocol = 'TCP' }: NetworkPolicyPort): string {
-  if (port === undefined) return protocol;
-  return `${port}${endPort ? `-${endPort}` : ''}${protocol === 'TCP' ? '' : `/${protocol}`}`;
 }
 
 /** Returns `app=api`, `10.0.0.0/8`, or `team=a/app=api` with a selector of Namespaces. `*` is all. */
@@ -43,7 +37,7 @@ export function rulesIn(objects: StoredObjects, namespace: string, all: readonly
       ({ metadata: { name = '', labels } = {} }) =>
         selects(selector, labels) &&
         !all.some((w) => w.namespace === name) &&
-        objects.count(prefixOf('pods', name)) > 0,
+        objects.count('pods', name) > 0,
     );
   const peerOf = (peer: NetworkPolicyPeer): AppPeer => {
     const { ipBlock, namespaceSelector, podSelector = {} } = peer;

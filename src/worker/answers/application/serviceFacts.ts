@@ -2,29 +2,18 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { Service, ServiceSpec } from '../../../engine/api/core/service/fields.ts';
 import type { EndpointSlice } from '../../../engine/api/discovery/endpointslice/fields.ts';
 import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
-import type { Cluster } from '../../../engine/Cluster.ts';
 import { SERVICE_NAME } from '../../../engine/network/rules/model/EndpointInfo.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import type { AppEndpoint, AppService } from '../../../protocol/application.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
+import { targetPortsIn } from '../../read/targetPortsIn.ts';
 import type { Workload } from '../../read/Workload.ts';
 import { inOrder, labelTexts, named } from '../../read/Workload.ts';
 
 /** The API server's own Service. */
 export const API_SERVICE = 'Service/default/kubernetes';
-
-/** Returns the ports of a Pod to which a Service sends, as numbers. */
-export function targetPorts({ ports = [] }: ServiceSpec, pod: Pod): readonly number[] {
-  const declared = (pod.spec?.containers ?? []).flatMap((c) => c.ports ?? []);
-  const numbers = ports.flatMap(({ port = 0, targetPort = port }) =>
-    typeof targetPort === 'number'
-      ? targetPort
-      : (declared.find((p) => p.name === targetPort)?.containerPort ?? []),
-  );
-  return [...new Set(numbers)];
-}
 
 /** Returns the endpoints that slices list: Pods by key, and other addresses. */
 function listedIn(slices: readonly EndpointSlice[]) {
@@ -42,15 +31,13 @@ function listedIn(slices: readonly EndpointSlice[]) {
   return { pods, addresses };
 }
 
-function outsideOf(cluster: Cluster, { spec, status }: Service): readonly string[] {
+function outsideOf(nodeIP: string | undefined, { spec, status }: Service): readonly string[] {
   const ports = (spec?.ports ?? []).filter((p) => (p.protocol ?? 'TCP') === 'TCP');
   if (spec?.type === 'LoadBalancer') {
     const ips = (status?.loadBalancer?.ingress ?? []).flatMap((i) => i.ip ?? []);
     return ips.flatMap((ip) => ports.map((p) => hostPort(ip, p.port ?? 0)));
   }
-  const machines = cluster.present();
-  const { ip } = machines[cluster.config.controlPlanes.length] ?? machines[0]!;
-  return ports.flatMap((p) => (p.nodePort ? hostPort(ip, p.nodePort) : []));
+  return ports.flatMap((p) => (p.nodePort && nodeIP ? hostPort(nodeIP, p.nodePort) : []));
 }
 
 function hasEnded(pod: Pod): boolean {
@@ -59,7 +46,7 @@ function hasEnded(pod: Pod): boolean {
 
 /** Returns the Services of a Namespace, given its workloads. */
 export function serviceFacts(
-  { objects, cluster }: ClusterIndex,
+  { objects, internals }: ClusterIndex,
   namespace: string,
   workloads: readonly Workload[],
 ): readonly AppService[] {
@@ -80,7 +67,7 @@ export function serviceFacts(
     const endpointOf = (pod: Stored): AppEndpoint => {
       const key = objectKey(pod);
       return (
-        listed.pods.get(key) ?? { pod: key, ready: false, ports: targetPorts(spec, pod as Pod) }
+        listed.pods.get(key) ?? { pod: key, ready: false, ports: targetPortsIn(spec, pod as Pod) }
       );
     };
     return {
@@ -93,7 +80,7 @@ export function serviceFacts(
       workloads: behind.map((w) => w.key),
       endpoints: behind.flatMap((w) => w.pods.filter(isEndpoint).map(endpointOf)),
       elsewhere: spec.type === 'ExternalName' ? [spec.externalName ?? ''] : [...listed.addresses],
-      outside: outsideOf(cluster, service),
+      outside: outsideOf(internals?.nodePortIP, service),
     };
   });
 }

@@ -1,6 +1,6 @@
 import type { Service } from '../../../engine/api/core/service/fields.ts';
+import type { ObservedCall } from '../../read/ObservedCall.ts';
 import type { ObjectReader, StoredObjects } from '../../read/StoredObjects.ts';
-import type { ObservedCall } from '../../simulated/CallLog.ts';
 
 export const SERVICE_SUFFIX = /\.svc(?:\.cluster\.local)?\.?$/;
 

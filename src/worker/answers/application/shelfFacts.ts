@@ -1,5 +1,6 @@
 import type { AppShelfItem } from '../../../protocol/application.ts';
-import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { ROOT_CA } from './usesOf.ts';
 import { inOrder, named } from '../../read/Workload.ts';
 

@@ -3,13 +3,12 @@ import type { HorizontalPodAutoscaler } from '../../../engine/api/autoscaling/ho
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { AppPod, AppWorkload } from '../../../protocol/application.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { objectRow } from '../../rows/objectRow.ts';
 import { podState } from '../../rows/podRow.ts';
 import { gatesIn } from './gatesIn.ts';
 import { gaugeOf } from './gaugeOf.ts';
 import { podVersions } from './podVersions.ts';
-import { socketsOf } from './socketsOf.ts';
 import { usesOf } from './usesOf.ts';
 import type { Workload } from '../../read/Workload.ts';
 import { inOrder, labelTexts, named } from '../../read/Workload.ts';
@@ -39,7 +38,7 @@ function podsOf(index: ClusterIndex, workload: Workload): readonly AppPod[] {
         (n, c) => n + (c.restartCount ?? 0),
         0,
       ),
-      sockets: socketsOf(index, stored).map(({ port, loopback }) => ({ port, loopback })),
+      sockets: index.socketsOf(stored).map(({ port, loopback }) => ({ port, loopback })),
       ...versions[i]!,
       claims: claimsOf(workload, pod),
     };

@@ -125,7 +125,7 @@ function absent({ program, site }: Ailment): Report {
 }
 
 /** Returns the keys of the Pods of some ailments. */
-export function podsOf(ailments: readonly Ailment[]): readonly string[] {
+export function ailingPods(ailments: readonly Ailment[]): readonly string[] {
   return ailments.flatMap(({ failure }) => (failure?.pod ? `Pod/${failure.pod}` : []));
 }
 
@@ -194,7 +194,7 @@ export function componentFindings(c: Cluster, ailments: readonly Ailment[]): rea
   const findings = [...groups.values()].map((same) => {
     const a = same[0]!;
     const report = a.failure ? failed(c, same, a.failure) : absent(a);
-    return withOthers(c, findingOf(a.id, podsOf(same), report), ailing);
+    return withOthers(c, findingOf(a.id, ailingPods(same), report), ailing);
   });
   const down = lasting.some(isWaiting) ? missingVoters(c) : [];
   const isExplained = down.every((machine) => causes.some((a) => a.id === `${machine}/etcd`));

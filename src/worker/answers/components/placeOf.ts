@@ -4,7 +4,11 @@ import { isWithin } from '../../../engine/shell/paths.ts';
 import type { ProgramFailure } from '../../../engine/startup/ProgramFailure.ts';
 import { lineOf } from '../../../engine/startup/ProgramFailure.ts';
 import type { FieldPath, QuotedLine } from '../../../protocol/problems.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
+import type { ObjectReader } from '../../read/StoredObjects.ts';
+import { workloadOf } from '../../read/workloadOf.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import type { Site } from '../../simulated/ailments.ts';
 
 /** Where the cause of a failure is written. */
@@ -35,19 +39,7 @@ function wordOf({ runtime }: Site, failure: ProgramFailure): string | undefined 
   return path === host ? undefined : ` path: ${host}`;
 }
 
-function storedAt(c: Cluster, key: string): unknown {
-  return newestMember(c).state.kvs.get(`/registry/${key}`)?.value;
-}
-
-/** Returns the key of the DaemonSet or Deployment of an add-on's Pod. */
-function workloadOf({ metadata }: Pod): string | undefined {
-  const { kind, name = '' } = metadata?.ownerReferences?.[0] ?? {};
-  if (kind === 'DaemonSet') return `${kind}/${metadata!.namespace}/${name}`;
-  if (kind !== 'ReplicaSet') return undefined;
-  return `Deployment/${metadata!.namespace}/${name.replace(/-[^-]+$/, '')}`;
-}
-
-function inConfigMap(c: Cluster, pod: Pod, { file = '', line }: Partial<QuotedLine>) {
+function inConfigMap(objects: ObjectReader, pod: Pod, { file = '', line }: Partial<QuotedLine>) {
   const mounts = pod.spec?.containers?.[0]?.volumeMounts;
   const mount = mounts?.findLast((m) => isWithin(file, m.mountPath ?? ''));
   const volume = pod.spec?.volumes?.find((v) => v.name === mount?.name)?.configMap;
@@ -55,17 +47,21 @@ function inConfigMap(c: Cluster, pod: Pod, { file = '', line }: Partial<QuotedLi
   const name = `${pod.metadata!.namespace}/${volume.name}`;
   const path = mount!.subPath ?? file.slice(file.lastIndexOf('/') + 1);
   const key = volume.items?.find((item) => item.path === path)?.key ?? path;
-  const map = storedAt(c, `configmaps/${name}`) as { data?: Record<string, string> } | undefined;
+  const map = objects.get(`ConfigMap/${name}`) as { data?: Record<string, string> } | undefined;
   const content = map?.data?.[key];
   const stored = { object: `ConfigMap/${name}`, field: ['data', key] };
   return content === undefined ? undefined : { source: quoted(key, content, line), stored };
 }
 
-function inTemplate(pod: Pod, { setting, value }: ProgramFailure): Place | undefined {
-  const object = workloadOf(pod);
+function inTemplate(
+  workload: Stored,
+  pod: Pod,
+  { setting, value }: ProgramFailure,
+): Place | undefined {
+  const object = objectKey(workload);
   const container = pod.spec?.containers?.[0];
-  if (!object || !container) return undefined;
-  const file = object.replace(/\/.*\//, ' ');
+  if (!['Deployment', 'DaemonSet'].includes(workload.kind ?? '') || !container) return undefined;
+  const file = `${workload.kind} ${workload.metadata?.name}`;
   for (const word of [value, setting].filter((w) => w !== undefined && w !== '')) {
     for (const list of ['command', 'args'] as const) {
       const at = container[list]?.findIndex((text) => text.includes(word!)) ?? -1;
@@ -83,6 +79,11 @@ export function placeOf(c: Cluster, site: Site, failure: ProgramFailure): Place 
   const isAddon = key !== undefined && key !== `kube-system/${program}-${site.machine}`;
   if (!isAddon)
     return source?.file ? lineIn(site, source.file, wordOf(site, failure), source.line) : undefined;
-  const pod = storedAt(c, `pods/${key}`) as Pod | undefined;
-  return pod && ((source && inConfigMap(c, pod, source)) ?? inTemplate(pod, failure));
+  const objects = storedObjects(c);
+  const pod = objects.get(`Pod/${key}`) as Pod | undefined;
+  if (!pod) return undefined;
+  return (
+    (source && inConfigMap(objects, pod, source)) ??
+    inTemplate(workloadOf(objects, pod), pod, failure)
+  );
 }

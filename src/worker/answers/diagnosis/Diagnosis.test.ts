@@ -16,6 +16,7 @@ import {
 } from '../../../testing/smallApp.ts';
 import { QUESTIONS } from '../../questions.ts';
 import { Run } from '../../run/Run.ts';
+import { sourceOf } from '../../simulated/sourceOf.ts';
 import { Diagnosis } from './Diagnosis.ts';
 import { requestOrder } from './requestOrder.ts';
 import { plainProblem } from './wording.ts';
@@ -68,13 +69,13 @@ describe('the time of a problem', () => {
     const moments: { moment: ReturnType<Run['moment']>; findings: readonly Finding[] }[] = [];
     for (let i = 0; i < 8; i++) {
       await lab.driver.sleep(i * SECOND * 1.5);
-      moments.push({ moment: run.moment(), findings: lab.diagnosis.findings() });
+      moments.push({ moment: run.moment(), findings: lab.findings() });
     }
     expect(new Set(moments.map((m) => m.findings.length))).toEqual(new Set([0, 1, 2]));
     for (const { moment, findings } of [7, 3, 0, 6, 2].map((i) => moments[i]!)) {
       run.seek(moment.at, undefined);
       run.goTo(moment, () => false);
-      expect(lab.diagnosis.findings()).toEqual(findings);
+      expect(lab.findings()).toEqual(findings);
     }
   });
 
@@ -160,7 +161,7 @@ describe('several faults', () => {
 
   it('are one problem when two workloads miss the same ConfigMap', async () => {
     const lab = await started(HEALTHY_APP.slice(HEALTHY_APP.indexOf('---')));
-    expect(lab.diagnosis.findings()).toMatchObject([{ id: 'config-missing', pods: { length: 3 } }]);
+    expect(lab.findings()).toMatchObject([{ id: 'config-missing', pods: { length: 3 } }]);
   });
 });
 
@@ -234,7 +235,7 @@ const CAUSES: Readonly<Record<string, readonly [manifest: string, ...problems: s
 };
 
 it.each(Object.entries(CAUSES))('finds the cause of %s', async (_, [manifest, ...problems]) => {
-  const found = (await started(manifest, 20)).diagnosis.findings().map(plainProblem);
+  const found = (await started(manifest, 20)).findings().map(plainProblem);
   expect(found.map((p) => `${p.id} ${p.object}: ${p.sentence}`)).toEqual(problems);
 });
 
@@ -269,7 +270,7 @@ it('allows a call without opening the other Pods of a default deny', async () =>
   const lab = await started(withPolicy('{ podSelector: {} }'));
   await lab.type(`kubectl ${CALL_API}`);
   await lab.run(4);
-  const { remedy } = lab.diagnosis.findings()[0]!;
+  const { remedy } = lab.findings()[0]!;
   const spec = { podSelector: { matchLabels: { app: 'api' } } };
   expect(remedy).toMatchObject({ manifest: { metadata: { name: 'web-to-api' }, spec } });
   await lab.apply(JSON.stringify('manifest' in remedy && remedy.manifest));
@@ -314,7 +315,9 @@ describe('visits', () => {
     const { config } = new DiagnosisLab().driver.run.cluster;
     const [none, some, many] = [0, 1, 10].map((n) => {
       const preset = { nodes: 2 + n, pods: 4 + n * 30, services: 2 + n * 6 };
-      const diagnosis = new Diagnosis(new Run({ ...config, workers: [], preset }).cluster);
+      const diagnosis = new Diagnosis(
+        sourceOf(new Run({ ...config, workers: [], preset }).cluster),
+      );
       expect(diagnosis.findings()).toEqual([]);
       return diagnosis.visits;
     });

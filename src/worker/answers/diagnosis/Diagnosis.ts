@@ -1,12 +1,8 @@
-import type { Cluster } from '../../../engine/Cluster.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Finding } from '../../../protocol/problems.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
+import type { Source } from '../../read/Internals.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
-import { isLarge } from '../../simulated/isLarge.ts';
 import { causesOnly } from './causesOnly.ts';
-import { ailmentsOf } from '../../simulated/ailments.ts';
-import { componentFindings, podsOf } from '../components/componentFindings.ts';
 import { earlierObjects } from './earlierObjects.ts';
 import type { Moment } from './Evidence.ts';
 import type { Candidate, Examination } from './examine.ts';
@@ -33,11 +29,11 @@ function merged(candidates: readonly Candidate[]): readonly Finding[] {
 }
 
 /**
- * Finds what is broken in a cluster. The result depends only on the cluster's present state and
+ * Finds what is broken among a source's objects. The result depends only on its present state and
  * its observed calls. An object is examined again only when something that its rules read changes.
  */
 export class Diagnosis {
-  static readonly #known = new WeakMap<Cluster, Diagnosis>();
+  static readonly #known = new WeakMap<Source, Diagnosis>();
   readonly #sources: Sources;
   readonly #examined = new Map<string, Examination>();
   /** The keys of examined objects, by a key or tag that their rules have read. */
@@ -48,19 +44,19 @@ export class Diagnosis {
   #order: ReadonlyMap<string, number> | undefined;
   #now = 0;
 
-  static of(cluster: Cluster): Diagnosis {
-    const diagnosis = this.#known.get(cluster) ?? new Diagnosis(cluster);
-    this.#known.set(cluster, diagnosis);
+  static of(source: Source): Diagnosis {
+    const diagnosis = this.#known.get(source) ?? new Diagnosis(source);
+    this.#known.set(source, diagnosis);
     return diagnosis;
   }
 
   /** Returns the diagnosis unless it would be a large cluster's first, which takes seconds. */
-  static ifCheap(cluster: Cluster): Diagnosis | undefined {
-    return isLarge(cluster) ? this.#known.get(cluster) : this.of(cluster);
+  static ifCheap(source: Source): Diagnosis | undefined {
+    return source.isLarge ? this.#known.get(source) : this.of(source);
   }
 
-  constructor(cluster: Cluster) {
-    this.#sources = new Sources(cluster);
+  constructor(source: Source) {
+    this.#sources = new Sources(source);
   }
 
   /** The number of times that an object was indexed or read. */
@@ -68,25 +64,11 @@ export class Diagnosis {
     return this.#sources.visits;
   }
 
-  /** Returns the problems: those of the cluster's own programs, then the others in the order of a request. */
+  /** Returns the problems in the order in which a request meets them. */
   findings(): readonly Finding[] {
-    const { cluster } = this.#sources;
-    const ailments = ailmentsOf(cluster);
-    const explained = new Set(podsOf(ailments));
-    const hasNetwork = cluster.agents.some((agent) => agent.incarnation > 0);
-    // After `kubeadm init`, CoreDNS waits for a Pod network.
-    const isExpected = ({ id, at }: Finding): boolean =>
-      !hasNetwork && id === 'no-node-fits' && at.includes('/kube-system/');
-    const others = this.#ofObjects().filter(
-      (f) => !isExpected(f) && !f.pods.some((pod) => explained.has(pod)),
-    );
-    return [...componentFindings(cluster, ailments), ...others];
-  }
-
-  #ofObjects(): readonly Finding[] {
-    const { cluster } = this.#sources;
-    const machines = ClusterIndex.of(cluster);
-    const moment = { sources: this.#sources, machines, now: cluster.sim.now };
+    const { source } = this.#sources;
+    const machines = ClusterIndex.of(source);
+    const moment = { sources: this.#sources, machines, now: source.now };
     for (const key of this.#outdated(moment.now)) this.#examine(moment, key);
     this.#now = moment.now;
     if (this.#faulty.size === 0) return [];
@@ -131,9 +113,9 @@ export class Diagnosis {
 
   /** Returns the identities of the candidates that the faulty objects had `LASTED_US` ago. */
   #earlierIdentities(present: Moment): ReadonlySet<string> {
-    const { cluster, index } = this.#sources;
+    const { source, index } = this.#sources;
     const now = present.now - LASTED_US;
-    const earlier = earlierObjects(newestMember(cluster), now);
+    const earlier = earlierObjects(source, now);
     const affected = new Set<string>();
     for (const [key, old] of earlier) {
       const tags = [old, index.objects.get(key)].flatMap((o) => (o ? tagsOf(o) : []));

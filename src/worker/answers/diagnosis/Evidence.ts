@@ -3,15 +3,11 @@ import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
 import type { Node } from '../../../engine/api/core/node/fields.ts';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import type { Cluster } from '../../../engine/Cluster.ts';
-import type { Containerd } from '../../../engine/runtime/Containerd.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import type { ObservedCall, Unrouted } from '../../simulated/CallLog.ts';
-import { CallLog } from '../../simulated/CallLog.ts';
-import type { PodSocket } from '../application/socketsOf.ts';
-import { socketsOf } from '../application/socketsOf.ts';
+import type { ContainerFacts, Internals, PodSocket } from '../../read/Internals.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+import type { ObservedCall, Unrouted } from '../../read/ObservedCall.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
 import type { Earlier } from './earlierObjects.ts';
 import { tagsOf } from './ObjectIndex.ts';
 import type { Sources } from './Sources.ts';
@@ -100,31 +96,30 @@ export class Evidence {
     return this.#moment.machines.podsOn(metadata?.name ?? '') as readonly Pod[];
   }
 
-  /** Returns the runtime of a Pod's node, if it runs. */
-  runtimeOf({ spec }: Pod): Containerd | undefined {
-    const node = this.#moment.machines.node(spec?.nodeName);
-    const running = ({ runtimes }: Cluster) =>
-      runtimes[node.machine]?.up ? runtimes[node.machine]!.containerd : undefined;
-    const cluster = this.#watch(`machine ${node.name}`, (c) => {
-      const state = running(c)?.state;
-      return state && state.servers.version + state.pods.version;
-    });
-    return running(cluster);
+  /** Returns a container by the `containerID` of its status, if the runtime of its node is known. */
+  containerOf(pod: Pod, id = ''): ContainerFacts | undefined {
+    return this.#internalsFor(pod)?.containerOf(pod, id);
   }
 
   socketsOf(pod: Pod): readonly PodSocket[] {
-    return this.runtimeOf(pod) ? socketsOf(this.#moment.machines, pod) : [];
+    return this.#internalsFor(pod)?.socketsOf(pod) ?? [];
   }
 
   lastUnrouted(): Unrouted | undefined {
-    const read = (cluster: Cluster) => CallLog.of(cluster).lastUnrouted;
-    return read(this.#watch('unrouted', read));
+    const { internals } = this.#moment.machines;
+    this.#watch('unrouted', () => internals?.calls.lastUnrouted);
+    return internals?.calls.lastUnrouted;
   }
 
-  #watch(tag: string, read: (cluster: Cluster) => unknown): Cluster {
+  #internalsFor({ spec: { nodeName = '' } = {} }: Pod): Internals | undefined {
+    const { internals } = this.#moment.machines;
+    this.#watch(`machine ${nodeName}`, () => internals?.runtimeVersion(nodeName));
+    return internals;
+  }
+
+  #watch(tag: string, read: () => unknown): void {
     this.reads.add(tag);
     this.#moment.sources.watch(tag, read);
-    return this.#moment.sources.cluster;
   }
 
   #object(key: string): Stored | undefined {

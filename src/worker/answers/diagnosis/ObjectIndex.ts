@@ -3,25 +3,22 @@ import { targetKey } from '../../../engine/addons/gateway/rules/references.ts';
 import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
 import type { HTTPRoute } from '../../../engine/api/gateway/fields.ts';
 import { GATEWAY_GROUP } from '../../../engine/api/gateway/fields.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { labelTexts } from '../../read/Workload.ts';
 import { templateOf, WORKLOAD_RESOURCES } from '../../read/workloadOf.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
-
-const ROOT = '/registry/';
 
 /** The resources that rules read. */
 const RESOURCES = new Set([
   ...WORKLOAD_RESOURCES.values(),
-  GATEWAY_GROUP,
   ...`apiservices configmaps controllerrevisions endpointslices events horizontalpodautoscalers
   ingressclasses ingresses namespaces networkpolicies persistentvolumeclaims persistentvolumes
   pods resourcequotas secrets serviceaccounts services storageclasses`.split(/\s+/),
 ]);
 
-/** Returns whether rules read the object under a key of etcd. */
-export function isRead(path: string): boolean {
-  return RESOURCES.has(path.slice(ROOT.length, path.indexOf('/', ROOT.length)));
+/** Returns whether rules read the objects of a resource. */
+export function isRead(resource: string): boolean {
+  return RESOURCES.has(resource) || resource.startsWith(`${GATEWAY_GROUP}/`);
 }
 
 /** Returns whether an object makes Pods or is one, and no such object or Node controls it. */

@@ -1,58 +1,51 @@
-import type { Cluster } from '../../../engine/Cluster.ts';
-import type { KeyValue } from '../../../engine/etcd/EtcdApi.ts';
-import { differences, sortedRoot } from '../../../engine/sim/mapRoots.ts';
-import type { ObservedCall } from '../../simulated/CallLog.ts';
-import { CallLog } from '../../simulated/CallLog.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
+import type { Source } from '../../read/Internals.ts';
+import type { ObservedCall } from '../../read/ObservedCall.ts';
 import { isRead, ObjectIndex } from './ObjectIndex.ts';
 
-/** A value outside of etcd that rules have read. */
+/** A value outside of the objects that rules have read. */
 interface Watched {
-  readonly read: (cluster: Cluster) => unknown;
+  readonly read: () => unknown;
   value: unknown;
 }
 
 function summaryOf(calls: readonly ObservedCall[] = []): string {
-  return calls
-    .map((c) => `${c.podUid} ${c.host} ${c.port} ${c.outcome} ${c.first} ${c.latest}`)
-    .join();
+  return calls.map((c) => `${c.podUid} ${c.host} ${c.port} ${c.end} ${c.first} ${c.latest}`).join();
 }
 
 /** All that rules read: objects, observed calls, and values of the machines. Each has a tag. */
 export class Sources {
-  readonly cluster: Cluster;
+  readonly source: Source;
   readonly index = new ObjectIndex();
   /** By the uid of the calling workload. */
   calls = new Map<string, ObservedCall[]>();
   /** The number of objects that were indexed or read. */
   visits = 0;
   readonly #watched = new Map<string, Watched>();
-  #snapshot = sortedRoot<KeyValue>([], []);
+  readonly #catchUp: () => void;
+  #changed = new Set<string>();
   #callChanges = -1;
 
-  constructor(cluster: Cluster) {
-    this.cluster = cluster;
+  constructor(source: Source) {
+    this.source = source;
+    this.#catchUp = source.follow(({ resource, old, object }) => {
+      if (!isRead(resource)) return;
+      this.visits++;
+      for (const tag of this.index.replace(old, object)) this.#changed.add(tag);
+    });
   }
 
   /** Makes `update` report a tag whenever the result of a function has changed. */
-  watch(tag: string, read: (cluster: Cluster) => unknown): void {
-    if (!this.#watched.has(tag)) this.#watched.set(tag, { read, value: read(this.cluster) });
+  watch(tag: string, read: () => unknown): void {
+    if (!this.#watched.has(tag)) this.#watched.set(tag, { read, value: read() });
   }
 
-  /** Catches up with the cluster, also after a seek. Returns the keys and tags that changed. */
+  /** Catches up with the source, also after a seek. Returns the keys and tags that changed. */
   update(): ReadonlySet<string> {
-    const changed = new Set<string>();
-    const snapshot = newestMember(this.cluster).state.kvs.snap();
-    for (const { key, old, now } of differences(this.#snapshot, snapshot)) {
-      if (old?.value === now?.value || !isRead(key)) continue;
-      this.visits++;
-      const [before, after] = [old?.value, now?.value] as (Stored | undefined)[];
-      for (const tag of this.index.replace(before, after)) changed.add(tag);
-    }
-    this.#snapshot = snapshot;
+    this.#catchUp();
+    const changed = this.#changed;
+    this.#changed = new Set();
     for (const [tag, watched] of this.#watched) {
-      const value = watched.read(this.cluster);
+      const value = watched.read();
       if (value !== watched.value) changed.add(tag);
       watched.value = value;
     }
@@ -61,8 +54,8 @@ export class Sources {
   }
 
   #updateCalls(): readonly string[] {
-    const log = CallLog.of(this.cluster);
-    if (log.changes === this.#callChanges) return [];
+    const log = this.source.internals?.calls;
+    if (!log || log.changes === this.#callChanges) return [];
     this.#callChanges = log.changes;
     const old = this.calls;
     this.calls = new Map();

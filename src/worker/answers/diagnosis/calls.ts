@@ -1,5 +1,5 @@
 import type { Service } from '../../../engine/api/core/service/fields.ts';
-import type { ObservedCall } from '../../simulated/CallLog.ts';
+import type { ObservedCall } from '../../read/ObservedCall.ts';
 import type { NamedHost } from '../application/namedHosts.ts';
 import { podTexts } from '../application/podTexts.ts';
 import { SERVICE_SUFFIX, serviceNamed } from '../application/serviceNamed.ts';
@@ -74,7 +74,7 @@ export function breaksCalls(w: WorkloadSubject, isObserved = true): Pick<Fault, 
 /** Returns the `dependsOn` of a container that fails while its calls fail. */
 export function needs(w: WorkloadSubject): readonly string[] {
   const failing = namedCalls(w).filter(({ observed }) =>
-    observed.some((call) => call.latest && call.outcome !== 'accepted'),
+    observed.some((call) => call.latest && call.end !== 'accepted'),
   );
   const keys = failing.flatMap(({ service }) => [
     service.key,

@@ -2,6 +2,7 @@ import type { Certificate } from '../../../engine/api/certificates/Certificate.t
 import { secretCertificate } from '../../../engine/api/certificates/keyPair.ts';
 import { readCertificates } from '../../../engine/api/certificates/readPem.ts';
 import type { Secret } from '../../../engine/api/core/secret/fields.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import type { Evidence } from './Evidence.ts';
 
@@ -24,7 +25,7 @@ interface UsedSecret {
 
 export function secretsOf(evidence: Evidence, { secrets }: CertificateUse): readonly UsedSecret[] {
   return secrets.map(({ key, field }) => {
-    const own = { key, field, name: key.split('/')[2]! };
+    const own = { key, field, name: parseKey(key).name };
     const secret = evidence.get<Secret>(key);
     if (!secret) return own;
     const served = secretCertificate(secret);

@@ -1,5 +1,5 @@
 import type { Service } from '../../../engine/api/core/service/fields.ts';
-import { selects } from '../../read/StoredObjects.ts';
+import { selectsPod } from '../../read/podSelector.ts';
 import type { ServiceSubject } from './ServiceSubject.ts';
 import { isMistyped, only } from './similarName.ts';
 import type { WorkloadSubject } from './WorkloadSubject.ts';
@@ -9,7 +9,7 @@ import { workloadSubjects } from './WorkloadSubject.ts';
 function isFree({ evidence, namespace, labels }: WorkloadSubject): boolean {
   return !evidence
     .list<Service>('Service', namespace)
-    .some((s) => selects(s, { metadata: { labels } }));
+    .some((s) => selectsPod(s, { metadata: { labels } }));
 }
 
 /** Returns whether a selector would match but for typing errors, or but for one of its labels. */

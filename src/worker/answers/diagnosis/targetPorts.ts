@@ -4,7 +4,7 @@ import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
 import { imageOf } from '../../../engine/runtime/images/imageOf.ts';
 import { isSystemImage } from '../../../engine/runtime/Programs.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
-import type { PodSocket } from '../application/socketsOf.ts';
+import type { PodSocket } from '../../read/Internals.ts';
 import { containersOf } from '../application/usesOf.ts';
 import { setField } from './actions.ts';
 import { endings } from './endings.ts';
@@ -72,11 +72,9 @@ export function listenerOf(
   const pod = workload.pods.find(
     (p) => counts(p) && !ending.has(p) && hasLabels(s.selector, p.metadata?.labels),
   );
-  const runtime = pod && s.evidence.runtimeOf(pod);
   // The status is up to a second older than the sockets.
   const isRunning = pod?.status?.containerStatuses?.every(
-    ({ containerID = '' }) =>
-      runtime?.container(containerID.split('//')[1] ?? '')?.state === 'running',
+    ({ containerID }) => s.evidence.containerOf(pod, containerID)?.isRunning,
   );
   return pod && isRunning ? { workload, pod, sockets: s.evidence.socketsOf(pod) } : undefined;
 }

@@ -21,8 +21,9 @@ import type {
   AppParent,
 } from '../../../protocol/gateways.ts';
 import { rowKey } from '../../../protocol/gateways.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { named } from '../../read/Workload.ts';
-import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { filtersOf, percentOf, testsOf } from './clauses.ts';
 import { listed, storedGatewayObjects } from './gatewayObjects.ts';
 

@@ -1,7 +1,8 @@
 import type { Gateway, HTTPRoute, ReferenceGrant } from '../../../engine/api/gateway/fields.ts';
 import { GATEWAY_GROUP } from '../../../engine/api/gateway/fields.ts';
 import type { GatewayApiSummary } from '../../../protocol/kindSummary.ts';
-import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
 import { classFacts, gatewayFacts, grantFacts, routeFacts } from './gatewayFacts.ts';
 import { listed, storedGatewayObjects } from './gatewayObjects.ts';

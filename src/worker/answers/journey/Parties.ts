@@ -5,11 +5,12 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Tuple } from '../../../engine/network/kernel/Conntrack.ts';
 import type { Flight } from '../../../engine/network/path/Flight.ts';
 import { balancerIP, CONTROLLER } from '../../../engine/operations/outsideHosts.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { PathParty, ServiceAddressKind } from '../../../protocol/requestPath.ts';
 import { workloadOf } from '../../read/workloadOf.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
-import { StoredObjects } from '../../read/StoredObjects.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { Directory } from '../path/Directory.ts';
 import { addressKind } from '../path/requestPaths.ts';
 import { targetSocket } from '../../../engine/runtime/images/Image.ts';
@@ -54,7 +55,7 @@ export class Parties {
   constructor(cluster: Cluster) {
     this.cluster = cluster;
     this.directory = new Directory(cluster);
-    this.objects = new StoredObjects(newestMember(cluster));
+    this.objects = storedObjects(cluster);
   }
 
   /** Returns the Pod or node that has an IP. */
@@ -70,7 +71,7 @@ export class Parties {
     const pod = this.objects.get(server.key);
     const gateway = pod && gatewayBehind(workloadOf(this.objects, pod));
     if (!gateway) return server;
-    const name = `Gateway ${gateway.split('/')[2]}`;
+    const name = `Gateway ${parseKey(gateway).name}`;
     return { ...server, gateway, name, workload: name };
   }
 
@@ -121,6 +122,6 @@ export class Parties {
 }
 
 /** Returns the page's key of a namespaced object. */
-export function keyOf(kind: string, { metadata }: Service | Ingress): string {
+export function keyOfKind(kind: string, { metadata }: Service | Ingress): string {
   return `${kind}/${metadata?.namespace}/${metadata?.name}`;
 }

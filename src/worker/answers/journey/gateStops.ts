@@ -1,5 +1,6 @@
 import type { Flight, Hop } from '../../../engine/network/path/Flight.ts';
 import type { Stop } from '../../../protocol/journey.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { Parties, Party } from './Parties.ts';
 
 type Direction = 'ingress' | 'egress';
@@ -35,7 +36,7 @@ export function gateStop(
   const isIn = direction === 'ingress';
   const stop = { at: isIn ? server.key : client.key, gate: { direction, toward, policies } };
   const params = {
-    name: policies.map((key) => key.replace(/.*\//, '')).join(', '),
+    name: policies.map((key) => parseKey(key).name).join(', '),
     client: client.workload,
     server: server.workload,
     port: hop.packet.dport,

@@ -12,13 +12,15 @@ import type {
 } from '../../../engine/network/sockets/PodServers.ts';
 import { rowKey } from '../../../protocol/gateways.ts';
 import type { Loser, Stop, StopCode } from '../../../protocol/journey.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import { changesText, percentOf, testsOf } from '../gateway/clauses.ts';
 import type { Parties, Server } from './Parties.ts';
 
 const LOSERS_MAX = 16;
 
-const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
+/** The engine names routes and Services without their kind: `shop/api`. */
+const nameOf = (key: string): string => parseKey(key).name;
 
 /** A request that a Gateway has answered, and what it sent to a backend for it. */
 interface Exchange {
@@ -107,7 +109,7 @@ export class GatewayStops {
   }
 
   get #gateway(): string {
-    return this.#key.slice('Gateway/'.length);
+    return parseKey(this.#key).fullName;
   }
 
   #rule(route = '', index: number): CompiledRule | undefined {

@@ -6,11 +6,11 @@ import { ingressFor } from '../../../engine/operations/outsideHosts.ts';
 import type { Stop, StopCode } from '../../../protocol/journey.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import type { Parties } from './Parties.ts';
-import { keyOf } from './Parties.ts';
+import { keyOfKind } from './Parties.ts';
 
 function stopAt(ingress: Ingress | undefined, code: StopCode, path: FieldPath): Stop {
   if (!ingress) return { code, at: '', params: { name: '' } };
-  const at = keyOf('Ingress', ingress);
+  const at = keyOfKind('Ingress', ingress);
   return { code, at, params: { name: ingress.metadata?.name ?? '' }, field: { object: at, path } };
 }
 
@@ -34,7 +34,7 @@ export function unservedStop(parties: Parties, host: string): Stop | undefined {
 function unroutedStop(parties: Parties, host: string, path: string): Stop {
   const all = parties.ingresses();
   const meant = routeOf(all, host, path)?.ingress;
-  const ignored = all.find((i) => keyOf('Ingress', i) === `Ingress/${meant}`);
+  const ignored = all.find((i) => keyOfKind('Ingress', i) === `Ingress/${meant}`);
   const stop = ignored
     ? stopAt(ignored, 'ingress.ignored', ['spec', 'ingressClassName'])
     : stopAt(ingressFor(all, host) ?? all[0], 'ingress.noRule', ['spec', 'rules']);
@@ -63,7 +63,7 @@ export function ingressStops(
 ): readonly Stop[] {
   const host = (headers['Host'] ?? '').replace(/:\d+$/, '');
   const route = routeOf(configured, host, path);
-  const ingress = configured.find((i) => keyOf('Ingress', i) === `Ingress/${route?.ingress}`);
+  const ingress = configured.find((i) => keyOfKind('Ingress', i) === `Ingress/${route?.ingress}`);
   if (!route || !ingress) return [unroutedStop(parties, host, path)];
   const { field, rule } = ruleOf(ingress, route);
   const { name = '', port: wanted } = route.backend.service ?? {};
@@ -82,7 +82,7 @@ export function ingressStops(
     const code = service ? 'ingress.noPort' : 'ingress.noService';
     return [{ ...matched, code, params, last: true }];
   }
-  const at = keyOf('Service', service);
+  const at = keyOfKind('Service', service);
   const count = Math.max(1, parties.directory.endpoints(service, port.name ?? '').size);
   const listing = {
     at,

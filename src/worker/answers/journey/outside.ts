@@ -3,10 +3,10 @@ import type { Ingress } from '../../../engine/api/networking/ingress/fields.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { balancerIP, entryIP, ingressIP } from '../../../engine/operations/outsideHosts.ts';
 import type { OutsideAddress } from '../../../protocol/journey.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { gatewayAddresses } from '../gateway/gatewayAddresses.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
-import { objectKey, StoredObjects } from '../../read/StoredObjects.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
 
 const ADDRESSES_MAX = 200;
 
@@ -35,7 +35,7 @@ function addressesOfService(s: Service, entry: string): readonly string[] {
 
 /** Returns the addresses of Ingresses, routes and Services. Those of controllers and proxies are left out. */
 export function outsideAddresses(cluster: Cluster): readonly OutsideAddress[] {
-  const objects = new StoredObjects(newestMember(cluster));
+  const objects = storedObjects(cluster);
   const [entry, controller] = [entryIP(cluster), ingressIP(cluster)];
   const ingresses = objects.list('ingresses').flatMap((i) => {
     const all = addressesOfIngress(i as Ingress, controller);

@@ -6,7 +6,7 @@ import type { Connection } from '../../simulated/connections.ts';
 import { isHeadless } from '../path/pathSetting.ts';
 import type { Call } from './calls.ts';
 import type { Parties, Server } from './Parties.ts';
-import { keyOf } from './Parties.ts';
+import { keyOfKind } from './Parties.ts';
 
 const PICKS: Readonly<Record<ServiceAddressKind, StopCode>> = {
   ClusterIP: 'service.picks',
@@ -17,7 +17,7 @@ const PICKS: Readonly<Record<ServiceAddressKind, StopCode>> = {
 };
 
 function stopAt(service: Service, code: StopCode, path: FieldPath, more: Stop['params']): Stop {
-  const at = keyOf('Service', service);
+  const at = keyOfKind('Service', service);
   const params = { name: service.metadata?.name ?? '', ...more };
   return { code, at, params, field: { object: at, path: ['spec', ...path] } };
 }

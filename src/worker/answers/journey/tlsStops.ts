@@ -6,7 +6,7 @@ import { ingressFor } from '../../../engine/operations/outsideHosts.ts';
 import type { JourneyTls, Stop } from '../../../protocol/journey.ts';
 import type { Connection } from '../../simulated/connections.ts';
 import type { Parties, Server } from './Parties.ts';
-import { keyOf } from './Parties.ts';
+import { keyOfKind } from './Parties.ts';
 
 /** Returns the handshake of a connection; undefined without one, or while it has no answer. */
 export function handshakeOn(c: Connection | undefined): JourneyTls | undefined {
@@ -36,7 +36,7 @@ export function tlsStop(parties: Parties, server: Server, c: Connection): Stop |
   const { result, serverName, secret, chain, problems } = tls;
   const ingress =
     server.ingresses && (ingressFor(parties.ingresses(), serverName) ?? server.ingresses[0]);
-  const at = ingress ? keyOf('Ingress', ingress) : server.key;
+  const at = ingress ? keyOfKind('Ingress', ingress) : server.key;
   const subject = chain[0]?.subject.replace(/.*\/CN=([^/]*).*/, '$1') ?? '';
   const isLast = result !== 'trusted' && result !== 'unchecked';
   return {

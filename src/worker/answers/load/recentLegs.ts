@@ -7,10 +7,11 @@ import { endlessLoads } from '../../../engine/operations/endlessLoad.ts';
 import { objectOfRow, rowKey } from '../../../protocol/gateways.ts';
 import type { Leg } from '../../../protocol/load.ts';
 import { GONE } from '../../../protocol/load.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { calledServices } from '../application/serviceNamed.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
-import { objectKey, StoredObjects } from '../../read/StoredObjects.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
 import type { RecentCall } from '../../simulated/RecentCalls.ts';
 import { RecentCalls } from '../../simulated/RecentCalls.ts';
 
@@ -81,7 +82,7 @@ export function recentLegs(cluster: Cluster): readonly Leg[] {
   const { now } = cluster.sim;
   const calls = RecentCalls.of(cluster).all();
   if (calls.length === 0) return [];
-  const addresses = new Addresses(new StoredObjects(newestMember(cluster)));
+  const addresses = new Addresses(storedObjects(cluster));
   const legs = new Map<string, { -readonly [K in keyof Leg]: Leg[K] }>();
   const { stoppedAt = -Infinity, pod } = endlessLoads(cluster)?.endless ?? {};
   // The load's sender, and the entrances, routes and Pods that its calls have reached.

@@ -12,6 +12,7 @@ import { countersAt, ranAt, totalOf } from '../../../engine/runtime/usage/Cgroup
 import { nodeStats, staticStats } from '../../../engine/runtime/usage/nodeStats.ts';
 import { HISTORY_US, SAMPLE_US } from '../../../engine/sim/sampling.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { LoadHistory, Usage, UsageHistory } from '../../../protocol/usage.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 
@@ -109,8 +110,8 @@ function podHistory(cluster: Cluster, key: string): UsageHistory | undefined {
 
 /** Returns the recent usage of a node (`Node/worker-1`) or of a Pod's containers. */
 export function usageHistory(cluster: Cluster, key: string): UsageHistory | undefined {
-  const name = key.slice(key.indexOf('/') + 1);
-  if (key.startsWith('Pod/')) return podHistory(cluster, name);
+  const { kind, fullName: name } = parseKey(key);
+  if (kind === 'Pod') return podHistory(cluster, name);
   const sources = sourcesOf(cluster, name);
   if (!sources) return undefined;
   const times = sampleTimes(cluster, sources.startedAt);

@@ -4,6 +4,8 @@ import { selectorText } from '../../../engine/api/helpers/labelSelector.ts';
 import type { NetworkPolicy } from '../../../engine/api/networking/networkpolicy/fields.ts';
 import { dataOf } from '../../../engine/kubelet/references.ts';
 import type { KindSummary, WorkloadSummary } from '../../../protocol/kindSummary.ts';
+import type { Source } from '../../read/Internals.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { entranceFacts } from '../application/entranceFacts.ts';
 import { matches, rulesIn } from '../application/gatesIn.ts';
 import { gaugeOf } from '../application/gaugeOf.ts';
@@ -14,9 +16,7 @@ import { workloadsIn } from '../../read/Workload.ts';
 import { templateOf } from '../../read/workloadOf.ts';
 import { gatewaySummary } from '../gateway/gatewaySummary.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
 import { podState } from '../../rows/podRow.ts';
-import type { Run } from '../../run/Run.ts';
 
 interface Subject {
   readonly index: ClusterIndex;
@@ -104,8 +104,8 @@ const BY_KIND = new Map([
 ]);
 
 /** Returns what matters most of an object; undefined for a kind without a summary of its own. */
-export function kindSummary({ cluster }: Run, { key }: { readonly key: string }) {
-  const index = ClusterIndex.of(cluster);
+export function kindSummary(source: Source, key: string) {
+  const index = ClusterIndex.of(source);
   const object = index.objects.get(key);
   const namespace = object?.metadata?.namespace;
   const ofGatewayApi = object && gatewaySummary(index.objects, object);

@@ -1,11 +1,10 @@
-import { prefixOf } from '../../../engine/apiserver/storage.ts';
-import type { Cluster } from '../../../engine/Cluster.ts';
-import type { KeyValue } from '../../../engine/etcd/EtcdApi.ts';
 import type { ListPage, ListQuestion, ListRow } from '../../../protocol/overview.ts';
+import type { Source } from '../../read/Internals.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+import { fullNameOf } from '../../read/StoredObjects.ts';
 import { objectRow } from '../../rows/objectRow.ts';
 import type { NodeEntry } from '../../read/ClusterIndex.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
 
 const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'];
 
@@ -14,9 +13,11 @@ const NOT_OTHER = new Set([...WORKLOADS, 'Service', 'Node', 'Pod', 'Event', 'Lea
 
 const ROWS_MAX = 200;
 
-/** The words of a search in lower case, and the keys in etcd of its results. */
+/** The words of a search in lower case. */
 type Words = readonly string[];
-type Paths = readonly string[];
+
+/** The results of a search: runs of full names, each of one resource. */
+type Found = readonly { readonly resource: string; readonly names: readonly string[] }[];
 
 /** Returns the machines that match a word. A complete node name matches only that node. */
 function matchingNodes(index: ClusterIndex, word: string): ReadonlySet<string> {
@@ -34,69 +35,67 @@ function withoutKind(words: Words, kind: string): Words {
   return words.filter((w) => w !== name && w !== `${name}s`);
 }
 
-function nodes(index: ClusterIndex, words: Words): Paths {
+function nodes(index: ClusterIndex, words: Words): Found {
   const sets = withoutKind(words, 'Node').map((w) => matchingNodes(index, w));
   const isWell = (m: NodeEntry): number =>
-    Number(m.status === 'Ready' && m.schedulable && index.isPowered(m));
-  return index.machines
+    Number(m.status === 'Ready' && m.schedulable && m.isPowered);
+  const names = index.machines
     .filter((m) => m.status !== 'Absent' && sets.every((s) => s.has(m.name)))
     .sort((a, b) => isWell(a) - isWell(b))
-    .map((m) => prefixOf('nodes', '') + m.name);
+    .map((m) => m.name);
+  return [{ resource: 'nodes', names }];
 }
 
-const PODS = prefixOf('pods', '');
-
-function podTest(index: ClusterIndex, word: string): (path: string, kv: KeyValue) => boolean {
-  const on = matchingNodes(index, word);
+function podTest(index: ClusterIndex, word: string): (name: string) => boolean {
+  const on = new Set<string>();
+  for (const node of matchingNodes(index, word))
+    for (const pod of index.node(node).pods) on.add(fullNameOf(pod));
   const all = [...index.statuses.values()].map((s) => s.status);
   const statuses = new Set(all.filter((s) => s.toLowerCase().startsWith(word)));
-  return (path, kv) =>
-    (statuses.size > 0 && statuses.has(index.unready.get(path) ?? 'Running')) ||
-    path.includes(word, PODS.length) ||
-    (on.size > 0 && on.has((kv.value as Stored).spec?.nodeName ?? ''));
+  return (name) =>
+    (statuses.size > 0 && statuses.has(index.unready.get(name) ?? 'Running')) ||
+    name.includes(word) ||
+    (on.size > 0 && on.has(name));
 }
 
-function pods(index: ClusterIndex, words: Words): Paths {
+function pods(index: ClusterIndex, words: Words): Found {
   const tests = withoutKind(words, 'Pod').map((word) => podTest(index, word));
-  const found = index.objects.paths(PODS, (path, kv) => tests.every((test) => test(path, kv)));
-  if (index.unready.size === 0) return found;
+  const names = index.source.names('pods', '').filter((name) => tests.every((test) => test(name)));
+  if (index.unready.size === 0) return [{ resource: 'pods', names }];
   const first: string[] = [];
   const rest: string[] = [];
-  for (const path of found) (index.unready.has(path) ? first : rest).push(path);
-  return first.concat(rest);
+  for (const name of names) (index.unready.has(name) ? first : rest).push(name);
+  return [first, rest].map((part) => ({ resource: 'pods', names: part }));
 }
 
-function ofKinds(
-  { objects }: ClusterIndex,
-  words: Words,
-  wanted: (kind: string) => boolean,
-): Paths {
-  const lists = objects.kinds
+function ofKinds(index: ClusterIndex, words: Words, wanted: (kind: string) => boolean): Found {
+  return index.objects.kinds
     .filter((k) => wanted(k.kind))
     .map(({ kind, resource }) => {
-      const prefix = prefixOf(resource, '');
       const rest = withoutKind(words, kind);
-      return objects.paths(prefix, (path) => rest.every((w) => path.includes(w, prefix.length)));
+      const all = index.source.names(resource, '');
+      return { resource, names: all.filter((name) => rest.every((w) => name.includes(w))) };
     });
-  return ([] as string[]).concat(...lists);
 }
 
 /** Workloads that differ from their desired size come first, then the largest. */
-function workloads(index: ClusterIndex, words: Words): Paths {
+function workloads(index: ClusterIndex, words: Words): Found {
   return ofKinds(index, words, (kind) => WORKLOADS.includes(kind))
-    .map((key) => {
-      const { wanted, ready, current } = objectRow(index.objects.at(key)!);
-      return { key, wanted, settled: Number(ready === wanted && current <= wanted) };
-    })
+    .flatMap(({ resource, names }) =>
+      names.map((name) => {
+        const { wanted, ready, current } = objectRow(index.source.entry(resource, name)!.object);
+        return { resource, name, wanted, settled: Number(ready === wanted && current <= wanted) };
+      }),
+    )
     .sort((a, b) => a.settled - b.settled || b.wanted - a.wanted)
-    .map((w) => w.key);
+    .map(({ resource, name }) => ({ resource, names: [name] }));
 }
 
-function services(index: ClusterIndex, words: Words): Paths {
+function services(index: ClusterIndex, words: Words): Found {
   return ofKinds(index, words, (kind) => kind === 'Service');
 }
 
-function all(index: ClusterIndex, words: Words): Paths {
+function all(index: ClusterIndex, words: Words): Found {
   const others = ofKinds(index, words, (kind) => !NOT_OTHER.has(kind));
   return workloads(index, words).concat(
     services(index, words),
@@ -128,20 +127,26 @@ function rowOf(index: ClusterIndex, o: Stored, zones: readonly string[]): ListRo
 }
 
 /** The last result, so that scrolling does not repeat the search. */
-const cache = new WeakMap<ClusterIndex, { readonly id: string; readonly paths: Paths }>();
+const cache = new WeakMap<ClusterIndex, { readonly id: string; readonly found: Found }>();
 
 /** Searches the objects of a cluster and returns a part of the result. */
-export function listPage(cluster: Cluster, q: ListQuestion): ListPage {
-  const index = ClusterIndex.of(cluster);
+export function listPage(source: Source, q: ListQuestion): ListPage {
+  const index = ClusterIndex.of(source);
   const id = `${index.version} ${q.of} ${q.search}`;
   const known = cache.get(index);
   // A key such as `Pod/default/web` is a kind and a name.
   const text = q.search.replace(/^([A-Z]\w+)\//, '$1 ');
   const words = [...new Set(text.toLowerCase().match(/\S+/g))];
-  const paths = known?.id === id ? known.paths : LISTS[q.of](index, words);
-  cache.set(index, { id, paths });
+  const found = known?.id === id ? known.found : LISTS[q.of](index, words);
+  cache.set(index, { id, found });
   const zones = [...new Set(index.machines.map((m) => m.zone))].filter((z) => z !== '').sort();
-  const part = paths.slice(q.from, q.from + Math.min(q.count, ROWS_MAX));
-  const rows = part.map((path) => rowOf(index, index.objects.at(path)!, zones));
-  return { total: paths.length, from: q.from, rows, zones };
+  const until = q.from + Math.min(q.count, ROWS_MAX);
+  const rows: ListRow[] = [];
+  let total = 0;
+  for (const { resource, names } of found) {
+    for (const name of names.slice(Math.max(0, q.from - total), Math.max(0, until - total)))
+      rows.push(rowOf(index, source.entry(resource, name)!.object, zones));
+    total += names.length;
+  }
+  return { total, from: q.from, rows, zones };
 }

@@ -4,6 +4,7 @@ import { CELL, CELL_BYTES } from '../../../protocol/overview.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { Observer } from '../../Observer.ts';
 import { Run } from '../../run/Run.ts';
+import { sourceOf } from '../../simulated/sourceOf.ts';
 import { whyAnswer } from '../scheduling/why.ts';
 import { listPage } from './listPage.ts';
 import { nodeField } from './nodeField.ts';
@@ -38,7 +39,7 @@ function start(indexed = true): Run {
 }
 
 function list({ cluster }: Run, of: ListQuestion['of'], search: string, from = 0) {
-  return listPage(cluster, { of, search, from, count: 5 });
+  return listPage(sourceOf(cluster), { of, search, from, count: 5 });
 }
 
 /** Compares the index with the rows of a small cluster, which are read from the whole store. */
@@ -92,7 +93,7 @@ describe('the overview of a cluster', () => {
   });
 
   it('relates a Pod to its owner, selectors, node and the nodes examined for it', () => {
-    expect(relatedGroups(still.cluster, key)).toMatchObject([
+    expect(relatedGroups(sourceOf(still.cluster), key)).toMatchObject([
       { relation: 'owner', count: 1 },
       { relation: 'selectedBy', keys: [WEB] },
       { relation: 'on', keys: [`Node/${pod.node}`] },

@@ -1,15 +1,17 @@
 import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
 import { prefixOf } from '../../../engine/apiserver/storage.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { Overview, StatusCount, Totals } from '../../../protocol/overview.ts';
 import { CELL } from '../../../protocol/overview.ts';
 import type { KubeEventRow } from '../../../protocol/rows.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { controlPlaneRows, otherRows } from '../../simulated/componentRows.ts';
 import { eventRow } from '../../rows/eventRow.ts';
 import { objectRow } from '../../rows/objectRow.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
+import { sourceOf } from '../../simulated/sourceOf.ts';
 
 /** Maximum rows of one sort that accompany a requested object. */
 const SAMPLE_MAX = 20;
@@ -30,7 +32,7 @@ function totalsOf(index: ClusterIndex): Totals {
     version,
     nodes: machines.length,
     ready: machines.filter((m) => m.status === 'Ready').length,
-    poweredOff: machines.filter((m) => !index.isPowered(m)).length,
+    poweredOff: machines.filter((m) => !m.isPowered).length,
     services,
     pods: pods.filter((s) => s.count > 0).sort((a, b) => b.count - a.count),
   };
@@ -39,19 +41,16 @@ function totalsOf(index: ClusterIndex): Totals {
 /** Returns the object with a key, and those that the panels read together with it. */
 function withNeighbours(index: ClusterIndex, key: string): readonly Stored[] {
   const { objects } = index;
-  if (key.startsWith('Node/')) return index.podsOn(key.slice('Node/'.length));
+  const { kind, namespace, name, fullName } = parseKey(key);
+  if (kind === 'Node') return index.podsOn(name);
   if (key === 'Namespace/*') return objects.list('namespaces');
-  const [, namespace] = /^Service\/(.+)\/\*$/.exec(key) ?? [];
-  if (namespace)
+  if (kind === 'Service' && name === '*')
     return objects
       .list('services', namespace, SAMPLE_MAX)
       .flatMap((s) => withNeighbours(index, objectKey(s)));
   const o = objects.get(key);
-  if (!o && key.startsWith('Pod/')) {
-    // A link may name a Pod without its generated suffix.
-    const prefix = `${prefixOf('pods', '')}${key.slice('Pod/'.length)}-`;
-    return objects.below(prefix, 1).map((kv) => kv.value as Stored);
-  }
+  // A link may name a Pod without its generated suffix.
+  if (!o && kind === 'Pod') return objects.below('pods', `${fullName}-`, 1);
   if (o?.kind !== 'Service') return o ? [o] : [];
   // The Pods that break an endpoint have no owner.
   const bare = objects
@@ -63,25 +62,20 @@ function withNeighbours(index: ClusterIndex, key: string): readonly Stored[] {
 
 function eventsOf(index: ClusterIndex, keys: readonly string[]): readonly KubeEventRow[] {
   const about = keys.flatMap((key) => {
-    const [, ...path] = key.split('/');
-    const prefix = `${prefixOf('events', path.at(-2) ?? 'default')}${path.at(-1)}.`;
-    return index.objects
-      .below(prefix)
-      .slice(-EVENTS_MAX)
-      .map((kv) => kv.key);
+    const { namespace, name } = parseKey(key);
+    return index.source.names('events', `${namespace || 'default'}/${name}.`).slice(-EVENTS_MAX);
   });
-  return [...new Set([...about, ...index.recentEvents])].flatMap((key) => {
-    const event = index.objects.at(key) as KubeEvent | undefined;
-    return event ? [eventRow(key, event)] : [];
+  return [...new Set([...about, ...index.recentEvents])].flatMap((name) => {
+    const event = index.source.entry('events', name)?.object as KubeEvent | undefined;
+    return event ? [eventRow(prefixOf('events', '') + name, event)] : [];
   });
 }
 
 /** Returns the control plane's machines, and one machine for each mode of kube-proxy in use. */
-function standardMachines({ cluster, machines }: ClusterIndex): readonly string[] {
+function standardMachines(cluster: Cluster): readonly string[] {
   const byMode = new Map<string, string>();
-  for (const { name, machine } of machines) {
-    const proxy = cluster.proxies[machine]!;
-    if (proxy.up) byMode.set(proxy.proxier.state.mode, name);
+  for (const { up, proxier, machine } of cluster.proxies) {
+    if (up) byMode.set(proxier.state.mode, machine);
   }
   return [...cluster.config.controlPlanes.map((m) => m.name), ...byMode.values()];
 }
@@ -91,13 +85,15 @@ function standardMachines({ cluster, machines }: ClusterIndex): readonly string[
  * `worker-1/kubelet`, `Namespace/*` for all Namespaces, `Service/default/*` for the first Services.
  */
 export function overview(cluster: Cluster, keys: readonly string[]): Overview {
-  const index = ClusterIndex.of(cluster);
+  const index = ClusterIndex.of(sourceOf(cluster));
   const found = new Set(keys.flatMap((key) => withNeighbours(index, key)));
   // The loop also visits what it adds, and so reaches the owners of owners.
   for (const o of found) for (const owner of index.objects.ownersOf(o)) found.add(owner);
   const pods = [...found].filter((o) => o.kind === 'Pod').map((pod) => index.podRow(pod));
-  const named = keys.map((key) => key.replace(/^Node\//, '').split('/')[0]!);
-  const machines = new Set([...standardMachines(index), ...named, ...pods.map((p) => p.node)]);
+  const named = keys.map((key) =>
+    key.startsWith('Node/') ? parseKey(key).name : key.split('/')[0]!,
+  );
+  const machines = new Set([...standardMachines(cluster), ...named, ...pods.map((p) => p.node)]);
   const controlPlane = controlPlaneRows(cluster);
   const actors = cluster.sim.actors.filter((a) => machines.has(a.machine));
   return {

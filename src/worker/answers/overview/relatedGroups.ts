@@ -1,8 +1,9 @@
-import type { Cluster } from '../../../engine/Cluster.ts';
 import type { RelatedGroup } from '../../../protocol/answers.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
-import { objectKey, selects } from '../../read/StoredObjects.ts';
+import type { Source } from '../../read/Internals.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+import { selectsPod } from '../../read/podSelector.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
 
 /** Keys returned for one relation: enough for the Pods of a full node. */
 const KEYS_MAX = 110;
@@ -11,12 +12,12 @@ function selectorsOf({ objects }: ClusterIndex, pod: Stored): readonly Stored[] 
   return objects.kinds
     .filter((k) => k.kind !== 'Pod' && k.kind !== 'Event')
     .flatMap((k) => objects.list(k.resource, pod.metadata?.namespace))
-    .filter((o) => selects(o, pod));
+    .filter((o) => selectsPod(o, pod));
 }
 
 /** Returns owners, owned, selected and selecting objects, and placement. Each object occurs once. */
-export function relatedGroups(cluster: Cluster, key: string): readonly RelatedGroup[] {
-  const index = ClusterIndex.of(cluster);
+export function relatedGroups(source: Source, key: string): readonly RelatedGroup[] {
+  const index = ClusterIndex.of(source);
   const { objects } = index;
   const me = objects.get(key);
   if (!me) return [];

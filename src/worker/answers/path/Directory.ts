@@ -4,8 +4,9 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import { SERVICE_NAME } from '../../../engine/network/rules/model/EndpointInfo.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import type { PathBackend, PathNode, PathParty } from '../../../protocol/requestPath.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
-import { StoredObjects } from '../../read/StoredObjects.ts';
+import { workloadOf } from '../../read/workloadOf.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
 
 interface Conditioned {
   readonly status?: { readonly conditions?: readonly { type?: string; status?: string }[] };
@@ -18,7 +19,7 @@ export class Directory {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
-    this.#objects = new StoredObjects(newestMember(cluster));
+    this.#objects = storedObjects(cluster);
   }
 
   services(): readonly Service[] {
@@ -39,11 +40,14 @@ export class Directory {
   pod(key: string): { readonly party: PathParty; readonly node: string } | undefined {
     const pod = this.#objects.get(`Pod/${key}`);
     if (!pod) return undefined;
-    const [owner = pod] = this.#objects.ownersOf(pod);
-    const [top = owner] = this.#objects.ownersOf(owner);
     const { namespace = '', name = '' } = pod.metadata ?? {};
     const ip = (pod as { status?: { podIP?: string } }).status?.podIP ?? '';
-    const party = { namespace, name, workload: top.metadata?.name ?? name, ip };
+    const party = {
+      namespace,
+      name,
+      workload: workloadOf(this.#objects, pod).metadata?.name ?? name,
+      ip,
+    };
     return { party, node: pod.spec?.nodeName ?? '' };
   }
 

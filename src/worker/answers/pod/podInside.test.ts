@@ -3,6 +3,7 @@ import { applyText } from '../../../kubectl/apply/applyText.ts';
 import { bootDriver } from '../../../library/bootDriver.ts';
 import { createShell } from '../../../library/createShell.ts';
 import { Driver } from '../../../library/Driver.ts';
+import { sourceOf } from '../../simulated/sourceOf.ts';
 import { kindSummary } from '../object/kindSummary.ts';
 import type { Origin } from '../../run/Run.ts';
 import { Run } from '../../run/Run.ts';
@@ -57,7 +58,8 @@ function world(driver: Driver) {
     pod,
     wait,
     web: () => pod().containers[2]!,
-    summary: (kind: string, name: string) => kindSummary(run, { key: `${kind}/default/${name}` }),
+    summary: (kind: string, name: string) =>
+      kindSummary(sourceOf(run.cluster), `${kind}/default/${name}`),
     sh: (line: string) => shell.run(line, io, new AbortController().signal),
     async apply(text: string, seconds: number) {
       const results = await applyText(text, driver, { namespace: 'default' });

@@ -5,10 +5,10 @@ import { parseRfc3339 } from '../../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { PodInside } from '../../../protocol/podInside.ts';
 import { workloadOf } from '../../read/workloadOf.ts';
-import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
 import { podState } from '../../rows/podRow.ts';
 import type { Run } from '../../run/Run.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { insideContainers } from './insideContainers.ts';
 import { insideVolumes } from './insideVolumes.ts';
 import { ProbeHistory, RESULTS_MAX } from './ProbeHistory.ts';
@@ -26,7 +26,7 @@ function probedSince(pod: Pod, now: number): number {
 /** Returns the containers, probes, volumes and files of a Pod; undefined if there is no such Pod. */
 export function podInside(run: Run, { key }: { readonly key: string }): PodInside | undefined {
   const { cluster } = run;
-  const { objects } = ClusterIndex.of(cluster);
+  const objects = storedObjects(cluster);
   const stored = key.startsWith('Pod/') ? objects.get(key) : undefined;
   if (!stored) return undefined;
   const pod = stored as Pod;

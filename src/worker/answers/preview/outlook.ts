@@ -2,12 +2,13 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { parseRfc3339 } from '../../../engine/sim/rfc3339.ts';
 import type { PodClass } from '../../../protocol/rows.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
 import { eventRow } from '../../rows/eventRow.ts';
 import { podRow } from '../../rows/podRow.ts';
 import type { ObjectState } from './objectState.ts';
 import { objectState } from './objectState.ts';
 import type { Since, Stored, Typed } from './stored.ts';
-import { keyOf, readStored } from './stored.ts';
+import { readStored } from './stored.ts';
 
 /** Pods and kinds of warnings that are listed of one object. */
 const PODS_MAX = 10;
@@ -71,7 +72,7 @@ function podOutlook(pod: Pod, since: Since): PodOutlook {
   // Conditions have whole seconds.
   const readyAfter = at < since.at - 1e6 ? -1 : Math.max(0, Math.round((at - since.at) / 1e6));
   return {
-    key: keyOf(pod),
+    key: objectKey(pod),
     node,
     status,
     class: ends ? 'failed' : c,
@@ -115,7 +116,7 @@ function objectOutlook(key: string, s: Stored, since: Since): ObjectOutlook {
     pods: pods.sort((a, b) => rank(a) - rank(b)).slice(0, PODS_MAX),
     podCount: pods.length,
     podsGood: pods.filter((p) => p.class === 'good' || p.class === 'finished').length,
-    warnings: warningsOf(new Set([key, ...[...all].map(keyOf)]), s),
+    warnings: warningsOf(new Set([key, ...[...all].map(objectKey)]), s),
   };
 }
 

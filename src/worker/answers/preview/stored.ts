@@ -1,6 +1,7 @@
 import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 
 /** The moment from which on something counts as new. */
@@ -22,11 +23,6 @@ export interface Stored {
   readonly events: readonly KubeEvent[];
 }
 
-/** `Pod/default/web`, `Namespace/team` */
-export function keyOf({ kind, metadata: m }: Typed): string {
-  return m?.namespace ? `${kind}/${m.namespace}/${m.name}` : `${kind}/${m?.name}`;
-}
-
 /** Reads the whole store once. */
 export function readStored(cluster: Cluster, since: Since): Stored {
   const byKey = new Map<string, Typed>();
@@ -38,7 +34,7 @@ export function readStored(cluster: Cluster, since: Since): Stored {
       if (kv.modRevision > since.revision) events.push(o as KubeEvent);
       return;
     }
-    byKey.set(keyOf(o), o);
+    byKey.set(objectKey(o), o);
     for (const { uid = '' } of o.metadata?.ownerReferences ?? []) {
       const siblings = owned.get(uid);
       if (siblings) siblings.push(o);

@@ -3,11 +3,11 @@ import type { NetworkPolicyPeer } from '../../../engine/api/networking/networkpo
 import type { Direction } from '../../../engine/network/cni/policy/judgePolicies.ts';
 import type { PolicyRules } from '../../../engine/network/cni/policy/PolicyTable.ts';
 import type { ReachParty, ReachPort } from '../../../protocol/reach.ts';
-import { socketsOf, udpPortsOf } from '../application/socketsOf.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
-import { uidOnNode } from '../../../engine/api/core/pod/mirror.ts';
+import { labelTexts } from '../../read/Workload.ts';
+import { sharedLabels } from './allowingRule.ts';
 
 /** One end of a connection: a running Pod, or an address outside of the cluster. */
 export interface End extends Readonly<Record<Direction, readonly PolicyRules[]>> {
@@ -33,20 +33,19 @@ export interface Party {
 /** Returns a running Pod with its entry in the policy table of its node's kernel. */
 export function endOf(index: ClusterIndex, stored: Stored): End | undefined {
   const pod = stored as Pod;
-  const { metadata, spec, status } = pod;
+  const { metadata, status } = pod;
   if (status?.phase !== 'Running' || metadata?.deletionTimestamp) return undefined;
-  if (!index.isPowered(index.node(spec?.nodeName))) return undefined;
-  const machine = index.cluster.fabric.byName(spec!.nodeName!)!;
-  const ip = spec?.hostNetwork ? machine.ip : (status.podIP ?? '');
-  if (!spec?.hostNetwork && machine.cni.ownerOf(ip) !== uidOnNode(pod)) return undefined;
-  const { ingress = [], egress = [] } = machine.firewall.state.table?.[ip] ?? {};
+  const network = index.internals?.networkOf(pod);
+  if (!network) return undefined;
+  const { udpPorts, ...place } = network;
   const ports: ReachPort[] = [
-    ...socketsOf(index, stored)
+    ...index
+      .socketsOf(stored)
       .filter((socket) => !socket.loopback)
       .map(({ port }) => ({ port, protocol: 'tcp' as const })),
-    ...udpPortsOf(index, stored).map((port) => ({ port, protocol: 'udp' as const })),
+    ...udpPorts.map((port) => ({ port, protocol: 'udp' as const })),
   ];
-  return { name: objectKey(stored), ip, pod, nodeIp: machine.ip, ports, ingress, egress };
+  return { name: objectKey(stored), pod, ports, ...place };
 }
 
 /** Returns the first of all items that have the same key. */
@@ -57,4 +56,23 @@ export function distinct<T>(items: readonly T[], keyOf: (item: T) => unknown): r
 
 export function portKey({ port, protocol }: ReachPort): string {
   return `${port}/${protocol}`;
+}
+
+/** Returns the party of some ends, with their shared labels and all their ports. */
+export function partyOf(who: Omit<ReachParty, 'labels' | 'ports'>, ends: readonly End[]): Party {
+  const labels = labelTexts(sharedLabels(ends.map((end) => end.pod!)));
+  const ports = distinct(
+    ends.flatMap((end) => end.ports),
+    portKey,
+  );
+  return { shown: { ...who, labels, ports }, ends, sampled: false };
+}
+
+/** Returns the Pods of CoreDNS. */
+export function dnsParty(index: ClusterIndex): Party {
+  const ends = index.objects
+    .below('pods', 'kube-system/coredns-')
+    .flatMap((pod) => endOf(index, pod) ?? [])
+    .map((end): End => ({ ...end, ports: [{ port: 53, protocol: 'udp' }] }));
+  return partyOf({ key: 'dns', role: 'dns', name: 'DNS', namespace: 'kube-system' }, ends);
 }

@@ -9,6 +9,7 @@ import type { ReachCase, ReachParty } from '../../../protocol/reach.ts';
 import { networked, post } from '../../../testing/networkWorld.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
+import { sourceOf } from '../../simulated/sourceOf.ts';
 import { reachCases, reachMatrix } from './reachAnswers.ts';
 
 const ROUNDS = 24;
@@ -47,7 +48,9 @@ function populate(): readonly Pod[] {
   const spec = podSpec(HOST_PORTS, 90, { nodeName: 'worker-1', hostNetwork: true });
   post(c, '/api/v1/namespaces/x/pods', { metadata: { name: 'h', labels: { app: 'b' } }, spec });
   run(40);
-  return NAMESPACES.flatMap((name) => ClusterIndex.of(c).objects.list('pods', name) as Pod[]);
+  return NAMESPACES.flatMap(
+    (name) => ClusterIndex.of(sourceOf(c)).objects.list('pods', name) as Pod[],
+  );
 }
 
 const pods = populate();
@@ -119,7 +122,7 @@ function connectAll(): ReadonlySet<string> {
 
 /** Sends a first packet to where no `porter` answers, and returns whether a kernel drops it. */
 function isDropped({ pod: key, address, port, protocol }: ReachCase['example']): boolean {
-  const { spec, status } = ClusterIndex.of(c).objects.get(key) as Pod;
+  const { spec, status } = ClusterIndex.of(sourceOf(c)).objects.get(key) as Pod;
   const { prng, now } = c.sim;
   const origin = { from: spec!.hostNetwork ? 'host' : 'pod', machine: spec!.nodeName! } as const;
   const sport = prng.between(1024, 30_000);

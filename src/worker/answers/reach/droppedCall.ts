@@ -1,16 +1,15 @@
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { AppCall } from '../../../protocol/application.ts';
-import { targetPorts } from '../application/serviceFacts.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+import { selectsPod } from '../../read/podSelector.ts';
+import { targetPortsIn } from '../../read/targetPortsIn.ts';
 import type { Workload } from '../../read/Workload.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
-import { selects } from '../../read/StoredObjects.ts';
 import type { Connection } from './Connection.ts';
 import { gatePassage, passageOf } from './Connection.ts';
-import { dnsParty } from './partiesOf.ts';
 import type { End } from './Party.ts';
-import { endOf } from './Party.ts';
+import { dnsParty, endOf } from './Party.ts';
 
 /** The Pods of a workload that are asked. */
 const PODS_MAX = 8;
@@ -23,7 +22,7 @@ function endsOf(index: ClusterIndex, pods: readonly Stored[]): readonly End[] {
 function asTarget(end: End, { spec }: Service): End {
   const ports = (spec?.ports ?? []).flatMap((p) => {
     const protocol = p.protocol === 'UDP' ? ('udp' as const) : ('tcp' as const);
-    return targetPorts({ ports: [p] }, end.pod as Pod).map((port) => ({ port, protocol }));
+    return targetPortsIn({ ports: [p] }, end.pod as Pod).map((port) => ({ port, protocol }));
   });
   return { ...end, ports };
 }
@@ -49,7 +48,7 @@ export function droppedCall(
   const senders = endsOf(index, workloads.find((w) => w.key === call.from)?.pods ?? []);
   const receivers = workloads
     .filter((w) => w.namespace === service.metadata?.namespace)
-    .map((w) => w.pods.filter((pod) => selects(service, pod)))
+    .map((w) => w.pods.filter((pod) => selectsPod(service, pod)))
     .flatMap((pods) => endsOf(index, pods).map((end) => asTarget(end, service as Service)));
   const all = between(senders, receivers);
   const needsDns = call.namedIn !== '' && senders.some((end) => end.egress.length > 0);

@@ -7,12 +7,12 @@ import type { Direction } from '../../../engine/network/cni/policy/judgePolicies
 import { fitOf } from '../../../engine/network/cni/policy/judgePolicies.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import type { ReachGate, ReachPeer } from '../../../protocol/reach.ts';
-import { portText } from '../application/gatesIn.ts';
 import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { PEERS_FIELD, rulesOf } from './allowingRule.ts';
 import type { Connection } from './Connection.ts';
 import { exemptionOf, policiesOf, tupleOf } from './Connection.ts';
 import { distinct } from './Party.ts';
+import { portText } from './portText.ts';
 
 /** The rule that decides, or that comes closest. Its index is -1 if the policies have no rule. */
 interface Decider {

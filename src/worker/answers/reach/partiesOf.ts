@@ -1,18 +1,17 @@
 import { isEmptySelector } from '../../../engine/api/helpers/labelSelector.ts';
 import type { NetworkPolicy } from '../../../engine/api/networking/networkpolicy/fields.ts';
-import { prefixOf } from '../../../engine/apiserver/storage.ts';
+import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Direction } from '../../../engine/network/cni/policy/judgePolicies.ts';
-import type { ReachParty } from '../../../protocol/reach.ts';
-import { socketsOf } from '../application/socketsOf.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { Workload } from '../../read/Workload.ts';
-import { inOrder, labelTexts, workloadsIn } from '../../read/Workload.ts';
+import { inOrder, workloadsIn } from '../../read/Workload.ts';
+import { sourceOf } from '../../simulated/sourceOf.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
-import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
-import { rulesOf, sharedLabels } from './allowingRule.ts';
+import { ClusterIndex } from '../../read/ClusterIndex.ts';
+import { rulesOf } from './allowingRule.ts';
 import { outsideParty } from './outsideParty.ts';
 import type { End, Party } from './Party.ts';
-import { distinct, endOf, portKey } from './Party.ts';
+import { distinct, dnsParty, endOf, partyOf } from './Party.ts';
 
 /** Limits: workloads of the Namespace and of others, and the Pods of a side that are all asked. */
 const OWN_MAX = 40;
@@ -29,23 +28,14 @@ export interface Parties {
   readonly omitted: number;
 }
 
-function partyOf(who: Omit<ReachParty, 'labels' | 'ports'>, ends: readonly End[]): Party {
-  const labels = labelTexts(sharedLabels(ends.map((end) => end.pod!)));
-  const ports = distinct(
-    ends.flatMap((end) => end.ports),
-    portKey,
-  );
-  return { shown: { ...who, labels, ports }, ends, sampled: false };
-}
-
 function workloadParty(index: ClusterIndex, { key, namespace, object, pods }: Workload): Party {
   const isController = pods
     .slice(0, 3)
-    .some((pod) => socketsOf(index, pod).some((s) => s.program === 'nginx-ingress-controller'));
-  const gateway = gatewayBehind(object).split('/')[2];
+    .some((pod) => index.socketsOf(pod).some((s) => s.program === 'nginx-ingress-controller'));
+  const gateway = parseKey(gatewayBehind(object)).name;
   const role = gateway ? 'gateway' : isController ? 'controller' : 'workload';
   const ends = pods.flatMap((pod) => endOf(index, pod) ?? []);
-  return partyOf({ key, role, name: gateway ?? object.metadata?.name ?? '', namespace }, ends);
+  return partyOf({ key, role, name: gateway || (object.metadata?.name ?? ''), namespace }, ends);
 }
 
 function runningIn(index: ClusterIndex, namespace: string): readonly Party[] {
@@ -58,19 +48,11 @@ function runningOutside(index: ClusterIndex, own: string): readonly Party[] {
   let room = FOREIGN_PODS_MAX;
   return inOrder(index.objects, '', 'namespaces').flatMap(({ metadata }) => {
     const name = metadata?.name ?? '';
-    const pods = index.objects.count(prefixOf('pods', name));
+    const pods = index.objects.count('pods', name);
     if (name === own || pods > room) return [];
     room -= pods;
     return runningIn(index, name);
   });
-}
-
-export function dnsParty(index: ClusterIndex): Party {
-  const ends = index.objects
-    .below(`${prefixOf('pods', 'kube-system')}coredns-`)
-    .flatMap((kv) => endOf(index, kv.value as Stored) ?? [])
-    .map((end): End => ({ ...end, ports: [{ port: 53, protocol: 'udp' }] }));
-  return partyOf({ key: 'dns', role: 'dns', name: 'DNS', namespace: 'kube-system' }, ends);
 }
 
 /** Returns the addresses that rules of some Pods name. A peer that matches every Pod names none. */
@@ -122,10 +104,11 @@ function othersOf(parties: readonly Party[]): Party {
  * further rows and columns, so that two states of a cluster can be compared.
  */
 export function partiesOf(
-  index: ClusterIndex,
+  cluster: Cluster,
   namespace: string,
   also: Readonly<Record<'rows' | 'columns', readonly string[]>> = { rows: [], columns: [] },
 ): Parties {
+  const index = ClusterIndex.of(sourceOf(cluster));
   const running = runningIn(index, namespace);
   const own = running.slice(0, OWN_MAX);
   if (own.length === 0) return { rows: [], columns: [], omitted: 0 };
@@ -151,13 +134,13 @@ export function partiesOf(
     ...receivers.slice(0, FOREIGN_MAX),
     ...(hasDns ? [dns] : []),
     outsideParty(
-      index.cluster.fabric,
+      cluster.fabric,
       rows.flatMap((party) => party.ends),
       'egress',
     ),
   ]);
   const receiving = columns.flatMap((party) => party.ends);
-  const outside = outsideParty(index.cluster.fabric, receiving, 'ingress');
+  const outside = outsideParty(cluster.fabric, receiving, 'ingress');
   const beyond = (parties: readonly Party[]): number => Math.max(0, parties.length - FOREIGN_MAX);
   return {
     rows: [...rows, outside].filter((party) => party.ends.length > 0),

@@ -1,14 +1,14 @@
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { ReachChange, ReachChanges } from '../../../protocol/reach.ts';
-import { ClusterIndex } from '../../read/ClusterIndex.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { cellOf } from './cellOf.ts';
 import { partiesOf } from './partiesOf.ts';
 import type { Party } from './Party.ts';
 
 const NAMESPACES_MAX = 12;
 
-function changesIn(old: ClusterIndex, next: ClusterIndex, namespace: string): ReachChange[] {
-  const both = [old, next].map((index) => partiesOf(index, namespace));
+function changesIn(old: Cluster, next: Cluster, namespace: string): ReachChange[] {
+  const both = [old, next].map((cluster) => partiesOf(cluster, namespace));
   const keys = (side: 'rows' | 'columns'): readonly string[] =>
     both.flatMap((parties) => parties[side].map(({ shown }) => shown.key));
   const also = { rows: keys('rows'), columns: keys('columns') };
@@ -29,10 +29,9 @@ function changesIn(old: ClusterIndex, next: ClusterIndex, namespace: string): Re
 
 /** Returns the cells that differ between two clusters, in the Namespaces that have policies. */
 export function reachChanges(before: Cluster, after: Cluster): readonly ReachChanges[] {
-  const [old, next] = [ClusterIndex.of(before), ClusterIndex.of(after)];
-  const policies = [old, next].flatMap(({ objects }) => objects.list('networkpolicies'));
+  const policies = [before, after].flatMap((c) => storedObjects(c).list('networkpolicies'));
   return [...new Set(policies.map((policy) => policy.metadata?.namespace ?? ''))]
     .slice(0, NAMESPACES_MAX)
-    .map((namespace) => ({ namespace, changes: changesIn(old, next, namespace) }))
+    .map((namespace) => ({ namespace, changes: changesIn(before, after, namespace) }))
     .filter(({ changes }) => changes.length > 0);
 }

@@ -7,7 +7,8 @@ import { rolloutOf } from '../../../engine/api/helpers/rollout.ts';
 import { isCurrent } from '../../../engine/controllers/daemon/history.ts';
 import { findNew } from '../../../engine/controllers/deployment/replicaSets.ts';
 import type { Rollout } from '../../../protocol/rollout.ts';
-import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { controllerOf, REVISION } from '../../rows/objectRow.ts';
 import type { Rolled } from './Rolled.ts';
 

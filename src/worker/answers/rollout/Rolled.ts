@@ -5,7 +5,7 @@ import { rolloutOf } from '../../../engine/api/helpers/rollout.ts';
 import { updateLimits } from '../../../engine/controllers/daemon/plan.ts';
 import { maxSurge, maxUnavailable } from '../../../engine/controllers/deployment/replicaSets.ts';
 import type { Rollout } from '../../../protocol/rollout.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
 
 /** A workload that replaces its Pods when its template changes. */
 export type Rolled = Stored & Pick<Deployment, 'spec'>;

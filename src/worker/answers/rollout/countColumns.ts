@@ -2,9 +2,8 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import { rolloutOf } from '../../../engine/api/helpers/rollout.ts';
 import { isPodReady } from '../../../engine/controllers/common/podCondition.ts';
 import { isPodTerminal } from '../../../engine/controllers/common/pods.ts';
-import type { Change } from '../../../engine/etcd/mvcc/Store.ts';
 import type { RolloutColumn } from '../../../protocol/rollout.ts';
-import type { Stored } from '../../read/StoredObjects.ts';
+import type { PastChange, Stored } from '../../read/ObjectSource.ts';
 import type { Rolled } from './Rolled.ts';
 import { partitionOf } from './Rolled.ts';
 
@@ -16,7 +15,7 @@ export interface Course {
   readonly workload: Rolled;
   readonly pods: readonly Stored[];
   /** The changes of the workload and of its Pods, in order. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly PastChange[];
   readonly isNew: (pod: Stored) => boolean;
 }
 
@@ -41,14 +40,14 @@ export function countColumns(course: Course): {
   for (const count of course.pods.map((pod) => countOf(pod, course))) if (count) counts[count]++;
   const columns: RolloutColumn[] = [{ revision: course.revision, ...counts }];
   let { workload } = course;
-  for (const { kv, prev, revision } of course.changes) {
+  for (const { old, object: now, revision } of course.changes) {
     if (isComplete(columns.at(-1)!, workload)) break;
-    const object = (kv.value ?? prev!.value) as Stored;
+    const object = (now ?? old)!;
     if (object.kind !== 'Pod') {
       workload = object as Rolled;
       continue;
     }
-    const [was, is] = [prev, kv].map((x) => countOf(x?.value as Stored | undefined, course));
+    const [was, is] = [old, now].map((o) => countOf(o, course));
     if (was === is) continue;
     if (was) counts[was]--;
     if (is) counts[is]++;

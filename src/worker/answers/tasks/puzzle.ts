@@ -4,7 +4,7 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Puzzle } from '../../../protocol/problems.ts';
 import { ailmentsOf } from '../../simulated/ailments.ts';
-import { Diagnosis } from '../diagnosis/Diagnosis.ts';
+import { problemsIfCheap } from '../components/clusterProblems.ts';
 import { isChange } from '../../run/lastChange.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 import { statusOf } from '../../rows/nodeRow.ts';
@@ -24,9 +24,7 @@ function isWell(c: Cluster, machine: string): boolean {
     !ailmentsOf(c).some(
       (a) => a.site.machine === machine || runsInContainer(c.sim.find(a.id) ?? kubelet),
     ) &&
-    !Diagnosis.ifCheap(c)
-      ?.findings()
-      .some((f) => isOwn(f.object) && !f.object.startsWith('Pod/'))
+    !problemsIfCheap(c)?.some((f) => isOwn(f.object) && !f.object.startsWith('Pod/'))
   );
 }
 

@@ -2,21 +2,20 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { EndpointSlice } from '../../../engine/api/discovery/endpointslice/fields.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { prefixOf } from '../../../engine/apiserver/storage.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Choice, Parties, Target } from '../../../protocol/parties.ts';
 import { CASE_LABEL, CASE_OF_LABEL, caseName, OUTSIDE_CLIENT } from '../../../protocol/parties.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
-import { selects, StoredObjects } from '../../read/StoredObjects.ts';
+import { selectsPod } from '../../read/podSelector.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
+import { fullNameOf } from '../../read/StoredObjects.ts';
 
 /** Entries of a menu, and Pods that are examined in the Service's namespace and in all. */
 const MENU_MAX = 100;
 const PODS_MAX = 1000;
 
-const keyOf = ({ metadata }: KubeObject): string => `${metadata?.namespace}/${metadata?.name}`;
-
 const isSystem = (o: KubeObject): boolean =>
-  o.metadata?.namespace?.startsWith('kube-') === true || keyOf(o) === 'default/kubernetes';
+  o.metadata?.namespace?.startsWith('kube-') === true || fullNameOf(o) === 'default/kubernetes';
 
 const tcpPort = (s: Service) => s.spec?.ports?.find((p) => (p.protocol ?? 'TCP') === 'TCP');
 
@@ -78,36 +77,36 @@ function callers(objects: StoredObjects, service: Service, wanted: string): read
   const pods = new Set([
     ...objects.list('pods', namespace, PODS_MAX),
     ...objects.list('pods', '', PODS_MAX),
-    objects.at(prefixOf('pods', '') + wanted),
+    objects.get(`Pod/${wanted}`),
   ] as (Pod | undefined)[]);
   const isNear = (p: Pod): boolean => p.metadata?.namespace === namespace;
   return ranked(
     [...pods]
       .filter((p) => p !== undefined)
-      .filter((p) => canCall(p) && !(isNear(p) && selects(service, p))),
+      .filter((p) => canCall(p) && !(isNear(p) && selectsPod(service, p))),
     (p) => (isNear(p) ? 0 : 2) + (p.metadata?.ownerReferences?.length ? 1 : 0),
   );
 }
 
 function menu(all: readonly KubeObject[], chosen: KubeObject | undefined): readonly string[] {
-  return [...new Set([...all.slice(0, MENU_MAX), ...(chosen ? [chosen] : [])])].map(keyOf);
+  return [...new Set([...all.slice(0, MENU_MAX), ...(chosen ? [chosen] : [])])].map(fullNameOf);
 }
 
 /** Handles `parties`. It reads etcd, so it also works in a large cluster. */
 export function partiesAnswer(cluster: Cluster, choice: Choice): Parties {
-  const objects = new StoredObjects(newestMember(cluster));
+  const objects = storedObjects(cluster);
   const all = callableServices(objects);
   const own = all.filter((s) => caseOf(s) === '');
   const added = all.find((s) => caseOf(s) !== '');
   const wanted = added
     ? `${added.metadata?.namespace}/${added.metadata?.labels?.[CASE_OF_LABEL]}`
     : choice.service;
-  const service = own.find((s) => keyOf(s) === wanted) ?? added ?? own[0];
+  const service = own.find((s) => fullNameOf(s) === wanted) ?? added ?? own[0];
   const called = added ?? service;
   const endpoints = called ? readyEndpoints(objects, called) : [];
   const target = called && targetOf(called, endpoints.length);
   const pods = service ? callers(objects, service, choice.client) : [];
-  const pod = pods.find((p) => keyOf(p) === choice.client) ?? pods[0];
+  const pod = pods.find((p) => fullNameOf(p) === choice.client) ?? pods[0];
   const outside = target?.nodePort ? [OUTSIDE_CLIENT] : [];
   const clients = [...menu(pods, pod), ...outside];
   const machines = cluster.present();
@@ -119,7 +118,7 @@ export function partiesAnswer(cluster: Cluster, choice: Choice): Parties {
   const nodes = [entry?.name, pod?.spec?.nodeName];
   return {
     services: menu(own, service),
-    service: service ? keyOf(service) : '',
+    service: service ? fullNameOf(service) : '',
     clients,
     client: clients.includes(choice.client) ? choice.client : (clients[0] ?? ''),
     target,

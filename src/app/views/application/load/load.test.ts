@@ -11,6 +11,7 @@ import type { Origin } from '../../../../worker/run/Run.ts';
 import { Run } from '../../../../worker/run/Run.ts';
 import { decodeSnapshot, encodeSnapshot } from '../../../../worker/run/snapshot.ts';
 import { loadAnswer } from '../../../../worker/answers/load/loadAnswer.ts';
+import { sourceOf } from '../../../../worker/simulated/sourceOf.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
 import type { Places } from '../Places.ts';
 import { flowsOf, roundRate, sharesOf } from './flows.ts';
@@ -25,7 +26,7 @@ const KUBECTL = 'kubectl -n bookshop';
 function world(driver: Driver) {
   const { run } = driver;
   const shell = createShell(driver);
-  const facts = () => applicationAnswer(run, { open: [] }).facts!;
+  const facts = () => applicationAnswer(sourceOf(run.cluster), { open: [] }).facts!;
   const answer = () => loadAnswer(run.cluster);
   const flows = () => flowsOf(answer(), facts());
   return {

@@ -5,11 +5,12 @@ import { createShell } from '../../../../library/createShell.ts';
 import { Driver } from '../../../../library/Driver.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import { applicationAnswer } from '../../../../worker/answers/application/applicationAnswer.ts';
-import { Diagnosis } from '../../../../worker/answers/diagnosis/Diagnosis.ts';
+import { clusterProblems } from '../../../../worker/answers/components/clusterProblems.ts';
 import { Observer } from '../../../../worker/Observer.ts';
 import { rollouts } from '../../../../worker/answers/rollout/rollouts.ts';
 import type { Origin } from '../../../../worker/run/Run.ts';
 import { Run } from '../../../../worker/run/Run.ts';
+import { sourceOf } from '../../../../worker/simulated/sourceOf.ts';
 import { podVersion } from '../../../base/stores/podVersion.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
 
@@ -62,13 +63,13 @@ function world() {
       ];
     },
     tags: (name: string) =>
-      applicationAnswer(driver.run, {})
+      applicationAnswer(sourceOf(driver.run.cluster), {})
         .facts!.namespaces.flatMap((n) => n.workloads)
         .find((w) => w.name === name)!
         .pods.map((p) => `${p.version} ${p.updated ? 'new' : 'old'}`)
         .sort(),
-    problems: () => Diagnosis.of(driver.run.cluster).findings(),
-    read: (...keys: string[]) => rollouts(driver.run.cluster, keys),
+    problems: () => clusterProblems(driver.run.cluster),
+    read: (...keys: string[]) => rollouts(sourceOf(driver.run.cluster), keys),
     wait: (seconds: number) => driver.sleep(seconds * 1e6),
     async kubectl(line: string, seconds: number) {
       await shell.run(`kubectl ${line}`, io, new AbortController().signal);

@@ -1,3 +1,4 @@
+import { parseKey } from '../../../../protocol/keys.ts';
 import { useValue } from '../actions.ts';
 import { secretsOf } from '../certificates.ts';
 import type { Rule } from '../Rule.ts';
@@ -13,7 +14,7 @@ export const certificateMissing: Rule<'gateway' | 'ingress'> = {
       .filter(({ certificate, error }) => !certificate && error === undefined)
       .map(({ key, name, field }, _, all) => {
         const others = evidence
-          .list<{ type?: string; metadata: { name: string } }>('Secret', key.split('/')[1])
+          .list<{ type?: string; metadata: { name: string } }>('Secret', parseKey(key).namespace)
           .filter(({ type }) => type === 'kubernetes.io/tls');
         const meant = similarName(
           name,

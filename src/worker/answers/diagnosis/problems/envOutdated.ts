@@ -52,10 +52,10 @@ function outdatedIn(w: WorkloadSubject, c: TemplateContainer): readonly Fault[] 
   const last = variables.reduce((max, [, v]) => Math.max(max, v.changedAt), 0);
   const stale = w
     .containersIn(w.pods.filter((pod) => timeOf(pod.metadata?.creationTimestamp) <= last))
-    .flatMap(({ name, pod, status: { state, containerID = '' } }) => {
+    .flatMap(({ name, pod, status: { state, containerID } }) => {
       const changed = variables.filter(([, v]) => v.changedAt >= timeOf(state?.running?.startedAt));
       if (name !== c.name || !state?.running || changed.length === 0) return [];
-      const env = w.evidence.runtimeOf(pod)?.state.specs.get(containerID.split('//')[1] ?? '')?.env;
+      const env = w.evidence.containerOf(pod, containerID)?.env;
       const found = env && changed.find(([key, { value }]) => env[key] !== value);
       return found ? { pod, key: found[0], ...found[1], isNew: env[found[0]] === undefined } : [];
     });

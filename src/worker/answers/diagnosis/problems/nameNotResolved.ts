@@ -67,8 +67,8 @@ export const nameNotResolved: Rule<'workload'> = {
         .callsOf(w.object)
         .filter((call) => call.host === host && call.ip === '');
       // DNS also knows names that are no Services, such as those of Pods.
-      if (lookups.length > 0 && lookups.every((call) => call.outcome === 'resolved')) return [];
-      const isObserved = lookups.some((call) => call.outcome === 'no such name');
+      if (lookups.length > 0 && lookups.every((call) => call.end === 'resolved')) return [];
+      const isObserved = lookups.some((call) => call.end === 'unresolved');
       const { says, meant } = explain(w, host);
       if (!isObserved && (meant === undefined || named.how === 'args')) return [];
       return {

@@ -126,7 +126,9 @@ export const policyDropsCall: Rule<'workload'> = {
   find: (caller) =>
     namedCalls(caller).flatMap(({ named, service, observed }) => {
       const dropped =
-        named.how === 'args' ? [] : observed.filter((call) => call.outcome.endsWith(' policy'));
+        named.how === 'args'
+          ? []
+          : observed.filter(({ end }) => end === 'ingress' || end === 'egress');
       return [...new Set(dropped.map((call) => call.port))].flatMap((port) =>
         service.workloads.flatMap((callee) =>
           (['egress', 'ingress'] as const).flatMap((direction) =>

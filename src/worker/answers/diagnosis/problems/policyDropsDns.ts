@@ -14,7 +14,7 @@ export const policyDropsDns: Rule<'workload'> = {
   of: 'workload',
   find(w) {
     const { evidence, name } = w;
-    if (!evidence.callsOf(w.object).some((call) => call.outcome === 'dns dropped')) return [];
+    if (!evidence.callsOf(w.object).some((call) => call.end === 'dns dropped')) return [];
     const dns = evidence.get<Service>(DNS);
     const servers = dns ? new ServiceSubject(evidence, dns).workloads.flatMap((x) => x.pods) : [];
     const [from, to] = [w.callers.find(hasAddress), servers.find(hasAddress)];

@@ -1,0 +1,29 @@
+import type { Cluster } from '../../../engine/Cluster.ts';
+import type { Finding } from '../../../protocol/problems.ts';
+import { ailmentsOf } from '../../simulated/ailments.ts';
+import { sourceOf } from '../../simulated/sourceOf.ts';
+import { Diagnosis } from '../diagnosis/Diagnosis.ts';
+import { ailingPods, componentFindings } from './componentFindings.ts';
+
+/** Returns the problems of a simulated cluster: those of its own programs, then those of its objects. */
+export function clusterProblems(
+  cluster: Cluster,
+  diagnosis = Diagnosis.of(sourceOf(cluster)),
+): readonly Finding[] {
+  const ailments = ailmentsOf(cluster);
+  const explained = new Set(ailingPods(ailments));
+  const hasNetwork = cluster.agents.some((agent) => agent.incarnation > 0);
+  // After `kubeadm init`, CoreDNS waits for a Pod network.
+  const isExpected = ({ id, at }: Finding): boolean =>
+    !hasNetwork && id === 'no-node-fits' && at.includes('/kube-system/');
+  const others = diagnosis
+    .findings()
+    .filter((f) => !isExpected(f) && !f.pods.some((pod) => explained.has(pod)));
+  return [...componentFindings(cluster, ailments), ...others];
+}
+
+/** Returns them unless it would be a large cluster's first diagnosis. */
+export function problemsIfCheap(cluster: Cluster): readonly Finding[] | undefined {
+  const diagnosis = Diagnosis.ifCheap(sourceOf(cluster));
+  return diagnosis && clusterProblems(cluster, diagnosis);
+}

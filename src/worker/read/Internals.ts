@@ -1,0 +1,68 @@
+import type { Node } from '../../engine/api/core/node/fields.ts';
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import type { Ingress } from '../../engine/api/networking/ingress/fields.ts';
+import type { Direction } from '../../engine/network/cni/policy/judgePolicies.ts';
+import type { PolicyRules } from '../../engine/network/cni/policy/PolicyTable.ts';
+import type { AppSocket } from '../../protocol/application.ts';
+import type { NodeRow, PodWait } from '../../protocol/rows.ts';
+import type { ObjectSource } from './ObjectSource.ts';
+import type { ObservedCalls } from './ObservedCall.ts';
+
+/** A machine, which may lack a Node. */
+export interface Machine {
+  readonly name: string;
+  readonly zone: string;
+  readonly isPowered: boolean;
+}
+
+/** A port on which a process of a Pod listens. */
+export interface PodSocket extends AppSocket {
+  /** The name of its container, and its program: `nginx`. */
+  readonly container: string;
+  readonly program: string;
+}
+
+/** A Pod as the kernel of its node has it, with the policies that apply in each direction. */
+export interface PodNetwork extends Readonly<Record<Direction, readonly PolicyRules[]>> {
+  readonly ip: string;
+  readonly nodeIp: string;
+  readonly udpPorts: readonly number[];
+}
+
+/** A container as the runtime of its node has it. */
+export interface ContainerFacts {
+  readonly isRunning: boolean;
+  readonly env: Readonly<Record<string, string>> | undefined;
+}
+
+/** What only a simulation knows: machines, processes, sockets, kernels and calls. */
+export interface Internals {
+  readonly calls: ObservedCalls;
+  /** The address at which a client outside reaches NodePorts. */
+  readonly nodePortIP: string;
+  machines(): readonly Machine[];
+  /** Returns undefined if there is no such machine. */
+  nodeRow(name: string, node: Node | undefined): NodeRow | undefined;
+  waitOf(pod: Pod): PodWait | null;
+  /** Returns the TCP ports on which a Pod's processes listen now, in ascending order. */
+  socketsOf(pod: Pod): readonly PodSocket[];
+  /** Returns undefined unless the Pod has its address on a machine that runs. */
+  networkOf(pod: Pod): PodNetwork | undefined;
+  /** `id` is the `containerID` of the Pod's status. */
+  containerOf(pod: Pod, id: string): ContainerFacts | undefined;
+  /** Returns the node on which a running controller serves an Ingress. */
+  nodeServing(ingress: Ingress): string | undefined;
+  /** Changes when a process starts or stops. */
+  processesVersion(): number;
+  /** Changes when a process opens or closes a port. */
+  socketsVersion(): number;
+  /** Changes with the policy table of any node. */
+  tablesVersion(): number;
+  /** Changes with the containers and sockets of a node; undefined while its runtime is down. */
+  runtimeVersion(node: string): number | undefined;
+}
+
+/** What readers get. Without `internals` they leave out what the API does not show. */
+export interface Source extends ObjectSource {
+  readonly internals?: Internals | undefined;
+}

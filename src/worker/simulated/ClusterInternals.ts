@@ -1,0 +1,136 @@
+import { IngressControllerActor } from '../../engine/addons/ingress/IngressControllerActor.ts';
+import type { Node } from '../../engine/api/core/node/fields.ts';
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import { uidOnNode } from '../../engine/api/core/pod/mirror.ts';
+import type { Ingress } from '../../engine/api/networking/ingress/fields.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import type { Containerd } from '../../engine/runtime/Containerd.ts';
+import type { NodeRow, PodWait } from '../../protocol/rows.ts';
+import type {
+  ContainerFacts,
+  Internals,
+  Machine,
+  PodNetwork,
+  PodSocket,
+} from '../read/Internals.ts';
+import { nodeRow, ZONE } from '../rows/nodeRow.ts';
+import { podWait, worksiteOf } from '../rows/podWait.ts';
+import { CallLog } from './CallLog.ts';
+
+/** Reads the machines, runtimes and kernels of a simulated cluster. */
+export class ClusterInternals implements Internals {
+  readonly calls: CallLog;
+  readonly #cluster: Cluster;
+  /** Indexes in `Cluster.machines` by name, and the list and length that they were made from. */
+  #indexes = { of: [] as Cluster['machines'], length: 0, byName: new Map<string, number>() };
+  #tables: readonly unknown[] = [];
+  #tablesVersion = 0;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.calls = CallLog.of(cluster);
+  }
+
+  get nodePortIP(): string {
+    const machines = this.#cluster.present();
+    return (machines[this.#cluster.config.controlPlanes.length] ?? machines[0]!).ip;
+  }
+
+  machines(): readonly Machine[] {
+    return this.#cluster.present().map(({ name, labels }) => {
+      return { name, zone: labels[ZONE] ?? '', isPowered: this.#isPowered(name) };
+    });
+  }
+
+  nodeRow(name: string, node: Node | undefined): NodeRow | undefined {
+    const { machines, kubeadm } = this.#cluster;
+    const machine = machines[this.#indexOf(name)];
+    return machine && nodeRow(machine, node, kubeadm, this.#isPowered(name));
+  }
+
+  waitOf(pod: Pod): PodWait | null {
+    return podWait(pod, worksiteOf(this.#cluster, this.#indexOf(pod.spec?.nodeName)));
+  }
+
+  socketsOf(pod: Pod): readonly PodSocket[] {
+    const runtime = this.#runtimeOn(pod.spec?.nodeName);
+    const found = new Map<number, PodSocket>();
+    for (const { id, name } of runtime?.state.pods.get(uidOnNode(pod))?.containers ?? []) {
+      for (const { model, sockets } of runtime!.programs.serversOf(id)) {
+        for (const { port, loopback = false } of sockets) {
+          if (found.get(port)?.loopback ?? true)
+            found.set(port, { port, loopback, container: name, program: model });
+        }
+      }
+    }
+    return [...found.values()].sort((a, b) => a.port - b.port);
+  }
+
+  networkOf(pod: Pod): PodNetwork | undefined {
+    const { nodeName = '', hostNetwork } = pod.spec ?? {};
+    if (!this.#isPowered(nodeName)) return undefined;
+    const machine = this.#cluster.fabric.byName(nodeName)!;
+    const ip = hostNetwork ? machine.ip : (pod.status?.podIP ?? '');
+    if (!hostNetwork && machine.cni.ownerOf(ip) !== uidOnNode(pod)) return undefined;
+    const { ingress = [], egress = [] } = machine.firewall.state.table?.[ip] ?? {};
+    const { state, programs } = this.#cluster.runtimes[this.#indexOf(nodeName)]!.containerd;
+    const udpPorts = (state.pods.get(uidOnNode(pod))?.containers ?? []).flatMap(({ id }) =>
+      programs.serversOf(id).flatMap((s) => s.udpPorts ?? []),
+    );
+    return { ip, nodeIp: machine.ip, udpPorts, ingress, egress };
+  }
+
+  containerOf(pod: Pod, containerID: string): ContainerFacts | undefined {
+    const runtime = this.#runtimeOn(pod.spec?.nodeName);
+    if (!runtime) return undefined;
+    const id = containerID.split('//')[1] ?? '';
+    const isRunning = runtime.container(id)?.state === 'running';
+    return { isRunning, env: runtime.state.specs.get(id)?.env };
+  }
+
+  nodeServing(ingress: Ingress): string | undefined {
+    return this.#cluster.sim.actors.find(
+      (a) => a instanceof IngressControllerActor && a.up && a.ingress.serves(ingress),
+    )?.machine;
+  }
+
+  processesVersion(): number {
+    return this.#cluster.sim.lifecycle;
+  }
+
+  socketsVersion(): number {
+    return this.#cluster.runtimes.reduce((sum, r) => sum + r.containerd.state.servers.version, 0);
+  }
+
+  tablesVersion(): number {
+    const { fabric } = this.#cluster;
+    const tables = this.#cluster.present().map((m) => fabric.byName(m.name)?.firewall.state.table);
+    if (tables.some((table, i) => table !== this.#tables[i])) this.#tablesVersion++;
+    this.#tables = tables;
+    return this.#tablesVersion;
+  }
+
+  runtimeVersion(node: string): number | undefined {
+    const state = this.#runtimeOn(node)?.state;
+    return state && state.servers.version + state.pods.version;
+  }
+
+  #isPowered(name: string): boolean {
+    return this.#cluster.kernels[this.#indexOf(name)]?.up ?? false;
+  }
+
+  #runtimeOn(node: string | undefined): Containerd | undefined {
+    const actor = this.#cluster.runtimes[this.#indexOf(node)];
+    return actor?.up ? actor.containerd : undefined;
+  }
+
+  /** Returns -1 for a machine that does not exist or was removed. */
+  #indexOf(name = ''): number {
+    const { machines, removed } = this.#cluster;
+    if (this.#indexes.of !== machines || this.#indexes.length !== machines.length) {
+      const byName = new Map(machines.map((m, i) => [m.name, i]));
+      this.#indexes = { of: machines, length: machines.length, byName };
+    }
+    return removed.includes(name) ? -1 : (this.#indexes.byName.get(name) ?? -1);
+  }
+}
