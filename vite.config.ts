@@ -69,6 +69,9 @@ function testsIn(folder: string, mode: string, ...apart: string[]) {
   };
 }
 
+/** What `Host` imports goes into a chunk with it. The editor's workers stay one file each. */
+const ENGINE = /src[\\/]worker[\\/]Host\.ts$/;
+
 const licenses = licensePlugins();
 
 export default defineConfig(({ isSsrBuild, mode }) => ({
@@ -92,6 +95,10 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   worker: {
     format: 'es',
     plugins: () => [licenses.worker(), newerApisPlugin()],
+    // Safari runs a worker's entry again when a later chunk imports it, so the entry shares no code.
+    rolldownOptions: {
+      output: { codeSplitting: { groups: [{ name: 'engine', test: ENGINE }] } },
+    },
   },
   resolve: {
     // monaco-yaml's worker manager imports a path that Monaco no longer has.

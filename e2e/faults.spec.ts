@@ -113,6 +113,27 @@ test('code that is not fetched is explained where it was clicked, and tried agai
   await expect(editor.answers).toContainText('pod/ubuntu created');
 });
 
+test("the worker's readers that are not fetched are reported, and fetched at a later question", async ({
+  page,
+  cluster,
+  editor,
+}) => {
+  const missing = /assets\/questions-/;
+  await page.route(missing, (r) => r.abort());
+  await page.goto('/?lang=en&seed=1');
+  await page.evaluate(() => window.kubarium.ready);
+  const fault = page.getByRole('alert').filter({ hasText: 'could not be fetched' });
+  await fault.getByRole('button', { name: 'Close' }).click();
+  await editor.apply.click();
+  await expect(cluster.pod('default/ubuntu')).toBeVisible();
+  const problems = () =>
+    page.evaluate(() => window.kubarium.problems().catch((error: Error) => error.message));
+  expect(await problems()).toContain('could not be fetched');
+
+  await page.unroute(missing);
+  await expect.poll(problems).toEqual([]);
+});
+
 test('a page that was opened once goes on whole without its server', async ({
   page,
   context,

@@ -7,40 +7,48 @@ import { figure, print } from './Figure.ts';
 /** Ids of the figures of what a first visit fetches. */
 export const SIZE = ['size'];
 
+/** The most that a first visit may fetch, kB with gzip. */
+export const BUDGETS = { page: 280, worker: 900 };
+
 const ASSETS = 'dist/page/assets';
 
 /** The built script of a source: `worker`, `frame.ko`. */
-function built(name: string): string {
+export function built(name: string): string {
   return readdirSync(ASSETS).find((f) => f.startsWith(`${name}-`) && f.endsWith('.js'))!;
 }
 
-/** Returns the gzipped size of scripts and their static imports. */
+/** Returns the scripts that a script imports statically. */
+export function staticImports(name: string): readonly string[] {
+  const code = readFileSync(join(ASSETS, name), 'utf8');
+  return [...code.matchAll(/(?:from|import)\s*["']\.\/([\w.-]+\.js)["']/g)].map((m) => m[1]!);
+}
+
+/** Returns the gzipped size of scripts and their static imports, kB. */
 function fetched(entries: readonly string[]): number {
   const seen = new Set(entries);
   let bytes = 0;
   for (const name of seen) {
-    const code = readFileSync(join(ASSETS, name), 'utf8');
-    bytes += gzipSync(code).length;
-    const imports = code.matchAll(/(?:from|import)\s*["']\.\/([\w.-]+\.js)["']/g);
-    for (const [, other = ''] of imports) seen.add(other);
+    bytes += gzipSync(readFileSync(join(ASSETS, name))).length;
+    for (const other of staticImports(name)) seen.add(other);
   }
-  return bytes;
+  return bytes / 1000;
 }
 
-/** Measures the JavaScript fetched before the cluster runs; the rest is loaded on demand. */
-export function size(): void {
+/** Measures the JavaScript fetched before the cluster runs, kB; the rest is loaded on demand. */
+export function firstDownloads(): Record<keyof typeof BUDGETS, number> {
   if (!existsSync(ASSETS)) throw new Error('build the page first');
   const html = readFileSync('dist/page/index.html', 'utf8');
   const main = /src="[^"]*\/assets\/([^"]+\.js)"/.exec(html)![1]!;
-  const what = 'JavaScript of a first visit, gzip';
   // Korean is the longer of the languages, of which a visit fetches one.
   const texts = FIRST_TEXTS.map((name) => built(`${name}.ko`));
-  const page = fetched([main, ...texts]) / 1000;
-  print(figure('size-page', `${what}, page`, page, { unit: 'kB', target: '<= 280' }));
-  print(
-    figure('size-worker', `${what}, worker`, fetched([built('worker')]) / 1000, {
-      unit: 'kB',
-      target: '<= 900',
-    }),
-  );
+  return { page: fetched([main, ...texts]), worker: fetched([built('worker')]) };
+}
+
+/** Prints both sizes with their budgets. */
+export function size(): void {
+  const sizes = firstDownloads();
+  for (const part of ['page', 'worker'] as const) {
+    const what = `JavaScript of a first visit, gzip, ${part}`;
+    print(figure(`size-${part}`, what, sizes[part], { unit: 'kB', target: `<= ${BUDGETS[part]}` }));
+  }
 }

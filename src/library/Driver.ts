@@ -8,7 +8,7 @@ import type {
   KubeWatchEvent,
   Transport,
 } from '../kubectl/client/Transport.ts';
-import { Refusal, textOf } from '../worker/run/Refusal.ts';
+import { Refusal, errorText } from '../worker/run/Refusal.ts';
 import type { Run } from '../worker/run/Run.ts';
 
 /** Steps after which the event loop gets a turn. */
@@ -197,7 +197,7 @@ export class Driver<R extends Runnable = Run> implements Transport {
       if (faults.length === 0) continue;
       const fault = stoppingFault(faults.splice(0));
       if (!fault) continue;
-      this.#crash = new Refusal('Crashed', `the simulation failed: ${textOf(fault.error)}`);
+      this.#crash = new Refusal('Crashed', `the simulation failed: ${errorText(fault.error)}`);
       throw this.#crash;
     }
     while (this.#deliveries.length > 0) this.#deliveries.shift()!();

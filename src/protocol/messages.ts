@@ -185,3 +185,6 @@ export type ToPage =
       readonly code: string;
       readonly message: string;
     };
+
+/** The code of a question that failed because the worker could not fetch its readers. */
+export const READERS_NOT_LOADED = 'ReadersNotLoaded';

@@ -12,6 +12,7 @@ import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { withAddons } from '../scenarios/templates.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import { Host } from '../worker/Host.ts';
+import { QUESTIONS } from '../worker/questions.ts';
 import { Run } from '../worker/run/Run.ts';
 
 const TEMPLATES = join(import.meta.dirname, '../scenarios/templates');
@@ -34,6 +35,7 @@ export class LessonWorld implements LessonPort {
   readonly #host = new Host(
     (m) => this.#inbox.push(m),
     () => this.#ms++,
+    QUESTIONS,
   );
   #id = 0;
   /** When the last step or check began, µs. */

@@ -7,6 +7,7 @@ import type { ToPage, ToWorker } from '../protocol/messages.ts';
 import type { Order } from '../protocol/orders.ts';
 import { isFast } from '../protocol/Pace.ts';
 import type { ProfileOrder } from '../protocol/profiles.ts';
+import type { Ask } from '../protocol/questions.ts';
 import { FrameSender } from './FrameSender.ts';
 import type { Goal } from './Goals.ts';
 import { Goals } from './Goals.ts';
@@ -17,8 +18,9 @@ import { Pacer } from './Pacer.ts';
 import { checkRoom } from './run/presetLimits.ts';
 import type { Profiles } from './run/profiles.ts';
 import { profileOrder } from './run/profiles.ts';
-import { QUESTIONS } from './questions.ts';
-import { Refusal, errorText } from './run/Refusal.ts';
+import type { QuestionSource } from './Readers.ts';
+import { Readers } from './Readers.ts';
+import { errorText, Refusal } from './run/Refusal.ts';
 import { Run } from './run/Run.ts';
 import { decodeSnapshot } from './run/snapshot.ts';
 import { SurvivedFaults } from './SurvivedFaults.ts';
@@ -56,6 +58,9 @@ type Asked = Extract<ToWorker, { type: 'call' | 'open' | 'cancel' | 'order' }>;
 /** Orders that replace the cluster and so do not wait for a seek to finish. */
 const ANEW: ReadonlySet<Order['ask']> = new Set(['start', 'restore', 'recover', 'seek']);
 
+/** Returns whether an order ends the messages that were deferred. */
+const replaces = ({ ask }: Order): boolean => ANEW.has(ask) && ask !== 'seek';
+
 /**
  * Hosts one run: advances its clock at the requested pace, in slices of a few milliseconds so that
  * a pause takes effect at once, responds to the page, and sends it frames of changes.
@@ -67,20 +72,22 @@ export class Host {
   readonly #goals: Goals;
   readonly #requests: OpenRequests;
   readonly #frames: FrameSender;
+  readonly #readers: Readers;
   #profiles: Profiles = { open: 'lab', aside: new Map() };
-  /** Messages deferred until the clock reaches the chosen moment, in order. */
+  /** Messages deferred until the clock reaches the chosen moment or the readers are loaded, in order. */
   #later: Asked[] = [];
   #run: Run | undefined;
   #running = true;
   #crashed = false;
   readonly #survived = new SurvivedFaults((message) => this.#post({ type: 'survived', message }));
 
-  constructor(post: (m: ToPage) => void, clock: () => number) {
+  constructor(post: (m: ToPage) => void, clock: () => number, questions: QuestionSource) {
     this.#post = post;
     this.#clock = clock;
     this.#goals = new Goals(post);
     this.#requests = new OpenRequests(post, clock);
     this.#frames = new FrameSender(post, clock);
+    this.#readers = new Readers(questions, clock, () => this.#loaded());
   }
 
   /** The clusters to store in the browser. Is undefined while there is nothing to store. */
@@ -168,9 +175,11 @@ export class Host {
 
   /**
    * Returns whether a message is deferred until the chosen moment, so that no response reflects an
-   * intermediate state. A replay defers only messages that would change it.
+   * intermediate state. A replay defers only messages that would change it. While the readers load,
+   * everything but a new cluster stays behind the question that needs them.
    */
   #waits(m: Asked): boolean {
+    if (this.#readers.isLoading) return m.type !== 'order' || !replaces(m.order);
     const way = this.#goals.first?.way;
     if (way === undefined) return false;
     if (m.type !== 'order') return true;
@@ -182,6 +191,14 @@ export class Host {
   #arrive(): void {
     while (this.#later.length > 0 && !this.#waits(this.#later[0]!))
       this.#dispatch(this.#later.shift()!);
+  }
+
+  #loaded(): void {
+    try {
+      this.#arrive();
+    } catch (error) {
+      this.#post({ type: 'crash', message: errorText(error), keyframe: -1 });
+    }
   }
 
   /** Runs one slice. Returns true when chain rows are pending and a frame is due at once. */
@@ -234,7 +251,7 @@ export class Host {
   }
 
   #order(id: number, order: Order): void {
-    if (ANEW.has(order.ask) && order.ask !== 'seek') this.#drop();
+    if (replaces(order)) this.#drop();
     try {
       const value = this.#do(id, order);
       if (value !== PENDING) this.#post({ type: 'done', id, value });
@@ -277,8 +294,15 @@ export class Host {
       case 'deleteProfile':
         return this.#profile(run, o);
       default:
-        return QUESTIONS[o.ask](run, o as never);
+        return this.#answer(run, id, o);
     }
+  }
+
+  #answer(run: Run, id: number, order: Ask): unknown {
+    const answer = this.#readers.find(order.ask);
+    if (answer) return answer(run, order as never);
+    this.#later.unshift({ type: 'order', id, order });
+    return PENDING;
   }
 
   #start(id: number, o: Extract<Order, { ask: 'start' }>): unknown {

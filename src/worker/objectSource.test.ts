@@ -36,7 +36,11 @@ beforeAll(async () => {
 });
 
 it("[WO90] objects alone give the simulation's problems, less those that need the runtime", () => {
-  expect(lab.ids().toSorted()).toEqual(['image-not-found', 'target-port-closed']);
+  expect(lab.ids().toSorted()).toEqual([
+    'hpa-no-metrics-server',
+    'image-not-found',
+    'target-port-closed',
+  ]);
   expect(Diagnosis.of(api).findings()).toEqual(
     lab.findings().filter((f) => f.id !== 'target-port-closed'),
   );

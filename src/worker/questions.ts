@@ -9,7 +9,6 @@ import type { ListQuestion } from '../protocol/overview.ts';
 import type { Choice } from '../protocol/parties.ts';
 import type { ReachPair } from '../protocol/reach.ts';
 import type { PathQuestion } from '../protocol/requestPath.ts';
-import type { RunInput } from '../protocol/RunInput.ts';
 import { applicationAnswer } from './answers/application/applicationAnswer.ts';
 import type { ApplicationQuestion } from './answers/application/applicationAnswer.ts';
 import { clusterProblems, problemsIfCheap } from './answers/components/clusterProblems.ts';
@@ -23,7 +22,6 @@ import { takeovers } from './answers/failover/takeovers.ts';
 import { journeyOf } from './answers/journey/journeyOf.ts';
 import { outsideAddresses } from './answers/journey/outside.ts';
 import { typedRequest } from './answers/journey/typedRequest.ts';
-import { lastChange } from './run/lastChange.ts';
 import { containerLog, etcdView, journal } from './answers/machine/machineAnswers.ts';
 import { machineWithLogs } from './answers/machine/machineWithLogs.ts';
 import { loadAnswer } from './answers/load/loadAnswer.ts';
@@ -52,8 +50,8 @@ import { connectionsAnswer, explainedRules, rulesAnswer } from './answers/traffi
 import type { Run } from './run/Run.ts';
 import { sceneAnswer } from './answers/tasks/sceneAnswer.ts';
 import { schedulingAnswer } from './answers/scheduling/scheduling.ts';
+import { RUN_QUESTIONS } from './runQuestions.ts';
 import { schedulerOf } from './simulated/schedulerOf.ts';
-import { encodeSnapshot } from './run/snapshot.ts';
 import { traceRows } from './answers/trace/traceRows.ts';
 import type { TraceQuestion } from './answers/trace/traceRows.ts';
 import { trafficAnswer } from './answers/traffic/trafficAnswer.ts';
@@ -72,7 +70,6 @@ import {
   scalingDecisions,
   usageHistory,
 } from './answers/load/usageAnswers.ts';
-import { checkSize, runHash } from './run/presetLimits.ts';
 import type { ExperimentId } from './answers/overview/experiments.ts';
 import { experiments } from './answers/overview/experiments.ts';
 import { sourceOf } from './simulated/sourceOf.ts';
@@ -90,7 +87,7 @@ interface OfObject {
 /**
  * Every question that the page can send about a cluster: its parameters, its result, and the
  * function that computes it. None of them changes the cluster. The page's types follow from this
- * table (`protocol/questions.ts`).
+ * table (`protocol/questions.ts`). A worker loads this file and its readers late (`Readers.ts`).
  */
 export const QUESTIONS = {
   /** An object as etcd has it, and its history. */
@@ -225,20 +222,5 @@ export const QUESTIONS = {
   plainProblems: ({ cluster }: Run) => clusterProblems(cluster).map(plainProblem),
   /** The newest fault that was set as a puzzle, and whether it is mended. */
   puzzle: puzzleOf,
-  /** State hash: 16 hexadecimal digits. */
-  hash: ({ cluster }: Run): string => runHash(cluster),
-  /** Virtual time, ms. */
-  now: ({ cluster }: Run): number => cluster.sim.now / 1000,
-  /** When the visitor changed something last, µs; 0: never. */
-  lastChange: (run: Run): number => lastChange(run),
-  snapshot: ({ cluster, commands }: Run): Uint8Array => {
-    checkSize(cluster, 'snapshot');
-    return encodeSnapshot({ config: cluster.config, commands, cluster: cluster.save() });
-  },
-  /** Configuration, commands and moment of this run: the content of a share code. */
-  input: (run: Run): RunInput => ({
-    config: run.cluster.config,
-    commands: run.commands,
-    until: run.stamp(),
-  }),
+  ...RUN_QUESTIONS,
 };

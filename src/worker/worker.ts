@@ -1,8 +1,10 @@
 import { isKeepOrder } from '../protocol/keeping.ts';
 import type { ToPage, ToWorker } from '../protocol/messages.ts';
 import { PROTOCOL_VERSION } from '../protocol/messages.ts';
+import { fetchQuestions } from './fetchQuestions.ts';
 import { Host } from './Host.ts';
 import { Visits } from './keep/Visits.ts';
+import { errorText } from './run/Refusal.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
@@ -11,14 +13,13 @@ const IDLE_MS = 4;
 
 const post = (m: ToPage): void => self.postMessage(m);
 const clock = (): number => performance.now();
-const host = new Host(post, clock);
+const host = new Host(post, clock, fetchQuestions);
 const visits = new Visits(host, post, clock);
 
 let framed = 0;
 
 function fail(error: unknown): void {
-  const message = error instanceof Error ? `${error.message}\n${error.stack}` : String(error);
-  self.postMessage({ type: 'crash', message, keyframe: -1 });
+  self.postMessage({ type: 'crash', message: errorText(error), keyframe: -1 });
 }
 
 /** Schedules slices through a channel, so that page messages are handled between them. */

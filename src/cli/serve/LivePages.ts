@@ -80,7 +80,7 @@ export class LivePages {
       if (ws.bufferedAmount > UNSENT_BYTES_MAX) ws.terminate();
       else ws.send(encodeMessage(m));
     };
-    const host = new Host(post, () => performance.now());
+    const host = new Host(post, () => performance.now(), QUESTIONS);
     const page = { host, post };
     const detach = this.#attach(host);
     const contain = (work: () => void): void => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
 import { Host } from '../Host.ts';
+import { QUESTIONS } from '../questions.ts';
 import { Run } from '../run/Run.ts';
 import type { Present } from './Keeper.ts';
 import { Keeper } from './Keeper.ts';
@@ -130,6 +131,7 @@ describe('clusters that are kept', () => {
     const host = new Host(
       () => undefined,
       () => 0,
+      QUESTIONS,
     );
     const visits = new Visits(
       host,

@@ -3,11 +3,13 @@ import type { ToPage } from '../../protocol/messages.ts';
 import type { Order, Results } from '../../protocol/orders.ts';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
 import { Host } from '../Host.ts';
+import { QUESTIONS } from '../questions.ts';
 
 const messages: ToPage[] = [];
 const host = new Host(
   (m) => messages.push(structuredClone(m)),
   () => 0,
+  QUESTIONS,
 );
 let last = 0;
 

@@ -21,8 +21,8 @@ import { CallLog } from './CallLog.ts';
 export class ClusterInternals implements Internals {
   readonly calls: CallLog;
   readonly #cluster: Cluster;
-  /** Indexes in `Cluster.machines` by name, and the list and length that they were made from. */
-  #indexes = { of: [] as Cluster['machines'], length: 0, byName: new Map<string, number>() };
+  /** Indexes in `Cluster.machines` by name, and the list that they were made from. */
+  #indexes = { of: [] as Cluster['machines'], byName: new Map<string, number>() };
   #tables: readonly unknown[] = [];
   #tablesVersion = 0;
 
@@ -127,9 +127,9 @@ export class ClusterInternals implements Internals {
   /** Returns -1 for a machine that does not exist or was removed. */
   #indexOf(name = ''): number {
     const { machines, removed } = this.#cluster;
-    if (this.#indexes.of !== machines || this.#indexes.length !== machines.length) {
+    if (this.#indexes.of !== machines) {
       const byName = new Map(machines.map((m, i) => [m.name, i]));
-      this.#indexes = { of: machines, length: machines.length, byName };
+      this.#indexes = { of: machines, byName };
     }
     return removed.includes(name) ? -1 : (this.#indexes.byName.get(name) ?? -1);
   }

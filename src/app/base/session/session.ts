@@ -1,5 +1,6 @@
 import type { Frame, Reply, Stream, ToPage, ToWorker } from '../../../protocol/messages.ts';
 import { isKeepOrder } from '../../../protocol/keeping.ts';
+import { READERS_NOT_LOADED } from '../../../protocol/messages.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { Order, Results } from '../../../protocol/orders.ts';
 import { reportUnloaded } from '../kit/fetchLate.ts';
@@ -69,6 +70,8 @@ class Session {
   /** The present action has sent a write. */
   #wrote = false;
   #separated = false;
+  /** The worker has failed to fetch its readers. It tries again at later questions. */
+  #lackedReaders = false;
   /** Is set during `together`; `begun` after its first request. */
   #span: { begun: boolean } | undefined;
   /** Virtual time of the worker's latest message, µs. Its frame may not have arrived yet. */
@@ -322,6 +325,10 @@ class Session {
   #failed(id: number, error: SessionError): void {
     if (id === this.#starting) showOpening(undefined);
     if (error.code === 'InternalError') reportFailure(error);
+    if (error.code === READERS_NOT_LOADED && !this.#lackedReaders) {
+      this.#lackedReaders = true;
+      reportUnloaded(error);
+    }
     this.#settle(id, (w) => w.reject(error));
   }
 

@@ -3,7 +3,7 @@ import type { ApiRequest, ApiResponse } from '../../../engine/api/Request.ts';
 import type { Environment } from '../../../engine/apiserver/Task.ts';
 import type { KubectlListener, StreamStep } from '../../../engine/operations/KubectlActor.ts';
 import { MINUTE, MS, SECOND } from '../../../engine/sim/time.ts';
-import { textOf } from '../../../worker/run/Refusal.ts';
+import { errorText } from '../../../worker/run/Refusal.ts';
 import type { Run } from '../../../worker/run/Run.ts';
 import type { DataFile } from './DataFile.ts';
 import { GAP_MAX_US, skipTime, switchComponents } from './openRun.ts';
@@ -212,7 +212,7 @@ export class LiveCluster {
       try {
         callback();
       } catch (error) {
-        this.#options.log(`a request failed: ${textOf(error)}`);
+        this.#options.log(`a request failed: ${errorText(error)}`);
       }
     }
   }
@@ -253,7 +253,7 @@ export class LiveCluster {
     const { sim } = this.run.cluster;
     for (const { event, error, survived } of sim.faults.splice(0)) {
       const target = sim.actor(event.to).name;
-      this.#options.log(`${target} failed in ${event.what}: ${textOf(error)}`);
+      this.#options.log(`${target} failed in ${event.what}: ${errorText(error)}`);
       const restart = { do: 'fault', fault: { kind: 'restart', target } } as const;
       if (!survived && this.run.cluster.refusal(restart) === undefined) this.command(restart);
     }

@@ -15,7 +15,7 @@ import {
   unauthorized,
 } from '../../../engine/apiserver/status.ts';
 import { goDuration } from '../../../go/duration.ts';
-import { textOf } from '../../../worker/run/Refusal.ts';
+import { errorText } from '../../../worker/run/Refusal.ts';
 import type { Authenticator } from '../auth/Authenticator.ts';
 import type { KeyPair } from '../auth/certificates.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
@@ -108,7 +108,7 @@ export class ApiEndpoint {
     this.server.on('upgrade', (message, socket: Duplex, head: Buffer) => {
       socket.on('error', () => socket.destroy());
       this.#onUpgrade(message, socket, head).catch((error: unknown) => {
-        log(`an upgrade failed: ${textOf(error)}`);
+        log(`an upgrade failed: ${errorText(error)}`);
         socket.destroy();
       });
     });
@@ -123,7 +123,7 @@ export class ApiEndpoint {
   }
 
   #fail(response: ServerResponse, error: unknown): void {
-    this.#log(`a request failed: ${textOf(error)}`);
+    this.#log(`a request failed: ${errorText(error)}`);
     if (response.headersSent) response.destroy();
     else respond(response, panicked(error));
   }

@@ -8,6 +8,7 @@ import { BROKEN_APPS } from '../../../../testing/brokenApps.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
 import { edited, HEALTHY_APP } from '../../../../testing/smallApp.ts';
 import { Host } from '../../../../worker/Host.ts';
+import { QUESTIONS } from '../../../../worker/questions.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 
 vi.stubGlobal('window', {});
@@ -26,7 +27,7 @@ const { takeRemedy } = await import('./takeRemedy.ts');
 // The page's session with the real worker. Its clock runs for each request, and no frame is drawn.
 let ms = 0;
 const answer = (m: ToPage): void => void (/^(reply|done|failed)$/.test(m.type) && receive(m));
-const host = new Host(answer, () => ms++);
+const host = new Host(answer, () => ms++, QUESTIONS);
 const receive = session.connect({
   postMessage(m) {
     host.receive(m.type === 'call' ? { ...m, run: true } : m);

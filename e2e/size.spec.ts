@@ -1,0 +1,16 @@
+import { expect, test } from '@playwright/test';
+import { BUDGETS, built, firstDownloads, staticImports } from '../src/bench/size.ts';
+
+test('the first downloads of page and worker keep their budgets', () => {
+  const { page, worker } = firstDownloads();
+  expect.soft(page).toBeLessThanOrEqual(BUDGETS.page);
+  expect.soft(worker).toBeLessThanOrEqual(BUDGETS.worker);
+});
+
+test("no chunk imports the worker's entry, which Safari would run twice", () => {
+  const entry = built('worker');
+  const chunks = new Set([built('questions'), ...staticImports(entry)]);
+  for (const chunk of chunks) for (const other of staticImports(chunk)) chunks.add(other);
+  expect([...chunks]).toContain(built('engine'));
+  expect([...chunks]).not.toContain(entry);
+});

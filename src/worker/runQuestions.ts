@@ -1,0 +1,25 @@
+import type { RunInput } from '../protocol/RunInput.ts';
+import { lastChange } from './run/lastChange.ts';
+import { checkSize, runHash } from './run/presetLimits.ts';
+import type { Run } from './run/Run.ts';
+import { encodeSnapshot } from './run/snapshot.ts';
+
+/** The questions about the run itself. They need no reader, so a cluster can always be saved. */
+export const RUN_QUESTIONS = {
+  /** State hash: 16 hexadecimal digits. */
+  hash: ({ cluster }: Run): string => runHash(cluster),
+  /** Virtual time, ms. */
+  now: ({ cluster }: Run): number => cluster.sim.now / 1000,
+  /** When the visitor changed something last, µs; 0: never. */
+  lastChange: (run: Run): number => lastChange(run),
+  snapshot: ({ cluster, commands }: Run): Uint8Array => {
+    checkSize(cluster, 'snapshot');
+    return encodeSnapshot({ config: cluster.config, commands, cluster: cluster.save() });
+  },
+  /** Configuration, commands and moment of this run: the content of a share code. */
+  input: (run: Run): RunInput => ({
+    config: run.cluster.config,
+    commands: run.commands,
+    until: run.stamp(),
+  }),
+};
