@@ -1,13 +1,13 @@
 import { expect, test } from '@playwright/test';
 import { BUDGETS, built, firstDownloads, staticImports } from '../src/bench/size.ts';
 
-test('the first downloads of page and worker keep their budgets', () => {
+test('the first downloads of page and worker keep their budgets', { tag: '@walk' }, () => {
   const { page, worker } = firstDownloads();
   expect.soft(page).toBeLessThanOrEqual(BUDGETS.page);
   expect.soft(worker).toBeLessThanOrEqual(BUDGETS.worker);
 });
 
-test("no chunk imports the worker's entry, which Safari would run twice", () => {
+test("no chunk imports the worker's entry, which Safari would run twice", { tag: '@walk' }, () => {
   const entry = built('worker');
   const chunks = new Set([built('questions'), ...staticImports(entry)]);
   for (const chunk of chunks) for (const other of staticImports(chunk)) chunks.add(other);

@@ -14,3 +14,9 @@ export function parseKey(key: string): KeyParts {
   const namespace = rest.length > 1 ? rest[0]! : '';
   return { kind, namespace, name: rest.at(-1) ?? '', fullName: rest.join('/') };
 }
+
+/** Returns `Service api` for the key `Service/shop/api`. */
+export function kindAndName(key: string): string {
+  const { kind, name } = parseKey(key);
+  return `${kind} ${name}`;
+}

@@ -3,6 +3,7 @@ import type {
   ClusterProxyMode,
   Fault,
 } from '../../../engine/api/ClusterCommand.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { ObjectRow } from '../../../protocol/rows.ts';
 import { session } from './session.ts';
 import { readCluster } from '../stores/clusterStore.ts';
@@ -42,7 +43,7 @@ export async function scale(workload: ObjectRow, replicas: number): Promise<void
 
 /** Pauses or resumes a Deployment (`Deployment/shop/web`), like `kubectl rollout pause`. */
 export async function setPaused(key: string, paused: boolean): Promise<void> {
-  const [, namespace, name] = key.split('/');
+  const { namespace, name } = parseKey(key);
   const path = `/apis/apps/v1/namespaces/${namespace}/deployments/${name}`;
   const body = { spec: { paused: paused || null } };
   session.separate();

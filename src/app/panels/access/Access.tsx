@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findKind } from '../../../kubectl/resources/resourceTypes.ts';
 import { KINDS } from '../../../engine/api/kinds.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { Answers } from '../../../protocol/questions.ts';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
@@ -63,10 +64,10 @@ function rankOf(grant: Grant): number {
 }
 
 function KeyCell({ of }: { of: string }) {
-  const [kind, ...name] = of.split('/');
+  const { kind, fullName } = parseKey(of);
   return (
     <td>
-      <small>{kind}</small> <code>{name.join('/')}</code>
+      <small>{kind}</small> <code>{fullName}</code>
     </td>
   );
 }

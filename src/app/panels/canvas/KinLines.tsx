@@ -2,6 +2,7 @@ import { useStore } from '@xyflow/react';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { KinLine } from '../../base/graph/kin.ts';
 import { kinOf } from '../../base/graph/kin.ts';
 import type { Layout } from '../../base/graph/layout.ts';
@@ -71,7 +72,7 @@ function measure(l: Layout, root: Element, lines: readonly KinLine[]): readonly 
     const to = elementOf(root, line.to);
     if (!from || !to || scrolledAway(from) || scrolledAway(to)) continue;
     const a = rect(from);
-    const card = to.closest<HTMLElement>('.host')?.dataset['id']?.slice('Node/'.length) ?? '';
+    const card = parseKey(to.closest<HTMLElement>('.host')?.dataset['id'] ?? '').name;
     drawn.push({ line, ...wayOf(l, a, rect(to), card) });
   }
   return lines.length === 0 ? NONE : drawn;

@@ -1,4 +1,5 @@
 import type { TFunction } from 'i18next';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
@@ -152,6 +153,6 @@ function componentEntries(id: string, t: T): readonly MenuEntry[] {
 
 /** Returns the actions on a Pod, a node or a component, by its key in the selection. */
 export function menuEntries(id: string, t: T): readonly MenuEntry[] {
-  if (id.startsWith('Node/')) return nodeEntries(id.slice('Node/'.length), t);
+  if (id.startsWith('Node/')) return nodeEntries(parseKey(id).name, t);
   return id.includes('/') ? componentEntries(id, t) : podEntries(id, t);
 }

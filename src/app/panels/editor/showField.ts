@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { fieldPlace, writtenObjects } from '../../../kubectl/apply/fieldPlace.ts';
 import { EDIT_HEADER, editableText } from '../../../kubectl/resources/editableText.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import { session } from '../../base/session/session.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
@@ -20,7 +21,7 @@ const LIT_MAX = 12;
 export function fileWith(key: string): EditorFile | undefined {
   const state = useEditor.getState();
   const namespace = namespaceOf(useContextOf.getState());
-  const name = key.slice(key.lastIndexOf('/') + 1);
+  const { name } = parseKey(key);
   const applied = state.files.filter((f) => state.verdicts[f.id]?.some((v) => v.object === key));
   const front = activeFile(state);
   const order = applied.includes(front) ? [front] : [...applied.toReversed(), front];

@@ -4,6 +4,7 @@ import { session } from '../../base/session/session.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { setFacts, useApplication } from './applicationStore.ts';
+import { namespaceInKey } from './diagram/layout/keys.ts';
 import { keepUnchanged } from './keepUnchanged.ts';
 
 /** Sockets and calls change without a row of the page, so a moving clock asks this often, ms. */
@@ -25,7 +26,7 @@ function openNamespaces(): readonly string[] {
   const { unfolded, needed, pod } = useApplication.getState();
   const keys = [...needed, pod, ...useProblems.getState().map((p) => p.at)];
   const opened = Object.keys(unfolded).filter((name) => unfolded[name]);
-  return [...new Set([...opened, ...keys.flatMap((key) => key.split('/')[1] ?? [])])].sort();
+  return [...new Set([...opened, ...keys.flatMap((key) => namespaceInKey(key) || [])])].sort();
 }
 
 /** Keeps `useApplication.facts` current. Returns how to stop. */

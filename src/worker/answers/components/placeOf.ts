@@ -3,6 +3,7 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import { isWithin } from '../../../engine/shell/paths.ts';
 import type { ProgramFailure } from '../../../engine/startup/ProgramFailure.ts';
 import { lineOf } from '../../../engine/startup/ProgramFailure.ts';
+import { kindAndName } from '../../../protocol/keys.ts';
 import type { FieldPath, QuotedLine } from '../../../protocol/problems.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
@@ -61,7 +62,7 @@ function inTemplate(
   const object = objectKey(workload);
   const container = pod.spec?.containers?.[0];
   if (!['Deployment', 'DaemonSet'].includes(workload.kind ?? '') || !container) return undefined;
-  const file = `${workload.kind} ${workload.metadata?.name}`;
+  const file = kindAndName(object);
   for (const word of [value, setting].filter((w) => w !== undefined && w !== '')) {
     for (const list of ['command', 'args'] as const) {
       const at = container[list]?.findIndex((text) => text.includes(word!)) ?? -1;

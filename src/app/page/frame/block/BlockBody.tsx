@@ -2,6 +2,7 @@ import type { WheelEvent } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { LateApplicationView } from '../../../views/application/LateApplicationView.ts';
 import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
 import { Editor } from '../../../panels/editor/Editor.tsx';
@@ -54,8 +55,8 @@ function WhyTable() {
     if (shown === '' && !opening && first !== undefined) explain(first);
   }, [shown, opening, first]);
   useEffect(() => {
-    const key = /^Pod\/(.*)/.exec(selected)?.[1];
-    if (key !== undefined && key !== useWhy.getState().name) explain(key);
+    const { kind, fullName } = parseKey(selected);
+    if (kind === 'Pod' && fullName !== useWhy.getState().name) explain(fullName);
   }, [selected]);
   if (shown === '') return <p className="block-empty">{opening ? '' : t('noPods')}</p>;
   const choices = [...new Set([shown, ...pods])].sort();

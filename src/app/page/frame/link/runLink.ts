@@ -1,3 +1,4 @@
+import { parseKey } from '../../../../protocol/keys.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { reportLinkProblems, setLinkFormOpen } from '../../../base/link/linkStore.ts';
 import type { Link } from '../../../base/link/parseLink.ts';
@@ -55,9 +56,10 @@ async function show(link: Link): Promise<void> {
   // Again: in a narrow window a selection opens the inspector.
   if (tab) openTab(tab);
   if (link.panel !== 'why') return;
-  const pod = (): string | undefined =>
-    /^Pod\/(.*)/.exec(keyOfSelection(useView.getState().selected))?.[1] ??
-    podsToExplain(readCluster())[0];
+  const pod = (): string | undefined => {
+    const { kind, fullName } = parseKey(keyOfSelection(useView.getState().selected));
+    return kind === 'Pod' ? fullName : podsToExplain(readCluster())[0];
+  };
   await until(() => pod() !== undefined);
   openWhy({ key: pod()! }, pod()!);
 }

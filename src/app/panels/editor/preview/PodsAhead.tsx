@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { parseKey } from '../../../../protocol/keys.ts';
 import type { ObjectOutlook } from './outcomeOf.ts';
 
 type Pod = ObjectOutlook['pods'][number];
@@ -14,7 +15,7 @@ function PodAhead({ pod }: { pod: Pod }) {
   return (
     <tr>
       <th scope="row" className="mono">
-        {key.replace(/^.*\//, '')}
+        {parseKey(key).name}
       </th>
       <td className={`pod-${pod.class}`}>{status}</td>
       <td>{node === '' ? t('noNode') : node}</td>

@@ -13,7 +13,7 @@ import { awaitsCall, useRequest } from '../request/requestStore.ts';
 import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
 import { FrameView } from './FrameView.tsx';
 import { SignView, WireView } from './figures.tsx';
-import { partsOf } from './layout/keys.ts';
+import { namespaceInKey } from './layout/keys.ts';
 import { bridgesOf, leadOf, type Placed, placesOf } from './layout/places.ts';
 import { ROOMS } from './layout/text.ts';
 import { matchesOf } from './matches.ts';
@@ -29,7 +29,7 @@ const ROOM_PROPERTIES = pxProperties(ROOMS);
 function useSought(root: HTMLElement | null, frames: readonly Placed[]): void {
   const sought = useDiagram((s) => s.sought);
   useEffect(() => {
-    const sheet = frames.find((f) => f.sheet.ns.name === partsOf(sought).namespace)?.sheet;
+    const sheet = frames.find((f) => f.sheet.ns.name === namespaceInKey(sought))?.sheet;
     if (!root || !sheet || sheet.form === 'folded') return;
     const box = sheet.boxes.get(sought);
     const thing = sheet.things.find((t) => t.key === sought || t.box === box) ?? sheet.things[0]!;
@@ -42,7 +42,7 @@ function useSought(root: HTMLElement | null, frames: readonly Placed[]): void {
 function useRoomForRequests(frames: readonly Placed[]): void {
   useEffect(() => {
     const isLeftOut = (key: string): boolean => {
-      const sheet = frames.find((f) => f.sheet.ns.name === partsOf(key).namespace)?.sheet;
+      const sheet = frames.find((f) => f.sheet.ns.name === namespaceInKey(key))?.sheet;
       if (sheet?.things[0]?.action?.do !== 'close' || key.startsWith('NetworkPolicy/'))
         return false;
       return !sheet.boxes.has(key) && !sheet.things.some((thing) => thing.key === key);

@@ -1,6 +1,6 @@
 import type { AppNamespace } from '../../../../protocol/application.ts';
 import { WORKLOADS_MAX } from './layout/frames.ts';
-import { partsOf } from './layout/keys.ts';
+import { namespaceInKey } from './layout/keys.ts';
 
 /**
  * Returns the Namespaces that are open unless the user folds them: those of `keys`, and all of the user's
@@ -9,7 +9,7 @@ import { partsOf } from './layout/keys.ts';
 export function openByThemselves(all: readonly AppNamespace[], keys: readonly string[]): string[] {
   const own = all.filter((ns) => !ns.system);
   const areFew = own.reduce((n, ns) => n + ns.totals.workloads, 0) <= WORKLOADS_MAX;
-  const named = new Set(keys.map((key) => partsOf(key).namespace));
+  const named = new Set(keys.map((key) => namespaceInKey(key)));
   const open = own.filter((ns) => areFew || named.has(ns.name));
   return (open.length > 0 ? open : own.slice(0, 1)).flatMap((ns) => (ns.complete ? ns.name : []));
 }

@@ -6,14 +6,14 @@ import { setOpenedPod, setUnfolded } from '../applicationStore.ts';
 import { nextProblem } from '../problems/currentProblem.ts';
 import { enlargeCard, shrinkCard, toggleShelf, useDiagram } from './diagramStore.ts';
 import type { Action, Thing } from './layout/Drawing.ts';
-import { partsOf } from './layout/keys.ts';
+import { namespaceInKey } from './layout/keys.ts';
 import type { Placed } from './layout/places.ts';
 import { isTroubled } from './layout/tiles.ts';
 import { move, type Spot, thingAt } from './moves.ts';
 
 /** Opens the Namespace of a key, and gives the focus to what is drawn for it. */
 export function goTo(key: string): void {
-  setUnfolded(partsOf(key).namespace, true);
+  setUnfolded(namespaceInKey(key), true);
   shrinkCard(key);
 }
 
@@ -52,7 +52,7 @@ function showLogs(frames: readonly Placed[], { key }: Thing): void {
     .flatMap((f) => f.sheet.ns.workloads)
     .flatMap((w) => w.pods.filter((pod) => w.key === key || pod.key === key));
   const pod = pods.find(isTroubled) ?? pods[0];
-  if (pod) typeInTerminal(`kubectl logs -n ${partsOf(pod.key).namespace} ${pod.name}`);
+  if (pod) typeInTerminal(`kubectl logs -n ${namespaceInKey(pod.key)} ${pod.name}`);
 }
 
 /** Presses the send button of a thing, or of the Service that leads to it. */

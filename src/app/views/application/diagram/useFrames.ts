@@ -11,7 +11,7 @@ import { hasGatewayApi, usePicture } from '../gateway/usePicture.ts';
 import { useDiagram } from './diagramStore.ts';
 import { openByThemselves } from './folding.ts';
 import type { Setting } from './layout/Drawing.ts';
-import { partsOf } from './layout/keys.ts';
+import { namespaceInKey } from './layout/keys.ts';
 import { type Placed, stack } from './layout/places.ts';
 import { Sheets } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
@@ -55,7 +55,7 @@ function useOpen({ namespaces }: Application, found: readonly string[]): Readonl
     const troubled = findings.map((f) => f.at);
     const keys = [...troubled, ...needed, ...verdicts.map((v) => v.object ?? '')];
     for (const name of openByThemselves(namespaces, keys)) earlier.add(name);
-    const wanted = new Set([...troubled, ...found].map((key) => partsOf(key).namespace));
+    const wanted = new Set([...troubled, ...found].map((key) => namespaceInKey(key)));
     const isOpen = (name: string) => unfolded[name] ?? (earlier.has(name) || wanted.has(name));
     return new Set(namespaces.flatMap((ns) => (ns.complete && isOpen(ns.name) ? ns.name : [])));
   }, [namespaces, earlier, unfolded, needed, findings, verdicts, found]);

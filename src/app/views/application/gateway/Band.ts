@@ -7,11 +7,12 @@ import type {
   AppRule,
 } from '../../../../protocol/gateways.ts';
 import { rowKey } from '../../../../protocol/gateways.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import type { Box } from '../../../base/graph/layout.ts';
 import type { Point } from '../../../base/graph/route.ts';
 import type { Thing } from '../diagram/layout/Drawing.ts';
 import { BESIDE_TEXT, DISC_X } from '../diagram/layout/entrances.ts';
-import { nameInKey, partsOf } from '../diagram/layout/keys.ts';
+import { nameInKey } from '../diagram/layout/keys.ts';
 import type { Port } from '../diagram/layout/router.ts';
 import { type Sheet, toneOf, verticalPort } from '../diagram/layout/Sheet.ts';
 import { span, type Text, type Tone, wrap } from '../diagram/layout/text.ts';
@@ -193,7 +194,7 @@ export class Band {
   #secret(g: AppGateway, key: string, above: Box): void {
     const sheet = this.#sheet;
     const { t } = sheet.setting;
-    const { namespace, name } = partsOf(key);
+    const { namespace, name } = parseKey(key);
     const isForeign = namespace !== sheet.ns.name;
     const uid = this.#place.shelf.find((item) => item.key === key)?.uid;
     const listeners = g.listeners

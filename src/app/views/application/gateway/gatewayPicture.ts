@@ -1,7 +1,7 @@
 import type { AppNamespace } from '../../../../protocol/application.ts';
 import type { AppHttpRoute } from '../../../../protocol/gateways.ts';
 import type { GatewayPart, Setting } from '../diagram/layout/Drawing.ts';
-import { partsOf } from '../diagram/layout/keys.ts';
+import { namespaceInKey } from '../diagram/layout/keys.ts';
 import type { Sheet } from '../diagram/layout/Sheet.ts';
 import { span, widthOf } from '../diagram/layout/text.ts';
 import { Band } from './Band.ts';
@@ -52,7 +52,7 @@ export function gatewayPicture(
   const secrets = new Set(
     all.gateways
       .flatMap((g) => g.listeners.flatMap((l) => l.secrets))
-      .filter((key) => !used.has(key) && partsOf(key).namespace === ns.name),
+      .filter((key) => !used.has(key) && namespaceInKey(key) === ns.name),
   );
   const backends = routes.flatMap((r) => r.rules.flatMap((rule) => rule.backends));
   const services = [...new Set(backends.map((b) => b.service))];

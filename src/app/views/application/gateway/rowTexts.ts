@@ -8,8 +8,9 @@ import type {
   AppParent,
   AppRule,
 } from '../../../../protocol/gateways.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import type { Setting } from '../diagram/layout/Drawing.ts';
-import { nameInKey, partsOf } from '../diagram/layout/keys.ts';
+import { nameInKey, namespaceInKey } from '../diagram/layout/keys.ts';
 import { rich, type Span, span } from '../diagram/layout/text.ts';
 
 /** The lines of a box. Those of a rule's backends are apart, because each has a wire. */
@@ -21,8 +22,8 @@ export const percentText = (percent: number): string => `${percent} %`;
 
 /** Returns an object's name, with its Namespace if that is not `own`. */
 function nameFrom(own: string, key: string): string {
-  const { namespace, name } = partsOf(key);
-  return namespace === partsOf(own).namespace ? name : `${namespace}/${name}`;
+  const { namespace, name } = parseKey(key);
+  return namespace === namespaceInKey(own) ? name : `${namespace}/${name}`;
 }
 
 /** Returns lines as a screen reader gets them. */

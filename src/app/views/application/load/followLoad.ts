@@ -1,3 +1,4 @@
+import { parseKey } from '../../../../protocol/keys.ts';
 import type { LoadAnswer } from '../../../../protocol/load.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
@@ -36,7 +37,7 @@ async function newestRescale(flows: readonly Flow[], now: number): Promise<Resca
   const { facts } = useApplication.getState();
   const all = await Promise.all(
     (facts ? gaugesOf(flows, facts) : []).map(async (g) => {
-      const key = g.gauge.key.slice(g.gauge.key.indexOf('/') + 1);
+      const key = parseKey(g.gauge.key).fullName;
       const decisions = await session.order({ ask: 'scaling', key });
       const decision = decisions.find((d) => d.desired !== d.current && now - d.at < RESCALE_US);
       return decision ? [{ ...g, decision }] : [];

@@ -1,6 +1,7 @@
 import { ArrowLeft } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { PodInside as Inside } from '../../../../protocol/podInside.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
@@ -13,6 +14,7 @@ import { readNow } from '../../../base/stores/timeStore.ts';
 import { useCalm } from '../../../base/stores/useCalm.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { useApplication } from '../applicationStore.ts';
+import { nameInKey } from '../diagram/layout/keys.ts';
 import { InViewBar } from '../InViewBar.tsx';
 import { Drawing } from './Drawing.tsx';
 import { leavePod } from './leavePod.ts';
@@ -22,8 +24,6 @@ import './pod.css';
 import './podParts.css';
 
 const OWN_KEYS = '.inside, .view-bar';
-
-const nameIn = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 
 /** Offers the newest other Pod of a workload. */
 function Successor({ workload, of }: { workload: string; of: string }) {
@@ -49,8 +49,8 @@ function Successor({ workload, of }: { workload: string; of: string }) {
 
 function Crumbs({ pod, workload }: { pod: string; workload: string }) {
   const { t } = useTranslation('pod');
-  const name = nameIn(pod);
-  const owner = workload === pod ? '' : nameIn(workload);
+  const name = nameInKey(pod);
+  const owner = workload === pod ? '' : nameInKey(workload);
   return (
     <button
       type="button"
@@ -61,7 +61,7 @@ function Crumbs({ pod, workload }: { pod: string; workload: string }) {
     >
       <ArrowLeft size={16} className="ic" aria-hidden />
       <span className="sr">{t('back')}</span>
-      <span className="cut">{[pod.split('/')[1], owner].filter(Boolean).join(' / ')} /</span>
+      <span className="cut">{[parseKey(pod).namespace, owner].filter(Boolean).join(' / ')} /</span>
       <b className="cut">{owner === '' ? name : name.slice(name.lastIndexOf('-') + 1)}</b>
     </button>
   );
@@ -105,7 +105,7 @@ function Opened({ id }: { id: string }) {
       ref={takeKeys}
       className="inside"
       tabIndex={-1}
-      aria-label={t('name', { name: nameIn(id) })}
+      aria-label={t('name', { name: nameInKey(id) })}
       data-id="region/pod"
     >
       <InViewBar slot="start">
@@ -122,13 +122,13 @@ function Opened({ id }: { id: string }) {
           <Drawing
             pod={pod}
             size={size}
-            workload={workloadNamed(pod.namespace, nameIn(workload))}
+            workload={workloadNamed(pod.namespace, nameInKey(workload))}
           />
         )}
         {pod && hidden && <HiddenNote about="details" />}
         {gone && (
           <div className="inside-gone" data-id="inside/gone">
-            <h2>{t('gone', { name: nameIn(id) })}</h2>
+            <h2>{t('gone', { name: nameInKey(id) })}</h2>
             <p>{t('gone.text')}</p>
             <Successor workload={workload} of={id} />
           </div>

@@ -2,6 +2,7 @@ import { X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { rowKey } from '../../../../protocol/gateways.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { Box } from '../../../base/graph/layout.ts';
@@ -42,7 +43,7 @@ function anchorsOf({ at, object, field, other }: Finding, places: Drawn): readon
   const cards = services?.find((s) => s.key === at)?.workloads ?? [];
   const keys = object.startsWith('NetworkPolicy/') ? [gate, at] : [at, ...cards.slice(0, 2)];
   const rule = field[1] === 'rules' ? places.row(rowKey(at, field[2] ?? '')) : undefined;
-  const isOwnSecret = other.startsWith(`Secret/${at.split('/')[1]}/`);
+  const isOwnSecret = other.startsWith(`Secret/${parseKey(at).namespace}/`);
   const all = at.startsWith('Gateway/') && isOwnSecret ? [other, ...keys] : keys;
   return [...(rule ? [rule] : []), ...all.flatMap((key) => places.box(key) ?? [])];
 }

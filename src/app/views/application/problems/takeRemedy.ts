@@ -2,6 +2,7 @@ import { editsBetween } from '../../../../kubectl/apply/editManifest.ts';
 import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
 import { maybeMap } from '../../../../kubectl/print/read.ts';
 import { withoutHash } from '../../../../kubectl/resources/revisions.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import type { FieldEdit, Finding, Remedy } from '../../../../protocol/problems.ts';
 import { runLine } from '../../../../terminal/runLine.ts';
 import { Shell } from '../../../../terminal/Shell.ts';
@@ -21,8 +22,8 @@ import { createInFile, editInFile } from './fixInFile.ts';
 
 /** Returns an object as kubectl's arguments: `deployment/api -n shop`, or a Pod's name. */
 function target(key: string): string {
-  const [kind, namespace, name] = key.split('/');
-  const object = kind === 'Pod' ? name! : `${kind!.toLowerCase()}/${name}`;
+  const { kind, namespace, name } = parseKey(key);
+  const object = kind === 'Pod' ? name : `${kind.toLowerCase()}/${name}`;
   return namespace === namespaceOf(useContextOf.getState()) ? object : `${object} -n ${namespace}`;
 }
 
@@ -77,7 +78,7 @@ export async function takeRemedy({ remedy, object, field, component }: Finding):
     case 'inspect':
       return selectWhenThere(remedy.object);
     case 'why': {
-      const key = remedy.object.replace(/^Pod\//, '');
+      const key = parseKey(remedy.object).fullName;
       return openWhy({ key }, key);
     }
     case 'type':

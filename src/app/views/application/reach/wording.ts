@@ -1,3 +1,4 @@
+import { parseKey } from '../../../../protocol/keys.ts';
 import type {
   ReachCase,
   ReachCell,
@@ -77,7 +78,11 @@ export function reasonText(t: Say, gate: ReachGate, direction: string, name: str
 /** Names a case by what the other cases of its cell do not share. */
 export function caseText(t: Say, one: ReachCase, all: readonly ReachCase[]): string {
   const ends = (side: 'senders' | 'receivers'): string =>
-    listed(one[side].map((key) => key.replace(/^Pod\/.*\//, '') || t('party.otherAddresses')));
+    listed(
+      one[side].map(
+        (key) => (key.startsWith('Pod/') ? parseKey(key).name : key) || t('party.otherAddresses'),
+      ),
+    );
   const differ = (side: 'senders' | 'receivers' | 'ports'): boolean =>
     all.some((other) => JSON.stringify(other[side]) !== JSON.stringify(one[side]));
   return [

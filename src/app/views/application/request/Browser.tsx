@@ -2,6 +2,7 @@ import { ArrowRight, Globe } from 'lucide-react';
 import { useEffect, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Journey } from '../../../../protocol/journey.ts';
+import { kindAndName } from '../../../../protocol/keys.ts';
 import { duration } from '../../../base/kit/clock.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -54,7 +55,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
       <datalist id={list}>
         {[...new Map(addresses.map((a) => [a.address, a.object]))].map(([value, object]) => (
           <option key={value} value={value}>
-            {object.replace(/\/.*\//, ' ')}
+            {kindAndName(object)}
           </option>
         ))}
       </datalist>

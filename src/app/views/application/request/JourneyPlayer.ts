@@ -1,4 +1,5 @@
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { fileWith, lightField } from '../../../panels/editor/showField.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
@@ -146,7 +147,7 @@ class JourneyPlayer {
   #isLater({ root, hops: [first] }: Story): boolean {
     if (root <= Math.max(this.root, this.#story)) return false;
     const { journey, sending } = useRequest.getState();
-    const client = journey?.from.split('/')[2];
+    const client = journey?.from ? parseKey(journey.from).name : undefined;
     const isRemoval = first?.verb === 'DELETE' && first.object.endsWith(`/${client}`);
     return !sending && !isRemoval && !first?.to.endsWith('/kubelet');
   }

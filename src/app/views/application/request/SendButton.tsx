@@ -1,5 +1,6 @@
 import { Send } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { kindAndName } from '../../../../protocol/keys.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { useApplication } from '../applicationStore.ts';
@@ -18,7 +19,7 @@ function outsideOf(target: string): readonly string[] {
 /** Sends a request: to an entrance from the browser, to a Service from a Pod that the user chooses. */
 export function SendButton({ target }: { readonly target: string }) {
   const { t } = useTranslation('request');
-  const name = t('send', { name: target.replace(/\/.*\//, ' ') });
+  const name = t('send', { name: kindAndName(target) });
   const count = useRequest((s) => s.addresses.filter((a) => a.object === target).length);
   const entries = (): readonly MenuEntry[] => {
     const fromBrowser = outsideOf(target).map((address, i) => ({

@@ -1,4 +1,5 @@
 import type { AppPod, AppService, Application } from '../../../../protocol/application.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 
 /** Limits of the list: Pods of one workload, and all. */
 const OF_WORKLOAD_MAX = 2;
@@ -10,10 +11,6 @@ interface Sender {
   readonly address: string;
 }
 
-function namespaceOf(key: string): string {
-  return key.split('/')[1] ?? '';
-}
-
 /** Returns a Service's TCP ports as a client calls them. No rule translates those of a headless Service. */
 function portsOf({ type, ports, endpoints }: AppService): readonly number[] {
   const own = ports.filter((p) => p.protocol === 'TCP').map((p) => p.port);
@@ -23,14 +20,14 @@ function portsOf({ type, ports, endpoints }: AppService): readonly number[] {
 
 /** Returns running Pods for each port of a Service: its callers first, and its own Pods last. */
 export function sendersTo(facts: Application | undefined, key: string): readonly Sender[] {
-  const home = namespaceOf(key);
+  const home = parseKey(key).namespace;
   const namespaces = facts?.namespaces.filter((n) => !n.system) ?? [];
   const service = facts?.namespaces.flatMap((n) => n.services).find((s) => s.key === key);
   if (!facts || !service) return [];
   const rank = (workload: string): number => {
     if (facts.calls.some((c) => c.from === workload && c.service === key)) return 0;
     if (service.workloads.includes(workload)) return 3;
-    return namespaceOf(workload) === home ? 1 : 2;
+    return parseKey(workload).namespace === home ? 1 : 2;
   };
   const pods = namespaces
     .flatMap((n) => n.workloads)
@@ -39,7 +36,7 @@ export function sendersTo(facts: Application | undefined, key: string): readonly
   const ports = portsOf(service);
   return ports.flatMap((port) =>
     pods.slice(0, Math.ceil(SENDERS_MAX / ports.length)).map((pod) => {
-      const host = namespaceOf(pod.key) === home ? service.name : `${service.name}.${home}`;
+      const host = parseKey(pod.key).namespace === home ? service.name : `${service.name}.${home}`;
       return { pod, address: `${host}:${port}` };
     }),
   );

@@ -1,6 +1,7 @@
 import type { TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
 import type { Trust } from '../../../../engine/api/certificates/verify.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { session, SessionError } from '../../../base/session/session.ts';
 import { showApplicationTab } from '../applicationStore.ts';
 import type { Address, AddressProblem } from './address.ts';
@@ -111,7 +112,7 @@ export function visit(typed: string): Promise<void> {
 /** Sends a request from a Pod (`Pod/shop/web-0`) to an address (`api.shop:8080`), and draws it. */
 export function sendFrom(pod: string, address: string): Promise<void> {
   return send('pod', async () => {
-    const from = { at: 'pod', name: pod.replace(/^Pod\//, '') } as const;
+    const from = { at: 'pod', name: parseKey(pod).fullName } as const;
     const journey = await curl(
       from,
       address.endsWith(':443') ? ['-k', `https://${address}`] : [`http://${address}`],

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { AppEntrance } from '../../../../protocol/application.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { ObjectLink } from './ObjectLink.tsx';
 import { Part } from './Part.tsx';
 
@@ -23,7 +24,7 @@ export function EntranceSummary({ entrance: { routes, controller }, missing }: P
             →{' '}
             {missing.includes(service) ? (
               <span className="summary-wrong">
-                {t('summary.noService', { name: service.split('/').at(-1) })}
+                {t('summary.noService', { name: parseKey(service).name })}
               </span>
             ) : (
               <span>

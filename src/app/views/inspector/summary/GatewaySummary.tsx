@@ -7,6 +7,7 @@ import type {
   AppHttpRoute,
   AppRule,
 } from '../../../../protocol/gateways.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import type { GatewayApiSummary } from '../../../../protocol/kindSummary.ts';
 import { ObjectLink } from './ObjectLink.tsx';
 import { Chips, Part } from './Part.tsx';
@@ -23,7 +24,7 @@ function Users({ title, keys }: { title: string; keys: readonly string[] }) {
       <ul className="summary-list">
         {keys.map((key) => (
           <li key={key}>
-            <ObjectLink to={key} /> <span className="dim">{key.split('/')[1]}</span>
+            <ObjectLink to={key} /> <span className="dim">{parseKey(key).namespace}</span>
           </li>
         ))}
       </ul>

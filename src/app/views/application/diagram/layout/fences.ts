@@ -1,10 +1,10 @@
 import type { AppGate, AppPeer, AppWorkload } from '../../../../../protocol/application.ts';
+import { parseKey } from '../../../../../protocol/keys.ts';
 import type { Point } from '../../../../base/graph/route.ts';
 import { gateKey } from '../../Places.ts';
 import type { Card } from './cards.ts';
 import { dropsAll } from './drops.ts';
 import { DISC_X } from './entrances.ts';
-import { partsOf } from './keys.ts';
 import type { Trunk } from './pills.ts';
 import { type Column, type Sheet, toneOf } from './Sheet.ts';
 import { type Span, span, type Text, type Tone, wrap } from './text.ts';
@@ -34,7 +34,7 @@ function peerSpans(sheet: Sheet, peer: AppPeer): Span[] {
   if (unmatched) return [span(`${text} `, 'code'), span(`${sheet.setting.t('unmatched')} `, 'dim')];
   if (workloads.length === 0 || workloads.length > PEERS_MAX) return [span(`${text} `, 'code')];
   return workloads.flatMap((key) => {
-    const { kind, namespace, name } = partsOf(key);
+    const { kind, namespace, name } = parseKey(key);
     if (kind === 'Gateway') return [span(`Gateway ${name} `, 'strong')];
     const { letter, hue } = sheet.setting.chip(namespace, name);
     return [{ ...span(letter, 'chip'), hue }, span(`${name} `, 'strong')];

@@ -3,7 +3,7 @@ import type { Form, GatewayPart, Setting } from './Drawing.ts';
 import { drawFull, type FullPlan, GUTTER } from './fullFrame.ts';
 import { type Cell, fill, inOneColumn, rank, type Ranking } from './grid.ts';
 import { drawName } from './heads.ts';
-import { nameInKey, partsOf } from './keys.ts';
+import { nameInKey, namespaceInKey } from './keys.ts';
 import { drawLinks } from './links.ts';
 import { indentOf } from './pills.ts';
 import { FRAME_PADDING, Sheet, SMALL_H, type Column } from './Sheet.ts';
@@ -309,7 +309,7 @@ export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
   const { shelf = facts.shelf, backends = [], beside = 0 } = gateways ?? {};
   const rest = gateways ? { ...facts, shelf } : facts;
   const ns = setting.reached ? symptomsOf(rest, setting.reached) : rest;
-  const near = backends.filter((key) => partsOf(key).namespace === ns.name);
+  const near = backends.filter((key) => namespaceInKey(key) === ns.name);
   const routed = new Set([...routedIn(ns), ...near]);
   const own = unitsOf(ns, setting.reached ? [] : routed);
   const calls = shownCalls({ calls: setting.settled, reached: setting.reached });

@@ -1,9 +1,12 @@
-/** Returns the parts of a key such as `Service/shop/api`. */
-export function partsOf(key: string): { kind: string; namespace: string; name: string } {
-  const [kind = '', namespace = '', name = ''] = key.split('/');
-  return { kind, namespace, name };
+import { parseKey } from '../../../../../protocol/keys.ts';
+
+/** Returns the Namespace of an object's key. That of a Namespace is the Namespace itself. */
+export function namespaceInKey(key: string): string {
+  const { kind, namespace, name } = parseKey(key);
+  return kind === 'Namespace' ? name : namespace;
 }
 
-export const nameInKey = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
+/** Returns the name in a key; a text that is no key stays. */
+export const nameInKey = (key: string): string => parseKey(key).name || key;
 
 export const namespaceKey = (name: string): string => `Namespace/${name}`;

@@ -3,7 +3,7 @@ import type { Box } from '../../../../base/graph/layout.ts';
 import { boxAround, type Point } from '../../../../base/graph/route.ts';
 import { BROWSER, type Places } from '../../Places.ts';
 import type { Sign, Wire } from './Drawing.ts';
-import { partsOf } from './keys.ts';
+import { namespaceInKey } from './keys.ts';
 import { fromPod } from './links.ts';
 import { between, findWire, intersect, joined, segmentsOf, straighten } from './router.ts';
 import type { Sheet } from './Sheet.ts';
@@ -157,8 +157,7 @@ export function bridgesOf(frames: readonly Placed[], places: Places) {
   const wires: Wire[] = [];
   const signs: Sign[] = [];
   for (const { from, to, look, tone, isCut } of frames.flatMap((f) => f.sheet.routed)) {
-    const isBridge =
-      from.startsWith('Gateway/') && partsOf(from).namespace !== partsOf(to).namespace;
+    const isBridge = from.startsWith('Gateway/') && namespaceInKey(from) !== namespaceInKey(to);
     const points = isBridge ? places.way(from, to) : undefined;
     if (!points) continue;
     const [id, [x, y]] = [`${from}>${to}`, points.at(-1)!];
@@ -173,7 +172,7 @@ export function bridgesOf(frames: readonly Placed[], places: Places) {
 /** Returns where everything is, for the layers above the diagram. */
 export function placesOf(frames: readonly Placed[]): Places {
   const byName = new Map(frames.map((frame) => [frame.sheet.ns.name, frame]));
-  const frameOf = (key: string) => byName.get(partsOf(key).namespace);
+  const frameOf = (key: string) => byName.get(namespaceInKey(key));
   const origin = originOf(frames);
   const way = (from: string, row: string): readonly Point[] | undefined => {
     const to = objectOfRow(row);

@@ -1,10 +1,10 @@
 import type { AppShelfItem, AppUse, AppWorkload } from '../../../../../protocol/application.ts';
+import { parseKey } from '../../../../../protocol/keys.ts';
 import type { Box } from '../../../../base/graph/layout.ts';
 import type { Point } from '../../../../base/graph/route.ts';
 import type { Card } from './cards.ts';
 import type { Thing, Wire } from './Drawing.ts';
 import { rowsOf } from './grid.ts';
-import { partsOf } from './keys.ts';
 import type { Port } from './router.ts';
 import { type Column, type Sheet, toneOf, verticalPort } from './Sheet.ts';
 import { rich, type Span, span, type Tone, wrap } from './text.ts';
@@ -36,7 +36,8 @@ export interface User {
 /** An item without a uid does not exist: a workload only names it. */
 function itemOf(sheet: Sheet, key: string): AppShelfItem {
   const known = sheet.ns.shelf.find((item) => item.key === key);
-  return known ?? { ...partsOf(key), key, uid: '', keys: [], size: '', phase: '' };
+  const { kind, name } = parseKey(key);
+  return known ?? { kind, name, key, uid: '', keys: [], size: '', phase: '' };
 }
 
 /** Returns the items that `workloads` use, and if `all`, the others too. Tiles show their own claims. */

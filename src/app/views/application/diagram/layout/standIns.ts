@@ -1,4 +1,4 @@
-import { partsOf } from './keys.ts';
+import { parseKey } from '../../../../../protocol/keys.ts';
 import { leftPort, rightPort, SMALL_H, type Column, type Sheet } from './Sheet.ts';
 import { span, wrap } from './text.ts';
 
@@ -8,7 +8,7 @@ const WIDTH_MAX = 190;
 /** Draws a caller or a Service that has its place elsewhere, and returns its lower edge. */
 export function drawStandIn(sheet: Sheet, key: string, column: Column, y: number): number {
   const { t, chip } = sheet.setting;
-  const { kind, namespace, name } = partsOf(key);
+  const { kind, namespace, name } = parseKey(key);
   const isForeign = namespace !== sheet.ns.name;
   const where = isForeign ? t('inNamespace', { namespace }) : kind;
   const w = Math.min(column.w, WIDTH_MAX);

@@ -4,7 +4,7 @@ import type {
   AppService,
   AppWorkload,
 } from '../../../../../protocol/application.ts';
-import { nameInKey, partsOf } from './keys.ts';
+import { nameInKey, namespaceInKey } from './keys.ts';
 
 /** What is drawn in one cell: Services with the workloads that they select, or stand-ins. */
 export interface Unit {
@@ -73,7 +73,7 @@ export function withBackends(
 ): Unit[] {
   const unitOf = (key: string): Unit[] => {
     const unit = units.find((u) => unitKeys(u).includes(key));
-    return unit ? [unit] : partsOf(key).namespace === ns ? [] : [standIns([key])];
+    return unit ? [unit] : namespaceInKey(key) === ns ? [] : [standIns([key])];
   };
   const routed = new Set(backends.flatMap(unitOf));
   const others = units.filter((unit) => !routed.has(unit));
@@ -98,6 +98,6 @@ export function foreignUnits(
   calls: readonly AppCall[],
 ): Unit[] {
   const { callers, called } = neighboursOf(units, calls);
-  const foreign = [...callers, ...called].filter((key) => partsOf(key).namespace !== ns);
+  const foreign = [...callers, ...called].filter((key) => namespaceInKey(key) !== ns);
   return foreign.map((key) => standIns([key]));
 }
