@@ -1,4 +1,5 @@
 import type { Pod } from '../engine/api/core/pod/fields.ts';
+import { whyOf } from '../engine/scheduler/why/SchedulerWhy.ts';
 import { SchedulerCluster } from '../testing/SchedulerCluster.ts';
 import { cpuSeconds, figure, median, print } from './Figure.ts';
 import { throughputNode, throughputPod } from './scheduleThroughput.ts';
@@ -25,7 +26,7 @@ function bigCluster(pods: number): SchedulerCluster {
 
 /** The table of a Pod that every node would take. */
 export function bigWhyTable() {
-  return bigCluster(0).scheduler.why.explain(throughputPod('spread', 0, false) as Pod);
+  return whyOf(bigCluster(0).scheduler).explain(throughputPod('spread', 0, false) as Pod);
 }
 
 /** What the whole table of one Pod costs the worker: all nodes × all plugins, nothing sampled. */
@@ -34,7 +35,7 @@ export function whyTable(): void {
   for (const workload of ['basic', 'spread'] as const) {
     const pod = throughputPod(workload, PODS, false) as Pod;
     const took = range(ROUNDS, () =>
-      cpuSeconds(() => void structuredClone(cluster.scheduler.why.explain(pod))),
+      cpuSeconds(() => void structuredClone(whyOf(cluster.scheduler).explain(pod))),
     );
     const what = `the table of one Pod over 5,000 nodes, copied for the page: ${workload}`;
     print(figure('why-table', what, median(took) * 1000, { unit: 'ms', target: '<= 100' }));

@@ -1,5 +1,6 @@
 import { outsideIP } from '../engine/operations/outsideHosts.ts';
 import type { LatencyModel } from '../engine/network/latency/LatencyModel.ts';
+import { whyOf } from '../engine/scheduler/why/SchedulerWhy.ts';
 import { modeSyncs } from '../lab/modeSyncs.ts';
 import type { Decision } from '../engine/scheduler/Decision.ts';
 import type { QueuedPodView } from '../engine/scheduler/why/queueView.ts';
@@ -129,8 +130,10 @@ export const QUESTIONS = {
   /** A decision with the facts of its moment, and the decisions that follow it. */
   scheduling: schedulingAnswer,
   /** All Pods that wait for the scheduler. */
-  schedulerQueue: ({ cluster }: Run): readonly QueuedPodView[] =>
-    schedulerOf(cluster)?.why.waiting() ?? [],
+  schedulerQueue: ({ cluster }: Run): readonly QueuedPodView[] => {
+    const scheduler = schedulerOf(cluster);
+    return scheduler ? whyOf(scheduler).waiting() : [];
+  },
   /** The KubeSchedulerConfiguration in use. */
   schedulerConfiguration: ({ cluster }: Run) => schedulerConfiguration(cluster),
   /** Which Pods another KubeSchedulerConfiguration would place elsewhere. */

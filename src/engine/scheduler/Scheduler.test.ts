@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
+import { whyOf } from './why/SchedulerWhy.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const HEADERS = { 'content-type': 'application/json' };
@@ -34,7 +35,9 @@ describe('kube-scheduler in a cluster', () => {
     create(PODS, pod('picky', { nodeSelector: { gpu: 'yes' } }));
     run(2);
     expect(scheduler.queue.get('default/picky')?.place).toBe('unschedulablePods');
-    const waiting = scheduler.why.waiting().find((w) => w.key === 'default/picky')!;
+    const waiting = whyOf(scheduler)
+      .waiting()
+      .find((w) => w.key === 'default/picky')!;
     expect(waiting.wakes.map((w) => w.event)).toContain('NodeAdd|UpdateNodeLabel');
     cluster.kubectl.ask({
       method: 'PATCH',
@@ -99,15 +102,15 @@ describe('kube-scheduler in a cluster', () => {
   it('[SY1] explains a Pod that is not created, and offers changes that it has tried', () => {
     const { scheduler } = start();
     const wanted = pod('what-if', { nodeSelector: { gpu: 'yes' } }) as never;
-    const table = scheduler.why.explain(wanted)!;
+    const table = whyOf(scheduler).explain(wanted)!;
     expect(table.feasible).toEqual([]);
     expect(table.first.every((s) => s !== undefined)).toBe(true);
-    const offers = scheduler.why.counterfactuals(wanted);
+    const offers = whyOf(scheduler).counterfactuals(wanted);
     expect(offers.map((o) => o.what)).toContain('nodeSelector');
     expect(offers.map((o) => o.what)).toContain('label');
     const changed = offers.find((o) => o.what === 'nodeSelector')!.pod!;
-    expect(scheduler.why.explain(changed)!.feasible.length).toBeGreaterThan(0);
-    const big = scheduler.why.counterfactuals(pod('big', {}, { cpu: '64' }) as never);
+    expect(whyOf(scheduler).explain(changed)!.feasible.length).toBeGreaterThan(0);
+    const big = whyOf(scheduler).counterfactuals(pod('big', {}, { cpu: '64' }) as never);
     expect(big.find((o) => o.what === 'cpu')?.less).toBeGreaterThan(0);
   });
 

@@ -35,7 +35,7 @@ import { SchedulerListers } from './SchedulerListers.ts';
 import type { CycleOutcome } from './schedulingCycle.ts';
 import { runCycle } from './schedulingCycle.ts';
 import { SeriesRecorder } from '../client/SeriesRecorder.ts';
-import { SchedulerWhy } from './why/SchedulerWhy.ts';
+import type { WhySource } from './why/SchedulerWhy.ts';
 
 /** Duration of one scheduling cycle; binding runs concurrently. */
 const CYCLE_US = 300;
@@ -184,9 +184,9 @@ export class Scheduler implements Part {
     return this.log.attempts(key);
   }
 
-  /** Read-only queries for the page. */
-  get why(): SchedulerWhy {
-    return new SchedulerWhy({
+  /** What `whyOf` reads. Its code is not imported here, so that a worker can load it late. */
+  get whySource(): WhySource {
+    return {
       cache: this.cache,
       nodeOf: (key) => this.#placements.get(key)?.node,
       listers: this.listers,
@@ -194,7 +194,7 @@ export class Scheduler implements Part {
       configuration: this.state.configuration,
       queued: () => this.queue.state.pods.values(),
       hints: this.#profiles.hints,
-    });
+    };
   }
 
   /**

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import { whyOf } from '../../engine/scheduler/why/SchedulerWhy.ts';
 import { SchedulerCluster } from '../SchedulerCluster.ts';
 import { RandomObjects } from './randomCase.ts';
 
@@ -97,7 +98,10 @@ class ChangingCluster {
 
   /** Runs until nothing waits but unschedulable Pods. */
   settle(): void {
-    const places = () => this.#cluster.scheduler.why.waiting().map((w) => w.place);
+    const places = () =>
+      whyOf(this.#cluster.scheduler)
+        .waiting()
+        .map((w) => w.place);
     for (let i = 0; i < 60; i++) {
       this.#cluster.run(2);
       if (places().every((p) => p === 'unschedulablePods')) return;
@@ -107,7 +111,7 @@ class ChangingCluster {
 
   /** Pods that wait although a node would take them now. */
   forgotten(): readonly string[] {
-    const { why } = this.#cluster.scheduler;
+    const why = whyOf(this.#cluster.scheduler);
     return this.#all
       .filter((p) => !p.spec?.nodeName && why.explain(p)!.feasible.length > 0)
       .map((p) => p.metadata?.name ?? '');

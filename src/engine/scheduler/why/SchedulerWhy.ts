@@ -31,7 +31,7 @@ function unbound(pod: Pod): Pod {
 }
 
 /** Explains the placement of Pods; read-only. */
-export class SchedulerWhy {
+class SchedulerWhy {
   readonly #source: WhySource;
 
   constructor(source: WhySource) {
@@ -79,4 +79,9 @@ export class SchedulerWhy {
   waiting(): readonly QueuedPodView[] {
     return queueView(this.#source.queued(), this.#source.hints);
   }
+}
+
+/** Returns the explanations of a scheduler for its present state. */
+export function whyOf({ whySource }: { readonly whySource: WhySource }): SchedulerWhy {
+  return new SchedulerWhy(whySource);
 }

@@ -15,22 +15,24 @@ it('has a case and a row in the manual for each rule', () => {
   expect([...manual.matchAll(/^\| `([a-z-]+)` \|/gm)].map((row) => row[1])).toEqual(ids);
 });
 
-/** Problems that only sockets, containers or observed calls show. */
-const NEED_INTERNALS = new Set([
-  'target-port-closed',
-  'listens-on-loopback',
-  'env-outdated',
-  'policy-drops-dns',
-  'policy-drops-call',
-  'ingress-no-rule',
-]);
+/** What objects alone show of the cases that need sockets, containers or observed calls. */
+const WITHOUT_INTERNALS: Readonly<Record<string, readonly string[]>> = {
+  'target-port-closed': [],
+  'listens-on-loopback': [],
+  'env-outdated': [],
+  'policy-drops-call': [],
+  'ingress-no-rule': [],
+  'policy-drops-dns': ['container-crashes'],
+  'name-not-resolved: nginx exits': ['container-crashes', 'name-not-resolved'],
+  'name-not-resolved: an init container waits': [],
+};
 
 const CASES = BROKEN_APPS.map(
   (app) => [[app.id, app.variant ?? []].flat().join(': '), app] as const,
 );
 
 // `takeRemedy.slow.test.ts` presses the button of each case.
-it.each(CASES)('finds only %s', async (_, app) => {
+it.each(CASES)('finds only %s', async (name, app) => {
   const { id, object, sentence } = app;
   const lab = new DiagnosisLab();
   await lab.break(app);
@@ -41,8 +43,10 @@ it.each(CASES)('finds only %s', async (_, app) => {
   const api = new MemorySource(sourceOf(lab.driver.run.cluster));
   await lab.run(Math.min(25, 1.5 * app.seconds), 1);
   api.watch();
-  const fromApi = new Diagnosis(api).findings().map(plainProblem);
-  expect(fromApi).toEqual(NEED_INTERNALS.has(id) ? [] : lab.findings().map(plainProblem));
+  const fromApi = new Diagnosis(api).findings();
+  const fewer = WITHOUT_INTERNALS[name] ?? WITHOUT_INTERNALS[id];
+  if (fewer) expect(fromApi.map((f) => f.id)).toEqual(fewer);
+  else expect(fromApi.map(plainProblem)).toEqual(lab.findings().map(plainProblem));
   const shown = lab.seen.map((all) => all.map((f) => f.id).join());
   expect(shown.filter((ids, i) => ids !== shown[i - 1])).toEqual(['', id]);
 

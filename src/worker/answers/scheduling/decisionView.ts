@@ -3,6 +3,7 @@ import type { Decision } from '../../../engine/scheduler/Decision.ts';
 import type { PluginStatus } from '../../../engine/scheduler/framework/PluginStatus.ts';
 import type { Finding } from '../../../engine/scheduler/why/Finding.ts';
 import { podRef } from '../../../engine/scheduler/why/rooms.ts';
+import { whyOf } from '../../../engine/scheduler/why/SchedulerWhy.ts';
 import type { DecisionView, NodeAtDecision } from '../../../protocol/scheduling.ts';
 
 /** Returns each node's first refusal in a decision. */
@@ -31,9 +32,9 @@ export function decisionView(
   if (!actor || !pod) return undefined;
   const { scheduler } = actor;
   const decision = scheduler.decision(key);
-  const gate = decision ? undefined : scheduler.why.gate(pod.pod);
+  const gate = decision ? undefined : whyOf(scheduler).gate(pod.pod);
   if (decision ? decision.outcome === 'error' : !gate) return undefined;
-  const findings = scheduler.why.findings(pod.pod);
+  const findings = whyOf(scheduler).findings(pod.pod);
   const statusOf = decision ? refusals(decision) : () => gate;
   const feasible = new Set(decision?.feasible);
   const nodeOf = (name: string): NodeAtDecision => {

@@ -1,5 +1,6 @@
 import type { Counterfactual } from '../../../engine/scheduler/why/counterfactuals.ts';
 import { podRef } from '../../../engine/scheduler/why/rooms.ts';
+import { whyOf } from '../../../engine/scheduler/why/SchedulerWhy.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type {
   Assignment,
@@ -79,7 +80,7 @@ function helpFor(run: Run, key: string): SchedulingAnswer['help'] {
   const scheduler = schedulerOf(run.cluster);
   const pod = scheduler?.info(key)?.pod;
   if (!scheduler || !pod || pod.spec?.nodeName) return undefined;
-  const all = scheduler.why.counterfactuals(pod);
+  const all = whyOf(scheduler).counterfactuals(pod);
   const holds = (c: Counterfactual): boolean =>
     c.what !== 'node' ||
     (all.every((other) => other === c || other.what === 'toleration') && fitsNewWorker(run, key));

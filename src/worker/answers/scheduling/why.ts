@@ -2,6 +2,7 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { WhyCell } from '../../../engine/scheduler/why/cell/WhyCell.ts';
 import type { Counterfactual } from '../../../engine/scheduler/why/counterfactuals.ts';
+import { whyOf } from '../../../engine/scheduler/why/SchedulerWhy.ts';
 import type { Moves } from '../../../engine/scheduler/why/whoWouldMove.ts';
 import { readConfiguration } from '../../../engine/scheduler/config/readConfiguration.ts';
 import type { WhyAnswer, WhySubject } from '../../../protocol/answers.ts';
@@ -25,7 +26,7 @@ export function whyAnswer(cluster: Cluster, of: WhySubject): WhyAnswer | undefin
   if (!scheduler || !pod) return undefined;
   const key = keyOf(pod);
   const there = 'key' in of;
-  const table = scheduler.why.explain(pod);
+  const table = whyOf(scheduler).explain(pod);
   const { kvs } = newestMember(cluster).state;
   const zoneOf = (name: string): string => {
     const node = kvs.get(`/registry/nodes/${name}`)?.value as Pod | undefined;
@@ -35,7 +36,11 @@ export function whyAnswer(cluster: Cluster, of: WhySubject): WhyAnswer | undefin
     decision: there ? scheduler.decision(key) : undefined,
     attempts: there ? scheduler.attempts(key) : [],
     table,
-    waiting: there ? scheduler.why.waiting().find((q) => q.key === key) : undefined,
+    waiting: there
+      ? whyOf(scheduler)
+          .waiting()
+          .find((q) => q.key === key)
+      : undefined,
     zones: table?.nodes.map(zoneOf) ?? [],
   };
 }
@@ -54,13 +59,15 @@ export function whyCell(
   { of, node, plugin, point }: CellQuestion,
 ): WhyCell | undefined {
   const pod = podOf(cluster, of);
-  return pod && schedulerOf(cluster)?.why.cell(pod, { node, plugin, point });
+  const scheduler = schedulerOf(cluster);
+  return pod && scheduler && whyOf(scheduler).cell(pod, { node, plugin, point });
 }
 
 /** Handles `whatWouldHelp`. */
 export function whatWouldHelp(cluster: Cluster, of: WhySubject): readonly Counterfactual[] {
   const pod = podOf(cluster, of);
-  return (pod && schedulerOf(cluster)?.why.counterfactuals(pod)) ?? [];
+  const scheduler = schedulerOf(cluster);
+  return (pod && scheduler && whyOf(scheduler).counterfactuals(pod)) ?? [];
 }
 
 /** Handles `schedulerConfiguration`: returns the configuration in its file format. */
@@ -84,5 +91,5 @@ export function movesUnder(cluster: Cluster, value: unknown): MovesAnswer {
   const { configuration, mistakes } = readConfiguration(value);
   const scheduler = schedulerOf(cluster);
   if (!configuration || !scheduler) return { mistakes };
-  return { mistakes, moves: scheduler.why.whoWouldMove(configuration) };
+  return { mistakes, moves: whyOf(scheduler).whoWouldMove(configuration) };
 }
