@@ -9,7 +9,7 @@ import { endlessLoads } from '../../../engine/operations/endlessLoad.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { recordedOutcome } from '../../../protocol/outcome.ts';
 import type { LoadCourse, LoadPeriod, Percentiles } from '../../../protocol/load.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { RECENT_US } from '../../simulated/RecentCalls.ts';
 import { StoredObjects } from '../../read/StoredObjects.ts';
 import { endlessLoad } from './loadAnswer.ts';
@@ -120,7 +120,7 @@ function podNames(objects: StoredObjects, namespaces: readonly string[]): Map<st
 /** Returns the load on a Service (`default/web`) from one of its clients. */
 export function loadCourse(cluster: Cluster, key: string): LoadCourse {
   const { now } = cluster.sim;
-  const objects = new StoredObjects(newestMember(cluster));
+  const objects = storedObjects(cluster);
   const [namespace = '', name = ''] = key.split('/');
   const { spec } = (objects.get(`Service/${key}`) ?? {}) as Service;
   const host = spec?.clusterIP === 'None' ? `${name}.${namespace}` : spec?.clusterIP;
