@@ -11,7 +11,7 @@ import { recordedOutcome } from '../../../protocol/outcome.ts';
 import type { LoadCourse, LoadPeriod, Percentiles } from '../../../protocol/load.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { RECENT_US } from '../../simulated/RecentCalls.ts';
-import { StoredObjects } from '../../read/StoredObjects.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { endlessLoad } from './loadAnswer.ts';
 
 /** A running load has a result at least this often, even if every call times out. */
