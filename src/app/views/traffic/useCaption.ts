@@ -12,6 +12,6 @@ export function useCaption(
   useEffect(() => {
     if (!beat) return undefined;
     const scene = { kind, beats: [beat], onNext, ...useCaptionLink.getState() };
-    return director.captions.claim('race', scene);
+    return director.captions.claim(kind, scene);
   }, [kind, beat, onNext]);
 }
