@@ -4,7 +4,7 @@ export type Points = readonly (readonly [number, number])[];
 /** A cost constant with its source. */
 export interface Constant<T> {
   readonly value: T;
-  /** Where it comes from. For a constant that the lab lists, the id of a text (`source.<id>`). */
+  /** Where it comes from. For a constant that the race lists, the id of a text (`source.<id>`). */
   readonly source: string;
   /** Measured for this project, published by others, or assumed by us. */
   readonly basis: 'measured' | 'published' | 'assumed';
