@@ -1,8 +1,9 @@
 import { encodeParameters, fragmentParameters, hasParameters } from './address.ts';
+import { codeInAddress } from './shareAddress.ts';
 
 /** Returns the key of the selection in a fragment: `#Pod/default/web`, `#…&select=Pod/default/web`, or ''. */
 export function readSelection(hash: string): string {
-  if (hasParameters(hash) || hash.startsWith('#run='))
+  if (hasParameters(hash) || codeInAddress(hash) !== undefined)
     return fragmentParameters(hash).get('select') ?? '';
   try {
     return decodeURIComponent(hash.replace(/^#/, ''));

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { codeIn, codeInAddress } from './shareAddress.ts';
 import type { SharedRun } from './shareCode.ts';
-import { codeIn, codeInAddress, decodeShare, encodeShare } from './shareCode.ts';
+import { decodeShare, encodeShare } from './shareCode.ts';
 
 const run: SharedRun = {
   format: 1,

@@ -8,6 +8,7 @@ import { followLessonLink } from '../lessons/followLessonLink.ts';
 import { scenarioOf } from '../../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
 import { acceptDrops } from '../../panels/editor/incoming.ts';
+import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { LateNotice } from '../../base/kit/LateNotice.tsx';
@@ -30,11 +31,16 @@ import { openLink } from './link/openLink.ts';
 import { linkSelection } from './linkSelection.ts';
 import { Narrow } from './narrow/Narrow.tsx';
 import { startCluster } from './startCluster.ts';
-import { switchViews } from './switchViews.ts';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { setKeysOpen, useKeysOpen, useShortcuts } from './useShortcuts.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
+
+/** Loads the animation between the views. If that fails, they switch without it. */
+async function animateViews(): Promise<void> {
+  const code = await fetchLate(() => import('./switchViews.ts')).catch(() => undefined);
+  code?.switchViews();
+}
 
 /** Connects the rendered page to the cluster and to the address. */
 async function begin(settings: Settings): Promise<void> {
@@ -44,11 +50,10 @@ async function begin(settings: Settings): Promise<void> {
   awaitLecture();
   await startCluster(settings);
   linkSelection();
-  switchViews();
   if (embed === '') followApplied();
   // Without them, the system's own font has the syllables that the first picture does not need.
   void session.started.then(() => import('../../base/kit/hangul.css')).catch(() => undefined);
-  if (embed === '') void session.started.then(fetchRest);
+  if (embed === '') void session.started.then(animateViews).then(fetchRest);
   await closeLeftLecture();
   await followLessonLink();
   await followLectureLink();

@@ -3,7 +3,7 @@ import { beginVisit } from '../../panels/keep/beginVisit.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { forNewCluster } from '../../base/link/readSettings.ts';
-import { codeInAddress } from '../../base/link/shareCode.ts';
+import { codeInAddress } from '../../base/link/shareAddress.ts';
 import { followProblems } from '../../base/session/followProblems.ts';
 import { session } from '../../base/session/session.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';

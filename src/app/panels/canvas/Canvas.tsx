@@ -11,7 +11,6 @@ import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { ApplyLine } from './ApplyLine.tsx';
-import { DotMap } from './DotMap.tsx';
 import { Explainer } from './explain/Explainer.tsx';
 import { Legend } from './Legend.tsx';
 import { LevelChoice } from './LevelChoice.tsx';
@@ -27,6 +26,7 @@ import { handedIn } from '../../base/session/handedIn.ts';
 import { useSpatialKeys } from './useSpatialKeys.ts';
 import { useThingMenu } from './useThingMenu.tsx';
 
+const DotMap = late(async () => (await import('./DotMap.tsx')).DotMap);
 const UsageLines = late(async () => (await import('./UsageLines.tsx')).UsageLines);
 const MapProblems = late(() => handedIn().loadMapProblems());
 

@@ -10,22 +10,24 @@ import { late } from '../../base/kit/late.tsx';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useFirstScreen } from '../../base/stores/firstScreen.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { useWhy } from '../../base/stores/whyStore.ts';
 import { Bands } from './Bands.tsx';
 import './canvas.css';
 import { ClientNode } from './ClientNode.tsx';
-import { FateLayer } from './FateLayer.tsx';
 import { TrafficLayer } from './flying/TrafficLayer.tsx';
-import { KinLines } from './KinLines.tsx';
 import { LitHop } from './LitHop.tsx';
 import { MachineNode } from './MachineNode.tsx';
 import { Plates } from './Plates.tsx';
 import { SceneOnMap } from './SceneOnMap.tsx';
 import { Shelf } from './Shelf.tsx';
-import { TileMarks } from './tiles/TileMarks.tsx';
 import type { Camera } from './useCamera.ts';
 import { WaitingPods } from './WaitingPods.tsx';
 import { WireLayer } from './WireLayer.tsx';
 
+const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
+const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
+const TileMarks = late(async () => (await import('./tiles/TileMarks.tsx')).TileMarks);
 const Tags = late(withTexts(['tags'], async () => (await import('./tags/Tags.tsx')).Tags));
 
 const NODE_TYPES = { machine: MachineNode, client: ClientNode };
@@ -83,6 +85,11 @@ function hasTags(s: ClusterView): boolean {
   );
 }
 
+/** A component of its own, so that the pointer does not render the whole stage. */
+function KinOfChosen({ l }: { l: Layout }) {
+  return useView((s) => s.hovered !== '' || s.selected !== '') && <KinLines l={l} />;
+}
+
 interface Props {
   readonly l: Layout;
   readonly camera: Camera;
@@ -95,6 +102,7 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
   const nodes = useNodes(l);
   const { start, onMove, onMoveEnd, setFlow } = camera;
   const isTagged = useCluster(hasTags);
+  const explainsPod = useWhy((s) => s.answer !== undefined);
   if (!start) return null;
   return (
     <ReactFlow
@@ -126,10 +134,10 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
         <LitHop l={l} />
         <Plates l={l} />
         {!bare && <Shelf l={l} />}
-        <KinLines l={l} />
+        <KinOfChosen l={l} />
         <WaitingPods l={l} />
         {isTagged && <Tags l={l} />}
-        <FateLayer l={l} />
+        {explainsPod && <FateLayer l={l} />}
         <SceneOnMap l={l} />
       </ViewportPortal>
       {l.level === 'tile' && <TileMarks l={l} />}

@@ -7,7 +7,7 @@ import { decodeBytes } from '../../../engine/shell/text/decodeBytes.ts';
 import { clockParts } from '../../base/kit/clock.ts';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { download } from '../../base/kit/download.ts';
-import { codeIn } from '../../base/link/shareCode.ts';
+import { codeIn } from '../../base/link/shareAddress.ts';
 import { LinkForm } from './LinkForm.tsx';
 import type { Share } from './makeShare.ts';
 import { LINK_MAX, makeShare, pageAddress } from './makeShare.ts';

@@ -1,7 +1,8 @@
 import revision from 'virtual:engine-revision';
 import { ALL_SCENARIOS, scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { lookParameters } from '../../base/link/firstLook.ts';
-import { addressOf, encodeShare } from '../../base/link/shareCode.ts';
+import { addressOf } from '../../base/link/shareAddress.ts';
+import { encodeShare } from '../../base/link/shareCode.ts';
 import { readSelection } from '../../base/link/selection.ts';
 import { session } from '../../base/session/session.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
