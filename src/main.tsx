@@ -8,6 +8,7 @@ import './app/page/frame/app.css';
 import { repairLocale } from './app/base/i18n/repairLocale.ts';
 import { startI18n } from './app/base/i18n/startI18n.ts';
 import { Guard } from './app/base/kit/Guard.tsx';
+import { pageClock } from './app/base/kit/pageClock.ts';
 import { linkSteps } from './app/base/link/address.ts';
 import { readSettings } from './app/base/link/readSettings.ts';
 import { App } from './app/page/frame/App.tsx';
@@ -34,7 +35,7 @@ const HEAD_START_MS = 1500;
  * answers of the database would wait behind it, and the boot behind them.
  */
 function headStart(): Promise<unknown> {
-  const patience = new Promise((resolve) => window.setTimeout(resolve, HEAD_START_MS));
+  const patience = new Promise<void>((resolve) => pageClock.after(HEAD_START_MS, resolve));
   return Promise.race([startCluster(settings), session.ordered, patience]);
 }
 

@@ -14,7 +14,7 @@ export function StorageNotice() {
           <p key={p}>{t(`storage.${p}`)}</p>
         ))}
       </div>
-      <button type="button" onClick={() => dismissStorageProblems()}>
+      <button type="button" onClick={dismissStorageProblems}>
         {t('close')}
       </button>
     </output>

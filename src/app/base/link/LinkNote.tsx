@@ -21,7 +21,7 @@ export function LinkNote() {
   return (
     <div role="alert" className="link-note" data-id="note/link">
       <b>{t('problems')}</b>
-      <button type="button" onClick={() => dismissLinkProblems()}>
+      <button type="button" onClick={dismissLinkProblems}>
         {t('close')}
       </button>
       <LinkProblems problems={problems} />

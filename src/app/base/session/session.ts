@@ -83,7 +83,7 @@ class Session {
   #begun = false;
   /** Messages that wait for the first cluster, or for the end of a seek. */
   #held: ToWorker[] = [];
-  readonly #silence = new Silence((silent) => setSilent(silent));
+  readonly #silence = new Silence(setSilent);
   readonly pictures = new Pictures(() => this.send({ type: 'drawn' }));
 
   get now(): number {

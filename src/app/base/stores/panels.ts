@@ -1,6 +1,6 @@
 /**
- * The panels of the dock, in the order of their tabs. Each is a folder of `src/app` in which `panel.ts`
- * loads its component, and `panel.en.json` and the like hold its name.
+ * The panels of the dock, in the order of their tabs. Each is a folder in a layer of `src/app`, whose
+ * `panel.ts` loads its component, and `panel.en.json` and the like hold its name.
  */
 export const PANELS = [
   'lessons',

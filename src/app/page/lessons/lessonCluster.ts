@@ -30,7 +30,7 @@ export function inLessonCluster(): boolean {
 /** Starts a new, paused cluster in the lessons' profile. The visitor's cluster waits in its own. */
 export function startLessonCluster({ start }: Lesson): Promise<void> {
   const config = scenarioConfig(start.cluster, start.seed);
-  return startInProfile(LESSON_PROFILE, config, (home) => rememberHome(home));
+  return startInProfile(LESSON_PROFILE, config, rememberHome);
 }
 
 /** Returns to the visitor's cluster as it was left, and deletes the lesson's. */

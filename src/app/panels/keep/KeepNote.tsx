@@ -59,7 +59,7 @@ export function KeepNote() {
         className="btn bare"
         aria-label={t('close')}
         title={t('close')}
-        onClick={() => closeVisitNote()}
+        onClick={closeVisitNote}
       >
         ×
       </button>

@@ -2,7 +2,7 @@ import type { ControlPlaneView, MemberView } from '../../../protocol/controlPlan
 import { TAKEOVER_SPAN_US } from '../../../protocol/failover.ts';
 
 /** A period of leadership, µs; `until` is undefined while it lasts. */
-export interface Reign {
+interface Reign {
   readonly machine: string;
   readonly term: number;
   readonly from: number;
@@ -10,7 +10,7 @@ export interface Reign {
 }
 
 /** Returns the recorded periods of leadership, newest last. */
-export function reignsOf(members: readonly MemberView[]): readonly Reign[] {
+function reignsOf(members: readonly MemberView[]): readonly Reign[] {
   return members
     .flatMap(({ machine, roles }) =>
       roles.map((r, i) => ({ ...r, machine, until: roles[i + 1]?.from })),

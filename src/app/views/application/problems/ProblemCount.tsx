@@ -20,7 +20,7 @@ function ExamineButton({ isBusy }: { isBusy: boolean }) {
       title={t('examine.why')}
       aria-label={text}
       aria-disabled={isBusy}
-      onClick={() => requestExamination()}
+      onClick={requestExamination}
     >
       <Search size={14} aria-hidden />
       <span className="problem-words">{text}</span>

@@ -25,7 +25,7 @@ const TITLES: Partial<Record<FindingKind, string>> = {
 };
 
 /** Returns the word on a stamp: a field's name, the missing resource, or else the plugin. */
-export function stampTitle({ status, finding }: Refusal): string {
+function stampTitle({ status, finding }: Refusal): string {
   if (finding.kind === 'resources') return status.reasons[0] ?? status.plugin;
   return TITLES[finding.kind] ?? status.plugin;
 }
