@@ -43,3 +43,12 @@ test('a block opens the Pod that its link names', async ({ page }) => {
   await expect(page).toHaveURL(/show=Pod%2Fdefault%2Fweb-\w+-\w+/);
   await expect(byId(page, 'link/open')).toHaveAttribute('href', /view=application/);
 });
+
+test('in a block without the map, the scene of scheduling covers the view', async ({ page }) => {
+  await page.goto('/?lang=en&seed=1&embed=application,inspector&pace=10#Pod/default/web');
+  await expect(byId(page, 'link/open')).toBeVisible();
+  await page.evaluate(() => window.kubarium.kubectl('kubectl run web --image=nginx'));
+  await page.getByRole('button', { name: 'Watch it being scheduled' }).click();
+  await expect(page.locator('.scene-cover')).toBeVisible();
+  await expect(byId(page, 'link/open')).toHaveAttribute('href', /view=application/);
+});

@@ -22,7 +22,7 @@ import { ignoreSavedFiles } from './app/base/stores/editorStore.ts';
 repairLocale();
 const settings = readSettings(window.location.search);
 document.documentElement.dataset['theme'] = settings.theme;
-handInParts();
+handInParts(settings.embed !== '');
 installAutomation();
 if (settings.embed !== '' || linkSteps(window.location).length > 0) ignoreSavedFiles();
 startLook(settings.embed !== '');

@@ -13,6 +13,8 @@ interface HandedIn {
   readonly loadChangedCells: () => Promise<ComponentType<ReachChanges>>;
   /** Loads the function that opens lessons, course indexes and progress files. */
   readonly loadOpenFiles: () => Promise<(files: readonly [name: string, text: string][]) => void>;
+  /** A block has no tabs that lead back from another view. */
+  readonly isBlock: boolean;
   readonly PanelBody: ComponentType<{ tab: PanelId }>;
 }
 

@@ -6,11 +6,11 @@ import { handedIn } from './handedIn.ts';
 
 /**
  * Opens the scene of a Pod's last decision in the view Cluster: at its start if the Pod has a node,
- * else at its result.
+ * else at its result. A block keeps its view, and the scene covers it.
  */
 export function showScheduling({ namespace, name, node }: PodRow): void {
   if (useCausesHidden.getState()) return;
-  showView('cluster');
+  if (!handedIn().isBlock) showView('cluster');
   director.scenes.open(
     () => handedIn().loadScheduling({ key: `${namespace}/${name}` }),
     node === '' ? -1 : 0,

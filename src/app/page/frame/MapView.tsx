@@ -26,7 +26,7 @@ const BODIES: Readonly<Record<ViewId, ComponentType<Props>>> = {
   traffic: () => (
     <>
       <LateTrafficView />
-      <SceneCover />
+      <SceneCover always />
     </>
   ),
 };

@@ -4,7 +4,7 @@ import { loadScheduling } from '../../views/scenes/schedule/loadScheduling.ts';
 import { PanelBody } from './PanelBody.tsx';
 
 /** Gives the lower layers what they need from those above. Called once. */
-export function handInParts(): void {
+export function handInParts(isBlock: boolean): void {
   handIn({
     loadScheduling,
     loadMapProblems: withTexts(
@@ -20,6 +20,7 @@ export function handInParts(): void {
       async () => (await import('../../views/application/reach/ChangedCells.tsx')).ChangedCells,
     ),
     loadOpenFiles: async () => (await import('../lessons/openFiles.ts')).openFiles,
+    isBlock,
     PanelBody,
   });
 }

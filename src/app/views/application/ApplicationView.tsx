@@ -105,7 +105,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
         {strip === 'row' && <Strip width={width} />}
         {strip === 'button' && <StripButton worded />}
       </div>
-      <SceneCover />
+      <SceneCover always />
     </div>
   );
 }
