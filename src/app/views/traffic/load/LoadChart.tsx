@@ -25,7 +25,9 @@ function Period({ period, plot, services }: PeriodProps) {
   const { t } = useTranslation('load');
   const { mode, times, syncUs } = period;
   const [from, to] = [plot.x(period.since), plot.x(period.until)];
-  const [room, middle] = [to - from, (from + to) / 2];
+  const middle = (from + to) / 2;
+  // The title of the last period may use the empty part of the chart.
+  const room = (to === plot.end ? plot.right : to) - from;
   const parts = (p50: number) => partsOf(period, p50, services);
   const p50 = curveOf(period, plot, (x) => x.p50);
   const belowRules = curveOf(period, plot, (x) => x.p50 - parts(x.p50).rules);
@@ -59,14 +61,18 @@ function Period({ period, plot, services }: PeriodProps) {
           )}
         </g>
       )}
-      {median && room > ROOM.name / 2 && (
-        <text className="median" x={middle} y={plot.y(median.total) - 20}>
+      {median && to - from > ROOM.name / 2 && (
+        <text
+          className={to - from < ROOM.all ? 'median tight' : 'median'}
+          x={middle}
+          y={plot.y(median.total) - 20}
+        >
           <tspan>{value}</tspan>
           {unit}
-          {isAssumed && room >= ROOM.all && ` ${t('trafficView:time.assumed')}`}
+          {isAssumed && to - from >= ROOM.all && ` ${t('trafficView:time.assumed')}`}
         </text>
       )}
-      {hasBand && room > ROOM.name && (
+      {hasBand && to - from > ROOM.name && (
         <text className="band" x={middle} y={plot.y(median.network + median.proxy / 2)}>
           kube-proxy
         </text>

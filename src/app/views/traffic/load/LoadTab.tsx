@@ -38,7 +38,8 @@ function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
   const mode = useTraffic((s) => s.setting?.mode);
   const scheduler = useTraffic((s) => s.setting?.scheduler);
   const times = Object.entries(lastByMode(periods)).map(
-    ([name, p]) => [name, p.times ? partsOf(p, p.times.p50, own) : 'failed'] as const,
+    ([name, p]) =>
+      [name, p.times && p.answered.length > 0 ? partsOf(p, p.times.p50, own) : 'failed'] as const,
   );
   return (
     <div className="load-modes">

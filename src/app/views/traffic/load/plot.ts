@@ -5,7 +5,7 @@ const MARGIN = { left: 58, right: 84, top: 70, bottom: 54 };
 const NARROW = { width: 480, right: 38 };
 
 /** The time axis shows at least this much, s. */
-const SPAN_MIN_S = 60;
+const SPAN_MIN_S = 40;
 
 /** The steps of the time axis, s, and the least distance of two labels or failure marks, px. */
 const MOMENT_STEPS = [10, 30, 60, 120, 300];
