@@ -173,7 +173,7 @@ it('[LD7] a cluster has one load, which closes its connections and ends with its
   const web = cluster(NEAR_AND_FAR, { clusterIP: 'None' });
   const open = () =>
     web.page
-      .order({ ask: 'connections', node: 'worker-1' })
+      .order({ ask: 'connections', node: 'worker-1' })!
       .rows.filter((r) => r.state === 'ESTABLISHED' && r.reply.includes(':80 '));
   web.start();
   const fresh = web.after(5).times!;
