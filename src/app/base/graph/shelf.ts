@@ -80,7 +80,8 @@ function byKind(a: ObjectRow, b: ObjectRow): number {
   return rank(a.kind) - rank(b.kind) || (`${a.kind}/${a.name}` < `${b.kind}/${b.name}` ? -1 : 1);
 }
 
-function shown(o: ObjectRow, f: ShelfFilter): boolean {
+/** Returns whether an object has a row of its own on the shelf. */
+export function isShelved(o: ObjectRow, f: Omit<ShelfFilter, 'selected'>): boolean {
   if (MACHINERY.has(o.kind) || o.owner !== '') return false;
   const own = o.kind === 'Namespace' ? o.name : o.namespace;
   if (f.namespace !== '' && own !== f.namespace) return false;
@@ -111,7 +112,7 @@ export function shelf(
   const chosen = objects[f.selected]?.uid ?? pods.get(f.selected)?.owner ?? '';
   const open = new Set(ownersOf(chosen, objects));
   const rows: ShelfRow[] = [];
-  for (const o of all.filter((x) => shown(x, f)).sort(byKind)) {
+  for (const o of all.filter((x) => isShelved(x, f)).sort(byKind)) {
     rows.push({ uid: o.uid, depth: 0 });
     if (!open.has(o.uid)) continue;
     const owned = all.filter((x) => x.owner === o.uid && !MACHINERY.has(x.kind));

@@ -5,11 +5,13 @@ import type { MouseEvent } from 'react';
 import { memo, useMemo } from 'react';
 import { isUnfinished, newestOfMixed } from '../../base/graph/joining.ts';
 import type { Box, Layout } from '../../base/graph/layout.ts';
+import { isShelved } from '../../base/graph/shelf.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useFirstScreen } from '../../base/stores/firstScreen.ts';
+import { isSystem } from '../../base/stores/isSystem.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
 import { Bands } from './Bands.tsx';
@@ -20,13 +22,13 @@ import { LitHop } from './LitHop.tsx';
 import { MachineNode } from './MachineNode.tsx';
 import { Plates } from './Plates.tsx';
 import { SceneOnMap } from './SceneOnMap.tsx';
-import { Shelf } from './Shelf.tsx';
 import type { Camera } from './useCamera.ts';
 import { WaitingPods } from './WaitingPods.tsx';
 import { WireLayer } from './WireLayer.tsx';
 
 const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
 const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
+const Shelf = late(async () => (await import('./Shelf.tsx')).Shelf);
 const TileMarks = late(async () => (await import('./tiles/TileMarks.tsx')).TileMarks);
 const Tags = late(withTexts(['tags'], async () => (await import('./tags/Tags.tsx')).Tags));
 
@@ -90,6 +92,15 @@ function KinOfChosen({ l }: { l: Layout }) {
   return useView((s) => s.hovered !== '' || s.selected !== '') && <KinLines l={l} />;
 }
 
+/** The first screen has no shelf: it comes with Details, a filter or the user's first object. */
+function ShelfInUse({ l }: { l: Layout }) {
+  const namespace = useView((s) => s.namespace);
+  const system = useView((s) => s.system);
+  const objects = useCluster((s) => s.objects);
+  const hasRows = Object.values(objects).some((o) => isShelved(o, { namespace, system, isSystem }));
+  return (l.details || namespace !== '' || hasRows) && <Shelf l={l} />;
+}
+
 interface Props {
   readonly l: Layout;
   readonly camera: Camera;
@@ -133,7 +144,7 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
         <WireLayer l={l} />
         <LitHop l={l} />
         <Plates l={l} />
-        {!bare && <Shelf l={l} />}
+        {!bare && <ShelfInUse l={l} />}
         <KinOfChosen l={l} />
         <WaitingPods l={l} />
         {isTagged && <Tags l={l} />}
