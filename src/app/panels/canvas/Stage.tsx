@@ -95,9 +95,9 @@ function KinOfChosen({ l }: { l: Layout }) {
 /** The first screen has no shelf: it comes with Details, a filter or the user's first object. */
 function ShelfInUse({ l }: { l: Layout }) {
   const namespace = useView((s) => s.namespace);
-  const system = useView((s) => s.system);
   const objects = useCluster((s) => s.objects);
-  const hasRows = Object.values(objects).some((o) => isShelved(o, { namespace, system, isSystem }));
+  const filter = { namespace, system: false, isSystem };
+  const hasRows = Object.values(objects).some((o) => isShelved(o, filter));
   return (l.details || namespace !== '' || hasRows) && <Shelf l={l} />;
 }
 
