@@ -19,6 +19,7 @@ import { SIZE, size } from './size.ts';
 import { steady, STEADY } from './steady.ts';
 import { whyTable, WHY_TABLES } from './whyTable.ts';
 import { scale, SCALES } from './scale.ts';
+import { policyGrowth } from './policyGrowth.ts';
 
 type Bench = (id: string) => void | Promise<void>;
 
@@ -39,6 +40,7 @@ const BENCHES: readonly (readonly [string, Bench])[] = [
   ...SCHEDULE_PATHS.map((id) => [id, schedulePaths] as const),
   ...WHY_TABLES.map((id) => [id, whyTable] as const),
   ['diagnosis', diagnosisVisits],
+  ['policy-growth', policyGrowth],
   ...STEADY.slice(3).map((id) => [id, steady] as const),
   ['gateway-routes', gatewayRoutes],
 ];

@@ -34,6 +34,7 @@ export function expand(text: string, env: Variables): string {
  */
 export function environmentOf(c: Container, sources: EnvironmentSources): Variables | string {
   const { pod, fetched, services } = sources;
+  if (!c.env && !c.envFrom) return services;
   const env: Record<string, string> = { ...services };
   for (const { configMapRef, secretRef, prefix = '' } of c.envFrom ?? []) {
     const kind = configMapRef ? 'configmap' : 'secret';

@@ -13,9 +13,10 @@ import type { ContainedProgram, OwnContainer } from '../../startup/OwnContainer.
 import { ProgramExit } from '../../startup/ProgramExit.ts';
 import { missingFile } from '../../startup/ServerStart.ts';
 import { CniInstaller } from './CniInstaller.ts';
-import { BY_UID, PolicyAgent } from './PolicyAgent.ts';
+import { PolicyAgent } from './PolicyAgent.ts';
 import type { PolicyModels } from './PolicyModels.ts';
 import { uidOnNode } from '../../api/core/pod/mirror.ts';
+import { BY_UID } from './NodeTable.ts';
 
 const FLAGS = { modelled: 'config=/etc/overlay-cni/10-overlay.conflist', others: '' };
 

@@ -9,15 +9,14 @@ import type { Actor, Part } from '../../sim/Actor.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { MS } from '../../sim/time.ts';
 import type { PolicyModels } from './PolicyModels.ts';
-import type { PolicyWorld } from './compilePolicies.ts';
-import { peerNamespaces, policyTable } from './compilePolicies.ts';
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
+import { changesTables, POD_IP, POD_UID } from './podAddress.ts';
+import { NodeTable, BY_UID } from './NodeTable.ts';
+import { sharing } from '../../sim/sharing.ts';
+import { uidOnNode } from '../../api/core/pod/mirror.ts';
 
 /** Time for which changes are batched before the kernel is updated. */
 const GATHER_US = 10 * MS;
-
-/** Index of Pods by their uid. */
-export const BY_UID = 'uid';
 
 /** Dependencies of the agent. */
 export interface PolicyAgentOptions {
@@ -30,28 +29,6 @@ export interface PolicyAgentOptions {
   readonly cni: () => Cni;
   readonly firewall: () => PodFirewall;
   readonly models: PolicyModels;
-}
-
-/** Annotations with a Pod's address, and with its uid so that a copy of the Pod does not inherit it. */
-const POD_IP = 'overlay-cni/podIP';
-const POD_UID = 'overlay-cni/podUID';
-
-function addressOf({ metadata, status }: Pod): string | undefined {
-  const { annotations, uid } = metadata!;
-  return status?.podIP || (annotations?.[POD_UID] === uid ? annotations?.[POD_IP] : undefined);
-}
-
-function withAddress(pod: Pod): Pod {
-  const podIP = addressOf(pod);
-  return podIP && !pod.status?.podIP ? { ...pod, status: { ...pod.status, podIP } } : pod;
-}
-
-function addressChanged(old: Pod, now: Pod): boolean {
-  return (
-    addressOf(old) !== addressOf(now) ||
-    old.status?.phase !== now.status?.phase ||
-    !sameLabels(old, now)
-  );
 }
 
 declare module '../../sim/Steps.ts' {
@@ -72,7 +49,7 @@ export class PolicyAgent implements Part {
   };
   readonly handlers = {
     sync: () => this.#sync(),
-    /** Called when the CNI plugin has assigned or released a Pod's address. */
+    /** Called when the CNI plugin has assigned a Pod's address. */
     podChanged: (ip: string | undefined) => {
       if (ip) this.#announce(ip);
       this.#ask();
@@ -81,6 +58,8 @@ export class PolicyAgent implements Part {
   };
   readonly #actor: Actor;
   readonly #o: PolicyAgentOptions;
+  /** Derived; undefined while there is no policy. */
+  #table: NodeTable | undefined;
 
   constructor(actor: Actor, options: PolicyAgentOptions) {
     this.#actor = actor;
@@ -93,20 +72,36 @@ export class PolicyAgent implements Part {
     };
     policies.onEvent({ add: () => this.#begin(), update: ask, delete: ask });
     namespaces.onEvent({ add: ask, update: asLabelled, delete: ask });
+    const podChanged = (pod: Pod): void => {
+      this.#table?.podChanged(pod);
+      this.#ask();
+    };
     pods.onEvent({
-      add: ask,
-      update: (old, now) => void (addressChanged(old, now) && this.#ask()),
-      delete: ask,
+      add: podChanged,
+      update: (old, now) => {
+        // After a relist the same name can be another Pod.
+        if (uidOnNode(old) !== uidOnNode(now))
+          for (const pod of [old, now]) this.#table?.podChanged(pod);
+        if (changesTables(old, now)) podChanged(now);
+      },
+      delete: podChanged,
     });
     for (const i of [policies, pods, namespaces]) i.onSynced(ask);
   }
 
+  /** Pods and policies that the agents of all nodes have visited while there was a policy. */
+  get visits(): number {
+    return this.#o.models.visits;
+  }
+
   onStart(): void {
     this.state.due = false;
+    this.#table = undefined;
   }
 
   rebuild(): void {
     this.#o.models.forget();
+    this.#table = undefined;
   }
 
   #begin(): void {
@@ -129,11 +124,12 @@ export class PolicyAgent implements Part {
     if (policies.state.store.size === 0) {
       pods.stop();
       namespaces.stop();
+      this.rebuild();
       this.#write(null);
     } else if (pods.synced && namespaces.synced) {
-      const version = [policies, pods, namespaces].map((i) => i.state.resourceVersion).join(' ');
-      const compiled = this.#o.models.of(version, () => this.#world());
-      this.#write(policyTable(compiled, this.#localPods()));
+      if (!sharing.on) this.rebuild();
+      this.#table ??= new NodeTable(pods);
+      this.#write(this.#table.update(this.#o.models.at(this.#o), this.#o.cni().state.leases));
     }
   }
 
@@ -147,24 +143,6 @@ export class PolicyAgent implements Part {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
     const metadata = { annotations: { [POD_IP]: ip, [POD_UID]: uid } };
     api.patch(path, { metadata }, 'policyAgent.announced', undefined);
-  }
-
-  #world(): PolicyWorld {
-    const world = { policies: this.#o.policies.list(), namespaces: this.#o.namespaces.list() };
-    const names = peerNamespaces(world);
-    const pods = names ? [] : this.#o.pods.list();
-    for (const name of names ?? []) this.#o.pods.eachIn(name, (pod) => void pods.push(pod));
-    return { ...world, pods: pods.map(withAddress) };
-  }
-
-  /** Reads the plugin's leases, because the API gets an address only after the Pod has it. */
-  #localPods(): (readonly [string, Pod])[] {
-    const out: (readonly [string, Pod])[] = [];
-    this.#o.cni().state.leases.forEach((uid, ip) => {
-      const [pod] = this.#o.pods.byIndex(BY_UID, uid);
-      if (pod) out.push([ip, pod]);
-    });
-    return out;
   }
 
   #write(table: PodFirewall['state']['table']): void {

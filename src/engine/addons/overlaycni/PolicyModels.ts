@@ -1,27 +1,23 @@
-import type { CompiledPolicy, PolicyWorld } from './compilePolicies.ts';
-import { compilePolicies } from './compilePolicies.ts';
+import type { PolicyCaches } from './PolicyModel.ts';
+import { PolicyModel } from './PolicyModel.ts';
 
-/** Versions of the cluster that are kept to be shared. */
-const KEPT = 8;
-
-/**
- * Compiles the policies of one version of the cluster once for all nodes. Nothing of it is state:
- * the same version gives an equal result, and loading a keyframe clears it.
- */
+/** The one model that the agents of all nodes share. Nothing of it is state. */
 export class PolicyModels {
-  #models = new Map<string, readonly CompiledPolicy[]>();
+  #model: PolicyModel | undefined;
 
-  /** `version` identifies the caches' content and is equal on every node. */
-  of(version: string, world: () => PolicyWorld): readonly CompiledPolicy[] {
-    let model = this.#models.get(version);
-    if (model) return model;
-    if (this.#models.size >= KEPT) this.#models.clear();
-    model = compilePolicies(world());
-    this.#models.set(version, model);
-    return model;
+  /** See `PolicyModel.visits`. */
+  get visits(): number {
+    return this.#model?.visits ?? 0;
   }
 
+  /** Returns the model of an agent's caches. It is valid until the next call. */
+  at(caches: PolicyCaches): PolicyModel {
+    (this.#model ??= new PolicyModel()).follow(caches);
+    return this.#model;
+  }
+
+  /** Must be called when a keyframe is loaded: in another branch a resourceVersion names another object. */
   forget(): void {
-    this.#models.clear();
+    this.#model = undefined;
   }
 }

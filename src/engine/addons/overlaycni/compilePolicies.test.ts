@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Namespace } from '../../api/core/namespace/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
-import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
+import type { LabelSelector, KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type {
   NetworkPolicy,
   NetworkPolicyPeer,
@@ -12,6 +12,15 @@ import { judgePolicies } from '../../network/cni/policy/judgePolicies.ts';
 import type { Tuple } from '../../network/kernel/Conntrack.ts';
 import type { PolicyWorld } from './compilePolicies.ts';
 import { compilePolicies, policyTable } from './compilePolicies.ts';
+import type { ApiRequest } from '../../api/Request.ts';
+import type { Cluster } from '../../Cluster.ts';
+import { Informer } from '../../client/Informer.ts';
+import type { PolicyTable } from '../../network/cni/policy/PolicyTable.ts';
+import { MS, SECOND } from '../../sim/time.ts';
+import { withAddress } from './podAddress.ts';
+import { chainedWorkloads } from '../../../testing/chainedWorkloads.ts';
+import { networked, post } from '../../../testing/networkWorld.ts';
+import type { Actor } from '../../sim/Actor.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -236,5 +245,101 @@ describe('NetworkPolicies', () => {
       namespaces: [],
     });
     expect(compiled!.ingress!.rules).toEqual([{ peers: [{ ips: { '10.244.0.6': true } }] }]);
+  });
+});
+
+const NAMES = ['p', 'q', 'r', 's'];
+const HEADERS = { 'content-type': 'application/json-patch+json' };
+const podsIn = (namespace: string): string => `/api/v1/namespaces/${namespace}/pods`;
+const policiesIn = (namespace: string): string =>
+  `/apis/networking.k8s.io/v1/namespaces/${namespace}/networkpolicies`;
+const replacing = (path: string, field: string, to: object): ApiRequest => ({
+  method: 'PATCH',
+  path,
+  headers: HEADERS,
+  body: [{ op: 'add', path: field, value: to }],
+});
+
+/** Blocks and ports that the API server accepts and Pods of a cluster can match. */
+function validSpec({ namespace: _, ...spec }: { namespace: string }): object {
+  const text = JSON.stringify(spec).replaceAll(/"cidr":.*?\]/g, '"cidr":"10.244.1.0/24"');
+  return JSON.parse(text) as object;
+}
+
+/** The requests of one random change; some are refused, because the object exists or does not. */
+const change: fc.Arbitrary<readonly ApiRequest[]> = fc
+  .tuple(fc.nat(9), fc.constantFrom(...NAMES), pod, policy)
+  .map(([kind, name, p, n]) => {
+    const [own, rule] = [`${podsIn(p.namespace)}/${name}`, `${policiesIn(n.namespace)}/${name}`];
+    const named = [{ name: 'web', containerPort: p.web }];
+    const spec = { containers: [{ name: 'c', image: 'nginx', ports: named }] };
+    const body = { metadata: { name, labels: p.labels }, spec };
+    if (kind < 3) return [{ method: 'POST', path: podsIn(p.namespace), body }];
+    if (kind < 5) return [replacing(own, '/metadata/labels', p.labels)];
+    if (kind === 5) return [{ method: 'DELETE', path: own }];
+    if (kind === 6) return [{ method: 'DELETE', path: rule }];
+    if (kind === 7)
+      return [replacing(`/api/v1/namespaces/${p.namespace}`, '/metadata/labels', p.labels)];
+    const created = { metadata: { name }, spec: validSpec(n) };
+    return [
+      { method: 'POST', path: policiesIn(n.namespace), body: created },
+      replacing(rule, '/spec', created.spec),
+    ];
+  });
+
+const isListing = (agent: Actor): boolean =>
+  [...agent.parts.values()].some((p) => p instanceof Informer && p.state.running && !p.synced);
+
+/** Compiles a node's table from its agent's caches, as if for the first time. */
+function tableFromScratch(c: Cluster, node: number): PolicyTable | null {
+  const cached = <T extends KubeObject>(name: string): T[] =>
+    (c.agents[node]!.parts.get(name) as Informer<T>).list();
+  const [policies, pods] = [cached<NetworkPolicy>('policies'), cached<Pod>('pods')];
+  if (policies.length === 0) return null;
+  const namespaces = cached<Namespace>('namespaces');
+  const { leases } = c.runtimes[node]!.cni.state;
+  const local = leases.keys().flatMap((ip) => {
+    const owner = pods.find((p) => p.metadata!.uid === leases.get(ip));
+    return owner ? [[ip, owner] as const] : [];
+  });
+  return policyTable(compilePolicies({ policies, pods: pods.map(withAddress), namespaces }), local);
+}
+
+describe('tables that follow changes', () => {
+  it('[AD86] equal those from scratch, also on a node that lags and after a keyframe is loaded', () => {
+    const c = networked(3);
+    for (const name of NAMESPACES) post(c, '/api/v1/namespaces', { metadata: { name } });
+    c.command({ do: 'fault', fault: { kind: 'link', target: 'worker-2', latencyMs: 150 } });
+    const tables = new Set<string>();
+    let saved = c.save();
+    fc.sample(change, { numRuns: 240, seed: 5 }).forEach((requests, i) => {
+      if (i % 80 === 50) saved = c.save();
+      if (i % 80 === 60) c.load(saved);
+      for (const request of requests) c.command({ do: 'request', ...request });
+      const until = c.sim.now + (i % 3) * 400 * MS;
+      while (c.sim.step(until)) {
+        const node = c.agents.findIndex(({ id }) => id === c.sim.current.to);
+        if (c.sim.current.what !== 'policyAgent.sync' || isListing(c.agents[node]!)) continue;
+        const { table } = c.kernels[node]!.firewall.state;
+        expect(table, `change ${i}, node ${node}`).toEqual(tableFromScratch(c, node));
+        tables.add(JSON.stringify(table));
+      }
+      c.sim.idleUntil(until);
+    });
+    expect(c.sim.faults).toEqual([]);
+    expect(tables.size).toBeGreaterThan(50);
+  });
+
+  it('[AD87] ten times the workloads with policies take at most twelve times the visits', () => {
+    const [few, many] = [10, 100].map((count) => {
+      const c = networked(1);
+      for (const { path, body } of chainedWorkloads(count)) post(c, path, body);
+      c.sim.runUntil(c.sim.now + 40 * SECOND);
+      const rows = c.kernels.flatMap((k) => Object.keys(k.firewall.state.table ?? {}));
+      expect(rows).toHaveLength(count);
+      return c.agents[0]!.policies.visits;
+    });
+    expect(few).toBeGreaterThan(10);
+    expect(many).toBeLessThanOrEqual(12 * few!);
   });
 });

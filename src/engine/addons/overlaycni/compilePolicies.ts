@@ -15,6 +15,8 @@ import type {
   PortMatch,
 } from '../../network/cni/policy/PolicyTable.ts';
 import type { Transport } from '../../network/netfilter/Netfilter.ts';
+import type { Selection } from './Selection.ts';
+import { isSelected } from './Selection.ts';
 
 /** Inputs of policy compilation. */
 export interface PolicyWorld {
@@ -23,13 +25,27 @@ export interface PolicyWorld {
   readonly namespaces: readonly Namespace[];
 }
 
+/** The cluster as a policy is compiled against it. */
+export interface PolicySource {
+  namespaces(): readonly Namespace[];
+  /** Returns the Pods of a selection, and perhaps others. */
+  candidates(selection: Selection): readonly Pod[];
+}
+
 /** A policy with all addresses filled in, for every node alike. */
 export interface CompiledPolicy {
   readonly policy: NetworkPolicy;
   /** Absent when the policy does not isolate in this direction. */
   readonly ingress?: PolicyRules;
   readonly egress?: PolicyRules;
+  /** The Pods that it selects. */
+  readonly subject: Selection;
+  /** The Pods whose addresses and ports it holds. */
+  readonly reads: readonly Selection[];
+  readonly readsNamespaces: boolean;
 }
+
+type Spec = Required<NonNullable<NetworkPolicy['spec']>>;
 
 const PORT_MAX = 65_535;
 
@@ -54,105 +70,106 @@ function namedPorts(name: string, protocol: Transport, pods: readonly Pod[]) {
   return named;
 }
 
-/** Compiles policies over one state of the cluster. */
+function compilePort(p: NetworkPolicyPort, destinations: () => readonly Pod[]): PortMatch {
+  const protocol = transport(p);
+  const { port, endPort } = p;
+  if (port === undefined) return { protocol, from: 0, to: PORT_MAX };
+  if (typeof port === 'number') return { protocol, from: port, to: endPort ?? port };
+  return { protocol, named: namedPorts(port, protocol, destinations()) };
+}
+
+/** Compiles one policy, and records what it reads of the cluster. */
 class Compiler {
-  readonly #pods: readonly Pod[];
-  readonly #namespaces: readonly Namespace[];
+  readonly reads: Selection[] = [];
+  readsNamespaces = false;
+  readonly #source: PolicySource;
+  readonly #subject: Selection;
 
-  constructor({ pods, namespaces }: PolicyWorld) {
-    this.#pods = pods.filter(hasOwnAddress);
-    this.#namespaces = namespaces;
+  constructor(source: PolicySource, subject: Selection) {
+    this.#source = source;
+    this.#subject = subject;
   }
 
-  #port(p: NetworkPolicyPort): PortMatch {
-    const protocol = transport(p);
-    const { port, endPort } = p;
-    if (port === undefined) return { protocol, from: 0, to: PORT_MAX };
-    if (typeof port === 'number') return { protocol, from: port, to: endPort ?? port };
-    return { protocol, named: namedPorts(port, protocol, this.#pods) };
+  ingress({ from = [], ports = [] }: Spec['ingress'][number]): PolicyRule {
+    return this.#rule(from, ports, () => this.#pods(this.#subject));
   }
 
-  /** A Pod selector alone applies to the policy's own namespace. */
-  #peer(p: NetworkPolicyPeer, own: string): PeerSet {
-    if (p.ipBlock) return { cidr: p.ipBlock.cidr ?? '', except: p.ipBlock.except ?? [] };
-    const { podSelector, namespaceSelector } = p;
-    const names = namespaceSelector
-      ? this.#namespaces
-          .filter((n) => selects(namespaceSelector, n.metadata?.labels))
-          .map((n) => n.metadata?.name ?? '')
-      : [own];
-    const inside = new Set(names);
-    const ips: Record<string, true> = {};
-    for (const { metadata, status } of this.#pods) {
-      if (!inside.has(metadata?.namespace ?? '')) continue;
-      if (!podSelector || selects(podSelector, metadata?.labels)) ips[status!.podIP!] = true;
-    }
-    return { ips };
+  egress({ to = [], ports = [] }: Spec['egress'][number]): PolicyRule {
+    const isOpen = to.length === 0 || to.some((p) => p.ipBlock);
+    return this.#rule(to, ports, () =>
+      isOpen ? this.#pods({ selector: {} }) : to.flatMap((p) => this.#peerPods(p)),
+    );
   }
 
   /** An empty list of peers or ports matches all of them, as a missing one does. */
   #rule(
-    peers: readonly NetworkPolicyPeer[] = [],
-    ports: readonly NetworkPolicyPort[] = [],
-    own: string,
+    peers: readonly NetworkPolicyPeer[],
+    ports: readonly NetworkPolicyPort[],
+    destinations: () => readonly Pod[],
   ): PolicyRule {
     return {
-      ...(peers.length > 0 ? { peers: peers.map((p) => this.#peer(p, own)) } : {}),
-      ...(ports.length > 0 ? { ports: ports.map((p) => this.#port(p)) } : {}),
+      ...(peers.length > 0 ? { peers: peers.map((p) => this.#peer(p)) } : {}),
+      ...(ports.length > 0 ? { ports: ports.map((p) => compilePort(p, destinations)) } : {}),
     };
   }
 
-  compile(policy: NetworkPolicy): CompiledPolicy {
-    const { name = '', namespace = '' } = policy.metadata ?? {};
-    const { ingress = [], egress = [], policyTypes = ['Ingress'] } = policy.spec ?? {};
-    const key = `${namespace}/${name}`;
-    const rules = (all: readonly PolicyRule[]): PolicyRules => ({ policy: key, rules: all });
-    return {
-      policy,
-      ...(policyTypes.includes('Ingress')
-        ? { ingress: rules(ingress.map((r) => this.#rule(r.from, r.ports, namespace))) }
-        : {}),
-      ...(policyTypes.includes('Egress')
-        ? { egress: rules(egress.map((r) => this.#rule(r.to, r.ports, namespace))) }
-        : {}),
-    };
+  #peer(p: NetworkPolicyPeer): PeerSet {
+    if (p.ipBlock) return { cidr: p.ipBlock.cidr ?? '', except: p.ipBlock.except ?? [] };
+    const ips: Record<string, true> = {};
+    for (const { status } of this.#peerPods(p)) ips[status!.podIP!] = true;
+    return { ips };
+  }
+
+  /** A Pod selector alone applies to the policy's own namespace. */
+  #peerPods({ podSelector: selector = {}, namespaceSelector }: NetworkPolicyPeer): readonly Pod[] {
+    if (!namespaceSelector) return this.#pods({ ...this.#subject, selector });
+    this.readsNamespaces = true;
+    return this.#source
+      .namespaces()
+      .filter((n) => selects(namespaceSelector, n.metadata?.labels))
+      .flatMap((n) => this.#pods({ namespace: n.metadata?.name ?? '', selector }));
+  }
+
+  #pods(selection: Selection): readonly Pod[] {
+    this.reads.push(selection);
+    return this.#source
+      .candidates(selection)
+      .filter((pod) => hasOwnAddress(pod) && isSelected(selection, pod));
   }
 }
 
-/** Returns the namespaces whose Pods the compiled policies can refer to; undefined for all. */
-export function peerNamespaces({
-  policies,
-  namespaces,
-}: Omit<PolicyWorld, 'pods'>): ReadonlySet<string> | undefined {
-  const names = new Set<string>();
-  for (const { metadata, spec: { ingress = [], egress = [] } = {} } of policies) {
-    if (egress.some((r) => r.ports?.some((p) => typeof p.port === 'string'))) return undefined;
-    names.add(metadata?.namespace ?? '');
-    const peers = [...ingress.flatMap((r) => r.from ?? []), ...egress.flatMap((r) => r.to ?? [])];
-    for (const selector of peers.flatMap((p) => p.namespaceSelector ?? [])) {
-      for (const n of namespaces)
-        if (selects(selector, n.metadata?.labels)) names.add(n.metadata!.name!);
-    }
-  }
-  return names;
-}
-
-/** Resolves all policies to the current addresses. */
-export function compilePolicies(w: PolicyWorld): readonly CompiledPolicy[] {
-  const compiler = new Compiler(w);
-  return w.policies.map((p) => compiler.compile(p));
-}
-
-function policiesOf(pod: Pod, all: readonly CompiledPolicy[]): PodPolicies {
-  const own = all.filter(
-    ({ policy: { metadata, spec } }) =>
-      metadata?.namespace === pod.metadata?.namespace &&
-      selects(spec?.podSelector, pod.metadata?.labels),
-  );
-  return {
-    ingress: own.flatMap((p) => p.ingress ?? []),
-    egress: own.flatMap((p) => p.egress ?? []),
+/** Resolves a policy to the current addresses. */
+export function compilePolicy(policy: NetworkPolicy, source: PolicySource): CompiledPolicy {
+  const { name = '', namespace = '' } = policy.metadata ?? {};
+  const { ingress = [], egress = [], policyTypes = ['Ingress'], podSelector } = policy.spec ?? {};
+  const subject = { namespace, selector: podSelector };
+  const compiler = new Compiler(source, subject);
+  const rules = (all: readonly PolicyRule[]): PolicyRules => ({
+    policy: `${namespace}/${name}`,
+    rules: all,
+  });
+  const directions = {
+    ...(policyTypes.includes('Ingress') && {
+      ingress: rules(ingress.map((r) => compiler.ingress(r))),
+    }),
+    ...(policyTypes.includes('Egress') && { egress: rules(egress.map((r) => compiler.egress(r))) }),
   };
+  const { reads, readsNamespaces } = compiler;
+  return { policy, ...directions, subject, reads, readsNamespaces };
+}
+
+/** Resolves all policies from scratch. */
+export function compilePolicies(w: PolicyWorld): readonly CompiledPolicy[] {
+  const source = { namespaces: () => w.namespaces, candidates: () => w.pods };
+  return w.policies.map((p) => compilePolicy(p, source));
+}
+
+/** Returns a Pod's row of the table, from a list that has all its policies; undefined when none isolates it. */
+export function rowOf(pod: Pod, all: readonly CompiledPolicy[]): PodPolicies | undefined {
+  const own = all.filter((p) => isSelected(p.subject, pod));
+  const ingress = own.flatMap((p) => p.ingress ?? []);
+  const egress = own.flatMap((p) => p.egress ?? []);
+  return ingress.length > 0 || egress.length > 0 ? { ingress, egress } : undefined;
 }
 
 /** Returns a kernel's policy table: its Pods by address, with the policies that select them. */
@@ -162,8 +179,8 @@ export function policyTable(
 ): PolicyTable {
   const table: Record<string, PodPolicies> = {};
   for (const [ip, pod] of local) {
-    const own = policiesOf(pod, all);
-    if (own.ingress.length > 0 || own.egress.length > 0) table[ip] = own;
+    const row = rowOf(pod, all);
+    if (row) table[ip] = row;
   }
   return table;
 }

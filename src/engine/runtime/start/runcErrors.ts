@@ -48,11 +48,20 @@ export function variableError({ env }: NewContainer): string | undefined {
 export function argumentError(spec: NewContainer): string | undefined {
   const argv = argvOf(spec);
   if (argv.some((word) => word.includes('\0'))) return 'invalid argument';
-  const texts = [...argv, ...Object.entries(spec.env).map((pair) => pair.join('='))];
+  const { env } = spec;
+  const names = Object.keys(env);
+  const lengths = [
+    ...argv.map((w) => w.length),
+    ...names.map((n) => n.length + 1 + env[n]!.length),
+  ];
   // A UTF-16 unit has at most 3 bytes.
-  if (texts.reduce((sum, text) => sum + text.length, 0) * 3 < ARGUMENT_MAX) return undefined;
-  const sizes = texts.map((text) => byteLength(text) + 1);
-  const total = sizes.reduce((sum, size) => sum + size);
-  const fits = total <= ARGUMENTS_MAX && sizes.every((size) => size <= ARGUMENT_MAX);
-  return fits ? undefined : 'argument list too long';
+  if (fitsExecve(lengths.map((length) => 3 * length))) return undefined;
+  const texts = [...argv, ...names.map((name) => `${name}=${env[name]}`)];
+  return fitsExecve(texts.map((text) => byteLength(text))) ? undefined : 'argument list too long';
+}
+
+/** Whether texts of so many bytes fit, each with its closing zero. */
+function fitsExecve(sizes: readonly number[]): boolean {
+  const total = sizes.reduce((sum, size) => sum + size + 1, 0);
+  return total <= ARGUMENTS_MAX && sizes.every((size) => size < ARGUMENT_MAX);
 }

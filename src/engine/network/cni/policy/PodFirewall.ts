@@ -24,14 +24,8 @@ export class PodFirewall implements Part {
     if (how === 'power') this.state.table = null;
   }
 
-  /** Replaces the policy table; called by the agent. */
+  /** Replaces the policy table; null when no policy applies. */
   replace(table: PolicyTable | null): void {
-    this.#actor.sim.changes(this.#actor);
-    this.state.table = table;
-  }
-
-  /** Writes the agent's policy table; null when no policy applies. */
-  write(table: PolicyTable | null): void {
     this.#actor.sim.changes(this.#actor);
     this.state.table = table;
   }
