@@ -52,6 +52,7 @@ import { KUBEADM_SETTINGS } from './start/ServerSettings.ts';
 import type { Members, StoreState } from './StoreConnection.ts';
 import { StoreConnection } from './StoreConnection.ts';
 import { ServerCertificates } from './ServerCertificates.ts';
+import { ServerEnvironment } from './ServerEnvironment.ts';
 
 /** Processing time of a request before the call to etcd. */
 const HANDLING_US = 300;
@@ -178,7 +179,7 @@ export class ApiServer implements Part {
     this.#etcd = actor.addPart('etcdClient', etcd);
     const reply = (call: ApiCall, r: ApiResponse): void => this.#reply(call, r);
     this.#hub = new WatchHub({ actor, cache, state: this.state, reply });
-    const env = environment(actor, cache, this);
+    const env = new ServerEnvironment(actor, cache, this);
     this.#env = env;
     this.authorizer = new Authorizer(env, {
       isReady: () => this.state.ready,
@@ -423,28 +424,4 @@ export class ApiServer implements Part {
       now: this.#actor.now,
     });
   }
-}
-
-function environment(
-  actor: Actor,
-  cache: WatchCache,
-  flags: Pick<ApiServer, 'serviceCIDR' | 'host' | 'state'>,
-): Environment {
-  return {
-    get now() {
-      return actor.now;
-    },
-    prng: actor.prng,
-    get: (resource, namespace, name) => cache.get(resource, namespace, name),
-    list: (resource, namespace) => cache.list(resource, namespace),
-    get serviceCIDR() {
-      return flags.serviceCIDR;
-    },
-    get settings() {
-      return flags.state.settings;
-    },
-    get host() {
-      return flags.host;
-    },
-  };
 }

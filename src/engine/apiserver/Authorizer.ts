@@ -10,6 +10,7 @@ import type { RequestInfo } from './requestInfo.ts';
 import { requestInfo } from './requestInfo.ts';
 import { unauthorized } from './status.ts';
 import type { Environment } from './Task.ts';
+import { LEASE } from '../api/coordination/lease/lease.ts';
 
 const ACCOUNTS = 'system:serviceaccount:';
 const MEMO_MAX = 2000;
@@ -31,6 +32,8 @@ export class Authorizer {
   readonly #source: PolicySource;
   /** Derived. */
   readonly #allowed = new Map<string, boolean>();
+  /** Derived: by Lease and method, the trusted user last allowed. Electors ask every 2 s. */
+  #repeated = new WeakMap<RequestInfo, Partial<Record<string, UserInfo>>>();
 
   constructor(env: Environment, source: PolicySource) {
     this.#env = env;
@@ -40,6 +43,7 @@ export class Authorizer {
   /** Must be called when the policy may have changed. */
   forget(): void {
     this.#allowed.clear();
+    this.#repeated = new WeakMap();
   }
 
   /** Returns the rejection of a request's connection, before its token is read. */
@@ -63,14 +67,18 @@ export class Authorizer {
       return HEALTH_PATHS.includes(info.path) ? undefined : authorize(r, info, env);
     if (user.groups.includes('system:nodes') && modes.includes('Node'))
       return authorize(r, info, env);
+    const isRepeated = info.kind === LEASE && info.name !== '' && !r.query;
+    if (isRepeated && this.#repeated.get(info)?.[r.method] === user) return undefined;
     const isChecked =
       isBootstrapSubject(user.username) ||
       user.groups.includes('system:nodes') ||
       hasStoredRights(user, env);
     if (isTrusted(user) && !(isChecked && this.#source.hasPolicy())) return undefined;
     const access = accessOf(r, info);
-    if (this.#allows(user, access)) return undefined;
-    return refused(user, access, decide(user, access, env).reason);
+    if (!this.#allows(user, access)) return refused(user, access, decide(user, access, env).reason);
+    if (isRepeated && isTrusted(user))
+      this.#repeated.set(info, { ...this.#repeated.get(info), [r.method]: user });
+    return undefined;
   }
 
   /** Returns 200 when an anonymous GET of a path is let through, or else the code of its rejection. */

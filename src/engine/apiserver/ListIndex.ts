@@ -44,7 +44,7 @@ export class ListIndex {
   apply({ change, resource }: ParsedChange, before: number): void {
     if (this.#version !== before) return;
     this.#version = this.#cache.version;
-    this.#lists.delete(resource);
+    if (this.#lists.size > 0) this.#lists.delete(resource);
     if (!this.#podsByNode || resource !== 'pods') return;
     if (change.prev) this.#podsByNode.get(nodeOf(change.prev))?.delete(change.kv.key);
     if (change.type === 'PUT') this.#addPod(change.kv);

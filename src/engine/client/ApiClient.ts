@@ -121,6 +121,8 @@ export class ApiClient implements Part {
   };
   readonly #actor: Actor;
   readonly #options: ApiClientOptions;
+  /** Derived: how many of `waiting` are open watches. */
+  #watches = 0;
 
   constructor(actor: Actor, options: ApiClientOptions) {
     this.#actor = actor;
@@ -133,8 +135,13 @@ export class ApiClient implements Part {
     return this.#options.userAgent;
   }
 
+  rebuild(): void {
+    this.#watches = this.state.waiting.values().filter((w) => w.deadline === 0).length;
+  }
+
   onStart(): void {
     this.state.waiting.clear();
+    this.#watches = 0;
     this.state.server = -1;
     this.state.sweeping = false;
     this.state.watching = false;
@@ -216,7 +223,7 @@ export class ApiClient implements Part {
   cancel(id: number): void {
     const w = this.state.waiting.get(id);
     if (!w) return;
-    this.state.waiting.delete(id);
+    this.#forget(id, w);
     const server = this.#actor.sim.actors[w.server];
     if (server) this.#actor.send(server, 'apiserver.cancel', { id, client: this.#actor.id });
   }
@@ -249,8 +256,9 @@ export class ApiClient implements Part {
     if (!w) return;
     if (d.response.watch) {
       this.state.waiting.set(d.id, { ...w, deadline: 0 });
+      if (w.deadline !== 0) this.#watches++;
       this.#armKeepAlive();
-    } else this.state.waiting.delete(d.id);
+    } else this.#forget(d.id, w);
     this.#options.onAnswer?.(w.then, d.response);
     this.#actor.call(w.then, { response: d.response, data: w.data }, e);
   }
@@ -263,7 +271,7 @@ export class ApiClient implements Part {
   #onClosed(d: { id: number; reason: string }, e: SimEvent): void {
     const w = this.state.waiting.get(d.id);
     if (!w) return;
-    this.state.waiting.delete(d.id);
+    this.#forget(d.id, w);
     if (d.reason !== 'timeout') this.state.server = -1;
     this.#actor.call(w.then, { step: 'closed', reason: d.reason, data: w.data }, e);
   }
@@ -273,11 +281,16 @@ export class ApiClient implements Part {
     const w = this.state.waiting.get(id);
     if (!w) return;
     if (this.state.server === w.server) this.state.server = -1;
-    this.state.waiting.delete(id);
+    this.#forget(id, w);
     const response = { code: 0, body: reason };
     this.#options.onAnswer?.(w.then, response);
     if (w.deadline === 0) this.#actor.call(w.then, { step: 'closed', reason, data: w.data }, e);
     else this.#actor.call(w.then, { response, data: w.data }, e);
+  }
+
+  #forget(id: number, { deadline }: Waiting): void {
+    this.state.waiting.delete(id);
+    if (deadline === 0) this.#watches--;
   }
 
   #armSweep(): void {
@@ -294,7 +307,7 @@ export class ApiClient implements Part {
 
   #onSweep(e: SimEvent): void {
     this.state.sweeping = false;
-    if (this.state.waiting.values().every((w) => w.deadline === 0)) return;
+    if (this.state.waiting.size === this.#watches) return;
     const { now } = this.#actor;
     const late = (w: Waiting): boolean =>
       w.deadline === Infinity ? this.#silent(w) : w.deadline <= now;

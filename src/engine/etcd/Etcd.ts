@@ -250,7 +250,8 @@ export class Etcd implements Part, RaftHost {
   }
 
   #onRaft(m: Message): void {
-    if (this.state.cluster.removed.includes(m.from)) return;
+    const { removed } = this.state.cluster;
+    if (removed.length > 0 && removed.includes(m.from)) return;
     this.raft.step(m);
     if (this.#actor.up) this.#ready();
   }

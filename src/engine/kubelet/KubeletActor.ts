@@ -6,7 +6,7 @@ import { Informer } from '../client/Informer.ts';
 import { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { Kubelet } from './Kubelet.ts';
-import type { MachineFacts } from './MachineFacts.ts';
+import { MachineFacts } from './MachineFacts.ts';
 import type { KubeletServerOptions } from './KubeletServer.ts';
 import { KubeletServer } from './KubeletServer.ts';
 import { NodeLease } from './NodeLease.ts';
@@ -17,7 +17,6 @@ import { TlsBootstrap } from './start/TlsBootstrap.ts';
 import { StaticPods } from './StaticPods.ts';
 import type { StatsSources } from '../runtime/usage/nodeStats.ts';
 import { statsSources } from '../runtime/usage/nodeStats.ts';
-import type { ApiClientOptions } from '../client/ApiClient.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
 import type { Launch, UnitProgram } from '../startup/Unit.ts';
 import { FilePods } from './FilePods.ts';
@@ -26,6 +25,7 @@ import { kubeletLine } from './kubeletLine.ts';
 import type { KubeletSite } from './start/Configuration.ts';
 import { Configuration } from './start/Configuration.ts';
 import { ClientCertificate } from './start/ClientCertificate.ts';
+import { KubeletConnection } from './start/KubeletConnection.ts';
 
 interface KubeletOptions extends Pick<KubeletServerOptions, 'componentLog'>, KubeletSite {
   readonly servers: () => readonly Actor[];
@@ -34,48 +34,6 @@ interface KubeletOptions extends Pick<KubeletServerOptions, 'componentLog'>, Kub
   readonly announceRequest?: () => void;
   /** Writes a line to the machine's journal. */
   readonly journal: (line: string) => void;
-}
-
-function factsOf(
-  { machine, staticPods }: KubeletOptions,
-  configuration: Configuration,
-): MachineFacts {
-  const { ip, cpu, memory } = machine;
-  return {
-    ip,
-    cpu,
-    memory,
-    staticPods,
-    get settings() {
-      return configuration.settings;
-    },
-  };
-}
-
-/** The client uses the server and the identity of the kubeconfig. */
-function clientOptions(
-  facts: MachineFacts,
-  all: KubeletOptions['servers'],
-  certificate: ClientCertificate,
-): ApiClientOptions {
-  return {
-    userAgent: 'kubelet',
-    get user() {
-      const { reach } = facts.settings;
-      const user = 'user' in reach && !certificate.isExpired && reach.user;
-      return user || { username: 'system:anonymous', groups: [] };
-    },
-    host() {
-      const { server, skipsVerification } = facts.settings;
-      return skipsVerification ? undefined : server.replaceAll(/^https:\/\/|:\d+$/g, '');
-    },
-    onAnswer: () => certificate.check(),
-    servers() {
-      const { reach } = facts.settings;
-      if ('error' in reach) return [];
-      return reach.machine ? all().filter((s) => s.machine === reach.machine) : all();
-    },
-  };
 }
 
 /** The process `<machine>/kubelet`. */
@@ -97,11 +55,14 @@ export class KubeletActor extends Actor implements UnitProgram {
     super(sim, machine, 'kubelet');
     const { runtime, componentLog } = options;
     const configuration = (this.#configuration = new Configuration(this, options));
-    const facts = (this.facts = factsOf(options, configuration));
+    const facts = (this.facts = new MachineFacts(options, configuration));
     const log: KubeletLog = (message) => this.#log(message);
     const requests = (): TlsBootstrap => this.tlsBootstrap;
     const certificate = new ClientCertificate(this, { configuration, requests, runtime, log });
-    const api = new ApiClient(this, clientOptions(facts, options.servers, certificate));
+    const api = new ApiClient(
+      this,
+      new KubeletConnection(configuration, options.servers, certificate),
+    );
     this.#journal = options.journal;
     const pods = new Informer<Pod>(this, 'pods', api, {
       path: '/api/v1/pods',

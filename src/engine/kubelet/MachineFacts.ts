@@ -1,15 +1,36 @@
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { KubeletSettings, Texts } from './start/KubeletSettings.ts';
+import type { MachineConfig } from '../api/ClusterConfig.ts';
+
+interface Installed {
+  readonly machine: Pick<MachineConfig, 'ip' | 'cpu' | 'memory'>;
+  readonly staticPods: readonly Pod[];
+}
 
 /** The properties of a machine that its kubelet reports. */
-export interface MachineFacts {
+export class MachineFacts {
   readonly ip: string;
   readonly cpu: string;
   readonly memory: string;
-  /** What the running kubelet has read at its start. */
-  readonly settings: KubeletSettings;
   /** The Pods that kubeadm has put into the kubelet's manifest folder. */
   readonly staticPods: readonly Pod[];
+  readonly #configuration: { readonly settings: KubeletSettings };
+
+  constructor(
+    { machine, staticPods }: Installed,
+    configuration: { readonly settings: KubeletSettings },
+  ) {
+    this.ip = machine.ip;
+    this.cpu = machine.cpu;
+    this.memory = machine.memory;
+    this.staticPods = staticPods;
+    this.#configuration = configuration;
+  }
+
+  /** What the running kubelet has read at its start. */
+  get settings(): KubeletSettings {
+    return this.#configuration.settings;
+  }
 }
 
 /** Returns the labels with which a kubelet registers its node. */

@@ -74,6 +74,8 @@ const TICK_US = SECOND;
 /** Delay between an update and the start of the worker. */
 const START_US = 200;
 
+const copyWorker = (w: PodWorker): PodWorker => ({ ...w });
+
 declare module '../sim/Steps.ts' {
   interface Steps extends StepsOf<'podWorkers', PodWorkers> {}
 }
@@ -120,7 +122,7 @@ export class PodWorkers implements Part {
   }
 
   #edit(uid: string): { -readonly [K in keyof PodWorker]: PodWorker[K] } {
-    return this.state.workers.edit(uid)!;
+    return this.state.workers.edit(uid, copyWorker)!;
   }
 
   #change(uid: string, change: Partial<PodWorker>): void {

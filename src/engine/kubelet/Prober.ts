@@ -129,7 +129,7 @@ export class Prober implements Part, ProbeVerdicts {
   readonly #reporter: Reporter;
   readonly #options: ProberOptions;
   /** Derived: tickers whose probe succeeds without changing any state, at a version of the inputs. */
-  readonly #steady = new Set<Ticker>();
+  #steady: Ticker[] = [];
   #steadyAt = -1;
   #inputs: readonly Versioned[] | undefined;
 
@@ -152,7 +152,7 @@ export class Prober implements Part, ProbeVerdicts {
   }
 
   rebuild(): void {
-    this.#steady.clear();
+    this.#steady = [];
   }
 
   /** Increases when a result is added, changed or removed. Used for memoization. */
@@ -235,7 +235,7 @@ export class Prober implements Part, ProbeVerdicts {
 
   /** Is called before a ticker stops or loses its phase. */
   #interrupt(key: string): void {
-    this.#steady.clear();
+    this.#steady = [];
     this.#options.runtime().processes.probeLogs.end(key);
   }
 
@@ -263,16 +263,16 @@ export class Prober implements Part, ProbeVerdicts {
       return this.#options.runtime().processes.probeLogs.end(key);
     }
     const stillSucceeds = last && w.last && w.run === run && !w.onHold && !w.wanted;
-    if (stillSucceeds) this.#steady.add(ticker);
+    if (stillSucceeds && sharing.on) this.#steady.push(ticker);
   }
 
   #isSteady(ticker: Ticker): boolean {
     this.#inputs ??= [...this.#options.inputs(), ...this.#options.runtime().listeners.inputs()];
     let version = 0;
     for (const input of this.#inputs) version += input.version;
-    if (version !== this.#steadyAt) this.#steady.clear();
+    if (version !== this.#steadyAt) this.#steady = [];
     this.#steadyAt = version;
-    return this.#steady.has(ticker) && sharing.on;
+    return sharing.on && this.#steady.includes(ticker);
   }
 
   /** Requests an extra probe, which also resets the ticker. */
@@ -280,7 +280,7 @@ export class Prober implements Part, ProbeVerdicts {
     const old = this.state.workers.get(key);
     if (!old || old.wanted) return;
     this.state.workers.edit(key)!.wanted = true;
-    this.#steady.clear();
+    this.#steady = [];
     if (!old.busy) this.#actor.after(1, 'prober.trigger', key);
   }
 

@@ -38,8 +38,13 @@ export function reservationOf({ memory, settings: { evictionHard, reserved } }: 
   };
 }
 
+const computed = new WeakMap<Size, { settings: Size['settings']; allocatable: Resources }>();
+
 /** Returns the allocatable resources: the capacity minus the reservation. */
 export function allocatableOf(m: Size): Resources {
+  const { settings } = m;
+  const known = computed.get(m);
+  if (known?.settings === settings) return known.allocatable;
   const allocatable = { ...capacityOf(m) };
   for (const [name, amount] of Object.entries(reservationOf(m))) {
     if (amount === '0') continue;
@@ -47,6 +52,7 @@ export function allocatableOf(m: Size): Resources {
     // Canonical as in the API server; otherwise every check would find a difference.
     allocatable[name] = rest.startsWith('-') ? '0' : canonicalQuantity(rest)!;
   }
+  computed.set(m, { settings, allocatable });
   return allocatable;
 }
 

@@ -19,8 +19,10 @@ export function aggregated(errors: readonly string[]): string | undefined {
 export function runtimeErrors(runtime: Containerd, now: number): readonly string[] {
   const silentUs = runtime.socket.isOpen ? 0 : now - runtime.socket.state.closedAt;
   const errors = silentUs >= DOWN_US ? ['container runtime is down'] : [];
-  const seen = `pleg was last seen active ${durationText(silentUs)} ago`;
-  if (silentUs > PLEG_US) errors.push(`PLEG is not healthy: ${seen}; threshold is 3m0s`);
+  if (silentUs > PLEG_US) {
+    const seen = `pleg was last seen active ${durationText(silentUs)} ago`;
+    errors.push(`PLEG is not healthy: ${seen}; threshold is 3m0s`);
+  }
   if (!runtime.networkReady) errors.push(NO_NETWORK);
   return errors;
 }

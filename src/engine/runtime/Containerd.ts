@@ -21,7 +21,6 @@ import { Processes } from './Processes.ts';
 import type { RuntimeContainer, RuntimePod, Sandbox } from './RuntimePod.ts';
 import { CriSocket } from './CriSocket.ts';
 import { afterPowerLoss, NO_POD } from './RuntimePod.ts';
-import { standInText } from '../api/core/pod/standIn.ts';
 import type { Answer as ApiAnswer } from '../client/ApiClient.ts';
 import type { Finished } from '../network/client/NetClients.ts';
 import type { FileNode } from '../shell/FileSystem.ts';
@@ -55,6 +54,7 @@ import { sandboxError } from './start/sandboxError.ts';
 import { hasCniConfig } from './hasCniConfig.ts';
 import { StaticContainers } from './static/StaticContainers.ts';
 import type { StaticPodRuns } from './static/StaticPodRun.ts';
+import { createdContainer } from './start/createdContainer.ts';
 
 type Answer = Omit<CriAnswer, 'data'>;
 
@@ -150,6 +150,8 @@ export class Containerd implements Part {
   readonly #byId = new Map<string, RuntimeContainer>();
 
   readonly #cni: Cni;
+  /** Derived: a version of the disk that has the plugin's configuration. */
+  #cniConfigAt = -1;
   readonly #size: MachineSize;
   #cgroups: Cgroups | undefined;
 
@@ -189,7 +191,9 @@ export class Containerd implements Part {
 
   /** CRI Status, NetworkReady. */
   get networkReady(): boolean {
-    return this.#cni.ready && hasCniConfig(this.files.host);
+    const { version } = this.state.disk;
+    if (this.#cniConfigAt !== version && hasCniConfig(this.files.host)) this.#cniConfigAt = version;
+    return this.#cni.ready && this.#cniConfigAt === version;
   }
 
   /** Puts images on the disk before the machine starts. */
@@ -456,23 +460,7 @@ export class Containerd implements Part {
     this.files.prepare(id, spec);
     this.state.owners.set(id, spec.podUid);
     this.state.specs.set(id, spec);
-    const container: RuntimeContainer = {
-      id,
-      podUid: spec.podUid,
-      name: spec.name,
-      attempt: spec.attempt,
-      specImage: spec.built?.name ?? spec.image,
-      standIn: standInText(spec.annotations, spec.name),
-      state: 'created',
-      createdAt: this.#actor.now,
-      startedAt: 0,
-      finishedAt: 0,
-      exitCode: 0,
-      reason: '',
-      message: '',
-      resources: spec.resources,
-      ...(spec.podLimits && { podLimits: spec.podLimits }),
-    };
+    const container = createdContainer(id, spec, this.#actor.now);
     this.#setPod({ ...pod, containers: [container, ...pod.containers] });
     return { id };
   }

@@ -34,8 +34,8 @@ export class ProgramFailures {
   }
 
   clear(key: string): void {
-    const { [key]: old, ...failures } = this.#state.failures;
-    if (!old) return;
+    if (!this.get(key)) return;
+    const { [key]: _, ...failures } = this.#state.failures;
     this.#actor.sim.changes(this.#actor);
     this.#state.failures = failures;
   }

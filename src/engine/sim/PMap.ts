@@ -95,14 +95,15 @@ export class PMap<K extends string | number, V> {
   /**
    * Returns the record under a key, safe to change until the event ends: copied once per epoch, so
    * snapshots keep their own. Undefined when there is none. Nested values stay immutable.
+   * A frequent caller passes its own shallow `copy`: V8 clones fast where it sees few shapes.
    */
-  edit(key: K): V | undefined {
+  edit(key: K, copy: (value: V) => V = shallowCopy): V | undefined {
     if (!this.#find(key)) return undefined;
     const n = this.#ownLeaf(key);
     const i = this.#at;
     n.ve ??= n.k.map(() => 0);
     if (n.ve[i] !== this.#epoch) {
-      n.v![i] = { ...n.v![i]! };
+      n.v![i] = copy(n.v![i]!);
       n.ve[i] = this.#epoch;
     }
     return n.v![i];
@@ -323,6 +324,10 @@ export class PMap<K extends string | number, V> {
     n.k.splice(i + 1, 1);
     n.c!.splice(i + 1, 1);
   }
+}
+
+function shallowCopy<V>(value: V): V {
+  return { ...value };
 }
 
 function removeEntry<K, V>(leaf: TreeNode<K, V>, i: number): void {

@@ -22,7 +22,8 @@ export interface AdmissionPlugin {
 
 /** Returns whether `--disable-admission-plugins` names a plugin. */
 export function isDisabled(name: string, env: Environment): boolean {
-  return env.settings?.disabledPlugins.includes(name) === true;
+  const names = env.settings?.disabledPlugins;
+  return names !== undefined && names.length > 0 && names.includes(name);
 }
 
 /** Returns whether `--enable-admission-plugins` names a plugin. */

@@ -36,10 +36,9 @@ function excess(pod: Pod, node: Node): string | undefined {
  */
 export const podResizeValidator: AdmissionPlugin = {
   name: 'PodResizeValidator',
+  kinds: ['Pod'],
   validate(a, env) {
-    if (a.operation !== 'UPDATE' || a.kind.kind !== 'Pod' || a.subresource !== 'resize') {
-      return undefined;
-    }
+    if (a.operation !== 'UPDATE' || a.subresource !== 'resize') return undefined;
     const pod = a.object as Pod;
     const name = pod.spec?.nodeName;
     if (!name || pod.metadata?.generation === a.old?.metadata?.generation) return undefined;

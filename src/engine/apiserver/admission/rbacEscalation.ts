@@ -57,6 +57,7 @@ function checkBinding(a: Attributes, env: Environment): Refusal | undefined {
  */
 export const rbacEscalation: AdmissionPlugin = {
   name: 'RBACEscalation',
+  kinds: [...ROLES, 'RoleBinding', 'ClusterRoleBinding'],
   admit(a, env) {
     if (a.kind.group !== RBAC_GROUP || a.operation === 'DELETE' || isTrusted(a.user)) {
       return a.object;

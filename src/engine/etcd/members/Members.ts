@@ -19,6 +19,7 @@ import { editMember, newCluster, votersOf } from './EtcdCluster.ts';
 import type { Contact } from './strictCheck.ts';
 import { strictCheck } from './strictCheck.ts';
 import { arePeersInDate } from '../startup/EtcdSettings.ts';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 
 /** Age from which a connection counts as healthy. Models: etcdserver HealthInterval */
 const HEALTH_US = 5 * SECOND;
@@ -56,10 +57,22 @@ export function newMembersState(host: Host, founders: readonly Host[]): MembersS
   };
 }
 
-/** Returns whether a process listens at one of a member's peer URLs. */
-function listensAs({ settings }: MembersState, member: Pick<Member, 'peerUrls'>): boolean {
-  for (const url of member.peerUrls) if (settings.peerUrls.includes(url)) return true;
-  return false;
+/** How a process's settings compare with its record as a member. Both are immutable. */
+interface Agreement {
+  readonly cluster: EtcdCluster;
+  readonly settings: EtcdSettings;
+  /** It listens at one of the record's peer URLs. Without a record it is answered at the address that it gave. */
+  readonly listens: boolean;
+  /** The record has its name and client URLs. */
+  readonly isPublished: boolean;
+}
+
+function agreementOf(cluster: EtcdCluster, { id, settings }: State): Agreement {
+  const member = cluster.members.find((m) => m.id === id);
+  const listens = member?.peerUrls.some((url) => settings.peerUrls.includes(url)) ?? true;
+  const isPublished =
+    member?.name === settings.name && equalJson(member.clientUrls, settings.advertisedUrls);
+  return { cluster, settings, listens, isPublished };
 }
 
 /**
@@ -71,6 +84,8 @@ export class Members {
   readonly #actor: Actor;
   readonly #state: State;
   readonly #peers: () => readonly Peer[];
+  /** Derived, by member id: each message of Raft needs them. */
+  readonly #agreements: (Agreement | undefined)[] = [];
 
   constructor(actor: Actor, state: State, peers: () => readonly Peer[]) {
     this.#actor = actor;
@@ -80,7 +95,8 @@ export class Members {
 
   /** Returns its own record; undefined when it is no member. */
   own(): Member | undefined {
-    return this.#member(this.#state.id);
+    const { id, cluster } = this.#state;
+    return cluster.members.find((m) => m.id === id);
   }
 
   /** Returns the process that has a member's data, running or not. */
@@ -110,14 +126,14 @@ export class Members {
   receiver({ to, type }: Message): Peer | undefined {
     const peer = this.process(to);
     if (!peer || !this.connects(peer)) return undefined;
-    return type !== 'MsgSnap' || this.#isListening(peer.etcd.state) ? peer : undefined;
+    return type !== 'MsgSnap' || this.#agreement(peer.etcd.state).listens ? peer : undefined;
   }
 
   /** Returns whether the settings allow a connection to a process. Either end may open it. */
-  connects({ etcd: { state }, now }: Peer): boolean {
+  connects({ etcd: { state }, sim }: Peer): boolean {
     if (state.settings.peerError !== '' || this.#state.settings.peerError !== '') return false;
-    if (!arePeersInDate(state.settings, this.#state.settings, now)) return false;
-    return this.#isListening(state) || this.#isListening(this.#state);
+    if (!arePeersInDate(state.settings, this.#state.settings, sim.now)) return false;
+    return this.#agreement(state).listens || this.#agreement(this.#state).listens;
   }
 
   /** Returns whether it has applied its own removal, or reaches a member that has. */
@@ -125,6 +141,7 @@ export class Members {
     const { id, cluster } = this.#state;
     for (const peer of this.#peers()) {
       const other = peer.etcd.state.cluster;
+      if (other.removed.length === 0) continue;
       if (other.removed.includes(id) && other.id === cluster.id && this.#reaches(peer)) return true;
     }
     return false;
@@ -158,13 +175,9 @@ export class Members {
   /** Returns the proposal of its name and client URLs, once a second while the record differs. */
   duePublication(): Proposal | undefined {
     const s = this.#state;
+    if (this.#agreement(s).isPublished || s.lead === 0 || this.#actor.now < s.publishAt)
+      return undefined;
     const { name, advertisedUrls: clientUrls } = s.settings;
-    const own = this.own();
-    const isSame =
-      own?.name === name &&
-      own.clientUrls.length === clientUrls.length &&
-      own.clientUrls.every((url, i) => url === clientUrls[i]);
-    if (isSame || s.lead === 0 || this.#actor.now < s.publishAt) return undefined;
     s.publishAt = this.#actor.now + SECOND;
     const request: EtcdRequest = { type: 'memberPublish', name, clientUrls };
     return { member: s.id, serial: 0, request, cause: 0, root: 0 };
@@ -175,15 +188,11 @@ export class Members {
     this.#state.cluster = editMember(this.#state.cluster, id, { name, clientUrls });
   }
 
-  #member(id: number): Member | undefined {
-    for (const member of this.#state.cluster.members) if (member.id === id) return member;
-    return undefined;
-  }
-
-  /** A member that this one has no record of is answered at the address that it gave. */
-  #isListening(process: State): boolean {
-    const member = this.#member(process.id);
-    return !member || listensAs(process, member);
+  #agreement(process: State): Agreement {
+    const { cluster } = this.#state;
+    const known = this.#agreements[process.id];
+    if (known?.cluster === cluster && known.settings === process.settings) return known;
+    return (this.#agreements[process.id] = agreementOf(cluster, process));
   }
 
   #reaches(peer: Peer): boolean {
