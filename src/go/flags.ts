@@ -10,6 +10,8 @@ export interface FlagSet {
   typeOf(name: string): FlagType | undefined;
   /** Names by letter. */
   readonly shorthands?: Readonly<Record<string, string>> | undefined;
+  /** Returns the value of a flag without `=value`, if it may be left out. A bool has `true` anyway. */
+  readonly bareValue?: ((name: string) => string | undefined) | undefined;
   /** Returns the error of a flag that has a parser of its own. */
   readonly check?: ((name: string, value: string) => string | undefined) | undefined;
   /** It uses Go's package `flag`, where one dash is as good as two, in place of pflag. */
@@ -63,22 +65,34 @@ interface Spelling {
   readonly shown: string;
 }
 
-function spellingOf(word: string, set: FlagSet): Spelling | undefined {
-  if (set.isStandard || word.startsWith('--')) {
-    const [, name, attached] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
-    if (name === undefined) return undefined;
-    const [unknown, shown] = set.isStandard
-      ? ['flag provided but not defined', `-${name}`]
-      : ['unknown flag', `--${name}`];
-    return { name, attached, unknown: `${unknown}: ${shown}`, shown };
+function bareValueOf(name: string, set: FlagSet): string | undefined {
+  return set.bareValue?.(name) ?? (set.typeOf(name) === 'bool' ? 'true' : undefined);
+}
+
+/** Returns the flags of a word such as `-it` or `-ojson`. A letter that needs a value takes the rest. */
+function shorthandsOf(word: string, set: FlagSet): readonly Spelling[] {
+  const spellings: Spelling[] = [];
+  for (let i = 1; i < word.length; i++) {
+    const [letter, after] = [word[i]!, word.slice(i + 1)];
+    const name = set.shorthands?.[letter] ?? letter.toUpperCase();
+    const shown = `'${letter}' in -${letter}${after}`;
+    const isLast = after.startsWith('=') || bareValueOf(name, set) === undefined;
+    const attached = isLast && after !== '' ? after.replace(/^=/, '') : undefined;
+    spellings.push({ name, attached, unknown: `unknown shorthand flag: ${shown}`, shown });
+    if (isLast) break;
   }
-  const shown = `'${word[1]}' in ${word}`;
-  return {
-    name: set.shorthands?.[word[1]!] ?? word[1]!.toUpperCase(),
-    attached: word.slice(2).replace(/^=/, '') || undefined,
-    unknown: `unknown shorthand flag: ${shown}`,
-    shown,
-  };
+  return spellings;
+}
+
+/** Returns the flags that a word names; none when its syntax is bad. */
+function spellingsOf(word: string, set: FlagSet): readonly Spelling[] {
+  if (!set.isStandard && !word.startsWith('--')) return shorthandsOf(word, set);
+  const [, name, attached] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+  if (name === undefined) return [];
+  const [unknown, shown] = set.isStandard
+    ? ['flag provided but not defined', `-${name}`]
+    : ['unknown flag', `--${name}`];
+  return [{ name, attached, unknown: `${unknown}: ${shown}`, shown }];
 }
 
 function invalidValue({ name, value }: GivenFlag, set: FlagSet): string | undefined {
@@ -94,30 +108,35 @@ function invalidValue({ name, value }: GivenFlag, set: FlagSet): string | undefi
   return `invalid argument ${goQuote(value)} for "${short ? `-${short}, ` : ''}--${name}" flag: ${why}`;
 }
 
+/** A command line without errors. */
+export interface ParsedArguments {
+  readonly flags: readonly GivenFlag[];
+  readonly operands: readonly string[];
+  /** How many of the operands come before `--`; all of them without it. */
+  readonly beforeDash: number;
+}
+
 /** Parses the arguments of a Go program. Models: spf13/pflag FlagSet.Parse, flag.FlagSet.Parse */
-export function parseFlags(
-  args: readonly string[],
-  set: FlagSet,
-): { readonly flags: readonly GivenFlag[]; readonly operands: readonly string[] } | FlagError {
+export function parseFlags(args: readonly string[], set: FlagSet): ParsedArguments | FlagError {
   const flags: GivenFlag[] = [];
   const operands: string[] = [];
   const rest = [...args];
   for (let word = rest.shift(); word !== undefined && word !== '--'; word = rest.shift()) {
     if (!/^-./s.test(word)) {
       operands.push(word);
-      if (set.isStandard) break;
+      if (set.isStandard) operands.push(...rest.splice(0));
       continue;
     }
-    const spelling = spellingOf(word, set);
-    if (!spelling) return { error: `bad flag syntax: ${word}`, name: '', word };
-    const { name, attached, unknown, shown } = spelling;
-    const type = set.typeOf(name);
-    if (!type) return { error: unknown, name, word };
-    const value = attached ?? (type === 'bool' ? 'true' : rest.shift());
-    if (value === undefined) return { error: `flag needs an argument: ${shown}`, name, word };
-    const error = invalidValue({ name, value }, set);
-    if (error !== undefined) return { error, name, word, value };
-    flags.push({ name, value });
+    const spellings = spellingsOf(word, set);
+    if (spellings.length === 0) return { error: `bad flag syntax: ${word}`, name: '', word };
+    for (const { name, attached, unknown, shown } of spellings) {
+      if (!set.typeOf(name)) return { error: unknown, name, word };
+      const value = attached ?? bareValueOf(name, set) ?? rest.shift();
+      if (value === undefined) return { error: `flag needs an argument: ${shown}`, name, word };
+      const error = invalidValue({ name, value }, set);
+      if (error !== undefined) return { error, name, word, value };
+      flags.push({ name, value });
+    }
   }
-  return { flags, operands: [...operands, ...rest] };
+  return { flags, operands: [...operands, ...rest], beforeDash: operands.length };
 }

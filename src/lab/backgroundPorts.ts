@@ -1,7 +1,7 @@
 import type { EndpointInfo } from '../engine/network/rules/model/EndpointInfo.ts';
 import { hostPort } from '../engine/network/rules/model/ipFamily.ts';
 import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
-import { ipv4Number, ipv4Text } from '../engine/network/netfilter/ranges.ts';
+import { ipv4Number, ipv4Text } from '../go/ip.ts';
 
 const ENDPOINTS = 3;
 

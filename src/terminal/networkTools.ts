@@ -23,6 +23,7 @@ import { call, ignoreRefusal } from './docker/DockerRun.ts';
 import { INSECURE_HEADER } from '../engine/api/certificates/goVerify.ts';
 import { API_PORT } from '../engine/api/kubeconfig/clusterEndpoint.ts';
 import { FIRST_NODE } from './node/firstNode.ts';
+import { isNumericHost } from '../go/ip.ts';
 
 /** Where Pod and Service addresses and names can be used. */
 export const FROM_A_POD = 'kubectl run -it --rm --restart=Never box --image=busybox --';
@@ -175,7 +176,7 @@ function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Findi
     return fetchApi(w, request, LOOPBACK.test(address) ? node : '');
   if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
   if (NODE_NAME.test(address)) return fetchRemote(w, { request, node, hosts });
-  const isName = !/^[\d.]+$/.test(address);
+  const isName = !isNumericHost(address);
   if (node === '' && c.isTerminal(2) && (isName || INTERNAL.test(address))) {
     c.err(
       `hint: this terminal is outside of the cluster and has no internet. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${request.host}:${request.port || 80}\n`,

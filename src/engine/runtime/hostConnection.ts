@@ -7,6 +7,7 @@ import type { Actor } from '../sim/Actor.ts';
 import type { CriAsked, CriCall } from './Cri.ts';
 import { httpAnswer } from './httpAnswer.ts';
 import type { RuntimeView } from './RuntimeView.ts';
+import { isDottedQuad } from '../../go/ip.ts';
 
 const ERRORS: Readonly<Partial<Record<Outcome, string>>> = {
   refused: 'connection refused',
@@ -26,7 +27,7 @@ export function connectToHost(actor: Actor, runtime: RuntimeView, asked: CriAske
     timeoutUs,
   } = asked.request as Extract<CriCall, { call: 'connect' }>;
   const host = name === 'localhost' ? '127.0.0.1' : name;
-  if (!/^(?:\d+\.){3}\d+$/.test(host))
+  if (!isDottedQuad(host))
     return runtime.answer(asked, { error: `dial tcp: lookup ${name}: no such host` });
   const sent = { Host: `${name}:${port}`, 'User-Agent': 'kube-probe/1.36', ...headers };
   kernelOf(actor).clients.begin({

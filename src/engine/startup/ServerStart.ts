@@ -8,6 +8,7 @@ import { asContained } from './OwnContainer.ts';
 import { ProgramExit } from './ProgramExit.ts';
 import type { CauseKind, FailureCause } from './ProgramFailure.ts';
 import type { SettingTable } from './SettingTable.ts';
+import { isIP } from '../../go/ip.ts';
 
 /** The flags that kube-apiserver, kube-controller-manager and kube-scheduler share, and that have no effect. */
 export const COMMON_FLAGS = `allow-metric-labels allow-metric-labels-manifest cert-dir contention-profiling:b
@@ -32,10 +33,8 @@ const SERVERS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 /** Returns pflag's error for a flag that takes an address. */
 export function addressError(name: string, value: string): string | undefined {
-  if (!/^(?:bind|advertise)-address$/.test(name) || value.includes('::')) return undefined;
-  const parts = value.split('.');
-  const isIP = parts.length === 4 && parts.every((p) => /^\d{1,3}$/.test(p) && Number(p) < 256);
-  return isIP || value === '' ? undefined : `failed to parse IP: ${goQuote(value)}`;
+  if (!/^(?:bind|advertise)-address$/.test(name)) return undefined;
+  return isIP(value) || value === '' ? undefined : `failed to parse IP: ${goQuote(value)}`;
 }
 
 /** Returns whether a socket takes a connection to an address of its machine, whose own is `ip`. */

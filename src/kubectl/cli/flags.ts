@@ -1,6 +1,8 @@
 import { ExitError, KubectlError } from '../client/errors.ts';
 import { goDuration } from '../../go/duration.ts';
 import { isUnmodelledFlag } from './unmodelledFlags.ts';
+import type { FlagSet } from '../../go/flags.ts';
+import { goBool, parseFlags as parseGoFlags } from '../../go/flags.ts';
 
 /** A flag's definition. `list` splits at commas, `array` does not. */
 export interface FlagSpec {
@@ -112,109 +114,37 @@ export function parseFlags(
   common = GLOBAL_FLAGS,
 ): ParsedLine {
   const table = { ...common, ...own };
+  const parsed = parseGoFlags(words, flagSetOf(table));
+  if ('error' in parsed) {
+    const { error, name } = parsed;
+    if (error.startsWith('unknown flag') && isUnmodelledFlag(verb, name))
+      throw new KubectlError(`not modelled: kubectl ${verb} --${name}`);
+    throw new ExitError(1, `error: ${error}\nSee 'kubectl ${verb} --help' for usage.\n`);
+  }
   const flags = new Flags(table);
-  const args: string[] = [];
-  let beforeDash = -1;
-  const rest = [...words];
-  const refuse: Refuse = (message, unknownFlag) => {
-    if (unknownFlag && isUnmodelledFlag(verb, unknownFlag))
-      throw new KubectlError(`not modelled: kubectl ${verb} --${unknownFlag}`);
-    throw new ExitError(1, `error: ${message}\nSee 'kubectl ${verb} --help' for usage.\n`);
+  for (const { name, value } of parsed.flags)
+    flags.set(name, table[name]!.type === 'bool' ? String(goBool(value)) : value);
+  return { flags, args: parsed.operands, beforeDash: parsed.beforeDash };
+}
+
+function flagSetOf(table: FlagTable): FlagSet {
+  const letters = Object.entries(table).flatMap(([name, { short }]) =>
+    short ? [[short, name]] : [],
+  );
+  return {
+    typeOf(name) {
+      const type = Object.hasOwn(table, name) ? table[name]!.type : undefined;
+      return type === 'array' ? 'string' : type;
+    },
+    // Of two flags with the same letter the first has it.
+    shorthands: Object.fromEntries(letters.reverse()),
+    bareValue: (name) => table[name]?.bare,
+    check: (name, value) => rangeError(table[name]!, value),
   };
-  while (rest.length > 0) {
-    const w = rest.shift()!;
-    if (w === '--') {
-      beforeDash = args.length;
-      args.push(...rest.splice(0));
-    } else if (w.startsWith('--')) takeLong(w.slice(2), rest, table, { flags, refuse });
-    else if (w.startsWith('-') && w.length > 1)
-      takeShort(w.slice(1), rest, table, { flags, refuse });
-    else args.push(w);
-  }
-  return { flags, args, beforeDash: beforeDash < 0 ? args.length : beforeDash };
 }
 
-type Refuse = (message: string, unknownFlag?: string) => never;
-
-function takeLong(
-  word: string,
-  rest: string[],
-  table: FlagTable,
-  { flags, refuse }: { readonly flags: Flags; readonly refuse: Refuse },
-): void {
-  const eq = word.indexOf('=');
-  const name = eq < 0 ? word : word.slice(0, eq);
-  const spec = Object.hasOwn(table, name) ? table[name] : undefined;
-  if (!spec) return refuse(`unknown flag: --${name}`, name);
-  let value = eq < 0 ? bareOf(spec) : word.slice(eq + 1);
-  if (value === undefined) {
-    value = rest.shift();
-    if (value === undefined) return refuse(`flag needs an argument: --${name}`);
-  }
-  store(name, spec, value, { flags, refuse });
-}
-
-function takeShort(
-  word: string,
-  rest: string[],
-  table: FlagTable,
-  { flags, refuse }: { readonly flags: Flags; readonly refuse: Refuse },
-): void {
-  for (let i = 0; i < word.length; i++) {
-    const c = word[i]!;
-    const found = Object.entries(table).find(([, s]) => s.short === c);
-    if (!found) return refuse(`unknown shorthand flag: '${c}' in -${word}`);
-    const [name, spec] = found;
-    const after = word.slice(i + 1);
-    if (after.startsWith('=')) return store(name, spec, after.slice(1), { flags, refuse });
-    const bare = bareOf(spec);
-    if (bare !== undefined) {
-      store(name, spec, bare, { flags, refuse });
-      continue;
-    }
-    const value = after === '' ? rest.shift() : after;
-    if (value === undefined) return refuse(`flag needs an argument: '${c}' in -${word}`);
-    return store(name, spec, value, { flags, refuse });
-  }
-}
-
-function bareOf(spec: FlagSpec): string | undefined {
-  return spec.bare ?? (spec.type === 'bool' ? 'true' : undefined);
-}
-
-const TRUE = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
-const FALSE = new Set(['0', 'f', 'F', 'false', 'FALSE', 'False']);
-
-function store(
-  name: string,
-  spec: FlagSpec,
-  value: string,
-  { flags, refuse }: { readonly flags: Flags; readonly refuse: Refuse },
-): void {
-  const why = mistake(spec, value);
-  if (why !== undefined) {
-    const label = spec.short ? `-${spec.short}, --${name}` : `--${name}`;
-    refuse(`invalid argument ${JSON.stringify(value)} for "${label}" flag: ${why}`);
-  }
-  flags.set(name, spec.type === 'bool' ? String(TRUE.has(value)) : value);
-}
-
-function mistake(spec: FlagSpec, value: string): string | undefined {
-  const quoted = JSON.stringify(value);
-  switch (spec.type) {
-    case 'bool':
-      if (TRUE.has(value) || FALSE.has(value)) return undefined;
-      return `strconv.ParseBool: parsing ${quoted}: invalid syntax`;
-    case 'int':
-      if (!/^[-+]?\d+$/.test(value)) return `strconv.ParseInt: parsing ${quoted}: invalid syntax`;
-      if (BigInt.asIntN(spec.bits ?? 64, BigInt(value)) === BigInt(value)) return undefined;
-      return `strconv.ParseInt: parsing ${quoted}: value out of range`;
-    case 'duration':
-      if (goDuration(value) !== undefined) return undefined;
-      return /^[-+]?[\d.]+$/.test(value)
-        ? `time: missing unit in duration ${quoted}`
-        : `time: invalid duration ${quoted}`;
-    default:
-      return undefined;
-  }
+function rangeError({ type, bits }: FlagSpec, value: string): string | undefined {
+  if (type !== 'int' || !/^[-+]?\d+$/.test(value)) return undefined;
+  if (BigInt.asIntN(bits ?? 64, BigInt(value)) === BigInt(value)) return undefined;
+  return `strconv.ParseInt: parsing "${value}": value out of range`;
 }

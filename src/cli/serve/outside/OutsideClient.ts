@@ -1,15 +1,14 @@
-import { isAddress } from '../../../engine/api/certificates/verify.ts';
 import type { TaskRequest } from '../../../engine/network/client/NetRequest.ts';
 import type { Finding, Outcome } from '../../../engine/network/client/NetTask.ts';
 import { proxyRequest } from '../../../engine/network/client/proxyRequest.ts';
 import { NETWORK_PATH } from '../../../engine/network/client/TerminalTask.ts';
-import { ipv4Number } from '../../../engine/network/netfilter/ranges.ts';
 import type { HttpRequestLine, HttpResponse } from '../../../engine/network/sockets/PodServers.ts';
 import type { Handshake } from '../../../engine/network/tls/handshake.ts';
 import { outsideIP } from '../../../engine/operations/outsideHosts.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { ProxyError } from './ProxyError.ts';
+import { ipv4Number, isNumericHost } from '../../../go/ip.ts';
 
 /** Limits in the cluster's time. An Ingress controller gives up after three tries of 60 s. */
 const CONNECT_US = 5 * SECOND;
@@ -60,13 +59,15 @@ export class OutsideClient {
   /** Resolves a host by the cluster's objects alone. */
   resolve(host: string, port: number): Destination {
     const isOwn = /^(?:localhost$|127\.|0\.0\.0\.0$)/.test(host);
-    if (isOwn || host.startsWith('[') || (isAddress(host) && ipv4Number(host) < 0))
+    if (isOwn || host.startsWith('[') || (isNumericHost(host) && ipv4Number(host) < 0))
       throw new ProxyError(
         502,
         'destination_ip_prohibited',
         `${host} is no address of the cluster`,
       );
-    const ip = isAddress(host) ? host : outsideIP(this.#live.run.cluster, host.replace(/\.$/, ''));
+    const ip = isNumericHost(host)
+      ? host
+      : outsideIP(this.#live.run.cluster, host.replace(/\.$/, ''));
     if (ip !== '') return { host, ip, port };
     const text = `no Ingress, route or node has the name ${host}; real names are not resolved`;
     throw new ProxyError(502, 'dns_error', text);

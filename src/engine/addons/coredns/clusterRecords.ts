@@ -2,6 +2,7 @@ import type { Service } from '../../api/core/service/fields.ts';
 import type { Endpoint, EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
 import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../network/dns/Dns.ts';
 import { withoutDot } from '../../network/dns/Dns.ts';
+import { isIPv4 } from '../../../go/ip.ts';
 
 /** The Service in front of CoreDNS, without the zone. */
 const OWN_SERVICE = 'kube-dns.kube-system.svc';
@@ -40,8 +41,6 @@ interface Port {
 
 const NONE: DnsAnswer = { rcode: 'NXDOMAIN', answers: [] };
 
-const isAddress = (text: string): boolean =>
-  /^((25[0-5]|(2[0-4]|1\d|[1-9])?\d)\.){4}$/.test(`${text}.`);
 const inZone = (name: string, { zone }: DnsSources): boolean =>
   zone === '' || `.${name}`.endsWith(`.${zone}`);
 const within = (labels: string, { zone }: DnsSources): string => withoutDot(`${labels}.${zone}`);
@@ -70,7 +69,7 @@ function serviceTargets(
   const { namespace = '', name: service = '' } = s.metadata ?? {};
   const { type, externalName = '', clusterIP = '', ports = [] } = s.spec ?? {};
   if (type === 'ExternalName') {
-    const isName = before.length === 0 && !isAddress(externalName);
+    const isName = before.length === 0 && !isIPv4(externalName);
     return isName ? [{ name: withoutDot(externalName) }] : [];
   }
   const name = within(`${service}.${namespace}.svc`, from);
@@ -108,7 +107,7 @@ function targetsOf(name: string, from: DnsSources): readonly Target[] | undefine
   if (kind === 'pod') {
     // `pods insecure` answers for any address, whether a Pod has it or not.
     const ip = first.replaceAll('-', '.');
-    return from.hasPods && isAddress(ip) ? [{ name, ip, port: 0 }] : undefined;
+    return from.hasPods && isIPv4(ip) ? [{ name, ip, port: 0 }] : undefined;
   }
   const service = from.service(namespace, first);
   const targets = service ? serviceTargets(service, rest.toReversed(), from) : [];

@@ -8,6 +8,7 @@ import { SECOND } from '../../sim/time.ts';
 import type { OwnContainer } from '../../startup/OwnContainer.ts';
 import { flagIn } from '../../startup/OwnContainer.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
+import { isNumericHost } from '../../../go/ip.ts';
 
 /** Interval of status updates. */
 const UPDATE_US = 60 * SECOND;
@@ -81,9 +82,7 @@ export class IngressStatus implements Part {
     const fixed = flagIn(container, 'publish-status-address');
     const service = flagIn(container, 'publish-service');
     if (fixed)
-      this.#publish(
-        fixed.split(',').map((a) => (/^[\d.]+$/.test(a) ? { ip: a } : { hostname: a })),
-      );
+      this.#publish(fixed.split(',').map((a) => (isNumericHost(a) ? { ip: a } : { hostname: a })));
     else if (service) this.#publish(addressesOf(services.get(service)));
     else api.get(PODS, 'status.listed', undefined);
   }

@@ -24,7 +24,7 @@ const RULE_WITH_OPERATIONS = struct('v1.RuleWithOperations', {
   scope: str({ pointer: true }),
 });
 
-const MUTATING_WEBHOOK = struct('v1.MutatingWebhook', {
+const WEBHOOK_FIELDS = {
   name: str({ required: true }),
   clientConfig: obj(() => WEBHOOK_CLIENT_CONFIG, { required: true }),
   rules: list(obj(() => RULE_WITH_OPERATIONS)),
@@ -35,6 +35,10 @@ const MUTATING_WEBHOOK = struct('v1.MutatingWebhook', {
   sideEffects: str({ pointer: true }),
   timeoutSeconds: int32({ pointer: true }),
   admissionReviewVersions: list(str(), { required: true }),
+};
+
+const MUTATING_WEBHOOK = struct('v1.MutatingWebhook', {
+  ...WEBHOOK_FIELDS,
   reinvocationPolicy: str({ pointer: true }),
   matchConditions: list(
     obj(() => MATCH_CONDITION),
@@ -57,16 +61,7 @@ export const MUTATING_WEBHOOK_CONFIGURATION_FIELDS = kindStruct('v1.MutatingWebh
 export type MutatingWebhookConfiguration = TypeOf<typeof MUTATING_WEBHOOK_CONFIGURATION_FIELDS>;
 
 const VALIDATING_WEBHOOK = struct('v1.ValidatingWebhook', {
-  name: str({ required: true }),
-  clientConfig: obj(() => WEBHOOK_CLIENT_CONFIG, { required: true }),
-  rules: list(obj(() => RULE_WITH_OPERATIONS)),
-  failurePolicy: oneOf(['Fail', 'Ignore'], { pointer: true }),
-  matchPolicy: oneOf(['Equivalent', 'Exact'], { pointer: true }),
-  namespaceSelector: obj(() => LABEL_SELECTOR, { pointer: true }),
-  objectSelector: obj(() => LABEL_SELECTOR, { pointer: true }),
-  sideEffects: str({ pointer: true }),
-  timeoutSeconds: int32({ pointer: true }),
-  admissionReviewVersions: list(str(), { required: true }),
+  ...WEBHOOK_FIELDS,
   matchConditions: list(
     obj(() => MATCH_CONDITION),
     { mergeKey: 'name' },

@@ -4,7 +4,8 @@ import type { Certificate } from './Certificate.ts';
 import { namesOfType } from './Certificate.ts';
 import type { Placeholder } from './placeholders.ts';
 import { CLUSTER_CA, toPem } from './placeholders.ts';
-import { coversName, goNameError, isAddress } from './verify.ts';
+import { coversName, goNameError } from './verify.ts';
+import { isNumericHost } from '../../../go/ip.ts';
 
 /** Begins the error of a Go client that refuses a server's certificate. */
 export const UNVERIFIED = 'tls: failed to verify certificate: ';
@@ -39,7 +40,7 @@ export function dateError({ from, until }: Pick<Certificate, 'from' | 'until'>, 
 
 function hostError(certificate: Certificate, host: string): string | undefined {
   if (coversName(certificate, host)) return undefined;
-  if (!isAddress(host)) return goNameError(certificate, host);
+  if (!isNumericHost(host)) return goNameError(certificate, host);
   const valid = namesOfType(certificate, 'IP').join(', ');
   return valid === ''
     ? `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`

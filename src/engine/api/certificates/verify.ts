@@ -2,6 +2,7 @@ import type { Certificate } from './Certificate.ts';
 import { namesOfType } from './Certificate.ts';
 import { subjectValues } from './placeholders.ts';
 import { readCertificates } from './readPem.ts';
+import { isNumericHost } from '../../../go/ip.ts';
 
 /** Why a client refuses a certificate. The first four mean that it is not trusted. */
 export type CertificateProblem =
@@ -28,9 +29,6 @@ export interface Trust {
 /** Certificates after this many in a chain are ignored. */
 const CHAIN_MAX = 10;
 
-/** Returns whether a host is written as an IPv4 address. */
-export const isAddress = (host: string): boolean => /^[\d.]+$/.test(host);
-
 /** A wildcard represents the whole first label, and needs two more. */
 function matches(pattern: string, host: string): boolean {
   const [name, wanted] = [pattern, host].map((text) => text.toLowerCase().replace(/\.$/, ''));
@@ -39,7 +37,7 @@ function matches(pattern: string, host: string): boolean {
 
 /** Returns the alternative name that covers a host name or an address. Models: RFC 6125 */
 export function coversName(certificate: Certificate, host: string): string | undefined {
-  return isAddress(host)
+  return isNumericHost(host)
     ? namesOfType(certificate, 'IP').find((ip) => ip === host)
     : namesOfType(certificate, 'DNS').find((name) => matches(name, host));
 }

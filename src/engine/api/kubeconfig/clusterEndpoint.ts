@@ -1,4 +1,4 @@
-import { isAddress } from '../certificates/verify.ts';
+import { isNumericHost } from '../../../go/ip.ts';
 
 /** The address of the load balancer in front of the API servers. */
 export const ENDPOINT_IP = '10.0.0.10';
@@ -29,9 +29,9 @@ export function apiServerNames(
         name,
         ...named,
         ...inside.map((suffix) => `kubernetes${suffix}`),
-        ...extraNames.filter((n) => !isAddress(n)),
+        ...extraNames.filter((n) => !isNumericHost(n)),
       ]),
     ],
-    addresses: [...new Set([API_SERVICE_IP, ip, ENDPOINT_IP, ...extraNames.filter(isAddress)])],
+    addresses: [...new Set([API_SERVICE_IP, ip, ENDPOINT_IP, ...extraNames.filter(isNumericHost)])],
   };
 }

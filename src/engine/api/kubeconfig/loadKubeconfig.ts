@@ -5,6 +5,7 @@ import { parseGoYaml } from '../../../go/yaml/parseGoYaml.ts';
 import type { Placeholder } from '../certificates/placeholders.ts';
 import { fromPem } from '../certificates/placeholders.ts';
 import { keyPairError } from '../certificates/keyPair.ts';
+import { isNumericHost } from '../../../go/ip.ts';
 
 /** The current context of a kubeconfig. Plain data. */
 export interface Kubeconfig {
@@ -93,7 +94,7 @@ function tlsError(ca: Pem, crt: Pem, key: Pem): Omit<KubeconfigError, 'path'> | 
 
 /** Returns the address on the machines' network that `/etc/hosts` has for a name, or else the name. */
 function resolved(host: string, read: ReadFile): string {
-  const text = /^[\d.]+$/.test(host) ? '' : (read('/etc/hosts') ?? '');
+  const text = isNumericHost(host) ? '' : (read('/etc/hosts') ?? '');
   const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
   return lines.find((words) => words[0]!.startsWith('10.') && words.includes(host))?.[0] ?? host;
 }

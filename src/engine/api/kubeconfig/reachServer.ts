@@ -3,6 +3,7 @@ import { API_PORT, API_SERVICE_IP, apiServerNames, ENDPOINT_IP } from './cluster
 import type { Kubeconfig, KubeconfigError } from './loadKubeconfig.ts';
 import { UNKNOWN_AUTHORITY, UNVERIFIED, verifyError } from '../certificates/goVerify.ts';
 import { placeholderCertificate } from '../certificates/readPem.ts';
+import { isDottedQuad } from '../../../go/ip.ts';
 
 /** A machine as a client of its API server sees it. */
 export interface ServerMachine {
@@ -31,7 +32,6 @@ export interface ServerError extends KubeconfigError {
 
 const ANONYMOUS = { username: 'system:anonymous', groups: ['system:unauthenticated'] };
 
-const isAddress = (host: string): boolean => /^\d+(?:\.\d+){3}$/.test(host);
 const isLocal = (host: string): boolean => host === 'localhost' || host.startsWith('127.');
 
 function dialError({ host, port }: Kubeconfig, target: ServerMachine | undefined) {
@@ -39,8 +39,8 @@ function dialError({ host, port }: Kubeconfig, target: ServerMachine | undefined
   if (host === ENDPOINT_IP) return port === API_PORT ? undefined : refused(host);
   if (host === API_SERVICE_IP && port === 443) return undefined;
   if (target?.apiPort === port) return undefined;
-  if (target) return refused(isAddress(host) ? host : isLocal(host) ? '127.0.0.1' : target.ip);
-  if (!isAddress(host)) return `dial tcp: lookup ${host}: no such host`;
+  if (target) return refused(isDottedQuad(host) ? host : isLocal(host) ? '127.0.0.1' : target.ip);
+  if (!isDottedQuad(host)) return `dial tcp: lookup ${host}: no such host`;
   const reason = host.startsWith('10.0.') ? 'connect: no route to host' : 'i/o timeout';
   return `dial tcp ${host}:${port}: ${reason}`;
 }
@@ -49,7 +49,7 @@ function verificationError(config: Kubeconfig, target: ServerMachine | undefined
   const { host, authority, line, authorityLine } = config;
   if (config.skipsVerification) return undefined;
   if (target && isLocal(host)) {
-    const valid = apiServerNames(target)[isAddress(host) ? 'addresses' : 'names'].join(', ');
+    const valid = apiServerNames(target)[isDottedQuad(host) ? 'addresses' : 'names'].join(', ');
     return { error: `${UNVERIFIED}x509: certificate is valid for ${valid}, not ${host}`, line };
   }
   if (authority?.subject === CLUSTER_CA && authority.key === CLUSTER_CA) return undefined;

@@ -1,7 +1,6 @@
 import type { Endpoints } from '../../api/core/endpoints/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
-import { familyOf } from '../../api/meta/ip.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import type { ApiClient } from '../../client/ApiClient.ts';
@@ -10,6 +9,7 @@ import { keyOfObject } from '../../client/Informer.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
+import { familyOf } from '../../../go/ip.ts';
 
 const SERVICE_NAME = 'kubernetes.io/service-name';
 const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';

@@ -1,3 +1,5 @@
+import { ipv4Number, ipv4Text } from '../../../go/ip.ts';
+
 /** A range that is split into equal subnets, one per node. */
 export interface CidrSet {
   /** First address of the range, as a number. */
@@ -9,15 +11,11 @@ export interface CidrSet {
 
 const NODE_BITS = 24;
 
-function number(ip: string): number {
-  return ip.split('.').reduce((n, part) => n * 256 + Number(part), 0);
-}
-
 /** Splits a range into /24 subnets. Models: pkg/controller/nodeipam/ipam/cidrset NewCIDRSet */
 export function cidrSet(clusterCIDR: string): CidrSet {
   const [ip = '', bits = ''] = clusterCIDR.split('/');
   return {
-    base: number(ip),
+    base: ipv4Number(ip),
     size: 2 ** (32 - NODE_BITS),
     pieces: 2 ** (NODE_BITS - Number(bits)),
   };
@@ -25,15 +23,13 @@ export function cidrSet(clusterCIDR: string): CidrSet {
 
 /** Returns the i-th subnet. */
 export function pieceAt(s: CidrSet, i: number): string {
-  const n = s.base + i * s.size;
-  const parts = [n / 16_777_216, n / 65_536, n / 256, n].map((x) => Math.floor(x) % 256);
-  return `${parts.join('.')}/${NODE_BITS}`;
+  return `${ipv4Text(s.base + i * s.size)}/${NODE_BITS}`;
 }
 
 /** Returns a subnet's index, or -1 when it is not in this set. */
 export function pieceOf(s: CidrSet, cidr: string): number {
   const [ip = '', bits = ''] = cidr.split('/');
-  const i = (number(ip) - s.base) / s.size;
+  const i = (ipv4Number(ip) - s.base) / s.size;
   const inside = Number.isInteger(i) && i >= 0 && i < s.pieces;
   return inside && Number(bits) === NODE_BITS ? i : -1;
 }

@@ -1,8 +1,8 @@
 import type { Taint } from '../../api/core/node/fields.ts';
-import { sloppyIP } from '../../api/meta/ip.ts';
 import { labelValue, qualifiedName } from '../../api/meta/names.ts';
 import { separatorOf } from './configFile.ts';
 import { KUBELET_SETTINGS } from './kubeletTable.ts';
+import { sloppyIP } from '../../../go/ip.ts';
 
 /** Parses `key=value:Effect`. Returns the error of an invalid one. Models: pkg/util/taints ParseTaints */
 export function parseTaint(spec: string): Taint | string {

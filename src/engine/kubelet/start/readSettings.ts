@@ -4,7 +4,6 @@ import { CLUSTER_CA, fromPem } from '../../api/certificates/placeholders.ts';
 import type { MachineConfig } from '../../api/ClusterConfig.ts';
 import type { FindMachine } from '../../api/kubeconfig/reachServer.ts';
 import { isKubeletLabel } from '../../api/kubeletDefaults.ts';
-import { sloppyIP } from '../../api/meta/ip.ts';
 import { compareQuantities, milliValue } from '../../api/quantity.ts';
 import { isRuntimeEndpoint, runtimeError } from '../../api/runtimeEndpoint.ts';
 import { MINUTE, MS } from '../../sim/time.ts';
@@ -17,6 +16,7 @@ import { DEFAULT_EVICTION } from './KubeletSettings.ts';
 import { readReserved, readThresholds } from './reservations.ts';
 import type { Startup } from './Startup.ts';
 import { validateConfiguration, validateFlags } from './validateSettings.ts';
+import { sloppyIP } from '../../../go/ip.ts';
 
 /** What a kubelet finds around it at its start. */
 interface Surroundings {

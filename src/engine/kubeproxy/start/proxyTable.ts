@@ -1,6 +1,6 @@
-import ipaddr from 'ipaddr.js';
 import { goQuote } from '../../../go/goQuote.ts';
 import type { SettingTable } from '../../startup/SettingTable.ts';
+import { isIP } from '../../../go/ip.ts';
 
 // Each word is a key of KubeProxyConfiguration in the notation of `SettingTable`, and after `|` its flag.
 // A word that begins with `|` is a flag without a key.
@@ -44,11 +44,6 @@ export const PROXY_KEYS: SettingTable = { modelled: keysOf(MODELLED), others: ke
 
 /** The flags that have a key, by key. */
 export const FLAG_OF_KEY: ReadonlyMap<string, string> = new Map(PAIRS.map((p) => [p[1]!, p[3]!]));
-
-/** Returns whether a text is an IPv4 or IPv6 address. */
-export function isIP(text: string): boolean {
-  return ipaddr.IPv4.isValidFourPartDecimal(text) || ipaddr.IPv6.isValid(text);
-}
 
 /** The command line. A flag with a key is judged as that key. */
 export const PROXY_FLAGS: SettingTable = {

@@ -1,6 +1,6 @@
 import { durationText, goDuration } from '../../../go/duration.ts';
 import { goQuote } from '../../../go/goQuote.ts';
-import { isIP } from './proxyTable.ts';
+import { isIP } from '../../../go/ip.ts';
 
 /** An invalid value. */
 export interface Mistake {

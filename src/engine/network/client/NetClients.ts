@@ -8,7 +8,6 @@ import { NO_SUCH_NAME, NODE_DNS, NODE_DNS_US } from '../dns/nodeResolver.ts';
 import type { ResolverConfig } from '../dns/ResolverConfig.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 import { connectionCosts } from '../latency/connectionCosts.ts';
-import { ipv4Number } from '../netfilter/ranges.ts';
 import type { Flight } from '../path/Flight.ts';
 import type { Origin } from '../path/Walker.ts';
 import type { Arrived, ClientRef, DnsArrived, HttpArrived, Returned } from '../sockets/messages.ts';
@@ -34,6 +33,7 @@ import { requestLine } from './requestLine.ts';
 import { arrivedAt, FIRST_PACKETS, tcp, verdictOf } from './taskPackets.ts';
 import type { Then } from './Then.ts';
 import { clusterKeys } from '../../api/core/serviceaccount/token.ts';
+import { ipv4Number } from '../../../go/ip.ts';
 
 /**
  * Retransmission timeouts of a SYN: the kernel's default gives up after 135 s.

@@ -2,8 +2,7 @@ import type { HttpRequest } from './NetRequest.ts';
 import type { Finding, Outcome } from './NetTask.ts';
 import { requestLine } from './requestLine.ts';
 import { curlTlsTalk, endsInHandshake } from './tlsOutput.ts';
-
-const IPV4 = /^\d+\.\d+\.\d+\.\d+$/;
+import { isDottedQuad } from '../../../go/ip.ts';
 
 /** The kernel's error messages for a failed connection attempt. */
 const FAILED: Readonly<Partial<Record<Outcome, string>>> = {
@@ -23,7 +22,7 @@ function sent(r: HttpRequest): readonly string[] {
  * Models: curl 8.14 lib/connect.c, src/tool_cb_dbg.c
  */
 export function curlTalk(r: HttpRequest, f: Finding, headers: string, error: string): string {
-  const asked = !IPV4.test(r.host) && r.address === '';
+  const asked = !isDottedQuad(r.host) && r.address === '';
   const found = [`* Host ${r.host}:${r.port} was resolved.`, '* IPv6: (none)', `* IPv4: ${f.ip}`];
   const greeted = r.handshake && f.connectedUs > 0 ? curlTlsTalk(r, f) : [];
   const connected = f.connectedUs > 0 && !endsInHandshake(r, f);

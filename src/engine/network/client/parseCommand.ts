@@ -1,9 +1,9 @@
 import { baseName } from '../../shell/paths.ts';
 import { NotModelled, ToolError } from '../../shell/ToolError.ts';
-import { ipv4Number } from '../netfilter/ranges.ts';
 import type { BadCommand, LookupRequest, NetRequest } from './NetRequest.ts';
 import { parseFetch } from './parseFetch.ts';
 import { parseLookup } from './parseLookup.ts';
+import { ipv4Number } from '../../../go/ip.ts';
 
 function withoutFiles(): never {
   throw new NotModelled('with data from a file');

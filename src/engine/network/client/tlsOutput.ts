@@ -1,11 +1,12 @@
 import { subjectValues } from '../../api/certificates/placeholders.ts';
 import type { CertificateProblem } from '../../api/certificates/verify.ts';
-import { coversName, isAddress } from '../../api/certificates/verify.ts';
+import { coversName } from '../../api/certificates/verify.ts';
 import { formatTime } from '../../shell/text/formatTime.ts';
 import type { Handshake } from '../tls/handshake.ts';
 import type { HttpRequest } from './NetRequest.ts';
 import type { Finding } from './NetTask.ts';
 import { urlHost } from './urlHost.ts';
+import { isNumericHost } from '../../../go/ip.ts';
 
 // What curl 8.14 with OpenSSL and GNU Wget 1.21 with GnuTLS print about a handshake.
 
@@ -57,7 +58,7 @@ export function opensslError({ handshake }: Finding): string {
 const hasHostNames = ({ chain }: Handshake): boolean =>
   chain[0]!.names.some((name) => /^(?:DNS|IP):/.test(name));
 
-const kindOf = (host: string): string => (isAddress(host) ? 'ipv4 address' : 'hostname');
+const kindOf = (host: string): string => (isNumericHost(host) ? 'ipv4 address' : 'hostname');
 
 /** Returns curl's exit code and message when `endsInHandshake` holds. */
 export function curlTlsError(r: HttpRequest, f: Finding): readonly [number, string] {
@@ -93,7 +94,7 @@ function certificateLines(r: HttpRequest, h: Handshake): readonly string[] {
       : head;
   const name = coversName(leaf, host);
   const match = name
-    ? ` subjectAltName: host "${host}" matched cert's ${isAddress(host) ? 'IP address!' : `"${name}"`}`
+    ? ` subjectAltName: host "${host}" matched cert's ${isNumericHost(host) ? 'IP address!' : `"${name}"`}`
     : ` common name: ${subjectValues(leaf, 'CN').at(-1)} (matched)`;
   const [error] = verifyErrors(h.problems);
   return [

@@ -1,4 +1,4 @@
-import { ipv4Number, ipv4Text } from '../netfilter/ranges.ts';
+import { ipv4Number, ipv4Text } from '../../../go/ip.ts';
 
 /** A range that addresses are handed out of. */
 export interface AddressRange {

@@ -8,7 +8,6 @@ import type { ResolverConfig } from '../dns/ResolverConfig.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 import { modeName } from '../kernel/NodeRules.ts';
 import { OTHER_NODE_US } from '../latency/responseTime.ts';
-import { ipv4Number } from '../netfilter/ranges.ts';
 import type { CallTotals, LoadCall } from './LoadCall.ts';
 import { isFailure, NO_CALLS, withCall } from './LoadCall.ts';
 import { fortioOutput } from './fortioOutput.ts';
@@ -17,6 +16,7 @@ import { addToSecond } from './loadSeconds.ts';
 import type { LoadRequest } from './parseFortio.ts';
 import { HISTORY_US, SAMPLE_US } from '../../sim/sampling.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
+import { ipv4Number } from '../../../go/ip.ts';
 
 /** fortio gives up on a request after this. Models: fhttp HTTPReqTimeOutDefaultValue */
 export const PATIENCE_US = 3 * SECOND;

@@ -1,4 +1,5 @@
 import ipaddr from 'ipaddr.js';
+import { ipv4Number } from '../../../go/ip.ts';
 
 interface Range {
   readonly base: number;
@@ -6,28 +7,6 @@ interface Range {
 }
 
 const known = new Map<string, Range | null>();
-
-/** Returns an IPv4 address as a number; -1 for anything else. */
-export function ipv4Number(ip: string): number {
-  let n = 0;
-  let part = 0;
-  let dots = 0;
-  for (let i = 0; i < ip.length; i++) {
-    const c = ip.charCodeAt(i);
-    if (c === 46) {
-      n = n * 256 + part;
-      part = 0;
-      dots++;
-    } else if (c >= 48 && c <= 57) part = part * 10 + c - 48;
-    else return -1;
-  }
-  return dots === 3 ? n * 256 + part : -1;
-}
-
-/** Returns a number as an IPv4 address. */
-export function ipv4Text(n: number): string {
-  return `${Math.floor(n / 16_777_216)}.${(n >>> 16) & 255}.${(n >>> 8) & 255}.${n & 255}`;
-}
 
 function rangeOf(cidr: string): Range | null {
   const slash = cidr.indexOf('/');

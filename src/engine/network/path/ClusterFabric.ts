@@ -1,7 +1,7 @@
 import type { ClientListener } from '../client/ClientListener.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
-import { ipv4Number } from '../netfilter/ranges.ts';
 import type { Fabric, NetMachine } from './Fabric.ts';
+import { ipv4Number } from '../../../go/ip.ts';
 
 /** A Pod range as a key: its network address. Ranges of one cluster are equally long. */
 function networkOf(ip: string, bits: number): number {

@@ -2,11 +2,12 @@ import type { Certificate, ServedCertificate } from '../../api/certificates/Cert
 import { CLUSTER_CA, toPem } from '../../api/certificates/placeholders.ts';
 import { readCertificates } from '../../api/certificates/readPem.ts';
 import type { CertificateProblem } from '../../api/certificates/verify.ts';
-import { certificateProblems, isAddress } from '../../api/certificates/verify.ts';
+import { certificateProblems } from '../../api/certificates/verify.ts';
 import type { HttpRequest } from '../client/NetRequest.ts';
 import { urlHost } from '../client/urlHost.ts';
 import type { HttpRequestLine, HttpResponse } from '../sockets/PodServers.ts';
 import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
+import { isNumericHost } from '../../../go/ip.ts';
 
 const CLIENT_HELLO = 'ClientHello';
 
@@ -41,7 +42,7 @@ export const UNKNOWN_CERTIFICATE: ServedCertificate = {
 /** Returns what a client asks for by SNI, which takes no address. */
 export function serverNameOf(request: HttpRequest): Pick<HttpRequestLine, 'serverName'> {
   const host = urlHost(request);
-  return isAddress(host) ? {} : { serverName: host.toLowerCase().replace(/\.$/, '') };
+  return isNumericHost(host) ? {} : { serverName: host.toLowerCase().replace(/\.$/, '') };
 }
 
 /** Returns the message with which a client begins. The handshake is one round trip. */

@@ -15,6 +15,7 @@ import {
 } from './goServer.ts';
 import { netexecDial } from './netexecDial.ts';
 import type { Model, ProgramHost, Reply, ServerRequest } from './Program.ts';
+import { isDottedQuad } from '../../../go/ip.ts';
 
 const FLAGS = {
   'http-port': 8080,
@@ -168,7 +169,7 @@ export const agnhostNetexec: Model<NetexecConfig> = {
     const { 'http-port': port, 'udp-port': udpPort, 'delay-shutdown': delaySeconds } = flags;
     const udpPorts = udpPort === -1 ? [] : [udpPort];
     const udpAddresses = [...new Set(flags['udp-listen-addresses'].match(/[^,]+/g))].sort();
-    const invalid = udpAddresses.find((address) => !/^\d+(\.\d+){3}$/.test(address));
+    const invalid = udpAddresses.find((address) => !isDottedQuad(address));
     if (invalid !== undefined && udpPort !== -1)
       return { stderr: agnhostLog(host, `parseAddress: invalid address ${invalid}`), exit: 1 };
     const hasSctp = flags['sctp-port'] !== -1;

@@ -1,5 +1,5 @@
 import { goDuration } from '../../../go/duration.ts';
-import type { FlagType } from '../../../go/flags.ts';
+import type { FlagType, GivenFlag } from '../../../go/flags.ts';
 import { goBool, parseFlags } from '../../../go/flags.ts';
 import { NotModelled } from '../../shell/ToolError.ts';
 
@@ -25,6 +25,18 @@ function converted(text: string, usual: Value): Value {
   return typeof usual === 'boolean' ? goBool(text)! : text;
 }
 
+/** Returns the type of a flag by its default. */
+export function flagType(defaults: GoFlags, name: string): FlagType | undefined {
+  return Object.hasOwn(defaults, name) ? TYPES[typeof defaults[name]] : undefined;
+}
+
+/** Returns the given flags, each as a value of its default's type. */
+export function flagValues(defaults: GoFlags, given: readonly GivenFlag[]): GoFlags {
+  return Object.fromEntries(
+    given.map(({ name, value }) => [name, converted(value, defaults[name]!)]),
+  );
+}
+
 /**
  * Parses the arguments of a Go command that takes only flags. `shorthands` maps letters to names.
  * Returns the values, or the line with which the command fails. Models: cobra
@@ -34,8 +46,7 @@ export function parseGoFlags<D extends GoFlags>(
   defaults: D,
   shorthands: Readonly<Record<string, string>> = {},
 ): D | string {
-  const typeOf = (name: string) =>
-    Object.hasOwn(defaults, name) ? TYPES[typeof defaults[name]] : undefined;
+  const typeOf = (name: string) => flagType(defaults, name);
   const parsed = parseFlags(args, { typeOf, shorthands });
   if ('error' in parsed) {
     const { name, word, error } = parsed;
@@ -44,6 +55,5 @@ export function parseGoFlags<D extends GoFlags>(
   }
   const { flags, operands } = parsed;
   if (operands.length > 0) return `Error: accepts at most 0 arg(s), received ${operands.length}`;
-  const given = flags.map(({ name, value }) => [name, converted(value, defaults[name]!)]);
-  return { ...defaults, ...Object.fromEntries(given) } as D;
+  return { ...defaults, ...flagValues(defaults, flags) };
 }

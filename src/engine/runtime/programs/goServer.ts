@@ -2,6 +2,8 @@ import { goJson } from '../../../go/json/goJson.ts';
 import { isRaw } from '../../network/sockets/PodServers.ts';
 import { badRequest, failure, klogLine, unmodelled } from './common.ts';
 import type { ProgramHost, Reply, ServerRequest, Start } from './Program.ts';
+import { parseFlags } from '../../../go/flags.ts';
+import { flagType, flagValues } from './goFlags.ts';
 
 const BAD_REQUEST =
   'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request';
@@ -10,7 +12,9 @@ const BAD_REQUEST =
 type FlagValue = string | number | boolean;
 
 /** The flags of klog, which every sub-command of agnhost has. */
-const LOG_FLAGS = new Set(['v', 'vmodule', 'log-flush-frequency']);
+const LOG_DEFAULTS = Object.fromEntries(
+  ['v', 'vmodule', 'log-flush-frequency'].map((name) => [name, '']),
+);
 
 const HTML_START =
   /^\s*<(?:!DOCTYPE HTML|HTML|HEAD|SCRIPT|IFRAME|H1|DIV|FONT|TABLE|A|STYLE|TITLE|B|BODY|BR|P|!--)[ >]/i;
@@ -47,43 +51,22 @@ export function agnhostLog({ now }: ProgramHost, message: string): string {
   return klogLine(now, 'log.go:245', message);
 }
 
-function flagValue(usual: FlagValue, text: string): FlagValue | undefined {
-  if (typeof usual === 'string') return text;
-  if (typeof usual === 'number') return /^[-+]?\d+$/.test(text) ? Number(text) : undefined;
-  if (/^(1|t|T|true|TRUE|True)$/.test(text)) return true;
-  return /^(0|f|F|false|FALSE|False)$/.test(text) ? false : undefined;
-}
-
 /** Parses the flags of a sub-command of agnhost that takes no operands, or returns its failure. */
 export function parseAgnhostFlags<F extends Record<string, FlagValue>>(
   command: string,
   args: readonly string[],
   defaults: F,
 ): { readonly flags: F } | Start {
-  const flags: Record<string, FlagValue> = { ...defaults };
-  for (let i = 0; i < args.length; i++) {
-    const word = args[i]!;
-    const [, dashes, name = '', attached] = /^(--?)([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
-    if (!dashes) return failure(`Error: unknown command "${word}" for "app ${command}"`);
-    if (dashes === '-' && name !== 'v')
-      return failure(`Error: unknown shorthand flag: '${name[0]}' in ${word}`);
-    const usual = Object.hasOwn(defaults, name)
-      ? defaults[name]
-      : LOG_FLAGS.has(name)
-        ? ''
-        : undefined;
-    if (usual === undefined) return failure(`Error: unknown flag: --${name}`);
-    const text = attached ?? (typeof usual === 'boolean' ? 'true' : args[++i]);
-    if (text === undefined) return failure(`Error: flag needs an argument: --${name}`);
-    const value = flagValue(usual, text);
-    if (value === undefined) {
-      const parser = typeof usual === 'number' ? 'ParseInt' : 'ParseBool';
-      const reason = `strconv.${parser}: parsing "${text}": invalid syntax`;
-      return failure(`Error: invalid argument "${text}" for "--${name}" flag: ${reason}`);
-    }
-    flags[name] = value;
-  }
-  return { flags: flags as F };
+  const all: Record<string, FlagValue> = { ...LOG_DEFAULTS, ...defaults };
+  const parsed = parseFlags(args, {
+    typeOf: (name) => flagType(all, name),
+    shorthands: { v: 'v' },
+  });
+  if ('error' in parsed) return failure(`Error: ${parsed.error}`);
+  const [operand] = parsed.operands;
+  if (operand !== undefined)
+    return failure(`Error: unknown command "${operand}" for "app ${command}"`);
+  return { flags: { ...defaults, ...flagValues(all, parsed.flags) } };
 }
 
 /** Returns the failure of a server that cannot listen on a port of that number. */

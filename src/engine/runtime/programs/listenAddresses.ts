@@ -6,6 +6,7 @@ import { listenValuesInFiles } from './listenFiles.ts';
 import type { ListenSetting } from './listenSettings.ts';
 import { listenSettings } from './listenSettings.ts';
 import type { Command, ProgramHost } from './Program.ts';
+import { isDottedQuad } from '../../../go/ip.ts';
 
 interface Address {
   readonly host?: string;
@@ -51,7 +52,7 @@ function addressesOf(
 function scopeOf({ host = '', port }: Address, { ip, hostname }: ProgramHost): Partial<Socket> {
   if (LOOPBACK.test(host)) return { loopback: true };
   if ((host === ip && ip !== '') || host === hostname) return { ownAddress: true };
-  if (host === '0.0.0.0' || !/^\d+(\.\d+){3}$/.test(host)) return {};
+  if (host === '0.0.0.0' || !isDottedQuad(host)) return {};
   // A Pod on the host network has the node's addresses.
   if (ip === '') return { ownAddress: true };
   throw new ToolError(`listen tcp ${host}:${port}: bind: cannot assign requested address`);

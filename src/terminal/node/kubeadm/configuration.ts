@@ -1,6 +1,5 @@
 import { SERVICE_CIDR } from '../../../engine/api/core/service/serviceRange.ts';
 import { API_PORT } from '../../../engine/api/kubeconfig/clusterEndpoint.ts';
-import { containsCIDR, isIPv4 } from '../../../engine/api/meta/ip.ts';
 import type { ClusterSettings } from '../../../engine/bootstrap/manifests.ts';
 import { kubeadmConfig } from '../../../engine/bootstrap/manifests.ts';
 import { NotModelled } from '../../../engine/shell/ToolError.ts';
@@ -16,6 +15,7 @@ import { fail, wrapped } from './KubeadmError.ts';
 import type { KubeadmRun } from './KubeadmRun.ts';
 import { YEAR_US } from '../../../engine/api/certificates/placeholders.ts';
 import { goDuration } from '../../../go/duration.ts';
+import { containsCIDR, isIPv4, hasHostBits } from '../../../go/ip.ts';
 
 /** The range of the machines' own addresses. */
 const MACHINES = '10.0.0.0/24';
@@ -93,7 +93,7 @@ export function checkPodSubnet(subnet: string): void {
     (r) => containsCIDR(r, subnet) || containsCIDR(subnet, r),
   );
   if (used) throw new NotModelled(`a Pod subnet that overlaps ${used}, which is in use`);
-  if (ip.split('.').reduce((n, part) => n * 256 + Number(part), 0) % 2 ** (32 - mask) !== 0)
+  if (hasHostBits(ip, mask))
     throw new NotModelled('a Pod subnet that does not begin at its first address');
 }
 

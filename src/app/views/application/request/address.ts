@@ -48,8 +48,3 @@ export function redirected(from: Address, location: string): Address | AddressPr
     location.startsWith('/') ? addressText({ ...from, path: location }) : location,
   );
 }
-
-/** Returns whether a host is written as an IPv4 address. */
-export function isIP(host: string): boolean {
-  return /^[\d.]+$/.test(host);
-}

@@ -5,11 +5,12 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { session, SessionError } from '../../../base/session/session.ts';
 import { showApplicationTab } from '../applicationStore.ts';
 import type { Address, AddressProblem } from './address.ts';
-import { addressText, isIP, parseAddress, redirected, urlOf } from './address.ts';
+import { addressText, parseAddress, redirected, urlOf } from './address.ts';
 import { exceptionOf, useCertificates } from './certificateStore.ts';
 import { player } from './JourneyPlayer.ts';
 import type { Visited } from './requestStore.ts';
 import { setSending, showVisited, typeAddress, useRequest } from './requestStore.ts';
+import { isNumericHost } from '../../../../go/ip.ts';
 
 /** How long a client waits, s. The Ingress controller gives up after three tries of 60 s. */
 const BROWSER_SECONDS = 200;
@@ -50,7 +51,7 @@ async function curl(
 export async function curlArguments(address: Address): Promise<readonly string[] | undefined> {
   const { host, port } = address;
   const url = urlOf(address);
-  if (isIP(host)) return [url];
+  if (isNumericHost(host)) return [url];
   const ip = await session.order({ ask: 'outsideIP', host });
   return ip === '' ? undefined : ['--resolve', `${host}:${port}:${ip}`, url];
 }

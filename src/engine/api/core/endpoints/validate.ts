@@ -1,11 +1,12 @@
 import { checkOneOf } from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid, invalidEach, required } from '../../meta/FieldError.ts';
-import { checkEndpointIP, checkIP, sloppyIP } from '../../meta/ip.ts';
+import { checkEndpointIP, checkIP } from '../../meta/ip.ts';
 import { ipWarning } from '../../meta/ipWarnings.ts';
 import { dns1123Label, dns1123Subdomain, portNumber, qualifiedName } from '../../meta/names.ts';
 import { semanticEqual } from '../../meta/semanticEqual.ts';
 import type { EndpointAddress, EndpointPort, Endpoints } from './fields.ts';
+import { sloppyIP } from '../../../../go/ip.ts';
 
 function checkAddress(a: EndpointAddress, path: string, out: FieldError[]): void {
   const ip = a.ip ?? '';

@@ -2,12 +2,13 @@ import { goForm } from '../../fields/goForm.ts';
 import { checkOneOf, checkPositive } from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { duplicate, forbidden, invalid, required } from '../../meta/FieldError.ts';
-import { checkCIDR, familyOf } from '../../meta/ip.ts';
+import { checkCIDR } from '../../meta/ip.ts';
 import { labelValue } from '../../meta/names.ts';
 import { checkLabelName } from '../../meta/validateSelector.ts';
 import { checkQuantity } from '../resourceNames.ts';
 import type { Node, Taint } from './fields.ts';
 import { NODE_ADDRESS, TAINT } from './fields.ts';
+import { familyOf } from '../../../../go/ip.ts';
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 const CIDR_FIXED = 'node updates may not change podCIDR except from "" to valid';

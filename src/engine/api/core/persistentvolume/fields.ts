@@ -1,16 +1,5 @@
 import type { TypeOf } from '../../fields/Field.ts';
-import {
-  bool,
-  int32,
-  list,
-  map,
-  obj,
-  oneOf,
-  quantity,
-  str,
-  struct,
-  time,
-} from '../../fields/Field.ts';
+import { bool, list, map, obj, oneOf, quantity, str, struct, time } from '../../fields/Field.ts';
 import { kindStruct } from '../../meta/ObjectMeta.ts';
 import {
   AWS_ELASTIC_BLOCK_STORE_VOLUME_SOURCE,
@@ -24,6 +13,11 @@ import {
   PORTWORX_VOLUME_SOURCE,
   QUOBYTE_VOLUME_SOURCE,
   VSPHERE_VIRTUAL_DISK_VOLUME_SOURCE,
+  RBD_VOLUME_SOURCE,
+  ISCSI_VOLUME_SOURCE,
+  FLEX_VOLUME_SOURCE,
+  SCALE_IO_VOLUME_SOURCE,
+  STORAGE_OS_VOLUME_SOURCE,
 } from '../pod/containerFields.ts';
 import { NODE_SELECTOR } from '../pod/fields.ts';
 import { OBJECT_REFERENCE, SECRET_REFERENCE } from '../references.ts';
@@ -36,28 +30,13 @@ const GLUSTERFS_PERSISTENT_VOLUME_SOURCE = struct('v1.GlusterfsPersistentVolumeS
 });
 
 const RBD_PERSISTENT_VOLUME_SOURCE = struct('v1.RBDPersistentVolumeSource', {
-  monitors: list(str(), { required: true }),
-  image: str({ required: true }),
-  fsType: str(),
-  pool: str({ default: 'rbd' }),
-  user: str({ default: 'admin' }),
-  keyring: str({ default: '/etc/ceph/keyring' }),
+  ...RBD_VOLUME_SOURCE.fields,
   secretRef: obj(() => SECRET_REFERENCE, { atomic: true }),
-  readOnly: bool(),
 });
 
 const ISCSI_PERSISTENT_VOLUME_SOURCE = struct('v1.ISCSIPersistentVolumeSource', {
-  targetPortal: str({ required: true }),
-  iqn: str({ required: true }),
-  lun: int32({ required: true }),
-  iscsiInterface: str({ default: 'default' }),
-  fsType: str(),
-  readOnly: bool(),
-  portals: list(str()),
-  chapAuthDiscovery: bool(),
-  chapAuthSession: bool(),
+  ...ISCSI_VOLUME_SOURCE.fields,
   secretRef: obj(() => SECRET_REFERENCE, { atomic: true }),
-  initiatorName: str({ pointer: true }),
 });
 
 const CINDER_PERSISTENT_VOLUME_SOURCE = struct('v1.CinderPersistentVolumeSource', {
@@ -77,11 +56,8 @@ const CEPH_FSPERSISTENT_VOLUME_SOURCE = struct('v1.CephFSPersistentVolumeSource'
 });
 
 const FLEX_PERSISTENT_VOLUME_SOURCE = struct('v1.FlexPersistentVolumeSource', {
-  driver: str({ required: true }),
-  fsType: str(),
+  ...FLEX_VOLUME_SOURCE.fields,
   secretRef: obj(() => SECRET_REFERENCE, { atomic: true }),
-  readOnly: bool(),
-  options: map(str()),
 });
 
 const AZURE_FILE_PERSISTENT_VOLUME_SOURCE = struct('v1.AzureFilePersistentVolumeSource', {
@@ -92,16 +68,8 @@ const AZURE_FILE_PERSISTENT_VOLUME_SOURCE = struct('v1.AzureFilePersistentVolume
 });
 
 const SCALE_IO_PERSISTENT_VOLUME_SOURCE = struct('v1.ScaleIOPersistentVolumeSource', {
-  gateway: str({ required: true }),
-  system: str({ required: true }),
+  ...SCALE_IO_VOLUME_SOURCE.fields,
   secretRef: obj(() => SECRET_REFERENCE, { required: true, pointer: true, atomic: true }),
-  sslEnabled: bool(),
-  protectionDomain: str(),
-  storagePool: str(),
-  storageMode: str({ default: 'ThinProvisioned' }),
-  volumeName: str(),
-  fsType: str({ default: 'xfs' }),
-  readOnly: bool(),
 });
 
 const LOCAL_VOLUME_SOURCE = struct('v1.LocalVolumeSource', {
@@ -110,10 +78,7 @@ const LOCAL_VOLUME_SOURCE = struct('v1.LocalVolumeSource', {
 });
 
 const STORAGE_OS_PERSISTENT_VOLUME_SOURCE = struct('v1.StorageOSPersistentVolumeSource', {
-  volumeName: str(),
-  volumeNamespace: str(),
-  fsType: str(),
-  readOnly: bool(),
+  ...STORAGE_OS_VOLUME_SOURCE.fields,
   secretRef: obj(() => OBJECT_REFERENCE, { atomic: true }),
 });
 

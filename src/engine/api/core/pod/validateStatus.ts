@@ -1,12 +1,13 @@
 import { IMMUTABLE } from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { duplicate, forbidden, invalid, invalidEach } from '../../meta/FieldError.ts';
-import { checkIP, familyOf } from '../../meta/ip.ts';
+import { checkIP } from '../../meta/ip.ts';
 import { dns1123Subdomain, qualifiedName } from '../../meta/names.ts';
 import type { ContainerStatus } from './containerFields.ts';
 import type { Pod, PodSpec, PodStatus } from './fields.ts';
 import { mayRestartAll } from './mayRestartAll.ts';
 import { checkPodAnnotationUpdate } from './validateAnnotations.ts';
+import { familyOf } from '../../../../go/ip.ts';
 
 const NEGATIVE = 'must be a non-negative integer';
 const REVIVED = 'may not be transitioned to non-terminated state';

@@ -1,12 +1,12 @@
 import type { Allocation, AllocationPool } from '../../meta/Allocation.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid } from '../../meta/FieldError.ts';
-import { familyOf } from '../../meta/ip.ts';
 import type { Service, ServicePort, ServiceSpec } from './fields.ts';
 import { normalizeClusterIPs, patchAllocatedValues } from './prepare.ts';
-import { addressOf, isInRange, SERVICE_CIDR, serviceRange } from './serviceRange.ts';
+import { isInRange, SERVICE_CIDR, serviceRange } from './serviceRange.ts';
 import { hasNodePorts, isHeadless, needsHealthCheck, nodePortsOf, sameList } from './traits.ts';
 import { checkClusterIPs } from './validateAddresses.ts';
+import { familyOf, ipv4Text } from '../../../../go/ip.ts';
 
 /** Dry runs get ports above this number, which are never allocated. */
 const DUMMY_PORT = 32_768;
@@ -138,7 +138,7 @@ function allocateIP(o: Service, s: ServiceSpec, pool: AllocationPool): Tried {
   const used = new Set(pool.dryRun ? [] : others(o, pool).flatMap((x) => x.spec?.clusterIPs ?? []));
   const own = o.metadata?.name === 'kubernetes' && o.metadata.namespace === 'default';
   // The Service `kubernetes` has the first address.
-  if (!own && !pool.dryRun) used.add(addressOf(range.first));
+  if (!own && !pool.dryRun) used.add(ipv4Text(range.first));
   const asked = s.clusterIPs?.[0] ?? '';
   if (asked !== '') {
     const taken = used.has(asked) ? IP_TAKEN : undefined;
@@ -147,12 +147,12 @@ function allocateIP(o: Service, s: ServiceSpec, pool: AllocationPool): Tried {
     const text = `failed to allocate IP ${asked}: ${why}`;
     return { errors: [invalid('spec.clusterIPs', s.clusterIPs, text)] };
   }
-  const n = pool.dryRun ? range.first - 1 : free(range, (i) => used.has(addressOf(i)), pool.random);
+  const n = pool.dryRun ? range.first - 1 : free(range, (i) => used.has(ipv4Text(i)), pool.random);
   if (n === undefined) {
     const name = JSON.stringify(o.metadata?.name ?? '');
     return { internal: `failed to allocate a serviceIP for Service ${name}: range is full` };
   }
-  return { spec: { ...s, clusterIP: addressOf(n), clusterIPs: [addressOf(n)] } };
+  return { spec: { ...s, clusterIP: ipv4Text(n), clusterIPs: [ipv4Text(n)] } };
 }
 
 /** Returns the error for an address outside the range; a dry run has its own message. */

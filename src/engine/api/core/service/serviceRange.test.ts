@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { allocateService } from './allocate.ts';
 import type { Service } from './fields.ts';
-import { addressOf, serviceRange } from './serviceRange.ts';
+import { serviceRange } from './serviceRange.ts';
+import { ipv4Text } from '../../../../go/ip.ts';
 
 const bands = (cidr: string): readonly string[] => {
   const { first, dynamic, last } = serviceRange(cidr);
-  return [first, dynamic, last].map(addressOf);
+  return [first, dynamic, last].map(ipv4Text);
 };
 
 test('[AS32] a sixteenth of the range, 16 to 256 addresses, is left for fixed ones', () => {

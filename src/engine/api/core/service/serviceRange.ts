@@ -1,4 +1,4 @@
-import { isIPv4 } from '../../meta/ip.ts';
+import { isIPv4, ipv4Number } from '../../../../go/ip.ts';
 
 /** `--service-cluster-ip-range` of a cluster that kubeadm sets up. */
 export const SERVICE_CIDR = '10.96.0.0/12';
@@ -11,14 +11,6 @@ export interface ServiceRange {
   readonly last: number;
 }
 
-export function addressOf(n: number): string {
-  return [24, 16, 8, 0].map((bits) => (n >>> bits) & 255).join('.');
-}
-
-function numberOf(ip: string): number {
-  return ip.split('.').reduce((n, part) => n * 256 + Number(part), 0);
-}
-
 /**
  * The bands of an IPv4 range: a sixteenth of its size, 16 to 256 addresses, is for fixed ones.
  * Models: pkg/registry/core/service/ipallocator calculateRangeOffset, NewIPAllocator
@@ -26,7 +18,7 @@ function numberOf(ip: string): number {
 export function serviceRange(cidr: string): ServiceRange {
   const [ip = '', length] = cidr.split('/');
   const size = 2 ** (32 - Number(length));
-  const network = numberOf(ip);
+  const network = ipv4Number(ip);
   const fixed = size <= 16 ? 0 : Math.min(Math.max(16, Math.floor(size / 16)), 256);
   return { first: network + 1, dynamic: network + 1 + fixed, last: network + size - 2 };
 }
@@ -34,6 +26,6 @@ export function serviceRange(cidr: string): ServiceRange {
 /** Whether an address can be given to a Service. */
 export function isInRange(range: ServiceRange, ip: string): boolean {
   if (!isIPv4(ip)) return false;
-  const n = numberOf(ip);
+  const n = ipv4Number(ip);
   return n >= range.first && n <= range.last;
 }

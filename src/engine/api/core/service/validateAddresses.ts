@@ -1,8 +1,9 @@
 import type { FieldError } from '../../meta/FieldError.ts';
 import { duplicate, invalid, notSupported, required } from '../../meta/FieldError.ts';
-import { checkIP, familyOf } from '../../meta/ip.ts';
+import { checkIP } from '../../meta/ip.ts';
 import type { Service, ServiceSpec } from './fields.ts';
 import { isHeadless } from './traits.ts';
+import { familyOf } from '../../../../go/ip.ts';
 
 const POLICIES = ['PreferDualStack', 'RequireDualStack', 'SingleStack'];
 

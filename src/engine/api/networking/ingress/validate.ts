@@ -1,6 +1,6 @@
 import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid, invalidEach, notSupported, required } from '../../meta/FieldError.ts';
-import { checkIP, familyOf } from '../../meta/ip.ts';
+import { checkIP } from '../../meta/ip.ts';
 import {
   dns1123Label,
   dns1123Subdomain,
@@ -16,6 +16,7 @@ import type {
   IngressRule,
   IngressTLS,
 } from './fields.ts';
+import { familyOf } from '../../../../go/ip.ts';
 
 const SEQUENCES = ['//', '/./', '/../', '%2f', '%2F'];
 const SUFFIXES = ['/..', '/.'];

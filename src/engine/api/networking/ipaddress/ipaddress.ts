@@ -1,11 +1,11 @@
 import type { Kind } from '../../Kind.ts';
 import { kind } from '../../Kind.ts';
 import { required } from '../../meta/FieldError.ts';
-import { familyOf } from '../../meta/ip.ts';
 import { immutableSpec } from '../../meta/storedOnly.ts';
 import type { IPAddress } from './fields.ts';
 import { IP_ADDRESS_FIELDS } from './fields.ts';
 import { IP_ADDRESS_TABLE } from './table.ts';
+import { familyOf } from '../../../../go/ip.ts';
 
 /** Models: the registry strategy of networking/v1 IPAddress */
 export const IP_ADDRESS: Kind = kind<IPAddress>({

@@ -1,9 +1,10 @@
 import type { FieldError } from '../../meta/FieldError.ts';
 import { forbidden, invalid, invalidEach, notSupported, required } from '../../meta/FieldError.ts';
-import { checkCIDR, containsCIDR } from '../../meta/ip.ts';
+import { checkCIDR } from '../../meta/ip.ts';
 import { portName, portNumber } from '../../meta/names.ts';
 import { checkSelector } from '../../meta/validateSelector.ts';
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from './fields.ts';
+import { containsCIDR } from '../../../../go/ip.ts';
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'];
 const TYPES = ['Ingress', 'Egress'];

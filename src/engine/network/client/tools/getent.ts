@@ -4,12 +4,12 @@ import { account } from '../../../shell/tools/accounts.ts';
 import { parseOptions } from '../../../shell/tools/options.ts';
 import { withoutDot } from '../../dns/Dns.ts';
 import { configLines } from '../../dns/ResolverConfig.ts';
-import { ipv4Number } from '../../netfilter/ranges.ts';
 import { plainLookup } from '../parseLookup.ts';
 import type { Exchange, Printed } from './exchangeTool.ts';
 import { exchangeTool } from './exchangeTool.ts';
 import { recordsOf } from './lookupTools.ts';
 import type { NetAccess } from './NetAccess.ts';
+import { ipv4Number } from '../../../../go/ip.ts';
 
 /** An address, the canonical name and its aliases. */
 type Entry = readonly string[];

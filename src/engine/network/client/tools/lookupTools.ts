@@ -6,7 +6,6 @@ import type { DnsRecord } from '../../dns/Dns.ts';
 import { withoutDot } from '../../dns/Dns.ts';
 import type { ResolverConfig } from '../../dns/ResolverConfig.ts';
 import { resolverConfig } from '../../dns/ResolverConfig.ts';
-import { ipv4Number } from '../../netfilter/ranges.ts';
 import { busyboxOutput } from '../busyboxLookup.ts';
 import { digOutput } from '../digOutput.ts';
 import { hostOutput, nslookupOutput } from '../lookupOutput.ts';
@@ -17,6 +16,7 @@ import { bindLookup } from './bindLookup.ts';
 import type { Exchange, Printed } from './exchangeTool.ts';
 import { exchangeTool } from './exchangeTool.ts';
 import type { NetAccess } from './NetAccess.ts';
+import { ipv4Number } from '../../../../go/ip.ts';
 
 /** An address with its canonical name. */
 type Resolved = Pick<DnsRecord, 'name' | 'data'>;

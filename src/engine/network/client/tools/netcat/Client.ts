@@ -11,6 +11,7 @@ import { connectionText, errorText } from './connectionText.ts';
 import { typedMessage } from './typedMessage.ts';
 import type { Netcat } from './parseNetcat.ts';
 import { idleUs, portOf, portsOf } from './parseNetcat.ts';
+import { isNumericHost } from '../../../../../go/ip.ts';
 
 /** The state of a client between its steps. */
 export interface ClientState {
@@ -97,7 +98,7 @@ export class Client {
 
   #connect(): number | Wait {
     const { udp, waitUs, options, program } = this.#nc;
-    if (program === 'openbsd' && options.has('n') && !/^[\d.]+$/.test(this.#host)) {
+    if (program === 'openbsd' && options.has('n') && !isNumericHost(this.#host)) {
       const reason = errorText(this.#nc, 'Name or service not known');
       throw new ToolError(`getaddrinfo for host "${this.#host}" port ${this.#port}: ${reason}`);
     }
