@@ -151,7 +151,9 @@ test('a page that was opened once goes on whole without its server', async ({
   await context.setOffline(true);
   for (const name of TABS) {
     await openTab(page, name);
-    await expect(page.getByRole('region', { name }).locator('> :not(.skeleton)')).toBeVisible();
+    await expect(
+      page.getByRole('region', { name }).locator('> :not(.skeleton)').first(),
+    ).toBeVisible();
   }
   await editor.apply.click();
   await expect(cluster.pod('default/ubuntu')).toBeVisible();

@@ -69,8 +69,10 @@ export class MemorySource implements ObjectSource {
     return names.map((name) => this.entry(resource, name)!);
   }
 
-  names(resource: string, prefix: string): readonly string[] {
-    return [...this.#of(resource).keys()].filter((name) => name.startsWith(prefix)).sort();
+  names(resource: string, prefix: string, accepts?: (name: string) => boolean): readonly string[] {
+    return [...this.#of(resource).keys()]
+      .filter((name) => name.startsWith(prefix) && (accepts?.(name) ?? true))
+      .sort();
   }
 
   count(resource: string, prefix: string): number {

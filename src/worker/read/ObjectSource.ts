@@ -48,7 +48,7 @@ export interface ObjectSource {
   kinds(): readonly KindName[];
   entry(resource: string, name: string): Entry | undefined;
   entries(resource: string, prefix: string, limit?: number): readonly Entry[];
-  names(resource: string, prefix: string): readonly string[];
+  names(resource: string, prefix: string, accepts?: (name: string) => boolean): readonly string[];
   count(resource: string, prefix: string): number;
   /**
    * Returns a function that reports how the objects differ from those at its last call; its first

@@ -78,12 +78,13 @@ export class EtcdSource implements Source {
     return found;
   }
 
-  names(resource: string, prefix: string): readonly string[] {
+  names(resource: string, prefix: string, accepts?: (name: string) => boolean): readonly string[] {
     const found: string[] = [];
     const base = prefixOf(resource, '');
     const from = base + prefix;
     this.#store.kvs.range(from, prefixEnd(from), (_, key) => {
-      found.push(key.slice(base.length));
+      const name = key.slice(base.length);
+      if (!accepts || accepts(name)) found.push(name);
     });
     return found;
   }

@@ -60,7 +60,7 @@ function podTest(index: ClusterIndex, word: string): (name: string) => boolean {
 
 function pods(index: ClusterIndex, words: Words): Found {
   const tests = withoutKind(words, 'Pod').map((word) => podTest(index, word));
-  const names = index.source.names('pods', '').filter((name) => tests.every((test) => test(name)));
+  const names = index.source.names('pods', '', (name) => tests.every((test) => test(name)));
   if (index.unready.size === 0) return [{ resource: 'pods', names }];
   const first: string[] = [];
   const rest: string[] = [];
@@ -73,8 +73,8 @@ function ofKinds(index: ClusterIndex, words: Words, wanted: (kind: string) => bo
     .filter((k) => wanted(k.kind))
     .map(({ kind, resource }) => {
       const rest = withoutKind(words, kind);
-      const all = index.source.names(resource, '');
-      return { resource, names: all.filter((name) => rest.every((w) => name.includes(w))) };
+      const accepts = (name: string): boolean => rest.every((w) => name.includes(w));
+      return { resource, names: index.source.names(resource, '', accepts) };
     });
 }
 
