@@ -48,8 +48,8 @@ tasks:
 
   - id: choose
     text:
-      en: Raise the slider **Services** and compare the modes. Then go **Back to the path**, and choose the mode that stays fast and is not deprecated.
-      ko: '**Service 수**를 늘려 가며 모드를 비교하세요. 그다음 **경로로 돌아가기**를 누르고, 느려지지 않으면서 사용 중단 예정도 아닌 모드로 바꾸세요.'
+      en: Raise the slider **Services** and compare the modes. Then open the tab **Path**, and choose the mode that stays fast and is not deprecated.
+      ko: '**Service 수**를 늘려 가며 모드를 비교하세요. 그다음 **경로** 탭을 열고, 느려지지 않으면서 사용 중단 예정도 아닌 모드로 바꾸세요.'
     view: race
     warnings:
       - when:
