@@ -120,14 +120,16 @@ test.describe('on a small laptop', () => {
       .locator('.editor-text')
       .evaluate((e) => e.clientHeight / Number.parseFloat(getComputedStyle(e).lineHeight));
 
-  test('answers fold into one line, and long lines wrap', async ({ page, editor }) => {
+  test('answers fold into one line, and long lines do not wrap', async ({ page, editor }) => {
     await page.goto('/?lang=en&pace=10');
     const maps = Array.from({ length: 12 }, (_, i) => MAP.replace('dropped', `c${i}`));
     const pod = `{ apiVersion: v1, kind: Pod, metadata: { name: big }, spec: { containers: [{ name: c, image: nginx, resources: { requests: { cpu: 99 } } }] } }`;
     await editor.paste([...maps, pod].join('---\n'));
     await page.keyboard.press('ControlOrMeta+Enter');
     await expect(editor.region).toContainText('1 problem');
-    await expect(editor.region.getByText(/99/).last()).toBeInViewport();
+    await expect(editor.region.locator('.view-line', { hasText: '99' })).toContainText(
+      'apiVersion',
+    );
     await expect(editor.answers.getByRole('listitem')).toHaveCount(0);
     await expect.poll(() => lines(page)).toBeGreaterThan(15);
     await editor.region.getByRole('button', { name: '13 objects created' }).click();
@@ -146,11 +148,39 @@ test.describe('on a small laptop', () => {
     await expect(editor.region).toContainText('3 objects unchanged');
     await expect.poll(() => lines(page)).toBeGreaterThan(15);
     await line.pressSequentially('vi notes.txt\n');
-    await expect(editor.text).toBeFocused();
-    await page.keyboard.type('iit works');
-    await expect(editor.region).toContainText(/(?<!i)it\sworks/);
+    await expect(page.getByRole('textbox', { name: 'File notes.txt' })).toBeFocused();
+    await page.keyboard.type('ia');
+    await page.keyboard.press('Control+s');
+    await page.keyboard.type('b');
+    await page.keyboard.press('Control+s');
     await new TaskStrip(page).press('leave');
     await expect(files).toHaveText(['nginx.yaml', 'ubuntu.yaml']);
     await expect(editor.region.getByRole('button', { name: 'Reopen notes.txt' })).toBeVisible();
   });
+});
+
+test("values.yaml is saved and not checked, and a task's line is in sight on a phone", async ({
+  page,
+  editor,
+}) => {
+  await page.goto('/?lang=en&lesson=helm');
+  await expect(editor.region).toContainText('This file is no manifest.');
+  await expect(editor.apply).toHaveCount(0);
+  await editor.text.press('ControlOrMeta+Enter');
+  await expect(editor.region).toContainText('Saved.');
+  await editor.region.getByRole('button', { name: /^All \d files/ }).click();
+  await page.getByRole('menuitemcheckbox', { name: 'nginx.yaml' }).click();
+  await expect(
+    editor.region.getByRole('button', { name: 'nginx.yaml', exact: true }),
+  ).toBeInViewport({ ratio: 1 });
+  await expect(editor.apply).toBeVisible();
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/?lang=en&lesson=first-rollout');
+  const line = editor.region.locator('.task-line');
+  await expect(line).toContainText('image: nginx:1.27');
+  await expect(line).toBeInViewport();
+  await expect(editor.apply).toBeInViewport({ ratio: 1 });
+  await editor.focus();
+  await expect(line).toBeInViewport();
 });

@@ -23,6 +23,7 @@ test('a stand-in is explained and described in the editor and the inspector', as
   await editor.paste(POD);
   await editor.region.getByRole('button', { name: 'Change to nginx' }).click();
   await expect(editor.region).toContainText('image: nginx:1.27');
+  await editor.region.getByText('A stand-in plays your image shop').click();
   await editor.region.getByRole('button', { name: 'Describe what it does' }).click();
   const ports = page.getByLabel('Listens on ports');
   await ports.fill('70000');

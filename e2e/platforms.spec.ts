@@ -36,8 +36,9 @@ test("Windows gets line feeds, an old browser ssh, and Apple's input Hangul", as
     await line.pressSequentially(text);
     await line.press('Enter');
   };
-  await enter('vi a.sh');
-  await expect(editor.region).toContainText('a.sh');
+  await enter('touch a.sh');
+  await editor.region.getByRole('button', { name: /^All \d files/ }).click();
+  await page.getByRole('menuitemcheckbox', { name: 'a.sh' }).click();
   await editor.paste('x\ny');
   await expect(editor.region).toContainText(/x.*y/);
   await enter('echo bytes=$(wc -c < a.sh)');

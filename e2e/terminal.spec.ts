@@ -7,13 +7,10 @@ kubectl apply -f pod.yaml && kubectl wait --for=condition=Ready pod/web --timeou
 kubectl port-forward web 8080:80
 `;
 
-const POD =
-  '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: a, image: nginx}]}}';
-
 test(
   'a pasted block waits at vi, and a second shell reaches the port of the first',
   { tag: '@walk' },
-  async ({ page, editor, context }) => {
+  async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.goto('/?lang=en&seed=1&pace=10');
     await page.getByRole('tab', { name: 'Terminal' }).click();
@@ -21,11 +18,8 @@ test(
     const line = terminal.getByRole('textbox', { name: 'Command line' });
     await page.evaluate((text) => navigator.clipboard.writeText(text), BLOCK);
     await line.press('ControlOrMeta+V');
-    await expect(terminal).toContainText('Press Enter to continue');
-    await expect(editor.region).toContainText('httpd');
-    await editor.paste(POD);
-    await expect(editor.region).not.toContainText('httpd');
-    await line.press('Enter');
+    await expect(terminal.getByRole('textbox', { name: 'File pod.yaml' })).toBeFocused();
+    await page.keyboard.type(':%s/httpd/nginx/\n:wq\n');
     await expect(terminal).toContainText('second terminal');
     await terminal.getByRole('button', { name: 'New shell' }).click();
     await terminal.getByRole('checkbox').check();

@@ -155,6 +155,12 @@ const task = v.strictObject({
   exam: v.optional(v.boolean(), false),
   let: v.optional(v.record(v.string(), check), {}),
   open: v.optional(words),
+  line: v.optional(
+    v.pipe(
+      v.number(),
+      v.check((n) => Number.isSafeInteger(n) && n > 0, 'expected 1, 2, 3 …'),
+    ),
+  ),
   select: v.optional(words),
   view: v.optional(v.picklist(['cluster', 'application', 'traffic', 'race'])),
   inside: v.optional(words),

@@ -27,8 +27,6 @@ export interface ShellFiles {
   readonly write: (name: string, text: string) => void;
   /** Without it, `rm` hides a file from this shell only. */
   readonly remove?: (name: string) => void;
-  /** Writes a file and shows it in an editor. */
-  readonly open?: (name: string, text: string, line: number) => void;
 }
 
 /** The home directory of the terminal's user. */
@@ -122,13 +120,6 @@ export class HomeFiles implements TerminalFiles {
 
   discover(path: string): void {
     if (!this.get(dirName(path)) && this.get(path)) this.#keepParents(path);
-  }
-
-  open(path: string, text: string, line: number): boolean {
-    if (!this.#host?.open) return false;
-    this.#host.open(this.#nameOf(path), text, line);
-    this.#private.delete(path);
-    return true;
   }
 
   #isShared(host: ShellFiles, path: string, node: FileNode): boolean {

@@ -53,6 +53,9 @@ const ETC = {
 // oxlint-disable-next-line no-control-regex -- the sequences that clear a screen
 const CLEARS = /\x1b\[H\x1b\[2?J/;
 
+/** A line that says what an output lacks. */
+const NOTE = /^note: not modelled: .*\n/gm;
+
 /** A terminal's shell: the interpreter of the containers, with kubectl and the editor's files. */
 export class Shell {
   /** The last input has ended the shell. The next one gets a new shell. */
@@ -63,7 +66,9 @@ export class Shell {
   #io: ShellIo | undefined;
   #foreground: Foreground | undefined;
   #onInterrupt: (() => void) | undefined;
-  #onComplete: LoginShell['complete'] | undefined;
+  #remote: LoginShell | undefined;
+  /** The notes so far, and whether each has been printed. */
+  readonly #notes = new Map<string, boolean>();
 
   constructor(transport: Transport, around: Surroundings = {}, shared?: Workstation) {
     const { config = pageConfig(), clusters, order = clusters?.order, history = [] } = around;
@@ -89,9 +94,9 @@ export class Shell {
       isAttended: () => this.#io?.ask !== undefined,
       isForeground: (pid) => this.#bash.system.process(pid)?.job === this.#bash.session,
       ask: (prompt, signal) => this.#readLine(prompt, signal),
-      pause: (always) => Promise.resolve(always).then(this.#io?.pause),
+      editor: () => this.#io?.edit,
       onInterrupt: (handler) => (this.#onInterrupt = handler),
-      onComplete: (handler) => (this.#onComplete = handler),
+      onRemote: (shell) => (this.#remote = shell),
       login: (machine) => new Shell(transport, { live: around.live }, machine),
     });
   }
@@ -114,9 +119,10 @@ export class Shell {
     return `${this.#namespace()}${place} $ `;
   }
 
-  /** An `ssh` session reads the lines. */
-  get isRemote(): boolean {
-    return this.#onComplete !== undefined;
+  /** The nodes of the `ssh` sessions that read the lines, the innermost last. */
+  get logins(): readonly string[] {
+    const { node } = this.#workstation;
+    return [...(node ? [node.name] : []), ...(this.#remote?.logins ?? [])];
   }
 
   /** Returns another shell with the same files, ports, kubeconfig and history. */
@@ -126,7 +132,7 @@ export class Shell {
 
   /** Returns the words that can complete the end of a line. */
   complete(line: string): Promise<Completions> {
-    if (this.#onComplete) return this.#onComplete(line);
+    if (this.#remote) return this.#remote.complete(line);
     const { last, toolNames } = this.#bash;
     return completeLine(line, {
       ...this.#workstation,
@@ -155,6 +161,7 @@ export class Shell {
       this.#bash.run();
     });
     signal.removeEventListener('abort', end);
+    this.#printNotes();
     if (/port-forward|proxy/.test(input))
       await untilAborted(signal, ports.started()).catch(() => undefined);
     return signal.aborted ? INTERRUPTED : code;
@@ -192,7 +199,23 @@ export class Shell {
     return textAt(context.get(current), 'namespace') || 'default';
   }
 
-  #output(stream: Stream, text: string): void {
+  /** Removes the notes from a text. They follow the command's output, and each is printed once. */
+  #takeNotes(text: string): string {
+    return text.replace(NOTE, (note) => {
+      if (!this.#notes.has(note)) this.#notes.set(note, false);
+      return '';
+    });
+  }
+
+  #printNotes(): void {
+    for (const [note, isPrinted] of this.#notes) {
+      if (!isPrinted) this.#io?.err(note);
+      this.#notes.set(note, true);
+    }
+  }
+
+  #output(stream: Stream, given: string): void {
+    const text = stream === 'stderr' && !this.#workstation.node ? this.#takeNotes(given) : given;
     for (const [i, part] of text.split(CLEARS).entries()) {
       if (i > 0) this.#io?.clear();
       if (part !== '') this.#io?.[stream === 'stdout' ? 'out' : 'err'](part);
@@ -203,6 +226,7 @@ export class Shell {
     // Output that was written before the prompt is delivered first.
     await Promise.resolve();
     if (!this.#foreground || signal.aborted) return undefined;
+    this.#printNotes();
     const line = this.#foreground.lines.shift();
     if (line !== undefined && prompt !== '') this.#io?.out(`${prompt}${line}\n`);
     return line ?? this.#io?.ask?.(prompt, signal);

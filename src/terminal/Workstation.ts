@@ -3,6 +3,7 @@ import type { LocalPorts } from '../kubectl/client/LocalPorts.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type { Clusters, SendOrder } from './Clusters.ts';
 import type { Completions } from './completions.ts';
+import type { EditFile } from './EditedFile.ts';
 import type { FileSystem } from '../engine/shell/FileSystem.ts';
 
 /** Clears a terminal's screen. */
@@ -18,8 +19,6 @@ export interface TerminalFiles extends FileSystem {
   discover?(path: string): void;
   /** Gives the host back a file that a redirection has just emptied, if one of the inputs is unreadable. */
   spare?(path: string, inputs: readonly string[]): void;
-  /** Shows a file in the host's editor; returns false when it has none. */
-  open?(path: string, text: string, line: number): boolean;
 }
 
 /** The terminal of a command. Background jobs write to that of the latest command. */
@@ -29,14 +28,15 @@ export interface ShellIo {
   readonly clear: () => void;
   /** Reads a line; returns undefined at the end of the input. The signal withdraws the request. */
   readonly ask?: (prompt: string, signal: AbortSignal) => Promise<string | undefined>;
-  /** Is awaited after a file was opened in the editor. With `always` it waits after the last command too. */
-  readonly pause?: (always?: boolean) => Promise<void>;
+  /** Is absent where no editor can take the terminal's place. */
+  readonly edit?: EditFile | undefined;
 }
 
 /** What `ssh` uses of the shell on a node; see `Shell`. */
 export interface LoginShell {
   readonly prompt: string;
   readonly exited: boolean;
+  readonly logins: readonly string[];
   run(input: string, io: ShellIo, signal: AbortSignal): Promise<number>;
   complete(line: string): Promise<Completions>;
   interrupt(): void;
@@ -48,10 +48,9 @@ export interface Workstation {
   readonly transport: Transport;
   readonly config: KubeConfig;
   readonly files: TerminalFiles;
-  /** Is set within `ssh`: the node, the files of the user's own machine, and the number of sessions. */
+  /** Is set within `ssh`: the node, and the number of sessions. */
   readonly node?: {
     readonly name: string;
-    readonly home: TerminalFiles;
     readonly depth: number;
     /** Its user has only the kubeconfig that is on its disk. */
     readonly lacksKubeconfig: boolean;
@@ -72,12 +71,12 @@ export interface Keyboard {
   isAttended(): boolean;
   /** Reads a line; returns undefined at the end of the input. */
   ask(prompt: string, signal: AbortSignal): Promise<string | undefined>;
-  /** Holds back further commands while a file is edited. */
-  pause(always?: boolean): Promise<void>;
+  /** Returns the terminal's editor, if it has one. */
+  editor(): EditFile | undefined;
   /** Passes the next Ctrl-C to a handler instead of ending the program. */
   onInterrupt(handler: (() => void) | undefined): void;
-  /** Passes completion to the shell of an `ssh` session. */
-  onComplete(handler: LoginShell['complete'] | undefined): void;
+  /** Names the shell of an `ssh` session while that reads the lines. */
+  onRemote(shell: LoginShell | undefined): void;
   /** Starts a shell on another machine. */
   login(machine: Workstation): LoginShell;
 }

@@ -5,6 +5,7 @@ import type { Env } from '../kubectl/cli/Command.ts';
 import { kubectl } from '../kubectl/kubectl.ts';
 import { copyHints } from '../kubectl/manifest/copyHints.ts';
 import type { AsyncProgram } from './AsyncPrograms.ts';
+import { kubectlEditor } from './editors.ts';
 import { eitherSignal } from './eitherSignal.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { ENABLE_GATEWAY } from '../engine/api/gateway/unmodelled.ts';
@@ -91,7 +92,6 @@ async function withHints(words: readonly string[], env: Env, isAttended: boolean
 export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram {
   return (c, io) => {
     const { transport, config, ports } = w;
-    const home = w.node?.home ?? w.files;
     const typed: Partial<Env> = {
       ask: (prompt, withdraw) => keyboard.ask(prompt, eitherSignal(io.signal, withdraw)),
       onInterrupt: (handler) => keyboard.onInterrupt(handler),
@@ -107,9 +107,8 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       stdin: inputOf(c),
       variables: c.env,
       random: () => c.random(),
-      edit: (name, text) => home.open?.(absolutePath(home.directory, name), text, 1) === true,
+      edit: kubectlEditor(c, io, w, keyboard),
       execInControlPlane: (pod, command) => execInControlPlane(w, io, pod, command),
-      pause: () => keyboard.pause(),
     };
     const { args, name } = c;
     if (isDocker(c)) {

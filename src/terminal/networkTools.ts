@@ -166,7 +166,27 @@ function addressOf(request: Addressed, hosts: string): string {
   );
 }
 
-function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Finding> {
+/** A finding, and what the terminal says before the program reports it. */
+type Hinted = Finding & { readonly hint?: string };
+
+function outsideHint({ host, port }: Addressed): string {
+  return `hint: this terminal is outside of the cluster and has no internet. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${host}:${port || 80}\n`;
+}
+
+/** Resolves the hosts of Ingresses and Gateways, as the docked browser does. */
+async function fetchNamed(w: Workstation, request: Addressed, host: string): Promise<Hinted> {
+  const ip = w.node ? '' : await w.order?.({ ask: 'outsideIP', host });
+  if (ip) {
+    const own = request.kind === 'http' ? { address: ip } : { host: ip };
+    return fetchRemote(w, { request: { ...request, ...own }, node: '', hosts: '' });
+  }
+  const hint = /\.(?:com|org|net|io|test|example|info)$/.test(host)
+    ? `hint: no Ingress or Gateway has the host ${host}, and this terminal has no internet\n`
+    : outsideHint(request);
+  return { ...NO_TIMES, ip: '', outcome: 'not found', ...(!w.node && { hint }) };
+}
+
+function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Hinted> {
   const [node = '', hosts = ''] = [w.node?.name, c.files.find('/etc/hosts')?.text];
   const address = addressOf(request, hosts);
   const isApi = LOOPBACK.test(address)
@@ -175,26 +195,16 @@ function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Findi
   if (isApi && 'tls' in request && request.port === API_PORT)
     return fetchApi(w, request, LOOPBACK.test(address) ? node : '');
   if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
-  if (NODE_NAME.test(address)) return fetchRemote(w, { request, node, hosts });
-  const isName = !isNumericHost(address);
-  if (node === '' && c.isTerminal(2) && (isName || INTERNAL.test(address))) {
-    c.err(
-      `hint: this terminal is outside of the cluster and has no internet. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${request.host}:${request.port || 80}\n`,
-    );
-    if (/\.(?:com|org|net|io|test|example|info)$/.test(address))
-      c.err(
-        `A host of an Ingress or a Gateway needs its address: curl --resolve ${address}:${request.port || 80}:ADDRESS, or a line in /etc/hosts\n`,
-      );
-  }
-  return isName
-    ? Promise.resolve({ ...NO_TIMES, ip: '', outcome: 'not found' })
-    : fetchRemote(w, { request, node, hosts });
+  if (!NODE_NAME.test(address) && !isNumericHost(address)) return fetchNamed(w, request, address);
+  if (node === '' && c.isTerminal(2) && INTERNAL.test(address)) c.err(outsideHint(request));
+  return fetchRemote(w, { request, node, hosts });
 }
 
 /** Returns the containers' client programs, connected to the network outside of the cluster. */
 export function networkTools(w: Workstation, programs: AsyncPrograms): Record<string, Tool> {
   const tool: Tool = (c) => {
     if (c.result instanceof Error) throw c.result;
+    if (c.isTerminal(2)) c.err((c.result as Hinted | undefined)?.hint ?? '');
     return (NET_TOOLS.get(c.name) ?? openssl)({
       send: (pid, request) => programs.resumeWith(pid, send(c, w, request as Addressed)),
     })(c);

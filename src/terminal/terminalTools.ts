@@ -1,18 +1,16 @@
-import { baseName, childPath, dirName } from '../engine/shell/paths.ts';
 import type { Tool, ToolContext, Wait } from '../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../engine/shell/ToolError.ts';
 import { goDuration } from '../go/duration.ts';
-import { decodeFile } from '../kubectl/manifest/decodeFile.ts';
-import type { AsyncProgram, AsyncPrograms } from './AsyncPrograms.ts';
+import type { AsyncPrograms } from './AsyncPrograms.ts';
+import { editorProgram } from './editors.ts';
 import { kubectlProgram } from './kubectlProgram.ts';
 import { minikube } from './minikube.ts';
 import { FIRST_NODE } from './node/firstNode.ts';
 import { NODE_TOOLS, nodeProgram } from './node/nodeTools.ts';
-import type { Keyboard, TerminalFiles, Workstation } from './Workstation.ts';
+import type { Keyboard, Workstation } from './Workstation.ts';
 import { FROM_A_POD, networkTools } from './networkTools.ts';
 import { sshKeygen } from './sshKeygen.ts';
 import { yq } from './yq.ts';
-import { Files } from '../engine/shell/Files.ts';
 import { parseOptions } from '../engine/shell/tools/options.ts';
 import { askingTool } from './node/askingTool.ts';
 import { ssh } from './node/ssh.ts';
@@ -26,7 +24,7 @@ const HELP = `This is bash on a machine outside of the cluster.
 kubectl, k        Kubernetes' command line: kubectl help
 helm              local charts: helm help
 docker, podman    build and run images: docker help
-vi FILE           opens a file in the editor, as vim and nano do
+vi, vim, nano     edit a file: vi with Vim's keys, nano with plain keys
 ls, cat, mkdir    the editor's files are in the home directory
 curl, wget        reach NodePorts, load balancers and kubectl port-forward
 grep, sed, awk, jq, xargs, base64, watch and more: ls /bin
@@ -64,42 +62,6 @@ const failing =
   (c) => {
     throw error(c.name);
   };
-
-function openInEditor(files: TerminalFiles, path: string, text: string, line: number): void {
-  if (!files.open?.(path, text, line)) throw new NotModelled('an editor outside of the page');
-}
-
-/** `vi`. A node's file is edited as a copy, which Enter writes back. */
-function editor({ files: own, node }: Workstation, keyboard: Keyboard): AsyncProgram {
-  return async ({ args, cwd, user, now }, io) => {
-    const files = new Files(own, { cwd, user, umask: 0o022 }, now);
-    const names = args.filter((a) => !/^[-+]./.test(a));
-    const line = Number(args.findLast((a) => /^\+\d+$/.test(a)) ?? 1);
-    for (const name of names.length > 0 ? names : ['new.yaml']) {
-      if (!node && name.startsWith('/etc/kubernetes/'))
-        throw new ToolError(`${name} belongs to a node: first run "ssh ${FIRST_NODE}"`);
-      if (name === '-') throw new NotModelled('editing standard input; redirect it into a file');
-      files.makeDirectories(dirName(name));
-      const text = files.find(name) ? files.read(name) : '';
-      // The editor would replace the bytes that it cannot show.
-      decodeFile(name, text);
-      if (node) {
-        const copy = childPath(node.home.directory, `${node.name}:${baseName(name)}`);
-        openInEditor(node.home, copy, text, line);
-        io.out(`${name} is open in the editor; Enter saves it on the node\n`);
-        await keyboard.pause(true);
-        if (io.signal.aborted) return 1;
-        files.write(name, node.home.get(copy)?.text ?? text);
-        node.home.remove(copy);
-      } else {
-        openInEditor(own, files.realPath(name), text, line);
-        io.out(`${name} is open in the editor; changes are saved as you type\n`);
-      }
-    }
-    if (!node) await keyboard.pause();
-    return 0;
-  };
-}
 
 const wait: Tool = (c) => {
   const us = goDuration(c.args[0] ?? '');
@@ -152,7 +114,7 @@ export function terminalTools(
   const tools: Record<string, Tool> = {
     ...networkTools(w, programs),
     'kubectl k helm docker podman': programs.tool(kubectlProgram(w, keyboard)),
-    'vi vim nano': programs.tool(editor(w, keyboard)),
+    'vi vim nano': programs.tool(editorProgram(w, keyboard)),
     ':w :wq :wq! :x :q': printing(() => ''),
     'sudo $': prefix,
     minikube: (c) => delegated(c) ?? ownVerb(c),

@@ -35,7 +35,6 @@ async function replay(title: string, steps: readonly string[]): Promise<void> {
     names: () => [...files.keys()],
     read: (name) => files.get(name),
     write,
-    open: write,
   });
   let output = '';
   const add = (text: string): void => void (output += text);

@@ -33,10 +33,8 @@ export interface Env {
   readonly variables?: Readonly<Record<string, string>>;
   /** Is called with every manifest that is read. */
   readonly onManifest?: (source: string, text: string) => void;
-  /** Opens a text in an editor; returns false when there is none. */
-  readonly edit?: (name: string, text: string) => boolean;
-  /** Holds back further commands while that text is edited. */
-  readonly pause?: () => Promise<void>;
+  /** Writes a text to a file, opens it in an editor, and returns what the file holds afterwards. */
+  readonly edit?: ((path: string, text: string) => Promise<string>) | undefined;
   /** Reads a typed line, or undefined at the end. Is absent when standard input is no terminal. */
   readonly ask?: (prompt: string, withdraw: AbortSignal) => Promise<string | undefined>;
   /** Passes the next Ctrl-C to a handler instead of ending the command. */

@@ -12,7 +12,7 @@ const UNMODELLED: Readonly<Record<string, string>> = {
   create: 'edit windows-line-endings',
   debug: 'filename',
   diff: 'prune-allowlist',
-  edit: 'allow-missing-template-keys field-manager output-patch save-config show-managed-fields subresource template validate windows-line-endings',
+  edit: 'allow-missing-template-keys field-manager output-patch save-config show-managed-fields subresource template windows-line-endings',
   exec: 'filename',
   kustomize:
     'as-current-user enable-alpha-plugins enable-helm enable-managedby-label env helm-api-versions helm-command helm-debug helm-kube-version mount network network-name reorder',

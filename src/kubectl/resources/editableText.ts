@@ -4,7 +4,7 @@ import { goYaml } from '../../go/yaml/goYaml.ts';
 
 const SERVERS_OWN = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'uid'];
 
-/** Marks a document of `kubectl edit`. Apply compares it with the live object, not the last manifest. */
+/** Marks a copy of a stored object. Apply compares it with the live object, not the last manifest. */
 export const EDIT_HEADER = '# kubectl edit: Apply saves\n# changes and removals.\n';
 
 /** Returns an object as YAML for editing. */

@@ -2,7 +2,7 @@ import type { Kind } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { fieldsOfStruct, threeWayPatch } from '../apply/threeWayPatch.ts';
 import type { Invocation } from '../cli/Command.ts';
-import { dryRunOf, dryRunSuffix, writeQueryOf } from '../cli/dryRun.ts';
+import { dryRunOf, dryRunSuffix, validateOf, writeQueryOf } from '../cli/dryRun.ts';
 import { oneOrMany } from '../client/errors.ts';
 import { inStructOrder, jsonText } from '../print/indentedJson.ts';
 import { typeAndName, objectPrinter } from '../print/objectPrinter.ts';
@@ -73,7 +73,8 @@ export async function patchObject(
     return subresource === '' ? patchLocally(f.object, type, patch) : f.object;
   }
   const { name = '', namespace = '' } = f.object.metadata ?? {};
-  const query = writeQueryOf(c.flags, manager);
+  const strictness = c.verb === 'edit' && { fieldValidation: validateOf(c.flags) };
+  const query = { ...writeQueryOf(c.flags, manager), ...strictness };
   if (c.flags.bool('record') && (c.verb === 'patch' || c.verb === 'scale')) {
     await c.client.patch(
       f.kind,

@@ -91,7 +91,6 @@ describe('[KC24] prints what Helm prints', () => {
       names: () => [...files.keys()],
       read: (name) => files.get(name),
       write,
-      open: write,
     });
     for (const step of steps) {
       let [out, err] = ['', ''];

@@ -109,12 +109,14 @@ const images: NodeTool = async (run) => {
 
 const logs: NodeTool = async (run) => {
   const o = parseOptions(run.args, 'tail=');
-  const { id } = containerOf(run, o.operands[0]);
-  const lines = await run.order({ ask: 'containerLog', node: run.machine.name, id });
-  for (const { stream, text } of lines.slice(
-    Math.max(0, lines.length - o.number('tail', Infinity)),
-  ))
+  const { id, name } = containerOf(run, o.operands[0]);
+  const all = await run.order({ ask: 'containerLog', node: run.machine.name, id });
+  const lines = all.filter(({ text }) => !text.startsWith('not modelled: the log of '));
+  const first = Math.max(0, lines.length - o.number('tail', Infinity));
+  for (const { stream, text } of lines.slice(first))
     (stream === 'stdout' ? run.out : run.err)(`${text}\n`);
+  if (lines.length < all.length)
+    run.err(`note: not modelled: further lines in the log of ${name}\n`);
 };
 
 const inspect: NodeTool = async (run) => {

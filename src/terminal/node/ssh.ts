@@ -43,7 +43,7 @@ async function interact(session: Session): Promise<number> {
   };
   let code = 0;
   try {
-    keyboard.onComplete((line) => shell.complete(line));
+    keyboard.onRemote(shell);
     while (!shell.exited && !io.signal.aborted) {
       const command = await readCommand(session);
       if (command === undefined) break;
@@ -54,7 +54,7 @@ async function interact(session: Session): Promise<number> {
     }
   } finally {
     keyboard.onInterrupt(undefined);
-    keyboard.onComplete(undefined);
+    keyboard.onRemote(undefined);
   }
   return code;
 }
@@ -75,14 +75,11 @@ export function ssh(w: Workstation, keyboard: Keyboard): AsyncProgram {
       isTyped
         ? keyboard.ask(prompt, eitherSignal(signal, streams.signal))
         : lines.pop()?.replace('\n', '');
-    const pause: ShellIo['pause'] = (always) =>
-      streams.drained().then(() => keyboard.pause(always));
-    const io = { ...streams, ask, pause, clear: () => streams.out(CLEAR) };
+    const io = { ...streams, ask, edit: keyboard.editor(), clear: () => streams.out(CLEAR) };
     return connect(w, target.replace(/.*@/, ''), true).then(async ({ order, machine }) => {
       const files = new NodeFiles(order, machine);
       const node = {
         name: machine.name,
-        home: w.node?.home ?? w.files,
         depth,
         lacksKubeconfig: machine.wasPrepared,
       };

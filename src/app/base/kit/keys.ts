@@ -35,6 +35,15 @@ export const KEYS = {
     before: ['ArrowLeft'],
     after: ['ArrowRight'],
   },
+  vi: {
+    save: ['Mod+s'],
+    focusOut: ['F6'],
+  },
+  nano: {
+    write: ['Mod+o'],
+    leave: ['Mod+x'],
+    cancel: ['Mod+c', 'Escape'],
+  },
   present: {
     step: ['Space', 'ArrowRight', 'ArrowDown', 'PageDown', 'Enter'],
     stepBack: ['ArrowLeft', 'ArrowUp', 'PageUp', 'Backspace'],
@@ -87,6 +96,11 @@ function written(e: Press): string {
   return `${mod ? 'Mod+' : ''}${e.altKey ? 'Alt+' : ''}${mod && e.shiftKey ? 'Shift+' : ''}${key}`;
 }
 
+/** Returns whether a key was pressed in a part that has its own meaning for every key, as Vim has. */
+export function hasOwnKeys(target: EventTarget | null): boolean {
+  return (target as Element | null)?.closest?.('[data-own-keys]') != null;
+}
+
 /** Returns a key press's action in a place, or undefined if it has none there. */
 export function keyIn<P extends KeyPlace>(
   place: P,
@@ -100,7 +114,7 @@ export function keyIn<P extends KeyPlace>(
 /** Returns whether a key belongs to its target: Space or Enter on a button, any key in a field. */
 export function meantFor(target: EventTarget | null, key: string): boolean {
   const el = target as HTMLElement | null;
-  if (el?.closest?.('[role=dialog], [role=menu]')) return true;
+  if (hasOwnKeys(el) || el?.closest?.('[role=dialog], [role=menu]')) return true;
   if (el?.closest?.('textarea')) return key !== 'Escape';
   return (key === ' ' || key === 'Enter') && el?.closest?.('button') != null;
 }

@@ -47,8 +47,6 @@ interface EditorState {
   readonly broken: string;
   /** A line of the active file to scroll to; with `focus` the caret goes there. The text resets it. */
   readonly reveal: { readonly line: number; readonly focus: boolean } | undefined;
-  /** The active file was opened by a command such as `vi`, and nothing was typed since. */
-  readonly asVi: boolean;
   /** Lines of the active file that something elsewhere on the page is about. */
   readonly lit: readonly number[];
   /** `blue` for lines that are being used, `amber` for lines that block. */
@@ -107,7 +105,6 @@ export const useEditor = create<EditorState>(() => ({
   verdicts: {},
   applied: '',
   reveal: undefined,
-  asVi: false,
   lit: [],
   litTone: 'blue',
 }));
@@ -137,7 +134,8 @@ export function ignoreSavedFiles(): void {
   useEditor.setState({ files: [UBUNTU_FILE], active: UBUNTU_FILE.id, broken: '' });
 }
 
-function saveFiles(): void {
+/** Writes the files to the browser's storage. */
+export function saveFiles(): void {
   // A lesson's files are no part of a new visit.
   if (!savesFiles || useLessonOpen.getState()) return;
   const { files, active } = useEditor.getState();
@@ -300,11 +298,6 @@ export function dropVerdicts(stays: (id: number) => boolean = () => false): void
 /** Records that the text has scrolled to the line that was asked for. */
 export function endReveal(): void {
   useEditor.setState({ reveal: undefined });
-}
-
-/** Records whether the active file waits for the first key after a command such as `vi`. */
-export function setAsVi(asVi: boolean): void {
-  useEditor.setState({ asVi });
 }
 
 /** Lights lines of the active file. */

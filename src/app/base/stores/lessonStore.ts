@@ -30,3 +30,11 @@ export const useTrafficHidden = create<boolean>(() => false);
 export function hideTraffic(isHidden: boolean): void {
   useTrafficHidden.setState(isHidden, true);
 }
+
+/** Whether the practice exam runs. */
+export const useInExam = create<boolean>(() => false);
+
+/** Records that the practice exam has begun or ended. */
+export function setInExam(inExam: boolean): void {
+  useInExam.setState(inExam, true);
+}

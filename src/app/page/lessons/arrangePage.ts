@@ -1,9 +1,11 @@
 import type { Attempt, TaskStatus } from '../../../lessons/Attempt.ts';
+import type { Lesson } from '../../../lessons/Lesson.ts';
 import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import { fill } from '../../../lessons/variables.ts';
 import { closePod, openPod } from '../../views/application/pod/openPod.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
 import {
+  activateFile,
   activateFileNamed,
   closeFile,
   discardFile,
@@ -11,6 +13,8 @@ import {
   showEditor,
   useEditor,
 } from '../../base/stores/editorStore.ts';
+import type { EditorFile } from '../../base/stores/editorStore.ts';
+import { setTaskLine } from '../../base/stores/taskLine.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
@@ -43,6 +47,20 @@ function openView(attempt: Attempt, index: number): void {
   showView(named === 'race' ? 'traffic' : (named ?? 'cluster'));
 }
 
+/** Returns the id of the file that a task or an earlier one has opened; 0 if it is closed. */
+function fileOf({ tasks }: Lesson, index: number): number {
+  const name = tasks.slice(0, index + 1).findLast((t) => t.open)?.open;
+  // Another file may have had its name: `web-2.yaml`.
+  const isNamed = (f: EditorFile): boolean =>
+    [f.name, f.name.replace(/\.yaml$/, ''), f.name.replace(/-\d+\.yaml$/, '')].includes(name ?? '');
+  return useEditor.getState().files.findLast(isNamed)?.id ?? 0;
+}
+
+usePlayer.subscribe(({ entry, status }) => {
+  if (!entry || !status || status.phase === 'done') return setTaskLine(0, 0);
+  setTaskLine(fileOf(entry.lesson, status.index), entry.lesson.tasks[status.index]?.line ?? 0);
+});
+
 /** Opens the address that a finished task names in the Browser of the Application view. */
 export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const address = lesson.tasks[index]!.visit;
@@ -55,14 +73,15 @@ export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatu
 /** Opens the view, the file and the panel of a task and selects its object. A narrow page keeps its tab. */
 export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { tasks } = attempt.lesson;
-  const { open, select, inside } = tasks[index]!;
+  const { open, line, select, inside } = tasks[index]!;
   openView(attempt, index);
   if (inside) openPod(fill(inside, vars));
   else if (tasks[index]!.view || attempt.records.length === 1) closePod();
   if (open && isInFolder(open)) activateFileNamed(open);
   else if (open) openFile(open, await attempt.manifest(open));
   else if (attempt.records.length === 1) openFile('scratch', '');
-  if (open && useView.getState().view === 'traffic') showEditor();
+  if (line) activateFile(fileOf(attempt.lesson, index));
+  if (line || (open && useView.getState().view === 'traffic')) showEditor();
   if (window.matchMedia(NARROW).matches) return;
   const named = tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view);
   if (named?.panel) openTab(named.panel);

@@ -7,7 +7,7 @@ import { director } from '../../base/stores/Director.ts';
 import { readTab } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
-import { hideCauses, hideTraffic } from '../../base/stores/lessonStore.ts';
+import { hideCauses, hideTraffic, setInExam } from '../../base/stores/lessonStore.ts';
 import type { Entry } from './catalogue.ts';
 import type { Home } from './spareProfile.ts';
 
@@ -85,6 +85,7 @@ usePlayer.subscribe((player) => {
   const hidden = hidesCauses(player);
   const view = player.entry && taskView(player.entry.lesson, player.status?.index ?? 0);
   hideCauses('lesson', hidden);
+  setInExam(player.exam !== undefined);
   hideTraffic(hidden && view !== 'traffic' && view !== 'race');
 });
 

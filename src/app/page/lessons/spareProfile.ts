@@ -9,7 +9,7 @@ import { activateFile, dropVerdicts, useEditor } from '../../base/stores/editorS
 import { usePlayback } from '../../base/stores/playback.ts';
 import { drawNamespace, select, useView } from '../../base/stores/viewStore.ts';
 import { closeWhy } from '../../base/stores/whyStore.ts';
-import { useTerminals } from '../../panels/terminal/pageShell.ts';
+import { closeLentTerminals, useTerminals } from '../../panels/terminal/pageShell.ts';
 
 /** The visitor's own cluster, pace and file, restored when a lesson or a lecture is left. */
 export interface Home {
@@ -23,6 +23,7 @@ const isOpen = (name: string): boolean => useContextOf.getState().profile === na
 
 /** Drops what belongs to the cluster that is left. A running command must not reach the next one. */
 function clearView(name: string): void {
+  closeLentTerminals();
   for (const terminal of useTerminals.getState().all) {
     terminal.stop();
     if (isOpen(name)) terminal.clear();

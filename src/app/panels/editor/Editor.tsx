@@ -1,16 +1,19 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { withTexts } from '../../base/i18n/withTexts.ts';
-import { keyIn } from '../../base/kit/keys.ts';
+import { hasOwnKeys, keyIn } from '../../base/kit/keys.ts';
 import { late } from '../../base/kit/late.tsx';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { applyActive } from './applying.ts';
 import './editor.css';
 import { FileTabs } from './FileTabs.tsx';
 import { Headline } from './Headline.tsx';
-import { limitPaste } from './incoming.ts';
+import { takePaste } from './incoming.ts';
+import { isManifest } from './isManifest.ts';
 import { Outcome } from './Outcome.tsx';
 import { RefusedList } from './RefusedList.tsx';
+import { SaveRow } from './SaveRow.tsx';
+import { saveActive } from './saving.ts';
 import { Text } from './Text.tsx';
 
 const Gallery = late(withTexts(['templates'], async () => (await import('./Gallery.tsx')).Gallery));
@@ -20,16 +23,25 @@ const Preview = late(
 
 /** Applies on Ctrl+Enter wherever the focus is, before Monaco or the terminal can take the key. */
 function applyOnKey(e: KeyboardEvent): void {
-  if (keyIn('page', e) !== 'apply' || (e.target as Element).closest?.('[role=dialog]')) return;
+  if (keyIn('page', e) !== 'apply' || hasOwnKeys(e.target)) return;
+  if ((e.target as Element).closest?.('[role=dialog]')) return;
   e.preventDefault();
   e.stopPropagation();
   if (!e.repeat) void applyActive();
+}
+
+function saveOnKey(e: React.KeyboardEvent): void {
+  if (keyIn('vi', e) !== 'save') return;
+  e.preventDefault();
+  saveActive();
 }
 
 /** Renders the manifest editor: files, YAML, Apply and the API server's results. */
 export function Editor() {
   const { t } = useTranslation('editor');
   const broken = useEditor((s) => s.broken);
+  const untouched = useEditor((s) => s.untouched);
+  const applies = useEditor((s) => isManifest(activeFile(s)));
   const [dialog, setDialog] = useState<'gallery' | 'preview' | undefined>();
   const previewed = useEditor((s) => (dialog === 'preview' ? activeFile(s).text : ''));
   const close = (): void => setDialog(undefined);
@@ -38,7 +50,12 @@ export function Editor() {
     return () => window.removeEventListener('keydown', applyOnKey, true);
   }, []);
   return (
-    <section className="editor" aria-label={t('editor')} onPasteCapture={limitPaste}>
+    <section
+      className={untouched ? 'editor' : 'editor pinned'}
+      aria-label={t('editor')}
+      onPasteCapture={takePaste}
+      onKeyDownCapture={saveOnKey}
+    >
       <Headline />
       <FileTabs onDialog={setDialog} />
       {broken !== '' && (
@@ -48,7 +65,7 @@ export function Editor() {
       )}
       <RefusedList />
       <Text />
-      <Outcome />
+      {applies ? <Outcome /> : <SaveRow />}
       {dialog === 'gallery' && <Gallery onClose={close} />}
       {dialog === 'preview' && (
         <Preview text={previewed} onApply={() => void applyActive()} onClose={close} />

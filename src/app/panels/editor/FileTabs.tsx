@@ -1,29 +1,41 @@
-import { FileDiff, Plus, Undo2, X } from 'lucide-react';
-import type { ComponentProps } from 'react';
+import { ChevronDown, FileDiff, Plus, Undo2, X } from 'lucide-react';
+import type { ComponentProps, RefObject } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import { reveal } from '../../base/kit/reveal.ts';
+import { baseName } from '../../../engine/shell/paths.ts';
+import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import {
   activateFile,
+  activeFile,
   closeFile,
   isExample,
   reopenFile,
   useEditor,
 } from '../../base/stores/editorStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-
-/** With more files, Templates has no room for its name. */
-const NAMED_MAX = 2;
+import { isManifest } from './isManifest.ts';
 
 function Tool({ name, ...props }: ComponentProps<'button'> & { readonly name: string }) {
   return <button type="button" className="btn bare" aria-label={name} title={name} {...props} />;
 }
 
-/** A ref that keeps the chosen tab in view, also when the list gets narrower. */
-function keepInView(tab: HTMLElement): () => void {
-  const observer = new ResizeObserver(() => reveal(tab));
-  observer.observe(tab.parentElement!);
-  return () => observer.disconnect();
+/**
+ * Tabs that do not fit wrap into hidden rows, so that none is cut. Shows the row of the chosen tab,
+ * again when `tabs` or the width changes. Returns whether there are other rows.
+ */
+function useChosenRow(list: RefObject<HTMLElement | null>, tabs: string): boolean {
+  const [hasMore, setHasMore] = useState(false);
+  useEffect(() => {
+    const rows = list.current!;
+    const observer = new ResizeObserver(() => {
+      rows.scrollTop = rows.querySelector<HTMLElement>('.chosen')?.offsetTop ?? 0;
+      setHasMore(rows.scrollHeight > rows.clientHeight);
+    });
+    observer.observe(rows);
+    return () => observer.disconnect();
+  }, [list, tabs]);
+  return hasMore;
 }
 
 /** The open manifests, and the buttons for the preview and the templates. */
@@ -37,22 +49,23 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
   const closed = useEditor((s) => s.closed);
   const untouched = useEditor((s) => s.untouched);
   const edited = useEditor((s) => !s.files.every(isExample));
+  const applies = useEditor((s) => isManifest(activeFile(s)));
+  const list = useRef<HTMLFieldSetElement>(null);
+  const hasMore = useChosenRow(list, `${active} ${untouched} ${names.join()}`);
   const details = useView((s) => s.details);
   return (
     <div className="file-tabs">
-      <fieldset
-        aria-label={t('files')}
-        className="file-list"
-        onWheel={(e) => (e.currentTarget.scrollLeft += e.deltaY)}
-      >
+      <fieldset aria-label={t('files')} className="file-list" ref={list}>
         {files.map(({ id, name }) => (
-          <span
-            key={id}
-            ref={id === active && !untouched ? keepInView : undefined}
-            className={id === active ? 'file-tab chosen' : 'file-tab'}
-          >
-            <button type="button" aria-pressed={id === active} onClick={() => activateFile(id)}>
-              {name}
+          <span key={id} className={id === active ? 'file-tab chosen' : 'file-tab'}>
+            <button
+              type="button"
+              aria-pressed={id === active}
+              aria-label={name}
+              title={name}
+              onClick={() => activateFile(id)}
+            >
+              {baseName(name)}
             </button>
             {id === active && !untouched && (
               <Tool
@@ -66,19 +79,37 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
           </span>
         ))}
       </fieldset>
+      {hasMore && (
+        <LazyMenu
+          name={t('allFiles', { n: files.length })}
+          dataId="button/files"
+          className="btn bare file-menu"
+          entries={() =>
+            files.map(({ id, name }) => ({
+              id: `file/${name}`,
+              label: name,
+              checked: id === active,
+              act: () => activateFile(id),
+            }))
+          }
+        >
+          {files.length}
+          <ChevronDown size={14} aria-hidden />
+        </LazyMenu>
+      )}
       {closed && (
         <Tool name={t('reopen', { name: closed.name })} onClick={reopenFile}>
           <Undo2 size={16} strokeWidth={1.75} aria-hidden />
         </Tool>
       )}
-      {(edited || details) && (
+      {applies && (edited || details) && (
         <Tool name={t('preview')} data-id="button/preview" onClick={() => onDialog('preview')}>
           <FileDiff size={16} strokeWidth={1.75} aria-hidden />
         </Tool>
       )}
       <Tool name={t('templates')} data-id="button/templates" onClick={() => onDialog('gallery')}>
         <Plus size={16} strokeWidth={1.75} aria-hidden />
-        {files.length <= NAMED_MAX && <span className="tool-name">{t('templates')}</span>}
+        {t('templates')}
       </Tool>
     </div>
   );

@@ -143,7 +143,7 @@ export function Outcome() {
       <div className="apply-row">
         <div>
           <div aria-live={verdicts.length > 0 || pending ? 'polite' : 'off'}>{result()}</div>
-          {troubled && <FileProblems />}
+          {troubled && !hidden && <FileProblems />}
         </div>
         <ApplyButton first={first} />
       </div>

@@ -1,10 +1,11 @@
-import type { CSSProperties, PointerEvent } from 'react';
+import type { PointerEvent } from 'react';
 import { memo, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { endReveal, setText, useEditor } from '../../base/stores/editorStore.ts';
-import { lineParts } from './lineParts.ts';
+import { lineParts } from '../../base/kit/lineParts.ts';
+import { useTaskLine } from '../../base/stores/taskLine.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
 import type { Underline } from './underlines.ts';
 import { useUnderlines } from './underlines.ts';
@@ -35,7 +36,7 @@ function offsetOf(text: string, line: number): number {
 function scrollToLine(lines: Element | null, line: number): void {
   const row = lines?.children[line - 1] as HTMLElement | undefined;
   const box = row?.closest('.plain-text');
-  if (row && box) box.scrollTop = row.offsetTop - box.clientHeight / 2;
+  if (row && box) box.scrollTop = row.offsetTop - (box.clientHeight - row.offsetHeight) / 2;
 }
 
 /** Renders the part of a line that begins at the offset `at`, underlined where the field is. */
@@ -60,10 +61,9 @@ interface LineProps {
 
 const Line = memo(function Line({ text, lit, field }: LineProps) {
   const { lead, key, rest, comment } = lineParts(text);
-  const indent = { '--indent': text.length - text.trimStart().length } as CSSProperties;
   const look = field ? `problem-line ${field.tone} ${lit}` : lit;
   return (
-    <div className={look || undefined} style={indent} title={field?.sentence}>
+    <div className={look || undefined} title={field?.sentence}>
       {field && (
         <span className="problem-gutter">
           <ProblemNumber n={field.n} tone={field.tone} />
@@ -95,13 +95,25 @@ function Lines({ text }: { text: string }) {
   useEffect(() => {
     if (scrollsToLit()) scrollToLine(list.current, lit[0] ?? 0);
   }, [lit]);
+  const taskLine = useTaskLine();
+  useEffect(() => {
+    const box = list.current?.closest('.plain-text');
+    if (!box || taskLine === 0) return undefined;
+    const sizes = new ResizeObserver(() => {
+      if (!box.contains(document.activeElement)) scrollToLine(list.current, taskLine);
+    });
+    sizes.observe(box);
+    return () => sizes.disconnect();
+  }, [taskLine]);
+  const lookOf = (line: number): string =>
+    line === taskLine ? 'lit-line task-line' : lit.includes(line) ? `lit-line ${tone}` : '';
   return (
     <div ref={list} className="plain-lines" aria-hidden>
       {text.split(/\r?\n/).map((line, i) => (
         <Line
           key={i}
           text={line}
-          lit={lit.includes(i + 1) ? `lit-line ${tone}` : ''}
+          lit={lookOf(i + 1)}
           field={underlines.find((u) => u.line === i + 1)}
         />
       ))}
@@ -133,6 +145,7 @@ export function PlainText({ file }: { file: EditorFile }) {
         <textarea
           ref={field}
           aria-label={t('yamlEditor')}
+          wrap="off"
           spellCheck={false}
           autoCapitalize="off"
           autoCorrect="off"

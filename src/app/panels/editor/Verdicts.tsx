@@ -25,6 +25,18 @@ function Refusal({ line, message, recreate, needsGateway }: Verdict) {
   );
 }
 
+/** A long name continues on the next line after its kind. */
+function Answer({ message }: { message: string }) {
+  const at = message.indexOf('/') + 1;
+  return (
+    <>
+      {message.slice(0, at)}
+      <wbr />
+      {message.slice(at)}
+    </>
+  );
+}
+
 /** Lists the results of Apply. Refusals come first; of the others only warnings show unless `open`. */
 export function Verdicts({ verdicts, open }: { verdicts: readonly Verdict[]; open: boolean }) {
   const { t } = useTranslation('editor');
@@ -35,7 +47,7 @@ export function Verdicts({ verdicts, open }: { verdicts: readonly Verdict[]; ope
         (v, i) =>
           v.ok && (
             <li key={i} className={v.verb ?? 'warning'} hidden={!open && v.verb !== undefined}>
-              {v.message}
+              <Answer message={v.message} />
             </li>
           ),
       )}

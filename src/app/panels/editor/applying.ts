@@ -13,6 +13,8 @@ import { reportFailure } from '../../base/stores/failureStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { ApplyProgress } from './applyManifest.ts';
 import { clearCommandNote } from './commandNote.ts';
+import { isManifest } from './isManifest.ts';
+import { saveActive } from './saving.ts';
 
 /** The progress of a running or stopped Apply of many documents. */
 export type Progress = Pick<ApplyProgress, 'done' | 'documents'> & { readonly stopped: boolean };
@@ -67,9 +69,13 @@ type Preparation = (signal: AbortSignal) => Promise<void>;
 
 /**
  * Applies the active file, or `only` the object with this key, and stores the results with the file.
- * Resolves to whether all was accepted.
+ * Resolves to whether all was accepted. A file that is no manifest is only saved.
  */
 export async function applyActive(prepare?: Preparation, only?: string): Promise<boolean> {
+  if (!isManifest(activeFile(useEditor.getState()))) {
+    saveActive();
+    return false;
+  }
   running?.abort();
   const mine = (running = new AbortController());
   const { signal } = mine;

@@ -3,17 +3,19 @@ import { create } from 'zustand';
 import { MANIFEST_MAX } from '../../../kubectl/manifest/manifestMax.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { session } from '../../base/session/session.ts';
-import { showEditor } from '../../base/stores/editorStore.ts';
+import { activeFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
+import { widenEditorFor } from '../../base/stores/editorWidth.ts';
 import type { Refused } from './openDropped.ts';
 
 /** The files and texts of the last drop or paste that were refused. */
 export const useRefused = create<readonly Refused[]>(() => []);
 
-/** Cancels the paste of a text that is longer than a manifest may be. */
-export function limitPaste(e: ClipboardEvent): void {
-  const fits = e.clipboardData.getData('text/plain').length <= MANIFEST_MAX;
+/** Widens the editor for a pasted text, or cancels the paste if it is longer than a manifest may be. */
+export function takePaste(e: ClipboardEvent): void {
+  const text = e.clipboardData.getData('text/plain');
+  const fits = text.length <= MANIFEST_MAX;
   useRefused.setState(fits ? [] : [{ code: 'pasteTooLarge', params: {} }], true);
-  if (fits) return;
+  if (fits) return widenEditorFor(text);
   e.preventDefault();
   e.stopPropagation();
 }
@@ -29,6 +31,7 @@ async function open(data: DataTransfer): Promise<void> {
   // Until then, the files of an earlier visit may still replace those of the editor.
   await session.started;
   useRefused.setState(await code.openDropped(dropped), true);
+  widenEditorFor(activeFile(useEditor.getState()).text);
   showEditor();
 }
 

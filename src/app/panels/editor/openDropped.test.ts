@@ -52,8 +52,7 @@ it('gives other files to the terminal only, which refuses them as text', async (
   expect(await run(`tar cf a.tar ks.jks; rm ks.jks; tar xf a.tar; ${secret}`)).toBe(
     '{"ks.jks":"/u0AAQ=="}',
   );
-  for (const line of ['k apply -f old.yaml', 'vi old.yaml'])
-    expect(await run(line)).toContain('old.yaml:4: not a text in UTF-8 or UTF-16');
+  expect(await run('k apply -f old.yaml')).toContain('old.yaml:4: not a text in UTF-8 or UTF-16');
   expect([...useEditor.getState().binaries.keys()].sort()).toEqual(['a.tar', 'ks.jks', 'old.yaml']);
   await run('echo a > old.yaml');
   expect(shown()).toMatchObject({ name: 'old.yaml', text: 'a\n' });

@@ -2,8 +2,10 @@ import type { FormEvent, KeyboardEvent } from 'react';
 import { memo, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isOpen } from '../../../terminal/isOpen.ts';
+import { inPageLanguage } from './inPageLanguage.ts';
 import { lastLines } from './lastLines.ts';
 import type { Entry, TerminalSession } from './TerminalSession.ts';
+import { toneOf } from './toneOf.ts';
 
 // oxlint-disable-next-line no-control-regex -- colours and cursor movements
 const ESCAPES = /\x1b\[[\d;?]*[A-Za-z]/g;
@@ -49,8 +51,8 @@ const Log = memo(function Log({ session }: { session: TerminalSession }) {
   return (
     <div className="log" role="log" ref={log} aria-label={t('output')} data-id="terminal/log">
       {lines.map((entry) => (
-        <pre key={entry.id} className={entry.by}>
-          {entry.prompt + entry.text.replace(ESCAPES, '')}
+        <pre key={entry.id} className={toneOf(entry)}>
+          {entry.prompt + inPageLanguage(entry).replace(ESCAPES, '')}
         </pre>
       ))}
     </div>

@@ -5,15 +5,17 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { UNICODE_WIDTHS } from '../../../terminal/textWidth.ts';
 import { KEPT } from './lastLines.ts';
+import { prefetchViFor } from './LateVi.tsx';
+import { mayTakeFocus } from './mayTakeFocus.ts';
 import { passAppleHangul } from './passAppleHangul.ts';
 import { ScreenView } from './ScreenView.ts';
 import type { TerminalSession } from './TerminalSession.ts';
 import { xtermTheme } from './xtermTheme.ts';
 
-const FONT_SIZE = 13;
-
-function fontFamily(): string {
-  return getComputedStyle(document.documentElement).getPropertyValue('--mono').trim();
+/** Returns the type that the stylesheet chooses for the terminal's size. */
+function fontOf(element: HTMLElement) {
+  const { fontFamily, fontSize } = getComputedStyle(element);
+  return { fontFamily, fontSize: Number.parseFloat(fontSize) };
 }
 
 /** Leaves Ctrl+V, Ctrl+C with a selection, and Tab after Escape to the browser. */
@@ -37,9 +39,8 @@ export function ScreenTerminal({ session }: { session: TerminalSession }) {
   useEffect(() => {
     const element = host.current!;
     const term = new Xterm({
-      fontFamily: fontFamily(),
-      fontSize: FONT_SIZE,
-      lineHeight: 1.25,
+      ...fontOf(element),
+      lineHeight: 1.2,
       scrollback: KEPT.lines,
       theme: xtermTheme(),
       minimumContrastRatio: 4.5,
@@ -51,7 +52,10 @@ export function ScreenTerminal({ session }: { session: TerminalSession }) {
     term.loadAddon(fit);
     term.open(element);
     term.textarea?.setAttribute('aria-label', label);
-    const sizes = new ResizeObserver(() => fit.fit());
+    const sizes = new ResizeObserver(() => {
+      term.options = fontOf(element);
+      fit.fit();
+    });
     sizes.observe(element);
     const themes = new MutationObserver(() => (term.options.theme = xtermTheme()));
     themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
@@ -59,10 +63,9 @@ export function ScreenTerminal({ session }: { session: TerminalSession }) {
     term.element?.addEventListener('copy', () => term.clearSelection());
     fit.fit();
     const view = new ScreenView(session, term);
-    term.onData((data) => void view.type(data));
+    term.onData((data) => void view.type(data).then(() => prefetchViFor(view.line)));
     passAppleHangul(term.element!, (data) => term.input(data));
-    // In an embedded page, taking the focus would scroll the host page.
-    if (window.top === window || document.hasFocus()) term.focus();
+    if (mayTakeFocus() && !session.editing) term.focus();
     return () => {
       view.close();
       sizes.disconnect();

@@ -1,5 +1,7 @@
 import { splitKeys, LineEditor } from '../../../terminal/LineEditor.ts';
 import { textWidth } from '../../../terminal/textWidth.ts';
+import { inPageLanguage } from './inPageLanguage.ts';
+import { toneOf } from './toneOf.ts';
 import type { Change, TerminalSession } from './TerminalSession.ts';
 
 /** Where a view writes: xterm, or a recorder in tests. */
@@ -8,9 +10,8 @@ export interface Screen {
   write(data: string, onDrawn: () => void): void;
 }
 
-const RED = '\x1b[31m';
-const YELLOW = '\x1b[33m';
 const DIM = '\x1b[2m';
+const COLOURS = { input: '', out: '', err: '\x1b[31m', hint: '\x1b[33m', note: DIM };
 const RESET = '\x1b[0m';
 const CLEAR = '\x1b[H\x1b[2J\x1b[3J';
 
@@ -55,6 +56,11 @@ export class ScreenView {
     });
   }
 
+  /** The line that is being typed. */
+  get line(): string {
+    return this.#editor.text;
+  }
+
   /** Detaches the view; the session continues. */
   close(): void {
     this.#unsubscribe();
@@ -91,7 +97,7 @@ export class ScreenView {
     else if (did === 'complete' && session.prompt === '> ') this.#editor.insert('  ');
     else if (
       did === 'complete' &&
-      (!session.isRunning || session.prompt === undefined || session.shell.isRemote)
+      (!session.isRunning || session.prompt === undefined || session.shell.logins.length > 0)
     )
       await this.#complete();
   }
@@ -120,11 +126,10 @@ export class ScreenView {
   #show(change: Change): void {
     if (change === 'clear') this.#write(CLEAR);
     if (typeof change === 'string') return;
-    const { by, text, prompt } = change;
+    const colour = COLOURS[toneOf(change)];
+    const text = inPageLanguage(change);
     this.#write(
-      by === 'err'
-        ? (text.startsWith('hint: ') ? YELLOW : RED) + text + RESET
-        : (prompt && `\r${DIM}${prompt}${RESET}`) + text,
+      colour ? colour + text + RESET : (change.prompt && `\r${DIM}${change.prompt}${RESET}`) + text,
     );
   }
 

@@ -1,7 +1,9 @@
 import './terminal.css';
-import { useState, useSyncExternalStore } from 'react';
+import { useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useTime } from '../../base/stores/timeStore.ts';
+import { LateVi } from './LateVi.tsx';
+import { mayTakeFocus } from './mayTakeFocus.ts';
 import { useTerminals } from './pageShell.ts';
 import { TerminalChoice } from './TerminalChoice.tsx';
 import { PlainTerminal } from './PlainTerminal.tsx';
@@ -28,9 +30,16 @@ export function Terminal() {
   const running = useTime((s) => s.running);
   const waits = useTerminals((s) => s.waiting > 0) && !running;
   const session = useTerminals((s) => s.shown);
-  const editing = useSyncExternalStore(session.subscribe, () => session.isEditing);
+  const editing = useSyncExternalStore(session.subscribe, () => session.editing);
   const busy = useSyncExternalStore(session.subscribe, () => session.prompt === undefined);
   const slow = useView((s) => s.pace === 'story') && running && busy;
+  const shell = useRef<HTMLDivElement>(null);
+  const wasEditing = useRef(false);
+  useLayoutEffect(() => {
+    if (wasEditing.current && !editing && mayTakeFocus())
+      shell.current!.querySelector('textarea')?.focus();
+    wasEditing.current = editing !== undefined;
+  }, [editing]);
   const choose = (value: boolean): void => {
     storage.write(REMEMBERED, value ? '1' : '0');
     setPlain(value);
@@ -38,14 +47,23 @@ export function Terminal() {
   return (
     <div className="terminal">
       <div className="terminal-bar">
-        <output>{t(editing ? 'editing' : waits ? 'standing' : slow ? 'story' : 'hint')}</output>
         <TerminalChoice />
+        <output>{!editing && t(waits ? 'standing' : slow ? 'story' : 'hint')}</output>
         <label>
           <input type="checkbox" checked={plain} onChange={(e) => choose(e.target.checked)} />
           {t('plain')}
         </label>
       </div>
-      {plain ? <PlainTerminal session={session} /> : <ScreenTerminal session={session} />}
+      <div className="terminal-body">
+        <div className={editing ? 'terminal-shell covered' : 'terminal-shell'} ref={shell}>
+          {plain ? <PlainTerminal session={session} /> : <ScreenTerminal session={session} />}
+        </div>
+        {editing && (
+          <div className="terminal-file">
+            <LateVi key={editing.id} editing={editing} />
+          </div>
+        )}
+      </div>
     </div>
   );
 }

@@ -1,8 +1,41 @@
 import { Plus, X } from 'lucide-react';
+import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { addTerminal, closeTerminal, showTerminal, useTerminals } from './pageShell.ts';
+import type { TerminalSession } from './TerminalSession.ts';
 
 const TERMINALS_MAX = 6;
+
+/** Returns where a terminal is logged in and which editor it shows: `root@worker-2 · vi`. */
+function useDoing(session: TerminalSession): string {
+  return useSyncExternalStore(session.subscribe, () => {
+    const node = session.editing?.file.node ?? session.shell.logins.at(-1);
+    return [node && `root@${node}`, session.editing?.file.program].filter(Boolean).join(' · ');
+  });
+}
+
+function Choice({
+  session,
+  n,
+  isShown,
+}: {
+  session: TerminalSession;
+  n: number;
+  isShown: boolean;
+}) {
+  const { t } = useTranslation('terminal');
+  const doing = useDoing(session);
+  return (
+    <button
+      type="button"
+      aria-label={`${t('numbered', { n })} ${doing}`.trim()}
+      aria-pressed={isShown}
+      onClick={() => showTerminal(session)}
+    >
+      {n} {doing}
+    </button>
+  );
+}
 
 /** Buttons that open, choose and close terminals. */
 export function TerminalChoice() {
@@ -10,23 +43,13 @@ export function TerminalChoice() {
   const { all, shown } = useTerminals();
   return (
     <span className="terminal-choice">
+      {all.map((session, i) => (
+        <Choice key={i} session={session} n={i + 1} isShown={session === shown} />
+      ))}
       {all.length > 1 && (
-        <>
-          {all.map((session, i) => (
-            <button
-              key={i}
-              type="button"
-              aria-label={t('numbered', { n: i + 1 })}
-              aria-pressed={session === shown}
-              onClick={() => showTerminal(session)}
-            >
-              {i + 1}
-            </button>
-          ))}
-          <button type="button" aria-label={t('close')} title={t('close')} onClick={closeTerminal}>
-            <X size={14} aria-hidden />
-          </button>
-        </>
+        <button type="button" aria-label={t('close')} title={t('close')} onClick={closeTerminal}>
+          <X size={14} aria-hidden />
+        </button>
       )}
       <button
         type="button"

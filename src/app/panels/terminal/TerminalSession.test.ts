@@ -14,7 +14,6 @@ class Desk {
       names: () => [...this.files.keys()],
       read: (name) => this.files.get(name),
       write: this.#write,
-      open: this.#write,
     }),
   );
   readonly #term = new Terminal({ cols: 80, rows: 40 });
@@ -24,7 +23,9 @@ class Desk {
   async type(data: string, output?: string): Promise<string> {
     const { session } = this;
     const isDone = (): boolean =>
-      output === undefined ? session.prompt !== undefined : session.entries.at(-1)?.text === output;
+      output === undefined
+        ? (session.prompt ?? session.editing) !== undefined
+        : session.entries.at(-1)?.text === output;
     await this.#view.type(data);
     await new Promise((resolve) => setImmediate(resolve));
     while (!isDone()) await new Promise((resolve) => session.subscribe(resolve));
@@ -35,6 +36,19 @@ class Desk {
     )
       .join('\n')
       .trimEnd();
+  }
+
+  /** The text of the file that is open in the terminal's place. */
+  get opened(): string | undefined {
+    return this.session.editing?.file.text;
+  }
+
+  /** Saves a change to the open file, closes it, and returns the screen. */
+  edit(change: (text: string) => string = (text) => text): Promise<string> {
+    const { file, close } = this.session.editing!;
+    file.write(change(file.text ?? ''), file.name);
+    close();
+    return this.type('');
   }
 }
 
@@ -57,12 +71,77 @@ it('recalls a command of several lines and redraws it in place', async () => {
   expect(await desk.type('\x1b[B')).toBe('default $');
 });
 
-it('[KC12] holds back the commands after vi until Enter', async () => {
+it('[KC12] holds back the commands after vi until it is closed', async () => {
   const desk = new Desk();
-  expect(await desk.type('vi a.txt\r')).toMatch(/default \$$/);
-  expect(await desk.type('vi a.txt\rcat a.txt\r')).toMatch(/Press Enter to continue:$/);
-  desk.files.set('a.txt', 'changed\n');
-  expect(await desk.type('\r')).toMatch(/cat a.txt\nchanged\ndefault \$$/);
+  await desk.type('echo set nu > .vimrc; sudo vi +3 new/a.txt\rcat new/a.txt\r');
+  const file = { program: 'vi', text: undefined, line: 3, node: '', vimrc: 'set nu\n' };
+  expect(desk.session.editing?.file).toMatchObject(file);
+  expect(await desk.edit(() => 'changed\n')).toMatch(/cat new\/a.txt\nchanged\ndefault \$$/);
+  await desk.type('nano b.txt\rtouch never\r');
+  desk.session.stop();
+  await desk.type('');
+  expect(desk.session.editing).toBeUndefined();
+  expect([...desk.files.keys()]).toEqual(['app/web.yaml', '.vimrc', 'new/a.txt']);
+});
+
+it('[KC12] does not open a file whose bytes it would lose', async () => {
+  const screen = await new Desk().type("printf 'a\\n\\xe9\\n' > old; vi old\r");
+  expect(screen).toContain('old:2: not a text in UTF-8 or UTF-16');
+});
+
+it('[KC12] leaves the file that a link has opened to the user', async () => {
+  const { session } = new Desk();
+  const ran = await session.runScripted('vi a.txt', new AbortController().signal);
+  expect([ran.exitCode, session.editing?.file.name]).toEqual([0, 'a.txt']);
+});
+
+it('[KC12] kubectl edit sends the difference, and nothing without one', async () => {
+  const desk = new Desk();
+  await desk.type(
+    'k create cm c --from-literal=a=1 --from-literal=b=2; k create cm d; k edit cm c\r',
+  );
+  expect(await desk.edit()).toMatch(/Edit cancelled, no changes made.\ndefault \$$/);
+  await desk.type('k edit cm c\r');
+  expect(await desk.edit(() => '# nothing\n')).toMatch(/saved file was empty.\ndefault \$$/);
+  await desk.type('KUBE_EDITOR=nano k edit cm c d; k get cm c -o jsonpath={.data}; ls /tmp\r');
+  expect(desk.session.editing?.file.program).toBe('nano');
+  expect(await desk.edit((text) => text.replace(/ +b: .*\n/, ''))).toMatch(
+    /configmap\/c edited\nconfigmap\/d skipped\n\{"a":"1"\}\ndefault \$$/,
+  );
+  await desk.type('k edit cm c\r');
+  expect(await desk.edit((text) => text.replace('name: c', 'name: e'))).toMatch(
+    /stored to "\/tmp\/kubectl-edit-\d+.yaml"\nerror: At least one of apiVersion, kind and name/,
+  );
+});
+
+it('[KC12] a refused kubectl edit opens again with the reasons, and then leaves a copy', async () => {
+  const desk = new Desk();
+  await desk.type('k run web --image=nginx; k edit pod web\r');
+  await desk.edit((text) => text.replace('\nspec:', '\nspec'));
+  expect(desk.opened).toMatch(/^# The edited file had a syntax error: .*yaml: line/m);
+  await desk.edit((text) => text.replace('\nspec', '\nspec:\n  hostnam: a'));
+  expect(desk.opened).toMatch(/^# pods "web" was not valid:\n# \* .*unknown field "spec.hostnam"/m);
+  const refused = await desk.edit((text) => text.replace('  hostnam:', '  hostname:'));
+  expect(refused).toMatch(/error: pods "web" is invalid$/);
+  expect(desk.opened).toMatch(/^# \* spec: Forbidden: pod updates may not change fields/m);
+  expect(desk.opened).not.toContain('unknown field');
+  expect(await desk.edit()).toMatch(
+    /stored to "\/tmp\/kubectl-edit-\d+.yaml"\nerror: Edit cancelled, no valid changes were saved./,
+  );
+  const replace =
+    'k replace --force -f /tmp/kubectl-edit-*; k get pod web -o jsonpath={..hostname}';
+  expect(await desk.type(`${replace}\r`)).toMatch(/pod\/web replaced\na\n/);
+});
+
+it('prints what a log lacks once, after the log', async () => {
+  const desk = new Desk();
+  const logs = 'crictl logs $(crictl ps -q --name kube-scheduler); journalctl -n 1 | cat';
+  await desk.type('ssh cp-1\r');
+  const screen = (await desk.type(`clear; ${logs}\r`)).replaceAll('\n', '');
+  expect(screen).toMatch(
+    /^I0101.* cp-1 .*note: [^:]+: further lines.*note: [^:]+: lines of the journal/,
+  );
+  expect(await desk.type(`clear; ${logs}\r`)).not.toContain('not modelled');
 });
 
 it('ends input by Ctrl-D, and a loop with the lines after it by Ctrl-C', async () => {
@@ -115,11 +194,9 @@ it('names the add-on that kubectl top needs', async () => {
 
 it('[KC23] edits, completes and interrupts within a shell on a node', async () => {
   const desk = new Desk();
-  expect(await desk.type('ssh worker-1\rvi /mnt/a\rcat /mnt/a\r')).toMatch(
-    /node\nPress Enter to continue:$/,
-  );
-  desk.files.set('worker-1:a', 'changed\n');
-  expect(await desk.type('\r')).toMatch(/\nchanged\nroot@worker-1:~#$/);
+  await desk.type('ssh worker-1\rvi /mnt/a\rcat /mnt/a\r');
+  expect(desk.session.editing?.file.node).toBe('worker-1');
+  expect(await desk.edit(() => 'changed\n')).toMatch(/\nchanged\nroot@worker-1:~#$/);
   await desk.type('cd /etc/kub');
   await desk.type('\t');
   expect(await desk.type('\r')).toMatch(/root@worker-1:\/etc\/kubernetes#$/);

@@ -1,3 +1,4 @@
+import type { EditedFile } from '../../../terminal/EditedFile.ts';
 import { isOpen } from '../../../terminal/isOpen.ts';
 import type { Shell } from '../../../terminal/Shell.ts';
 import type { ShellIo } from '../../../terminal/Workstation.ts';
@@ -21,17 +22,27 @@ interface Question {
   readonly answer: (line?: string) => void;
 }
 
+/** A file that is open in the terminal's place. Its command continues when it is closed. */
+export interface Editing {
+  /** Differs between the files of a page. */
+  readonly id: number;
+  readonly file: EditedFile;
+  readonly close: () => void;
+  readonly closed: AbortSignal;
+}
+
 /** Entries without a line end, such as the dots of a progress bar, are bounded by their number. */
 const ENTRIES_MAX = 2 * KEPT.lines;
 /** Characters of the errors of a scripted command that its caller gets. */
 const STDERR_MAX = 10_000;
-const EDITING = 'Press Enter to continue: ';
-const ENDS_WITH_EDITOR = /\b(?:vim?|nano|edit)\b[^;&|\n]*$/;
+
+let openedFiles = 0;
 
 /** One terminal: its shell, its transcript and the lines that wait. It outlives its views. */
 export class TerminalSession {
   readonly shell: Shell;
   entries: Entry[] = [];
+  editing: Editing | undefined;
   /** Grows with every change. */
   version = 0;
   readonly #listeners = new Set<(change: Change) => void>();
@@ -60,9 +71,9 @@ export class TerminalSession {
     return this.#running !== undefined;
   }
 
-  /** Further commands are held back while a file is edited. */
-  get isEditing(): boolean {
-    return this.#question?.prompt === EDITING;
+  /** The line is for a shell on a node, and no command runs there. */
+  get waitsOnNode(): boolean {
+    return this.shell.logins.length > 0 && this.prompt?.startsWith('root@') === true;
   }
 
   /** The lines that Up recalls. */
@@ -78,8 +89,7 @@ export class TerminalSession {
 
   /** Takes typed or pasted lines. They wait while a command runs. */
   enter(text: string): void {
-    if (!this.isEditing || text !== '') for (const line of text.split('\n')) this.#queue.push(line);
-    if (this.isEditing) this.#question!.answer();
+    for (const line of text.split('\n')) this.#queue.push(line);
     this.#work();
   }
 
@@ -113,12 +123,15 @@ export class TerminalSession {
     this.#changed('clear');
   }
 
-  /** Adds the output of commands that ran in another shell to the transcript. */
-  print(text: string): void {
-    this.#add('out', text);
+  /** Adds the output of commands that ran in another shell to the transcript, or a hint. */
+  print(text: string, by: 'out' | 'err' = 'out'): void {
+    this.#add(by, text);
   }
 
-  /** Runs a command that was not typed, with its prompt and output in the transcript. It gets no input. */
+  /**
+   * Runs a command that was not typed, with its prompt and output in the transcript. It gets no input.
+   * Once it has opened a file, it counts as done and is left to the user.
+   */
   async runScripted(
     input: string,
     signal: AbortSignal,
@@ -131,7 +144,13 @@ export class TerminalSession {
     const stop = (): void => this.stop();
     this.#add('input', `${input}\n`, this.shell.prompt);
     signal.addEventListener('abort', stop);
-    const exitCode = await this.#run(input, { err });
+    const exitCode = await new Promise<number>((resolve) => {
+      const edit: ShellIo['edit'] = (file, withdraw) => {
+        resolve(0);
+        return this.#edit(file, withdraw);
+      };
+      void this.#run(input, { err, edit }).then(resolve);
+    });
     signal.removeEventListener('abort', stop);
     return { exitCode, stderr };
   }
@@ -155,7 +174,7 @@ export class TerminalSession {
   }
 
   #work(): void {
-    while (this.prompt !== undefined && !this.isEditing && this.#queue.length > 0) {
+    while (this.prompt !== undefined && this.#queue.length > 0) {
       const line = this.#queue.shift()!;
       this.#add('input', `${line}\n`, this.prompt);
       if (this.#question) this.#question.answer(line);
@@ -167,12 +186,25 @@ export class TerminalSession {
   #command(input: string): void {
     this.#begun = isOpen(input) ? `${input}\n` : '';
     if (this.#begun !== '') return;
-    const pause = async (always = false): Promise<void> => {
-      const isLast =
-        ENDS_WITH_EDITOR.test(input) && this.#queue.every((l) => /^\s*(?:#|$)/.test(l));
-      if (always || !isLast) await this.#prompt(EDITING);
-    };
-    void this.#run(input, { ask: (prompt, signal) => this.#prompt(prompt, signal), pause });
+    const ask: ShellIo['ask'] = (prompt, signal) => this.#prompt(prompt, signal);
+    void this.#run(input, { ask, edit: (file, signal) => this.#edit(file, signal) });
+  }
+
+  #edit(file: EditedFile, signal: AbortSignal): Promise<void> {
+    if (signal.aborted) return Promise.resolve();
+    if (this.editing) return Promise.reject(new Error('another file is open in this terminal'));
+    const open = new AbortController();
+    const close = (): void => open.abort();
+    signal.addEventListener('abort', close, { signal: open.signal });
+    this.editing = { id: ++openedFiles, file, close, closed: open.signal };
+    this.#changed('prompt');
+    return new Promise((resolve) =>
+      open.signal.addEventListener('abort', () => {
+        this.editing = undefined;
+        this.#changed('prompt');
+        resolve();
+      }),
+    );
   }
 
   async #run(input: string, more: Partial<ShellIo>): Promise<number> {

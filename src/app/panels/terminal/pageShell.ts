@@ -39,26 +39,50 @@ export function addTerminal(): TerminalSession {
   return shown;
 }
 
-/** Ends the shown terminal with all its commands. There must be another one. */
-export function closeTerminal(): void {
+function close(session: TerminalSession): void {
   const { all, shown } = useTerminals.getState();
-  const rest = all.filter((s) => s !== shown);
-  shown.stop();
-  shown.shell.close();
-  useTerminals.setState({ all: rest, shown: rest.at(-1)! });
+  const rest = all.filter((s) => s !== session);
+  if (rest.length === 0) return;
+  session.stop();
+  session.shell.close();
+  useTerminals.setState({ all: rest, shown: shown === session ? rest.at(-1)! : shown });
+}
+
+/** Ends the shown terminal with all its commands, unless it is the only one. */
+export function closeTerminal(): void {
+  close(useTerminals.getState().shown);
+}
+
+/** Terminals that the page has opened, because all others were busy. */
+const lent = new WeakSet<TerminalSession>();
+
+/** Ends the terminals that the user has not opened. */
+export function closeLentTerminals(): void {
+  for (const session of useTerminals.getState().all) if (lent.has(session)) close(session);
 }
 
 function showIdleTerminal(): TerminalSession {
   const { all, shown } = useTerminals.getState();
-  const idle = [shown, ...all].find((s) => !s.isRunning) ?? addTerminal();
+  if (!shown.isRunning) return shown;
+  const idle = all.find((s) => !s.isRunning) ?? addTerminal();
+  if (!all.includes(idle)) lent.add(idle);
+  idle.print(`hint: shell ${all.indexOf(shown) + 1} is busy, so this runs in another one\n`, 'err');
   showTerminal(idle);
   return idle;
+}
+
+/** Types a line that is meant for the terminal's own machine. Only `ssh` does the same on a node. */
+function typeLine(line: string): void {
+  const { shown } = useTerminals.getState();
+  if (!shown.waitsOnNode) return showIdleTerminal().enter(line);
+  const exits = /^ssh \S+ \S.*$/.test(line) ? 0 : shown.shell.logins.length;
+  shown.enter('exit\n'.repeat(exits) + line);
 }
 
 function typeWaitingLines(lines: readonly string[]): void {
   if (lines.length === 0) return;
   clearTerminalLines();
-  for (const line of lines) showIdleTerminal().enter(line);
+  for (const line of lines) typeLine(line);
 }
 
 useTerminalLines.subscribe(typeWaitingLines);

@@ -27,8 +27,8 @@ tasks:
         ko: API 서버는 kubelet이 `/etc/kubernetes/manifests`의 파일을 읽어 실행하는 스태틱 Pod입니다. `ssh cp-1 crictl ps -a`는 API 없이도 컨테이너를 보여 줍니다.
       - en: 'No container means no log of its own. Ask the kubelet: `ssh cp-1 journalctl -u kubelet | grep manifests | tail -1`.'
         ko: 컨테이너가 없으면 로그도 없으니 kubelet 쪽을 봐야 합니다. `ssh cp-1 journalctl -u kubelet | grep manifests | tail -1`
-      - en: After `ssh cp-1`, run `vi /etc/kubernetes/manifests/kube-apiserver.yaml`. The mistake is just above the line that the error names. Correct it in the editor, and press Enter in the terminal, not **Apply**, to save it.
-        ko: '`ssh cp-1`로 접속해 `vi /etc/kubernetes/manifests/kube-apiserver.yaml`을 실행하세요. 잘못된 곳은 오류에 나온 줄의 바로 윗줄입니다. 편집기에서 고친 뒤 **적용** 대신 터미널에서 Enter를 누르면 저장됩니다.'
+      - en: After `ssh cp-1`, run `vi /etc/kubernetes/manifests/kube-apiserver.yaml`. The mistake is just above the line that the error names. `i` starts typing, and Esc, then `:wq` saves.
+        ko: '`ssh cp-1`로 접속해 `vi /etc/kubernetes/manifests/kube-apiserver.yaml`을 실행하세요. 잘못된 곳은 오류에 나온 줄의 바로 윗줄입니다. `i`를 눌러 고치고, Esc를 누른 뒤 `:wq`로 저장하세요.'
     check:
       - run: ssh cp-1 crictl ps -a -q --name kube-apiserver | grep -q .
         label:

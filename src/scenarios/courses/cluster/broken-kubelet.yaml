@@ -56,8 +56,8 @@ tasks:
         ko: '`activating (auto-restart)`는 kubelet이 시작했다가 곧 종료된다는 뜻입니다. `ssh worker-2 journalctl -u kubelet -n 5`에서 마지막 오류를 보세요.'
       - en: It cannot open a file. See what is there with `ssh worker-2 ls /etc/kubernetes/pki`.
         ko: 파일 하나를 열지 못합니다. `ssh worker-2 ls /etc/kubernetes/pki`로 실제로 있는 파일을 확인하세요.
-      - en: After `ssh worker-2`, run `vi /var/lib/kubelet/config.yaml`. Correct `clientCAFile` in the editor, and press Enter in the terminal, not **Apply**, to save it.
-        ko: '`ssh worker-2`로 접속해 `vi /var/lib/kubelet/config.yaml`을 실행하세요. 편집기에서 `clientCAFile`을 고친 뒤 **적용** 대신 터미널에서 Enter를 누르면 저장됩니다.'
+      - en: After `ssh worker-2`, run `vi /var/lib/kubelet/config.yaml`. Correct `clientCAFile`; `i` starts typing, and Esc, then `:wq` saves.
+        ko: '`ssh worker-2`로 접속해 `vi /var/lib/kubelet/config.yaml`을 실행하세요. `i`를 눌러 `clientCAFile`을 고치고, Esc를 누른 뒤 `:wq`로 저장하세요.'
     check:
       - ready: node/worker-2
         label:

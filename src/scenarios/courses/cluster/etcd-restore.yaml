@@ -90,8 +90,8 @@ tasks:
         ko: 복원은 새 데이터 디렉터리를 만들 뿐입니다. `ssh cp-1 etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored`
       - en: etcd is a static Pod, and gets its data from the volume `etcd-data`. After `ssh cp-1`, run `vi /etc/kubernetes/manifests/etcd.yaml`.
         ko: etcd는 스태틱 Pod이고 데이터는 볼륨 `etcd-data`에서 읽습니다. `ssh cp-1`로 접속해 `vi /etc/kubernetes/manifests/etcd.yaml`을 실행하세요.
-      - en: Near the end of the file, set the `path` of that volume to the new directory. Press Enter in the terminal, not **Apply**, to save it.
-        ko: 파일 끝부분에서 그 볼륨의 `path`를 새 디렉터리로 바꾸고, **적용** 대신 터미널에서 Enter를 눌러 저장하세요.
+      - en: Near the end of the file, set the `path` of that volume to the new directory. Esc, then `:wq` saves.
+        ko: 파일 끝부분에서 그 볼륨의 `path`를 새 디렉터리로 바꾸고, Esc를 누른 뒤 `:wq`로 저장하세요.
     check:
       - get: deployment/shop
         jsonpath: '{.metadata.uid}'

@@ -48,6 +48,7 @@ tasks:
     text:
       en: In line 7, change `Opening soon` to `Now open`, and press **Apply**. The nodes take about a minute to pass the file on; **Fast-forward** skips that wait.
       ko: 7번째 줄의 `Opening soon`을 `Now open`으로 고치고 **적용**을 누르세요. 새 파일이 Pod에 전달되기까지 1분쯤 걸리니 **빨리 감기**로 건너뛰세요.
+    line: 7
     view: application
     check:
       - get: configmap/page

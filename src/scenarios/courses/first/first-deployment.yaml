@@ -36,6 +36,7 @@ tasks:
     text:
       en: 'With Docker you would start two more containers. Here you write down the result that you want. In line 6, change `replicas: 1` to `replicas: 3`, press **Apply**, and watch the nodes.'
       ko: 'Docker라면 컨테이너를 2개 더 띄우겠지만, 여기서는 원하는 결과만 적습니다. 6번째 줄의 `replicas: 1`을 `replicas: 3`으로 고친 뒤 **적용**을 누르고 노드를 지켜보세요.'
+    line: 6
     check:
       - get: deployment/web
         jsonpath: '{.spec.replicas}'

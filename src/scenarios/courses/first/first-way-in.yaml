@@ -21,6 +21,7 @@ tasks:
     text:
       en: With Docker you publish a port with `-p`. A Service of the type **ClusterIP** works only inside the cluster; the type **LoadBalancer** adds an address for the outside. In line 6, change `ClusterIP` to `LoadBalancer`, and press **Apply**.
       ko: Docker에서는 `-p`로 포트를 공개합니다. Service는 타입이 **ClusterIP**이면 클러스터 안에서만 접속되고, **LoadBalancer**이면 외부용 주소도 받습니다. 6번째 줄의 `ClusterIP`를 `LoadBalancer`로 고치고 **적용**을 누르세요.
+    line: 6
     let:
       ip:
         get: service/web

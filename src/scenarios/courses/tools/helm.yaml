@@ -23,8 +23,8 @@ tasks:
     hints:
       - en: '`helm template shop lesson/shop` prints the objects without creating them. Find the value that sets their number.'
         ko: '`helm template shop lesson/shop`은 오브젝트를 만들지 않고 출력만 합니다. 개수를 정하는 값을 찾아보세요.'
-      - en: '`helm install NAME FOLDER --set KEY=VALUE` overrides a default. **Apply** does not help here: values are no manifest.'
-        ko: '`helm install NAME FOLDER --set KEY=VALUE`로 기본값을 덮어씁니다. 값 파일은 매니페스트가 아니므로 **적용** 버튼은 쓰지 않습니다.'
+      - en: '`helm install NAME FOLDER --set KEY=VALUE` overrides a default.'
+        ko: '`helm install NAME FOLDER --set KEY=VALUE`로 기본값을 덮어씁니다.'
     check:
       - run: helm get manifest shop | awk '/replicas:/ {print $2}'
         equals: '3'

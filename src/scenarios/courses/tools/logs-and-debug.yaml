@@ -91,8 +91,8 @@ tasks:
     hints:
       - en: Compare the port in the state LISTEN with TargetPort in `kubectl describe service api`.
         ko: LISTEN 상태인 포트를 `kubectl describe service api`의 TargetPort와 비교하세요.
-      - en: Change `targetPort` in `kubectl edit service api`, and press **Apply**.
-        ko: '`kubectl edit service api`에서 `targetPort`를 고치고 **적용**을 누르세요.'
+      - en: Change `targetPort` in `kubectl edit service api`, and save with `:wq`.
+        ko: '`kubectl edit service api`에서 `targetPort`를 고치고 `:wq`로 저장하세요.'
     check:
       - request: http://api
         from: client

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { keyIn, meantFor } from '../../../base/kit/keys.ts';
+import { hasOwnKeys, keyIn, meantFor } from '../../../base/kit/keys.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
@@ -28,6 +28,7 @@ function inScript(e: KeyboardEvent, toggles: LectureToggles): (() => void) | und
 
 /** Returns what a key does during live use. Present has the clicker's keys. */
 function whileLive(e: KeyboardEvent): (() => void) | undefined {
+  if (hasOwnKeys(e.target) && e.key.startsWith('Page')) return undefined;
   const isPresented = useView.getState().presenting && keyIn('present', e);
   return keyIn('live', e) && !isPresented ? returnToScript : undefined;
 }

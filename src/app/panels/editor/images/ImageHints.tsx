@@ -1,4 +1,4 @@
-import { Lightbulb } from 'lucide-react';
+import { ChevronRight, Lightbulb } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { isValidStandIn } from '../../../../engine/api/core/pod/standIn.ts';
 import type { ImageNote } from '../../../../protocol/imageAnswers.ts';
@@ -57,16 +57,32 @@ interface Props {
   readonly notes: readonly ImageNote[];
 }
 
-/** Explains the images of a manifest that run as stand-ins or cannot be pulled. */
+const STAND_INS: ReadonlySet<ImageNote['kind']> = new Set(['standIn', 'private']);
+
+/** Explains the images of a manifest that cannot be pulled, and in one folded line those that run as stand-ins. */
 export function ImageHints({ file, fields, notes }: Props) {
   const { t } = useTranslation('images');
+  const hints = (ofStandIns: boolean) =>
+    fields.map(({ image, at }, i) => {
+      const note = notes.find((n) => n.image === image && STAND_INS.has(n.kind) === ofStandIns);
+      return note && <Hint key={`${i} ${image}`} file={file} at={at} note={note} />;
+    });
+  const played = new Set(notes.filter((n) => STAND_INS.has(n.kind)).map((n) => n.image));
+  const names = [...played].map((image) => image.replace(/@.*|:[^/]*$/, '').replace(/.*\//, ''));
   return (
-    <ul aria-label={t('hints')}>
-      {fields.map(({ image, at }, i) => {
-        const note = notes.find((n) => n.image === image);
-        const key = `${i} ${image}`;
-        return note && <Hint key={key} file={file} at={at} note={note} />;
-      })}
-    </ul>
+    <>
+      <ul aria-label={t('hints')}>{hints(false)}</ul>
+      {names.length > 0 && (
+        <details className="stand-ins">
+          <summary data-id="editor/stand-ins" title={names.join(', ')}>
+            <ChevronRight size={14} aria-hidden />
+            <span className="cut">
+              {t('standIns', { count: names.length })} <code>{names.join(', ')}</code>
+            </span>
+          </summary>
+          <ul>{hints(true)}</ul>
+        </details>
+      )}
+    </>
   );
 }

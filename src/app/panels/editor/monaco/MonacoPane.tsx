@@ -3,6 +3,9 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
 import { activeVerdicts, endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useTaskLine } from '../../../base/stores/taskLine.ts';
+import { isManifest, isManifestName, isYamlName } from '../isManifest.ts';
 import type { Handover } from '../PlainText.tsx';
 import { scrollsToLit } from '../scrollsToLit.ts';
 import { actAsField } from './actAsField.ts';
@@ -25,8 +28,10 @@ function lineEndOf({ text }: EditorFile): monaco.editor.EndOfLineSequence {
 
 /** Returns one model per file, so that undo and caret are kept while another file is shown. */
 function modelOf(file: EditorFile): monaco.editor.ITextModel {
-  const language = /\.(?:ya?ml|json)$/i.test(file.name) ? 'yaml' : 'plaintext';
-  const uri = monaco.Uri.parse(`file:///manifests/${file.id}.${language}`);
+  const language = isYamlName(file.name) ? 'yaml' : 'plaintext';
+  // The schema of Kubernetes applies to addresses that end in `.yaml`.
+  const ending = isManifestName(file.name) ? 'yaml' : `${language}.other`;
+  const uri = monaco.Uri.parse(`file:///manifests/${file.id}.${ending}`);
   const known = monaco.editor.getModel(uri);
   if (known) return known;
   const model = monaco.editor.createModel(file.text, language, uri);
@@ -68,9 +73,8 @@ function create(host: HTMLElement, label: string): Instance {
     // Scripts can fill only a real field.
     editContext: false,
     ...metricsOf(host),
-    wordWrap: 'on',
-    wrappingIndent: 'indent',
-    wordBreak: 'keepAll',
+    wordWrap: 'off',
+    scrollBeyondLastColumn: 0,
     fontLigatures: false,
     minimap: { enabled: false },
     scrollBeyondLastLine: false,
@@ -87,7 +91,12 @@ function create(host: HTMLElement, label: string): Instance {
     overviewRulerLanes: 0,
     overviewRulerBorder: false,
     padding: PADDING,
-    scrollbar: { verticalScrollbarSize: 8, horizontal: 'hidden', useShadows: false },
+    scrollbar: {
+      verticalScrollbarSize: 8,
+      horizontalScrollbarSize: 8,
+      ignoreHorizontalScrollbarInContentHeight: true,
+      useShadows: false,
+    },
   });
 }
 
@@ -160,6 +169,34 @@ function useLitLines(editor: React.RefObject<Instance | undefined>): void {
   }, [editor, lit, look]);
 }
 
+/** Lights the line of a lesson's task, and keeps it in sight while the caret is elsewhere. */
+function useLitTaskLine(editor: React.RefObject<Instance | undefined>): void {
+  const line = useTaskLine();
+  useEffect(() => {
+    const made = editor.current;
+    if (!made || line === 0) return undefined;
+    const options = {
+      isWholeLine: true,
+      className: 'lit-line task-line',
+      marginClassName: 'lit-line margin-part',
+    };
+    const marks = made.createDecorationsCollection();
+    const light = (): void =>
+      void marks.set([{ range: new monaco.Range(line, 1, line, 1), options }]);
+    const show = (): void => made.revealLineInCenterIfOutsideViewport(line);
+    light();
+    show();
+    const listeners = [
+      made.onDidChangeModelContent(light),
+      made.onDidLayoutChange(() => made.hasTextFocus() || show()),
+    ];
+    return () => {
+      for (const listener of listeners) listener.dispose();
+      marks.clear();
+    };
+  }, [editor, line]);
+}
+
 /** The manifest in Monaco: completion, hover and problems of the served kinds. */
 export function MonacoPane({ file, from }: Props) {
   const { t } = useTranslation('editor');
@@ -224,7 +261,13 @@ export function MonacoPane({ file, from }: Props) {
     endReveal();
   }, [reveal]);
 
+  const isChecked = !useCausesHidden() && isManifest(file);
+  useEffect(() => {
+    editor.current?.updateOptions({ renderValidationDecorations: isChecked ? 'on' : 'off' });
+  }, [isChecked]);
+
   useLitLines(editor);
+  useLitTaskLine(editor);
   const byKey = useFocusByKey(editor);
 
   return (

@@ -5,6 +5,7 @@ import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeVerdicts, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
 import { workloadName } from '../../../base/stores/workloads.ts';
 import { applyFix } from '../applyFix.ts';
 import type { Advice } from './advice.ts';
@@ -23,6 +24,9 @@ function Note({ file, advice }: { file: EditorFile; advice: Advice }) {
         (pod) => hasEnded(pod) && workloadName(pod, cluster.objects) === about,
       ),
   );
+  // The restart loop is explained once it has begun, by this note or by its scene on the map.
+  const hasScene = useScene((s) => s.scene?.kind === 'offers');
+  if (code === 'shell' && (!loops || hasScene)) return null;
   const fix = (text: string): void =>
     code === 'shell' ? void applyFix(file.name, text) : takeFix(file, text);
   return (
@@ -53,7 +57,7 @@ function Note({ file, advice }: { file: EditorFile; advice: Advice }) {
 export function AdviceList({ file }: { file: EditorFile }) {
   const { t } = useTranslation('editor');
   const advice = useMemo(() => adviceFor(file.text).slice(0, 3), [file.text]);
-  if (advice.length === 0 || !/\.(?:ya?ml|json)$/i.test(file.name)) return null;
+  if (advice.length === 0) return null;
   return (
     <ul aria-label={t('notes')}>
       {advice.map((a, i) => (

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { editableText } from '../../../../kubectl/resources/editableText.ts';
 import type { ReachGate } from '../../../../protocol/reach.ts';
-import { lineParts } from '../../../panels/editor/lineParts.ts';
+import { lineParts } from '../../../base/kit/lineParts.ts';
 import { fileWith, lightFields, showField } from '../../../panels/editor/showField.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';

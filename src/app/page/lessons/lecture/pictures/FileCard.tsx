@@ -1,4 +1,4 @@
-import { lineParts } from '../../../../panels/editor/lineParts.ts';
+import { lineParts } from '../../../../base/kit/lineParts.ts';
 
 const LINES_SHOWN = 11;
 

@@ -9,7 +9,7 @@ export interface LineParts {
 const LEAD_AND_KEY = /^((?:\s|- )*)(?:([^\s#:"'[{][^#:]*|"[^"]*")(?=:(?:\s|$)))?/;
 const QUOTED_OR_COMMENT = /"[^"]*"|'[^']*'|(?<!\S)(#.*)/g;
 
-/** Splits a line for the plain field, which is coloured without a parser. */
+/** Splits a line for a text that is coloured without a parser. */
 export function lineParts(line: string): LineParts {
   const [head, lead = '', key = ''] = LEAD_AND_KEY.exec(line)!;
   const tail = line.slice(head.length);

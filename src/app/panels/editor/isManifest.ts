@@ -1,0 +1,29 @@
+import type { EditorFile } from '../../base/stores/editorStore.ts';
+
+/** The groups of files that configure a program and that no API server takes. */
+const CONFIGURATION =
+  /^(?:apiVersion: *["']?(?:[a-z]+\.config\.k8s\.io|(?:kubeadm|audit)\.k8s\.io|kind\.x-k8s\.io)\/|kind: *["']?Config["']?\s*$)/m;
+
+const YAML_NAME = /\.(?:ya?ml|json)$/i;
+const TOOL_NAME = /(?:^|\/)(?:Chart|kustomization|(?:[^/]*[-_.])?values(?:[-_.][^/]*)?)\.\w+$/;
+
+/** This runs after every keystroke. */
+const READ_MAX = 20_000;
+
+/** Returns whether a name is that of a YAML or JSON file. */
+export function isYamlName(name: string): boolean {
+  return YAML_NAME.test(name);
+}
+
+/** Returns whether a file of this name is for Kubernetes' API, and not for Helm, kustomize or another tool. */
+export function isManifestName(name: string): boolean {
+  return isYamlName(name) && !TOOL_NAME.test(name);
+}
+
+/** Returns whether a file is for `kubectl apply`. Its text decides if it names a kind, and otherwise its name. */
+export function isManifest({ name, text }: Pick<EditorFile, 'name' | 'text'>): boolean {
+  const head = text.slice(0, READ_MAX);
+  const isTemplate = /(?:^|\/)templates\//.test(name) && head.includes('{{');
+  if (isTemplate || /\.(?:sh|md)$/.test(name) || CONFIGURATION.test(head)) return false;
+  return isManifestName(name) || (/^apiVersion:/m.test(head) && /^kind:/m.test(head));
+}

@@ -1,0 +1,56 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import i18next from 'i18next';
+import { beforeAll, expect, it } from 'vitest';
+import { copyHints } from '../../../kubectl/manifest/copyHints.ts';
+import { inPageLanguage } from './inPageLanguage.ts';
+import ENGLISH from './shellHints.en.json';
+import KOREAN from './shellHints.ko.json';
+
+const SRC = join(import.meta.dirname, '../../..');
+
+const sources = ['terminal', 'kubectl', 'engine/api', 'app/panels/terminal']
+  .flatMap((folder) =>
+    readdirSync(join(SRC, folder), { recursive: true, encoding: 'utf8' })
+      .filter((name) => /(?<!\.test)\.ts$/.test(name))
+      .map((name) => readFileSync(join(SRC, folder, name), 'utf8')),
+  )
+  .join('\n');
+
+const shown = (text: string, by: 'out' | 'err' = 'err'): string =>
+  inPageLanguage({ id: 0, by, text, prompt: '' });
+
+beforeAll(() =>
+  i18next.init({
+    lng: 'ko',
+    keySeparator: false,
+    interpolation: { escapeValue: false },
+    resources: { ko: { shellHints: KOREAN } },
+  }),
+);
+
+it('translates hints with their values, and leaves the output of programs', () => {
+  expect(shown('curl: no\nhint: etcd listens at https://a:1\n')).toBe(
+    'curl: no\n힌트: etcd는 https://a:1에서 리슨합니다\n',
+  );
+  expect(shown('hint: etcd listens at a\n', 'out')).toBe('hint: etcd listens at a\n');
+  expect(shown(copyHints('a: {{ b }}', 'x.yaml').join(''))).toContain('x.yaml 1행: {{ … }} 부분');
+  expect(sources).toContain(ENGLISH.help);
+  expect(shown(ENGLISH.help, 'out')).toBe(KOREAN.help);
+});
+
+it('has a text for every hint that the programs write', () => {
+  const written = [...sources.matchAll(/(?:['`]|^)((?:hint|note): .+?)(?:\\n|$)/gm)]
+    .map(([, line]) => line!.replaceAll(/\$\{[^}]*\}/g, 'X'))
+    // These consist of other texts, which the next test finds.
+    .filter((line) => !/^hint: (?:X(?:; X|, line X: X)?$|')|^note: '/.test(line));
+  expect(written.length).toBeGreaterThan(20);
+  expect(written.filter((line) => shown(line) === line)).toEqual([]);
+});
+
+it('has no text that the programs no longer write', () => {
+  const pieces = Object.values(ENGLISH).flatMap((text) =>
+    text.split(/\{\{\w+\}\}|^hint: |[;:] /).map((piece) => piece.trim()),
+  );
+  expect(pieces.filter((piece) => !sources.includes(piece))).toEqual([]);
+});
