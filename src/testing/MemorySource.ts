@@ -2,6 +2,7 @@ import type {
   Change,
   Entry,
   KindName,
+  NameFilter,
   ObjectSource,
   PastChange,
   Stored,
@@ -69,9 +70,10 @@ export class MemorySource implements ObjectSource {
     return names.map((name) => this.entry(resource, name)!);
   }
 
-  names(resource: string, prefix: string, accepts?: (name: string) => boolean): readonly string[] {
-    return [...this.#of(resource).keys()]
-      .filter((name) => name.startsWith(prefix) && (accepts?.(name) ?? true))
+  names(resource: string, prefix: string, accepts?: NameFilter): readonly string[] {
+    return [...this.#of(resource)]
+      .filter(([name, { object }]) => name.startsWith(prefix) && (accepts?.(name, object) ?? true))
+      .map(([name]) => name)
       .sort();
   }
 

@@ -19,6 +19,9 @@ export interface Entry {
   readonly created: number;
 }
 
+/** Chooses the names that a search keeps. */
+export type NameFilter = (name: string, object: Stored) => boolean;
+
 /** The creation (no `old`), update or deletion (no `object`) of an object. */
 export interface Change {
   readonly resource: string;
@@ -48,7 +51,7 @@ export interface ObjectSource {
   kinds(): readonly KindName[];
   entry(resource: string, name: string): Entry | undefined;
   entries(resource: string, prefix: string, limit?: number): readonly Entry[];
-  names(resource: string, prefix: string, accepts?: (name: string) => boolean): readonly string[];
+  names(resource: string, prefix: string, accepts?: NameFilter): readonly string[];
   count(resource: string, prefix: string): number;
   /**
    * Returns a function that reports how the objects differ from those at its last call; its first

@@ -6,7 +6,14 @@ import type { KeyValue } from '../../engine/etcd/EtcdApi.ts';
 import { differences } from '../../engine/sim/mapRoots.ts';
 import type { PMapRoot } from '../../engine/sim/PMap.ts';
 import type { Internals, Source } from '../read/Internals.ts';
-import type { Change, Entry, KindName, PastChange, Stored } from '../read/ObjectSource.ts';
+import type {
+  Change,
+  Entry,
+  KindName,
+  NameFilter,
+  PastChange,
+  Stored,
+} from '../read/ObjectSource.ts';
 import { StoredObjects } from '../read/StoredObjects.ts';
 import { isLarge } from './isLarge.ts';
 import { newestMember } from './newestMember.ts';
@@ -78,13 +85,13 @@ export class EtcdSource implements Source {
     return found;
   }
 
-  names(resource: string, prefix: string, accepts?: (name: string) => boolean): readonly string[] {
+  names(resource: string, prefix: string, accepts?: NameFilter): readonly string[] {
     const found: string[] = [];
     const base = prefixOf(resource, '');
     const from = base + prefix;
-    this.#store.kvs.range(from, prefixEnd(from), (_, key) => {
+    this.#store.kvs.range(from, prefixEnd(from), ({ value }, key) => {
       const name = key.slice(base.length);
-      if (!accepts || accepts(name)) found.push(name);
+      if (!accepts || accepts(name, value as Stored)) found.push(name);
     });
     return found;
   }

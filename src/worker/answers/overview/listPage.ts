@@ -1,7 +1,6 @@
 import type { ListPage, ListQuestion, ListRow } from '../../../protocol/overview.ts';
 import type { Source } from '../../read/Internals.ts';
-import type { Stored } from '../../read/ObjectSource.ts';
-import { fullNameOf } from '../../read/StoredObjects.ts';
+import type { NameFilter, Stored } from '../../read/ObjectSource.ts';
 import { objectRow } from '../../rows/objectRow.ts';
 import type { NodeEntry } from '../../read/ClusterIndex.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
@@ -46,21 +45,21 @@ function nodes(index: ClusterIndex, words: Words): Found {
   return [{ resource: 'nodes', names }];
 }
 
-function podTest(index: ClusterIndex, word: string): (name: string) => boolean {
-  const on = new Set<string>();
-  for (const node of matchingNodes(index, word))
-    for (const pod of index.node(node).pods) on.add(fullNameOf(pod));
+function podTest(index: ClusterIndex, word: string): NameFilter {
+  const on = matchingNodes(index, word);
   const all = [...index.statuses.values()].map((s) => s.status);
   const statuses = new Set(all.filter((s) => s.toLowerCase().startsWith(word)));
-  return (name) =>
+  return (name, pod) =>
     (statuses.size > 0 && statuses.has(index.unready.get(name) ?? 'Running')) ||
     name.includes(word) ||
-    (on.size > 0 && on.has(name));
+    (on.size > 0 && on.has(pod.spec?.nodeName ?? ''));
 }
 
 function pods(index: ClusterIndex, words: Words): Found {
   const tests = withoutKind(words, 'Pod').map((word) => podTest(index, word));
-  const names = index.source.names('pods', '', (name) => tests.every((test) => test(name)));
+  const names = index.source.names('pods', '', (name, pod) =>
+    tests.every((test) => test(name, pod)),
+  );
   if (index.unready.size === 0) return [{ resource: 'pods', names }];
   const first: string[] = [];
   const rest: string[] = [];
