@@ -3,6 +3,7 @@ import type { BuildOptions, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CSP } from './src/cli/csp.ts';
 import { bindImportsPlugin } from './src/build/bindImportsPlugin.ts';
+import { hoistImportsPlugin } from './src/build/hoistImportsPlugin.ts';
 import { layersPlugin } from './src/build/layersPlugin.ts';
 import { libraryPlugin } from './src/build/libraryPlugin.ts';
 import { licensePlugins } from './src/build/licensePlugins.ts';
@@ -94,7 +95,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   ...(isSsrBuild ? { ssr: { noExternal: true as const } } : {}),
   worker: {
     format: 'es',
-    plugins: () => [licenses.worker(), newerApisPlugin()],
+    plugins: () => [licenses.worker(), newerApisPlugin(), hoistImportsPlugin()],
     // Safari runs a worker's entry again when a later chunk imports it, so the entry shares no code.
     rolldownOptions: {
       output: { codeSplitting: { groups: [{ name: 'engine', test: ENGINE }] } },

@@ -14,3 +14,8 @@ test("no chunk imports the worker's entry, which Safari would run twice", { tag:
   expect([...chunks]).toContain(built('engine'));
   expect([...chunks]).not.toContain(entry);
 });
+
+test("the worker's entry names every file of its first download", () => {
+  const direct = staticImports(built('worker'));
+  expect(direct).toEqual(expect.arrayContaining(direct.flatMap(staticImports)));
+});
