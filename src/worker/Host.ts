@@ -193,9 +193,10 @@ export class Host {
       this.#dispatch(this.#later.shift()!);
   }
 
+  /** Takes the deferred messages as if they came now: a question passes a command that a replay defers. */
   #loaded(): void {
     try {
-      this.#arrive();
+      for (const m of this.#later.splice(0)) this.receive(m);
     } catch (error) {
       this.#post({ type: 'crash', message: errorText(error), keyframe: -1 });
     }

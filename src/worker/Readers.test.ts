@@ -60,6 +60,15 @@ it('[WO91] answers a question at its own moment when a seek follows it', async (
   expect(await results()).toEqual(['100 value', '101 nothing', '102 nothing']);
 });
 
+it('[WO91] answers questions during a replay, which defers only the command between them', async () => {
+  const { page, loads, send, results } = start();
+  page.order({ ask: 'advance', us: 1e5 });
+  const input = page.order({ ask: 'input' });
+  send({ ask: 'start', config: input.config, input }, ASK, CREATE, ASK);
+  loads[0]!.resolve(QUESTIONS);
+  expect(await results()).toEqual(['101 nothing', '103 nothing', '100 value', '102 value']);
+});
+
 it('[WO91] starts a new cluster without waiting for them, and ends the questions before it', async () => {
   const { loads, send, results } = start();
   send(ASK, { ask: 'start', config: scenarioConfig('single', 1), paused: true }, ASK);
