@@ -43,6 +43,7 @@ const OVERLOADED = new Set([
   'fieldsOf',
   'idOf',
   'itemsOf',
+  'keyOf',
   'keysOf',
   'kindOf',
   'labelOf',
@@ -56,6 +57,7 @@ const OVERLOADED = new Set([
   'reasonOf',
   'shareOf',
   'sizeOf',
+  'textOf',
   'viewOf',
 ]);
 
