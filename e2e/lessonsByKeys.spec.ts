@@ -71,6 +71,10 @@ test('an API server is repaired and configured', ({ page, terminal }) =>
     page,
     'broken-api-server',
     async () => {
+      await terminal.enter('ssh cp-1');
+      await expect(terminal.region).toContainText('root@cp-1:~#');
+      await page.locator('[data-id="lesson/run"]').first().press('Enter');
+      await expect(terminal.region).toContainText(/# exit.*default \$ kubectl get nodes/);
       await terminal.open('ssh cp-1', `vi ${MANIFESTS}/kube-apiserver.yaml`);
       await terminal.type('/^metadata\n$r::w\n');
     },

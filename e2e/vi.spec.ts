@@ -97,3 +97,13 @@ test('a refused kubectl edit opens again, in a block on a phone', async ({ page,
   await save.click();
   await expect(terminal.region).toContainText('deployment.apps/web edited');
 });
+
+test('an exam names no keys', async ({ page, terminal }) => {
+  await page.goto('/?lang=en&exam=104');
+  await expect(page.locator('[data-id="lesson/condition"]').first()).toBeVisible();
+  if (!(await terminal.region.isVisible()))
+    await page.getByRole('tab', { name: 'Terminal' }).click();
+  await terminal.open('vi a.yaml');
+  await expect(terminal.region.getByRole('switch', { name: 'Vim keys' })).toBeChecked();
+  await expect(terminal.region).not.toContainText(':wq');
+});

@@ -112,11 +112,12 @@ const logs: NodeTool = async (run) => {
   const { id, name } = containerOf(run, o.operands[0]);
   const all = await run.order({ ask: 'containerLog', node: run.machine.name, id });
   const lines = all.filter(({ text }) => !text.startsWith('not modelled: the log of '));
+  // It is written first, so that `2>&1 | tail` gets the log. A terminal shows it last.
+  if (lines.length < all.length)
+    run.err(`note: not modelled: further lines in the log of ${name}\n`);
   const first = Math.max(0, lines.length - o.number('tail', Infinity));
   for (const { stream, text } of lines.slice(first))
     (stream === 'stdout' ? run.out : run.err)(`${text}\n`);
-  if (lines.length < all.length)
-    run.err(`note: not modelled: further lines in the log of ${name}\n`);
 };
 
 const inspect: NodeTool = async (run) => {

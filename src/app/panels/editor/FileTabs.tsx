@@ -34,6 +34,7 @@ function useChosenRow(list: RefObject<HTMLElement | null>, tabs: string): boolea
     });
     observer.observe(rows);
     return () => observer.disconnect();
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- other tabs wrap differently
   }, [list, tabs]);
   return hasMore;
 }

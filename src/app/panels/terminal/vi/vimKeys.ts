@@ -55,7 +55,7 @@ function hostOf(cm: unknown): VimHost {
 
 for (const [names, command] of Object.entries(COMMANDS)) {
   const [short, name] = names.split(' ');
-  Vim.defineEx(name!, short, (cm, { argString = '' }: ExParams) =>
+  Vim.defineEx(name!, short, (cm, { argString = '' }: Partial<ExParams>) =>
     command(hostOf(cm), argString.startsWith('!'), argString.replace(/^!/, '').trim()),
   );
 }
