@@ -92,7 +92,7 @@ export interface PathSetting {
     readonly local: boolean;
     readonly affinity: boolean;
   };
-  /** The rules of the list in six rows at most, or 25 elements of the map. Empty in ipvs. */
+  /** The rules of the list in six rows at most, or five elements of the map and their rest. Empty in ipvs. */
   readonly entries: readonly PathEntry[];
   /** The `index` of the Service's entry (0 for a virtual server); -1 without one. */
   readonly own: number;
@@ -135,6 +135,8 @@ export interface RequestPath {
   readonly first: PathAttempt;
   /** The connections that kube-proxy opened for it, in userspace. */
   readonly dials: readonly PathAttempt[];
+  /** The time from the first of them to the last, µs. */
+  readonly retriedUs: number;
   /** Session affinity chose the endpoint. ipvs and userspace do not record it, so it is true there. */
   readonly sticky: boolean;
   /** The destination that the connection's entry gave to the client's second packet. */

@@ -10,7 +10,7 @@ import { Diagram } from './diagram/Diagram.tsx';
 import { Find } from './diagram/Find.tsx';
 import { followFacts } from './followFacts.ts';
 import { followShown } from './followShown.ts';
-import { InViewBar } from './InViewBar.tsx';
+import { InViewBar } from '../../base/stores/InViewBar.tsx';
 import { followLoad } from './load/followLoad.ts';
 import { LoadPanel } from './load/LoadPanel.tsx';
 import { NothingApplied } from './NothingApplied.tsx';

@@ -44,7 +44,8 @@ export interface Mechanism extends Pick<PathSetting, 'entries' | 'own' | 'picker
   readonly exits: readonly Exit[];
 }
 
-const CELLS_MAX = 25;
+/** Elements of a map that are returned besides the Service's. */
+const OTHER_KEYS = 4;
 
 const NOTHING: Mechanism = { entries: [], own: -1, scheduler: '', exits: [] };
 
@@ -140,9 +141,17 @@ function endpointsOf(table: NftData, rule: NftRule | undefined): readonly string
   });
 }
 
-function cellOf(e: NftElement, index: number): PathEntry {
+/** Returns `namespace/name` and the port's name from the chain that an element leads to. */
+function targetOf(e: NftElement): readonly string[] {
+  return /-[A-Z\d]{8}-([^/]+\/[^/]+)\/\w+\/(\S*)/.exec(elementText(e))?.slice(1) ?? [];
+}
+
+function keyOf(e: NftElement, index: number, shown: readonly NftElement[]): PathEntry {
   const rule = { place: `map ${e.set}`, text: elementText(e), says: explainNftElement(e) };
-  return { index, count: 1, address: e.key.replace(/( \. )?[a-z]+ \. /, ':'), name: '', rule };
+  const [service = '', port] = targetOf(e);
+  const hasSibling = shown.some((other) => other !== e && targetOf(other)[0] === service);
+  const name = hasSibling && port ? port : service.replace(/.*\//, '');
+  return { index, count: 1, address: e.key.replace(/( \. )?[a-z]+ \. /, ':'), name, rule };
 }
 
 function nftables(table: NftData, call: Call): Mechanism {
@@ -150,8 +159,10 @@ function nftables(table: NftData, call: Call): Mechanism {
   const key = `${call.byNodePort ? '' : `${call.ip} . `}tcp . ${call.port}`;
   const all = Object.values(table.elements).filter((e) => e.set === set);
   const own = all.filter((e) => e.key === key);
-  const others = all.filter((e) => e.key !== key).slice(0, CELLS_MAX - 1);
-  const found = { entries: [...own, ...others].map(cellOf), own: own.length - 1, scheduler: '' };
+  const shown = [...own, ...all.filter((e) => e.key !== key).slice(0, OTHER_KEYS)];
+  const rest = { index: shown.length, count: all.length - shown.length, address: '', name: '' };
+  const entries = [...shown.map(keyOf), ...(rest.count > 0 ? [rest] : [])];
+  const found = { entries, own: own.length - 1, scheduler: '' };
   const names = call.servicePort && nftServiceNames(call.servicePort);
   const rule = names && table.chains[call.local ? names.local : names.service]?.rules.at(-1);
   if (!rule) return { ...found, exits: [] };

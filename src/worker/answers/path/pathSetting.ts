@@ -86,16 +86,6 @@ function backendsOf(d: Directory, t: Target, call: Call, exits: readonly Exit[])
   return [...eligible, ...others];
 }
 
-/** Turns have no first one: the list begins with an endpoint on the node. */
-function fromLocal(backends: readonly PathBackend[], node: string): readonly PathBackend[] {
-  const turns = backends.filter((b) => b.eligible);
-  const first = Math.max(
-    0,
-    turns.findIndex((b) => b.node.name === node),
-  );
-  return [...turns.slice(first), ...turns.slice(0, first), ...backends.slice(turns.length)];
-}
-
 /** Reads what a node's kernel has for a target now; undefined while it has no rules. */
 export function settingOf(c: Cluster, d: Directory, t: Target): PathSetting | undefined {
   const i = c.machines.findIndex((m) => m.name === t.node);
@@ -107,8 +97,6 @@ export function settingOf(c: Cluster, d: Directory, t: Target): PathSetting | un
   const call = callOf(t);
   const turns = proxy.userspace.turnsOf(call.servicePort?.name ?? '');
   const { exits, ...mechanism } = mechanismOf(around, call, turns);
-  const backends = backendsOf(d, t, call, exits);
-  const takesTurns = (mode === 'ipvs' || mode === 'userspace') && t.by !== 'Headless';
   return {
     mode,
     leftover: mode !== kernel.mode,
@@ -126,7 +114,7 @@ export function settingOf(c: Cluster, d: Directory, t: Target): PathSetting | un
       affinity: (call.servicePort?.affinitySeconds ?? 0) > 0,
     },
     ...mechanism,
-    backends: takesTurns ? fromLocal(backends, t.node) : backends,
+    backends: backendsOf(d, t, call, exits),
   };
 }
 

@@ -169,9 +169,8 @@ function requestOf(
   const proxied = isProxied(client);
   const isEndpoint = (c: Connection): boolean =>
     c.root === client.root || backends.some((b) => b.address === packetOf(c.sent).to);
-  const dials = (proxied ? dialsFor(client, all, isEndpoint) : [])
-    .map(attemptOf)
-    .map((a) => ({ ...a, backend: indexOf(a.sent.to) }));
+  const dialled = proxied ? dialsFor(client, all, isEndpoint) : [];
+  const dials = dialled.map(attemptOf).map((a) => ({ ...a, backend: indexOf(a.sent.to) }));
   const own = attemptOf(client);
   const isSent = own.translated.to !== own.sent.to || setting.service.by === 'Headless';
   const first = { ...own, backend: isSent && !proxied ? indexOf(own.translated.to) : -1 };
@@ -187,6 +186,7 @@ function requestOf(
     setting: { ...setting, backends },
     first,
     dials,
+    retriedUs: (dialled.at(-1)?.syns[0]!.at ?? 0) - (dialled[0]?.syns[0]!.at ?? 0),
     sticky: isSticky(setting, matched),
     ...(later && { laterTo: packetOf(later.packet).to }),
     outcome,

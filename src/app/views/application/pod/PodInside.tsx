@@ -15,7 +15,7 @@ import { useCalm } from '../../../base/stores/useCalm.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { useApplication } from '../applicationStore.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
-import { InViewBar } from '../InViewBar.tsx';
+import { InViewBar } from '../../../base/stores/InViewBar.tsx';
 import { Drawing } from './Drawing.tsx';
 import { leavePod } from './leavePod.ts';
 import { openPod } from './openPod.ts';

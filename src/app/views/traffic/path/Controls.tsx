@@ -1,15 +1,15 @@
 import { Popover } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PathRule } from '../../../../protocol/requestPath.ts';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import type { Drawing } from './drawing.ts';
 import type { Box } from './geometry.ts';
-import { boxAround, cardBox, FRAME, HUB } from './geometry.ts';
+import { boxAround } from './geometry.ts';
 import { isStack } from './layout.ts';
 import { memoByValue } from './memoByValue.ts';
 import type { PathProps } from './PathProps.ts';
-import { CLIENT_BOX, plateBox, policyBox } from './places.ts';
+import { cardBox, plateBox, policyBox } from './places.ts';
+import { PLANS } from './plans.ts';
 import { ruleSpots } from './ruleSpots.ts';
 import { termSpots } from './termSpots.ts';
 
@@ -17,11 +17,12 @@ const percent = (part: number, whole: number): string => `${((100 * part) / whol
 
 /** Lays a control over a part of the picture. */
 function Over({ box, children }: { box: Box; children: ReactNode }) {
+  const { width, height } = PLANS.large;
   const style = {
-    left: percent(box.x - FRAME.x, FRAME.width),
-    top: percent(box.y - FRAME.y, FRAME.height),
-    width: percent(box.width, FRAME.width),
-    height: percent(box.height, FRAME.height),
+    left: percent(box.x, width),
+    top: percent(box.y, height),
+    width: percent(box.width, width),
+    height: percent(box.height, height),
   };
   return (
     <span className="path-over" style={style}>
@@ -30,15 +31,9 @@ function Over({ box, children }: { box: Box; children: ReactNode }) {
   );
 }
 
-interface SpotProps {
-  readonly id: string;
-  readonly box: Box;
-  readonly label: string;
-  readonly children: ReactNode;
-}
-
-/** A part of the picture that opens a popover. */
-function Spot({ id, box, label, children }: SpotProps) {
+function TermSpot({ id, box }: { id: string; box: Box }) {
+  const { t } = useTranslation('path');
+  const label = t('open.term', { name: t(`term.${id}`) });
   return (
     <Over box={box}>
       <Popover.Root>
@@ -50,14 +45,15 @@ function Spot({ id, box, label, children }: SpotProps) {
         />
         <Popover.Portal>
           <Popover.Content
-            className="path-rule"
+            className="path-term"
             aria-label={label}
-            data-id="path/rule"
+            data-id="path/term"
             side="top"
             sideOffset={8}
             collisionPadding={12}
           >
-            {children}
+            <b>{t(`term.${id}`)}</b>
+            <p>{t(`term.${id}.text`)}</p>
           </Popover.Content>
         </Popover.Portal>
       </Popover.Root>
@@ -65,45 +61,39 @@ function Spot({ id, box, label, children }: SpotProps) {
   );
 }
 
-function RuleText({ rule }: { rule: PathRule }) {
-  const { t } = useTranslation('rules');
-  return (
-    <>
-      <small>{rule.place}</small>
-      <pre>{rule.text}</pre>
-      {rule.says && <p>{t(rule.says.id, rule.says.params)}</p>}
-    </>
-  );
+interface SpotProps {
+  readonly id: string;
+  readonly box: Box;
+  readonly label: string;
+  readonly isOpen?: boolean;
+  readonly onClick: () => void;
 }
 
-const RuleSpot = memoByValue(function RuleSpot({
-  rule,
-  ...spot
-}: Omit<SpotProps, 'children'> & { rule: PathRule }) {
+function Spot({ id, box, label, isOpen, onClick }: SpotProps) {
   return (
-    <Spot {...spot}>
-      <RuleText rule={rule} />
-    </Spot>
+    <Over box={box}>
+      <button
+        type="button"
+        className="path-spot"
+        aria-label={label}
+        aria-expanded={isOpen}
+        title={label}
+        data-id={`path/${id}`}
+        onClick={onClick}
+      />
+    </Over>
   );
-});
-
-const TermSpot = memoByValue(function TermSpot({ id, box }: Pick<SpotProps, 'id' | 'box'>) {
-  const { t } = useTranslation('path');
-  return (
-    <Spot id={id} box={box} label={t('open.term', { name: t(`term.${id}`) })}>
-      <b>{t(`term.${id}`)}</b>
-      <p>{t(`term.${id}.text`)}</p>
-    </Spot>
-  );
-});
+}
 
 function Menus({ d, menus }: { d: Drawing; menus: PathProps['menus'] }) {
   const { t } = useTranslation('path');
   const { client, service, scheduler } = d.setting;
-  const dial = scheduler === '' ? undefined : boxAround([HUB[0] - 4, 446], 140, 60);
+  const [x, y] = d.plan.dial.hub;
+  const dial = scheduler === '' ? undefined : boxAround([x - 4, y + 54], 120, 56);
+  const caller = client.at === 'outside' ? t('browser') : client.name;
   const all = [
-    { id: 'client', box: CLIENT_BOX, name: client.at === 'outside' ? t('browser') : client.name },
-    { id: 'service', box: plateBox(d.setting), name: service.name },
+    { id: 'client', box: d.plan.client, name: caller },
+    { id: 'service', box: plateBox(d), name: service.name },
     { id: 'policy', box: policyBox(d), name: service.local ? 'Local' : 'Cluster' },
     { id: 'scheduler', box: dial, name: scheduler },
   ] as const;
@@ -125,12 +115,9 @@ function Menus({ d, menus }: { d: Drawing; menus: PathProps['menus'] }) {
   });
 }
 
-/** The buttons over the picture: menus, terms, rules and backends. */
-export function Controls({
-  d,
-  menus,
-  onBackend,
-}: { d: Drawing } & Pick<PathProps, 'menus' | 'onBackend'>) {
+type Props = { d: Drawing } & Pick<PathProps, 'menus' | 'onBackend' | 'onRule' | 'openRule'>;
+
+function AllControls({ d, menus, onBackend, onRule, openRule }: Props) {
   const { t } = useTranslation('path');
   const pods = d.cards.filter((card) => !isStack(card));
   return (
@@ -139,27 +126,37 @@ export function Controls({
       {termSpots(d).map(({ id, box }) => (
         <TermSpot key={id} id={id} box={box} />
       ))}
-      {ruleSpots(d).map(({ kind, name, box, rule }) => {
-        const label = t(`open.${kind}`, { name });
-        return <RuleSpot key={label} id={kind} box={box} label={label} rule={rule} />;
-      })}
+      {onRule &&
+        ruleSpots(d).map(({ kind, name, box, rule }) => (
+          <Spot
+            key={`${kind} ${rule.text}`}
+            id={kind}
+            box={box}
+            label={t(`open.${kind}`, { name })}
+            isOpen={rule.text === openRule?.text}
+            onClick={() => onRule(rule)}
+          />
+        ))}
       {onBackend &&
-        pods.map(({ members, y }) => {
-          const backend = d.setting.backends[members[0]!]!;
-          const label = t('open.backend', { name: backend.name });
+        pods.map((card) => {
+          const backend = d.setting.backends[card.members[0]!]!;
           return (
-            <Over key={y} box={cardBox(y)}>
-              <button
-                type="button"
-                className="path-spot"
-                aria-label={label}
-                title={label}
-                data-id={`path/backend/${backend.name}`}
-                onClick={() => onBackend(backend)}
-              />
-            </Over>
+            <Spot
+              key={card.place}
+              id={`backend/${backend.name}`}
+              box={cardBox(d, card)}
+              label={t('open.backend', { name: backend.name })}
+              onClick={() => onBackend(backend)}
+            />
           );
         })}
     </>
   );
 }
+
+/** The buttons over the large picture: menus, terms, rules and backends. */
+export const Controls = memoByValue(
+  AllControls,
+  ({ d, openRule }) => [d.setting, d.cards, d.masquerades, d.indexOf('stop'), openRule?.text],
+  ({ menus }) => menus,
+);

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Drawing } from './drawing.ts';
+import { fixedOrder } from './layout.ts';
 
 /** Rows of the table; a large cluster's Service has thousands of endpoints. */
 const ROWS_MAX = 50;
@@ -8,7 +9,9 @@ const ROWS_MAX = 50;
 export function Facts({ d, captions }: { d: Drawing; captions: readonly string[] }) {
   const { t } = useTranslation('path');
   const { counts } = d.after;
-  const rows = d.setting.backends.filter((b, i) => i < ROWS_MAX || counts[b.address]);
+  const rows = fixedOrder(d.setting)
+    .map((i) => d.setting.backends[i]!)
+    .filter((b, i) => i < ROWS_MAX || counts[b.address]);
   return (
     <div className="sr">
       {captions.length > 0 && (

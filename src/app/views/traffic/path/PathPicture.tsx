@@ -1,4 +1,5 @@
-import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
+import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
 import { Controls } from './Controls.tsx';
@@ -8,99 +9,95 @@ import { Client } from './draw/Client.tsx';
 import { Conntrack } from './draw/Conntrack.tsx';
 import { Dial, DialFace } from './draw/Dial.tsx';
 import { Gates } from './draw/Gates.tsx';
-import { Grid, GridCells, GridDie } from './draw/Grid.tsx';
-
+import { KeyMap, MapDie } from './draw/KeyMap.tsx';
 import { Ladder } from './draw/Ladder.tsx';
 import { Machines } from './draw/Machines.tsx';
-import { Packet, Trail } from './draw/Packet.tsx';
+import type { Drawn } from './draw/marks.tsx';
+import { Packet, QuickPacket } from './draw/Packet.tsx';
 import { RuleWriter } from './draw/RuleWriter.tsx';
+import { Trail } from './draw/Trail.tsx';
 import { Wires } from './draw/Wires.tsx';
 import { Drawing } from './drawing.ts';
 import { Facts } from './Facts.tsx';
-import { FRAME } from './geometry.ts';
+import { memoByValue } from './memoByValue.ts';
 import type { PathProps } from './PathProps.ts';
 import { beatsOf } from './steps.ts';
 import './path.css';
 import './pathMotion.css';
 
-const MECHANISMS = { userspace: Redirects, iptables: Ladder, ipvs: Dial, nftables: Grid };
-
-const VIEW_BOX = `${FRAME.x} ${FRAME.y} ${FRAME.width} ${FRAME.height}`;
+const MECHANISMS = { userspace: Redirects, iptables: Ladder, ipvs: Dial, nftables: KeyMap };
 
 /** A part of the drawing. The browser paints an SVG again as a whole when anything in it moves. */
-function Layer({ children }: { children: ReactNode }) {
+function Layer({ d: { plan }, children }: Drawn & { children: ReactNode }) {
   return (
-    <svg viewBox={VIEW_BOX} aria-hidden="true">
+    <svg viewBox={`0 0 ${plan.width} ${plan.height}`} aria-hidden="true">
       {children}
     </svg>
   );
 }
 
-/** Returns the ref of an element whose animations start again when `run` changes. */
-function useRestarted(run: string) {
-  const ref = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const stage = ref.current!;
-    stage.classList.add('path-rewound');
-    // This call applies the styles, which ends the animations.
-    stage.getAnimations({ subtree: true });
-    stage.classList.remove('path-rewound');
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the effect is for each new run
-  }, [run]);
-  return ref;
-}
+/** What lies below the trail. It does not change from one request to the next. */
+const Ground = memoByValue(
+  function Ground({ d, hasMenu, syncedAt }: Drawn & { hasMenu: boolean; syncedAt: number }) {
+    return (
+      <Layer d={d}>
+        <Machines d={d} />
+        {d.setting.mode === 'ipvs' && <DialFace d={d} hasMenu={hasMenu} />}
+        <Wires d={d} />
+        <RuleWriter key={d.setting.node.name} d={d} syncedAt={syncedAt} />
+      </Layer>
+    );
+  },
+  ({ d, hasMenu, syncedAt }) => [d.setting, d.cards, d.bypasses, hasMenu, syncedAt],
+  ({ d }) => d.plan,
+);
 
 /** The path of a request through the client's node. It renders once for each beat; CSS moves it. */
 export function PathPicture(props: PathProps) {
   const { t } = useTranslation('path');
-  const { setting, request, later, dimmed, menus, onBackend } = props;
-
+  const { setting, request, later, dimmed, menus, onBackend, onRule, openRule } = props;
   const d = new Drawing(props);
   const { mode, node, service } = d.setting;
-  const captions = request
-    ? beatsOf(request, later).map((b) => plainText(t(b.caption, b.params)))
-    : [];
+  const { width, height, large } = d.plan;
+  const beats = request && !d.quick ? beatsOf({ ...request, setting: d.setting }, later) : [];
+  const captions = beats.map((b) => plainText(t(b.caption, b.params)));
   const resting = t('resting', { node: node.name, mode, service: service.name });
   const Mechanism = MECHANISMS[mode];
-  const aside = d.bypasses ? 'unused' : undefined;
-  const stage = useRestarted(`${request?.id} ${later} ${d.quick}`);
   return (
     <figure
-      className={`path-picture ${dimmed ? 'dimmed' : ''}`}
+      className={`path-picture ${dimmed ? 'dimmed' : ''} ${large ? '' : 'compact'}`}
       aria-label={t('label')}
       data-id="path"
       data-mode={mode}
     >
-      <div className="path-stage" ref={stage}>
+      <div className="path-stage" style={{ '--ratio': width / height } as CSSProperties}>
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
-        <svg viewBox={VIEW_BOX} role="img" aria-label={captions[d.beat] ?? resting}>
-          <Machines d={d} />
-          <g className={aside}>
-            {mode === 'ipvs' && <DialFace d={d} hasMenu={menus?.scheduler !== undefined} />}
-            {mode === 'nftables' && <GridCells d={d} />}
-          </g>
-          <Wires d={d} />
-          <RuleWriter key={setting.node.name} d={d} syncedAt={setting.syncedAt} />
-        </svg>
-        <Layer>
-          <Trail d={d} />
-        </Layer>
-        <Layer>
-          <g className={aside}>
-            <Mechanism d={d} />
-            {mode !== 'userspace' && <Gates d={d} />}
-          </g>
-          {mode === 'userspace' ? <Arch d={d} /> : <Conntrack d={d} />}
-        </Layer>
-        <Layer>
-          <Client d={d} menus={menus} />
-          <Backends d={d} />
-        </Layer>
-        <Layer>
-          <Packet d={d} />
-          {mode === 'nftables' && d.isAt('pick') && <GridDie d={d} />}
-        </Layer>
-        {!dimmed && <Controls d={d} menus={menus} onBackend={onBackend} />}
+        <div role="img" aria-label={captions[d.beat] ?? captions.at(-1) ?? resting}>
+          <Ground d={d} hasMenu={large && menus !== undefined} syncedAt={setting.syncedAt} />
+          {/* New elements start their animations anew. */}
+          <Fragment key={d.quick ? '' : `${request?.id} ${later}`}>
+            <Layer d={d}>
+              <Trail d={d} />
+            </Layer>
+            <Layer d={d}>
+              <g className={d.bypasses ? 'unused' : undefined}>
+                <Mechanism d={d} />
+                {mode !== 'userspace' && <Gates d={d} />}
+              </g>
+              {mode === 'userspace' && <Arch d={d} />}
+              {large && <Conntrack d={d} />}
+            </Layer>
+            <Layer d={d}>
+              <Client d={d} menus={large ? menus : undefined} />
+              <Backends d={d} />
+            </Layer>
+            <Layer d={d}>
+              {d.quick ? <QuickPacket key={request?.id} d={d} /> : <Packet d={d} />}
+              {mode === 'nftables' && d.isAt('pick') && <MapDie d={d} />}
+            </Layer>
+          </Fragment>
+        </div>
+        {large && !dimmed && <Controls {...{ d, menus, onBackend, onRule, openRule }} />}
       </div>
       {!dimmed && <Facts d={d} captions={captions} />}
     </figure>

@@ -1,13 +1,22 @@
-import type { PathBackend, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import type {
+  PathBackend,
+  PathRule,
+  PathSetting,
+  RequestPath,
+} from '../../../../protocol/requestPath.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
+import type { ServiceCount } from './assumed.ts';
+import type { PathSize } from './plans.ts';
 import type { Tally } from './tally.ts';
 
 /** The input of `PathPicture`, which fills its positioned parent. */
 export interface PathProps {
   /** Is drawn without a request. "writes rules" runs once whenever its `syncedAt` changes. */
   readonly setting: PathSetting;
+  readonly count: ServiceCount;
+  readonly size?: PathSize | undefined;
   readonly request?: RequestPath | undefined;
-  /** An index of `beatsOf(request, later)`; `quick` plays all beats within `QUICK_MS`. */
+  /** An index of `stepsOf(request, later)`; after the last the picture rests. `quick` takes `QUICK_MS`. */
   readonly beat?: number | 'quick' | undefined;
   /** Shows the connection's second packet instead of its first. */
   readonly later?: boolean | undefined;
@@ -19,4 +28,7 @@ export interface PathProps {
     | Partial<Record<'client' | 'service' | 'scheduler' | 'policy', () => readonly MenuEntry[]>>
     | undefined;
   readonly onBackend?: ((backend: PathBackend) => void) | undefined;
+  readonly onRule?: ((rule: PathRule) => void) | undefined;
+  /** The rule whose text is open. */
+  readonly openRule?: PathRule | undefined;
 }

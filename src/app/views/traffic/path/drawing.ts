@@ -1,49 +1,67 @@
 import type { CSSProperties } from 'react';
 import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import type { ServiceCount } from './assumed.ts';
+import { assumed } from './assumed.ts';
+import type { Point } from './geometry.ts';
 import type { Card, Exit } from './layout.ts';
 import { cardsOf, exitsOf } from './layout.ts';
 import type { PathProps } from './PathProps.ts';
+import type { Plan } from './Plan.ts';
+import { pointAt } from './Plan.ts';
+import { PLANS } from './plans.ts';
+import type { Rung } from './rungs.ts';
+import { rungsOf } from './rungs.ts';
 import type { Step, StepKind } from './steps.ts';
-import { isMasqueraded, QUICK_MS, stepsOf, TRAVEL_MS } from './steps.ts';
+import { isMasqueraded, stepsOf, TRAVEL_MS } from './steps.ts';
 import type { Tally } from './tally.ts';
 import { NO_TALLY, tallied, untallied } from './tally.ts';
 
 /** A moment is past (true), belongs to a later beat (false), or comes after so many ms. */
 export type Moment = boolean | number;
 
-/** The time in which a step moves, ms since the picture was rendered. */
-interface Span {
-  readonly start: number;
-  readonly ms: number;
-}
-
-/** The part of `QUICK_MS` in which the packet moves. */
-const QUICK_MOVES = 0.9;
-
 /** What the picture shows at one beat, and when each part of it appears. */
 export class Drawing {
+  readonly plan: Plan;
+  readonly count: ServiceCount;
+  /** The setting with the assumed number of Services. */
   readonly setting: PathSetting;
   readonly request: RequestPath | undefined;
   readonly steps: readonly Step[];
+  /** The request is one of many: the picture rests, and only its packet moves. */
   readonly quick: boolean;
-  /** The index of the current step; the last one when `quick`, and -1 without a request. */
+  /** The index of the current step; the number of steps when the picture rests. */
   readonly beat: number;
+  readonly rungs: readonly Rung[];
   readonly cards: readonly Card[];
   readonly exits: readonly Exit[];
   /** The tally before the request, and with it. */
   readonly before: Tally;
   readonly after: Tally;
 
-  constructor({ setting, request, beat = 0, later, tally = NO_TALLY }: PathProps) {
-    this.setting = request?.setting ?? setting;
+  constructor(props: PathProps) {
+    const { setting, count, size = 'large', request, beat = 0, later, tally = NO_TALLY } = props;
+    this.plan = PLANS[size];
+    this.count = count;
+    this.setting = assumed(request?.setting ?? setting, count);
     this.request = request;
     this.steps = request ? stepsOf(request, later) : [];
     this.quick = beat === 'quick';
-    this.beat = Math.min(beat === 'quick' ? Infinity : beat, this.steps.length - 1);
+    this.beat = Math.min(beat === 'quick' ? Infinity : beat, this.steps.length);
+    this.rungs = rungsOf(this.setting, this.plan);
     this.cards = cardsOf(this.setting, request);
     this.exits = this.setting.service.by === 'Headless' ? [] : exitsOf(this.cards);
     this.after = request ? tallied(tally, request) : tally;
     this.before = request ? untallied(this.after, request.id) : tally;
+  }
+
+  /** All steps are over. */
+  get rests(): boolean {
+    return this.beat === this.steps.length;
+  }
+
+  /** More Services are assumed than the cluster has. */
+  get whatIf(): boolean {
+    return this.count.services > this.count.own;
   }
 
   /** The packet passes the mechanism by: it is a later one, or it goes to a Pod's own address. */
@@ -70,6 +88,16 @@ export class Drawing {
     return this.cardOf({ backend: this.setting.backends.findIndex((b) => b.address === address) });
   }
 
+  /** Returns the point at a distance along the flow, on one of the three ways out of the mechanism. */
+  onExit(along: number, place = 1): Point {
+    return pointAt(this.plan, along, this.plan.exits[place]!);
+  }
+
+  /** Returns the point at a distance along the flow, in line with a card. */
+  onCard(along: number, { place }: Pick<Card, 'place'>): Point {
+    return pointAt(this.plan, along, this.plan.cards[place]!);
+  }
+
   cardOf({ backend }: Pick<PathAttempt, 'backend'>): Card | undefined {
     return this.cards.find((c) => c.members.includes(backend));
   }
@@ -84,25 +112,18 @@ export class Drawing {
 
   /** Returns the moment at which a part of a step is done; false if there is no such step. */
   moment(step: StepKind | number, part = 1): Moment {
-    const span = this.#span(step);
-    return typeof span === 'boolean' ? span : Math.round(span.start + span.ms * part);
+    const i = typeof step === 'number' ? step : this.indexOf(step);
+    if (i < 0 || i > this.beat) return false;
+    return i < this.beat || Math.round(TRAVEL_MS * part);
   }
 
   /** Returns the timing of an animation between two parts of a step, while that step moves. */
   timing(step: StepKind | number, from = 0, to = 1): CSSProperties | undefined {
-    const span = this.#span(step);
-    if (typeof span === 'boolean') return undefined;
+    const start = this.moment(step, from);
+    if (typeof start === 'boolean') return undefined;
     return {
-      animationDelay: `${Math.round(span.start + span.ms * from)}ms`,
-      animationDuration: `${Math.round(span.ms * (to - from))}ms`,
+      animationDelay: `${start}ms`,
+      animationDuration: `${Math.round(TRAVEL_MS * (to - from))}ms`,
     };
-  }
-
-  #span(step: StepKind | number): Span | boolean {
-    const i = typeof step === 'number' ? step : this.indexOf(step);
-    if (i < 0 || i > this.beat) return false;
-    if (!this.quick) return i < this.beat || { start: 0, ms: TRAVEL_MS };
-    const ms = (QUICK_MS * QUICK_MOVES) / this.steps.length;
-    return { start: i * ms, ms };
   }
 }

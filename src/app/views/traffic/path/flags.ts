@@ -1,6 +1,5 @@
 import type { Drawing } from './drawing.ts';
 import type { Point } from './geometry.ts';
-import { DOWN, EXITS, LANE, SPINE } from './geometry.ts';
 import type { Step } from './steps.ts';
 import { ipOf } from './steps.ts';
 
@@ -15,75 +14,77 @@ export interface FlagRow {
 export interface Flag {
   readonly rows: readonly FlagRow[];
   readonly side: 'left' | 'right' | 'above' | 'below';
-  /** The part of the step after which old addresses are struck out. */
+  /** The parts of the step after which it appears, and after which old addresses are struck out. */
+  readonly showsAt?: number;
   readonly changesAt?: number;
   /** A fixed place; without one, the flag travels with the packet. */
   readonly stays?: Point;
 }
 
-const AT_SPINE: Point = [SPINE + 6, 312];
-
 function changed(key: FlagRow['key'], old: string, value: string): FlagRow {
   return old === value ? { key, value } : { key, value, old };
 }
 
-function ofDial({ attempt: { translated } }: Step): Flag {
-  const rows: readonly FlagRow[] = [
-    { key: 'from', value: ipOf(translated.from) },
-    { key: 'to', value: translated.to },
+/** Returns the place of a flag on kube-proxy's second connection. */
+function atDial({ plan }: Drawing): Pick<Flag, 'side' | 'stays'> {
+  const y = plan.connections[1][1] + (plan.upright ? 56 : 62);
+  return { side: 'left', stays: [plan.arch.down + 14, y] };
+}
+
+function ofReply(d: Drawing, { attempt }: Step): readonly Flag[] {
+  const { first, dials } = d.request!;
+  const rows = [changed('from', first.translated.to, first.sent.to)];
+  if (dials.length === 0) return [{ rows, side: 'right', changesAt: 0.5 }];
+  // Each of userspace's two connections has its own source.
+  return [
+    { rows: [{ key: 'from', value: attempt.translated.to }], ...atDial(d) },
+    { rows, side: 'right', stays: [d.plan.spine, d.plan.border], showsAt: 0.55, changesAt: 0.75 },
   ];
-  return { rows, side: 'left', stays: [DOWN + 4, 284] };
 }
 
-function ofFailure({ attempt }: Step): Flag | undefined {
-  if (attempt.end === 'accepted') return undefined;
-  return { rows: [{ key: '', value: attempt.end === 'refused' ? 'RST' : 'ICMP' }], side: 'right' };
-}
-
-/** Returns the flag that a step raises; undefined when it has none of its own. */
-export function flagOf(d: Drawing, step: Step): Flag | undefined {
-  const { sent, translated } = step.attempt;
-  const { first, dials, laterTo } = d.request!;
+/** Returns the flags that a step raises. */
+export function flagsOf(d: Drawing, step: Step): readonly Flag[] {
+  const { sent, translated, end } = step.attempt;
+  const { dials, laterTo } = d.request!;
   const asked: readonly FlagRow[] = [{ key: 'to', value: sent.to }];
   const to = changed('to', sent.to, translated.to);
+  const atDoor = { side: 'right', stays: [d.plan.spine, d.plan.border] } as const;
   switch (step.kind) {
     case 'send':
-      return { rows: asked, side: 'right' };
+      return [{ rows: asked, side: 'right' }];
     case 'find':
-      if (d.setting.mode !== 'userspace') return { rows: asked, side: 'left', stays: AT_SPINE };
-      return { rows: [to], side: 'left', stays: AT_SPINE, changesAt: 0.9 };
+      if (d.setting.mode !== 'userspace') return [{ rows: asked, ...atDoor }];
+      return [{ rows: [to], ...atDoor, changesAt: 0.9 }];
     case 'dnat': {
       const from = changed('from', ipOf(sent.from), ipOf(translated.from));
-      const side = d.cardOf(step.attempt)?.exit === EXITS[0] ? 'below' : 'above';
-      return { rows: from.old ? [from, to] : [to], side, changesAt: 0.4 };
+      const isTop = !d.plan.upright && d.cardOf(step.attempt)?.exit === 0;
+      return [
+        { rows: from.old ? [from, to] : [to], side: isTop ? 'below' : 'above', changesAt: 0.4 },
+      ];
     }
-    case 'track': {
-      const rows = [changed('to', sent.to, laterTo ?? sent.to)];
-      if (dials.length > 0) return { rows, side: 'left', stays: AT_SPINE, changesAt: 0.5 };
-      return { rows, side: 'above', stays: [744, LANE - 14], changesAt: 0.7 };
-    }
+    case 'track':
+      return [{ rows: [changed('to', sent.to, laterTo ?? sent.to)], ...atDoor, changesAt: 0.6 }];
     case 'arrive':
-    case 'miss':
-      return dials.length > 0 ? ofDial(step) : undefined;
+    case 'miss': {
+      const from = { key: 'from', value: ipOf(translated.from) } as const;
+      const rows = [from, { key: 'to', value: translated.to } as const];
+      return dials.length > 0 ? [{ rows, ...atDial(d) }] : [];
+    }
     case 'reply':
-      return {
-        rows: [changed('from', translated.to, first.sent.to)],
-        side: 'right',
-        changesAt: 0.5,
-      };
+      return ofReply(d, step);
     case 'fail':
-      return dials.length > 0 ? undefined : ofFailure(step);
+      if (dials.length > 0 || end === 'accepted') return [];
+      return [{ rows: [{ key: '', value: end === 'refused' ? 'RST' : 'ICMP' }], side: 'right' }];
     default:
-      return undefined;
+      return [];
   }
 }
 
-/** Returns the index of the step whose flag shows at the current beat, or -1. */
+/** Returns the index of the step whose flags show at the current beat, or -1. */
 export function flaggedStep(d: Drawing): number {
-  if (d.quick) return -1;
-  for (let i = d.beat; i >= 0; i--) {
+  for (let i = d.rests ? -1 : d.beat; i >= 0; i--) {
     const step = d.steps[i]!;
-    if (flagOf(d, step)) return i;
+    if (flagsOf(d, step).length > 0) return i;
     const hidesFlag = step.attempt.end === 'egress' && step.kind === 'miss';
     if (hidesFlag || step.kind === 'climb' || step.kind === 'bounce' || step.kind === 'fail') break;
   }

@@ -1,29 +1,9 @@
 import type { PathAttempt } from '../../../../protocol/requestPath.ts';
 import type { Drawing } from './drawing.ts';
 import type { Point } from './geometry.ts';
-import {
-  BORDER,
-  CARD,
-  CELL,
-  CLIENT_BOTTOM,
-  contactAt,
-  DICE,
-  DOWN,
-  GATE,
-  HUB,
-  LANE,
-  lineThrough,
-  MIDDLE,
-  RISER,
-  rungY,
-  SOCKET,
-  SPINE,
-  STOP,
-  swoopTo,
-  UP,
-} from './geometry.ts';
+import { lineThrough, middleOf } from './geometry.ts';
 import type { Card } from './layout.ts';
-import { wireTo } from './layout.ts';
+import { contactAt, keyBox, ladderEnd } from './places.ts';
 import type { Step } from './steps.ts';
 
 /** The way of the packet in one step. */
@@ -34,111 +14,159 @@ export interface Leg {
   readonly motion?: 'steady' | 'swoop' | 'late';
 }
 
-const DOOR: Point = [SPINE, BORDER];
-const PLATE: Point = [SPINE, LANE];
-const CORNER: Point = [SPINE + 30, MIDDLE];
-const ACCEPTED: Point = [UP, SOCKET];
-const DIALLED: Point = [DOWN, SOCKET];
-const INSIDE: readonly Point[] = [ACCEPTED, [UP, SOCKET - 12], [DOWN, SOCKET - 12], DIALLED];
-const HOME: readonly Point[] = [PLATE, DOOR];
-
-/** Where a packet waits after the translation. */
-const TRANSLATED = 816;
-
-/** Where the packet to a card ends, by what happens to it. */
-const ENDS: Readonly<Record<PathAttempt['end'], number>> = {
-  accepted: CARD - 36,
-  refused: CARD - 36,
-  unreachable: CARD - 36,
-  ingress: CARD - 42,
-  egress: TRANSLATED + 8,
-  rejected: 961,
-  dropped: 961,
-  lost: 961,
-};
+/** The way of a packet for which no backend is picked. */
+const NO_CARD = { slot: 1, exit: 1 };
 
 function leg(points: readonly Point[], motion?: Leg['motion']): Leg {
-  return { d: lineThrough(points), end: points.at(-1)!, ...(motion && { motion }) };
+  return { d: lineThrough(points, 12), end: points.at(-1)!, ...(motion && { motion }) };
 }
 
-/** Returns the height of the Service's rung, or one below the last rung. */
-export function ladderEnd({ setting: { entries, own } }: Drawing): number {
-  const row = entries.findIndex((e) => e.index === own);
-  return row < 0 ? Math.min(rungY(entries.length - 1) + 30, 511) : rungY(row);
+/** Returns the points that all ways share. */
+function stationsOf(d: Drawing) {
+  const { spine, border, lane, client, arch } = d.plan;
+  const socket = arch.box.y + arch.box.height;
+  return {
+    client: [spine, client.y + client.height],
+    door: [spine, border],
+    plate: [spine, lane],
+    corner: [spine + 30, ladderEnd(d)],
+    accepted: [arch.up, socket],
+    dialled: [arch.down, socket],
+  } as const satisfies Record<string, Point>;
 }
 
-/** Returns the corners from the end of the lookup to the height of an exit. */
-export function toExit(d: Drawing, exit: number): readonly Point[] {
-  const column: readonly Point[] = [[DICE, exit]];
-  if (d.setting.mode === 'ipvs') return [HUB, contactAt(exit)];
-  if (d.setting.mode === 'nftables') return [CELL, [DICE, MIDDLE], ...column];
-  const y = ladderEnd(d);
-  const top = d.exits[0]?.exit ?? exit;
-  return [[SPINE, y], [RISER, y], [RISER, top], [DICE, top], ...column];
+function insideProxy(d: Drawing): readonly Point[] {
+  const { accepted, dialled } = stationsOf(d);
+  return [accepted, [accepted[0], accepted[1] - 8], [dialled[0], dialled[1] - 8], dialled];
 }
 
-function find(d: Drawing): Leg {
+/** Returns where a lookup ends: at the dial's hub, or in front of the map's key. */
+function foundAt(d: Drawing): Point {
+  if (d.setting.mode === 'ipvs') return d.plan.dial.hub;
+  const key = keyBox(d);
+  return [key.x - d.plan.packet / 2, middleOf(key)[1]];
+}
+
+/** Returns the way from the kernel's top to the end of the lookup. */
+export function findLeg(d: Drawing): Leg {
   const { mode } = d.setting;
-  if (mode === 'userspace') return leg([DOOR, [SPINE, MIDDLE], CORNER], 'steady');
-  if (mode === 'iptables') return leg([DOOR, [SPINE, ladderEnd(d)]], 'steady');
-  const end = mode === 'ipvs' ? HUB : CELL;
-  return { d: swoopTo(end), end, motion: 'swoop' };
+  const { spine, border, lane } = d.plan;
+  const { door, corner } = stationsOf(d);
+  if (mode === 'userspace') return leg([door, [spine, corner[1]], corner], 'steady');
+  if (mode === 'iptables') return leg([door, [spine, corner[1]]], 'steady');
+  const [x, y] = foundAt(d);
+  const bulge = mode === 'ipvs' ? spine : Math.max(spine - 70, 4);
+  const curve = `C${bulge},${lane + 70} ${bulge},${y} ${x},${y}`;
+  return { d: `M${spine},${border}V${lane + 20}${curve}`, end: [x, y], motion: 'swoop' };
 }
 
-function beforeGate(d: Drawing, exit: number): Point {
-  return [GATE - (d.masquerades ? 56 : 40), exit];
+/** Returns the way from the list to kube-proxy's port. */
+export function climbPoints(d: Drawing): readonly Point[] {
+  const { corner, accepted } = stationsOf(d);
+  return [corner, [accepted[0], corner[1]], accepted];
 }
 
-/** Returns the point at which a packet leaves the lane towards a card. */
-function offLane({ bend, y }: Card): Point {
-  return [bend, LANE + Math.sign(y - LANE) * 32];
+/** Returns the corners from the end of the lookup through a card's rule to the gate. */
+export function toGate(d: Drawing, card: Pick<Card, 'slot' | 'exit'>): readonly Point[] {
+  const { plan, setting } = d;
+  const [from, to] = plan.crossing;
+  const { slot = 1, exit = 1 } = card;
+  const out = [d.onExit(from, slot), d.onExit(to, exit)];
+  if (setting.mode === 'ipvs') return [foundAt(d), contactAt(d, slot), ...out];
+  const die = d.onExit(plan.dice, slot);
+  if (setting.mode === 'nftables')
+    return [foundAt(d), ...plan.fromMap, d.onExit(plan.dice), die, ...out];
+  const y = ladderEnd(d);
+  const first = d.exits[0]?.slot ?? slot;
+  const riser = plan.fromRung(y, plan.exits[first]!);
+  return [[plan.spine, y], ...riser, d.onExit(plan.dice, first), die, ...out];
 }
 
-function toCard(d: Drawing, card: Card, { end }: PathAttempt): readonly Point[] {
-  const exit = card.exit ?? MIDDLE;
-  const wire = wireTo(card, ENDS[end], exit);
-  if (d.request!.dials.length > 0) return [DIALLED, [DOWN, exit], ...wire];
-  if (d.bypasses) return [offLane(card), ...(end === 'egress' ? [] : wire.slice(1))];
-  return [[TRANSLATED, exit], ...(end === 'egress' ? [[ENDS.egress, exit] as const] : wire)];
+/** Returns where a card's wire turns towards it. A straight wire needs no column of its own. */
+function bendOf({ plan }: Drawing, { place, exit }: Card): number {
+  const isStraight = exit !== undefined && plan.exits[exit] === plan.cards[place];
+  return plan.bends[isStraight ? 1 : place]!;
+}
+
+/** Returns the corners of a card's wire, from its exit to `end` along the flow. */
+export function wireTo(d: Drawing, card: Card, end = d.plan.card): readonly Point[] {
+  const bend = bendOf(d, card);
+  return [d.onExit(bend, card.exit), d.onCard(bend, card), d.onCard(end, card)];
+}
+
+/** Returns the corners from kube-proxy's second connection to a card's wire. */
+export function fromProxy(d: Drawing, { exit = 1 }: Card): readonly Point[] {
+  return [stationsOf(d).dialled, ...d.plan.fromProxy(d.plan.exits[exit]!)];
+}
+
+/** Returns the corners of the lane that passes the mechanism by, from its end to a card's wire. */
+export function laneTo(d: Drawing, card: Card): readonly Point[] {
+  const { lane, upright, width } = d.plan;
+  const bend = bendOf(d, card);
+  const side: readonly Point[] = upright
+    ? [
+        [width - 7, lane],
+        [width - 7, bend],
+      ]
+    : [[bend, lane]];
+  return [...side, d.onCard(bend, card)];
+}
+
+/** Returns where the packet to a card ends along the flow, by what happens to it. */
+function endOf({ plan }: Drawing, { end }: PathAttempt): number {
+  if (end === 'egress') return plan.translated;
+  if (end === 'rejected' || end === 'dropped' || end === 'lost') return plan.kernel + 10;
+  return plan.card - plan.packet / 2 - (end === 'ingress' ? 20 : 14);
+}
+
+function toCard(d: Drawing, card: Card, attempt: PathAttempt): readonly Point[] {
+  const end = endOf(d, attempt);
+  if (d.request!.dials.length > 0) return [...fromProxy(d, card), ...wireTo(d, card, end)];
+  const start = d.bypasses ? laneTo(d, card) : [d.onExit(d.plan.translated, card.exit)];
+  if (attempt.end === 'egress') return [start[0]!, start[0]!];
+  return [...start, ...(d.bypasses ? [d.onCard(end, card)] : wireTo(d, card, end))];
 }
 
 function stop(d: Drawing, { end }: PathAttempt): readonly Point[] {
-  if (d.setting.mode !== 'userspace') return [...toExit(d, MIDDLE), STOP];
-  return [CORNER, [UP, MIDDLE], [UP, end === 'refused' ? BORDER : 300]];
+  if (d.setting.mode !== 'userspace') return toGate(d, NO_CARD).slice(0, -1);
+  const { border, lane, arch } = d.plan;
+  return climbPoints(d).with(-1, [arch.up, end === 'refused' ? border : lane + 16]);
 }
 
 function back(d: Drawing, card: Card | undefined, attempt: PathAttempt): readonly Point[] {
-  const fromProxy: readonly Point[] = [[UP, LANE], ...HOME];
-  if (card && d.request!.dials.length === 0) {
-    return [...wireTo(card, CARD - 20, LANE).toReversed(), ...HOME];
-  }
-  if (card && attempt.end === 'accepted') {
-    return [...toCard(d, card, attempt).toReversed(), ...INSIDE.toReversed(), ...fromProxy];
-  }
-  if (d.indexOf('climb') >= 0) return [ACCEPTED, ...fromProxy];
+  const { plate, door, accepted } = stationsOf(d);
+  const { lane } = d.plan;
+  const home: readonly Point[] = [[accepted[0], lane], plate, door];
+  if (card && d.request!.dials.length === 0)
+    return [d.onCard(d.plan.card - 20, card), ...laneTo(d, card).toReversed(), plate, door];
+  if (card && attempt.end === 'accepted')
+    return [...toCard(d, card, attempt).toReversed(), ...insideProxy(d).toReversed(), ...home];
+  if (d.indexOf('climb') >= 0) return [accepted, ...home];
   const [x, y] = stop(d, attempt).at(-1)!;
-  return [[x, y], [x, LANE], ...HOME];
+  return [[x, y], [x, lane], plate, door];
 }
 
 /** Returns the way of a step's packet; undefined when nothing travels. */
 export function legOf(d: Drawing, { kind, attempt }: Step): Leg | undefined {
   const card = d.cardOf(attempt);
-  const exit = card?.exit ?? MIDDLE;
+  const { client, door, plate, accepted } = stationsOf(d);
   switch (kind) {
     case 'send':
-      return leg([[SPINE, CLIENT_BOTTOM], DOOR]);
+      return leg([client, door]);
     case 'find':
-      return find(d);
+      return findLeg(d);
     case 'climb':
-      return leg([CORNER, [UP, MIDDLE], ACCEPTED]);
+      return leg(climbPoints(d));
     case 'pick':
-      if (d.setting.mode === 'userspace') return leg(INSIDE);
-      return leg([...toExit(d, exit), beforeGate(d, exit)], 'late');
+      if (d.setting.mode === 'userspace') return leg(insideProxy(d));
+      return leg(toGate(d, card ?? NO_CARD), 'late');
     case 'dnat':
-      return leg([beforeGate(d, exit), [TRANSLATED, exit]]);
+      return leg(
+        [d.plan.crossing[1], d.plan.translated].map((along) => d.onExit(along, card?.exit)),
+      );
     case 'track':
-      if (!card) return leg([DOOR, PLATE, [UP, LANE], ACCEPTED]);
-      return leg([DOOR, PLATE, [card.bend, LANE], offLane(card)]);
+      if (!card) return leg([door, plate, [accepted[0], d.plan.lane], accepted]);
+      return leg([door, plate, laneTo(d, card)[0]!]);
     case 'arrive':
     case 'miss':
       return card && leg(toCard(d, card, attempt));

@@ -1,33 +1,89 @@
-import type { PathSetting } from '../../../../protocol/requestPath.ts';
 import type { Drawing } from './drawing.ts';
-import type { Box } from './geometry.ts';
-import { boxAround, LANE, SPINE } from './geometry.ts';
+import type { Box, Point } from './geometry.ts';
+import { box, boxBetween, middleOf } from './geometry.ts';
+import type { Card } from './layout.ts';
+import { pointAt } from './Plan.ts';
 import { textWidth } from './textWidth.ts';
 
-export const CLIENT_BOX = boxAround([SPINE, 90], 216, 72);
-
-/** Returns the plate of the Service and of the address that the client calls. It grows to the left. */
-export function plateBox({ service }: PathSetting): Box {
+/** Returns the plate of the Service and of the address that the client calls. A large one grows to the left. */
+export function plateBox({ plan: { plate, large }, setting: { service } }: Drawing): Box {
+  if (!large) return plate;
   const title = textWidth(`Service ${service.name}`) + 72;
-  const address = textWidth(service.by, 14) + textWidth(service.address, 18, true) + 34;
-  const width = Math.min(300, Math.max(220, title, address));
-  return { x: SPINE + 104 - width, y: LANE - 28, width, height: 56 };
+  const address = textWidth(service.by, 14) + textWidth(service.address, 16, true) + 34;
+  const width = Math.min(292, Math.max(plate.width, title, address));
+  return { ...plate, x: plate.x + plate.width - width, width };
 }
 
-/** Returns the right edge of the opened node's user space. */
-export function nodeRight({ cards }: Drawing): number {
-  if (cards[0]?.local) return 1228;
-  return cards.length === 3 ? 850 : 932;
+/** Returns the left edge of the user space; a client from outside is to the left of it. */
+export function nodeLeft({ plan: { client }, setting }: Drawing): number {
+  return setting.client.at === 'outside' ? client.x + client.width + 6 : 1;
 }
 
 /** Returns the switch of externalTrafficPolicy, which only a client from outside has. */
-export function policyBox(d: Drawing): Box | undefined {
-  const { client, service } = d.setting;
-  if (client.at !== 'outside' || service.by === 'ClusterIP') return undefined;
-  return { x: Math.min(976, nodeRight(d) - 8) - 160, y: 14, width: 160, height: 30 };
+export function policyBox({ plan, setting: { client, service }, cards }: Drawing): Box | undefined {
+  if (!plan.large || client.at !== 'outside' || service.by === 'ClusterIP') return undefined;
+  return box((cards[0]?.local ? plan.width - 4 : plan.kernel) - 152, 6, 144, 26);
 }
 
-/** Returns the rungs of the userspace mode that a packet passes before the Service's. */
-export function passedBars({ entries, own }: PathSetting): PathSetting['entries'] {
-  return entries.filter((e) => own < 0 || e.index < own).slice(-5);
+/** Returns kube-proxy of the userspace mode. Beside a client from outside, the node's name is above it. */
+export function archBox({ plan: { arch }, setting }: Drawing): Box {
+  const lower = setting.client.at === 'outside' ? 12 : 0;
+  return { ...arch.box, y: arch.box.y + lower, height: arch.box.height - lower };
+}
+
+/** Returns the table of connections. */
+export function conntrackBox({ plan: { lane }, setting }: Drawing): Box {
+  return setting.mode === 'userspace' ? box(322, lane - 16, 98, 32) : box(408, lane - 24, 246, 48);
+}
+
+export function cardBox({ plan }: Drawing, { place }: Pick<Card, 'place'>): Box {
+  const [along, across] = plan.cardSize;
+  const middle = plan.cards[place]!;
+  return boxBetween(
+    pointAt(plan, plan.card, middle - across / 2),
+    pointAt(plan, plan.card + along, middle + across / 2),
+  );
+}
+
+/** Returns the point of the dial for one of the three exits. */
+export function contactAt({ plan: { dial } }: Drawing, place: number): Point {
+  const angle = (dial.degrees[place]! * Math.PI) / 180;
+  const [x, y] = dial.hub;
+  return [
+    Math.round(x + dial.radius * Math.cos(angle)),
+    Math.round(y + dial.radius * Math.sin(angle)),
+  ];
+}
+
+/** Returns the height at which a packet leaves the list: at its rule, or below the last. */
+export function ladderEnd({ plan, rungs, setting }: Drawing): number {
+  const match = rungs.find((r) => r.thin === 0 && r.entry.index === setting.own);
+  if (match) return middleOf(match.box)[1];
+  const last = rungs.at(-1)?.box ?? { ...plan.ladder.first, height: 0 };
+  return last.y + last.height + (setting.mode === 'userspace' ? 30 : 6);
+}
+
+/** Returns the label REDIRECT of the userspace mode. */
+export function redirectAt(d: Drawing): Point {
+  return [Math.round((d.plan.spine + d.plan.arch.up) / 2), ladderEnd(d)];
+}
+
+/** Returns the map's middle row, which the key that is asked for has to itself. */
+export function keyBox({ plan: { map } }: Drawing): Box {
+  const height = (map.height - 32) / 3;
+  return box(map.x - 6, map.y + 16 + height, map.width + 12, height);
+}
+
+/** Returns the cell of one of the map's four other keys. */
+export function cellBox(d: Drawing, nth: number): Box {
+  const { map } = d.plan;
+  const [width, { height }] = [(map.width - 22) / 2, keyBox(d)];
+  const row = nth < 2 ? 0 : 2;
+  return box(map.x + 8 + (width + 6) * (nth % 2), map.y + 8 + row * (height + 8), width, height);
+}
+
+/** Returns the verdict of the rule that stops a packet, beside the point where it ends. */
+export function verdictAt(d: Drawing): Point {
+  const [x, y] = d.onExit(d.plan.crossing[0]);
+  return [x + (d.plan.large ? 76 : 58), y];
 }

@@ -1,6 +1,7 @@
 import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
+import { fixedOrder } from './layout.ts';
 
 /** What a packet does in one step; each kind has its route in the picture. */
 export type StepKind =
@@ -40,6 +41,9 @@ const REST_MS = 800;
 
 /** The time of a whole request that is shown without captions, ms. */
 export const QUICK_MS = 600;
+
+/** The part of it in which its packet travels to a backend, ms. */
+export const QUICK_TRAVEL_MS = 420;
 
 /** Returns the IP of `IP:port`. */
 export function ipOf(address: string): string {
@@ -220,7 +224,7 @@ function paramsOf({ setting, answer }: RequestPath, attempt: PathAttempt) {
     mode: setting.mode,
     scheduler: setting.scheduler,
     rule: formatNumber(setting.own + 1),
-    number: backend + 1,
+    number: fixedOrder(setting).indexOf(backend) + 1,
     pods: count,
     missed: backend,
     odds: count - backend,

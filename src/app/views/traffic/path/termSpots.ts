@@ -1,6 +1,7 @@
 import type { Drawing } from './drawing.ts';
 import type { Box } from './geometry.ts';
-import { boxAround, EXITS, GATE, LANE, SOCKET } from './geometry.ts';
+import { box } from './geometry.ts';
+import { archBox, conntrackBox } from './places.ts';
 
 /** A part of the picture that opens a sentence on what it is. */
 interface TermSpot {
@@ -9,31 +10,21 @@ interface TermSpot {
   readonly box: Box;
 }
 
-function gateBox(x: number, width: number): Box {
-  return { x, y: EXITS[0] - 22, width, height: EXITS[2] - EXITS[0] + 76 };
-}
-
 function gateSpots(d: Drawing): readonly TermSpot[] {
   if (d.exits.length === 0 || d.indexOf('stop') >= 0) return [];
-  if (!d.masquerades) return [{ id: 'dnat', box: gateBox(GATE - 32, 64) }];
+  const { gate, gates, exits } = d.plan;
+  const around = (x: number): Box => box(x - 32, exits[0] - 22, 64, exits[2] - exits[0] + 76);
+  if (!d.masquerades) return [{ id: 'dnat', box: around(gate[0]) }];
   return [
-    { id: 'dnat', box: gateBox(GATE - 74, 69) },
-    { id: 'snat', box: gateBox(GATE - 5, 58) },
+    { id: 'dnat', box: around(gates[0][1][0]) },
+    { id: 'snat', box: around(gates[1][1][0]) },
   ];
 }
 
-/** Returns kube-proxy, the table of connections and the gates of a picture. */
+/** Returns kube-proxy, the table of connections and the gates of the large picture. */
 export function termSpots(d: Drawing): readonly TermSpot[] {
   const { mode } = d.setting;
-  if (mode === 'userspace') {
-    return [
-      { id: 'proxy', box: { x: 428, y: 48, width: 360, height: SOCKET - 48 } },
-      { id: 'conntrack', box: boxAround([412, LANE], 112, 32) },
-    ];
-  }
-  return [
-    { id: 'writer', box: boxAround([486, 84], 164, 60) },
-    { id: mode === 'ipvs' ? 'table' : 'conntrack', box: boxAround([704, LANE], 308, 56) },
-    ...gateSpots(d),
-  ];
+  const table = { id: mode === 'ipvs' ? 'table' : 'conntrack', box: conntrackBox(d) } as const;
+  if (mode === 'userspace') return [{ id: 'proxy', box: archBox(d) }, table];
+  return [{ id: 'writer', box: d.plan.writer }, table, ...gateSpots(d)];
 }

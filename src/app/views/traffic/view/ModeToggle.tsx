@@ -9,6 +9,7 @@ import { Mark } from '../../../base/kit/Mark.tsx';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { offeredModes, PROXY_MODES } from '../../../base/stores/proxyModes.ts';
+import { timeText } from '../timeText.ts';
 import './modeToggle.css';
 
 /** The time that each mode's button keeps. A mode without one was not tried yet. */
@@ -30,9 +31,9 @@ interface ButtonProps {
 function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
   const { t } = useTranslation('trafficView');
   const id = useId();
-  const us = typeof time === 'object' ? formatNumber(Math.round(time.total)) : undefined;
+  const [us, unit] = typeof time === 'object' ? timeText(time.total) : [undefined, 'µs'];
   const assumed = us !== undefined && basisOf(MEASURED, mode) === 'assumed';
-  const said = us ? `${us} µs${assumed ? `, ${t('time.assumed')}` : ''}` : undefined;
+  const said = us ? `${us} ${unit}${assumed ? `, ${t('time.assumed')}` : ''}` : undefined;
   return (
     <label
       className={`mode-button${checked ? ' on' : ''}${assumed ? ' assumed' : ''}`}
@@ -60,7 +61,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
           <Mark name="m-lost" size={22} />
         ) : (
           <>
-            <b>{us ?? '?'}</b> µs
+            <b>{us ?? '?'}</b> {unit}
           </>
         )}
       </span>

@@ -28,7 +28,7 @@ const ROOT = join(import.meta.dirname, '../../../../..');
 const COPIES = join(ROOT, 'e2e/golden/proxy');
 
 function textsOf(lang: string): Readonly<Record<string, string>> {
-  const path = join(ROOT, `src/app/panels/rules/rules.${lang}.json`);
+  const path = join(ROOT, `src/app/views/traffic/rules/rules.${lang}.json`);
   return JSON.parse(readFileSync(path, 'utf8')) as Readonly<Record<string, string>>;
 }
 

@@ -1,125 +1,108 @@
 import { useTranslation } from 'react-i18next';
 import type { PathAttempt } from '../../../../../protocol/requestPath.ts';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
-import type { Drawing, Moment } from '../drawing.ts';
-import { CARD, cardBox, CARDS, MIDDLE } from '../geometry.ts';
+import type { Point } from '../geometry.ts';
+import { middleOf } from '../geometry.ts';
 import type { Card } from '../layout.ts';
-import { isStack, numberOf } from '../layout.ts';
-import { ipOf } from '../steps.ts';
-import type { Tally } from '../tally.ts';
-import { SLOTS } from '../tally.ts';
-import { fitName, textWidth } from '../textWidth.ts';
+import { isStack } from '../layout.ts';
+import { memoByValue } from '../memoByValue.ts';
+import { cardBox } from '../places.ts';
+import { ipOf, QUICK_TRAVEL_MS } from '../steps.ts';
+import { fitName } from '../textWidth.ts';
+import { Counter } from './Counter.tsx';
 import type { Drawn } from './marks.tsx';
-import { At, Chip, Label, Sign, Wall } from './marks.tsx';
+import { At, Chip, Label, Wall } from './marks.tsx';
 
 interface CardProps extends Drawn {
   readonly card: Card;
 }
 
-/** The twelve newest requests: a bar for each that the card served, a cross for each it failed. */
-function Slots({ d, card, tally }: CardProps & { tally: Tally }) {
-  const own = new Set(card.members.map((i) => d.setting.backends[i]!.address));
-  const y = card.y + 32;
-  return Array.from({ length: SLOTS }, (_, i) => {
-    const slot = tally.slots[i];
-    const x = CARD + 15 + 10.5 * i;
-    if (slot && own.has(slot.served)) {
-      const look = slot.id === d.request?.id ? 'slot newest' : 'slot';
-      return <rect key={x} className={look} x={x} y={y - 8} width={8} height={16} rx={2} />;
-    }
-    if (slot?.failed.some((address) => own.has(address))) {
-      return <path key={x} className="slot-failed" d={`M${x + 1},${y - 3}l6,6m0,-6l-6,6`} />;
-    }
-    return <circle key={x} className="slot-empty" cx={x + 4} cy={y} r={1.5} />;
-  });
+/** Returns where a card's title (0) or second line (1) begins, its width and its anchor. */
+function lineOf({ d, card }: CardProps, nth: number): { at: Point; max: number; look: string } {
+  const { x, y, width } = cardBox(d, card);
+  if (d.plan.upright)
+    return { at: [x + width / 2, y + 25 + 19 * nth], max: width - 8, look: 'centre' };
+  const [indent, down] = d.plan.large ? [nth ? 20 : 40, 22 + 27 * nth] : [18, 19 + 23 * nth];
+  return { at: [x + indent, y + down], max: width - indent - 6, look: '' };
 }
 
-/** Returns a card's second line: its address, or what has happened there. */
-function useNote(d: Drawing, card: Card, reached: PathAttempt | undefined) {
+/** A card's second line: its address, or what has happened there. */
+function Note({ d, card, reached }: CardProps & { reached: PathAttempt | undefined }) {
   const { t } = useTranslation('path');
-  if (reached?.end === 'refused') return { text: t('refuses'), look: 'heavy bad' };
-  if (reached?.end === 'ingress') return { text: 'NetworkPolicy', look: 'heavy bad' };
-  if (isStack(card)) {
-    return { text: t('ofPods', { pods: formatNumber(d.setting.backends.length) }), look: 'soft' };
-  }
-  if (reached?.end === 'accepted' && d.setting.client.at === 'outside') {
-    return { lead: t('sees'), text: ipOf(reached.translated.from), look: 'code heavy data' };
-  }
-  return { text: d.setting.backends[card.members[0]!]!.ip, look: 'code soft' };
-}
-
-function Face({ d, card, reached }: CardProps & { reached: PathAttempt | undefined }) {
-  const { t } = useTranslation('path');
-  const { y, members } = card;
-  const { namespace, name, workload } = d.setting.backends[members[0]!]!;
-  const { lead = '', text, look } = useNote(d, card, reached);
-  const indent = lead === '' ? 22 : 24 + textWidth(lead, 14);
-  const state = reached?.end === 'accepted' ? 'lit' : reached?.end === 'refused' ? 'failed' : '';
-  const title = isStack(card) ? t('more', { more: formatNumber(members.length) }) : name;
+  const { at, max, look } = lineOf({ d, card }, 1);
+  const { backends, client } = d.setting;
+  const says = (): readonly [text: string, look: string] => {
+    if (reached?.end === 'refused') return [t('refuses'), 'heavy bad'];
+    if (reached?.end === 'ingress') return ['NetworkPolicy', 'heavy bad'];
+    if (isStack(card)) return [t('ofPods', { pods: formatNumber(backends.length) }), 'soft'];
+    if (reached?.end === 'accepted' && client.at === 'outside' && d.plan.large)
+      return [`${t('sees')} ${ipOf(reached.translated.from)}`, 'heavy data'];
+    return [backends[card.members[0]!]!.ip, 'code soft'];
+  };
+  const [text, tone] = says();
   return (
-    <>
-      {isStack(card) && <rect className="card" {...cardBox(y + 5)} x={CARD + 5} rx={8} />}
-      <rect className={`card ${state}`} {...cardBox(y)} rx={8} />
-      {workload !== '' && <Chip at={[CARD + 27, y - 28]} namespace={namespace} name={workload} />}
-      <Label at={[CARD + 45, y - 28]} look="bold">
-        {fitName(title, 124)}
-      </Label>
-      <Sign name="ready" at={[CARD + 182, y - 28]} />
-      {lead !== '' && (
-        <Label at={[CARD + 19, y]} look="bold data" size={14}>
-          {lead}
+    <Label {...{ at, max }} look={`${look} ${tone}`} size={d.plan.type.text}>
+      {text}
+    </Label>
+  );
+}
+
+const Title = memoByValue(
+  function Title({ d, card }: CardProps) {
+    const { t } = useTranslation('path');
+    const { large, type } = d.plan;
+    const { namespace, name, workload } = d.setting.backends[card.members[0]!]!;
+    const { at, max, look } = lineOf({ d, card }, 0);
+    const more = t('more', { more: formatNumber(card.members.length) });
+    const own =
+      large || workload === ''
+        ? fitName(name, max, type.name)
+        : `Pod ${fitName(workload, max - 24, 13)}`;
+    return (
+      <>
+        {large && workload !== '' && (
+          <Chip at={[at[0] - 17, at[1]]} namespace={namespace} name={workload} />
+        )}
+        <Label {...{ at, max }} look={`bold ${look}`} size={type.name}>
+          {isStack(card) ? more : own}
         </Label>
-      )}
-      <Label at={[CARD + indent, y]} look={look} max={190 - indent}>
-        {text}
-      </Label>
-    </>
-  );
-}
-
-/** Returns the moment at which the request is counted. */
-function countedAt(d: Drawing): Moment {
-  if (d.indexOf('track') >= 0 && d.setting.service.by !== 'Headless') return true;
-  const last = d.steps.findLastIndex((s) => s.kind === 'arrive' || s.kind === 'miss');
-  const failsLater = d.steps[last]?.kind === 'arrive' && !d.request?.ok;
-  return d.moment(failsLater ? d.steps.length - 1 : last);
-}
-
-function Count({ d, card, tally }: CardProps & { tally: Tally }) {
-  const addresses = card.members.map((i) => d.setting.backends[i]!.address);
-  const count = addresses.reduce((sum, address) => sum + (tally.counts[address] ?? 0), 0);
-  const newest = tally.slots.find((s) => s.id === d.request?.id)?.served ?? '';
-  const look = `end heavy ${addresses.includes(newest) ? 'data' : ''}`;
-  return (
-    <>
-      <Slots d={d} card={card} tally={tally} />
-      <Label at={[CARD + 189, card.y + 28]} look={look} size={34} max={46}>
-        {String(count)}
-      </Label>
-    </>
-  );
-}
+      </>
+    );
+  },
+  ({ d, card }) => [card, d.setting.backends[card.members[0]!], d.plan.cardSize],
+);
 
 function BackendCard({ d, card }: CardProps) {
+  const { plan } = d;
   const step = d.steps.findLastIndex(
     (s, i) => i <= d.beat && /arrive|miss/.test(s.kind) && d.cardOf(s.attempt) === card,
   );
+  const reached = d.steps[step]?.attempt;
+  const when = d.quick && reached ? QUICK_TRAVEL_MS : d.moment(step);
+  const state = reached?.end === 'accepted' ? 'lit' : reached?.end === 'refused' ? 'failed' : '';
+  const changesNote = state !== 'lit' || d.setting.client.at === 'outside';
   const isWalled = d.steps.some((s) => s.attempt.end === 'ingress' && d.cardOf(s.attempt) === card);
+  const box = cardBox(d, card);
+  const socket = d.onCard(plan.card, card);
   return (
     <g className={card.exit === undefined ? 'unused' : undefined} data-part="backend">
-      <At when={d.moment(step)}>
-        {(done) => <Face d={d} card={card} reached={done ? d.steps[step]!.attempt : undefined} />}
+      {isStack(card) && <rect className="card" {...box} x={box.x + 4} y={box.y + 4} rx={8} />}
+      <rect className="card" {...box} rx={8} />
+      <At key={d.request?.id} when={when}>
+        {(done) => done && <rect className={`card ${state}`} {...box} rx={8} />}
       </At>
-      <At when={countedAt(d)}>
-        {(done) => <Count d={d} card={card} tally={done ? d.after : d.before} />}
+      <Title d={d} card={card} />
+      <At when={changesNote && when}>
+        {(done) => <Note d={d} card={card} reached={done ? reached : undefined} />}
       </At>
+      {plan.large && <Counter d={d} card={card} />}
       {isWalled ? (
-        <Wall at={[CARD - 12, card.y]} height={88} />
+        <Wall d={d} at={d.onCard(plan.card - 12, card)} height={plan.cardSize[1] - 8} />
       ) : (
         <>
-          <circle className="socket" cx={CARD} cy={card.y} r={14} />
-          <Label at={[CARD, card.y]} look="centre heavy soft" size={16} max={25}>
-            {numberOf(card)}
+          <circle className="socket" cx={socket[0]} cy={socket[1]} r={12} />
+          <Label at={socket} look="centre heavy soft" size={14} max={21}>
+            {card.number}
           </Label>
         </>
       )}
@@ -131,23 +114,25 @@ function BackendCard({ d, card }: CardProps) {
 function Policies({ d }: Drawn) {
   const attempt = d.steps.find((s) => s.attempt.policies.length > 0)?.attempt;
   if (!attempt) return null;
+  const { large, exits, translated, packet, kernel, width } = d.plan;
   const names = attempt.policies.join(', ');
   if (attempt.end === 'egress') {
+    const at = d.onExit(translated + packet / 2 + 8);
     return (
       <>
-        {!d.bypasses && <Wall at={[853, MIDDLE]} height={176} />}
-        <Label at={[924, 499]} look="end bold bad">
-          {fitName(names, 180)}
-        </Label>
+        {!d.bypasses && <Wall d={d} at={at} height={exits[2] - exits[0] + 36} />}
+        {large && (
+          <Label at={[kernel - 8, 250]} look="end bold bad" size={16}>
+            {fitName(names, 180, 16)}
+          </Label>
+        )}
       </>
     );
   }
-  if (!d.cards[0]?.local) return null;
+  if (!large || !d.cards[0]?.local || d.setting.client.at === 'outside') return null;
   return (
-    <Label at={[1216, 27]} look="end bold bad">
-      {d.setting.client.at === 'outside'
-        ? fitName(names, 220)
-        : `NetworkPolicy ${fitName(names, 280)}`}
+    <Label at={[width - 12, 20]} look="end bold bad" size={16}>
+      {`NetworkPolicy ${fitName(names, 170, 16)}`}
     </Label>
   );
 }
@@ -156,10 +141,11 @@ function Policies({ d }: Drawn) {
 export function Backends({ d }: Drawn) {
   const { t } = useTranslation('path');
   if (d.cards.length === 0 && d.setting.service.hasPort) {
+    const box = cardBox(d, { place: 1 });
     return (
       <>
-        <rect className="card vacant" {...cardBox(CARDS[1])} rx={8} />
-        <Label at={[CARD + 99, CARDS[1]]} look="centre bold soft">
+        <rect className="card vacant" {...box} rx={8} />
+        <Label at={middleOf(box)} look="centre bold soft" max={box.width - 8}>
           {t('noEndpoints')}
         </Label>
       </>
@@ -168,7 +154,7 @@ export function Backends({ d }: Drawn) {
   return (
     <>
       {d.cards.map((card) => (
-        <BackendCard key={card.y} d={d} card={card} />
+        <BackendCard key={card.place} d={d} card={card} />
       ))}
       <Policies d={d} />
     </>

@@ -1,9 +1,15 @@
 import { Globe, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { OTHER_NODE_US } from '../../../../../engine/network/latency/responseTime.ts';
+import type { RequestPath } from '../../../../../protocol/requestPath.ts';
+import { formatNumber } from '../../../../base/kit/formatNumber.ts';
+import { timeText } from '../../timeText.ts';
 import type { Box } from '../geometry.ts';
-import { boxAround, LANE } from '../geometry.ts';
+import { boxAround } from '../geometry.ts';
+import { memoByValue } from '../memoByValue.ts';
 import type { PathProps } from '../PathProps.ts';
-import { CLIENT_BOX, plateBox, policyBox } from '../places.ts';
+import { plateBox, policyBox } from '../places.ts';
+import { isRemote, requestTime } from '../requestTime.ts';
 import { ipOf } from '../steps.ts';
 import { fitName, textWidth } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
@@ -11,102 +17,150 @@ import { At, Chevron, Chip, Label } from './marks.tsx';
 
 type Props = Drawn & Pick<PathProps, 'menus'>;
 
+/** A good answer in the large picture: its status, its time, and the hop if that was paid. */
+function Timed({ d, request }: Drawn & { request: RequestPath }) {
+  const { t } = useTranslation('path');
+  const { x, y, width } = d.plan.client;
+  const right = x + width - 12;
+  const [time, unit] = timeText(requestTime(request, d.count.services).total);
+  return (
+    <>
+      <Label at={[right, y + 22]} look="end heavy good" max={72}>
+        {request.answer}
+      </Label>
+      <Label at={[x + 12, y + 57]} look="heavy" size={28}>
+        {time}
+      </Label>
+      <Label at={[x + 17 + textWidth(time, 28), y + 60]}>{unit}</Label>
+      {isRemote(d.setting, request.answeredBy) && (
+        <g data-part="hop">
+          <Label at={[right, y + 48]} look="end bold soft" size={16}>
+            {`+${formatNumber(OTHER_NODE_US)} µs`}
+          </Label>
+          <Label at={[right, y + 66]} look="end soft" size={14}>
+            {t('hop')}
+          </Label>
+        </g>
+      )}
+    </>
+  );
+}
+
 function ClientCard({ d, menus, ended }: Props & { ended: boolean }) {
   const { t } = useTranslation('path');
   const { client } = d.setting;
-  const { x, width } = CLIENT_BOX;
+  const { client: box, large, type } = d.plan;
+  const { x, width } = box;
+  const [top, bottom] = large ? [box.y + 22, box.y + 57] : [box.y + 17, box.y + 39];
   const request = ended ? d.request : undefined;
   const tone = request?.ok ? 'good' : request?.outcome === 'pending' ? 'waiting' : 'bad';
   const Icon = client.at === 'outside' ? Globe : SquareTerminal;
-  const name = { pod: client.name, node: t('process'), outside: t('browser') }[client.at];
+  const whole = { pod: client.name, node: t('process'), outside: t('browser') }[client.at];
+  const name = fitName(whole, width - (large ? 146 : 46), type.name);
+  const note = request ? request.answer || t(`outcome.${request.outcome}`) : client.ip;
   return (
     <g data-part="client">
-      <rect
-        className={`card ${request && tone === 'bad' ? 'failed' : ''}`}
-        {...CLIENT_BOX}
-        rx={8}
-      />
+      <rect className={`card ${request && tone === 'bad' ? 'failed' : ''}`} {...box} rx={8} />
       {client.at === 'pod' ? (
         <Chip
-          at={[x + 25, 77]}
+          at={[x + 21, top]}
           namespace={client.namespace}
           name={client.workload || client.name}
         />
       ) : (
-        <Icon {...boxAround([x + 25, 77], 22)} strokeWidth={1.75} />
+        <Icon {...boxAround([x + 21, top], 22)} strokeWidth={1.75} />
       )}
-      <Label at={[x + 45, 77]} look="bold" size={20}>
-        {fitName(name, width - 76, 20)}
+      <Label at={[x + 39, top]} look="bold" size={type.name}>
+        {name}
       </Label>
-      {menus?.client && <Chevron at={[x + width - 18, 77]} />}
-      {request ? (
-        <Label at={[x + 13, 107]} look={`heavy ${tone}`} max={width - 24}>
-          {request.answer || t(`outcome.${request.outcome}`)}
-        </Label>
+      {menus && <Chevron at={[x + 51 + textWidth(name), top + 1]} />}
+      {large && request?.ok ? (
+        <Timed d={d} request={request} />
       ) : (
-        <Label at={[x + 13, 107]} look="code soft">
-          {client.ip}
+        <Label
+          at={[x + 11, bottom]}
+          look={request ? `heavy ${tone}` : 'code soft'}
+          size={large ? 18 : 14}
+          max={width - 20}
+        >
+          {note}
         </Label>
       )}
     </g>
+  );
+}
+
+function PlateTitle({ d, menus, box }: Props & { box: Box }) {
+  const { service } = d.setting;
+  const y = box.y + 16;
+  return (
+    <>
+      <Chip at={[box.x + 22, y]} namespace={service.namespace} name={service.name} />
+      <Label at={[box.x + 40, y - 1]} look="bold" max={box.width - 70}>
+        {`Service ${fitName(service.name, box.width - 122, 14)}`}
+      </Label>
+      {menus && <Chevron at={[box.x + box.width - 15, y - 1]} />}
+    </>
   );
 }
 
 /** The Service and the address that the client calls. It is dashed when no interface has that. */
-function Plate({ d, menus }: Props) {
-  const { t } = useTranslation('path');
-  const { service, mode } = d.setting;
-  const box = plateBox(d.setting);
-  const isHeadless = service.by === 'Headless';
-  const isBound = mode === 'ipvs' || service.by === 'NodePort' || isHeadless;
-  const kind = isHeadless ? t('dnsAnswer') : service.by;
-  const indent = 20 + textWidth(kind, 14);
-  return (
-    <g data-part="plate">
-      <rect className={`address ${isBound ? '' : 'dashed'}`} {...box} rx={12} />
-      <Chip at={[box.x + 23, LANE - 11]} namespace={service.namespace} name={service.name} />
-      <Label at={[box.x + 41, LANE - 12]} look="bold" max={box.width - 70}>
-        {`Service ${fitName(service.name, box.width - 122, 14)}`}
-      </Label>
-      {menus?.service && <Chevron at={[box.x + box.width - 15, LANE - 12]} />}
-      {service.address ? (
-        <>
-          <Label at={[box.x + 12, LANE + 13]} look="soft" size={14}>
-            {kind}
-          </Label>
-          <Label at={[box.x + indent, LANE + 13]} look="code soft" max={box.width - indent - 10}>
-            {isHeadless ? ipOf(service.address) : service.address}
-          </Label>
-        </>
-      ) : (
-        <Label at={[box.x + 12, LANE + 13]} look="soft">
-          {t('noAddress')}
+const Plate = memoByValue(
+  function Plate({ d, menus }: Props) {
+    const { t } = useTranslation('path');
+    const { service, mode } = d.setting;
+    const { large, type } = d.plan;
+    const box = plateBox(d);
+    const isHeadless = service.by === 'Headless';
+    const isBound = mode === 'ipvs' || service.by === 'NodePort' || isHeadless;
+    const kind = !large ? 'Service' : isHeadless ? t('dnsAnswer') : service.by;
+    const address = isHeadless ? ipOf(service.address) : service.address;
+    const y = box.y + box.height - (large ? 13 : 15);
+    return (
+      <g data-part="plate">
+        <rect className={`address ${isBound ? '' : 'dashed'}`} {...box} rx={11} />
+        {large && <PlateTitle {...{ d, menus, box }} />}
+        <Label at={[box.x + 11, y]} look={large ? 'soft' : 'bold'} size={14}>
+          {kind}
         </Label>
-      )}
-    </g>
-  );
-}
+        <Label
+          at={[box.x + box.width - 10, y]}
+          look={`end soft ${address ? 'code' : ''}`}
+          size={type.text}
+          max={box.width - 26 - textWidth(kind, 14)}
+        >
+          {address || t('noAddress')}
+        </Label>
+      </g>
+    );
+  },
+  ({ d, menus }) => [d.setting.service, d.setting.mode, d.plan.plate, menus !== undefined],
+);
 
-function PolicySwitch({ box, local }: { box: Box; local: boolean }) {
-  const { x, y } = box;
+function PolicySwitch({ d, box }: Drawn & { box: Box }) {
+  const { local } = d.setting.service;
+  const { x, y, height } = box;
+  const middle = y + height / 2;
   return (
     <g data-part="policy">
-      <Label at={[x - 6, y + 15]} look="code end soft" size={14}>
-        externalTrafficPolicy
-      </Label>
+      {d.cards[0]?.local && (
+        <Label at={[x - 6, middle]} look="code end soft" size={14}>
+          externalTrafficPolicy
+        </Label>
+      )}
       <rect className="policy" {...box} rx={6} />
       <rect
         className="solid"
-        x={x + (local ? 86 : 2)}
+        x={x + (local ? 78 : 2)}
         y={y + 2}
-        width={local ? 72 : 84}
-        height={26}
+        width={local ? 64 : 76}
+        height={height - 4}
         rx={4}
       />
-      <Label at={[x + 44, y + 15]} look={`centre bold ${local ? 'soft' : 'inverse'}`}>
+      <Label at={[x + 40, middle]} look={`centre bold ${local ? 'soft' : 'inverse'}`} size={16}>
         Cluster
       </Label>
-      <Label at={[x + 122, y + 15]} look={`centre bold ${local ? 'inverse' : 'soft'}`}>
+      <Label at={[x + 110, middle]} look={`centre bold ${local ? 'inverse' : 'soft'}`} size={16}>
         Local
       </Label>
     </g>
@@ -122,7 +176,7 @@ export function Client({ d, menus }: Props) {
         {(ended) => <ClientCard d={d} menus={menus} ended={ended} />}
       </At>
       <Plate d={d} menus={menus} />
-      {policy && <PolicySwitch box={policy} local={d.setting.service.local} />}
+      {policy && <PolicySwitch d={d} box={policy} />}
     </>
   );
 }

@@ -1,24 +1,18 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
-import { contactAt, DIAL_RADIUS, HUB, MIDDLE } from '../geometry.ts';
 import type { Card } from '../layout.ts';
-import { numberOf } from '../layout.ts';
+import { contactAt } from '../places.ts';
 import { eligibleCount } from '../steps.ts';
 import { textWidth } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
 import { At, Chevron, Label } from './marks.tsx';
-import { Titles } from './Titles.tsx';
+import { FindTitle, PickTitle } from './Titles.tsx';
 
 /** Ticks that are closer together than these cannot be seen apart. */
 const TICKS_MAX = 120;
 
-/** The pointer's angle before the first pick. */
-const REST_DEGREES = -60;
-
-function degreesOf(card: Card | undefined): number {
-  if (card?.exit === undefined) return REST_DEGREES;
-  return Math.round((Math.asin((card.exit - MIDDLE) / DIAL_RADIUS) * 180) / Math.PI);
-}
+/** The length of the pointer's shape. */
+const POINTER = 94;
 
 function titleOf(scheduler: string): string {
   if (/^w?rr$/.test(scheduler)) return 'by.turn';
@@ -29,29 +23,35 @@ function titleOf(scheduler: string): string {
 export function DialFace({ d, hasMenu }: Drawn & { hasMenu: boolean }) {
   const { t } = useTranslation('path');
   const { scheduler, own } = d.setting;
-  const [x, y] = HUB;
+  const { dial, large, upright, type } = d.plan;
+  const [x, y] = dial.hub;
   const ticks = Math.min(eligibleCount(d.setting), TICKS_MAX);
   const circle = { cx: x, cy: y };
+  const below = large ? 68 : upright ? -38 : 38;
   return (
-    <g className={own < 0 ? 'unused' : undefined}>
-      <circle className="dial" {...circle} r={DIAL_RADIUS} />
+    <g className={own < 0 || d.bypasses ? 'unused' : undefined}>
+      <circle className="dial" {...circle} r={dial.radius} />
       {ticks > 3 && (
         <circle
           className="ticks"
           {...circle}
-          r={DIAL_RADIUS - 9}
+          r={dial.radius - 8}
           pathLength={ticks}
           strokeDasharray={`${ticks / 260} ${1 - ticks / 260}`}
         />
       )}
-      <Label at={[x - 14, 324]} look="centre bold soft">
-        {t('scheduler')}
-      </Label>
-      <Label at={[x - 8, 434]} look="centre heavy" size={28}>
-        {scheduler}
-      </Label>
-      {hasMenu && <Chevron at={[x + 4 + textWidth(scheduler, 28) / 2, 437]} />}
-      <Label at={[x - 4, 463]} look="centre soft" max={136}>
+      {large && (
+        <Label at={[x - 8, y + 42]} look="centre heavy" size={28}>
+          {scheduler}
+        </Label>
+      )}
+      {hasMenu && <Chevron at={[x + 4 + textWidth(scheduler, 28) / 2, y + 45]} />}
+      <Label
+        at={[upright ? x : x - 6, y + below]}
+        look="centre soft"
+        size={type.text}
+        max={dial.radius + 14}
+      >
         {t(`scheduler.${scheduler}`, { defaultValue: '' })}
       </Label>
     </g>
@@ -61,7 +61,10 @@ export function DialFace({ d, hasMenu }: Drawn & { hasMenu: boolean }) {
 /** ipvs: a virtual server whose scheduler points at one of the real servers. */
 export function Dial({ d }: Drawn) {
   const { t } = useTranslation('path');
-  const [x, y] = HUB;
+  const { dial, large, lookup, type } = d.plan;
+  // Before the first pick, the pointer is half a step before the first contact.
+  const degreesOf = (card: Card | undefined): number =>
+    dial.degrees[card?.slot ?? -1] ?? 1.4 * dial.degrees[0] - 0.4 * dial.degrees[1];
   const turning = d.timing('pick', 0, 0.4);
   const hasTurned = d.picked !== undefined && (d.bypasses || d.moment('pick') !== false);
   const style = {
@@ -69,32 +72,34 @@ export function Dial({ d }: Drawn) {
     '--from': `${degreesOf(d.previous)}deg`,
     rotate: `${degreesOf(hasTurned ? d.picked : d.previous)}deg`,
   } as CSSProperties;
+  const scale = ((dial.radius - dial.contact - 2) / POINTER).toFixed(2);
   return (
     <>
-      <Titles d={d} x={272} find="server" pick={titleOf(d.setting.scheduler)} />
-      <Label at={[296, 400]} look="end heavy hue" size={20}>
+      {large && <FindTitle d={d}>{t('server')}</FindTitle>}
+      <PickTitle d={d} mode="ipvs" how={titleOf(d.setting.scheduler)} />
+      <Label at={lookup} look="heavy hue" size={type.title}>
         {t('lookup')}
       </Label>
       {d.exits.map((card) => {
-        const at = contactAt(card.exit);
+        const at = contactAt(d, card.slot);
         return (
-          <At key={card.y} when={card === d.picked && d.moment('pick', 0.4)}>
+          <At key={card.place} when={card === d.picked && d.moment('pick', 0.4)}>
             {(hit) => (
               <g className={`path-contact ${hit ? 'hit' : ''}`} data-part="contact">
-                <circle cx={at[0]} cy={at[1]} r={18} />
-                <Label at={at} look="centre heavy" size={20} max={30}>
-                  {numberOf(card)}
+                <circle cx={at[0]} cy={at[1]} r={dial.contact} />
+                <Label at={at} look="centre heavy" size={type.name} max={2 * dial.contact - 6}>
+                  {card.number}
                 </Label>
               </g>
             )}
           </At>
         );
       })}
-      <g transform={`translate(${x} ${y})`}>
+      <g transform={`translate(${dial.hub.join(' ')}) scale(${scale})`}>
         <path
           className={`path-pointer ${turning ? 'turns' : ''}`}
           style={style}
-          d="M0,-13L66,-7V-16L94,0 66,16V7L0,13z"
+          d={`M0,-13L66,-7V-16L${POINTER},0 66,16V7L0,13z`}
         />
         <circle className="hub" r={16} />
       </g>

@@ -1,67 +1,76 @@
 import { useTranslation } from 'react-i18next';
+import { OTHER_NODE_US } from '../../../../../engine/network/latency/responseTime.ts';
 import type { PathNode } from '../../../../../protocol/requestPath.ts';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
 import type { Drawing } from '../drawing.ts';
 import type { Point } from '../geometry.ts';
-import { BORDER, CARDS, KERNEL_RIGHT, lineThrough } from '../geometry.ts';
+import { boxBetween, lineThrough } from '../geometry.ts';
 import type { Card } from '../layout.ts';
-import { memoByValue } from '../memoByValue.ts';
-import { nodeRight, policyBox } from '../places.ts';
-import { fitName, textWidth } from '../textWidth.ts';
+import { nodeLeft } from '../places.ts';
+import type { Plan } from '../Plan.ts';
+import { pointAt } from '../Plan.ts';
+import { fitName } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
 import { Label, Sign } from './marks.tsx';
 
-const [LEFT, TOP, RIGHT, BOTTOM] = [16, 8, 1228, 518];
-/** The left edge of the user space beside a client from outside, and of the other nodes. */
-const INSIDE = 384;
-const OTHERS = 990;
-
-function outlineOf(d: Drawing): string {
-  const right = nodeRight(d);
-  const step = Math.max(BORDER, (d.cards.findLast((c) => c.local)?.y ?? 0) + 60);
-  const left = d.setting.client.at === 'outside' ? INSIDE : LEFT;
-  const corners: readonly Point[] = [
-    [600, TOP],
-    [right, TOP],
-    [right, step],
-    [KERNEL_RIGHT, step],
-    [KERNEL_RIGHT, BOTTOM],
-    [LEFT, BOTTOM],
-    [LEFT, BORDER],
-    [left, BORDER],
-    [left, TOP],
-    [600, TOP],
-  ];
-  return lineThrough(corners, 10);
+/** Returns the picture's far edges, along and across the flow. */
+function extentOf({ upright, width, height }: Plan): readonly [number, number] {
+  return upright ? [height - 1, width - 1] : [width - 1, height - 1];
 }
 
-function NodeName({ node, at: [x, y], width }: { node: PathNode; at: Point; width: number }) {
-  const ipWidth = textWidth(node.ip, 14, true) + 12;
-  const hasIp = textWidth(node.name) + ipWidth <= width - 26;
-  const name = fitName(node.name, width - 26);
+/** Returns the outline of the opened node, which reaches around its own backends. */
+function outlineOf(d: Drawing): string {
+  const { plan } = d;
+  const { kernel, border, upright } = plan;
+  const [along, across] = extentOf(plan);
+  const local = d.cards.findLast((c) => c.local);
+  const end = local ? along : kernel;
+  const step = Math.max(
+    upright ? 1 : border,
+    local ? plan.cards[local.place]! + plan.margins[1] : 1,
+  );
+  const around = [
+    [end, 1],
+    [end, step],
+    [kernel, step],
+    [kernel, across],
+    [1, across],
+  ] as const;
+  const corners = around.map(([a, b]) => pointAt(plan, a, b));
+  const left = nodeLeft(d);
+  const start: Point = [left + 40, 1];
+  const home: readonly Point[] = [[1, border], [left, border], [left, 1], start];
+  return lineThrough([start, ...(upright ? corners.toReversed() : corners), ...home], 10);
+}
+
+function NodeName({
+  d,
+  node,
+  at: [x, y],
+  width,
+}: Drawn & { node: PathNode; at: Point; width: number }) {
+  const { large, type } = d.plan;
+  const hasSign = large || !node.ready;
+  const indent = hasSign ? 25 : 0;
+  const size = large ? type.name : type.text;
   return (
     <>
-      <Sign name={node.ready ? 'n-ready' : 'n-notready'} at={[x + 9, y]} />
-      <Label at={[x + 26, y]} look="bold">
-        {name}
+      {hasSign && <Sign name={node.ready ? 'n-ready' : 'n-notready'} at={[x + 9, y]} />}
+      <Label at={[x + indent, y]} look="bold" size={size}>
+        {fitName(node.name, width - indent, size)}
       </Label>
-      {hasIp && (
-        <Label at={[x + 38 + textWidth(name), y + 1]} look="code faint" size={14}>
-          {node.ip}
-        </Label>
-      )}
     </>
   );
 }
 
 interface Frame {
   readonly nodes: readonly PathNode[];
-  readonly top: number;
-  bottom: number;
+  readonly from: number;
+  to: number;
 }
 
 /** Returns the frames around the cards on other nodes; neighbours on one node share a frame. */
-function framesOf({ cards, setting }: Drawing): readonly Frame[] {
+function framesOf({ cards, setting, plan }: Drawing): readonly Frame[] {
   const frames: Frame[] = [];
   const nodesOf = ({ members }: Card): readonly PathNode[] => {
     const all = members.map((i) => setting.backends[i]!.node);
@@ -70,33 +79,38 @@ function framesOf({ cards, setting }: Drawing): readonly Frame[] {
   for (const card of cards.filter((c) => !c.local)) {
     const nodes = nodesOf(card);
     const last = frames.at(-1);
+    const middle = plan.cards[card.place]!;
+    const to = middle + plan.margins[1];
     const isSame = [...(last?.nodes ?? []), ...nodes].every((n) => n.name === nodes[0]!.name);
-    if (last && isSame) last.bottom = card.y + 60;
-    else frames.push({ nodes, top: Math.max(TOP, card.y - 100), bottom: card.y + 60 });
+    if (last && isSame) last.to = to;
+    else frames.push({ nodes, from: Math.max(1, middle - plan.margins[0]), to });
   }
   return frames;
 }
 
 function OtherNodes({ d }: Drawn) {
   const { t } = useTranslation('path');
-  return framesOf(d).map(({ nodes, top, bottom }) => {
-    const at: Point = [OTHERS + 14, top === TOP ? 27 : top + 24];
+  const { plan } = d;
+  const { large, upright, type } = plan;
+  return framesOf(d).map(({ nodes, from, to }) => {
+    const box = boxBetween(pointAt(plan, plan.others, from), pointAt(plan, extentOf(plan)[0], to));
+    const down = upright ? box.height - 14 : (large ? 24 : 17) - (from === 1 ? 4 : 0);
+    const at: Point = [box.x + 12, box.y + down];
+    const width = large ? 116 : box.width - 20;
     const [node] = nodes as readonly [PathNode];
     return (
-      <g key={top}>
-        <rect
-          className="machine"
-          x={OTHERS}
-          y={top}
-          width={RIGHT - OTHERS}
-          height={bottom - top}
-          rx={10}
-        />
+      <g key={from}>
+        <rect className="machine" {...box} rx={10} />
         {nodes.length === 1 && node.name !== '' ? (
-          <NodeName node={node} at={at} width={212} />
+          <NodeName {...{ d, node, at, width }} />
         ) : (
-          <Label at={at} look="bold soft">
+          <Label at={at} look="bold soft" size={type.text} max={width}>
             {nodes.length > 1 ? t('nodes', { nodes: formatNumber(nodes.length) }) : t('outside')}
+          </Label>
+        )}
+        {large && (
+          <Label at={[box.x + box.width - 11, at[1]]} look="end faint" size={type.text}>
+            {`+${formatNumber(OTHER_NODE_US)} µs`}
           </Label>
         )}
       </g>
@@ -104,53 +118,46 @@ function OtherNodes({ d }: Drawn) {
   });
 }
 
-function AllMachines({ d }: Drawn) {
+/** The opened node with its user space and kernel, and the other nodes. */
+export function Machines({ d }: Drawn) {
   const { t } = useTranslation('path');
-  const { node, client, mode } = d.setting;
+  const { node, client, mode, leftover } = d.setting;
+  const { plan } = d;
+  const { border, large, type, spine } = plan;
   const outside = client.at === 'outside';
   const outline = outlineOf(d);
-  const corner = outside ? 10 : 0;
-  const nameWidth = outside ? (policyBox(d)?.x ?? 800) - 556 : 380;
-  const crosses = d.cards.some((c) => !c.local) && !d.cards.some((c) => c.local && c.y > CARDS[0]);
+  const kernel = boxBetween([1, border], pointAt(plan, plan.kernel, extentOf(plan)[1]));
+  const left = nodeLeft(d);
+  const [margin, top] = large ? [16, 22] : [spine + 14, 16];
   return (
     <>
       <path className="machine" d={outline} />
-      <path
-        className="kernel"
-        d={`M${LEFT + corner},${BORDER}H${KERNEL_RIGHT}V${BOTTOM - 10}q0,10 -10,10H${LEFT + 10}q-10,0 -10,-10V${BORDER + corner}q0,-${corner} ${corner},-${corner}z`}
-      />
+      <rect className="kernel" {...kernel} height={20} />
+      <rect className="kernel" {...kernel} rx={10} />
       <path className="edge" d={outline} />
-      <path className="edge dashed" d={`M${outside ? INSIDE : LEFT},${BORDER}H${KERNEL_RIGHT}`} />
-      <NodeName node={node} at={[outside ? 398 : 32, 29]} width={nameWidth} />
-      {outside && (
-        <Label at={[32, 30]} look="bold faint">
-          {t('outside')}
-        </Label>
-      )}
-      {!(outside && mode === 'userspace') && (
-        <Label at={outside ? [846, 142] : [32, 142]} look={`bold faint ${outside ? 'end' : ''}`}>
-          {t('userSpace')}
-        </Label>
-      )}
-      <Label at={[32, 180]} look="bold faint">
+      <path className="edge dashed" d={`M${left},${border}H${kernel.width}`} />
+      <NodeName d={d} node={node} at={[left + 13, top]} width={outside || !large ? 130 : 340} />
+      <Label
+        at={outside ? [12, top] : [margin, border - 14]}
+        look="bold faint"
+        size={large ? 16 : 13}
+      >
+        {t(outside ? 'outside' : 'userSpace')}
+      </Label>
+      <Label at={[margin, border + 14]} look="bold faint" size={large ? 16 : 13}>
         {t('kernel')}
       </Label>
-      <Label at={[32, 476]} look="heavy hue" size={28}>
-        {mode}
-      </Label>
-      <Label at={[32, 502]} look="soft" size={14}>
-        {t(d.setting.leftover ? 'leftover' : `since.${mode}`)}
-      </Label>
+      {large && (
+        <text x={16} y={510}>
+          <tspan className="heavy hue" fontSize={type.title}>
+            {mode}
+          </tspan>
+          <tspan className="soft" dx={8} fontSize={type.note}>
+            {t(leftover ? 'leftover' : `since.${mode}`)}
+          </tspan>
+        </text>
+      )}
       <OtherNodes d={d} />
-      {crosses &&
-        ['Pod', t('network')].map((word, i) => (
-          <Label key={word} at={[961, 356 + 16 * i]} look="centre faint" size={13}>
-            {word}
-          </Label>
-        ))}
     </>
   );
 }
-
-/** The opened node with its user space and kernel, and the other nodes. */
-export const Machines = memoByValue(AllMachines, ({ d }) => [d.setting, d.cards]);

@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { Flag, FlagRow } from '../flags.ts';
+import type { Point } from '../geometry.ts';
 import { textWidth } from '../textWidth.ts';
+import type { Drawn } from './marks.tsx';
 import { Label } from './marks.tsx';
 
-const GAP = 28;
-const LINE = 22;
 const PAD = 10;
 
 interface Line {
@@ -21,45 +21,50 @@ function linesOf({ value, old }: FlagRow, key: string, changed: boolean): readon
   ];
 }
 
-/** A packet's flag, drawn around the origin. Until `changed` it has the old addresses. */
-export function Pennant({ flag, tone, changed }: { flag: Flag; tone: string; changed: boolean }) {
+interface Props extends Drawn {
+  readonly flag: Flag;
+  /** Where its origin ends up; it is moved so that it is within the picture there. */
+  readonly end: Point | undefined;
+  readonly tone: string;
+  /** Until then it has the old addresses. */
+  readonly changed: boolean;
+}
+
+/** A packet's flag, drawn around the origin. */
+export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
   const { t } = useTranslation('path');
-  const wide = flag.rows.flatMap((row) => linesOf(row, row.key && t(row.key), changed));
-  const valueWidth = Math.max(...wide.map((l) => textWidth(l.value, 18, true)));
-  const keyWidth = Math.max(...wide.map((l) => (l.key ? textWidth(l.key, 14) + 8 : 0)));
-  // At the picture's left edge a wide flag has its key on a line of its own.
-  const room = flag.side === 'left' && flag.stays ? flag.stays[0] - GAP - 20 : Infinity;
-  const stacks = keyWidth + valueWidth + 2 * PAD > room;
-  const lines = stacks
-    ? [{ key: wide[0]!.key, value: '' }, ...wide.map((l) => ({ ...l, key: '' }))]
-    : wide;
-  const indent = stacks ? 0 : keyWidth;
+  const { name: size, note } = plan.type;
+  const [gap, line] = [plan.packet / 2 + 9, size + 4];
+  const lines = flag.rows.flatMap((row) => linesOf(row, row.key && t(row.key), changed));
+  const valueWidth = Math.max(...lines.map((l) => textWidth(l.value, size, true)));
+  const indent = Math.max(...lines.map((l) => (l.key ? textWidth(l.key, note) + 8 : 0)));
   const width = indent + valueWidth + 2 * PAD;
-  const height = lines.length * LINE + 12;
-  const [x, y, tipX, tipY] = {
-    left: [-GAP - width, -height / 2, -GAP, 0] as const,
-    right: [GAP, -height / 2, GAP, 0] as const,
-    above: [-width / 2, -GAP - height, 0, -GAP] as const,
-    below: [-width / 2, GAP, 0, GAP] as const,
+  const height = lines.length * line + 10;
+  const [wanted, y, tipX, tipY] = {
+    left: [-gap - width, -height / 2, -gap, 0] as const,
+    right: [gap, -height / 2, gap, 0] as const,
+    above: [-width / 2, -gap - height, 0, -gap] as const,
+    below: [-width / 2, gap, 0, gap] as const,
   }[flag.side];
+  const x = end ? Math.max(4 - end[0], Math.min(wanted, plan.width - 4 - width - end[0])) : wanted;
   return (
     <g className={`path-flag ${tone}`} data-part="flag">
       <path className="tip" d={`M${tipX - 8},${tipY}l8,-8 8,8 -8,8z`} />
       <rect x={x} y={y} width={width} height={height} rx={7} />
       {[...lines.entries()].map(([i, { key, value, old }]) => {
-        const [left, middle] = [x + PAD + indent, y + 17 + LINE * i];
+        const [left, middle] = [x + PAD + indent, y + 5 + line * (i + 0.5)];
         return (
           <g key={i}>
-            <Label at={[x + PAD, middle]} look="bold" size={14}>
+            <Label at={[x + PAD, middle]} look="bold" size={note}>
               {key}
             </Label>
-            <Label at={[left, middle]} look={old ? 'code old' : 'code heavy'}>
+            <Label at={[left, middle]} look={old ? 'code old' : 'code heavy'} size={size}>
               {value}
             </Label>
             {old && (
               <path
                 className="strike"
-                d={`M${left - 2},${middle}h${textWidth(value, 18, true) + 4}`}
+                d={`M${left - 2},${middle}h${textWidth(value, size, true) + 4}`}
               />
             )}
           </g>

@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { UP } from '../geometry.ts';
 import type { Drawn } from './marks.tsx';
 import { Label, Sign } from './marks.tsx';
 
@@ -10,25 +9,27 @@ export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
   const { t } = useTranslation('path');
   const { mode, proxyRuns } = d.setting;
   if (mode === 'userspace') return null;
-  const writes = syncedAt !== firstSync;
-  const tip = mode === 'ipvs' ? 266 : 280;
+  const { writer, writes, type, large, border } = d.plan;
+  const [x, tip] = writes;
+  const line = (nth: number): number => writer.y + writer.height * (0.31 + 0.41 * nth);
+  const runs = syncedAt !== firstSync;
   return (
     <g data-part="writer">
-      <rect className="machine" x={404} y={54} width={164} height={60} rx={8} />
-      <Sign name={proxyRuns ? 'c-up' : 'c-down'} at={[422, 73]} />
-      <Label at={[435, 73]} look="bold soft">
+      <rect className="machine" {...writer} rx={8} />
+      <Sign name={proxyRuns ? 'c-up' : 'c-down'} at={[writer.x + 16, line(0)]} size={type.name} />
+      <Label at={[writer.x + 28, line(0)]} look="bold soft" size={type.name}>
         kube-proxy
       </Label>
-      <Label at={[417, 98]} look={proxyRuns ? 'faint' : 'bold bad'}>
+      <Label at={[writer.x + 12, line(1)]} look={proxyRuns ? 'faint' : 'bold bad'} size={type.text}>
         {t(proxyRuns ? 'offPath' : 'down')}
       </Label>
       <g
         key={syncedAt}
-        className={`path-writes ${writes ? 'runs' : ''} ${proxyRuns ? '' : 'unused'}`}
+        className={`path-writes ${runs ? 'runs' : ''} ${proxyRuns ? '' : 'unused'}`}
       >
-        <path className="dots" d={`M${UP},120V${tip - 4}`} />
-        <path d={`M${UP - 7},${tip - 8}l7,8 7,-8`} />
-        <Label at={[UP + 14, 138]} look="bold">
+        <path className="dots" d={`M${x},${writer.y + writer.height + 6}V${tip - 4}`} />
+        <path d={`M${x - 6},${tip - 7}l6,7 6,-7`} />
+        <Label at={[x + 10, large ? border - 26 : border + 16]} look="bold" size={large ? 16 : 13}>
           {t('writes')}
         </Label>
       </g>

@@ -1,37 +1,48 @@
 import { useTranslation } from 'react-i18next';
-import { DICE } from '../geometry.ts';
+import type { KernelMode } from '../../../../../engine/network/latency/LatencyModel.ts';
 import type { Exit } from '../layout.ts';
 import type { Drawn } from './marks.tsx';
 import { At, Label } from './marks.tsx';
 
-/** How a mode finds the Service and how it picks an endpoint; both are keys of texts. */
-export function Titles({ d, x, find, pick }: Drawn & { x: number; find: string; pick: string }) {
-  const { t } = useTranslation('path');
+/** Says how a mode finds the Service. */
+export function FindTitle({ d: { plan, setting }, children }: Drawn & { children: string }) {
+  const [x] = plan.findTitle;
+  const end = setting.mode === 'userspace' ? plan.connections[0][0] - 50 : plan.writes[0] - 10;
   return (
-    <>
-      <Label at={[x, 268]} look="heavy hue" size={20}>
-        {t(find)}
-      </Label>
-      {d.exits.length > 1 && (
-        <Label at={[DICE - 26, 266]} look="heavy hue" size={20}>
-          {t(d.request?.sticky ? 'affinity' : pick)}
-        </Label>
-      )}
-    </>
+    <Label at={plan.findTitle} look="heavy hue" size={plan.type.title} max={end - x}>
+      {children}
+    </Label>
   );
 }
 
-/** The label of an exit. It makes room for the packet that waits there. */
-export function ExitLabel({ d, card, children }: Drawn & { card: Exit; children: string }) {
-  const isPicked = card === d.picked;
-  const lift = isPicked && d.isAt('pick') ? 31 : 18;
+/** Says how a mode picks an endpoint; `how` is the key of a text. */
+export function PickTitle({ d, mode, how }: Drawn & { mode: KernelMode; how: string }) {
+  const { t } = useTranslation('path');
+  const { pickTitle, type, upright, width, bends } = d.plan;
+  const at = pickTitle[mode];
+  const max = upright ? Math.min(134, width - 10 - at[0]) : bends[0] - 8 - at[0];
+  if (d.exits.length < 2) return null;
   return (
-    <At when={isPicked && d.moment('pick', 0.6)}>
+    <Label at={at} look="heavy hue" size={type.title} max={max}>
+      {t(d.request?.sticky ? 'affinity' : how)}
+    </Label>
+  );
+}
+
+/** The label of an exit, beside its die. */
+export function ExitLabel({ d, card, children }: Drawn & { card: Exit; children: string }) {
+  const { dice, die, type, upright, crossing } = d.plan;
+  const [x, y] = d.onExit(dice, card.slot);
+  const isLeft = upright && card.slot === 2;
+  const aside = (die / 2 + 6) * (isLeft ? -1 : 1);
+  return (
+    <At when={card === d.picked && d.moment('pick', 0.6)}>
       {(done) => (
         <Label
-          at={[DICE + 30, card.exit - lift]}
-          look={`heavy odds ${done ? 'hue' : 'soft'}`}
-          max={d.masquerades ? 46 : 64}
+          at={[x + aside, upright ? y + 17 : y - type.name]}
+          look={`heavy odds ${done ? 'hue' : 'soft'} ${isLeft ? 'end' : ''}`}
+          size={upright ? type.text : type.name}
+          max={upright ? 60 : crossing[1] - x - aside}
         >
           {children}
         </Label>

@@ -1,74 +1,43 @@
 import type { Drawing } from '../drawing.ts';
-import type { Point } from '../geometry.ts';
-import {
-  CARD,
-  CARDS,
-  CELL,
-  CLIENT_BOTTOM,
-  contactAt,
-  DOWN,
-  HUB,
-  LANE,
-  lineThrough,
-  MIDDLE,
-  rungBox,
-  rungY,
-  SOCKET,
-  SPINE,
-  swoopTo,
-  UP,
-} from '../geometry.ts';
-import { wireTo } from '../layout.ts';
-import { ladderEnd, toExit } from '../legs.ts';
+import { lineThrough, middleOf } from '../geometry.ts';
+import { climbPoints, findLeg, fromProxy, laneTo, toGate, wireTo } from '../legs.ts';
 import type { Drawn } from './marks.tsx';
 
-/** Returns the way from the client to the end of the lookup. */
-function entranceOf({ setting: { mode, entries } }: Drawing): string {
-  const top: Point = [SPINE, CLIENT_BOTTOM];
-  if (mode === 'iptables') return lineThrough([top, [SPINE, rungY(entries.length - 1)]]);
-  if (mode === 'userspace') return lineThrough([top, [SPINE, MIDDLE], [UP, MIDDLE], [UP, SOCKET]]);
-  return lineThrough([top, [SPINE, LANE]]) + swoopTo(mode === 'ipvs' ? HUB : CELL);
+/** Returns the way from the client through the lookup. */
+function entranceOf(d: Drawing): string {
+  const { spine, client, border } = d.plan;
+  const { mode } = d.setting;
+  const last = d.rungs.at(-1);
+  const bottom = mode === 'iptables' && last ? middleOf(last.box)[1] : border;
+  const climb = mode === 'userspace' ? lineThrough(climbPoints(d), 12) : '';
+  return `M${spine},${client.y + client.height}V${bottom}${findLeg(d).d}${climb}`;
 }
 
-/** Returns where the wire to an exit leaves the rung, the dial or the cell. */
-function startOf(d: Drawing, exit: number): Point {
-  if (d.setting.mode === 'ipvs') return contactAt(exit);
-  const { x, width } = rungBox(0);
-  return d.setting.mode === 'iptables' ? [x + width, ladderEnd(d)] : CELL;
+/** Returns the lane that replies and later packets take. */
+function lanesOf(d: Drawing, proxied: boolean): string {
+  const { spine, lane, arch, card, large, bends } = d.plan;
+  if (d.setting.service.by === 'Headless') {
+    const ways = d.cards.map((c) =>
+      lineThrough([[spine, lane], ...laneTo(d, c), d.onCard(card, c)], 12),
+    );
+    return ways.join('');
+  }
+  if (!large) return '';
+  return `M${spine},${lane}H${proxied ? arch.up : `${bends[1] - 12}q12,0 12,12v44`}`;
 }
 
 /** The ways that a packet can take. */
 export function Wires({ d }: Drawn) {
-  const proxied = d.setting.mode === 'userspace' && d.setting.service.by !== 'Headless';
+  const proxied = d.setting.mode === 'userspace';
   const ways = d.exits.map((card) => {
-    const start: readonly Point[] = proxied
-      ? [
-          [DOWN, SOCKET],
-          [DOWN, card.exit],
-        ]
-      : [startOf(d, card.exit), ...toExit(d, card.exit).slice(1)];
-    return lineThrough([...start, ...wireTo(card)]);
+    // The way across the dial is the pointer's.
+    const inner = toGate(d, card).slice(d.setting.mode === 'ipvs' ? 1 : 0);
+    return lineThrough([...(proxied ? fromProxy(d, card) : inner), ...wireTo(d, card)], 12);
   });
-  const used = d.cards.filter((card) => card.exit !== undefined);
-  // A lane ends where it joins a card's wire.
-  const lanes = used.map((card) => {
-    if (d.exits.length === 0) return lineThrough(wireTo(card, CARD, LANE));
-    if (card.y < LANE) return '';
-    if (card.y > card.exit!) return `M${card.bend},${LANE}V${card.exit! + 16}`;
-    return lineThrough(wireTo(card, card.bend + 32, LANE));
-  });
-  const laneEnd = proxied ? UP : Math.max(856, ...used.map((c) => c.bend));
-  const remote = used.filter((c) => !c.local);
-  const network = remote.map((c) => `M${c.y === CARDS[0] ? 892 : 936},${c.y}H986`).join('');
   return (
     <>
       <path className="rail" d={entranceOf(d) + ways.join('')} />
-      <path
-        className="rail dotted"
-        d={`M${SPINE},${LANE}H${laneEnd}${proxied ? '' : lanes.join('')}`}
-      />
-      <path className="network" d={network} />
-      <path className="network-dots" d={network} />
+      <path className="rail dotted" d={lanesOf(d, proxied)} />
     </>
   );
 }

@@ -72,11 +72,18 @@ export function Chevron({ at: [x, y] }: { at: Point }) {
   return <path className="chevron" d={`M${x - 5},${y - 2}l5,5 5,-5`} />;
 }
 
-export function Pill({ at, tone, children }: { at: Point; tone: string; children: string }) {
+interface PillProps {
+  readonly at: Point;
+  readonly tone: string;
+  readonly size: number;
+  readonly children: string;
+}
+
+export function Pill({ at, tone, size, children }: PillProps) {
   return (
     <g className={`path-pill ${tone}`}>
-      <rect {...boxAround(at, textWidth(children) + 22, 32)} rx={16} />
-      <Label at={at} look="centre bold">
+      <rect {...boxAround(at, textWidth(children, size) + 20, size + 14)} rx={size / 2 + 7} />
+      <Label at={at} look="centre heavy" size={size}>
         {children}
       </Label>
     </g>
@@ -109,7 +116,7 @@ export function Die({ at, size, face, hit = false, rolls }: DieProps) {
         <circle key={pip} cx={at[0] + offset(pip[0]!)} cy={at[1] + offset(pip[1]!)} r={size / 11} />
       ))}
       {(face === 0 || face > PIPS.length) && (
-        <Label at={at} look="centre heavy hue" size={28} max={size - 10}>
+        <Label at={at} look="centre heavy hue" size={Math.round(size * 0.55)} max={size - 10}>
           {face === 0 ? '?' : String(face)}
         </Label>
       )}
@@ -117,10 +124,10 @@ export function Die({ at, size, face, hit = false, rolls }: DieProps) {
   );
 }
 
-/** A NetworkPolicy's wall, with its middle at `at`. */
-export function Wall({ at: [x, y], height }: { at: Point; height: number }) {
+/** A NetworkPolicy's wall across the flow, with its middle at `at`. */
+export function Wall({ d, at: [x, y], height }: Drawn & { at: Point; height: number }) {
   return (
-    <g className="path-wall">
+    <g className="path-wall" transform={d.plan.upright ? `rotate(90 ${x} ${y})` : undefined}>
       <rect {...boxAround([x, y], 11, height)} rx={2} />
       <path d={`M${x},${y - height / 2 + 21}v${height - 30}`} />
     </g>

@@ -1,4 +1,4 @@
-import type { Answers } from '../../../protocol/questions.ts';
+import type { Answers } from '../../../../protocol/questions.ts';
 
 type Group = Answers['rulesExplained'][number];
 

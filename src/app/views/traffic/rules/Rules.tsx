@@ -1,15 +1,15 @@
 import { useState } from 'react';
-import { Loading } from '../../base/kit/Loading.tsx';
-import { useAsked } from '../../base/session/useAsked.ts';
-import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useTime } from '../../base/stores/timeStore.ts';
-import { useRowsOf } from '../../base/stores/wanted.ts';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { useAsked } from '../../../base/session/useAsked.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { useTime } from '../../../base/stores/timeStore.ts';
+import { useRowsOf } from '../../../base/stores/wanted.ts';
 import { Connections } from './Connections.tsx';
 import { NodeRules } from './NodeRules.tsx';
 import type { RulesView } from './RuleTools.tsx';
 import { RuleTools } from './RuleTools.tsx';
-import '../../base/kit/fields.css';
-import './rules.css';
+import '../../../base/kit/fields.css';
+import '../../../panels/rules/rules.css';
 import { Syncs } from './Syncs.tsx';
 
 /** Renders a node's kernel state: kube-proxy's rules and the tracked connections. */

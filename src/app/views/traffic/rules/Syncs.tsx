@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import type { Answers } from '../../../protocol/questions.ts';
-import { clockParts, duration } from '../../base/kit/clock.ts';
-import { formatNumber } from '../../base/kit/formatNumber.ts';
+import type { Answers } from '../../../../protocol/questions.ts';
+import { clockParts, duration } from '../../../base/kit/clock.ts';
+import { formatNumber } from '../../../base/kit/formatNumber.ts';
 
 type Rules = NonNullable<Answers['rules']>;
 

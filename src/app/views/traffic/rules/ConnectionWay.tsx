@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { Answers } from '../../../protocol/questions.ts';
+import type { Answers } from '../../../../protocol/questions.ts';
 
 type Judged = NonNullable<Answers['rules']>['judged'][number];
 type Group = Answers['rulesExplained'][number];

@@ -1,10 +1,10 @@
 import { Check, Copy } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { CopyButton } from '../../base/kit/CopyButton.tsx';
-import { Finder } from '../../base/session/Finder.tsx';
-import { session } from '../../base/session/session.ts';
-import { useCluster } from '../../base/stores/clusterStore.ts';
-import { offeredModes, proxyModeOrder } from '../../base/stores/proxyModes.ts';
+import { CopyButton } from '../../../base/kit/CopyButton.tsx';
+import { Finder } from '../../../base/session/Finder.tsx';
+import { session } from '../../../base/session/session.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { offeredModes, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 
 /** What the region shows of a node. */
 export type RulesView = 'rules' | 'connections' | 'syncs';

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Answers } from '../../../protocol/questions.ts';
-import { formatNumber } from '../../base/kit/formatNumber.ts';
-import { useAsked } from '../../base/session/useAsked.ts';
+import type { Answers } from '../../../../protocol/questions.ts';
+import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { useAsked } from '../../../base/session/useAsked.ts';
 import { ConnectionWay } from './ConnectionWay.tsx';
 import { filterGroups, lineCount } from './filterGroups.ts';
 import { RuleGroup } from './RuleGroup.tsx';

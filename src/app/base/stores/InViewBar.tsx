@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { useViewBarSlots } from '../../base/stores/viewBarSlots.ts';
+import { useViewBarSlots } from './viewBarSlots.ts';
 
 /** Renders its children in the row above the map, or in place where the layout has no such row. */
 export function InViewBar({ slot, children }: { slot: 'start' | 'end'; children: ReactNode }) {

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import type { Answers } from '../../../protocol/questions.ts';
-import { duration } from '../../base/kit/clock.ts';
-import { Verbatim } from '../../base/kit/Verbatim.tsx';
+import type { Answers } from '../../../../protocol/questions.ts';
+import { duration } from '../../../base/kit/clock.ts';
+import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 
 type Table = NonNullable<Answers['connections']>;
 

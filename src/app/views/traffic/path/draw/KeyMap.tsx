@@ -1,0 +1,129 @@
+import { useTranslation } from 'react-i18next';
+import type { PathEntry } from '../../../../../protocol/requestPath.ts';
+import { formatNumber } from '../../../../base/kit/formatNumber.ts';
+import { middleOf } from '../geometry.ts';
+import { isStack } from '../layout.ts';
+import { memoByValue } from '../memoByValue.ts';
+import { cellBox, keyBox } from '../places.ts';
+import { fitName, textWidth } from '../textWidth.ts';
+import type { Drawn } from './marks.tsx';
+import { At, Die, Label } from './marks.tsx';
+import { ExitLabel, FindTitle, PickTitle } from './Titles.tsx';
+
+/** A sheet behind the map is drawn for so many more keys. */
+const SHEET_KEYS = 10_000;
+const SHEETS_MAX = 3;
+
+function OtherKey({ d, entry, nth }: Drawn & { entry: PathEntry; nth: number }) {
+  const box = cellBox(d, nth);
+  const [x, y] = middleOf(box);
+  const size = d.plan.large ? 14 : 12;
+  const max = box.width - 6;
+  return (
+    <g data-part="other-key">
+      <rect className="cell" {...box} rx={6} />
+      <Label at={[x, y - size * 0.6]} look="centre code soft" size={size} max={max}>
+        {entry.address}
+      </Label>
+      <Label at={[x, y + size * 0.62]} look="centre faint" size={size}>
+        {fitName(entry.name, max, size)}
+      </Label>
+    </g>
+  );
+}
+
+/** The key that the packet asks for, and the Service that the map has for it. */
+function AskedKey({ d, found }: Drawn & { found: boolean }) {
+  const { service, own } = d.setting;
+  const { text } = d.plan.type;
+  const box = keyBox(d);
+  const [, y] = middleOf(box);
+  const size = service.address.length > 16 ? text - 2 : text;
+  const room = box.width - 68 - textWidth(service.address, size, true);
+  const state = own < 0 ? 'vacant' : found ? 'found' : '';
+  return (
+    <g className={`path-key ${state}`} data-part="key">
+      <rect {...box} rx={7} />
+      <path d={`M${box.x + 22},${y}a5,5 0 1 0 -10,0a5,5 0 1 0 10,0h12v6m-6,-6v5`} />
+      <Label at={[box.x + 42, y]} look="code heavy" size={size}>
+        {service.address}
+      </Label>
+      <Label at={[box.x + box.width - 8, y]} look="end heavy" size={text} max={room + 16}>
+        {own < 0 ? '?' : `→ ${fitName(service.name, room, text - 2)}`}
+      </Label>
+    </g>
+  );
+}
+
+const Keys = memoByValue(
+  function Keys({ d }: Drawn) {
+    const { entries, own, service } = d.setting;
+    const { map } = d.plan;
+    const rest = entries.find((e) => !e.rule)?.count ?? 0;
+    const sheets = Math.min(SHEETS_MAX, Math.ceil(rest / SHEET_KEYS));
+    const offsets = Array.from({ length: sheets + 1 }, (_, i) => 4 * (sheets - i));
+    return (
+      <>
+        {offsets.map((by) => (
+          <rect key={by} className="sheet-of-keys" {...map} x={map.x + by} y={map.y + by} rx={12} />
+        ))}
+        {entries
+          .filter((e) => e.rule && e.index !== own)
+          .map((entry, nth) => (
+            <OtherKey key={entry.index} d={d} entry={entry} nth={nth} />
+          ))}
+        {service.by !== 'Headless' && (
+          <At when={d.moment('find')}>{(found) => <AskedKey d={d} found={found} />}</At>
+        )}
+      </>
+    );
+  },
+  ({ d }) => [d.setting, d.plan.map, d.moment('find')],
+);
+
+/** The die. While it picks, it is drawn above the packet, which would hide its result. */
+export function MapDie({ d }: Drawn) {
+  const isRolled = d.request !== undefined && !d.request.sticky;
+  const face = (d.request?.first.backend ?? -1) + 1;
+  return (
+    <g className={d.request?.sticky ? 'unused' : undefined}>
+      <At when={isRolled && d.moment('pick', 0.4)}>
+        {(rolled) => (
+          <Die
+            at={d.onExit(d.plan.dice)}
+            size={d.plan.die + 4}
+            face={rolled ? face : 0}
+            hit={rolled}
+            rolls={isRolled && !rolled ? d.timing('pick', 0, 0.4) : undefined}
+          />
+        )}
+      </At>
+    </g>
+  );
+}
+
+/** nftables: one key of a map, and one die for all endpoints. */
+export function KeyMap({ d }: Drawn) {
+  const { t } = useTranslation('path');
+  const { large, lookup, type } = d.plan;
+  const map = d.whatIf ? t('map.keys', { keys: formatNumber(d.count.services) }) : t('map');
+  return (
+    <>
+      <FindTitle d={d}>{large ? map : t('map.lookup')}</FindTitle>
+      <PickTitle d={d} mode="nftables" how="random" />
+      {large && (
+        <Label at={lookup} look="heavy hue" size={type.title}>
+          {t('lookup')}
+        </Label>
+      )}
+      <Keys d={d} />
+      {d.exits.length > 0 && !d.isAt('pick') && <MapDie d={d} />}
+      {large &&
+        d.exits.map((card) => (
+          <ExitLabel key={card.place} d={d} card={card}>
+            {isStack(card) ? '…' : String(card.members[0]! + 1)}
+          </ExitLabel>
+        ))}
+    </>
+  );
+}

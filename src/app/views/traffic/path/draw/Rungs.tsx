@@ -1,0 +1,117 @@
+import type { Drawing } from '../drawing.ts';
+import { boxAround, middleOf } from '../geometry.ts';
+import { memoByValue } from '../memoByValue.ts';
+import { ladderEnd } from '../places.ts';
+import { settingTime } from '../requestTime.ts';
+import type { Rung } from '../rungs.ts';
+import { THIN_STEP } from '../rungs.ts';
+import { nameLines, textWidth } from '../textWidth.ts';
+import type { Drawn } from './marks.tsx';
+import { At, Label } from './marks.tsx';
+
+interface RungProps {
+  readonly rung: Rung;
+  readonly spine: number;
+  /** The size of the address. */
+  readonly size: number;
+  readonly state: string;
+}
+
+const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, state }: RungProps) {
+  const [, y] = middleOf(box);
+  const { x, width } = box;
+  const text = entry.address || 'NodePorts';
+  const room = width - 40 - textWidth(text, size, true);
+  const lines = entry.name === '' ? [] : nameLines(entry.name, room, 11);
+  return (
+    <g className={`path-rung ${state}`} data-part="rung">
+      <path className="tie" d={`M${spine},${y}H${x}`} />
+      <rect {...box} rx={5} />
+      {state === 'matched' && <path className="verdict" d={`M${x + 7},${y}l5,5 9,-10`} />}
+      {state === 'passed' && (
+        <path className="verdict" d={`M${x + 9},${y - 5}l10,10m0,-10l-10,10`} />
+      )}
+      <Label at={[x + 28, y]} look="code" size={size}>
+        {text}
+      </Label>
+      {[...lines.entries()].map(([i, line]) => (
+        <Label
+          key={i}
+          at={[x + width - 7, y + 12 * i - 6 * (lines.length - 1)]}
+          look="end"
+          size={lines.length > 1 ? 12 : 13}
+          max={room}
+        >
+          {line}
+        </Label>
+      ))}
+    </g>
+  );
+});
+
+/** Returns the moment at which the packet has come down to a height. */
+function reached(d: Drawing, y: number) {
+  const part = (y - d.plan.border) / (ladderEnd(d) - d.plan.border);
+  return part <= 1 && d.moment('find', part);
+}
+
+function ThinRungs({ d, rung: { entry, box, thin } }: Drawn & { rung: Rung }) {
+  const heights = Array.from({ length: thin }, (_, i) => box.y + THIN_STEP * i);
+  return (
+    <g className="path-thin" data-part="thin" data-rules={entry.count}>
+      <path d={heights.map((y) => `M${d.plan.spine},${y + 2}H${box.x}`).join('')} />
+      {heights.map((y) => (
+        <At key={y} when={reached(d, y)}>
+          {(read) => (
+            <rect className={read ? 'read' : undefined} {...box} y={y} height={4.5} rx={2} />
+          )}
+        </At>
+      ))}
+    </g>
+  );
+}
+
+/** What the rules of many Services cost, beside their rungs. */
+function Cost({ d }: Drawn) {
+  const run = d.rungs.find((r) => r.thin > 0);
+  const us = Math.round(settingTime(d.setting, d.count.services).rules);
+  if (!run || !d.whatIf || us === 0 || d.setting.own < 0) return null;
+  const [middle, y] = middleOf(run.box);
+  const x = d.plan.large ? d.plan.spine / 2 - 2 : middle;
+  return (
+    <g className="path-cost" data-part="cost">
+      <rect {...boxAround([x, y], 100, d.plan.type.title + 12)} rx={4} />
+      <Label at={[x, y]} look="centre heavy" size={d.plan.type.title}>
+        {`+${us} µs`}
+      </Label>
+    </g>
+  );
+}
+
+function AllRungs({ d }: Drawn) {
+  const { spine, type } = d.plan;
+  return (
+    <>
+      {d.rungs.map((rung) => {
+        const { index } = rung.entry;
+        if (rung.thin > 0) return <ThinRungs key={index} d={d} rung={rung} />;
+        const verdict = index === d.setting.own ? 'matched' : 'passed';
+        return (
+          <At key={index} when={reached(d, middleOf(rung.box)[1])}>
+            {(read) => <Rule {...{ rung, spine }} size={type.text} state={read ? verdict : ''} />}
+          </At>
+        );
+      })}
+      <Cost d={d} />
+    </>
+  );
+}
+
+/** A list of rules that is read from the top. */
+export const Rungs = memoByValue(AllRungs, ({ d }) => [
+  d.rungs,
+  d.count,
+  d.setting.own,
+  d.setting.mode,
+  d.moment('find'),
+]);

@@ -1,0 +1,34 @@
+import { rulesUs } from '../../../../engine/network/latency/firstPacket.ts';
+import { MEASURED } from '../../../../engine/network/latency/measured.ts';
+import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
+import {
+  growingRules,
+  OTHER_NODE_US,
+  responseTime,
+} from '../../../../engine/network/latency/responseTime.ts';
+import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import { positionOf } from './assumed.ts';
+
+/** Returns whether a backend is on another node than the one whose rules apply. */
+export function isRemote({ backends, node }: PathSetting, backend: number): boolean {
+  return (backends[backend]?.node.name ?? node.name) !== node.name;
+}
+
+/** Returns the median time of a call, without the hop between nodes. */
+export function settingTime(setting: PathSetting, services: number): ResponseTime {
+  // A packet to a Pod's own address is not redirected, so it only passes the list.
+  const isDirect = setting.service.by === 'Headless' && setting.mode === 'userspace';
+  const mode = isDirect ? 'iptables' : setting.mode;
+  const { network, proxy } = responseTime(MEASURED, mode, services);
+  const rules = rulesUs(MEASURED, mode, growingRules(mode, services, positionOf(setting)));
+  return { network, proxy, rules, total: network + proxy + rules };
+}
+
+/** Returns a request's time, with the time that kube-proxy lost on Pods that failed. */
+export function requestTime(request: RequestPath, services: number): ResponseTime {
+  const { setting, dials, retriedUs } = request;
+  const time = settingTime(setting, services);
+  const refusals = dials.filter((a) => a.end === 'refused' && isRemote(setting, a.backend));
+  const lost = Math.max(0, retriedUs - (refusals.length * OTHER_NODE_US) / 2);
+  return { ...time, proxy: time.proxy + lost, total: time.total + lost };
+}
