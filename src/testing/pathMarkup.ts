@@ -3,7 +3,6 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { initReactI18next } from 'react-i18next';
 import { josa } from '../protocol/josa.ts';
-import { FRAME } from '../app/views/traffic/path/geometry.ts';
 import en from '../app/views/traffic/path/path.en.json' with { type: 'json' };
 import ko from '../app/views/traffic/path/path.ko.json' with { type: 'json' };
 import { PathPicture } from '../app/views/traffic/path/PathPicture.tsx';
@@ -29,8 +28,9 @@ await i18next.init({
 });
 
 /** Renders the picture and returns its elements. */
-export function drawPath(props: PathProps): Shape {
-  const markup = renderToStaticMarkup(createElement(PathPicture, props));
+export function drawPath(props: Omit<PathProps, 'count'> & Partial<PathProps>): Shape {
+  const count = { services: 4, own: 4 };
+  const markup = renderToStaticMarkup(createElement(PathPicture, { count, ...props }));
   const open: Shape[] = [{ tag: '', attributes: {}, children: [], text: '' }];
   for (const [, closes, tag, rest = '', text] of markup.matchAll(/<(\/?)(\w+)([^>]*)>|([^<]+)/g)) {
     if (text !== undefined) open.at(-1)!.text += text;
@@ -100,11 +100,11 @@ export function labelFaults(picture: Shape): readonly string[] {
     b.left < a.right &&
     a.top < b.bottom &&
     b.top < a.bottom;
+  const [, , width, height] = find(picture, 'svg')[0]!
+    .attributes['viewBox']!.split(' ')
+    .map(Number);
   const isCut = (l: Placed): boolean =>
-    l.left < FRAME.x ||
-    l.right > FRAME.x + FRAME.width ||
-    l.top < FRAME.y ||
-    l.bottom > FRAME.y + FRAME.height;
+    l.left < 0 || l.right > width! || l.top < 0 || l.bottom > height!;
   return [
     ...labels.flatMap((a, i) =>
       labels.slice(i + 1).flatMap((b) => (meet(a, b) ? `${a.text} meets ${b.text}` : [])),

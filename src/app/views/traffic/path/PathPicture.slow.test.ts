@@ -12,12 +12,14 @@ import { restingPath } from '../../../../worker/answers/path/pathSetting.ts';
 import { requestPaths } from '../../../../worker/answers/path/requestPaths.ts';
 import { runHash } from '../../../../worker/run/presetLimits.ts';
 import { Drawing } from './drawing.ts';
+import type { PathSize } from './plans.ts';
 import { ruleSpots } from './ruleSpots.ts';
 import type { StepKind } from './steps.ts';
 import { stepsOf } from './steps.ts';
 import { NO_TALLY, tallied } from './tally.ts';
 
 const MODES = ['iptables', 'nftables', 'ipvs', 'userspace'] as const;
+const SIZES = ['large', 'wide', 'upright'] as const;
 const CLIENT: TrafficFrom = { at: 'pod', name: 'default/client' };
 const OUTSIDE: TrafficFrom = { at: 'outside' };
 const LONG = 'payment-gateway-with-a-very-long-name-for-a-service';
@@ -26,13 +28,16 @@ function captionsOf(request: RequestPath, later = false): readonly string[] {
   return stepsOf(request, later).map((s) => s.caption);
 }
 
-/** Draws a request at the last step of a kind, after checking the labels of all its beats. */
+/** Draws a request at the last step of a kind, after checking the labels of all its beats and sizes. */
 function drawn(request: RequestPath, kind?: StepKind, later = false): Shape {
   const steps = stepsOf(request, later);
-  const at = (beat: number): Shape => drawPath({ setting: request.setting, request, beat, later });
+  const at = (beat: number, size?: PathSize): Shape =>
+    drawPath({ setting: request.setting, request, beat, later, size });
+  const faultsOf = (size: PathSize) =>
+    steps.flatMap((_, beat) => labelFaults(at(beat, size))).map((fault) => `${size}: ${fault}`);
   for (const language of ['ko', 'en']) {
     void i18next.changeLanguage(language);
-    expect([...new Set(steps.flatMap((_, beat) => labelFaults(at(beat))))]).toEqual([]);
+    expect([...new Set(SIZES.flatMap(faultsOf))]).toEqual([]);
   }
   const beat = steps.findLastIndex((s) => s.kind === (kind ?? s.kind));
   expect(beat).toBeGreaterThanOrEqual(0);
@@ -41,6 +46,15 @@ function drawn(request: RequestPath, kind?: StepKind, later = false): Shape {
 
 function hitOf(picture: Shape, part: string): readonly string[] {
   return find(picture, part).flatMap((s) => (hasClass(s, 'hit') ? textsOf(s, 'text') : []));
+}
+
+/** Returns the number of rules that the packet has passed in the list. */
+function passedIn(picture: Shape): number {
+  const runs = find(picture, 'thin').filter((run) => find(run, 'read').length > 0);
+  return runs.reduce(
+    (n, run) => n + Number(run.attributes['data-rules']),
+    find(picture, 'passed').length,
+  );
 }
 
 function caseWorld(mode: (typeof MODES)[number]): PathWorld {
@@ -106,15 +120,48 @@ describe.each(MODES)('the cases in the mode %s', (mode) => {
     expect(runHash(w().cluster)).toBe(hash);
     expect(labelFaults(drawPath({ setting: request.setting }))).toEqual([]);
     const picture = drawn(request);
-    expect(textsOf(picture, 'client')).toEqual(['C client 200 OK']);
+    expect(textsOf(picture, 'client')).toEqual([
+      expect.stringContaining(`C client 200 OK ${proxied ? 177 : 79} µs`),
+    ]);
+    const { node } = request.setting.backends[1]!;
+    expect(find(picture, 'hop')).toHaveLength(Number(node.name !== 'worker-1'));
     expect(textsOf(picture, 'plate')).toEqual([
       `W Service web ClusterIP ${request.setting.service.address}`,
     ]);
-    expect(textsOf(picture, 'flag')).toEqual([
-      `from ${request.setting.backends[1]!.address} ${request.setting.service.address}`,
-    ]);
+    const { dst, dport } = w().flights(request.root, 'SYN')[0]!.packet;
+    const reply = `from ${dst}:${dport} ${request.setting.service.address}`;
+    const pod = request.setting.backends[1]!.address;
+    expect(`${dst}:${dport}` === pod).toBe(!proxied);
+    expect(textsOf(picture, 'flag')).toEqual(proxied ? [`from ${pod}`, reply] : [reply]);
     expect(find(picture, 'li')).toHaveLength(6);
-    expect(find(picture, 'svg')[0]!.attributes['aria-label']).toBe(textsOf(picture, 'li')[5]);
+    expect(find(picture, 'path-stage')[0]!.children[0]!.attributes['aria-label']).toBe(
+      textsOf(picture, 'li')[5],
+    );
+  });
+
+  it.each(SIZES)(
+    '30,000 Services lengthen only a list, and the picture rests without flags: %s',
+    (size) => {
+      const request = call('web');
+      const count = { services: 30_000, own: 14 };
+      const picture = drawPath({ setting: request.setting, request, beat: 6, count, size });
+      const cost = { iptables: ['+95 µs'], userspace: ['+410 µs'] }[mode as string] ?? [];
+      expect(labelFaults(picture)).toEqual([]);
+      expect(textsOf(picture, 'cost')).toEqual(cost);
+      expect(passedIn(picture)).toBe(cost.length * 14_999);
+      expect([...find(picture, 'flag'), ...find(picture, 'path-past')]).toEqual([]);
+    },
+  );
+
+  it('the backends have their places and numbers whatever the order of the rules', () => {
+    const from = { at: 'pod', name: `default/${LONG}-client` } as const;
+    const setting = restingPath(w().cluster, { from, service: 'default/web' })!;
+    const [local, ...others] = ['worker-2', 'worker-1', 'worker-3'].map(
+      (node) => setting.backends.find((b) => b.node.name === node)!.ip,
+    );
+    expect(
+      textsOf(drawPath({ setting }), 'backend').map((t) => t.split(' ').slice(-3).join(' ')),
+    ).toEqual([local, ...others.sort()].map((ip, i) => `${ip} 0 ${i + 1}`));
   });
 
   it('a second packet takes the connection’s entry and meets no rule', () => {
@@ -248,9 +295,11 @@ describe.each(MODES)('the cases in the mode %s', (mode) => {
       expect.stringContaining(name),
       expect.stringContaining('38 more'),
     ]);
-    if (mode === 'iptables') expect(textsOf(picture, 'odds')[0]).toBe('1/40');
+    const local = request.setting.backends.findIndex((b) => b.node.name === 'worker-1');
+    const [first] = [local, request.answeredBy].sort((a, b) => a - b);
+    if (mode === 'iptables') expect(textsOf(picture, 'odds')[0]).toBe(`1/${40 - first!}`);
     expect(textsOf(picture, 'text').includes(`${request.answeredBy} missed`)).toBe(
-      mode === 'iptables' && request.answeredBy > 1,
+      mode === 'iptables' && request.answeredBy > Number(local < request.answeredBy),
     );
     if (mode === 'ipvs') expect(find(picture, 'ticks')[0]!.attributes['pathLength']).toBe('40');
   });
@@ -351,18 +400,17 @@ describe.each(MODES)('random Services and clients in the mode %s', (mode) => {
       expect(card).toContain(`${host} ${syns.at(-1)!.packet.dst} 1 `);
       expect(textsOf(picture, 'flag')[0]).toContain(endpoint);
       expect(textsOf(picture, 'plate')[0]).toContain(address);
-      const spots = ruleSpots(new Drawing({ setting: request.setting, request }));
+      const spots = ruleSpots(
+        new Drawing({ setting: request.setting, request, count: { services: 10, own: 10 } }),
+      );
       const texts = spots.map((s) => s.rule.text);
       if (mode === 'iptables') {
         const rung = rules.find((r) => r.chain === 'KUBE-SERVICES')!;
-        const passed = textsOf(picture, 'passed').map((t) =>
-          Number(/(\d+) more/.exec(t)?.[1] ?? 1),
-        );
-        expect(passed.reduce((a, b) => a + b, 0)).toBe(rung.index);
+        expect(passedIn(picture)).toBe(rung.index);
         expect(textsOf(picture, 'matched')[0]).toContain(address);
         // The chain's first rule marks packets from outside the Pods' range.
         const pick = rules.findLast((r) => r.chain.startsWith('KUBE-SVC-'))!;
-        expect(number).toBe(String(pick.index));
+        expect(request.answeredBy + 1).toBe(pick.index);
         const target = pick.text.split(' ').at(-1)!;
         expect(spots.find((s) => s.kind === 'exit' && s.name === number)!.rule.text).toContain(
           target,
@@ -375,7 +423,8 @@ describe.each(MODES)('random Services and clients in the mode %s', (mode) => {
         expect(find(picture, 'path-die')[0]!.attributes['data-face']).toBe(
           String(Number(place) + 1),
         );
-        expect(find(picture, 'full')).toHaveLength(request.setting.entries.length - 1);
+        expect(textsOf(picture, 'found')).toEqual([`${address} → ${request.setting.service.name}`]);
+        expect(find(picture, 'other-key')).toHaveLength(4);
         expect(texts[0]).toContain(address.replace(':', ' . tcp . '));
       } else if (mode === 'ipvs') {
         expect(hitOf(picture, 'contact')).toEqual([number]);
@@ -384,17 +433,14 @@ describe.each(MODES)('random Services and clients in the mode %s', (mode) => {
       } else {
         expect(hitOf(picture, 'turn')).toEqual([number]);
         const portal = rules.find((r) => r.chain.startsWith('KUBE-PORTALS-'))!;
-        const passed = textsOf(picture, 'passed').map((t) =>
-          Number(/(\d+) more/.exec(t)?.[1] ?? 1),
-        );
-        expect(passed.reduce((a, b) => a + b, 0)).toBe(portal.index);
+        expect(passedIn(picture)).toBe(portal.index);
         expect(texts.at(-1)).toContain(String(syns[0]!.packet.dport));
       }
     }
   });
 });
 
-it('[WO50] a ladder of thousands of Services has six rows, which add up to the recorded rule', () => {
+it('[WO50] a ladder of thousands of Services has the first rule, thin rungs and the match, which add up to the recorded rule', () => {
   const preset = { nodes: 30, pods: 2400, services: 2400 };
   const c = openPreset({
     seed: 4,
@@ -415,12 +461,9 @@ it('[WO50] a ladder of thousands of Services has six rows, which add up to the r
     c.sim.runUntil(c.sim.now + SECOND / 10);
     const [request] = requestPaths(c, root);
     const picture = drawn(request!, 'find');
-    const passed = textsOf(picture, 'passed').map((t) =>
-      Number(/([\d\s]+) more/.exec(t)?.[1]!.replace(/\s/g, '') ?? 1),
-    );
     expect(setting.own).toBeGreaterThan(1000);
-    expect(passed.reduce((a, b) => a + b)).toBe(setting.own);
-    expect(find(picture, 'rung')).toHaveLength(6);
+    expect(passedIn(picture)).toBe(setting.own);
+    expect(find(picture, 'rung')).toHaveLength(2);
   }
 });
 
@@ -431,7 +474,7 @@ it('[WO50] rules that an earlier mode left behind are drawn as that mode, and re
   w.mode('userspace');
   const request = w.curl(OUTSIDE, `http://${w.cluster.machines[1]!.ip}:30080`);
   expect(request.setting).toMatchObject({ mode: 'iptables', leftover: true });
-  expect(textsOf(drawn(request, 'find'), 'text')).toContain('rules left behind');
+  expect(textsOf(drawn(request, 'find'), 'tspan')).toContain('rules left behind');
   w.mode('nftables');
   expect(requestPaths(w.cluster, request.root)).toEqual([]);
 });
