@@ -140,7 +140,8 @@ class ClusterElement extends HTMLElement {
       if (this.getAttribute(name)) query.set(name, this.getAttribute(name)!);
     if (this.hasAttribute('paused')) query.set('paused', '1');
     if ((this.getAttribute('figure') ?? '0') !== '0') query.set('figure', '1');
-    if (this.getAttribute('height') === 'auto') query.set('height', 'auto');
+    const height = this.getAttribute('height') ?? (this.#panels() === 'path' ? 'auto' : '');
+    if (height === 'auto') query.set('height', 'auto');
     if (this.#waitsForReader() && query.has('template')) {
       query.set('open', query.get('template')!);
       query.delete('template');
@@ -174,7 +175,8 @@ class ClusterElement extends HTMLElement {
     // Inserting the frame again loads it without an entry in the host's history.
     const theme = this.#theme();
     this.#frame.remove();
-    this.#frame.src = `${PAGE.href}?${query}&theme=${theme}#${fragment}`;
+    // An empty fragment names the top of the frame, and browsers scroll the host to it.
+    this.#frame.src = `${PAGE.href}?${query}&theme=${theme}${fragment && `#${fragment}`}`;
     this.#slot.after(this.#frame);
   }
 }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { PANELS } from '../stores/panels.ts';
+import { DOCKED } from '../stores/panelPlaces.ts';
 import { LANGUAGES } from './languages.ts';
 
 const APP = join(import.meta.dirname, '../..');
@@ -27,11 +27,11 @@ const others = LANGUAGES.map((l) => l.id).filter((id) => id !== 'en');
 const pairs = english.flatMap((f) => others.map((l) => [f.replace(/en\.json$/, `${l}.json`), f]));
 
 describe('texts of the page', () => {
-  it('every panel has a folder with its names, and every such folder is a panel', () => {
+  it('every panel of the dock has a folder with its names, and every such folder is a panel', () => {
     const named = english
       .filter((f) => f.endsWith('/panel.en.json'))
       .map((f) => basename(dirname(f)));
-    expect(named.sort()).toEqual([...PANELS].sort());
+    expect(named.sort()).toEqual([...DOCKED].sort());
   });
   it('no two files are one namespace', () => {
     const names = english.map((f) => f.replace(/.*\//, '')).filter((f) => f !== 'panel.en.json');

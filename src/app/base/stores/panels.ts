@@ -1,7 +1,4 @@
-/**
- * The panels of the dock, in the order of their tabs. Each is a folder in a layer of `src/app`, whose
- * `panel.ts` loads its component, and `panel.en.json` and the like hold its name.
- */
+/** The names of the panels, in the order of their tabs. Addresses, lessons and blocks use them. */
 export const PANELS = [
   'lessons',
   'terminal',

@@ -9,7 +9,9 @@ import { usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useSay } from '../../base/stores/useSay.ts';
-import { showView, useView } from '../../base/stores/viewStore.ts';
+import { showTraffic } from '../../base/stores/trafficTab.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { OffersLink } from '../offers/OffersLink.tsx';
 import { BeatDashes } from './BeatDashes.tsx';
 import './caption.css';
 import { CaptionText, useCaptionHop } from './CaptionText.tsx';
@@ -55,7 +57,7 @@ function TrafficLink() {
       type="button"
       className="link"
       data-id="button/open-traffic"
-      onClick={() => showView('traffic')}
+      onClick={() => showTraffic('path')}
     >
       {t('openInTraffic')}
     </button>
@@ -100,6 +102,7 @@ export function Caption() {
         </button>
       )}
       {!scene && !undone && !isStatus && !onProblem && <TrafficLink />}
+      <OffersLink />
       <StopLoad />
       {troubled && inApplication && !scene && <LateNextProblem />}
       <BeatDashes />

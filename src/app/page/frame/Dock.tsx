@@ -1,7 +1,8 @@
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { PANELS } from '../../base/stores/panels.ts';
-import { openTab, setDockOpen, useView } from '../../base/stores/viewStore.ts';
+import { DOCKED, openPanel, useShownPlace } from '../../base/stores/panelPlaces.ts';
+import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { LateScrubber } from '../../panels/timeline/LateScrubber.ts';
 import { PanelBody } from './PanelBody.tsx';
 import { panelName } from './panels.ts';
@@ -10,12 +11,14 @@ import { TabList } from '../../base/kit/TabList.tsx';
 import { UndoButton } from './UndoButton.tsx';
 import { useBegun } from './useBegun.ts';
 
-/** Lessons, terminal, timeline and labs; folded it has only its tabs. */
+/** The panels below the map; folded it has only its tabs. Details adds shortcuts to the panels in views. */
 export function Dock() {
   const { t, i18n } = useTranslation('frame');
   const tab = useView((s) => s.tab);
   const open = useView((s) => s.dockOpen);
   const details = useView((s) => s.details);
+  const place = useShownPlace();
+  const shortcut = details && !open ? place : undefined;
   const begun = useBegun();
   const showsTime = details || (open && tab === 'timeline');
   const Fold = open ? ChevronDown : ChevronUp;
@@ -25,10 +28,10 @@ export function Dock() {
         <TabList
           name={t('panels')}
           className="list"
-          tabs={PANELS}
-          current={tab}
-          open={open}
-          onChoose={openTab}
+          tabs={details ? PANELS : DOCKED}
+          current={shortcut ?? tab}
+          open={open || shortcut !== undefined}
+          onChoose={openPanel}
           label={(id) => panelName(id, i18n.language)}
         />
         <span className="so-far">{showsTime && <StorySoFar />}</span>

@@ -1,26 +1,20 @@
 import type { ComponentType } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Guard } from '../../base/kit/Guard.tsx';
-import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import type { PanelId } from '../../base/stores/panels.ts';
-import { PANELS } from '../../base/stores/panels.ts';
+import { DOCKED } from '../../base/stores/panelPlaces.ts';
 import { loadPanel, panelName } from './panels.ts';
 
 const BODIES = Object.fromEntries(
-  PANELS.map((id) => [id, late(() => loadPanel(id), Loading) as ComponentType]),
+  DOCKED.map((id) => [id, late(() => loadPanel(id), Loading) as ComponentType]),
 ) as Readonly<Record<PanelId, ComponentType>>;
 
-/** Panels that explain why a request fails. */
-const EXPLAINING = new Set<PanelId>(['traffic', 'rules']);
-
-/** The region of a panel. */
+/** The region of a panel of the dock. */
 export function PanelBody({ tab }: { tab: PanelId }) {
   const { i18n } = useTranslation('frame');
   const Inside = BODIES[tab];
-  const hidden = useCausesHidden() && EXPLAINING.has(tab);
   return (
     <section
       className="body"
@@ -29,7 +23,7 @@ export function PanelBody({ tab }: { tab: PanelId }) {
       data-id={`region/${tab}`}
     >
       <Guard what="panel" about={tab}>
-        {hidden ? <HiddenNote about="panel" /> : <Inside />}
+        <Inside />
       </Guard>
     </section>
   );

@@ -16,6 +16,7 @@ import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { setPresenting, useView } from '../../base/stores/viewStore.ts';
+import { useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
 import { BeatDashes } from './BeatDashes.tsx';
 import { CaptionText, useCaptionHop } from './CaptionText.tsx';
@@ -77,15 +78,15 @@ function PresentKeys() {
 
 /** Returns what is presented: a lab that is open, or else the view. */
 function subjectOf({ dockOpen, tab, view }: ReturnType<typeof useView.getState>) {
-  const isLab = dockOpen && (tab === 'controlplane' || tab === 'traffic');
+  const isLab = dockOpen && tab === 'controlplane';
   return isLab ? ({ lab: tab } as const) : ({ view } as const);
 }
 
 function begin(): void {
   choosePace('story');
-  const { lab, view } = subjectOf(useView.getState());
+  const { view } = subjectOf(useView.getState());
   // A load is measured while the clock runs.
-  if (lab === 'traffic') return;
+  if (view === 'traffic' && useTrafficTab.getState().tab === 'load') return;
   // An application is presented as it runs now, not from the start of its last story.
   if (view === 'application' && usePlayback.getState().story) return;
   // A scene that the user has opened is what is to be presented.

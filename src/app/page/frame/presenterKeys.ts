@@ -70,7 +70,8 @@ export function usePresenterKeys(where: Window | undefined, toggles: Toggles): v
   useEffect(() => {
     const press = (e: KeyboardEvent): void => {
       const meant = keyIn('present', e);
-      if (!meant || meantFor(e.target, e.key)) return;
+      const closesDrawer = e.key === 'Escape' && document.querySelector('.rules-drawer') !== null;
+      if (!meant || closesDrawer || meantFor(e.target, e.key)) return;
       e.preventDefault();
       e.stopPropagation();
       ({ ...TIME, ...TRAFFIC, ...toggles })[meant]();

@@ -18,7 +18,8 @@ import { setTaskLine } from '../../base/stores/taskLine.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
-import { openTab, setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
+import { openPanel } from '../../base/stores/panelPlaces.ts';
+import { setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
 
 // Every file that appears during a lesson belongs to it, also those that the terminal writes.
@@ -84,7 +85,7 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (line || (open && useView.getState().view === 'traffic')) showEditor();
   if (window.matchMedia(NARROW).matches) return;
   const named = tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view);
-  if (named?.panel) openTab(named.panel);
+  if (named?.panel) openPanel(named.panel);
   else if (tasks[index]!.view) setDockOpen(false);
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = attempt.records.length === 1 && useView.getState().selected !== '';

@@ -9,6 +9,7 @@ import { useView } from '../../base/stores/viewStore.ts';
 import type { Guide } from './Guide.ts';
 import { loopGuide } from './loopGuide.tsx';
 import { nginxGuide } from './nginxGuide.tsx';
+import { setOffersDue } from './offersDue.ts';
 import { onQuiet } from './onQuiet.ts';
 
 /** Opens a guide's scene, and again whenever the story is quiet, until the user has moved on. */
@@ -53,6 +54,7 @@ class Guiding {
 
   end(): void {
     this.#life.abort();
+    setOffersDue(false);
     if (this.#isOpen) director.scenes.close();
   }
 
@@ -61,6 +63,7 @@ class Guiding {
   }
 
   #reopen(): void {
+    setOffersDue(this.#root === undefined && !this.guide.busy && this.guide.isDue());
     if (useView.getState().view !== 'cluster') return;
     if (!useScene.getState().scene && !this.guide.busy && this.guide.isDue())
       director.scenes.open(this.load);

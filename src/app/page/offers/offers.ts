@@ -2,17 +2,15 @@ import i18next from 'i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { applyActive } from '../../panels/editor/applying.ts';
 import { noteCommand } from '../../panels/editor/commandNote.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { openFile, showEditor } from '../../base/stores/editorStore.ts';
 import { showView } from '../../base/stores/viewStore.ts';
-import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
+import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
 import DEPLOYMENT from './deployment.yaml?raw';
 import { retire } from './retire.ts';
 import SERVICE from './service.yaml?raw';
-
-/** The caption's link from the view Traffic to the offers that are left. */
-const BACK = { text: 'offers:back', act: () => showView('cluster') };
 
 async function three(single: PodRow): Promise<boolean> {
   openFile('deployment', `# ${i18next.t('offers:three.comment')}\n${DEPLOYMENT}`);
@@ -20,12 +18,23 @@ async function three(single: PodRow): Promise<boolean> {
   return (await applyActive()) && retire(single);
 }
 
+/** The request plays in the view Application, whose caption leads on to the packets. */
 async function request({ namespace }: PodRow): Promise<boolean> {
   openFile('service', SERVICE);
   showEditor();
-  LateTrafficView.prefetch();
-  const [applied, traffic] = await Promise.all([applyActive(), loadActions()]);
-  return applied && traffic !== undefined && traffic.showService(`${namespace}/nginx`, BACK);
+  LateApplicationView.prefetch();
+  const [applied, traffic, sending] = await Promise.all([
+    applyActive(),
+    loadActions(),
+    fetchClicked(
+      withTexts(['request'], () => import('../../views/application/request/sending.ts')),
+    ),
+  ]);
+  if (!applied || !traffic || !sending) return false;
+  const client = await traffic.prepareClient(`${namespace}/nginx`);
+  showView('application');
+  await sending.sendFrom(`Pod/${client}`, 'nginx:80');
+  return true;
 }
 
 /** The terminal runs the command and stays closed. */

@@ -28,7 +28,7 @@ function isPulling(): boolean {
 
 /**
  * Opens the view Application after the story of an Apply by hand, if that made a Service and the user
- * has not moved on. The Service of an offer leads to Traffic instead.
+ * has not moved on. An offer opens it itself.
  */
 export async function openApplicationAfter(
   file: EditorFile,

@@ -5,6 +5,7 @@ import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { offeredModes } from '../../base/stores/proxyModes.ts';
+import { compareModes } from '../../base/stores/trafficTab.ts';
 import { select } from '../../base/stores/viewStore.ts';
 import {
   addWorker,
@@ -144,8 +145,10 @@ function nodeEntries(name: string, t: T): readonly MenuEntry[] {
 function componentEntries(id: string, t: T): readonly MenuEntry[] {
   const row = readCluster().components[id];
   if (!row) return [];
+  const traffic = { id: 'component/traffic', label: t('menu.traffic'), act: compareModes };
   return [
     { id: 'component/show', label: t('menu.show'), act: () => select(id) },
+    ...(row.binary === 'kube-proxy' ? [traffic, ...proxyEntries(row.machine)] : []),
     ...powerEntries(id, row.state !== 'down', t),
     ...breakEntries(row.machine, row.binary, t),
   ];

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ComponentRow } from '../../../protocol/rows.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { compareModes } from '../../base/stores/trafficTab.ts';
 import { Facts } from './Facts.tsx';
 import { SchedulerQueue } from './scheduler/SchedulerQueue.tsx';
 import { SchedulerSettings } from './scheduler/SchedulerSettings.tsx';
@@ -17,6 +18,16 @@ export function ComponentSummary({ row }: { row: ComponentRow }) {
           <SchedulerSettings />
           {!hidden && <SchedulerQueue />}
         </>
+      )}
+      {row.binary === 'kube-proxy' && !hidden && (
+        <button
+          type="button"
+          className="primary"
+          data-id="button/open-traffic"
+          onClick={compareModes}
+        >
+          {t('canvas:menu.traffic')}
+        </button>
       )}
       {raft && (
         <Facts

@@ -16,6 +16,7 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { openWhy, useWhy } from '../../../base/stores/whyStore.ts';
+import { LateRules } from '../../../views/traffic/rules/LateRules.ts';
 import { LateTrafficView } from '../../../views/traffic/view/LateTrafficView.ts';
 import { podsToExplain } from '../link/podsToExplain.ts';
 import { MapView } from '../MapView.tsx';
@@ -102,6 +103,7 @@ function Content({ panel, machines }: Props) {
   if (panel === 'inspector') return <Inspector />;
   if (panel === 'path' || panel === 'race') return <LateTrafficView only={panel} />;
   if (panel === 'traffic') return <LabRace />;
+  if (panel === 'rules') return <LateRules />;
   return panel === 'why' ? <WhyTable /> : <PanelBody tab={panel} />;
 }
 

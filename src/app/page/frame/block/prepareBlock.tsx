@@ -15,22 +15,21 @@ import { linkOpened } from '../../../base/link/linkStore.ts';
 import type { Settings } from '../../../base/link/readSettings.ts';
 import { readSettings } from '../../../base/link/readSettings.ts';
 import { director } from '../../../base/stores/Director.ts';
+import { openPanelsAlone } from '../../../base/stores/panelPlaces.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { Brand } from '../Brand.tsx';
 import { FITS_CONTENT, followHeight } from './blockForm.ts';
 import { rememberFragment } from '../../../base/link/wholePage.ts';
+import { spareHost } from './spareHost.ts';
 import './block.css';
 import './fitsContent.css';
-
-const WITH_CLIENT =
-  'template=service&do=kubectl+run+client+--image=nicolaka/netshoot+--+sleep+infinity&wait=30s';
 
 /** Fragments for panels that would be empty in a block without steps. The first match is used. */
 const EXAMPLES = [
   ['lesson', 'lesson=template'],
   ['application', 'template=shop&wait=45s'],
-  ['path', WITH_CLIENT],
-  ['race', WITH_CLIENT],
+  ['path', 'template=service&wait=20s'],
+  ['race', 'template=service&wait=20s'],
   ['traffic', 'template=service&wait=20s'],
   ['why', 'template=nginx&wait=10s'],
 ] as const;
@@ -97,6 +96,8 @@ function setUpFigure(name: FigureName): void {
  * No worker runs before.
  */
 export async function prepareBlock(root: Root, { embed, lang }: Settings): Promise<Settings> {
+  spareHost();
+  openPanelsAlone();
   const figure = figureOf(embed);
   if (figure) setUpFigure(figure);
   if (figure || FITS_CONTENT) followHeight();

@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent } from 'react';
 import type { BlockPanel } from '../../../base/link/blockPanels.ts';
 import { useLink } from '../../../base/link/linkStore.ts';
 import { editorShown, useEditor } from '../../../base/stores/editorStore.ts';
+import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { selectionOfKey } from '../../../base/stores/selectedKey.ts';
 import { select, setDockOpen, showView, useView } from '../../../base/stores/viewStore.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
@@ -28,9 +29,10 @@ export function useRequestedPanel(onRequest: (panel: BlockPanel) => void): void 
       useView.subscribe((now, was) => {
         if (now.selected !== was.selected && now.selected !== '') request('inspector');
         // A block has no tabs of views that would lead back to the map.
-        if (used && now.view === 'application' && was.view === 'cluster') {
+        const isTasks = now.view === 'traffic' && useLessonOpen.getState();
+        if (used && now.view !== was.view && was.view === 'cluster' && !isTasks) {
           showView(was.view);
-          report('application');
+          report(now.view === 'traffic' ? 'path' : 'application');
         }
         if (!now.dockOpen) return;
         setDockOpen(false);

@@ -9,7 +9,8 @@ import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { PANELS } from '../../../base/stores/panels.ts';
 import { keyOfSelection, selectionOfKey } from '../../../base/stores/selectedKey.ts';
 import { readTime, useTime } from '../../../base/stores/timeStore.ts';
-import { openTab, select, useView } from '../../../base/stores/viewStore.ts';
+import { openPanel } from '../../../base/stores/panelPlaces.ts';
+import { select, useView } from '../../../base/stores/viewStore.ts';
 import { want } from '../../../base/stores/wanted.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { podsToExplain } from './podsToExplain.ts';
@@ -51,10 +52,10 @@ async function selectWhenCreated(key: string): Promise<void> {
 
 async function show(link: Link): Promise<void> {
   const tab = PANELS.find((id) => id === link.panel);
-  if (tab) openTab(tab);
+  if (tab) openPanel(tab);
   if (link.select !== '') await selectWhenCreated(link.select);
   // Again: in a narrow window a selection opens the inspector.
-  if (tab) openTab(tab);
+  if (tab) openPanel(tab);
   if (link.panel !== 'why') return;
   const pod = (): string | undefined => {
     const { kind, fullName } = parseKey(keyOfSelection(useView.getState().selected));

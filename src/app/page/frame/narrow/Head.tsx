@@ -2,8 +2,8 @@ import { Menu, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ProfilesButton } from '../../../panels/profiles/ProfilesButton.tsx';
-import { PANELS } from '../../../base/stores/panels.ts';
-import { openTab, useView } from '../../../base/stores/viewStore.ts';
+import { DOCKED, openPanel } from '../../../base/stores/panelPlaces.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
 import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
 import { Brand } from '../Brand.tsx';
 import { ClusterMenu } from '../ClusterMenu.tsx';
@@ -26,13 +26,13 @@ function PanelButtons({ onOpened }: { onOpened: () => void }) {
   const { t, i18n } = useTranslation('frame');
   return (
     <nav aria-label={t('panels')}>
-      {PANELS.map((id) => (
+      {DOCKED.map((id) => (
         <button
           key={id}
           type="button"
           data-id={`tab/${id}`}
           onClick={() => {
-            openTab(id);
+            openPanel(id);
             onOpened();
           }}
         >

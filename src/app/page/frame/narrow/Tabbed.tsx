@@ -16,7 +16,8 @@ import { PANELS } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import type { ViewId } from '../../../base/stores/views.ts';
 import { domName, VIEWS } from '../../../base/stores/views.ts';
-import { openTab, setDockOpen, showView, useView } from '../../../base/stores/viewStore.ts';
+import { DOCKED, openPanel } from '../../../base/stores/panelPlaces.ts';
+import { setDockOpen, showView, useView } from '../../../base/stores/viewStore.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
 import { Caption } from '../Caption.tsx';
 import { MapView } from '../MapView.tsx';
@@ -59,7 +60,7 @@ function PageBody({ page, machines }: { page: Page; machines: ExpectedMachines }
 }
 
 /** Renders the menu of the dock's panels, labelled with the open one. */
-function MorePanels() {
+function MorePanels({ onPlace }: { onPlace: () => void }) {
   const { t, i18n } = useTranslation('frame');
   const open = useView((s) => (s.dockOpen ? s.tab : undefined));
   const shown = open ? panelName(open, i18n.language) : t('narrow.more');
@@ -68,7 +69,10 @@ function MorePanels() {
       id: `tab/${id}`,
       label: panelName(id, i18n.language),
       checked: id === open,
-      act: () => openTab(id),
+      act: () => {
+        openPanel(id);
+        if (!DOCKED.includes(id)) onPlace();
+      },
     }));
   return (
     <LazyMenu
@@ -98,6 +102,7 @@ function usePage(): readonly [Page, (page: Page) => void] {
     const stops = [
       useView.subscribe((now, was) => {
         if (now.selected !== was.selected && now.selected !== '') choose('pod');
+        else if (now.view !== was.view && now.view === 'traffic') setPage('map');
       }),
       editorShown.subscribe(() => choose('yaml')),
       useWhy.subscribe((now, was) => {
@@ -164,7 +169,7 @@ export function Tabbed({ machines }: { machines: ExpectedMachines }) {
           onChoose={onChoose}
           label={label}
         />
-        <MorePanels />
+        <MorePanels onPlace={() => choose('map')} />
       </div>
     </>
   );

@@ -11,6 +11,7 @@ import type { Scene } from '../../../base/stores/Scene.ts';
 import type { Story } from '../../../base/story/Hop.ts';
 import { PathPicture } from '../../../views/traffic/path/PathPicture.tsx';
 import { beatsOf } from '../../../views/traffic/path/steps.ts';
+import { useServices } from '../../../views/traffic/services/useServices.ts';
 import { NO_TALLY, tallied } from '../../../views/traffic/path/tally.ts';
 
 const CUES = { election: electionCue, lease: leaseCue, schedule: scheduleCue };
@@ -26,7 +27,11 @@ async function requestScene(requests: readonly RequestPath[]): Promise<Scene | u
   return {
     kind: 'path',
     beats: beatsOf(request),
-    Large: ({ beat }) => <PathPicture setting={request.setting} {...{ request, tally, beat }} />,
+    Large: function RequestSlide({ beat }) {
+      const { own } = useServices();
+      const count = { services: own, own };
+      return <PathPicture setting={request.setting} {...{ request, tally, beat, count }} />;
+    },
   };
 }
 

@@ -114,7 +114,12 @@ export function LoadTab() {
   const isBrowser = runs && load?.pod === '';
   const last = isBrowser ? undefined : periods.at(-1);
   return (
-    <section className="load-tab" aria-label={t('region')} data-id="region/traffic">
+    <section
+      className="load-tab"
+      id="panel-traffic"
+      aria-label={t('region')}
+      data-id="region/traffic"
+    >
       <Modes periods={periods} />
       <div className="load-board">
         <div className="load-main">

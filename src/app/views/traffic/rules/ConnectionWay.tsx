@@ -1,63 +1,69 @@
 import { useTranslation } from 'react-i18next';
-import type { Answers } from '../../../../protocol/questions.ts';
-
-type Judged = NonNullable<Answers['rules']>['judged'][number];
-type Group = Answers['rulesExplained'][number];
-type Line = Group['lines'][number];
+import type { ExplainedGroup, JudgedRow } from '../../../../protocol/networkAnswers.ts';
+import { RuleLine } from './RuleLine.tsx';
+import type { Line } from './wayLines.ts';
+import { acts } from './wayLines.ts';
 
 interface Props {
-  readonly judged: readonly Judged[];
-  readonly groups: readonly Group[];
-  readonly chosen: Judged | undefined;
-  readonly onChoose: (index: number) => void;
+  readonly judged: readonly JudgedRow[];
+  readonly groups: readonly ExplainedGroup[];
+  readonly followed: JudgedRow | undefined;
+  readonly onFollow: (asked: string) => void;
+  readonly chosen: Line | undefined;
 }
 
 /** `10.244.1.2:40000 > 10.96.0.1:443` with an arrow, and where it went on to when that differs. */
-function wayText({ asked, sent }: Judged): string {
+function wayText({ asked, sent }: JudgedRow): string {
   const to = sent.slice(sent.indexOf('> ') + 2);
   const text = asked.replace('>', '→');
   return asked.endsWith(to) ? text : `${text} → ${to}`;
 }
 
-/** Renders the rules that a new connection matched, in order, highlighting the deciding one. */
-export function ConnectionWay({ judged, groups, chosen, onChoose }: Props) {
+/** Renders the lines that a new connection matched, in order. Those that change nothing are folded. */
+export function ConnectionWay({ judged, groups, followed, onFollow, chosen }: Props) {
   const { t } = useTranslation('kernel');
-  const { t: say } = useTranslation('rules');
-  if (!chosen) return <p className="dim">{t('way.none')}</p>;
-  const lines = new Map<string, Line>(groups.flatMap((g) => g.lines.map((l) => [l.id, l])));
+  if (!followed) return <p className="dim">{t('way.none')}</p>;
+  const byId = new Map(groups.flatMap((g) => g.lines.map((l) => [l.id, l] as const)));
+  const lines = [...new Set(followed.lines)].flatMap((id) => byId.get(id) ?? []);
+  const shown = lines.filter((l) => acts(l) || l === chosen || l.id === followed.decided);
+  const rest = lines.filter((l) => !shown.includes(l));
   return (
     <section className="rule-way" aria-label={t('way')}>
-      <h3 className="fields">
-        {t('way')}{' '}
+      <p className="fields">
         <select
           aria-label={t('way.of')}
-          value={judged.indexOf(chosen)}
-          onChange={(e) => onChoose(Number(e.currentTarget.value))}
+          value={followed.asked}
+          onChange={(e) => onFollow(e.currentTarget.value)}
         >
-          {judged.map((j, i) => (
-            <option key={i} value={i}>
+          {[...judged.entries()].map(([i, j]) => (
+            <option key={i} value={j.asked}>
               {wayText(j)}
             </option>
           ))}
-        </select>{' '}
-        <span className="dim">{t(`end.${chosen.end}`)}</span>
-      </h3>
+        </select>
+        <span className="dim">{t(`end.${followed.end}`)}</span>
+      </p>
       <ol>
-        {chosen.lines.map((id, i) => {
-          const line = lines.get(id);
-          const decided = id === chosen.decided;
-          return line ? (
-            <li key={`${i} ${id}`} className={decided ? 'lit decided' : 'lit'}>
-              <span className="num">{i + 1}</span>
-              <code>{line.text}</code>
-              <p>
-                {decided && <b>{t('way.decided')} · </b>}
-                {say(line.says.id, line.says.params)}
-              </p>
-            </li>
-          ) : null;
-        })}
+        {shown.map((line, i) => (
+          <RuleLine
+            key={line.id}
+            line={line}
+            lead={`${i + 1}.`}
+            isChosen={line === chosen}
+            className={line.id === followed.decided ? 'decided' : ''}
+          />
+        ))}
       </ol>
+      {rest.length > 0 && (
+        <details>
+          <summary>{t('way.rest', { count: rest.length })}</summary>
+          <ul>
+            {rest.map((line) => (
+              <RuleLine key={line.id} line={line} isChosen={false} />
+            ))}
+          </ul>
+        </details>
+      )}
     </section>
   );
 }

@@ -1,23 +1,20 @@
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Answers } from '../../../../protocol/questions.ts';
+import type { ExplainedGroup, RulesAnswer } from '../../../../protocol/networkAnswers.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { useAsked } from '../../../base/session/useAsked.ts';
-import { ConnectionWay } from './ConnectionWay.tsx';
 import { filterGroups, lineCount } from './filterGroups.ts';
-import { RuleGroup } from './RuleGroup.tsx';
+import { RuleLine } from './RuleLine.tsx';
+import type { Line } from './wayLines.ts';
 
 /** Lines that are drawn at most: the rest is found by searching. */
 const LINES_MAX = 400;
 
-function Head({ rules }: { rules: NonNullable<Answers['rules']> }) {
-  const { t } = useTranslation('lab');
-  const { t: say } = useTranslation('frame');
-  const { mode, running, fullSyncs, partialSyncs } = rules;
+function Head({ rules: { mode, running, fullSyncs, partialSyncs } }: { rules: RulesAnswer }) {
+  const { t } = useTranslation('kernel');
   return (
     <p>
       <b>{mode === '' ? 'kube-proxy' : `kube-proxy, ${mode}`}</b>{' '}
-      {mode !== '' && say(`mode.${mode}`)}{' '}
+      {mode !== '' && t(`frame:mode.${mode}`)}{' '}
       <span className="dim">
         {running ? t('syncs', { full: fullSyncs, partial: partialSyncs }) : t('proxyDown')}
       </span>
@@ -26,41 +23,40 @@ function Head({ rules }: { rules: NonNullable<Answers['rules']> }) {
 }
 
 interface Props {
-  readonly node: string;
-  readonly rules: NonNullable<Answers['rules']>;
+  readonly rules: RulesAnswer;
+  readonly groups: readonly ExplainedGroup[];
   readonly search: string;
+  readonly chosen: Line | undefined;
 }
 
-/** Renders kube-proxy's rules in a node's kernel and the path of new connections. */
-export function NodeRules({ node, rules, search }: Props) {
-  const { t } = useTranslation('lab');
-  const [followed, follow] = useState(0);
-  const version = `${node} ${rules.fullSyncs} ${rules.partialSyncs} ${rules.mode}`;
-  const { value: groups = [] } = useAsked({ ask: 'rulesExplained', node }, version);
+/** Renders kube-proxy's rules in a node's kernel, by chain, set, map or virtual server. */
+export function NodeRules({ rules, groups, search, chosen }: Props) {
+  const { t } = useTranslation('kernel');
   const found = useMemo(() => filterGroups(groups, search, LINES_MAX), [groups, search]);
-  const { judged, matched } = rules;
-  const chosen = judged[followed] ?? judged[0];
-  const all = lineCount(groups);
-  const shown = lineCount(found);
+  const [all, shown] = [lineCount(groups), lineCount(found)];
+  const isCut = chosen && search === '' && !found.some((g) => g.lines.includes(chosen));
+  const lineFor = (line: Line) => {
+    const count = rules.matched[line.id] ?? 0;
+    const note = count > 0 ? t('matched', { count }) : undefined;
+    return <RuleLine key={line.id} line={line} isChosen={line === chosen} note={note} />;
+  };
   return (
     <>
+      {isCut && <ul>{lineFor(chosen)}</ul>}
       <Head rules={rules} />
       {rules.mode === '' && <p className="dim">{t('noRules')}</p>}
-      {search === '' && all > 0 && (
-        <ConnectionWay judged={judged} groups={groups} chosen={chosen} onChoose={follow} />
-      )}
-      {rules.omitted ? (
+      {rules.omitted > 0 && (
         <p className="dim">{t('rulesOmitted', { n: formatNumber(rules.omitted) })}</p>
-      ) : null}
+      )}
       {shown < all && <p className="dim">{t('linesShown', { shown, all })}</p>}
-      {found.map((g) => (
-        <RuleGroup
-          key={`${g.table} ${g.name}`}
-          group={g}
-          matched={matched}
-          lit={chosen?.lines ?? []}
-          decided={chosen?.decided ?? ''}
-        />
+      {found.map(({ table, name, head, lines }) => (
+        <section key={`${table} ${name}`} className="rule-group">
+          <h3>
+            <span className="mono">{name}</span> <span className="dim">{table}</span>
+          </h3>
+          <p className="dim">{t(`rules:${head.id}`, head.params)}</p>
+          <ol>{lines.map(lineFor)}</ol>
+        </section>
       ))}
     </>
   );

@@ -1,14 +1,16 @@
-import { Check, Copy } from 'lucide-react';
+import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
+import { TabList } from '../../../base/kit/TabList.tsx';
 import { Finder } from '../../../base/session/Finder.tsx';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { offeredModes, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 
+const VIEWS = ['request', 'rules', 'connections', 'syncs'] as const;
+
 /** What the region shows of a node. */
-export type RulesView = 'rules' | 'connections' | 'syncs';
-const VIEWS: readonly RulesView[] = ['rules', 'connections', 'syncs'];
+export type RulesView = (typeof VIEWS)[number];
 
 interface Props {
   readonly node: string;
@@ -19,6 +21,7 @@ interface Props {
   readonly onSearch: (text: string) => void;
   /** What is copied. */
   readonly text: string;
+  readonly onClose: (() => void) | undefined;
 }
 
 /** The mode of one node's kube-proxy, which may differ from the others'. */
@@ -44,58 +47,56 @@ function ModeOf({ node }: { node: string }) {
   );
 }
 
-function Views({ view, onView }: Pick<Props, 'view' | 'onView'>) {
-  const { t } = useTranslation('kernel');
-  return (
-    <div className="seg" role="radiogroup" aria-label={t('view')}>
-      {VIEWS.map((v) => (
-        <label key={v} className={v === view ? 'on' : ''} data-id={`rules/${v}`}>
-          <input type="radio" name="rules" checked={v === view} onChange={() => onView(v)} />
-          {t(`view.${v}`)}
-        </label>
-      ))}
-    </div>
-  );
-}
-
-/** Renders the toolbar: node, mode, view and search. */
+/** Renders the region's head: node, tabs and search. */
 export function RuleTools(p: Props) {
-  const { t } = useTranslation('lab');
-  const { t: say } = useTranslation('kernel');
+  const { t } = useTranslation('kernel');
   const machines = useCluster((s) => s.machines);
-  const wanted = p.view === 'connections' ? say('searchConnections') : t('search');
+  const wanted = t(p.view === 'connections' ? 'searchConnections' : 'search');
   return (
-    <div className="rule-tools fields">
-      <Views view={p.view} onView={p.onView} />
-      <select
-        aria-label={t('node')}
-        data-id="rules/node"
-        value={p.node}
-        onChange={(e) => p.onNode(e.currentTarget.value)}
-      >
-        {machines.map((m) => (
-          <option key={m}>{m}</option>
-        ))}
-      </select>
-      <Finder of="nodes" onPick={p.onNode} />
-      <ModeOf node={p.node} />
-      {p.view !== 'syncs' && (
-        <input
-          type="search"
-          aria-label={wanted}
-          placeholder={wanted}
-          value={p.search}
-          onChange={(e) => p.onSearch(e.currentTarget.value)}
-        />
-      )}
-      <CopyButton text={p.text}>
-        {(copied) => (
-          <>
-            {copied ? <Check size={14} aria-hidden /> : <Copy size={14} aria-hidden />}{' '}
-            {copied ? say('copied') : t('copy')}
-          </>
+    <div className="rule-tools">
+      <div className="fields">
+        <h2>{t('name')}</h2>
+        <select
+          aria-label={t('node')}
+          data-id="rules/node"
+          value={p.node}
+          onChange={(e) => p.onNode(e.currentTarget.value)}
+        >
+          {[...new Set([...machines, p.node])].map((m) => (
+            <option key={m}>{m}</option>
+          ))}
+        </select>
+        <Finder of="nodes" onPick={p.onNode} />
+        <CopyButton text={p.text} className="btn rule-copy">
+          {(copied) => t(copied ? 'copied' : 'copy')}
+        </CopyButton>
+        {p.onClose && (
+          <button type="button" className="btn bare" aria-label={t('close')} onClick={p.onClose}>
+            <X size={20} strokeWidth={1.75} aria-hidden />
+          </button>
         )}
-      </CopyButton>
+      </div>
+      <TabList
+        name={t('view')}
+        className="seg rule-tabs"
+        tabs={VIEWS}
+        current={p.view}
+        onChoose={p.onView}
+        label={(id) => t(`view.${id}`)}
+        domName={(id) => `rules-${id}`}
+      />
+      {(p.view === 'rules' || p.view === 'connections') && (
+        <div className="fields">
+          <input
+            type="search"
+            aria-label={wanted}
+            placeholder={wanted}
+            value={p.search}
+            onChange={(e) => p.onSearch(e.currentTarget.value)}
+          />
+          {p.view === 'rules' && <ModeOf node={p.node} />}
+        </div>
+      )}
     </div>
   );
 }

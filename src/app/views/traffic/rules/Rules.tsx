@@ -1,47 +1,106 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ExplainedGroup } from '../../../../protocol/networkAnswers.ts';
+import type { PathRule, RequestPath } from '../../../../protocol/requestPath.ts';
+import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { useRowsOf } from '../../../base/stores/wanted.ts';
 import { Connections } from './Connections.tsx';
+import { ConnectionWay } from './ConnectionWay.tsx';
 import { NodeRules } from './NodeRules.tsx';
 import type { RulesView } from './RuleTools.tsx';
 import { RuleTools } from './RuleTools.tsx';
-import '../../../base/kit/fields.css';
-import '../../../panels/rules/rules.css';
 import { Syncs } from './Syncs.tsx';
+import { judgedOf, lineOf } from './wayLines.ts';
+import '../../../base/kit/fields.css';
+import './rules.css';
 
-/** Renders a node's kernel state: kube-proxy's rules and the tracked connections. */
-export function Rules() {
+/** What the drawer passes; a block has none of it. */
+export interface RulesProps {
+  /** The node and the request of the picture, and the rule that was asked for there. */
+  readonly node?: string | undefined;
+  readonly request?: RequestPath | undefined;
+  readonly rule?: PathRule | undefined;
+  readonly onClose?: () => void;
+}
+
+const NO_GROUPS: readonly ExplainedGroup[] = [];
+
+/** Returns a choice of the user, which lasts until `subject` changes. */
+function useChoice<T>(subject: unknown): readonly [T | undefined, (value: T) => void] {
+  const [made, make] = useState<{ subject: unknown; value: T }>();
+  return [made?.subject === subject ? made?.value : undefined, (value) => make({ subject, value })];
+}
+
+/** Returns a node's rules, and their lines with explanations. */
+function useRules(node: string, second: number) {
+  useRowsOf(`${node}/kube-proxy`);
+  const { value: rules } = useAsked({ ask: 'rules', node }, second);
+  const version = `${rules?.fullSyncs} ${rules?.partialSyncs} ${rules?.syncs[0]?.at} ${rules?.mode}`;
+  const { value: groups } = useAsked({ ask: 'rulesExplained', node }, version);
+  return { rules, groups };
+}
+
+function Shown({ node: drawn, request, rule, onClose }: RulesProps) {
   const machines = useCluster((s) => s.machines);
-  const [chosen, choose] = useState('');
-  const [view, setView] = useState<RulesView>('rules');
-  const [search, setSearch] = useState('');
-  const node = machines.includes(chosen) ? chosen : (machines.at(-1) ?? '');
-  useRowsOf(`${chosen}/kube-proxy`);
+  const [ownNode, chooseNode] = useChoice<string>(rule);
+  const [ownView, chooseView] = useChoice<RulesView>(rule);
+  const [search = '', setSearch] = useChoice<string>(rule);
+  const [asked, follow] = useChoice<string>(request?.id);
+  const node = ownNode ?? drawn ?? machines.at(-1) ?? '';
   const second = useTime((s) => Math.floor(s.now / 1e6));
-  const isRules = view !== 'connections';
-  const { value: rules, asking } = useAsked(isRules ? { ask: 'rules', node } : undefined, second);
-  const { value: table } = useAsked(isRules ? undefined : { ask: 'connections', node }, second);
-  const text = isRules ? rules?.tables.map((x) => x.text).join('\n') : table?.text;
+  const moment = second + (request?.at ?? 0);
+  const { rules, groups = NO_GROUPS } = useRules(node, moment);
+  const chosen = useMemo(() => {
+    const loose = rule?.says && { id: '', text: rule.text, says: rule.says };
+    return rule && groups.length > 0 ? (lineOf(groups, rule) ?? loose) : undefined;
+  }, [groups, rule]);
+  const judged = rules?.judged ?? [];
+  const followed = judged.find((j) => j.asked === asked) ?? judgedOf(judged, request);
+  const isOnWay = chosen ? followed?.lines.includes(chosen.id) : (request ?? followed);
+  const view = ownView ?? (isOnWay ? 'request' : 'rules');
+  const isTable = view === 'connections';
+  const { value: table } = useAsked(isTable ? { ask: 'connections', node } : undefined, moment);
+  const text = isTable ? table?.text : rules?.tables.map((x) => x.text).join('\n');
   return (
-    <div className="rules">
+    <>
       <RuleTools
-        node={node}
-        onNode={choose}
-        view={view}
-        onView={setView}
-        search={search}
+        {...{ node, view, search, onClose }}
+        onNode={chooseNode}
+        onView={chooseView}
         onSearch={setSearch}
         text={view === 'syncs' ? '' : (text ?? '')}
       />
-      {isRules && asking && <Loading />}
-      {view === 'syncs' && rules && <Syncs rules={rules} />}
-      {view === 'rules' && rules && (
-        <NodeRules key={node} node={node} rules={rules} search={search} />
-      )}
-      {!isRules && table && <Connections table={table} search={search} />}
-    </div>
+      <div
+        className="rule-body"
+        id={`panel-rules-${view}`}
+        role="tabpanel"
+        aria-labelledby={`tab-rules-${view}`}
+        tabIndex={0}
+      >
+        {!rules && <Loading />}
+        {rules && view === 'request' && (
+          <ConnectionWay {...{ judged, groups, followed, chosen }} onFollow={follow} />
+        )}
+        {rules && view === 'rules' && <NodeRules {...{ rules, groups, search, chosen }} />}
+        {rules && view === 'syncs' && <Syncs rules={rules} />}
+        {isTable && table && <Connections table={table} search={search} />}
+      </div>
+    </>
+  );
+}
+
+/** Renders a node's kernel: the lines that a request met, all rules, its connections and its syncs. */
+export function Rules(props: RulesProps) {
+  const { t } = useTranslation('kernel');
+  const hidden = useCausesHidden();
+  return (
+    <section className="rules" id="panel-rules" aria-label={t('name')} data-id="region/rules">
+      {hidden ? <HiddenNote about="panel" /> : <Shown {...props} />}
+    </section>
   );
 }

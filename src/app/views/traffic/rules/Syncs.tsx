@@ -79,9 +79,7 @@ export function Syncs({ rules }: { rules: Rules }) {
             </span>
           </h3>
           {rules.omitted ? (
-            <p className="dim">
-              {t('rulesOmitted', { ns: 'lab', n: formatNumber(rules.omitted) })}
-            </p>
+            <p className="dim">{t('rulesOmitted', { n: formatNumber(rules.omitted) })}</p>
           ) : (
             change.addedCount + change.removedCount === 0 && <p className="dim">{t('sync.same')}</p>
           )}

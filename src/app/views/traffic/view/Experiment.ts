@@ -140,17 +140,20 @@ export class Experiment {
   /** Adds a Service with backends and a client, under names that are free. */
   async addExample(): Promise<void> {
     const service = await this.#freeName('web', 'default', ['Service', 'Deployment']);
-    const client = await this.#freeName('client', 'default', ['Pod']);
-    await this.#createAll([...exampleService(service), clientPod(client)], 'default');
-    this.choice = { service: `default/${service}`, client: `default/${client}` };
-    await this.#until('notReady', (p) => this.#hasClient(p) && p.target?.ready === BACKENDS);
+    await this.#createAll(exampleService(service), 'default');
+    this.choice = { service: `default/${service}`, client: '' };
+    await this.#until('notReady', (p) => p.target?.ready === BACKENDS);
+    await this.addClient();
   }
 
-  /** Adds a client in the namespace of the Service. */
+  /** Adds a client in the namespace of the Service. It prefers the node of the first rule's Pod. */
   async addClient(): Promise<void> {
-    const namespace = (await this.parties()).target?.namespace ?? 'default';
+    const parties = await this.parties();
+    const namespace = parties.target?.namespace ?? 'default';
+    const backends = (await this.setting(parties))?.backends ?? [];
+    const [lowest] = backends.toSorted((a, b) => (a.address < b.address ? -1 : 1));
     const name = await this.#freeName('client', namespace, ['Pod']);
-    await this.#createAll([clientPod(name)], namespace);
+    await this.#createAll([clientPod(name, lowest?.node.name)], namespace);
     this.choice = { ...this.choice, client: `${namespace}/${name}` };
     await this.#until('notReady', (p) => this.#hasClient(p));
   }
@@ -158,7 +161,7 @@ export class Experiment {
   /** Switches all kube-proxies. */
   async setMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): Promise<void> {
     await this.#port.order(proxyModeOrder(mode, scheduler ? { scheduler } : {}));
-    await this.#settle();
+    await this.settle();
     // The rules that the last mode left behind would still take the case's node port.
     const open = mode === 'userspace' ? (await this.parties()).target?.case : undefined;
     if (open && adds(open) && isFromOutside(open)) await this.enter(open);
@@ -221,7 +224,7 @@ export class Experiment {
 
   /** Waits for the rules, and sends requests until one shows what the open case is about. */
   async demonstrate(): Promise<readonly RequestPath[]> {
-    await this.#settle();
+    await this.settle();
     const shows = SHOWS[(await this.parties()).target?.case ?? ''] ?? (() => true);
     const requests = [await this.send()];
     while (!shows(requests.at(-1)!, requests.length) && requests.length < TRIES_MAX)
@@ -230,7 +233,7 @@ export class Experiment {
   }
 
   /** Runs the clock until the rules on the client's node are up to date. */
-  async #settle(): Promise<void> {
+  async settle(): Promise<void> {
     await this.#port.order({ ask: 'advance', us: WATCH_US });
     await this.#until('noRules', (p) => p.synced);
   }

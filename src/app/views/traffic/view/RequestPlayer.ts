@@ -5,8 +5,10 @@ import { director } from '../../../base/stores/Director.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { useCaptionLink } from '../captionLink.ts';
-import { beatsOf, QUICK_MS } from '../path/steps.ts';
+import type { ServiceCount } from '../path/assumed.ts';
+import { QUICK_MS } from '../path/steps.ts';
 import { SLOTS } from '../path/tally.ts';
+import { viewBeats } from '../path/viewBeats.ts';
 import { runCaption } from './runCaption.ts';
 import {
   clearTally,
@@ -39,6 +41,7 @@ export class RequestPlayer {
   #isVisible = false;
   #release: (() => void) | undefined;
   #series = '';
+  #count: ServiceCount = { services: 1, own: 1 };
   /** Requests that wait for their turn in a quick run. */
   #waiting: RequestPath[] = [];
   readonly #timer = new Timer(pageClock);
@@ -59,6 +62,16 @@ export class RequestPlayer {
     if (scene?.beats === this.#beats) this.#beat = beat;
     this.#isVisible = isVisible;
     this.#say(this.#beats, this.#beat);
+  }
+
+  /** Takes the assumed number of Services. The drawn request's captions follow it, and keep their beat. */
+  setCount(count: ServiceCount): void {
+    this.#count = count;
+    const { request, quick, later } = useTraffic.getState();
+    const beats = request && !quick ? viewBeats(request, later, count) : this.#beats;
+    if (JSON.stringify(beats) === JSON.stringify(this.#beats)) return;
+    const { scene, beat } = useScene.getState();
+    this.#say(beats, scene?.beats === this.#beats ? beat : this.#beat);
   }
 
   /** Shows a caption without a request. */
@@ -88,7 +101,7 @@ export class RequestPlayer {
     const isUpdate = shown?.id === request.id && shown !== request;
     this.#endRun();
     this.count(request);
-    const beats = beatsOf(request, later);
+    const beats = viewBeats(request, later, this.#count);
     this.#say(beats, isUpdate ? Math.min(useScene.getState().beat, beats.length - 1) : 0);
     drawRequest(request);
   }

@@ -1,53 +1,64 @@
-import { useEffect, useMemo, useState } from 'react';
+import type { MouseEvent } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PathBackend } from '../../../../protocol/requestPath.ts';
-import { useSize } from '../../../base/kit/useSize.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
-import { Loading } from '../../../base/kit/Loading.tsx';
+import { TabList } from '../../../base/kit/TabList.tsx';
+import { useSize } from '../../../base/kit/useSize.ts';
 import { linkOpened } from '../../../base/link/linkStore.ts';
-import { useLessonOpen, useTrafficHidden } from '../../../base/stores/lessonStore.ts';
-import { useTrafficTab } from '../../../base/stores/trafficTab.ts';
-import { useScene } from '../../../base/stores/sceneStore.ts';
-import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { InViewBar } from '../../../base/stores/InViewBar.tsx';
+import { useTrafficHidden } from '../../../base/stores/lessonStore.ts';
+import { setTrafficTab, TRAFFIC_TABS, useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { useViewBarSlots } from '../../../base/stores/viewBarSlots.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
 import { LoadTab } from '../load/LoadTab.tsx';
-import { PathPicture } from '../path/PathPicture.tsx';
+import type { PathSize } from '../path/plans.ts';
 import { RaceTab } from '../race/RaceTab.tsx';
-import { player, showStart } from './actions.ts';
+import { showStart } from './actions.ts';
 import { followCluster } from './following.ts';
-import { menusOf } from './menus.ts';
-import { Offer } from './Offer.tsx';
-import { RaceBar, Toolbar } from './Toolbar.tsx';
-import { missingOf, useTraffic } from './trafficStore.ts';
+import { PathTab } from './PathTab.tsx';
+import { Toolbar } from './Toolbar.tsx';
+import { useTraffic } from './trafficStore.ts';
 import './trafficView.css';
 
-/** The path needs a window of the first width, and the second beside open panels, px. */
+/** The large path needs a window of the first width, and the second beside open panels, px. */
 const WINDOW_MIN = 900;
 const BESIDE_PANELS_MIN = 640;
+/** Below this width the path is upright. */
+const UPRIGHT_BELOW = 560;
+/** From this width the row above the map has room for the path's controls. */
+const BAR_MIN = 1100;
 
-function selectBackend({ namespace, name }: PathBackend): void {
-  if (namespace !== '') selectWhenThere(`Pod/${namespace}/${name}`);
+function sizeFor(width: number): PathSize {
+  if (window.innerWidth >= WINDOW_MIN && width >= BESIDE_PANELS_MIN) return 'large';
+  return width < UPRIGHT_BELOW ? 'upright' : 'wide';
 }
 
-function Path() {
+/** A clicked button must not take the focus in a presentation: the clicker would press it again. */
+function keepFocus(e: MouseEvent): void {
+  const isKept = (e.target as Element).closest('.traffic-head button, .path-side button');
+  if (useView.getState().presenting && isKept) e.preventDefault();
+}
+
+/** The tabs and the path's controls, in the row above the map as far as that has room. */
+function Head({ hasTools }: { hasTools: boolean }) {
   const { t } = useTranslation('trafficView');
-  const { parties, setting, request, quick, later, tally } = useTraffic();
-  const beat = useScene((s) => (s.owner === 'path' ? s.beat : undefined));
-  const drawn = request?.setting ?? setting;
-  const missing = request ? undefined : missingOf(parties);
-  const menus = useMemo(() => parties && drawn && menusOf(parties, drawn, t), [parties, drawn, t]);
+  const tab = useTrafficTab((s) => s.tab);
+  const bar = useSize(useViewBarSlots((s) => s.start?.parentElement ?? null));
+  const tools = hasTools && <Toolbar hasCases hasDozen />;
   return (
-    <div className="traffic-stage">
-      {drawn && (
-        <PathPicture
-          {...{ request, later, tally, menus }}
-          setting={drawn}
-          beat={quick ? 'quick' : beat}
-          onBackend={selectBackend}
-          dimmed={missing !== undefined}
+    <div className="traffic-head">
+      <InViewBar slot="start">
+        <TabList
+          name={t('name')}
+          className="traffic-tabs"
+          tabs={TRAFFIC_TABS}
+          current={tab}
+          onChoose={setTrafficTab}
+          label={(id) => t(`tab.${id}`)}
+          domName={(id) => `traffic-${id}`}
         />
-      )}
-      {!parties && !drawn && <Loading />}
-      {missing && <Offer missing={missing} />}
+      </InViewBar>
+      {bar.width >= BAR_MIN ? <InViewBar slot="end">{tools}</InViewBar> : tools}
     </div>
   );
 }
@@ -56,26 +67,19 @@ interface Props {
   readonly only?: 'path' | 'race';
 }
 
-function PathOrRace({ only }: Props) {
+function Tabs({ only }: Props) {
   const { t } = useTranslation('trafficView');
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { width } = useSize(box);
-  const tab = useTrafficTab((s) => s.tab);
-  const inLesson = useLessonOpen();
+  const size = sizeFor(width);
+  const alone = only === 'race' || size !== 'large' ? only : undefined;
+  const tab = useTrafficTab((s) => alone ?? s.tab);
   const busy = useTraffic((s) => s.busy > 0);
-  const fits = window.innerWidth >= WINDOW_MIN && width >= BESIDE_PANELS_MIN && only !== 'race';
-  const showsPath = fits && tab === 'path';
-  // The tasks of a lesson name the controls, so they are there without the picture too.
-  const hasControls = showsPath || (width > 0 && !fits && inLesson);
   useEffect(followCluster, []);
   useEffect(() => {
-    if (!hasControls) return undefined;
-    player.setVisible(true);
-    return () => player.setVisible(false);
-  }, [hasControls]);
-  useEffect(() => {
-    if (only === 'path' && fits) void linkOpened.then(showStart);
-  }, [only, fits]);
+    if (only === 'path') void linkOpened.then(showStart);
+  }, [only]);
+  const panel = { role: 'tabpanel', 'aria-labelledby': `tab-traffic-${tab}` };
   return (
     <section
       ref={setBox}
@@ -83,16 +87,24 @@ function PathOrRace({ only }: Props) {
       aria-label={t('name')}
       data-id="region/traffic-view"
       data-busy={busy || undefined}
+      onMouseDownCapture={keepFocus}
     >
-      {hasControls ? <Toolbar short={!fits} /> : fits && <RaceBar />}
-      {width > 0 && !fits && only !== 'race' && <p className="traffic-narrow">{t('narrow')}</p>}
-      {showsPath ? <Path /> : width > 0 && (tab === 'load' ? <LoadTab /> : <RaceTab />)}
+      {width > 0 && (
+        <>
+          {!alone && <Head hasTools={tab === 'path' && size === 'large'} />}
+          <div className="traffic-body" id={`panel-traffic-${tab}`} {...(!alone && panel)}>
+            {tab === 'path' && <PathTab size={size} isBlock={only !== undefined} />}
+            {tab === 'race' && <RaceTab />}
+            {tab === 'load' && <LoadTab />}
+          </div>
+        </>
+      )}
     </section>
   );
 }
 
-/** The view Traffic: a request's path through kube-proxy's rules, or the race of the modes. */
+/** The view Traffic: a request's path through kube-proxy's rules, the race of the modes, or a load. */
 export function TrafficView(props: Props) {
   const isHidden = useTrafficHidden();
-  return isHidden ? <HiddenNote about="panel" /> : <PathOrRace {...props} />;
+  return isHidden ? <HiddenNote about="panel" /> : <Tabs {...props} />;
 }

@@ -6,9 +6,13 @@ import { sessionTransport } from '../../../base/session/transport.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { reportFailure, wasLeft } from '../../../base/stores/failureStore.ts';
 import { offeredModes } from '../../../base/stores/proxyModes.ts';
-import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
+import {
+  openRules,
+  setTrafficTab,
+  showTraffic,
+  useTrafficTab,
+} from '../../../base/stores/trafficTab.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
-import { showView } from '../../../base/stores/viewStore.ts';
 import { setCaptionLink } from '../captionLink.ts';
 import { SLOTS } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
@@ -136,6 +140,8 @@ export function addMissing(missing: 'service' | 'client'): Promise<boolean> {
 export function chooseMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): void {
   if (!offeredModes().includes(mode)) return;
   setTrafficTab('path');
+  // The drawer stays open, but its rule belongs to the old mode.
+  if (useTrafficTab.getState().rules) openRules();
   awaitMode(mode);
   void act('mode', async () => {
     await experiment.setMode(mode, scheduler);
@@ -168,28 +174,27 @@ export function endCase(): void {
   void act(undefined, () => experiment.leave());
 }
 
-/** Opens the view with a Pod's request to a new Service, and a link in the caption. */
-export function showService(service: string, link: NonNullable<Scene['link']>): Promise<boolean> {
-  setCaptionLink(link);
+/** Runs the clock until a new Service can be called, and resolves to a Pod that can: `default/client`. */
+export async function prepareClient(service: string): Promise<string> {
   experiment.choice = { service, client: '' };
-  setTrafficTab('path');
-  showView('traffic');
-  return act('rules', async () => {
-    await experiment.awaitEndpoints();
-    if (missingOf(await experiment.parties()) === 'client') await experiment.addClient();
-    await demonstrate();
-  });
+  await experiment.awaitEndpoints();
+  if (missingOf(await experiment.parties()) === 'client') await experiment.addClient();
+  await experiment.settle();
+  return (await experiment.parties()).client;
 }
 
 /** Opens the view with a request that was sent elsewhere, and a link in the caption. */
 export function showRequest(wanted: WantedRequest, link: NonNullable<Scene['link']>): void {
   setCaptionLink(link);
   experiment.wanted = wanted;
-  setTrafficTab('path');
-  showView('traffic');
+  showTraffic('path');
 }
 
-/** Sends the first request of a block, if it has a client and a Service. */
+/** Sends the first request of a block that has a Service. It adds a client if there is none. */
 export function showStart(): void {
-  if (!useTraffic.getState().request) void act('send', demonstrate);
+  if (useTraffic.getState().request) return;
+  void act('send', async () => {
+    if (missingOf(await experiment.parties()) === 'client') await experiment.addClient();
+    await demonstrate();
+  });
 }

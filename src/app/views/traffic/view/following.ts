@@ -4,7 +4,7 @@ import type { Asking } from '../../../base/session/repeatAsking.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { closeRules, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { setCaptionLink } from '../captionLink.ts';
 import type { Picture } from './actions.ts';
@@ -72,7 +72,9 @@ class Following {
     const { wanted } = experiment;
     if (wanted)
       return { root, wanted, requests: await session.order({ ask: 'requestPaths', ...wanted }) };
-    const isForeign = root > (readCluster().epoch === this.#epoch ? experiment.lastRoot : 0);
+    const isDrawn = useTrafficTab.getState().tab === 'path';
+    const isForeign =
+      isDrawn && root > (readCluster().epoch === this.#epoch ? experiment.lastRoot : 0);
     return { root, requests: isForeign ? await session.order({ ask: 'requestPaths', root }) : [] };
   }
 
@@ -130,7 +132,7 @@ function close(): void {
   following.end();
   following = undefined;
   setCaptionLink(undefined);
-  setTrafficTab('path');
+  closeRules();
   // A request in the past would begin a branch.
   if (!readCluster().past?.inPast) endCase();
 }

@@ -47,9 +47,13 @@ export function backends(name: string, labels: Labels, replicas: number): Manife
   };
 }
 
-/** Returns the client of the example. */
-export function clientPod(name: string): Manifest {
-  return { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: idlePod('client') };
+/** Returns the client of the example, which runs on a given node if it can. */
+export function clientPod(name: string, node?: string): Manifest {
+  const matchFields = [{ key: 'metadata.name', operator: 'In', values: [node] }];
+  const preferred = [{ weight: 100, preference: { matchFields } }];
+  const nodeAffinity = { preferredDuringSchedulingIgnoredDuringExecution: preferred };
+  const spec = { ...idlePod('client'), ...(node && { affinity: { nodeAffinity } }) };
+  return { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec };
 }
 
 /** Returns the Service of the example with its backends. Its label selects none of the user's Pods. */

@@ -1,7 +1,7 @@
 import type { TFunction } from 'i18next';
 import type { Parties } from '../../../../protocol/parties.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
-import type { PathSetting } from '../../../../protocol/requestPath.ts';
+import type { ServiceAddressKind } from '../../../../protocol/requestPath.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { IPVS_SCHEDULERS } from '../../../base/stores/proxyModes.ts';
 import type { PathProps } from '../path/PathProps.ts';
@@ -23,7 +23,14 @@ function clients({ clients: all, client, target }: Parties, t: TFunction): reado
   return [...entries, { id: 'client/add', label: t('offer.client.add'), apart: true, act }];
 }
 
-function policies({ service }: PathSetting): readonly MenuEntry[] {
+/** What the menus need of the picture's setting. */
+interface Drawn {
+  readonly scheduler: string;
+  readonly by: ServiceAddressKind | undefined;
+  readonly local: boolean | undefined;
+}
+
+function policies(service: Drawn): readonly MenuEntry[] {
   const kind = service.by === 'NodePort' ? 'nodeport' : 'balancer';
   return [false, true].map((local) => ({
     id: `policy/${local ? 'Local' : 'Cluster'}`,
@@ -34,7 +41,7 @@ function policies({ service }: PathSetting): readonly MenuEntry[] {
 }
 
 /** Returns the menus of the picture. */
-export function menusOf(parties: Parties, setting: PathSetting, t: TFunction): PathProps['menus'] {
+export function menusOf(parties: Parties, setting: Drawn, t: TFunction): PathProps['menus'] {
   return {
     client: () => clients(parties, t),
     service: () =>

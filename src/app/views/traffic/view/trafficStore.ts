@@ -4,6 +4,8 @@ import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.
 import type { Tally } from '../path/tally.ts';
 import { NO_TALLY, tallied } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
+import type { Kept } from './keptTimes.ts';
+import { keeping, NOTHING_KEPT } from './keptTimes.ts';
 
 /** What the view draws. */
 interface TrafficState {
@@ -17,6 +19,7 @@ interface TrafficState {
   /** The request's second packet is drawn instead of its first. */
   readonly later: boolean;
   readonly tally: Tally;
+  readonly kept: Kept;
   /** Number of actions that have not ended, and the mode and case that they lead to. */
   readonly busy: number;
   readonly nextMode: string | undefined;
@@ -30,6 +33,7 @@ export const useTraffic = create<TrafficState>(() => ({
   quick: false,
   later: false,
   tally: NO_TALLY,
+  kept: NOTHING_KEPT,
   busy: 0,
   nextMode: undefined,
   nextCase: undefined,
@@ -59,7 +63,7 @@ export function drawQuickRequest(request: RequestPath): void {
 
 /** Removes the request of a cluster that was replaced. */
 export function forgetRequest(): void {
-  useTraffic.setState({ request: undefined, later: false });
+  useTraffic.setState({ request: undefined, later: false, kept: NOTHING_KEPT });
 }
 
 /** Chooses whether a request's second packet is drawn instead of its first. */
@@ -67,9 +71,12 @@ export function drawLaterPacket(later: boolean): void {
   useTraffic.setState({ later });
 }
 
-/** Adds a request to the tally. */
+/** Adds a request to the tally, and keeps it for its mode's button. */
 export function countRequest(request: RequestPath): void {
-  useTraffic.setState((s) => ({ tally: tallied(s.tally, request) }));
+  useTraffic.setState((s) => ({
+    tally: tallied(s.tally, request),
+    kept: keeping(s.kept, request),
+  }));
 }
 
 /** Empties the tally. */
@@ -94,7 +101,7 @@ export function awaitMode(nextMode: string): void {
   useTraffic.setState({ nextMode });
 }
 
-/** Shows the case that the actions lead to. */
+/** Shows the case that the actions lead to. The kept times were of another. */
 export function awaitCase(nextCase: CaseId): void {
-  useTraffic.setState({ nextCase });
+  useTraffic.setState({ nextCase, kept: NOTHING_KEPT });
 }

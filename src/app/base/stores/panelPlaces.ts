@@ -1,0 +1,53 @@
+import type { PanelId } from './panels.ts';
+import { PANELS } from './panels.ts';
+import { openRules, showTraffic, useTrafficTab } from './trafficTab.ts';
+import { openTab, setDockOpen, useView } from './viewStore.ts';
+
+/** Where a panel is that is not in the dock. */
+interface Place {
+  readonly open: () => void;
+  readonly isShown: () => boolean;
+}
+
+const trafficAt = (tab: string): boolean =>
+  useView.getState().view === 'traffic' && useTrafficTab.getState().tab === tab;
+
+/** The panels that are part of a view. Their names are `panel.ID` in `frame.json`. */
+const PLACES: Readonly<Partial<Record<PanelId, Place>>> = {
+  traffic: { open: () => showTraffic('load'), isShown: () => trafficAt('load') },
+  rules: {
+    open: () => {
+      openRules();
+      showTraffic('path');
+    },
+    isShown: () => trafficAt('path') && useTrafficTab.getState().rules !== undefined,
+  },
+};
+
+/**
+ * The panels of the dock. Each is a folder of `src/app` in which `panel.ts` loads its component,
+ * and `panel.en.json` and the like hold its name.
+ */
+export const DOCKED: readonly PanelId[] = PANELS.filter((id) => !PLACES[id]);
+
+let isBlock = false;
+
+/** Lets `openPanel` ask for each panel by itself, as a block shows it. */
+export function openPanelsAlone(): void {
+  isBlock = true;
+}
+
+/** Opens a panel by its name: in the dock, or at its place. */
+export function openPanel(id: PanelId): void {
+  const place = isBlock ? undefined : PLACES[id];
+  if (!place) return openTab(id);
+  setDockOpen(false);
+  place.open();
+}
+
+/** Returns the panel outside of the dock whose place is shown, if any. */
+export function useShownPlace(): PanelId | undefined {
+  const find = (): PanelId | undefined => PANELS.find((id) => PLACES[id]?.isShown());
+  useView(find);
+  return useTrafficTab(find);
+}

@@ -1,0 +1,68 @@
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { memoByValue } from '../path/memoByValue.ts';
+import { requestTime } from '../path/requestTime.ts';
+import { ServiceSlider } from '../services/ServiceSlider.tsx';
+import { useServices } from '../services/useServices.ts';
+import { chooseMode } from './actions.ts';
+import { adds, hasOwnPods } from './cases.ts';
+import { keptFor } from './keptTimes.ts';
+import { ModeToggle } from './ModeToggle.tsx';
+import { passFocus } from './passFocus.ts';
+import { useTraffic } from './trafficStore.ts';
+
+const SteadyToggle = memoByValue(ModeToggle, ({ current, times, note }) => [current, times, note]);
+
+function KeptTimes() {
+  const { t } = useTranslation('trafficView');
+  const { services } = useServices();
+  const current = useTraffic((s) => s.nextMode ?? s.setting?.mode);
+  const { requests } = useTraffic((s) => keptFor(s.kept, s.request?.setting ?? s.setting));
+  const times = Object.entries(requests).map(
+    ([mode, r]) => [mode, r.ok ? requestTime(r, services) : 'failed'] as const,
+  );
+  return (
+    <SteadyToggle
+      current={current}
+      times={Object.fromEntries(times)}
+      note={t('time.same')}
+      onChoose={chooseMode}
+    />
+  );
+}
+
+function CaseNote() {
+  const { t } = useTranslation('trafficView');
+  const [id = '', name] = useTraffic(
+    useShallow(({ parties }) => [parties?.target?.case, parties?.target?.name]),
+  );
+  if (!adds(id)) return null;
+  return (
+    <p className="traffic-note" data-id="case/note">
+      {t(hasOwnPods(id) ? 'case.note.pods' : 'case.note', { name })}
+    </p>
+  );
+}
+
+function showRace(): void {
+  setTrafficTab('race');
+  passFocus('button/race');
+}
+
+/** The column beside the path: the number of Services, and the modes with their times. */
+export function Comparison() {
+  const { t } = useTranslation('trafficView');
+  return (
+    <div className="path-side">
+      <div className="path-services">
+        <ServiceSlider />
+      </div>
+      <KeptTimes />
+      <CaseNote />
+      <button type="button" className="link" data-id="button/race-all" onClick={showRace}>
+        {t('race')}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,98 @@
+import type { CSSProperties } from 'react';
+import { useEffect, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PathBackend } from '../../../../protocol/requestPath.ts';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { ModeMark } from '../../../base/kit/ModeMark.tsx';
+import { useScene } from '../../../base/stores/sceneStore.ts';
+import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { openRules, useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { PathPicture } from '../path/PathPicture.tsx';
+import type { PathSize } from '../path/plans.ts';
+import { PLANS } from '../path/plans.ts';
+import { useServices } from '../services/useServices.ts';
+import { player } from './actions.ts';
+import { Comparison } from './Comparison.tsx';
+import { menusOf } from './menus.ts';
+import { Offer } from './Offer.tsx';
+import { RulesDrawer } from './RulesDrawer.tsx';
+import { TimeStatus } from './TimeStatus.tsx';
+import { Toolbar } from './Toolbar.tsx';
+import { missingOf, useTraffic } from './trafficStore.ts';
+import './pathTab.css';
+
+function selectBackend({ namespace, name }: PathBackend): void {
+  if (namespace !== '') selectWhenThere(`Pod/${namespace}/${name}`);
+}
+
+function Picture({ size }: { size: PathSize }) {
+  const { t } = useTranslation('trafficView');
+  const { parties, setting, request, quick, later, tally } = useTraffic();
+  const count = useServices();
+  const beat = useScene((s) => (s.owner === 'path' ? s.beat : undefined));
+  const openRule = useTrafficTab((s) => s.rules?.rule);
+  const drawn = request?.setting ?? setting;
+  const missing = request ? undefined : missingOf(parties);
+  const { scheduler = '', service } = drawn ?? {};
+  const { by, local } = service ?? {};
+  const menus = useMemo(
+    () => parties && menusOf(parties, { scheduler, by, local }, t),
+    [parties, scheduler, by, local, t],
+  );
+  return (
+    <>
+      {drawn && (
+        <PathPicture
+          {...{ request, later, tally, menus, count, size, openRule }}
+          setting={drawn}
+          beat={quick ? 'quick' : beat}
+          onBackend={selectBackend}
+          onRule={openRules}
+          dimmed={missing !== undefined}
+        />
+      )}
+      {!parties && !drawn && <Loading />}
+      {missing && <Offer missing={missing} />}
+    </>
+  );
+}
+
+/** The row above a small picture: its mode, the time and Send. */
+function SmallHead({ isBlock }: { isBlock: boolean }) {
+  const mode = useTraffic((s) => s.nextMode ?? s.setting?.mode);
+  return (
+    <div className="path-head-row">
+      {isBlock && mode && (
+        <h2>
+          <ModeMark mode={mode} size={22} /> {mode}
+        </h2>
+      )}
+      <TimeStatus className="path-time" />
+      <Toolbar hasCases={false} hasDozen={!isBlock} />
+    </div>
+  );
+}
+
+/** The tab Path: the modes with their times, and one request in the chosen mode. A small block has only the request. */
+export function PathTab({ size, isBlock }: { size: PathSize; isBlock: boolean }) {
+  const { services, own } = useServices();
+  const { large, width, height } = PLANS[size];
+  useEffect(() => {
+    player.setVisible(true);
+    return () => player.setVisible(false);
+  }, []);
+  useEffect(() => player.setCount({ services, own }), [services, own]);
+  return (
+    <div className={`path-tab ${large ? 'large' : 'small'}`}>
+      {(large || !isBlock) && <Comparison />}
+      {large ? <TimeStatus className="sr" /> : <SmallHead isBlock={isBlock} />}
+      <div
+        className="traffic-stage"
+        style={{ '--plan-width': width, '--plan-height': height } as CSSProperties}
+      >
+        <Picture size={size} />
+        <RulesDrawer />
+      </div>
+    </div>
+  );
+}

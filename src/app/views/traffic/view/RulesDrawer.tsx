@@ -1,0 +1,47 @@
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { closeRules, useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { LateRules } from '../rules/LateRules.ts';
+import { useTraffic } from './trafficStore.ts';
+
+function OpenDrawer() {
+  const { t } = useTranslation('trafficView');
+  const drawer = useRef<HTMLElement>(null);
+  const rule = useTrafficTab((s) => s.rules?.rule);
+  const request = useTraffic((s) => s.request);
+  const node = useTraffic((s) => (s.request ?? s).setting?.node.name);
+  const mode = useTraffic((s) => s.setting?.mode);
+  useEffect(() => {
+    const [element, opener] = [drawer.current!, document.activeElement];
+    const onKey = (e: KeyboardEvent): void => {
+      const isMeant = !(e.target as Element).closest?.(
+        '[role=menu], [role=dialog], dialog, .xterm, textarea',
+      );
+      if (e.key !== 'Escape' || !isMeant) return;
+      e.preventDefault();
+      closeRules();
+    };
+    window.addEventListener('keydown', onKey);
+    return () => {
+      window.removeEventListener('keydown', onKey);
+      const isLost =
+        document.activeElement === document.body || element.contains(document.activeElement);
+      if (isLost && opener instanceof HTMLElement) opener.focus();
+    };
+  }, []);
+  return (
+    <aside
+      ref={drawer}
+      className="rules-drawer"
+      aria-label={t('frame:panel.rules')}
+      data-mode={mode}
+    >
+      <LateRules {...{ node, request, rule }} onClose={closeRules} />
+    </aside>
+  );
+}
+
+/** The rules' text over the backends, while it is open. */
+export function RulesDrawer() {
+  return useTrafficTab((s) => s.rules !== undefined) && <OpenDrawer />;
+}

@@ -1,0 +1,32 @@
+import { useTranslation } from 'react-i18next';
+import { MEASURED } from '../../../../engine/network/latency/measured.ts';
+import { basisOf, OTHER_NODE_US } from '../../../../engine/network/latency/responseTime.ts';
+import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { isRemote, requestTime } from '../path/requestTime.ts';
+import { useServices } from '../services/useServices.ts';
+import { timeText } from '../timeText.ts';
+import { useTraffic } from './trafficStore.ts';
+
+/** The response time of the drawn request, with the hop between nodes apart. */
+export function TimeStatus({ className }: { className: string }) {
+  const { t } = useTranslation('trafficView');
+  const { services } = useServices();
+  const request = useTraffic((s) => (s.request?.outcome === 'pending' ? undefined : s.request));
+  const quick = useTraffic((s) => s.quick);
+  const [us, unit] = request?.ok ? timeText(requestTime(request, services).total) : ['?', 'µs'];
+  const assumed = request?.ok && basisOf(MEASURED, request.setting.mode) === 'assumed';
+  const hop =
+    request?.ok && (isRemote(request.setting, request.answeredBy) ? 'time.hop' : 'time.local');
+  return (
+    <output className={className} aria-label={t('time')} aria-live={quick ? 'off' : 'polite'}>
+      {request && !request.ok ? (
+        <b className="failed">{t('time.failed')}</b>
+      ) : (
+        <span>
+          {assumed && t('time.assumed')} <b>{us}</b> {unit}
+        </span>
+      )}{' '}
+      <small>{hop ? t(hop, { us: formatNumber(OTHER_NODE_US) }) : t('time')}</small>
+    </output>
+  );
+}
