@@ -41,9 +41,11 @@ for (const query of ['lang=en&theme=light', 'lang=ko&theme=dark']) {
     await expectNoBarrier(page, 'page');
     for (const panel of PANELS) {
       await byId(page, `tab/${panel}`).click();
+      await expect(byId(page, `region/${panel}`)).toBeVisible();
       await expect(byId(page, `region/${panel}`).locator('.skeleton')).toHaveCount(0);
       await expectNoBarrier(page, panel, `[data-id="region/${panel}"]`);
     }
+    await byId(page, 'tab/cluster').click();
     await byId(page, 'Pod/default/web').locator('button').first().click();
     for (const tab of await page.locator('.inspector [role=tab]').all()) {
       await tab.click();

@@ -99,7 +99,7 @@ test('a troubleshooting lesson names no cause in any view, until they are asked 
   await expectNoCause();
   await tab(page, 'Traffic').click();
   await tab(page, 'Rules').click();
-  await expect(byId(page, 'hidden/panel')).toHaveCount(2);
+  await expect(byId(page, 'hidden/panel')).toHaveCount(1);
   await expectNoCause();
 
   await page.evaluate(() => window.kubarium.keep());

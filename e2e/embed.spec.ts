@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { FrameLocator, Page } from '@playwright/test';
 import { expect, test as base } from '@playwright/test';
-import { StaticHost } from './fixtures/StaticHost.ts';
+import { builtFile, StaticHost } from './fixtures/StaticHost.ts';
 import { test } from './fixtures/test.ts';
 
 test('a live block: the cluster and its caption, without the tools', async ({ page, cluster }) => {
@@ -199,4 +199,39 @@ foreign('each small figure answers its control', async ({ page, show }) => {
   await expect(probe.block.locator('[data-id="figure/failed"]')).toHaveText(/^[1-9]/);
   await probe.advance('8s');
   await expect(probe.caption).toContainText('the Service leaves it out');
+});
+
+base('no block scrolls a host of its own origin or takes its focus', async ({ page }) => {
+  const blocks = [
+    'panels="map"',
+    'panels="application" show="Pod/default/web" do="kubectl run web --image=nginx" wait="10s"',
+    'panels="editor,terminal" steps="open=nginx"',
+    'panels="path"',
+  ];
+  const blog = new StaticHost();
+  const html = `<!doctype html><script src="embed.js"></script><input autofocus><div style="height:560px"></div>
+    ${blocks.map((b) => `<kubarium-cluster lang="en" scenario="small" ${b}></kubarium-cluster>`).join('')}`;
+  blog.read = (name) => (name === 'blog.html' ? html : builtFile(name));
+  await page.setViewportSize({ width: 680, height: 600 });
+  await page.goto(`${await blog.start()}blog.html`);
+  const drawn = [
+    '[data-id="Node/worker-1"]',
+    '[data-id="container/web"]',
+    '.xterm',
+    '[data-id="path/hops"]',
+  ];
+  const scrolled = () => page.evaluate(() => window.scrollY);
+  let top = 0;
+  for (const [i, selector] of drawn.entries()) {
+    const frame = page.locator('iframe').nth(i);
+    if (i > 0) {
+      // Only the block's top edge is in view.
+      await frame.evaluate((e) => window.scrollBy(0, e.getBoundingClientRect().top - 560));
+      top = await scrolled();
+    }
+    await expect(frame.contentFrame().locator(selector)).toBeAttached();
+    expect(await scrolled()).toBe(top);
+    await expect(page.locator('input')).toBeFocused();
+  }
+  blog.stop();
 });

@@ -46,6 +46,7 @@ test('a browser that forbids storage: said once, and everything works', async ({
     await openTab(page, name);
     await expect(page.getByRole('region', { name })).toBeVisible();
   }
+  await openTab(page, 'Cluster');
   await page.getByRole('button', { name: 'Theme' }).click();
   await editor.apply.click();
   await expect(cluster.pod('default/ubuntu')).toBeVisible();
@@ -155,6 +156,7 @@ test('a page that was opened once goes on whole without its server', async ({
       page.getByRole('region', { name }).locator('> :not(.skeleton)').first(),
     ).toBeVisible();
   }
+  await openTab(page, 'Cluster');
   await editor.apply.click();
   await expect(cluster.pod('default/ubuntu')).toBeVisible();
   await page.getByRole('button', { name: 'Share' }).click();

@@ -16,6 +16,14 @@ const RESULTS = {
   break: /nginx를 재시작했습니다|The kubelet restarted nginx/,
 };
 
+/** The request plays in the view Application, which leads to the packets and back to the offers. */
+async function followRequest(page: Page): Promise<void> {
+  await expect(page.locator('.application .request-stops')).toContainText('nginx');
+  await byId(page, 'button/scene-link').click();
+  await expect(byId(page, 'path/hops')).toContainText(/ClusterIP of nginx|nginx의 ClusterIP/);
+  await byId(page, 'button/offers').click();
+}
+
 /** Applies the first file, takes offers in an order, and checks what each did. */
 async function takeOffers(page: Page, order: readonly (keyof typeof RESULTS)[]): Promise<void> {
   await byId(page, 'button/apply').click();
@@ -23,8 +31,7 @@ async function takeOffers(page: Page, order: readonly (keyof typeof RESULTS)[]):
     await expect(page.locator('[data-id^="offer/"]')).toHaveCount(3 - i);
     await expect(byId(page, `offer/${offer}`)).toBeInViewport({ ratio: 1 });
     await byId(page, `offer/${offer}`).click();
-    if (offer === 'request')
-      await page.getByText(/Back to the cluster|클러스터로 돌아가기/).click();
+    if (offer === 'request') await followRequest(page);
     await expect(byId(page, 'caption')).toContainText(RESULTS[offer]);
     const text = { three: 'kubectl delete pod', request: 'kind: Service', break: 'crictl stop' };
     await expect(page.locator('.editor')).toContainText(text[offer]);

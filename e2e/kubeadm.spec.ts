@@ -8,7 +8,7 @@ test('panels open without a cluster, and init puts a control plane on the map', 
 }) => {
   await page.goto('./?scenario=bare&pace=10');
   await expect(page.getByText('There is no cluster yet.', { exact: true })).toBeVisible();
-  for (const name of ['Control plane', 'Rules', 'Timeline']) {
+  for (const name of ['Control plane', 'Rules', 'Cluster', 'Timeline']) {
     await page.getByRole('tab', { name }).click();
     await page.evaluate(() => window.kubarium.shown());
   }

@@ -14,8 +14,9 @@ test('a written link runs its steps once and gives the same state each time', as
   const link = `/?lang=en&paused=1&mode=nftables&panel=rules&select=Pod/default/web${SCALED}`;
   await page.goto(link);
   await expect(page.getByRole('region', { name: 'Rules' })).toBeVisible();
-  await expect(cluster.pod('default/web-.*', 'Running')).toHaveCount(5);
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('web-');
+  await page.getByRole('tab', { name: 'Cluster' }).click();
+  await expect(cluster.pod('default/web-.*', 'Running')).toHaveCount(5);
   await expect(page.getByRole('button', { name: 'Proxy mode' })).toContainText('nftables');
   await expect(page.locator('[data-id="note/link"]')).toHaveCount(0);
   expect(page.url()).toContain(`${SCALED}&select=Pod/default/web-`);

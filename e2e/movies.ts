@@ -66,12 +66,16 @@ test('movie modes', async ({ page }) => {
   await caption.getByText('The client calls').waitFor();
   await page.locator('[data-id="button/pace"]').click();
   await page.getByRole('menuitemcheckbox', { name: 'Fast' }).click();
+  await caption.getByText('only writes them').waitFor();
+  await page.getByRole('slider', { name: 'Services' }).fill('30000');
+  await page.getByRole('slider', { name: 'Services' }).blur();
   await record(page, 'modes', async () => {
+    await page.waitForTimeout(800);
     for (const name of ['userspace', 'iptables', 'ipvs', 'nftables']) {
       await page.getByRole('radiogroup', { name: 'Mode' }).getByRole('radio', { name }).click();
       await caption.getByText('The client calls').waitFor();
-      await caption.getByText(/reply/).waitFor();
-      await page.waitForTimeout(2000);
+      await page.locator('.path-head').waitFor();
+      await page.waitForTimeout(name === 'nftables' ? 3500 : 1500);
     }
   });
 });

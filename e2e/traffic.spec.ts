@@ -220,10 +220,10 @@ test('a node has its own mode; its rules show connections, their way, and syncs'
   const rules = page.locator('[data-id="region/rules"]');
   await page.locator('[data-id="rules/node"]').selectOption(stdout.replaceAll("'", ''));
   await expect(rules.locator('.rule-way .decided')).toContainText(/DNAT|dnat/);
-  await page.locator('[data-id="rules/connections"]').click();
+  await page.locator('[data-id="tab/rules-connections"]').click();
   await expect(rules.getByRole('row', { name: /tcp .*default\/web/ })).not.toHaveCount(0);
   await page.locator('[data-id="rules/node"]').selectOption('worker-2');
-  await page.locator('[data-id="rules/syncs"]').click();
+  await page.locator('[data-id="tab/rules-syncs"]').click();
   await expect(page.locator('[data-id="table/syncs"] tbody tr').first()).toContainText(
     /full\d+\d+ lines, [\d.]+ kB/,
   );

@@ -52,7 +52,7 @@ test('scenes path', async ({ browser, page }) => {
   await page.getByRole('tab', { name: 'Traffic', exact: true }).click();
   await page.getByRole('button', { name: 'Add an example' }).click();
   const caption = page.locator('[data-id="caption"]');
-  await caption.getByText('conntrack undoes').waitFor({ timeout: 60_000 });
+  await caption.getByText('only writes them').waitFor({ timeout: 60_000 });
   await page.waitForTimeout(3_000);
   const idle = await rounds(browser, page);
   const sending = [];

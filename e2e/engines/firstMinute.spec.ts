@@ -77,6 +77,7 @@ async function firstMinute(tab: Tab, address: string): Promise<void> {
     await click(tab, `[data-id="tab/${name}"]`);
     await shows(`[data-id="region/${name}"] > :not(.skeleton)`);
   }
+  await click(tab, '[data-id="tab/cluster"]');
   await click(tab, '[data-id="tab/terminal"]');
   await shows('.terminal input[type=checkbox]');
   await click(tab, '.terminal input[type=checkbox]');

@@ -105,8 +105,8 @@ tasks:
       - wait: 2s
       - run: kubectl exec client -- curl -s web
     after:
-      en: One map holds all Services, so this is one lookup too. The panel **Rules** shows it.
-      ko: 맵 하나에 모든 Service가 들어 있어 역시 한 번에 찾습니다. **규칙** 패널에서 볼 수 있습니다.
+      en: One map holds all Services, so this is one lookup too. Click the blue key to see its rule.
+      ko: 맵 하나에 모든 Service가 들어 있어 역시 한 번에 찾습니다. 파란 키를 누르면 그 규칙을 볼 수 있습니다.
 
   - id: userspace
     text:

@@ -81,8 +81,8 @@ const WIDE: Plan = {
   dial: { hub: [212, 264], radius: 75, degrees: [-43.9, 0, 43.9], contact: 14 },
   arch: { box: box(196, 18, 238, 74), up: 270, down: 390, turn: [410, 50], radius: 13 },
   connections: [
-    [270, 190],
-    [390, 190],
+    [270, 146],
+    [390, 146],
   ],
   fromProxy: (across) => [[390, across]],
   dice: 328,
@@ -132,7 +132,7 @@ const UPRIGHT: Plan = {
   dial: { hub: [167, 270], radius: 76, degrees: [138, 90, 42], contact: 14 },
   arch: { box: box(150, 14, 174, 78), up: 222, down: 306, turn: [304, 66], radius: 12 },
   connections: [
-    [234, 196],
+    [246, 226],
     [274, 340],
   ],
   fromProxy: (across) => [

@@ -31,7 +31,7 @@ function Timed({ d, request }: Drawn & { request: RequestPath }) {
       <Label at={[x + 12, y + 57]} look="heavy" size={28}>
         {time}
       </Label>
-      <Label at={[x + 17 + textWidth(time, 28), y + 60]}>{unit}</Label>
+      <Label at={[x + 17 + 18 * time.length, y + 60]}>{unit}</Label>
       {isRemote(d.setting, request.answeredBy) && (
         <g data-part="hop">
           <Label at={[right, y + 48]} look="end bold soft" size={16}>
