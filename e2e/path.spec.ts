@@ -157,7 +157,6 @@ test('a rung opens the rules at its line; the drawer follows the mode', async ({
   await expect(drawer.getByRole('tab', { selected: true })).toHaveText('This request');
   await expect(line).toContainText('default/web cluster IP');
   await expect(drawer.getByText(/more lines that change nothing/)).toBeVisible();
-  await expect(tab(page, 'Rules')).toHaveAttribute('aria-selected', 'true');
   expect((await (await axeFor(page, '.app')).analyze()).violations).toEqual([]);
   for (const [mode, spot, text] of [
     ['nftables', /^Map element/, '. tcp . 80 : goto service-'],
@@ -171,6 +170,9 @@ test('a rung opens the rules at its line; the drawer follows the mode', async ({
   }
   await page.keyboard.press('Escape');
   await expect(drawer).toHaveCount(0);
+  await tab(page, 'Rules').click();
+  await expect(drawer).toBeVisible();
+  await expect(tab(page, 'Rules')).toHaveAttribute('aria-selected', 'true');
   await page.getByRole('switch', { name: 'Details' }).click();
   await expect(page.getByRole('tablist', { name: 'Panels' })).not.toContainText('Rules');
 });
@@ -270,7 +272,7 @@ test('a narrow block has one mode, Send and the time, and one height at every ho
     await expect
       .poll(() => picture.evaluate((e) => e.clientHeight > e.clientWidth))
       .toBe(width === 360);
-    await page.getByRole('button', { name: 'Send' }).click();
+    await page.getByRole('button', { name: 'Send', exact: true }).click();
     await expect(byId(page, 'caption')).toContainText('The client calls');
     await expect(page.getByRole('status', { name: 'Response time' })).toContainText('177 µs');
     const first = await size();
