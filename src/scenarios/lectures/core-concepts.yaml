@@ -510,7 +510,8 @@ chapters:
       steps:
         - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=3
         - run: kubectl expose deployment web --port=80
-        - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+        # worker-2 has the lowest Pod addresses, so the rules have the order of the picture's Pods.
+        - run: kubectl run client --image=nicolaka/netshoot --overrides='{"spec":{"nodeName":"worker-2"}}' -- sleep infinity
         - wait: 15s
     parts: [etcd, kube-apiserver, kubelet]
     steps:

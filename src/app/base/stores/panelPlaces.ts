@@ -25,7 +25,7 @@ const PLACES: Readonly<Partial<Record<PanelId, Place>>> = {
 };
 
 /**
- * The panels of the dock. Each is a folder of `src/app` in which `panel.ts` loads its component,
+ * The panels of the dock. Each is a folder in a layer of `src/app`, whose `panel.ts` loads its component,
  * and `panel.en.json` and the like hold its name.
  */
 export const DOCKED: readonly PanelId[] = PANELS.filter((id) => !PLACES[id]);

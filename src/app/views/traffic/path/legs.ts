@@ -130,7 +130,7 @@ function toCard(d: Drawing, card: Card, attempt: PathAttempt): readonly Point[] 
 function stop(d: Drawing, { end }: PathAttempt): readonly Point[] {
   if (d.setting.mode !== 'userspace') return toGate(d, NO_CARD).slice(0, -1);
   const { border, lane, arch } = d.plan;
-  return climbPoints(d).with(-1, [arch.up, end === 'refused' ? border : lane + 16]);
+  return climbPoints(d).with(2, [arch.up, end === 'refused' ? border : lane + 16]);
 }
 
 function back(d: Drawing, card: Card | undefined, attempt: PathAttempt): readonly Point[] {

@@ -10,7 +10,7 @@ import { requestTime } from '../requestTime.ts';
 import type { Drawn } from './marks.tsx';
 import { At, Label, Pill } from './marks.tsx';
 import { Rungs } from './Rungs.tsx';
-import { FindTitle } from './Titles.tsx';
+import { FindTitle } from './titles.tsx';
 
 /** userspace: the rules, which only lead packets to kube-proxy. */
 export function Redirects({ d }: Drawn) {

@@ -6,7 +6,7 @@ import { eligibleCount } from '../steps.ts';
 import { textWidth } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
 import { At, Chevron, Label } from './marks.tsx';
-import { FindTitle, PickTitle } from './Titles.tsx';
+import { FindTitle, PickTitle } from './titles.tsx';
 
 /** Ticks that are closer together than these cannot be seen apart. */
 const TICKS_MAX = 120;

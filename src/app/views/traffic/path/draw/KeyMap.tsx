@@ -8,7 +8,7 @@ import { cellBox, keyBox } from '../places.ts';
 import { fitName, textWidth } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
 import { At, Die, Label } from './marks.tsx';
-import { ExitLabel, FindTitle, PickTitle } from './Titles.tsx';
+import { ExitLabel, FindTitle, PickTitle } from './titles.tsx';
 
 /** A sheet behind the map is drawn for so many more keys. */
 const SHEET_KEYS = 10_000;

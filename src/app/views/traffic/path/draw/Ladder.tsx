@@ -6,7 +6,7 @@ import { eligibleCount } from '../steps.ts';
 import type { Drawn } from './marks.tsx';
 import { At, Die, Label } from './marks.tsx';
 import { Rungs } from './Rungs.tsx';
-import { ExitLabel, FindTitle, PickTitle } from './Titles.tsx';
+import { ExitLabel, FindTitle, PickTitle } from './titles.tsx';
 
 /** The rule of one endpoint: a die with its odds, or none for the last rule. */
 function Odds({ d, card, nth }: Drawn & { card: Exit; nth: number }) {

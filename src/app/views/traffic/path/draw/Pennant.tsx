@@ -23,7 +23,7 @@ function linesOf({ value, old }: FlagRow, key: string, changed: boolean): readon
 
 interface Props extends Drawn {
   readonly flag: Flag;
-  /** Where its origin ends up; it is moved so that it is within the picture there. */
+  /** Where its origin ends up; it is moved so that it is within the opened node there. */
   readonly end: Point | undefined;
   readonly tone: string;
   /** Until then it has the old addresses. */
@@ -46,7 +46,8 @@ export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
     above: [-width / 2, -gap - height, 0, -gap] as const,
     below: [-width / 2, gap, 0, gap] as const,
   }[flag.side];
-  const x = end ? Math.max(4 - end[0], Math.min(wanted, plan.width - 4 - width - end[0])) : wanted;
+  const right = plan.upright ? plan.width - 4 : plan.others - 4;
+  const x = end ? Math.max(4 - end[0], Math.min(wanted, right - width - end[0])) : wanted;
   return (
     <g className={`path-flag ${tone}`} data-part="flag">
       <path className="tip" d={`M${tipX - 8},${tipY}l8,-8 8,8 -8,8z`} />
