@@ -4,10 +4,8 @@ import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
 import { newestProcess } from './etcd/members/newestProcess.ts';
 import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
 import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
-import { addonsReady } from './bootstrap/addonsReady.ts';
 import type { Manifest } from './bootstrap/Manifest.ts';
 import { bootManifests } from './bootstrap/manifests.ts';
-import { Informer } from './client/Informer.ts';
 import type { ControllerManager } from './controllers/ControllerManager.ts';
 import type { EtcdActor } from './etcd/EtcdActor.ts';
 import { noteBreak } from './operations/noteBreak.ts';
@@ -43,6 +41,7 @@ import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPath
 import { NETWORK_PATH } from './network/client/TerminalTask.ts';
 import { proxyModeError, switchProxyMode } from './operations/switchProxyMode.ts';
 import { bringsEtcd, fileError, writeFile } from './operations/machineFiles.ts';
+import { runUntilBooted } from './operations/runUntilBooted.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize extends Pick<ClusterConfig, 'seed' | 'prepared' | 'version'> {
@@ -73,22 +72,12 @@ const WIDE_POD_CIDR = '10.128.0.0/9';
 /** Number of machines from which the wider range is used, leaving room to add some. */
 const WIDE = 200;
 
-/** Timeout of a boot. */
-const BOOT_US = 120 * SECOND;
-
 function listOf(
   machines: number | readonly MachineConfig[],
   machine: (i: number) => MachineConfig,
 ): readonly MachineConfig[] {
   if (typeof machines !== 'number') return machines;
   return Array.from({ length: machines }, (_, i) => machine(i));
-}
-
-/** Whether all running informers of a process have synced. */
-function hasSynced(a: Actor): boolean {
-  for (const p of a.parts.values())
-    if (p instanceof Informer && p.state.running && !p.synced) return false;
-  return true;
 }
 
 /**
@@ -233,7 +222,8 @@ export class Cluster {
 
   /** Returns the API servers with a filled watch cache: the backends of the cluster's address. */
   readyServers(): readonly Actor[] {
-    return this.apiServers.filter((s) => s.isBackend);
+    const all = this.apiServers;
+    return all.every((s) => s.isBackend) ? all : all.filter((s) => s.isBackend);
   }
 
   /**
@@ -244,11 +234,7 @@ export class Cluster {
     const skipped = new Set(later);
     startProcesses(this.sim.actors.filter((a) => !skipped.has(a.machine) && !this.isDormant(a)));
     if (this.config.controlPlanes.length === 0) return this.sim.runUntil(this.sim.now + SECOND);
-    const until = this.sim.now + BOOT_US;
-    while (!this.#booted()) {
-      if (this.sim.now >= until) throw new Error('the cluster did not boot');
-      this.sim.runUntil(this.sim.now + SECOND);
-    }
+    runUntilBooted(this, this.#manifests);
   }
 
   /** Whether a process exists only as a record: an ended kubeadm, or a control plane on another kind of machine. */
@@ -471,23 +457,5 @@ export class Cluster {
       .on(machine)
       .filter((a) => a.incarnation > 0 || this.isControlPlane(machine));
     return plane.length > 0 ? [...plane, ...own] : own;
-  }
-
-  #stored(key: string): unknown {
-    return this.apiServers[0]!.apiServer.state.cache.get(key)?.value;
-  }
-
-  #booted(): boolean {
-    const account = '/registry/serviceaccounts/default/default';
-    const isAside = (a: Actor): boolean => !a.up || this.kubeadm.roleOf(a.machine) === 'prepared';
-    return (
-      this.readyServers().length === this.apiServers.length &&
-      this.controllerManagers.some((m) => m.elector.leading) &&
-      this.schedulers.some((m) => m.elector.leading) &&
-      this.kubelets.every((k) => isAside(k) || k.nodeStatus.state.registered) &&
-      this.sim.actors.every((a) => isAside(a) || hasSynced(a)) &&
-      this.apiServers.every((s) => s.apiServer.state.cache.has(account)) &&
-      addonsReady(this.#manifests, (key) => this.#stored(key))
-    );
   }
 }

@@ -6,13 +6,24 @@ import { useProblems } from '../../base/stores/problemStore.ts';
 import { setFacts, useApplication } from './applicationStore.ts';
 import { namespaceInKey } from './diagram/layout/keys.ts';
 import { keepUnchanged } from './keepUnchanged.ts';
+import { readTime, useTime } from '../../base/stores/timeStore.ts';
 
 /** Sockets and calls change without a row of the page, so a moving clock asks this often, ms. */
 const APART_MS = 250;
 
+/** With more workloads than this a picture is costly, and a running clock gets fewer of them. */
+const WORKLOADS_FEW = 50;
+
+/** Returns the number of workloads as a multiple of `WORKLOADS_FEW`, at least 1. */
+function crowding(): number {
+  const namespaces = useApplication.getState().facts?.namespaces ?? [];
+  return Math.max(1, namespaces.reduce((n, ns) => n + ns.workloads.length, 0) / WORKLOADS_FEW);
+}
+
 /** An opened Namespace of a large cluster takes long to read, and the engine must keep most of the time. */
 function restMs(tookMs: number): number {
-  return readCluster().large ? Math.min(5000, Math.max(1000, 5 * tookMs)) : APART_MS;
+  if (readCluster().large) return Math.min(5000, Math.max(1000, 5 * tookMs));
+  return Math.min(1000, APART_MS * crowding());
 }
 
 function write({ facts, calls }: Answers['application']): void {
@@ -34,7 +45,7 @@ export function followFacts(): () => void {
   /** The version of the facts that the page has. It holds within its epoch. */
   let known = { epoch: -1, version: 0 };
   let open: readonly string[] = [];
-  const { refresh, stop } = repeatAsking(
+  const { refresh, refreshSoon, stop } = repeatAsking(
     () => {
       open = openNamespaces();
       const version = known.epoch === readCluster().epoch ? known.version : 0;
@@ -51,8 +62,11 @@ export function followFacts(): () => void {
   };
   const subscriptions = [
     useCluster.subscribe((now, was) => {
-      if (!now.large && (now.pods !== was.pods || now.objects !== was.objects)) refresh();
+      if (now.large || (now.pods === was.pods && now.objects === was.objects)) return;
+      if (readTime().running && crowding() > 1) refreshSoon();
+      else refresh();
     }),
+    useTime.subscribe((now, was) => was.running && !now.running && crowding() > 1 && refresh()),
     useApplication.subscribe(refreshIfOpened),
     useProblems.subscribe(refreshIfOpened),
   ];
