@@ -48,9 +48,11 @@ export class EtcdWatches {
     for (const id of s.watches.keys()) {
       const w = s.watches.get(id)!;
       if (w.next >= end) continue;
-      const changes = s.history.slice(w.next, end);
-      const isWatched = ({ kv }: Change): boolean => kv.key >= w.key && kv.key < w.end;
-      const events = changes.every(isWatched) ? changes : changes.filter(isWatched);
+      const events: Change[] = [];
+      for (let i = w.next; i < end; i++) {
+        const c = s.history.at(i)!;
+        if (c.kv.key >= w.key && c.kv.key < w.end) events.push(c);
+      }
       s.watches.set(id, { client: w.client, key: w.key, end: w.end, next: end });
       if (events.length > 0) this.#send(id, w.client, events);
     }

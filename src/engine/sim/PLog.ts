@@ -85,8 +85,6 @@ export class PLog<T> {
 
   /** Returns the elements in [from, to), all of which are kept. */
   slice(from: number, to: number): T[] {
-    // Most slices have one element, and `push` would reserve room for 17.
-    if (to === from + 1) return [this.at(from)!];
     const out: T[] = [];
     for (let i = from; i < to; i++) out.push(this.at(i)!);
     return out;

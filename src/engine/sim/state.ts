@@ -18,11 +18,7 @@ function presentOf(v: unknown): unknown {
 }
 
 function isAsIn(state: StateRecord, saved: SavedState): boolean {
-  for (const k in state) {
-    const now = state[k];
-    const was = saved[k];
-    if (now !== was && presentOf(now) !== was) return false;
-  }
+  for (const k in state) if (presentOf(state[k]) !== saved[k]) return false;
   return true;
 }
 
