@@ -12,7 +12,7 @@ const ROUNDS = 3;
 async function measure(browser: Browser, workloads: number): Promise<number> {
   const page = await browser.newPage();
   await page.goto('/?lang=en&seed=1&details=0&view=application');
-  await page.evaluate(() => window.kubarium.ready);
+  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.shown()));
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Performance.enable', { timeDomain: 'threadTicks' });
   const cpu = async (): Promise<number> =>
@@ -30,7 +30,7 @@ async function measure(browser: Browser, workloads: number): Promise<number> {
       .map(({ body }) => JSON.stringify(body))
       .join('\n---\n'),
   );
-  await page.locator('[data-frame="default"]').waitFor();
+  await page.evaluate(() => window.kubarium.shown());
   const seconds = (await cpu()) - before;
   await page.close();
   return seconds;
