@@ -15,12 +15,7 @@ export function RefusedList() {
           <li key={i}>{t(`refused.${code}`, { ...params, limit: MANIFEST_MAX / 1e6 })}</li>
         ))}
       </ul>
-      <button
-        type="button"
-        className="btn bare"
-        aria-label={t('forget')}
-        onClick={() => dismissRefused()}
-      >
+      <button type="button" className="btn bare" aria-label={t('forget')} onClick={dismissRefused}>
         <X size={14} aria-hidden />
       </button>
     </div>

@@ -3,6 +3,7 @@ import { forkTransport } from '../../../kubectl/client/forkTransport.ts';
 import { session } from '../../base/session/session.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { activateFile, showEditor, useEditor, writeFile } from '../../base/stores/editorStore.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
 import { applyActive, markApplied, useApplying } from './applying.ts';
 import { appliedOf } from './applyManifest.ts';
 import { deleteToReplace } from './deleteAtOnce.ts';
@@ -18,7 +19,7 @@ async function immutableIn(
   only?: string,
 ): Promise<readonly string[]> {
   // A large cluster has no copy. Its refusal is shown, with the button that recreates the object.
-  const fork = await session.order({ ask: 'fork' }).catch(() => undefined);
+  const fork = await session.order({ ask: 'fork' }).catch(reportFailure);
   if (!fork) return [];
   try {
     const transport = forkTransport({ ...fork, order: session.order.bind(session) }, signal);

@@ -1,4 +1,5 @@
 import { ENABLE_GATEWAY } from '../../../engine/api/gateway/unmodelled.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
 import { isImmutable } from '../../base/kit/reasons.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import type { AppliedObject } from '../../../kubectl/apply/applyText.ts';
@@ -79,8 +80,8 @@ export async function applyManifest(
   const onResult = (r: AppliedObject): void => {
     verdicts.push(...verdictsOf(r, text));
     done++;
-    if (performance.now() - shownAt < SHOWN_APART_MS) return;
-    shownAt = performance.now();
+    if (pageClock.now() - shownAt < SHOWN_APART_MS) return;
+    shownAt = pageClock.now();
     onProgress({ verdicts: [...verdicts], done, documents });
   };
   const results = await applyText(text, way, {

@@ -2,6 +2,7 @@ import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { forkTransport, runFork } from '../../../../kubectl/client/forkTransport.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { session } from '../../../base/session/session.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import type { DocumentDiff } from './diffOf.ts';
@@ -83,8 +84,8 @@ export async function lookAhead(
   let shownAt = -Infinity;
   const report = (news: Partial<LookAhead>, now?: true): void => {
     known = { ...known, ...news };
-    if (!now && performance.now() - shownAt < SHOWN_APART_MS) return;
-    shownAt = performance.now();
+    if (!now && pageClock.now() - shownAt < SHOWN_APART_MS) return;
+    shownAt = pageClock.now();
     onProgress(known);
   };
   const fork = await session.order({ ask: 'fork' }).catch(({ code, message }: KubariumError) => {
