@@ -12,7 +12,7 @@ const nameOf = ({ namespace, name }: ListRow): string =>
   namespace ? `${namespace}/${name}` : name;
 
 interface Props {
-  readonly of: 'pods' | 'nodes' | 'services';
+  readonly of: 'nodes' | 'services';
   /** Gets `default/web`, or the name of a node. */
   readonly onPick: (name: string) => void;
 }
@@ -22,7 +22,7 @@ interface Props {
  * objects. Enter picks the first suggestion. Renders nothing in a small cluster.
  */
 export function Finder({ of, onPick }: Props) {
-  const { t } = useTranslation('lab');
+  const { t } = useTranslation('finder');
   const id = useId();
   const large = useCluster((s) => s.large);
   const [search, setSearch] = useState('');
@@ -55,8 +55,8 @@ export function Finder({ of, onPick }: Props) {
         className="finder"
         data-id={`find/${of}`}
         list={id}
-        aria-label={t(`find.${of}`)}
-        placeholder={t(`find.${of}`)}
+        aria-label={t(of)}
+        placeholder={t(of)}
         aria-invalid={search !== '' && page?.total === 0}
         spellCheck={false}
         value={search}

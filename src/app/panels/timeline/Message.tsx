@@ -5,12 +5,12 @@ import { objectYaml } from '../../../kubectl/print/objectYaml.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
-import type { PacketHop } from '../../base/kit/PacketHops.tsx';
-import { PacketHops } from '../../base/kit/PacketHops.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { Verbatim } from '../../base/kit/Verbatim.tsx';
+import type { PacketHop } from './PacketHops.tsx';
+import { PacketHops } from './PacketHops.tsx';
 import './message.css';
 
 interface Carried {
@@ -23,7 +23,7 @@ interface Carried {
 /** Renders a message's payload: a packet's path, or an object as YAML. */
 function Body({ row, background }: { row: number; background: boolean }) {
   const { t } = useTranslation('timeline');
-  const { t: say } = useTranslation('lab');
+  const { t: say } = useTranslation('packetHops');
   // A click on a step also seeks to it, and the row may not exist at the moment that is left.
   const seeking = usePlayback((p) => p.seeking);
   const { asking, value } = useAsked({ ask: 'body', n: row, background }, seeking);

@@ -24,10 +24,10 @@ import { useBox, useTrack } from './useTrack.ts';
 import { late } from '../../base/kit/late.tsx';
 
 const HopMessage = late(
-  withTexts(['lab'], async () => (await import('./HopMessage.tsx')).HopMessage),
+  withTexts(['packetHops'], async () => (await import('./HopMessage.tsx')).HopMessage),
 );
 const RowMessage = late(
-  withTexts(['lab'], async () => (await import('./RowMessage.tsx')).RowMessage),
+  withTexts(['packetHops'], async () => (await import('./RowMessage.tsx')).RowMessage),
 );
 
 /** The opened message: one of the map, or the lit hop's. */

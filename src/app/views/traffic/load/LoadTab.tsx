@@ -91,7 +91,7 @@ function Shares({ period: { answered, calls } }: { period: LoadPeriod }) {
             {shortName(pod, 14)} <b>{Math.round((100 * n) / calls)} %</b>
           </li>
         ))}
-        {more > 0 && <li>{t('lab:andMore', { n: formatNumber(more) })}</li>}
+        {more > 0 && <li>{t('andMore', { n: formatNumber(more) })}</li>}
       </ul>
     </>
   );

@@ -5,6 +5,6 @@ import type { RulesProps } from './Rules.tsx';
 
 /** The region Rules, in the view's drawer or alone in a block. */
 export const LateRules = late<RulesProps>(
-  withTexts(['rules', 'kernel', 'lab'], async () => (await import('./Rules.tsx')).Rules),
+  withTexts(['rules', 'kernel', 'finder'], async () => (await import('./Rules.tsx')).Rules),
   Loading,
 );

@@ -18,7 +18,7 @@ export interface PacketHop {
 
 /** Renders a packet's path: the action at each hop, its rule and its cost. */
 export function PacketHops({ hops }: { hops: readonly PacketHop[] }) {
-  const { t } = useTranslation('lab');
+  const { t } = useTranslation('packetHops');
   return (
     <ol className="hops">
       {hops.map((h, i) => (
