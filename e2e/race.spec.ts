@@ -67,3 +67,17 @@ test('the race fails in every mode while the Service has no ready Pod', async ({
   await expect(page.locator('.race-bar')).toHaveCount(0);
   await expect(page.locator('[data-id="caption"]')).toContainText('web has no ready Pod');
 });
+
+test('a request that a NetworkPolicy blocks in Path fails in the race too', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/?lang=en&seed=1&view=traffic');
+  await page.getByRole('button', { name: 'Add an example' }).click();
+  const iptables = page.getByRole('radio', { name: 'iptables' });
+  await expect(iptables).toHaveAccessibleDescription(/µs$/);
+  await page.getByRole('combobox', { name: 'Case' }).selectOption('policy');
+  await expect(iptables).toHaveAccessibleDescription('failed');
+  await page.getByRole('tab', { name: 'Race' }).click();
+  const times = page.getByRole('table', { name: 'Race' }).locator('td:nth-child(2)');
+  await expect(times).toHaveText(['not tried yet', 'failed', 'not tried yet', 'not tried yet']);
+  await expect(page.locator('[data-id="caption"]')).toContainText('failed in iptables');
+});

@@ -6,6 +6,7 @@ import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { useCaption } from '../useCaption.ts';
+import type { Faults } from './faults.ts';
 import { RaceDetails } from './RaceDetails.tsx';
 import { RaceRow } from './RaceRow.tsx';
 import { useBackEnd } from './raceStore.ts';
@@ -17,8 +18,12 @@ import './race.css';
 import './raceRow.css';
 
 /** The result for screen readers. */
-function ResultTable({ all, failed }: { all: readonly Runner[]; failed: boolean }) {
+function ResultTable({ all, faults }: { all: readonly Runner[]; faults: Faults | undefined }) {
   const { t } = useTranslation('race');
+  const timeOf = ({ mode, total }: Runner): string => {
+    const fault = faults?.byMode[mode];
+    return fault ? t(fault === 'untried' ? 'fault.untried' : 'failed') : `${total.toFixed(0)} µs`;
+  };
   return (
     <div className="sr">
       <table aria-label={t('name')} data-id="table/race">
@@ -32,11 +37,11 @@ function ResultTable({ all, failed }: { all: readonly Runner[]; failed: boolean 
           </tr>
         </thead>
         <tbody>
-          {all.map(({ mode, total, basis }) => (
-            <tr key={mode}>
-              <th scope="row">{mode}</th>
-              <td>{failed ? t('failed') : `${total.toFixed(0)} µs`}</td>
-              <td>{t(`basis.${basis}`)}</td>
+          {all.map((runner) => (
+            <tr key={runner.mode}>
+              <th scope="row">{runner.mode}</th>
+              <td>{timeOf(runner)}</td>
+              <td>{t(`basis.${runner.basis}`)}</td>
             </tr>
           ))}
         </tbody>
@@ -48,12 +53,11 @@ function ResultTable({ all, failed }: { all: readonly Runner[]; failed: boolean 
 interface Props {
   /** The view Traffic shows it, with the verdict as its caption and with the sources. */
   readonly inView?: boolean;
-  /** The name of the called Service, if it has no ready Pod. */
-  readonly failing?: string | undefined;
+  readonly faults?: Faults | undefined;
 }
 
 /** Runs one request in each mode of kube-proxy on one clock, for any number of Services. */
-export function Race({ inView = false, failing }: Props) {
+export function Race({ inView = false, faults }: Props) {
   const { t } = useTranslation('race');
   const root = useRef<HTMLDivElement>(null);
   const [details, setDetails] = useState(false);
@@ -62,12 +66,13 @@ export function Race({ inView = false, failing }: Props) {
   const all = runners(services, backEnd);
   const axisUs = axisEnd(backEnd);
   const ownUs = runners(own, backEnd).find((r) => r.mode === 'iptables')!.total;
-  const lastUs = failing ? 0 : Math.min(axisUs, Math.max(...all.map((r) => r.total)));
+  const times = all.map((r) => (faults?.byMode[r.mode] ? 0 : r.total));
+  const lastUs = Math.min(axisUs, Math.max(...times));
   const { running, start, finish } = useRaceClock(root, lastUs);
-  const verdict = useVerdict(all, services, running, failing);
+  const verdict = useVerdict(all, services, running, faults);
   useCaption('race', inView ? verdict : undefined, start);
   return (
-    <div ref={root} className="race" data-id="race" data-failing={failing}>
+    <div ref={root} className="race" data-id="race" data-failing={faults?.service}>
       <div className="race-board" style={{ '--own': ownUs / axisUs } as CSSProperties}>
         <div className="race-drive">
           <ServiceSlider onMove={finish} />
@@ -76,7 +81,7 @@ export function Race({ inView = false, failing }: Props) {
           </button>
         </div>
         {all.map((runner) => (
-          <RaceRow key={runner.mode} grown={services > own} {...{ runner, axisUs, failing }} />
+          <RaceRow key={runner.mode} grown={services > own} {...{ runner, axisUs, faults }} />
         ))}
         <div className="race-scale" aria-hidden="true">
           <p className="race-axis">
@@ -86,7 +91,7 @@ export function Race({ inView = false, failing }: Props) {
           </p>
           <small>{t('quantity')}</small>
         </div>
-        <ResultTable all={all} failed={failing !== undefined} />
+        <ResultTable all={all} faults={faults} />
       </div>
       {inView && (
         <details onToggle={(e) => setDetails(e.currentTarget.open)}>

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
+import type { Faults } from './faults.ts';
 import { Mechanism } from './Mechanism.tsx';
 import type { Runner } from './runners.ts';
 
@@ -18,11 +19,10 @@ interface Props {
   readonly axisUs: number;
   /** More Services are assumed than the cluster has. */
   readonly grown: boolean;
-  /** The name of the Service, if it has no ready Pod. */
-  readonly failing: string | undefined;
+  readonly faults: Faults | undefined;
 }
 
-function Bar({ runner, axisUs, grown }: Omit<Props, 'failing'>) {
+function Bar({ runner, axisUs, grown }: Omit<Props, 'faults'>) {
   const { t } = useTranslation('race');
   const { mode, total, rules } = runner;
   const isThin = mode === 'userspace';
@@ -52,15 +52,16 @@ function Bar({ runner, axisUs, grown }: Omit<Props, 'failing'>) {
 }
 
 /** Renders one mode: its name, its mechanism, its bar and its time. */
-export function RaceRow({ failing, ...bar }: Props) {
+export function RaceRow({ faults, ...bar }: Props) {
   const { t } = useTranslation('race');
   const { mode, basis, total, compared } = bar.runner;
   const shownUs = Math.min(total, BREAK_AT * bar.axisUs);
+  const fault = faults?.byMode[mode];
   return (
     <div
       className={`race-row ${mode} ${basis}`}
       data-id={`race/${mode}`}
-      data-us={failing ? undefined : shownUs}
+      data-us={fault ? undefined : shownUs}
       aria-hidden="true"
     >
       <p className="race-name">
@@ -69,13 +70,15 @@ export function RaceRow({ failing, ...bar }: Props) {
       </p>
       <Mechanism mode={mode} compared={compared} />
       <div className="race-track">
-        {failing ? (
-          <b className="race-failure">{t('noPods', { service: failing })}</b>
+        {fault ? (
+          <b className={`race-failure ${fault}`}>
+            {t(`fault.${fault}`, { service: faults.service })}
+          </b>
         ) : (
           <Bar {...bar} />
         )}
       </div>
-      {failing ? (
+      {fault && fault !== 'untried' ? (
         <p className="race-time race-failure">
           <Mark name="m-lost" size={22} /> {t('failed')}
         </p>
@@ -83,9 +86,9 @@ export function RaceRow({ failing, ...bar }: Props) {
         <p className="race-time">
           <span>
             <b data-count />
-            <b>{total.toFixed(0)}</b> µs
+            <b>{fault ? '?' : total.toFixed(0)}</b> µs
           </span>
-          {basis === 'assumed' && <small>{t('basis.assumed')}</small>}
+          {!fault && basis === 'assumed' && <small>{t('basis.assumed')}</small>}
         </p>
       )}
     </div>

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
+import type { Faults } from './faults.ts';
 import type { Runner } from './runners.ts';
 import { verdictOf } from './runners.ts';
 
@@ -22,19 +23,24 @@ export function useVerdict(
   all: readonly Runner[],
   services: number,
   running: boolean,
-  failing: string | undefined,
+  faults: Faults | undefined,
 ): Beat {
   const { key, times } = verdictOf(all);
   const shown = formatNumber(services);
+  const service = faults?.service ?? '';
+  const modes = all
+    .flatMap(({ mode }) => (faults?.byMode[mode] === 'failed' ? mode : []))
+    .join(', ');
+  const failure = faults && (modes ? 'failed' : 'noPods');
   const verdict = useMemo(
     (): Beat => ({
       name: 'race:name',
-      caption: `race:verdict.${failing ? 'failed' : key}`,
-      params: { count: services, shown, times, service: failing ?? '' },
+      caption: `race:verdict.${failure ?? key}`,
+      params: { count: services, shown, times, service, modes },
       ms: 0,
-      result: failing ? 'failed' : 'good',
+      result: failure ? 'failed' : 'good',
     }),
-    [key, services, shown, times, failing],
+    [key, services, shown, times, failure, service, modes],
   );
   const [settled, settle] = useState(verdict);
   useEffect(() => pageClock.after(SETTLE_MS, () => settle(verdict)), [verdict]);

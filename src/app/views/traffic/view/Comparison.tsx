@@ -7,10 +7,9 @@ import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { chooseMode } from './actions.ts';
 import { adds, hasOwnPods } from './cases.ts';
-import { keptFor } from './keptTimes.ts';
 import { ModeToggle } from './ModeToggle.tsx';
 import { passFocus } from './passFocus.ts';
-import { useTraffic } from './trafficStore.ts';
+import { shownKept, useTraffic } from './trafficStore.ts';
 
 const SteadyToggle = memoByValue(ModeToggle, ({ current, times, note }) => [current, times, note]);
 
@@ -18,7 +17,7 @@ function KeptTimes() {
   const { t } = useTranslation('trafficView');
   const { services } = useServices();
   const current = useTraffic((s) => s.nextMode ?? s.setting?.mode);
-  const { requests } = useTraffic((s) => keptFor(s.kept, s.request?.setting ?? s.setting));
+  const { requests } = useTraffic(shownKept);
   const times = Object.entries(requests).map(
     ([mode, r]) => [mode, r.ok ? requestTime(r, services) : 'failed'] as const,
   );

@@ -5,7 +5,7 @@ import type { Tally } from '../path/tally.ts';
 import { NO_TALLY, tallied } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
 import type { Kept } from './keptTimes.ts';
-import { keeping, NOTHING_KEPT } from './keptTimes.ts';
+import { keeping, keptFor, NOTHING_KEPT } from './keptTimes.ts';
 
 /** What the view draws. */
 interface TrafficState {
@@ -44,6 +44,11 @@ export function missingOf(parties: Parties | undefined): 'service' | 'client' | 
   if (!parties) return undefined;
   if (!parties.target) return 'service';
   return parties.client === '' ? 'client' : undefined;
+}
+
+/** Returns the kept requests of the client and Service that the picture shows. */
+export function shownKept({ kept, request, setting }: TrafficState): Kept {
+  return keptFor(kept, request?.setting ?? setting);
 }
 
 /** Takes who can send to whom, and the picture before a request. */

@@ -1,0 +1,29 @@
+import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
+import { MODES_BY_AGE } from '../../../../engine/network/latency/responseTime.ts';
+import type { Target } from '../../../../protocol/parties.ts';
+import type { RequestPath } from '../../../../protocol/requestPath.ts';
+
+/** Why a mode has no time: the Service has no ready Pod, its last request failed, or it has sent none. */
+export type Fault = 'noPods' | 'failed' | 'untried';
+
+/** The modes that have no time for a Service. */
+export interface Faults {
+  readonly service: string;
+  readonly byMode: Readonly<Partial<Record<AnyMode, Fault>>>;
+}
+
+/**
+ * Returns the race's faults, from the last request of each mode in Path; undefined if none failed.
+ * After a failure only a mode that got a response has a time, since the others may fail too.
+ */
+export function faultsOf(
+  { name, ready }: Pick<Target, 'name' | 'ready'>,
+  last: Readonly<Partial<Record<AnyMode, Pick<RequestPath, 'ok'>>>>,
+): Faults | undefined {
+  if (ready > 0 && Object.values(last).every((r) => r.ok)) return undefined;
+  const faults = MODES_BY_AGE.flatMap((mode): [AnyMode, Fault][] => {
+    if (ready === 0) return [[mode, 'noPods']];
+    return last[mode]?.ok ? [] : [[mode, last[mode] ? 'failed' : 'untried']];
+  });
+  return { service: name, byMode: Object.fromEntries(faults) };
+}
