@@ -1,3 +1,4 @@
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
 import type { LoadCourse, LoadPeriod } from '../../../../protocol/load.ts';
@@ -7,6 +8,7 @@ import { RichText } from '../../../base/kit/RichText.tsx';
 import { shortName } from '../../../base/kit/shortName.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { IPVS_SCHEDULERS } from '../../../base/stores/proxyModes.ts';
 import { useRowsOf } from '../../../base/stores/wanted.ts';
 import { LoadResults, LoadStatus } from '../../../panels/load/LoadResults.tsx';
@@ -19,7 +21,7 @@ import { addExample, switchMode } from './loadActions.ts';
 import { LoadChart } from './LoadChart.tsx';
 import { LoadControls } from './LoadControls.tsx';
 import { LoadFigures } from './LoadFigures.tsx';
-import { useLoadTab } from './loadStore.ts';
+import { forgetError, useLoadTab } from './loadStore.ts';
 import { lastByMode, partsOf } from './readings.ts';
 import { RulesInForce } from './RulesInForce.tsx';
 import { useLoadCourse } from './useLoadCourse.ts';
@@ -30,7 +32,7 @@ import './loadTab.css';
 /** Number of Pods whose share is listed. */
 const SHARES_MAX = 5;
 
-const stepSecond = (): void => void session.order({ ask: 'advance', us: 1e6 });
+const stepSecond = (): void => void session.order({ ask: 'advance', us: 1e6 }).catch(reportFailure);
 
 function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
   const { t } = useTranslation('load');
@@ -108,6 +110,9 @@ export function LoadTab() {
   const { own } = useServices();
   const runs = useCluster((s) => s.load);
   const isBusy = useLoadTab((s) => s.doing !== '');
+  const epoch = useCluster((s) => s.epoch);
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- a failure belongs to its moment and cluster
+  useEffect(() => forgetError, [epoch]);
   const note = useSteady(useLoadNote(parties, course));
   useCaption('load', note, stepSecond);
   const { periods = [], load, generator = '' } = course ?? {};

@@ -27,6 +27,11 @@ export function setLoadChoice(change: Partial<LoadChoice>): void {
   useLoadTab.setState((s) => ({ choice: { ...s.choice, ...change } }));
 }
 
+/** Drops the reason of a failed action. */
+export function forgetError(): void {
+  useLoadTab.setState({ error: '' });
+}
+
 /** Notes what is being prepared, or why it failed. */
 export function setDoing(doing: LoadTabState['doing'], error = ''): void {
   useLoadTab.setState({ doing, error });

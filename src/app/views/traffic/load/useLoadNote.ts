@@ -10,6 +10,9 @@ import { addressOf } from '../view/Experiment.ts';
 import { loadNote, resultNote } from './loadNote.ts';
 import { useLoadTab } from './loadStore.ts';
 
+/** Returns the host and port of an address, without the port 80. */
+const hostOf = (address: string): string => address.replace(/(?::80)?(?:\/.*)?$/, '');
+
 /** Returns the sentence about the tab's state. */
 export function useLoadNote(parties: Parties | undefined, course: LoadCourse | undefined) {
   const { t } = useTranslation('load');
@@ -22,7 +25,7 @@ export function useLoadNote(parties: Parties | undefined, course: LoadCourse | u
   if (doing) return loadNote(`doing.${doing}`, 'waiting');
   if (!target) return parties && loadNote('noService', 'waiting');
   if (load?.pod === '') return loadNote('browser', 'waiting', { address: load.address });
-  if (load && !load.address.startsWith(addressOf(target).replace(/:80$/, ''))) {
+  if (load && hostOf(load.address) !== hostOf(addressOf(target))) {
     const pod = load.pod.split('/')[1]!;
     return loadNote('elsewhere', 'waiting', { pod, address: load.address, service: target.name });
   }
