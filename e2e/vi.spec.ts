@@ -59,6 +59,7 @@ test('vi has the keys that candidates use, and the page takes none of them', asy
   await terminal.region.getByRole('button', { name: 'New shell' }).click();
   await terminal.region.getByRole('button', { name: 'Shell 1' }).click();
   await expect(status).toContainText('[+]');
+  await expect(terminal.region.getByRole('button', { name: 'Close this shell' })).toBeDisabled();
   await terminal.type('<Control+s>');
   await expect(terminal.message).toContainText('"a.yaml" 3L');
   await terminal.type('<F6>');
@@ -82,6 +83,20 @@ test('vi has the keys that candidates use, and the page takes none of them', asy
   await terminal.region.getByRole('button', { name: 'discard' }).click();
   await terminal.enter('head -1 a.yaml');
   await expect(terminal.region).toContainText('iddkind: Pod');
+});
+
+test('vi warns before it overwrites a change from elsewhere', async ({ page, terminal }) => {
+  await page.goto(PAGE);
+  await terminal.open('vi a.yaml');
+  await terminal.type('imine<Escape>:w\n');
+  await terminal.region.getByRole('button', { name: 'New shell' }).click();
+  await terminal.enter('echo theirs > a.yaml; wc -c a.yaml');
+  await expect(terminal.region).toContainText('7 a.yaml');
+  await terminal.region.getByRole('button', { name: 'Shell 1' }).click();
+  await terminal.type(':wq\n');
+  await expect(terminal.message).toContainText('The file has changed');
+  await terminal.type(':w\n');
+  await expect(terminal.message).toContainText('written');
 });
 
 test('a refused kubectl edit opens again, in a block on a phone', async ({ page, terminal }) => {

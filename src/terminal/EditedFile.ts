@@ -16,6 +16,8 @@ export interface EditedFile {
   readonly isReadOnClose: boolean;
   /** Returns whether a file with this name exists. */
   exists(name: string): boolean;
+  /** Returns whether something else has written this file since it was opened, written or last asked about. */
+  hasChanged(): boolean;
   /** Writes a text to this file or to another. Throws the reason if it cannot. */
   write(text: string, name: string): void;
 }

@@ -29,7 +29,24 @@ function editorOf({ cwd, user, now }: ToolContext, io: ProgramIo, w: Workstation
   const open = async (opening: Opening): Promise<void> => {
     const vimrc = files.find(VIMRC)?.text ?? '';
     const [text, node] = [read(opening.name), w.node?.name ?? ''];
-    const file = { ...opening, text, node, vimrc, exists, write };
+    const stored = (): string | undefined => files.find(opening.name)?.text;
+    let known = stored();
+    const file: EditedFile = {
+      ...opening,
+      text,
+      node,
+      vimrc,
+      exists,
+      hasChanged() {
+        const before = known;
+        known = stored();
+        return known !== undefined && known !== before;
+      },
+      write(content, name) {
+        write(content, name);
+        if (name === opening.name) known = stored();
+      },
+    };
     await io.drained();
     await edit(file, io.signal).catch((error: Error) =>
       Promise.reject(new ToolError(error.message)),

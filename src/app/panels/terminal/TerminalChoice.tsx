@@ -41,13 +41,20 @@ function Choice({
 export function TerminalChoice() {
   const { t } = useTranslation('terminal');
   const { all, shown } = useTerminals();
+  const isEditing = useSyncExternalStore(shown.subscribe, () => shown.editing !== undefined);
   return (
     <span className="terminal-choice">
       {all.map((session, i) => (
         <Choice key={i} session={session} n={i + 1} isShown={session === shown} />
       ))}
       {all.length > 1 && (
-        <button type="button" aria-label={t('close')} title={t('close')} onClick={closeTerminal}>
+        <button
+          type="button"
+          aria-label={t('close')}
+          title={t('close')}
+          disabled={isEditing}
+          onClick={closeTerminal}
+        >
           <X size={14} aria-hidden />
         </button>
       )}

@@ -116,6 +116,10 @@ export class ViEditor implements VimHost {
         this.say('E13: File exists (add ! to override)', true);
         return false;
       }
+      if (name === file.name && !force && file.hasChanged()) {
+        this.say(i18next.t('vi:changed'), true);
+        return false;
+      }
       file.write(text, name);
     } catch (error) {
       this.say(`E212: Can't open file for writing: ${(error as Error).message}`, true);

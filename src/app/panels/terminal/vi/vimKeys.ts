@@ -26,7 +26,7 @@ export const vimHost = Facet.define<VimHost>();
 type ExCommand = (host: VimHost, force: boolean, argument: string) => void;
 
 function write(host: VimHost, force: boolean, name: string): boolean {
-  if (name === '' || name === '!sudo tee %') return host.write();
+  if (name === '' || name === '!sudo tee %') return host.write(undefined, force);
   if (!name.startsWith('!')) return host.write(name, force);
   host.say('not modelled: shell commands within the editor', true);
   return false;
