@@ -25,9 +25,13 @@ async function record(page: Page, name: string, act: () => Promise<void>): Promi
   await act();
   await cdp.detach();
   const end = Date.now() / 1000;
-  const lines = times.map((at, i) => `file ${i}.png\nduration ${(times[i + 1] ?? end) - at}`);
+  // A busy browser delivers frames out of order.
+  const frames = [...times.entries()].sort((a, b) => a[1] - b[1]);
+  const lines = frames.map(
+    ([n, at], i) => `file ${n}.png\nduration ${((frames[i + 1]?.[1] ?? end) - at).toFixed(4)}`,
+  );
   // ffmpeg ignores the duration of the last entry.
-  writeFileSync(`${folder}/list.txt`, [...lines, `file ${times.length - 1}.png`].join('\n'));
+  writeFileSync(`${folder}/list.txt`, [...lines, `file ${frames.at(-1)![0]}.png`].join('\n'));
   const filter = [
     `fps=${FRAMES_A_SECOND},scale=${WIDTH}:-1:flags=lanczos,split[a][b]`,
     '[a]palettegen=max_colors=96[p]',

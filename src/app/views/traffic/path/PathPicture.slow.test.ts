@@ -101,7 +101,7 @@ describe.each(MODES)('the cases in the mode %s', (mode) => {
     host: string,
     wanted: (r: RequestPath) => boolean,
     from: TrafficFrom = CLIENT,
-  ): RequestPath => {
+  ): ReturnType<typeof call> => {
     for (let i = 0; i < 30; i++) {
       const request = call(host, from);
       if (wanted(request)) return request;
