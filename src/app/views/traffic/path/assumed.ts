@@ -12,7 +12,8 @@ export function positionOf({ service }: PathSetting): number {
   return service.by === 'NodePort' || service.by === 'Headless' ? 1 : 0.5;
 }
 
-function leftOut(index: number, count: number): readonly PathEntry[] {
+/** Returns the entry for a run of rules that are not listed; none for an empty run. */
+export function leftOut(index: number, count: number): readonly PathEntry[] {
   return count > 0 ? [{ index, count, address: '', name: '' }] : [];
 }
 

@@ -1,4 +1,5 @@
 import type { PathEntry, PathSetting } from '../../../../protocol/requestPath.ts';
+import { leftOut } from './assumed.ts';
 import type { Box } from './geometry.ts';
 import type { Plan } from './Plan.ts';
 
@@ -15,22 +16,18 @@ export const THIN_STEP = 7;
 /** This many rules take all thin rungs. */
 const THIN_FULL = 15_000;
 
-function run(index: number, count: number): readonly PathEntry[] {
-  return count > 0 ? [{ index, count, address: '', name: '' }] : [];
-}
-
 /** Returns the entries that fit: the first ones if the match is among them, else the first and the match. */
 function fitting({ entries, own }: PathSetting, most: number): readonly PathEntry[] {
   const isShort = entries.every((e) => e.rule);
   if (!isShort || entries.length <= most) return entries;
   if (own >= 0 && own < most) return entries.slice(0, most);
-  if (own < 0) return [entries[0]!, ...run(1, entries.length - 1)];
-  return [entries[0]!, ...run(1, own - 1), entries[own]!];
+  if (own < 0) return [entries[0]!, ...leftOut(1, entries.length - 1)];
+  return [entries[0]!, ...leftOut(1, own - 1), entries[own]!];
 }
 
 /** Returns the rules that a packet passes in the userspace mode, as one run. */
 function passed({ entries, own }: PathSetting): readonly PathEntry[] {
-  return run(0, own < 0 ? entries.reduce((sum, e) => sum + e.count, 0) : own);
+  return leftOut(0, own < 0 ? entries.reduce((sum, e) => sum + e.count, 0) : own);
 }
 
 /** Returns the rungs of a setting's list, from the top. */
