@@ -48,9 +48,6 @@ test('the diagram is walked by keys, scales a workload, and cuts no text', async
 
   await page.setViewportSize({ width: 1366, height: 560 });
   await expect(page.locator('[data-frame="bookshop"]')).toHaveAttribute('data-flat');
-  await expect
-    .poll(async () => (await page.locator('#editor').boundingBox())?.width)
-    .toBeCloseTo(288, 0);
   await expect.poll(() => cutLines(page)).toEqual([]);
 
   await page.setViewportSize({ width: 1100, height: 600 });

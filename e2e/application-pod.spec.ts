@@ -85,6 +85,7 @@ test('a troubleshooting lesson names no cause in any view, until they are asked 
   await expect(byId(page, 'region/terminal')).toContainText('exit code 7');
   await expectNoCause();
 
+  await byId(page, 'button/job').click();
   await tab(page, 'Cluster').click();
   await tab(page, 'Timeline').click();
   for (const name of ['unset', 'huge', 'unready']) {

@@ -18,10 +18,7 @@ test('the empty view runs the shop, and the strip and the address follow', async
   await page.evaluate(() => window.kubarium.fault({ kind: 'stop', target: 'cp-2', how: 'power' }));
   await expect(byId(page, 'strip')).toContainText('cp-2 down');
 
-  const editorWidth = async () => (await page.locator('.editor').boundingBox())!.width;
-  await expect.poll(editorWidth).toBeLessThan(362);
   await byId(page, 'button/open-cluster').click();
-  await expect.poll(editorWidth).toBeGreaterThan(398);
   await expect(page).not.toHaveURL(/show=/);
 });
 

@@ -47,14 +47,17 @@ test('vi has the keys that candidates use, and the page takes none of them', asy
 
   await terminal.type(' ?<Escape><Control+Enter><Control+z><Control+r>');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(editor.answers).toHaveText('');
   await terminal.type(':q\n');
   await expect(terminal.message).toContainText('E37: No write since last change');
   await terminal.type(':w nginx.yaml\n');
   await expect(terminal.message).toContainText('E13: File exists');
   await terminal.type(':w\n');
   await expect(status).not.toContainText('[+]');
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
   await expect(editor.region).toContainText('path: /c/c/d');
+  await terminal.file.focus();
+  await terminal.type('<Control+Enter>');
+  await expect(editor.answers).toHaveText('');
   await terminal.type('Gdd');
   await terminal.region.getByRole('button', { name: 'New shell' }).click();
   await terminal.region.getByRole('button', { name: 'Shell 1' }).click();

@@ -1,7 +1,8 @@
+import { NARROW } from '../kit/useMedia.ts';
 import type { PanelId } from './panels.ts';
 import { PANELS } from './panels.ts';
 import { openRules, showTraffic, useTrafficTab } from './trafficTab.ts';
-import { openTab, setDockOpen, useView } from './viewStore.ts';
+import { openTab, setDockOpen, setJob, useView } from './viewStore.ts';
 
 /** Where a panel is that is not in the dock. */
 interface Place {
@@ -43,6 +44,11 @@ export function openPanel(id: PanelId): void {
   if (!place) return openTab(id);
   setDockOpen(false);
   place.open();
+}
+
+/** Begins the job Type. Blocks and narrow windows have no jobs. */
+export function beginTyping(): void {
+  if (!isBlock && !window.matchMedia(NARROW).matches) setJob('type');
 }
 
 /** Returns the panel outside of the dock whose place is shown, if any. */

@@ -7,6 +7,9 @@ import type { ViewId } from './views.ts';
 /** Kinds of messages that the picture can leave out. */
 export type MessageKind = 'writes' | 'reads' | 'watches' | 'heartbeats' | 'raft' | 'packets';
 
+/** What the user works in. */
+export type Job = 'build' | 'type';
+
 /** What the visitor has chosen to see. */
 interface View {
   /** Key of the selected thing: a Pod's uid, `Node/worker-1`, `cp-1/etcd`, an object's uid; or ''. */
@@ -20,6 +23,8 @@ interface View {
   readonly hidden: Readonly<Partial<Record<MessageKind, boolean>>>;
   readonly tab: PanelId;
   readonly dockOpen: boolean;
+  /** What a wide window has room for: the editor and the map, or the open dock beside a small map. */
+  readonly job: Job;
   /** A message is opened beside the timeline: this one, or the lit hop's. */
   readonly messageOpen: boolean;
   readonly message: TraceRowView | undefined;
@@ -42,6 +47,7 @@ export const useView = create<View>(() => ({
   hidden: {},
   tab: 'timeline',
   dockOpen: false,
+  job: 'build',
   messageOpen: false,
   message: undefined,
   presenting: false,
@@ -100,9 +106,14 @@ export function openTab(tab: PanelId): void {
   useView.setState({ tab, dockOpen: true });
 }
 
-/** Opens or folds the dock. */
+/** Opens or folds the dock. Folding ends the job Type. */
 export function setDockOpen(dockOpen: boolean): void {
-  useView.setState({ dockOpen });
+  useView.setState(dockOpen ? { dockOpen } : { dockOpen, job: 'build' });
+}
+
+/** Changes the job. Type opens the terminal. */
+export function setJob(job: Job): void {
+  useView.setState(job === 'type' ? { job, tab: 'terminal', dockOpen: true } : { job });
 }
 
 /** Opens the lit hop's message beside the timeline, or closes the message. */

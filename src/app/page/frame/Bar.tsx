@@ -60,11 +60,11 @@ function SkipToApply() {
 /** The cluster, time, and the page's own buttons. Details adds every pace, the clock and the proxy mode. */
 export function Bar() {
   const details = useView((s) => s.details);
-  const isTraffic = useView((s) => s.view === 'traffic');
+  const hasApply = useView((s) => s.view !== 'traffic' && s.job === 'build');
   const begun = useBegun();
   return (
     <header className={details ? 'bar' : 'bar calm'}>
-      {!isTraffic && <SkipToApply />}
+      {hasApply && <SkipToApply />}
       <div className="bar-start">
         <Brand name />
         {details && <span className="sep" />}

@@ -1,8 +1,9 @@
-import { ChevronDown, ChevronUp } from 'lucide-react';
+import { ChevronDown, ChevronUp, FileCode2, Maximize2 } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { showEditor } from '../../base/stores/editorStore.ts';
 import { PANELS } from '../../base/stores/panels.ts';
 import { DOCKED, openPanel, useShownPlace } from '../../base/stores/panelPlaces.ts';
-import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
+import { setDockOpen, setJob, useView } from '../../base/stores/viewStore.ts';
 import { LateScrubber } from '../../panels/timeline/LateScrubber.ts';
 import { PanelBody } from './PanelBody.tsx';
 import { panelName } from './panels.ts';
@@ -10,6 +11,30 @@ import { StorySoFar } from './StorySoFar.tsx';
 import { TabList } from '../../base/kit/TabList.tsx';
 import { UndoButton } from './UndoButton.tsx';
 import { useBegun } from './useBegun.ts';
+
+const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** Changes between the jobs Build and Type. */
+function JobButton() {
+  const { t } = useTranslation('frame');
+  const isTyping = useView((s) => s.job === 'type');
+  const hasTerminal = useView((s) => s.dockOpen && s.tab === 'terminal');
+  if (!isTyping && !hasTerminal) return null;
+  const name = t(isTyping ? 'job.build' : 'job.type');
+  return (
+    <button
+      type="button"
+      className="btn bare"
+      data-id="button/job"
+      aria-label={name}
+      title={name}
+      onClick={isTyping ? showEditor : () => setJob('type')}
+    >
+      {isTyping ? <FileCode2 {...ICON} /> : <Maximize2 {...ICON} />}
+      {isTyping && name}
+    </button>
+  );
+}
 
 /** The panels below the map; folded it has only its tabs. Details adds shortcuts to the panels in views. */
 export function Dock() {
@@ -37,6 +62,7 @@ export function Dock() {
         <span className="so-far">{showsTime && <StorySoFar />}</span>
         {begun && <UndoButton labelled={!showsTime} />}
         {showsTime && <LateScrubber />}
+        <JobButton />
         {(open || details) && (
           <button
             type="button"
@@ -45,7 +71,7 @@ export function Dock() {
             aria-expanded={open}
             onClick={() => setDockOpen(!open)}
           >
-            <Fold size={16} strokeWidth={1.75} aria-hidden="true" />
+            <Fold {...ICON} />
           </button>
         )}
       </div>

@@ -6,43 +6,30 @@ import { Panel, Separator, usePanelRef } from 'react-resizable-panels';
 import { Editor } from '../../panels/editor/Editor.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { editorShown, showEditor } from '../../base/stores/editorStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
-import { besideApplication, firstSizes, rememberResize } from './panelSizes.ts';
+import { useEditorWidth } from '../../base/stores/editorWidth.ts';
+import { editorWidthFor, firstSizes, rememberResize } from './panelSizes.ts';
 
-/** Returns the editor's first width and its listener. It narrows while the view Application needs the room. */
-function useEditorWidth(panel: ReturnType<typeof usePanelRef>) {
+/** Returns the editor's first width and its listener. It widens while a file with pasted lines is shown. */
+function useWidth(panel: ReturnType<typeof usePanelRef>) {
   const [first] = useState(() => {
     const own = firstSizes().editor;
-    return { own, set: useView.getState().view === 'application' ? besideApplication(own) : own };
+    return { own, set: editorWidthFor(useEditorWidth.getState(), own) };
   });
-  /** The width that the user has chosen, and the one that was set last for a view. */
+  /** The width that the user has chosen, and the one that was set last for a file. */
   const width = useRef({ ...first });
-  useEffect(() => {
-    const isBeside = (): boolean => useView.getState().view === 'application';
-    const fit = (): void => {
-      if (panel.current?.isCollapsed() !== false) return;
-      const { own } = width.current;
-      width.current.set = isBeside() ? besideApplication(own) : own;
-      panel.current.resize(width.current.set);
-    };
-    let frame = 0;
-    const resized = (): void => {
-      cancelAnimationFrame(frame);
-      // The group converts px with its own width, which it measures after this frame's callbacks.
-      if (isBeside()) frame = requestAnimationFrame(() => (frame = requestAnimationFrame(fit)));
-    };
-    window.addEventListener('resize', resized);
-    const stop = useView.subscribe(({ view }, was) => view !== was.view && fit());
-    return () => {
-      stop();
-      cancelAnimationFrame(frame);
-      window.removeEventListener('resize', resized);
-    };
-  }, [panel]);
+  useEffect(
+    () =>
+      useEditorWidth.subscribe((characters) => {
+        if (panel.current?.isCollapsed() !== false) return;
+        width.current.set = editorWidthFor(characters, width.current.own);
+        panel.current.resize(width.current.set);
+      }),
+    [panel],
+  );
   const onResize: PanelProps['onResize'] = (size, id, before) => {
     if (Math.abs(size.inPixels - width.current.set) < 1) return;
     // After Traffic, the group restores the width that the editor had before.
-    if (!before && first.set !== first.own) panel.current?.resize(first.set);
+    if (!before && first.set > 0) panel.current?.resize(first.set);
     if (!before) return;
     width.current = { own: size.inPixels, set: size.inPixels };
     rememberResize('editor')?.(size, id, before);
@@ -54,7 +41,7 @@ function useEditorWidth(panel: ReturnType<typeof usePanelRef>) {
 export function EditorSide() {
   const { t } = useTranslation('frame');
   const panel = usePanelRef();
-  const { width, onResize } = useEditorWidth(panel);
+  const { width, onResize } = useWidth(panel);
   useEffect(() => editorShown.subscribe(() => panel.current?.expand()), [panel]);
   return (
     <>

@@ -8,7 +8,8 @@ import { Guard } from '../../base/kit/Guard.tsx';
 import { firstLook } from '../../base/link/firstLook.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 import { domName } from '../../base/stores/views.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { select, useView } from '../../base/stores/viewStore.ts';
+import { useWhy } from '../../base/stores/whyStore.ts';
 import { ClusterNotes } from './ClusterNotes.tsx';
 import { MapView } from './MapView.tsx';
 import { firstSizes, rememberResize } from './panelSizes.ts';
@@ -44,6 +45,44 @@ function InspectorPanel() {
   );
 }
 
+function Shown({ machines }: { machines: ExpectedMachines }) {
+  return (
+    <>
+      <Guard what="panel">
+        <MapView machines={machines} />
+      </Guard>
+      <Guard what="panel">
+        <WhyOverlay />
+      </Guard>
+    </>
+  );
+}
+
+/** The map in the column of the job Type. The inspector takes its place while something is selected. */
+export function SmallMapArea({ machines }: { machines: ExpectedMachines }) {
+  const view = useView((s) => s.view);
+  const selected = useView((s) => s.selected);
+  const inspecting = useWhy((s) => !s.subject) && selected !== '';
+  return (
+    <div className="map-area">
+      <div>
+        <ViewBar onChosen={() => select('')} />
+        <ClusterNotes />
+      </div>
+      <div id={`panel-${domName(view)}`} className="panel" inert={inspecting}>
+        <Shown machines={machines} />
+      </div>
+      {inspecting && (
+        <div className="panel inspector-panel">
+          <Guard what="panel" about={selected}>
+            <Inspector />
+          </Guard>
+        </div>
+      )}
+    </div>
+  );
+}
+
 /** The map under its tabs. The inspector is beside it while something is selected, and with Details in the view Cluster. */
 export function MapArea({ machines }: { machines: ExpectedMachines }) {
   const view = useView((s) => s.view);
@@ -56,12 +95,7 @@ export function MapArea({ machines }: { machines: ExpectedMachines }) {
       </div>
       <Group orientation="horizontal" id="map-area">
         <Panel id={`panel-${domName(view)}`} className="panel" minSize={280}>
-          <Guard what="panel">
-            <MapView machines={machines} />
-          </Guard>
-          <Guard what="panel">
-            <WhyOverlay />
-          </Guard>
+          <Shown machines={machines} />
         </Panel>
         {inspecting && <InspectorPanel />}
       </Group>

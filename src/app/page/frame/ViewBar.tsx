@@ -12,8 +12,17 @@ import { OldNote } from './OldNote.tsx';
 import { TabList } from '../../base/kit/TabList.tsx';
 import './viewBar.css';
 
-/** The row above the map: its views and the switch Details. `instead` replaces the views where another tab list has them. */
-export function ViewBar({ instead, hasSlots }: { instead?: ReactNode; hasSlots?: boolean }) {
+interface Props {
+  /** Replaces the views where another tab list has them. */
+  readonly instead?: ReactNode;
+  readonly hasSlots?: boolean;
+  /** No view is shown below the row. */
+  readonly isFolded?: boolean;
+  readonly onChosen?: () => void;
+}
+
+/** The row above the map: its views and the switch Details. */
+export function ViewBar({ instead, hasSlots, isFolded, onChosen }: Props) {
   const { t } = useTranslation('frame');
   const view = useView((s) => s.view);
   const hidden = useCausesHidden();
@@ -28,7 +37,11 @@ export function ViewBar({ instead, hasSlots }: { instead?: ReactNode; hasSlots?:
           tabs={VIEWS}
           domName={domName}
           current={view}
-          onChoose={showView}
+          open={!isFolded}
+          onChoose={(id) => {
+            showView(id);
+            onChosen?.();
+          }}
           label={(id) => t(`tab.${id}`)}
         />
       )}

@@ -11,9 +11,9 @@ export function firstSizes({ inspectorNeeded = false } = {}) {
   const [editor, inspector] = width <= 1100 ? [300, 240] : width <= 1300 ? [360, 284] : [400, 328];
   const { details } = useView.getState();
   const dock = details && height > 760 ? 172 : DOCK_FOLDED;
-  // With Details the map shares its room with the inspector.
+  // With Details the map of a small window shares its room with the inspector.
   const sizes = {
-    editor: details ? editor - 48 : editor,
+    editor: details && width < 1366 ? editor - 48 : editor,
     inspector,
     dock,
     ...rememberedSizes.read(),
@@ -21,13 +21,25 @@ export function firstSizes({ inspectorNeeded = false } = {}) {
   return inspectorNeeded && sizes.inspector === 0 ? { ...sizes, inspector } : sizes;
 }
 
-/** The width of the application's full drawing with a separator, and the least that the editor keeps, px. */
-const APPLICATION_WIDTH = 1080;
-const NARROWED_EDITOR = 288;
+/** The editor shows 48 characters in the first width, and each further one in the second, px. */
+const EDITOR = { width: 400, character: 7, characters: 48 } as const;
+/** A widened editor leaves this to the map, px. */
+const MAP_LEAST = 700;
 
-/** Returns the width of the editor beside the view Application. */
-export function besideApplication(editor: number): number {
-  return Math.min(editor, Math.max(NARROWED_EDITOR, window.innerWidth - APPLICATION_WIDTH));
+/** Returns the editor's width for lines of so many characters, given the user's own width. */
+export function editorWidthFor(characters: number, own: number): number {
+  if (characters <= EDITOR.characters) return own;
+  const needed = EDITOR.width + EDITOR.character * (characters - EDITOR.characters);
+  return Math.max(own, Math.min(needed, window.innerWidth - MAP_LEAST));
+}
+
+/** The width of a terminal with 100 characters in its large type, px. */
+const TERMINAL_WIDTH = 866;
+
+/** Returns the width of the column with task and map in the job Type. */
+export function columnWidth(): number {
+  const left = window.innerWidth - TERMINAL_WIDTH;
+  return rememberedSizes.read().column ?? Math.max(400, Math.min(500, left));
 }
 
 /** Returns a listener that stores a panel's width. The width with which it appears is no choice. */

@@ -4,7 +4,7 @@ import { storage } from '../../base/kit/storage.ts';
 
 const KEY = 'kubarium.panels';
 
-type Sizes = Partial<Record<'editor' | 'inspector' | 'dock', number>>;
+type Sizes = Partial<Record<'editor' | 'inspector' | 'dock' | 'column', number>>;
 
 function read(): Sizes {
   const kept = Object.entries(storage.readJson(KEY) ?? {});

@@ -32,9 +32,9 @@ function needsTall({ dockOpen, tab, messageOpen }: View): boolean {
 
 /** Returns the height with which the dock appears, given the stored one. */
 export function firstDockHeight(stored: number): number {
-  const { dockOpen } = useView.getState();
-  if (!dockOpen) return DOCK_FOLDED;
-  return stored > FOLDED ? stored : DOCK_LEAST;
+  const view = useView.getState();
+  if (!view.dockOpen) return DOCK_FOLDED;
+  return stored > FOLDED && !(needsTall(view) && stored < DOCK_LEAST) ? stored : DOCK_LEAST;
 }
 
 /**

@@ -18,8 +18,8 @@ import { setTaskLine } from '../../base/stores/taskLine.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
-import { openPanel } from '../../base/stores/panelPlaces.ts';
-import { setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
+import { beginTyping, openPanel } from '../../base/stores/panelPlaces.ts';
+import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
 
 // Every file that appears during a lesson belongs to it, also those that the terminal writes.
@@ -71,6 +71,18 @@ export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatu
   await visit(fill(address, vars));
 }
 
+/**
+ * Begins Type for a task in the terminal or of an exam. It is Build if the task needs the editor or
+ * the inspector, or if an earlier one did since the terminal was named.
+ */
+export function chooseJob({ tasks }: Lesson, index: number): void {
+  const named = tasks.slice(0, index + 1).findLastIndex((t) => t.panel ?? t.view);
+  const since = tasks.slice(named < 0 ? 0 : named, index + 1);
+  const panel = tasks[named]?.panel ?? (usePlayer.getState().exam && 'terminal');
+  if (panel === 'terminal' && !since.some((t) => t.open ?? t.line ?? t.select)) beginTyping();
+  else setJob('build');
+}
+
 /** Opens the view, the file and the panel of a task and selects its object. A narrow page keeps its tab. */
 export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { tasks } = attempt.lesson;
@@ -87,6 +99,7 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   const named = tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view);
   if (named?.panel) openPanel(named.panel);
   else if (tasks[index]!.view) setDockOpen(false);
+  chooseJob(attempt.lesson, index);
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = attempt.records.length === 1 && useView.getState().selected !== '';
   if (select && !hasChosen) selectWhenThere(fill(select, vars));

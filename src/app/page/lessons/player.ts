@@ -14,9 +14,9 @@ import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { LESSON_PROFILE, setLessonOpen } from '../../base/stores/lessonStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
-import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
+import { setDockOpen, setJob, useView } from '../../base/stores/viewStore.ts';
 import { useTerminals } from '../../panels/terminal/pageShell.ts';
-import { arrangePage, closeLessonFiles, visitAfter } from './arrangePage.ts';
+import { arrangePage, chooseJob, closeLessonFiles, visitAfter } from './arrangePage.ts';
 import type { Entry } from './catalogue.ts';
 import { addressWith, DRAFT, parametersOf, taskKeys } from './catalogue.ts';
 import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
@@ -165,7 +165,8 @@ export function resumeLesson(): boolean {
   beginAttempt(entry, saved.lasting);
   setLessonOpen(true);
   void act(async (attempt) => {
-    show(attempt, await attempt.unchecked());
+    const { index } = show(attempt, await attempt.unchecked());
+    if (attempt === current) chooseJob(entry.lesson, index);
     watch(attempt);
   });
   return true;
@@ -175,6 +176,7 @@ function close(): void {
   replaceAttempt(undefined);
   endAttempt();
   setLessonOpen(false);
+  setJob('build');
   setAddress({});
 }
 

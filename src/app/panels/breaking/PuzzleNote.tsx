@@ -6,6 +6,7 @@ import { USUAL_FAULTS } from '../../../scenarios/faults/catalogue.ts';
 import { forNode } from '../../../scenarios/faults/UsualFault.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
+import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { isSecret } from '../../base/stores/puzzleStore.ts';
 import { typeInTerminal } from '../../base/stores/terminalLines.ts';
 import { openTab } from '../../base/stores/viewStore.ts';
@@ -13,6 +14,11 @@ import { reveal } from './breakIt.ts';
 import { Commands } from './Commands.tsx';
 import { Note } from './Note.tsx';
 import { useNames } from './useNames.ts';
+
+function openTerminal(): void {
+  openTab('terminal');
+  beginTyping();
+}
 
 /** Renders the task of a puzzle, and its fault once that is mended or revealed. */
 export function PuzzleNote({ puzzle }: { puzzle: Puzzle }) {
@@ -26,7 +32,7 @@ export function PuzzleNote({ puzzle }: { puzzle: Puzzle }) {
   if (isSecret(puzzle)) {
     const buttons = (
       <>
-        <button type="button" className="btn" onClick={() => openTab('terminal')}>
+        <button type="button" className="btn" onClick={openTerminal}>
           {t('terminal')}
         </button>
         <button type="button" className="btn" onClick={() => void reveal(puzzle)}>

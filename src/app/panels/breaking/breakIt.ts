@@ -7,6 +7,7 @@ import { clusters, kubeconfig } from '../../base/session/clusters.ts';
 import { followPuzzle } from '../../base/session/followPuzzle.ts';
 import { session } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
+import { beginTyping } from '../../base/stores/panelPlaces.ts';
 
 /** Returns the faults of a machine and of the add-ons. A control-plane node also has those of a worker. */
 export function faultsOn(isControlPlane: boolean): readonly UsualFault[] {
@@ -49,5 +50,6 @@ export async function breakIt(
   const lines = breaks.map((line) => forNode(line, machine));
   const errors = await runAll(lines, isPuzzle).finally(() => mark('end', id, machine));
   if (errors !== undefined && isPuzzle) await reveal({ fault: id, machine });
+  else if (isPuzzle) beginTyping();
   return errors;
 }

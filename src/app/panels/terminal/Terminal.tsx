@@ -1,6 +1,7 @@
 import './terminal.css';
-import { useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
+import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { LateVi } from './LateVi.tsx';
 import { mayTakeFocus } from './mayTakeFocus.ts';
@@ -33,6 +34,10 @@ export function Terminal() {
   const editing = useSyncExternalStore(session.subscribe, () => session.editing);
   const busy = useSyncExternalStore(session.subscribe, () => session.prompt === undefined);
   const slow = useView((s) => s.pace === 'story') && running && busy;
+  const isOnNode = useSyncExternalStore(session.subscribe, () => session.shell.logins.length > 0);
+  useEffect(() => {
+    if (editing || isOnNode) beginTyping();
+  }, [editing, isOnNode]);
   const shell = useRef<HTMLDivElement>(null);
   const wasEditing = useRef(false);
   useLayoutEffect(() => {

@@ -10,7 +10,8 @@ import { discardFile, openFile, useEditor } from '../../../base/stores/editorSto
 import { setLectureMode, useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
-import { setPresenting, showView } from '../../../base/stores/viewStore.ts';
+import { beginTyping } from '../../../base/stores/panelPlaces.ts';
+import { setDockOpen, setPresenting, showView, useView } from '../../../base/stores/viewStore.ts';
 import type { Moment } from './lectureCluster.ts';
 import { leaveLectureCluster, rehearseChapter, seekTo } from './lectureCluster.ts';
 import type { LectureEntry } from './lectureList.ts';
@@ -161,6 +162,7 @@ export async function goLive(): Promise<void> {
   if ('view' in step && step.view === 'application') showView('application');
   if (step.kind === 'scene' && step.scene === 'request') showView('traffic');
   walk.forgetCluster();
+  beginTyping();
   setLectureMode('live');
   if (error !== '') return;
   // Without a branch, the clock would repeat the rest of the chapter.
@@ -197,6 +199,7 @@ export function leaveLecture(): Promise<unknown> {
     takeBackFile();
     await leaveLectureCluster().finally(() => {
       if (current) return;
+      if (useView.getState().job === 'type') setDockOpen(false);
       setLectureMode('off');
       useOpenLecture.setState(undefined, true);
     });

@@ -1,0 +1,62 @@
+import type { Locator, Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { TaskStrip } from './fixtures/TaskStrip.ts';
+import { test } from './fixtures/test.ts';
+
+const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
+const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
+const widthOf = (part: Locator) => async () => Math.round((await part.boundingBox())?.width ?? 0);
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('the room follows the job', async ({ page, editor, terminal, cluster }) => {
+  const strip = new TaskStrip(page);
+  const rows = terminal.region.locator('.xterm-rows > div');
+  const expectLargeTerminal = async (): Promise<void> => {
+    await expect.poll(() => rows.count()).toBeGreaterThanOrEqual(24);
+    await terminal.enter('clear', `echo ${'x'.repeat(100)}`);
+    await expect(rows.filter({ hasText: /^x{100}/ })).toHaveCount(1);
+  };
+  await page.goto('/?lang=en&details=0&pace=10#template=shop&wait=30s');
+  await expect.poll(widthOf(editor.region)).toBe(400);
+  const views = await tab(page, 'Cluster').boundingBox();
+  await tab(page, 'Application').click();
+  await expect(tab(page, 'Who may talk')).toBeVisible();
+  expect((await tab(page, 'Cluster').boundingBox())!.x).toBeCloseTo(views!.x, -0.5);
+  expect(await widthOf(editor.region)()).toBe(400);
+  await editor.paste(`# ${'x'.repeat(90)}`);
+  await expect.poll(widthOf(editor.region)).toBe(568);
+
+  await tab(page, 'Terminal').click();
+  await terminal.enter('ssh worker-1');
+  await expect(editor.region).toHaveCount(0);
+  await expect(terminal.line).toBeFocused();
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
+  await expect(editor.apply).toBeInViewport({ ratio: 1 });
+
+  await page.goto('/?lang=en&lesson=broken-kubelet');
+  await expect.poll(widthOf(strip.region)).toBe(500);
+  await expect(cluster.node('worker-3')).toBeInViewport({ ratio: 1 });
+  const room = await terminal.region.boundingBox();
+  await strip.press('hint');
+  expect(await terminal.region.boundingBox()).toEqual(room);
+  await expectLargeTerminal();
+  await page.setViewportSize({ width: 1140, height: 768 });
+  await expect.poll(widthOf(strip.region)).toBe(400);
+  await expectLargeTerminal();
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await expect(cluster.region).toHaveCount(0);
+  await expectLargeTerminal();
+  await tab(page, 'Cluster').click();
+  await expect(cluster.region).toBeVisible();
+  await expect(strip.part('hint-text')).toHaveCount(1);
+
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.getByRole('button', { name: 'Enlarge the terminal' }).click();
+  await page.getByRole('separator', { name: 'Width of the task and the map' }).press('ArrowRight');
+  await expect.poll(widthOf(strip.region)).toBe(568);
+  await page.waitForFunction(() => localStorage.getItem('kubarium.panels')?.includes('column'));
+  await page.evaluate(() => window.kubarium.keep());
+  await page.reload();
+  await expect.poll(widthOf(strip.region)).toBe(568);
+});

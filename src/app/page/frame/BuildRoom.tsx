@@ -1,0 +1,62 @@
+import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
+import { EditorRail, EditorSide } from './EditorSide.tsx';
+import { DOCK_FOLDED, firstSizes } from './panelSizes.ts';
+import { MapArea } from './MapArea.tsx';
+import { Place } from './Place.tsx';
+import type { RoomProps } from './RoomProps.ts';
+import { firstDockHeight, useDockHeight } from './useDockHeight.ts';
+import { useEditorFolded } from './useEditorFolded.ts';
+
+/** The job Build: the task above editor and map, and the dock below the map. */
+export function BuildRoom({ machines, task, dock }: RoomProps) {
+  const { t } = useTranslation('frame');
+  const [dockHeight] = useState(() => firstDockHeight(firstSizes().dock));
+  const panel = usePanelRef();
+  const open = useView((s) => s.dockOpen);
+  useEffect(() => {
+    if (open) panel.current?.expand();
+    else panel.current?.collapse();
+  }, [open, panel]);
+  const folded = useEditorFolded();
+  const remember = useDockHeight(panel);
+  return (
+    <div className="room">
+      <Place part={task} />
+      <div className="sides">
+        {folded && <EditorRail />}
+        <Group className="panels" orientation="horizontal" id="sides">
+          {!folded && <EditorSide />}
+          <Panel id="middle" minSize={500}>
+            <Group orientation="vertical" id="frame" style={{ height: '100%' }}>
+              <Panel id="upper" minSize={200}>
+                <MapArea machines={machines} />
+              </Panel>
+              <Separator aria-label={t('separator.dock')} />
+              <Panel
+                id="dock"
+                className="panel"
+                panelRef={panel}
+                defaultSize={dockHeight}
+                minSize={160}
+                maxSize="75%"
+                collapsible
+                collapsedSize={DOCK_FOLDED}
+                groupResizeBehavior="preserve-pixel-size"
+                onResize={(s, _id, before) => {
+                  if (before && Math.abs(before.inPixels - s.inPixels) >= 1) remember(s.inPixels);
+                  const isOpen = s.inPixels > 40;
+                  if (isOpen !== useView.getState().dockOpen) setDockOpen(isOpen);
+                }}
+              >
+                <Place part={dock} />
+              </Panel>
+            </Group>
+          </Panel>
+        </Group>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,80 @@
+import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useMedia } from '../../base/kit/useMedia.ts';
+import { setJob } from '../../base/stores/viewStore.ts';
+import { ClusterNotes } from './ClusterNotes.tsx';
+import { SmallMapArea } from './MapArea.tsx';
+import { columnWidth } from './panelSizes.ts';
+import { Place } from './Place.tsx';
+import { rememberedSizes } from './rememberedSizes.ts';
+import type { RoomProps } from './RoomProps.ts';
+import { ViewBar } from './ViewBar.tsx';
+
+/** Windows without room for 100 characters beside the column. */
+const NO_COLUMN = '(max-width: 1139px)';
+
+function BesideColumn({ machines, task, dock }: RoomProps) {
+  const { t } = useTranslation('frame');
+  const [width] = useState(columnWidth);
+  const column = usePanelRef();
+  useEffect(() => {
+    let frame = 0;
+    const fit = (): void => column.current?.resize(columnWidth());
+    const resized = (): void => {
+      cancelAnimationFrame(frame);
+      // The group converts px with its own width, which it measures after this frame's callbacks.
+      frame = requestAnimationFrame(() => (frame = requestAnimationFrame(fit)));
+    };
+    window.addEventListener('resize', resized);
+    return () => {
+      cancelAnimationFrame(frame);
+      window.removeEventListener('resize', resized);
+    };
+  }, [column]);
+  return (
+    <Group
+      className="panels"
+      orientation="horizontal"
+      id="typing"
+      onLayoutChanged={({ column: percent = 0 }, { isUserInteraction }) => {
+        if (isUserInteraction)
+          rememberedSizes.write({ column: Math.round((percent * window.innerWidth) / 100) });
+      }}
+    >
+      <Panel
+        id="column"
+        panelRef={column}
+        defaultSize={width}
+        minSize={360}
+        groupResizeBehavior="preserve-pixel-size"
+      >
+        <div className="room task-column">
+          <Place part={task} />
+          <SmallMapArea machines={machines} />
+        </div>
+      </Panel>
+      <Separator aria-label={t('separator.column')} />
+      <Panel id="dock" className="panel" minSize={420}>
+        <Place part={dock} />
+      </Panel>
+    </Group>
+  );
+}
+
+/** The job Type: the dock beside a column with task and map. In a narrow window the map is only its tabs. */
+export function TypeRoom(props: RoomProps) {
+  if (!useMedia(NO_COLUMN)) return <BesideColumn {...props} />;
+  return (
+    <div className="room">
+      <Place part={props.task} />
+      <div className="folded-map">
+        <ViewBar isFolded onChosen={() => setJob('build')} />
+        <ClusterNotes />
+      </div>
+      <div className="panel">
+        <Place part={props.dock} />
+      </div>
+    </div>
+  );
+}
