@@ -50,7 +50,7 @@ test('the diagram is walked by keys, scales a workload, and cuts no text', async
   await expect(page.locator('[data-frame="bookshop"]')).toHaveAttribute('data-flat');
   await expect.poll(() => cutLines(page)).toEqual([]);
 
-  await page.setViewportSize({ width: 1100, height: 600 });
+  await page.setViewportSize({ width: 1212, height: 600 });
   await expect(page.locator('[data-frame="bookshop"]')).toHaveAttribute('data-form', 'small');
   await item(page, /^Deployment web/).press('Enter');
   await expect(item(page, /^Pod web/)).toHaveCount(3);

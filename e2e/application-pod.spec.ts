@@ -118,6 +118,7 @@ test('a troubleshooting lesson names no cause in any view, until they are asked 
 test('the exam hides the causes and has no button for them', async ({ page }) => {
   const strip = new TaskStrip(page);
   await page.goto('/?lang=en&exam=104');
+  await expect(page.locator('#column [data-id="region/task"]')).toBeVisible();
   await strip.expectPhase('open');
   await expect(byId(page, 'hidden/bar')).toBeVisible();
   await expect(strip.part('causes')).toHaveCount(0);

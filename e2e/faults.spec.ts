@@ -10,7 +10,7 @@ const test = base.extend<{ cluster: ClusterPanel; editor: EditorPanel }>({
   editor: async ({ page }, use) => use(new EditorPanel(page)),
 });
 
-const TABS = ['Terminal', 'Control plane', 'Traffic lab', 'Rules', 'Sequence', 'Lessons'];
+const TABS = ['Terminal', 'Control plane', 'Traffic lab', 'Rules', 'Lessons', 'Sequence'];
 
 async function openTab(page: Page, name: string): Promise<void> {
   await page.getByRole('tab', { name }).click();
@@ -94,7 +94,7 @@ test('code that is not fetched is explained where it was clicked, and tried agai
 
   await editor.apply.click();
   const [button, box] = await Promise.all([editor.apply.boundingBox(), fault.boundingBox()]);
-  expect(Math.abs(box!.y - button!.y - button!.height)).toBeLessThan(20);
+  expect(Math.abs(button!.y - box!.y - box!.height)).toBeLessThan(20);
   await fault.getByRole('button', { name: 'Close' }).click();
 
   await page.getByRole('button', { name: 'Share' }).click();
@@ -110,6 +110,7 @@ test('code that is not fetched is explained where it was clicked, and tried agai
   const remedy = (await repeatsImports(page)) ? 'Try again' : 'Reload';
   await lessons.getByRole('button', { name: remedy }).click();
   await expect(lessons.getByRole('alert')).toHaveCount(0);
+  await openTab(page, 'Terminal');
   await editor.apply.click();
   await expect(editor.answers).toContainText('pod/ubuntu created');
 });

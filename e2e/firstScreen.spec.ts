@@ -140,10 +140,7 @@ test('a visitor of the first release keeps files and layout', async ({ page, edi
 });
 
 test('the inspector scales a Deployment, and a whole course is in view', async ({ page }) => {
-  await open(
-    page,
-    '/?lang=en&pace=10&select=Deployment/default/web&panel=lessons#template=deployment&wait=20s',
-  );
+  await open(page, '/?lang=en&pace=10&select=Deployment/default/web#template=deployment&wait=20s');
   await byId(page, 'action/scale/up').dblclick();
   const replicas = async () =>
     (
@@ -152,6 +149,7 @@ test('the inspector scales a Deployment, and a whole course is in view', async (
       )
     ).stdout;
   await expect.poll(replicas).toBe('5');
+  await byId(page, 'button/lessons-page').click();
   await expect(page.locator('.lesson-cards > li').last()).toBeInViewport({ ratio: 1 });
 });
 

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { axeFor } from './fixtures/axeFor.ts';
 import { TaskStrip } from './fixtures/TaskStrip.ts';
 import { test } from './fixtures/test.ts';
 
@@ -12,8 +13,8 @@ test.use({ viewport: { width: 1366, height: 768 } });
 test('the room follows the job', async ({ page, editor, terminal, cluster }) => {
   const strip = new TaskStrip(page);
   const rows = terminal.region.locator('.xterm-rows > div');
-  const expectLargeTerminal = async (): Promise<void> => {
-    await expect.poll(() => rows.count()).toBeGreaterThanOrEqual(24);
+  const expectLargeTerminal = async (lines = 24): Promise<void> => {
+    await expect.poll(() => rows.count()).toBeGreaterThanOrEqual(lines);
     await terminal.enter('clear', `echo ${'x'.repeat(100)}`);
     await expect(rows.filter({ hasText: /^x{100}/ })).toHaveCount(1);
   };
@@ -46,7 +47,8 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
   await expectLargeTerminal();
   await page.setViewportSize({ width: 1024, height: 768 });
   await expect(cluster.region).toHaveCount(0);
-  await expectLargeTerminal();
+  // Here the task and its hint are above the terminal.
+  await expectLargeTerminal(20);
   await tab(page, 'Cluster').click();
   await expect(cluster.region).toBeVisible();
   await expect(strip.part('hint-text')).toHaveCount(1);
@@ -59,4 +61,60 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
   await expect.poll(widthOf(strip.region)).toBe(568);
+});
+
+test('every panel opens at its place, by a press and by its address', async ({ page, cluster }) => {
+  const region = (name: string) => page.getByRole('region', { name, exact: true });
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await page.goto('/?lang=en&details=0&pace=10');
+  const dock = page.getByRole('tablist', { name: 'Panels' });
+  await expect(dock.getByRole('tab')).toHaveText(['Terminal', 'History']);
+  await tab(page, 'History').click();
+  await expect(region('Timeline')).toBeVisible();
+  await page.getByRole('radio', { name: 'Sequence' }).click();
+  await tab(page, 'Terminal').click();
+  await tab(page, 'History').click();
+  await expect(region('Sequence')).toBeVisible();
+
+  await button('Look inside').press('Enter');
+  await expect(region('Control plane')).toContainText('cp-1');
+  await expect(cluster.region).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(tab(page, 'Cluster')).toBeFocused();
+  await tab(page, 'Application').click();
+  await tab(page, 'Access').click();
+  await expect(region('Access').getByRole('table')).toBeVisible();
+
+  await button('Present').click();
+  await button('Lectures').click();
+  for (const id of ['exam', 'puzzle', 'lectures', 'write', 'class', 'progress', 'incidents'])
+    await expect(byId(page, `lessons/${id}`)).toBeInViewport({ ratio: 0.99 });
+  await byId(page, 'lessons/fix').click();
+  await expect(page.locator('.lesson-cards > li').last()).toBeInViewport({ ratio: 0.99 });
+  expect((await (await axeFor(page, '.app')).analyze()).violations).toEqual([]);
+  await byId(page, 'lesson/bad-image').click();
+  await expect(region('Terminal')).toBeVisible();
+  await button('Lessons').click();
+  await button('Lessons').click();
+  await expect(button('Editor')).toBeVisible();
+  await button('My cluster').click();
+  await tab(page, 'Cluster').click();
+  await expect(cluster.node('cp-3')).toBeVisible();
+  await expect(region('Task')).toHaveCount(0);
+  await page.evaluate(() => (Math.random = () => 0.99));
+  await button('Lessons').click();
+  await button('Puzzle').click();
+  await button('Start a puzzle').click();
+  await expect(byId(page, 'cluster-note/puzzle')).toBeVisible();
+  await expect(button('Editor')).toBeVisible();
+
+  for (const [panel, name] of [
+    ['history', 'Timeline'],
+    ['access', 'Access'],
+    ['lessons', 'Lessons'],
+  ] as const) {
+    await page.goto(`/?lang=en&view=traffic&panel=${panel}`);
+    await expect(region(name)).toBeVisible();
+    await expect(dock.getByRole('tab', { selected: true })).toHaveText(name);
+  }
 });

@@ -37,8 +37,7 @@ test("Windows gets line feeds, an old browser ssh, and Apple's input Hangul", as
     await line.press('Enter');
   };
   await enter('touch a.sh');
-  await editor.region.getByRole('button', { name: /^All \d files/ }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'a.sh' }).click();
+  await editor.region.getByRole('button', { name: 'a.sh', exact: true }).click();
   await editor.paste('x\ny');
   await expect(editor.region).toContainText(/x.*y/);
   await enter('echo bytes=$(wc -c < a.sh)');

@@ -21,6 +21,7 @@ test('the order of the stylesheets changes no computed style', async ({ page }) 
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await page.getByRole('tab', { name: 'Lessons' }).click();
   await expectSame('lessons', '.lesson-cards');
+  await page.getByRole('button', { name: 'My cluster' }).click();
   await page.getByRole('tab', { name: 'Traffic', exact: true }).click();
   await expectSame('Traffic', '.traffic-stage');
   await page.setViewportSize({ width: 390, height: 844 });

@@ -167,7 +167,16 @@ const task = v.strictObject({
   visit: v.optional(words),
   causes: v.optional(v.picklist(['shown', 'hidden'])),
   panel: v.optional(
-    v.picklist(['timeline', 'terminal', 'controlplane', 'traffic', 'rules', 'sequence', 'access']),
+    v.picklist([
+      'history',
+      'timeline',
+      'terminal',
+      'controlplane',
+      'traffic',
+      'rules',
+      'sequence',
+      'access',
+    ]),
   ),
   question: v.optional(question),
   hints: v.optional(list(text), []),

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { DOCKED } from '../stores/panelPlaces.ts';
+import { STANDALONE } from '../stores/panelPlaces.ts';
 import { LANGUAGES } from './languages.ts';
 
 const APP = join(import.meta.dirname, '../..');
@@ -31,7 +31,7 @@ describe('texts of the page', () => {
     const named = english
       .filter((f) => f.endsWith('/panel.en.json'))
       .map((f) => basename(dirname(f)));
-    expect(named.sort()).toEqual([...DOCKED].sort());
+    expect(named.sort()).toEqual([...STANDALONE].sort());
   });
   it('no two files are one namespace', () => {
     const names = english.map((f) => f.replace(/.*\//, '')).filter((f) => f !== 'panel.en.json');

@@ -19,7 +19,7 @@ const WAIT_MAX_MS = 3_600_000;
 export const CHOICES: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>([
   ['template', TEMPLATES.map((t) => t.id)],
   ['mode', PROXY_MODES],
-  ['panel', [...PANELS, 'why', 'links']],
+  ['panel', [...PANELS, 'history', 'why', 'links']],
   ['scenario', ALL_SCENARIOS.map((s) => s.id)],
   ['pace', PACES.map(String)],
   ['lang', LANGUAGES.map((l) => l.id)],

@@ -1,8 +1,9 @@
 import { NARROW } from '../kit/useMedia.ts';
+import { setAccessShown, useAccessShown } from './accessShown.ts';
 import type { PanelId } from './panels.ts';
 import { PANELS } from './panels.ts';
 import { openRules, showTraffic, useTrafficTab } from './trafficTab.ts';
-import { openTab, setDockOpen, setJob, useView } from './viewStore.ts';
+import { openTab, setDockOpen, setJob, showView, useView } from './viewStore.ts';
 
 /** Where a panel is that is not in the dock. */
 interface Place {
@@ -13,9 +14,16 @@ interface Place {
 const trafficAt = (tab: string): boolean =>
   useView.getState().view === 'traffic' && useTrafficTab.getState().tab === tab;
 
-/** The panels that are part of a view. Their names are `panel.ID` in `frame.json`. */
+/** The panels that are part of a view. */
 const PLACES: Readonly<Partial<Record<PanelId, Place>>> = {
   traffic: { open: () => showTraffic('load'), isShown: () => trafficAt('load') },
+  access: {
+    open: () => {
+      showView('application');
+      setAccessShown(true);
+    },
+    isShown: () => useAccessShown.getState(),
+  },
   rules: {
     open: () => {
       openRules();
@@ -26,10 +34,17 @@ const PLACES: Readonly<Partial<Record<PanelId, Place>>> = {
 };
 
 /**
- * The panels of the dock. Each is a folder in a layer of `src/app`, whose `panel.ts` loads its component,
- * and `panel.en.json` and the like hold its name.
+ * The panels with a component of their own. Each is a folder in a layer of `src/app`, whose `panel.ts`
+ * loads the component, and `panel.en.json` and the like hold its name. The others are named in `frame.json`.
  */
-export const DOCKED: readonly PanelId[] = PANELS.filter((id) => !PLACES[id]);
+export const STANDALONE: readonly PanelId[] = PANELS.filter(
+  (id) => id !== 'traffic' && id !== 'rules',
+);
+
+/** Returns whether a panel opens as a part of a view. */
+export function isInView(id: PanelId): boolean {
+  return id in PLACES;
+}
 
 let isBlock = false;
 
@@ -53,7 +68,9 @@ export function beginTyping(): void {
 
 /** Returns the panel outside of the dock whose place is shown, if any. */
 export function useShownPlace(): PanelId | undefined {
-  const find = (): PanelId | undefined => PANELS.find((id) => PLACES[id]?.isShown());
+  const find = (): PanelId | undefined =>
+    useView.getState().inPlace ?? PANELS.find((id) => PLACES[id]?.isShown());
   useView(find);
+  useAccessShown(find);
   return useTrafficTab(find);
 }

@@ -2,8 +2,8 @@ import { useEffect } from 'react';
 import { director } from './Director.ts';
 import { useView } from './viewStore.ts';
 
-/** Keeps the view's captions back while a panel of the dock fills the page. */
-export function useHidesView(isWhole: boolean): void {
-  const hidesView = useView((s) => s.dockOpen) && isWhole;
+/** Keeps the view's captions back while the calling panel is in place of the map. */
+export function useHidesView(): void {
+  const hidesView = useView((s) => s.inPlace !== undefined);
   useEffect(() => (hidesView ? director.captions.claimStory('panel') : undefined), [hidesView]);
 }

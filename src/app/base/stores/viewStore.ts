@@ -23,6 +23,8 @@ interface View {
   readonly hidden: Readonly<Partial<Record<MessageKind, boolean>>>;
   readonly tab: PanelId;
   readonly dockOpen: boolean;
+  /** The panel that is shown in place of the map, or for Lessons in place of the job's whole layout. */
+  readonly inPlace: 'lessons' | 'controlplane' | undefined;
   /** What a wide window has room for: the editor and the map, or the open dock beside a small map. */
   readonly job: Job;
   /** A message is opened beside the timeline: this one, or the lit hop's. */
@@ -47,6 +49,7 @@ export const useView = create<View>(() => ({
   hidden: {},
   tab: 'timeline',
   dockOpen: false,
+  inPlace: undefined,
   job: 'build',
   messageOpen: false,
   message: undefined,
@@ -58,7 +61,7 @@ export const useView = create<View>(() => ({
 
 /** Shows a view of the map. */
 export function showView(view: ViewId): void {
-  useView.setState({ view });
+  useView.setState({ view, inPlace: undefined });
 }
 
 /** Sets what links open in the view Application. */
@@ -101,19 +104,34 @@ export function toggleKind(kind: MessageKind): void {
   useView.setState((v) => ({ hidden: { ...v.hidden, [kind]: !v.hidden[kind] } }));
 }
 
-/** Opens the dock at a panel. */
+/** Opens a panel in the dock, or in place of the map. The control plane needs the dock's room too. */
 export function openTab(tab: PanelId): void {
-  useView.setState({ tab, dockOpen: true });
+  if (tab === 'lessons') useView.setState({ inPlace: tab });
+  else if (tab === 'controlplane')
+    useView.setState({ inPlace: tab, dockOpen: false, job: 'build' });
+  else useView.setState({ tab, dockOpen: true, inPlace: undefined });
 }
 
-/** Opens or folds the dock. Folding ends the job Type. */
+/** Closes the panel that is in place of the map. */
+export function returnToMap(): void {
+  useView.setState({ inPlace: undefined });
+}
+
+/** Returns the panel in front, for layouts that show one at a time. */
+export function frontPanel({ inPlace, dockOpen, tab }: View): PanelId | undefined {
+  return inPlace ?? (dockOpen ? tab : undefined);
+}
+
+/** Opens or folds the dock, below the map. Folding ends the job Type. */
 export function setDockOpen(dockOpen: boolean): void {
-  useView.setState(dockOpen ? { dockOpen } : { dockOpen, job: 'build' });
+  useView.setState((v) => ({ dockOpen, inPlace: undefined, job: dockOpen ? v.job : 'build' }));
 }
 
 /** Changes the job. Type opens the terminal. */
 export function setJob(job: Job): void {
-  useView.setState(job === 'type' ? { job, tab: 'terminal', dockOpen: true } : { job });
+  useView.setState(
+    job === 'type' ? { job, tab: 'terminal', dockOpen: true, inPlace: undefined } : { job },
+  );
 }
 
 /** Opens the lit hop's message beside the timeline, or closes the message. */

@@ -3,15 +3,19 @@ import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { ProfilesButton } from '../../panels/profiles/ProfilesButton.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
+import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { useLive } from '../../base/stores/liveStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import './bar.css';
+import { BackToMyCluster } from './BackToMyCluster.tsx';
 import { Brand } from './Brand.tsx';
 import { Clock } from './clock/Clock.tsx';
 import { Reached } from './clock/Reached.tsx';
 import { ClusterMenu } from './ClusterMenu.tsx';
 import { HelpButton } from './help/HelpButton.tsx';
 import { LanguageMenu } from '../../base/i18n/LanguageMenu.tsx';
+import { LessonsButton } from './LessonsButton.tsx';
 import { PaceChoice } from './PaceChoice.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
 import { PageButtons } from './PageButtons.tsx';
@@ -29,9 +33,22 @@ const LiveBadge = late(
 function WhichCluster({ details }: { details: boolean }) {
   const past = useCluster((s) => s.past?.inPast === true);
   const live = useLive((s) => s.connection !== 'off');
+  const isChoosing = useView((s) => s.inPlace === 'lessons');
+  const inLesson = useLessonOpen();
+  const namespace = useContextOf(namespaceOf);
+  if (isChoosing) return <BackToMyCluster />;
   if (live) return <LiveBadge />;
   if (past) return <PastNote />;
-  if (!details) return <ClusterMenu />;
+  if (!details && !inLesson) return <ClusterMenu />;
+  if (!details) {
+    // Apply goes to this namespace, so another one than the default must be visible.
+    return (
+      <>
+        <BackToMyCluster />
+        {namespace !== 'default' && <span className="cut dim">namespace {namespace}</span>}
+      </>
+    );
+  }
   return (
     <>
       <ProfilesButton />
@@ -60,7 +77,10 @@ function SkipToApply() {
 /** The cluster, time, and the page's own buttons. Details adds every pace, the clock and the proxy mode. */
 export function Bar() {
   const details = useView((s) => s.details);
-  const hasApply = useView((s) => s.view !== 'traffic' && s.job === 'build');
+  const hasApply = useView(
+    (s) => s.view !== 'traffic' && s.job === 'build' && s.inPlace !== 'lessons',
+  );
+  const isChoosing = useView((s) => s.inPlace === 'lessons');
   const begun = useBegun();
   return (
     <header className={details ? 'bar' : 'bar calm'}>
@@ -69,10 +89,11 @@ export function Bar() {
         <Brand name />
         {details && <span className="sep" />}
         <WhichCluster details={details} />
+        <LessonsButton isShort={details} />
         <span className="grow" />
-        {!details && <PaceMenu />}
+        {!details && !isChoosing && <PaceMenu />}
       </div>
-      <Transport steps={begun} />
+      {isChoosing && !details ? <span /> : <Transport steps={begun} />}
       <div className="bar-end">
         {details && <PaceChoice />}
         {details ? <Clock /> : <Reached />}

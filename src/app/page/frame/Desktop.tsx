@@ -4,22 +4,31 @@ import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { LessonSlot } from '../lessons/LessonSlot.tsx';
 import { editorShown } from '../../base/stores/editorStore.ts';
-import { setJob, useView } from '../../base/stores/viewStore.ts';
+import { returnToMap, setJob, useView } from '../../base/stores/viewStore.ts';
 import { Bar } from './Bar.tsx';
 import { BuildRoom } from './BuildRoom.tsx';
 import { Caption } from './Caption.tsx';
+import { ChooseRoom } from './ChooseRoom.tsx';
 import { Dock } from './Dock.tsx';
 import { movablePart } from './Place.tsx';
 import { TypeRoom } from './TypeRoom.tsx';
+import { useEscapeToMap } from './useEscapeToMap.ts';
 
-const ROOMS = { build: BuildRoom, type: TypeRoom } as const;
+const ROOMS = { build: BuildRoom, type: TypeRoom, choose: ChooseRoom } as const;
+
+function showBuildRoom(): void {
+  setJob('build');
+  if (useView.getState().inPlace === 'lessons') returnToMap();
+}
 
 /** The bar, the layout of the present job, and the caption. */
 export function Desktop({ machines }: { machines: ExpectedMachines }) {
   const [task] = useState(movablePart);
   const [dock] = useState(movablePart);
-  const Room = ROOMS[useView((s) => s.job)];
-  useEffect(() => editorShown.subscribe(() => setJob('build')), []);
+  const job = useView((s) => (s.inPlace === 'lessons' ? 'choose' : s.job));
+  const Room = ROOMS[job];
+  useEscapeToMap();
+  useEffect(() => editorShown.subscribe(showBuildRoom), []);
   return (
     <main className="app">
       <Guard what="strip">
@@ -33,9 +42,11 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
         </Guard>,
         dock,
       )}
-      <Guard what="strip">
-        <Caption />
-      </Guard>
+      {job !== 'choose' && (
+        <Guard what="strip">
+          <Caption />
+        </Guard>
+      )}
     </main>
   );
 }

@@ -1,3 +1,4 @@
+import { ArrowLeft } from 'lucide-react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -8,10 +9,12 @@ import { Guard } from '../../base/kit/Guard.tsx';
 import { firstLook } from '../../base/link/firstLook.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 import { domName } from '../../base/stores/views.ts';
-import { select, useView } from '../../base/stores/viewStore.ts';
+import { InViewBar } from '../../base/stores/InViewBar.tsx';
+import { returnToMap, select, useView } from '../../base/stores/viewStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
 import { ClusterNotes } from './ClusterNotes.tsx';
 import { MapView } from './MapView.tsx';
+import { PanelBody } from './PanelBody.tsx';
 import { firstSizes, rememberResize } from './panelSizes.ts';
 import { ViewBar } from './ViewBar.tsx';
 
@@ -41,6 +44,37 @@ function InspectorPanel() {
           <Inspector />
         </Guard>
       </Panel>
+    </>
+  );
+}
+
+/** Takes the focus from the map that has gone, and gives it to the view's tab when the map returns. */
+function holdFocus(button: HTMLElement | null): () => void {
+  const isLost = (): boolean => document.activeElement === document.body;
+  if (isLost()) button?.focus();
+  return () =>
+    queueMicrotask(() => {
+      if (isLost()) document.getElementById(`tab-${domName(useView.getState().view)}`)?.focus();
+    });
+}
+
+function ControlPlane() {
+  const { t } = useTranslation('frame');
+  return (
+    <>
+      <InViewBar slot="start">
+        <button
+          type="button"
+          className="btn bare"
+          data-id="button/show-map"
+          ref={holdFocus}
+          onClick={returnToMap}
+        >
+          <ArrowLeft size={16} strokeWidth={1.75} aria-hidden />
+          {t('showMap')}
+        </button>
+      </InViewBar>
+      <PanelBody tab="controlplane" />
     </>
   );
 }
@@ -86,16 +120,19 @@ export function SmallMapArea({ machines }: { machines: ExpectedMachines }) {
 /** The map under its tabs. The inspector is beside it while something is selected, and with Details in the view Cluster. */
 export function MapArea({ machines }: { machines: ExpectedMachines }) {
   const view = useView((s) => s.view);
-  const inspecting = useView((s) => (s.details && s.view === 'cluster') || s.selected !== '');
+  const isInside = useView((s) => s.inPlace === 'controlplane');
+  const inspecting = useView(
+    (s) => (s.details && s.view === 'cluster' && !s.inPlace) || s.selected !== '',
+  );
   return (
     <div className="map-area">
       <div>
-        <ViewBar hasSlots />
+        <ViewBar hasSlots isFolded={isInside} />
         <ClusterNotes />
       </div>
       <Group orientation="horizontal" id="map-area">
         <Panel id={`panel-${domName(view)}`} className="panel" minSize={280}>
-          <Shown machines={machines} />
+          {isInside ? <ControlPlane /> : <Shown machines={machines} />}
         </Panel>
         {inspecting && <InspectorPanel />}
       </Group>

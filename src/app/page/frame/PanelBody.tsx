@@ -4,14 +4,14 @@ import { Guard } from '../../base/kit/Guard.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
 import type { PanelId } from '../../base/stores/panels.ts';
-import { DOCKED } from '../../base/stores/panelPlaces.ts';
+import { STANDALONE } from '../../base/stores/panelPlaces.ts';
 import { loadPanel, panelName } from './panels.ts';
 
 const BODIES = Object.fromEntries(
-  DOCKED.map((id) => [id, late(() => loadPanel(id), Loading) as ComponentType]),
+  STANDALONE.map((id) => [id, late(() => loadPanel(id), Loading) as ComponentType]),
 ) as Readonly<Record<PanelId, ComponentType>>;
 
-/** The region of a panel of the dock. */
+/** The region of a panel. */
 export function PanelBody({ tab }: { tab: PanelId }) {
   const { i18n } = useTranslation('frame');
   const Inside = BODIES[tab];

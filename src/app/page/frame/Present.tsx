@@ -1,4 +1,4 @@
-import { NotebookText, X } from 'lucide-react';
+import { NotebookText, Presentation, X } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
@@ -13,6 +13,7 @@ import { choosePace } from '../../base/session/choosePace.ts';
 import { ShareButton } from '../../panels/share/ShareButton.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { setPresenting, useView } from '../../base/stores/viewStore.ts';
@@ -62,6 +63,28 @@ function usePresenting() {
   return { blank, spot, notes, closed, toggles };
 }
 
+async function showLectures(): Promise<void> {
+  const catalogue = await fetchClicked(() => import('../lessons/catalogue.ts'));
+  if (!catalogue) return;
+  leave();
+  catalogue.showIndex('lectures');
+}
+
+/** Leads to the prepared lectures. */
+function LecturesButton() {
+  const { t } = useTranslation('frame');
+  return (
+    <button
+      type="button"
+      className="btn bare"
+      data-id="button/lectures"
+      onClick={() => void showLectures()}
+    >
+      <Presentation size={18} strokeWidth={1.75} aria-hidden="true" /> {t('lectures')}
+    </button>
+  );
+}
+
 /** The keys of a clicker, each with its first name. */
 function PresentKeys() {
   const { t } = useTranslation('keys');
@@ -77,9 +100,8 @@ function PresentKeys() {
 }
 
 /** Returns what is presented: a lab that is open, or else the view. */
-function subjectOf({ dockOpen, tab, view }: ReturnType<typeof useView.getState>) {
-  const isLab = dockOpen && tab === 'controlplane';
-  return isLab ? ({ lab: tab } as const) : ({ view } as const);
+function subjectOf({ inPlace, view }: ReturnType<typeof useView.getState>) {
+  return inPlace === 'controlplane' ? ({ lab: inPlace } as const) : ({ view } as const);
 }
 
 function begin(): void {
@@ -145,6 +167,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
         <Clock />
         <PresentKeys />
         <ShareButton />
+        <LecturesButton />
         <button
           type="button"
           className="btn bare"

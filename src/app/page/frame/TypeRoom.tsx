@@ -14,6 +14,8 @@ import { ViewBar } from './ViewBar.tsx';
 /** Windows without room for 100 characters beside the column. */
 const NO_COLUMN = '(max-width: 1139px)';
 
+const SEPARATOR = 1;
+
 function BesideColumn({ machines, task, dock }: RoomProps) {
   const { t } = useTranslation('frame');
   const [width] = useState(columnWidth);
@@ -39,7 +41,9 @@ function BesideColumn({ machines, task, dock }: RoomProps) {
       id="typing"
       onLayoutChanged={({ column: percent = 0 }, { isUserInteraction }) => {
         if (isUserInteraction)
-          rememberedSizes.write({ column: Math.round((percent * window.innerWidth) / 100) });
+          rememberedSizes.write({
+            column: Math.round((percent * (window.innerWidth - SEPARATOR)) / 100),
+          });
       }}
     >
       <Panel

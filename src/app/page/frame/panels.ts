@@ -1,6 +1,6 @@
 import i18next from 'i18next';
 import type { ComponentType } from 'react';
-import { DOCKED } from '../../base/stores/panelPlaces.ts';
+import { STANDALONE } from '../../base/stores/panelPlaces.ts';
 import type { PanelId } from '../../base/stores/panels.ts';
 
 type Load = () => Promise<ComponentType>;
@@ -19,6 +19,6 @@ export function loadPanel(id: PanelId): ReturnType<Load> {
 
 /** Name of a panel, as its tab and its region have it. */
 export function panelName(id: PanelId, language: string): string {
-  if (!DOCKED.includes(id)) return i18next.t(`frame:panel.${id}`, { lng: language });
+  if (!STANDALONE.includes(id)) return i18next.t(`frame:panel.${id}`, { lng: language });
   return fileOf(NAMES, `${id}/panel.${language}.json`);
 }

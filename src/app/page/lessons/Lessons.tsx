@@ -1,27 +1,24 @@
-import { Pencil } from 'lucide-react';
-import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
-import { MapSwitch } from '../../base/kit/MapSwitch.tsx';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { useHidesView } from '../../base/stores/useHidesView.ts';
+import type { Entry, ListedCourse } from './catalogue.ts';
 import { entriesOf, taskKeys, turnToPage, useCatalogue } from './catalogue.ts';
-import { useClass } from './class/classStore.ts';
-import { closeLessonEditor, editLesson, useDraft } from './editor/draft.ts';
+import { closeLessonEditor, useDraft } from './editor/draft.ts';
 import { CoursePage } from './index/CoursePage.tsx';
 import { DomainsPage } from './index/DomainsPage.tsx';
 import { ExamPage } from './index/ExamPage.tsx';
-import { FileButton } from './index/FileButton.tsx';
+import { OtherEntries } from './index/OtherEntries.tsx';
 import { ProgressPage } from './index/ProgressPage.tsx';
 import { LessonText } from './LessonText.tsx';
-import { openChosen } from './openFiles.ts';
 import { usePlayer } from './playerStore.ts';
 import { Problems } from './Problems.tsx';
 import { useProgress } from './progress.ts';
 import '../../base/kit/fields.css';
 import './lessons.css';
+import './lessonsPage.css';
 
 const LessonEditor = late(async () => (await import('./editor/LessonEditor.tsx')).LessonEditor);
 const ClassPage = late(
@@ -32,78 +29,111 @@ const LecturesPage = late(
   withTexts(['lecture'], async () => (await import('./lecture/LecturesPage.tsx')).LecturesPage),
 );
 
+const PuzzlePage = late(
+  withTexts(['breaking'], async () => (await import('./index/PuzzlePage.tsx')).PuzzlePage),
+);
+
 const PAGES = new Map([
   ['lectures', <LecturesPage key="lectures" />],
   ['domains', <DomainsPage key="domains" />],
   ['exam', <ExamPage key="exam" />],
+  ['puzzle', <PuzzlePage key="puzzle" />],
   ['progress', <ProgressPage key="progress" />],
   ['class', <ClassPage key="class" />],
 ]);
 
-/** The index of all lessons, by course and by exam domain, with the exam and the progress. */
+const isFinished = (entry: Entry, done: readonly string[]): boolean =>
+  taskKeys(entry).every((key) => done.includes(key));
+
+interface CourseProps {
+  readonly course: ListedCourse;
+  readonly isCurrent: boolean;
+  readonly onChoose: (page: string) => void;
+}
+
+function CourseButton({ course, isCurrent, onChoose }: CourseProps) {
+  const { t } = useTranslation('lessons');
+  const done = useProgress((p) => p.done);
+  const entries = entriesOf(course);
+  const finished = entries.filter((e) => isFinished(e, done));
+  return (
+    <button
+      type="button"
+      data-id={`lessons/${course.id}`}
+      aria-current={isCurrent}
+      onClick={() => onChoose(course.id)}
+    >
+      <span>
+        <LessonText text={course.title} />
+      </span>{' '}
+      <small>{t('progress', { done: finished.length, all: entries.length })}</small>
+      <span className="lessons-dashes">
+        {entries.map((e) => (
+          <i key={e.lesson.id} className={finished.includes(e) ? 'done' : ''} />
+        ))}
+      </span>
+    </button>
+  );
+}
+
+/** The page of all lessons, by course and by exam domain, with exam, puzzle and the teacher's entries. */
 export function Lessons() {
   const { t } = useTranslation('lessons');
   const { courses, page, problems } = useCatalogue();
   const done = useProgress((p) => p.done);
   const editing = useDraft((d) => d.open);
   const inExam = usePlayer((p) => p.exam !== undefined);
-  // Below the task strip the dock is too low for the index.
-  const [whole, setWhole] = useState(useLessonOpen.getState);
-  useHidesView(whole);
-  const showsClass = useClass((students) => students.length > 0) && page === 'class';
-  const [showedClass, setShowedClass] = useState(false);
-  if (showsClass !== showedClass) {
-    setShowedClass(showsClass);
-    setWhole(whole || showsClass);
-  }
+  const middle = useRef<HTMLDivElement>(null);
+  useHidesView();
   if (inExam) return <p className="lessons-closed dim">{t('exam.closed')}</p>;
   const course = courses.find((c) => c.id === page) ?? courses[0]!;
-  const link = (id: string, label: ReactNode, count?: string) => (
+  const all = courses.flatMap(entriesOf);
+  const choose = (id: string): void => {
+    flushSync(() => turnToPage(id));
+    // Where the parts are stacked, the chosen page may be out of sight.
+    middle.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+  };
+  const link = (id: string, to = id, isCurrent = id === page) => (
     <button
-      key={id}
       type="button"
+      className="btn"
       data-id={`lessons/${id}`}
-      aria-current={id === (PAGES.has(page) ? page : course.id)}
-      onClick={() => turnToPage(id)}
+      aria-current={isCurrent}
+      onClick={() => choose(to)}
     >
-      {label} {count && <small>{count}</small>}
+      {t(`page.${id}`)}
     </button>
   );
   return (
-    <div className={whole ? 'lessons whole' : 'lessons'}>
-      <nav aria-label={t('courses')}>
-        {courses.map((c) => {
-          const finished = entriesOf(c).filter((e) =>
-            taskKeys(e).every((key) => done.includes(key)),
-          );
-          return link(
-            c.id,
-            <LessonText text={c.title} />,
-            t('progress', { done: finished.length, all: c.lessons.length }),
-          );
-        })}
-        <hr />
-        {[...PAGES.keys()].map((id) => link(id, t(`page.${id}`)))}
-        <footer>
-          <button
-            type="button"
-            className="btn"
-            data-id="lessons/write"
-            onClick={() => editLesson()}
-          >
-            <Pencil size={14} aria-hidden />
-            {t('write')}
-          </button>
-          <FileButton dataId="lessons/open" accept=".yaml,.yml,.md" multiple onFiles={openChosen}>
-            {t('open')}
-          </FileButton>
-          <MapSwitch whole={whole} onChange={setWhole} />
-        </footer>
-      </nav>
-      <article key={page}>
-        <Problems problems={problems} />
-        {PAGES.get(page) ?? <CoursePage course={course} />}
-      </article>
+    <div className="lessons">
+      <div className="lessons-page">
+        <div className="lessons-head">
+          <h2>{t('title')}</h2>
+          {link('courses', course.id, !PAGES.has(page))}
+          {link('domains')}
+          <p>
+            {t('count', { done: all.filter((e) => isFinished(e, done)).length, all: all.length })}
+          </p>
+          {link('progress')}
+        </div>
+        <nav aria-label={t('courses')}>
+          {courses.map((c) => (
+            <CourseButton
+              key={c.id}
+              course={c}
+              isCurrent={!PAGES.has(page) && c === course}
+              onChoose={choose}
+            />
+          ))}
+        </nav>
+        <div className="lessons-middle" ref={middle}>
+          <article key={page}>
+            <Problems problems={problems} />
+            {PAGES.get(page) ?? <CoursePage course={course} />}
+          </article>
+        </div>
+        <OtherEntries page={page} onChoose={choose} />
+      </div>
       {editing && <LessonEditor onClose={closeLessonEditor} />}
     </div>
   );

@@ -15,6 +15,7 @@ import {
 } from '../../base/stores/editorStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { setTaskLine } from '../../base/stores/taskLine.ts';
+import { setAccessShown } from '../../base/stores/accessShown.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
@@ -44,6 +45,7 @@ export function closeLessonFiles(which: 'all' | 'unchanged'): void {
 function openView(attempt: Attempt, index: number): void {
   const named = taskView(attempt.lesson, index);
   if (!named && attempt.records.length > 1) return;
+  setAccessShown(false);
   setTrafficTab(named === 'race' ? 'race' : 'path');
   showView(named === 'race' ? 'traffic' : (named ?? 'cluster'));
 }
@@ -71,15 +73,17 @@ export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatu
   await visit(fill(address, vars));
 }
 
-/**
- * Begins Type for a task in the terminal or of an exam. It is Build if the task needs the editor or
- * the inspector, or if an earlier one did since the terminal was named.
- */
-export function chooseJob({ tasks }: Lesson, index: number): void {
+/** Returns whether a task is in the terminal, and none since that was named needs the editor or the inspector. */
+function isTyped({ tasks }: Lesson, index: number): boolean {
   const named = tasks.slice(0, index + 1).findLastIndex((t) => t.panel ?? t.view);
-  const since = tasks.slice(named < 0 ? 0 : named, index + 1);
-  const panel = tasks[named]?.panel ?? (usePlayer.getState().exam && 'terminal');
-  if (panel === 'terminal' && !since.some((t) => t.open ?? t.line ?? t.select)) beginTyping();
+  if (tasks[named]?.panel !== 'terminal') return false;
+  return !tasks.slice(named, index + 1).some((t) => t.open ?? t.line ?? t.select);
+}
+
+/** Begins the job of a task. In an exam that is Type, unless the task opens a file. */
+export function chooseJob(lesson: Lesson, index: number): void {
+  if (usePlayer.getState().exam ? !lesson.tasks[index]!.open : isTyped(lesson, index))
+    beginTyping();
   else setJob('build');
 }
 
@@ -97,7 +101,7 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (line || (open && useView.getState().view === 'traffic')) showEditor();
   if (window.matchMedia(NARROW).matches) return;
   const named = tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view);
-  if (named?.panel) openPanel(named.panel);
+  if (named?.panel) openPanel(named.panel === 'history' ? 'timeline' : named.panel);
   else if (tasks[index]!.view) setDockOpen(false);
   chooseJob(attempt.lesson, index);
   // A new cluster starts without a selection; one that was made while it was prepared stays.

@@ -71,7 +71,7 @@ function replaceCourse(id: string, by: readonly ListedCourse[]): void {
   );
 }
 
-/** Opens the panel of lessons. */
+/** Opens the page Lessons. */
 export function showIndex(page = useCatalogue.getState().page): void {
   useCatalogue.setState({ page });
   openTab('lessons');

@@ -7,7 +7,7 @@ import '../../base/kit/dialog.css';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { isSecret, usePuzzle } from '../../base/stores/puzzleStore.ts';
-import { breakIt, faultsOn, reveal } from './breakIt.ts';
+import { breakIt, faultsOn, oneOf, reveal } from './breakIt.ts';
 import './breaking.css';
 import { Commands } from './Commands.tsx';
 import { useNames } from './useNames.ts';
@@ -17,10 +17,6 @@ interface FaultsProps {
   readonly faults: readonly UsualFault[];
   readonly isBusy: boolean;
   readonly onBreak: (fault: UsualFault, isPuzzle: boolean) => void;
-}
-
-function oneOf(faults: readonly UsualFault[]): UsualFault {
-  return faults[Math.floor(Math.random() * faults.length)]!;
 }
 
 function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {

@@ -16,6 +16,11 @@ export function faultsOn(isControlPlane: boolean): readonly UsualFault[] {
   );
 }
 
+/** Returns one entry at random. */
+export function oneOf<T>(all: readonly T[]): T {
+  return all[Math.floor(Math.random() * all.length)]!;
+}
+
 /** Runs lines until one fails, and returns its errors. */
 async function runAll(lines: readonly string[], background: boolean): Promise<string | undefined> {
   const transport = sessionTransport({ run: true, hurry: true, background });

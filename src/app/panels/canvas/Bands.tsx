@@ -1,3 +1,4 @@
+import { ChevronRight } from 'lucide-react';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
@@ -5,6 +6,7 @@ import { quorumOf } from '../../base/graph/componentMark.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { hasLowBand } from '../../base/graph/layout.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
+import { openTab } from '../../base/stores/viewStore.ts';
 import { boxStyle } from './boxStyle.ts';
 
 /** A slimmer gutter has smaller titles. */
@@ -20,6 +22,24 @@ function Quorum({ details }: { details: boolean }) {
       <span>etcd {t('quorum', { up, members })}</span> <span>{t('quorumNeeds', { quorum })}</span>
       {up < quorum && <b> {t('state.noQuorum')}</b>}
     </p>
+  );
+}
+
+/** Opens the panel of the control plane. */
+function LookInside() {
+  const { t } = useTranslation('canvas');
+  return (
+    <div className="look-inside">
+      <button
+        type="button"
+        className="nopan"
+        data-id="button/look-inside"
+        onClick={() => openTab('controlplane')}
+      >
+        {t('lookInside')}
+        <ChevronRight size={14} aria-hidden />
+      </button>
+    </div>
   );
 }
 
@@ -40,6 +60,7 @@ function Band({ l, name }: { l: Layout; name: keyof Layout['bands'] }) {
           <b>{t(name)}</b>
           {!l.narrow && <span className="does">{t(`${name}.does`)}</span>}
         </button>
+        {name === 'controlPlane' && <LookInside />}
         {name === 'controlPlane' && <Quorum details={l.details} />}
       </div>
     </div>

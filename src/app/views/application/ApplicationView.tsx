@@ -1,6 +1,9 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
+import { load as loadAccess } from '../../panels/access/panel.ts';
+import { late } from '../../base/kit/late.tsx';
+import { setAccessShown, useAccessShown } from '../../base/stores/accessShown.ts';
 import { useSize } from '../../base/kit/useSize.ts';
 import { TabList } from '../../base/kit/TabList.tsx';
 import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
@@ -25,29 +28,52 @@ import { RolloutPanel } from './rollout/RolloutPanel.tsx';
 import { Strip, StripButton } from './strip/Strip.tsx';
 import './application.css';
 
-const TABS = ['diagram', 'reach'] as const;
+type Tab = 'diagram' | 'reach' | 'access';
+
+const Access = late(loadAccess);
 
 /** Below this width the parts are stacked, as in `application.css`; below this height the strip is one mark, px. */
 const STACKED_BELOW = 700;
 const STRIP_FROM = 690;
 
 /** Returns the chosen tab. The matrix would show causes. */
-function useShows(): (typeof TABS)[number] {
+function useShows(): Tab {
   const hidden = useCausesHidden();
-  return useApplication((s) => (hidden ? 'diagram' : s.shows));
+  const shows = useApplication((s) => (hidden ? 'diagram' : s.shows));
+  return useAccessShown() ? 'access' : shows;
 }
 
-function Tabs() {
+/** The dock's shortcut has the DOM name `access`. */
+const domName = (id: Tab): string => (id === 'access' ? 'application-access' : id);
+
+function Tabs({ tabs }: { tabs: readonly Tab[] }) {
   const { t } = useTranslation('application');
+  const current = useShows();
+  if (tabs.length < 2) return null;
   return (
     <TabList
       name={t('tabs')}
       className="seg application-tabs"
-      tabs={TABS}
-      current={useShows()}
-      onChoose={showApplicationTab}
+      tabs={tabs}
+      current={tabs.includes(current) ? current : 'diagram'}
+      domName={domName}
+      onChoose={(id) => (id === 'access' ? setAccessShown(true) : showApplicationTab(id))}
       label={(id) => t(`tab.${id}`)}
     />
+  );
+}
+
+function AccessRegion() {
+  const { t } = useTranslation('application');
+  return (
+    <section
+      className="application-access"
+      id="panel-access"
+      aria-label={t('tab.access')}
+      data-id="region/access"
+    >
+      <Access />
+    </section>
   );
 }
 
@@ -71,7 +97,7 @@ function Body({ isStacked }: { isStacked: boolean }) {
   );
 }
 
-/** The user's application: its diagram, an opened Pod, or who may talk. `alone`: no row above it has the number of problems. */
+/** The user's application: its diagram, an opened Pod, who may talk, or Access. `alone`: no row above it has the number of problems. */
 export function ApplicationView({ alone = false }: { alone?: boolean }) {
   useEffect(followFacts, []);
   useEffect(followLoad, []);
@@ -87,6 +113,10 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     return pod === '' && ownNamespaces(facts).length === 0 ? 'nothing' : 'some';
   });
   const hasPod = useApplication((s) => s.pod !== '');
+  const tabs: Tab[] = ['diagram'];
+  if (!hidden && content === 'some') tabs.push('reach');
+  if (!alone) tabs.push('access');
+  const isAccess = shows === 'access' && !hasPod && !alone;
   const isStacked = width < STACKED_BELOW;
   const isShort = height < STRIP_FROM || inLesson;
   const strip = hidden || width === 0 ? 'none' : isStacked ? 'button' : isShort ? 'mark' : 'row';
@@ -94,13 +124,17 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     <div className="application" ref={setElement}>
       <div className="application-page">
         <div className="application-head">
-          <InViewBar slot="start">{!hidden && content === 'some' && !hasPod && <Tabs />}</InViewBar>
+          <InViewBar slot="start">{!hasPod && <Tabs tabs={tabs} />}</InViewBar>
           <InViewBar slot="end">{strip === 'mark' && <StripButton />}</InViewBar>
           {alone && !hidden && content === 'some' && <ProblemCount />}
         </div>
-        <div className="application-body" id={`panel-${shows}`}>
-          {content === 'nothing' && <NothingApplied />}
-          {content === 'some' && <Body isStacked={isStacked} />}
+        <div
+          className="application-body"
+          id={`panel-${domName(tabs.includes(shows) ? shows : 'diagram')}`}
+        >
+          {isAccess && <AccessRegion />}
+          {!isAccess && content === 'nothing' && <NothingApplied />}
+          {!isAccess && content === 'some' && <Body isStacked={isStacked} />}
         </div>
         {strip === 'row' && <Strip width={width} />}
         {strip === 'button' && <StripButton worded />}

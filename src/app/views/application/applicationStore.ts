@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import type { Application } from '../../../protocol/application.ts';
+import { setAccessShown, useAccessShown } from '../../base/stores/accessShown.ts';
 
 interface ApplicationState {
   /** Undefined until the worker has answered. Parts that did not change keep their identity. */
@@ -27,6 +28,8 @@ export const useApplication = create<ApplicationState>(() => ({
   reached: [],
 }));
 
+useAccessShown.subscribe((isShown) => isShown && setOpenedPod(''));
+
 /** Takes the worker's facts; undefined when they are no longer followed. */
 export function setFacts(facts: Application | undefined): void {
   useApplication.setState({ facts });
@@ -34,6 +37,7 @@ export function setFacts(facts: Application | undefined): void {
 
 /** Shows the diagram or Who may talk, and leaves an opened Pod. */
 export function showApplicationTab(shows: ApplicationState['shows']): void {
+  setAccessShown(false);
   useApplication.setState({ shows, pod: '' });
 }
 

@@ -1,9 +1,8 @@
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView } from '../../../protocol/controlPlane.ts';
 import { useHidesView } from '../../base/stores/useHidesView.ts';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
-import { MapSwitch } from '../../base/kit/MapSwitch.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { useLatestAnswer } from '../../base/session/useLatestAnswer.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
@@ -36,19 +35,17 @@ function useControlPlane(): ControlPlaneView | undefined {
 /** Members of etcd with logs and roles, and the Leases: each member may be stopped, cut off, slowed. */
 export function ControlPlaneLab() {
   const { t } = useTranslation('controlplane');
-  const [whole, setWhole] = useState(true);
-  useHidesView(whole);
+  useHidesView();
   const view = useControlPlane();
   if (!view) return null;
   const { members } = view;
   if (members.length === 0) return <p className="cplane dim">{t('none')}</p>;
   return (
     <div className="cplane-frame">
-      <div className={`cplane ${whole ? 'whole' : ''}`}>
+      <div className="cplane">
         <div className="head">
           <MemberChoice count={view.voters} quorum={view.quorum} />
           <SceneButtons view={view} />
-          <MapSwitch whole={whole} onChange={setWhole} />
         </div>
         <Leases view={view} />
         <ul className="members" aria-label={t('members')}>
@@ -63,7 +60,7 @@ export function ControlPlaneLab() {
         <p className="dim">{t('api')}</p>
       </div>
       {/* The panel hides the map, on which scenes play otherwise. */}
-      {whole && <SceneCover />}
+      <SceneCover />
     </div>
   );
 }

@@ -36,8 +36,8 @@ tasks:
             en: It fails
             ko: 실패합니다
     hints:
-      - en: The panel **Control plane** shows each member's role and log. After an election, **Last election** replays its timers and votes.
-        ko: '**컨트롤 플레인** 패널에서 멤버별 역할과 로그를 볼 수 있습니다. 선출이 끝난 뒤 **지난 선출 보기**를 누르면 타이머와 투표를 다시 보여 줍니다.'
+      - en: On the map, **Look inside** shows each member's role and log. After an election, **Last election** replays its timers and votes.
+        ko: '지도의 **내부 보기**에서 멤버별 역할과 로그를 볼 수 있습니다. 선출이 끝난 뒤 **지난 선출 보기**를 누르면 타이머와 투표를 다시 보여 줍니다.'
     check:
       - cel: vars.first in off
         label:
@@ -110,8 +110,8 @@ tasks:
           target: ${{ second }}
           how: power
     after:
-      en: '1 of 3 is no majority: nothing can be written, not even that these nodes are down. Pods keep running. Clusters have an odd number of members because 4, like 3, survive the loss of only 1: see **3 or 4 members?** in the panel **Control plane**.'
-      ko: 3개 중 1개는 과반수가 아니어서 노드가 꺼졌다는 사실조차 기록할 수 없습니다. Pod는 계속 실행됩니다. 멤버 수는 홀수로 둡니다. 4개여도 3개일 때처럼 1개까지만 잃을 수 있기 때문입니다. **컨트롤 플레인** 패널의 **멤버 3개와 4개 비교**에서 확인하세요.
+      en: '1 of 3 is no majority: nothing can be written, not even that these nodes are down. Pods keep running. Clusters have an odd number of members because 4, like 3, survive the loss of only 1: see **3 or 4 members?** under **Look inside**.'
+      ko: 3개 중 1개는 과반수가 아니어서 노드가 꺼졌다는 사실조차 기록할 수 없습니다. Pod는 계속 실행됩니다. 멤버 수는 홀수로 둡니다. 4개여도 3개일 때처럼 1개까지만 잃을 수 있기 때문입니다. **내부 보기**의 **멤버 3개와 4개 비교**에서 확인하세요.
 
   - id: heal
     text:

@@ -6,7 +6,7 @@ minutes: 5
 domains: [ckad/configuration, cka/architecture]
 about:
   en: The Pod is replaced with a new identity, which then appears under Access.
-  ko: Pod가 새 신원으로 교체되고, 그 신원이 권한 패널에 나타납니다.
+  ko: Pod가 새 신원으로 교체되고, 그 신원이 권한 탭에 나타납니다.
 start:
   steps:
     - run: kubectl create deployment monitor --image=nginx:1.27
@@ -96,5 +96,5 @@ tasks:
       - run: kubectl create role pod-reader --verb=get,list --resource=pods
       - run: kubectl create rolebinding monitor --role=pod-reader --serviceaccount=default:monitor
     after:
-      en: 'The right applies at once, without a restart. The panel **Access** shows the chain for `list pods`: subject, binding, role, rule.'
-      ko: 권한은 재시작 없이 바로 적용됩니다. **권한** 패널에서 `list pods`를 허용하는 주체, 바인딩, 롤, 규칙을 볼 수 있습니다.
+      en: 'The right applies at once, without a restart. **Application → Access** shows the chain for `list pods`: subject, binding, role, rule.'
+      ko: 권한은 재시작 없이 바로 적용됩니다. **애플리케이션 → 권한**에서 `list pods`를 허용하는 주체, 바인딩, 롤, 규칙을 볼 수 있습니다.

@@ -4,7 +4,13 @@ import { useLink } from '../../../base/link/linkStore.ts';
 import { editorShown, useEditor } from '../../../base/stores/editorStore.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { selectionOfKey } from '../../../base/stores/selectedKey.ts';
-import { select, setDockOpen, showView, useView } from '../../../base/stores/viewStore.ts';
+import {
+  frontPanel,
+  select,
+  setDockOpen,
+  showView,
+  useView,
+} from '../../../base/stores/viewStore.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
 
 /**
@@ -34,9 +40,10 @@ export function useRequestedPanel(onRequest: (panel: BlockPanel) => void): void 
           showView(was.view);
           report(now.view === 'traffic' ? 'path' : 'application');
         }
-        if (!now.dockOpen) return;
+        const panel = frontPanel(now);
+        if (!panel) return;
         setDockOpen(false);
-        report(now.tab);
+        report(panel);
       }),
       useWhy.subscribe((now, was) => {
         if (now.subject && now.subject !== was.subject) request('why');

@@ -51,7 +51,7 @@ async function selectWhenCreated(key: string): Promise<void> {
 }
 
 async function show(link: Link): Promise<void> {
-  const tab = PANELS.find((id) => id === link.panel);
+  const tab = link.panel === 'history' ? 'timeline' : PANELS.find((id) => id === link.panel);
   if (tab) openPanel(tab);
   if (link.select !== '') await selectWhenCreated(link.select);
   // Again: in a narrow window a selection opens the inspector.

@@ -2,7 +2,7 @@ import { Menu, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ProfilesButton } from '../../../panels/profiles/ProfilesButton.tsx';
-import { DOCKED, openPanel } from '../../../base/stores/panelPlaces.ts';
+import { STANDALONE, openPanel } from '../../../base/stores/panelPlaces.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
 import { Brand } from '../Brand.tsx';
@@ -26,7 +26,7 @@ function PanelButtons({ onOpened }: { onOpened: () => void }) {
   const { t, i18n } = useTranslation('frame');
   return (
     <nav aria-label={t('panels')}>
-      {DOCKED.map((id) => (
+      {STANDALONE.map((id) => (
         <button
           key={id}
           type="button"

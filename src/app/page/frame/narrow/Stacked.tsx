@@ -11,7 +11,7 @@ import { editorShown } from '../../../base/stores/editorStore.ts';
 import type { PanelId } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { domName } from '../../../base/stores/views.ts';
-import { select, setDockOpen, useView } from '../../../base/stores/viewStore.ts';
+import { frontPanel, select, setDockOpen, useView } from '../../../base/stores/viewStore.ts';
 import { Caption } from '../Caption.tsx';
 import { MapView } from '../MapView.tsx';
 import { PanelBody } from '../PanelBody.tsx';
@@ -74,7 +74,7 @@ function useEditing(): readonly [boolean, (editing: boolean) => void] {
 export function Stacked({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('frame');
   const view = useView((s) => s.view);
-  const panel = useView((s) => (s.dockOpen ? s.tab : undefined));
+  const panel = useView(frontPanel);
   const selected = useView((s) => s.selected);
   const begun = useBegun();
   useEffect(() => followRequests(), []);

@@ -16,8 +16,8 @@ import { PANELS } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import type { ViewId } from '../../../base/stores/views.ts';
 import { domName, VIEWS } from '../../../base/stores/views.ts';
-import { DOCKED, openPanel } from '../../../base/stores/panelPlaces.ts';
-import { setDockOpen, showView, useView } from '../../../base/stores/viewStore.ts';
+import { isInView, openPanel } from '../../../base/stores/panelPlaces.ts';
+import { frontPanel, setDockOpen, showView, useView } from '../../../base/stores/viewStore.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
 import { Caption } from '../Caption.tsx';
 import { MapView } from '../MapView.tsx';
@@ -62,7 +62,7 @@ function PageBody({ page, machines }: { page: Page; machines: ExpectedMachines }
 /** Renders the menu of the dock's panels, labelled with the open one. */
 function MorePanels({ onPlace }: { onPlace: () => void }) {
   const { t, i18n } = useTranslation('frame');
-  const open = useView((s) => (s.dockOpen ? s.tab : undefined));
+  const open = useView(frontPanel);
   const shown = open ? panelName(open, i18n.language) : t('narrow.more');
   const entries = (): readonly MenuEntry[] =>
     PANELS.map((id) => ({
@@ -71,7 +71,7 @@ function MorePanels({ onPlace }: { onPlace: () => void }) {
       checked: id === open,
       act: () => {
         openPanel(id);
-        if (!DOCKED.includes(id)) onPlace();
+        if (isInView(id)) onPlace();
       },
     }));
   return (
@@ -128,7 +128,7 @@ export function Tabbed({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('frame');
   const [page, choose] = usePage();
   const view = useView((s) => s.view);
-  const panel = useView((s) => (s.dockOpen ? s.tab : undefined));
+  const panel = useView(frontPanel);
   const tab = page === 'map' ? view : page;
   const onChoose = (id: typeof tab): void => {
     showView(VIEWS.find((v) => v === id) ?? view);

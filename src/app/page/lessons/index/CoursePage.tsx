@@ -1,4 +1,4 @@
-import { Check } from 'lucide-react';
+import { ArrowRight, Check } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Entry, ListedCourse } from '../catalogue.ts';
 import { entriesOf, removeCourse, taskKeys } from '../catalogue.ts';
@@ -6,15 +6,14 @@ import { LessonText } from '../LessonText.tsx';
 import { useProgress } from '../progress.ts';
 import { LessonLink } from './LessonLink.tsx';
 
-function Card({ entry, n }: { entry: Entry; n: number }) {
+function Row({ entry, n, isNext }: { entry: Entry; n: number; isNext: boolean }) {
   const { t } = useTranslation('lessons');
-  const { title, about, language, minutes, domains, tasks } = entry.lesson;
+  const { title, about, language, minutes, tasks } = entry.lesson;
   const done = useProgress((p) => taskKeys(entry).filter((key) => p.done.includes(key)).length);
   const finished = done === tasks.length;
   const facts = [
     done > 0 && !finished && t('progress', { done, all: tasks.length }),
     minutes && t('minutes', { minutes }),
-    ...domains.map((d) => t(`domain.${d}`)),
   ];
   return (
     <LessonLink entry={entry}>
@@ -29,6 +28,11 @@ function Card({ entry, n }: { entry: Entry; n: number }) {
       <span className="about">
         <LessonText text={about} language={language} />
       </span>
+      {isNext && (
+        <span className="lesson-next">
+          {t(n === 1 && done === 0 ? 'begin' : 'goOn')} <ArrowRight size={14} aria-hidden />
+        </span>
+      )}
       <small>{facts.filter(Boolean).join(' · ')}</small>
     </LessonLink>
   );
@@ -37,6 +41,9 @@ function Card({ entry, n }: { entry: Entry; n: number }) {
 /** The lessons of one course. */
 export function CoursePage({ course }: { course: ListedCourse }) {
   const { t } = useTranslation('lessons');
+  const next = useProgress((p) =>
+    entriesOf(course).findIndex((e) => taskKeys(e).some((key) => !p.done.includes(key))),
+  );
   return (
     <>
       <header>
@@ -55,7 +62,7 @@ export function CoursePage({ course }: { course: ListedCourse }) {
       <ol className="lesson-cards">
         {entriesOf(course).map((entry, i) => (
           <li key={entry.lesson.id}>
-            <Card entry={entry} n={i + 1} />
+            <Row entry={entry} n={i + 1} isNext={i === next} />
           </li>
         ))}
       </ol>

@@ -78,19 +78,6 @@ function StripMenu({ entry }: { entry: Entry }) {
   );
 }
 
-/** Publishes the strip's height, so that panels that cover the page begin below it. */
-function trackHeight(strip: HTMLElement): () => void {
-  const { style } = document.documentElement;
-  const observer = new ResizeObserver(() =>
-    style.setProperty('--task-height', `${strip.offsetHeight + 1}px`),
-  );
-  observer.observe(strip);
-  return () => {
-    observer.disconnect();
-    style.removeProperty('--task-height');
-  };
-}
-
 /** The current task with its help and progress, above whatever panel is open. */
 export function TaskStrip() {
   const { t } = useTranslation('lessons');
@@ -99,7 +86,6 @@ export function TaskStrip() {
   const phase = error ? 'failed' : (status?.phase ?? 'preparing');
   return (
     <section
-      ref={trackHeight}
       className="task-strip"
       aria-label={t('strip')}
       data-id="region/task"

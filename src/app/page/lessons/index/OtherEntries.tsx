@@ -1,0 +1,59 @@
+import type { LucideIcon } from 'lucide-react';
+import { ChevronRight, Dices, Pencil, Presentation, Table, Timer } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { EXAM } from '../../../../lessons/drawExam.ts';
+import { editLesson } from '../editor/draft.ts';
+import { openChosen } from '../openFiles.ts';
+import { FileButton } from './FileButton.tsx';
+
+interface Props {
+  readonly page: string;
+  readonly onChoose: (page: string) => void;
+}
+
+/** The entries beside the courses: exam and puzzle, and those for teachers. */
+export function OtherEntries({ page, onChoose }: Props) {
+  const { t } = useTranslation('lessons');
+  const words = (id: string, name: string) => (
+    <span>
+      <b id={`entry-${id}`}>{name}</b>
+      <small>{t(`entry.${id}`, { ...EXAM })}</small>
+    </span>
+  );
+  const entry = (
+    id: string,
+    Icon: LucideIcon,
+    name = t(`page.${id}`),
+    act = () => onChoose(id),
+  ) => (
+    <button
+      type="button"
+      data-id={`lessons/${id}`}
+      aria-labelledby={`entry-${id}`}
+      aria-current={id === page}
+      onClick={act}
+    >
+      <Icon aria-hidden />
+      {words(id, name)}
+      <ChevronRight size={16} aria-hidden />
+    </button>
+  );
+  return (
+    <div className="lessons-entries">
+      <h3>{t('entries.test')}</h3>
+      <div>
+        {entry('exam', Timer)}
+        {entry('puzzle', Dices)}
+      </div>
+      <h3>{t('entries.teach')}</h3>
+      <div>
+        {entry('lectures', Presentation)}
+        {entry('write', Pencil, t('write'), () => editLesson())}
+        {entry('class', Table)}
+        <FileButton dataId="lessons/open" accept=".yaml,.yml,.md" multiple onFiles={openChosen}>
+          {words('open', t('open'))}
+        </FileButton>
+      </div>
+    </div>
+  );
+}
