@@ -63,10 +63,13 @@ test('a puzzle hides its cause, also behind a link, and is recognised as solved'
 
   await expect(byId(page, 'cluster-note/puzzle')).toContainText('worker-1');
   await expect(byId(page, 'tag/worker-1/kubelet')).toHaveText('not started');
+  await expect(page.getByText('Press Apply')).toHaveCount(0);
   expect(await problems(page)).toEqual([]);
   await run(page, 'ssh worker-1 systemctl enable --now kubelet');
   await advance(page, '15s');
-  await expect(byId(page, 'cluster-note/solved')).toContainText('systemctl disable --now kubelet');
+  await expect(byId(page, 'cluster-note/solved')).toContainText(
+    /caused it:.*systemctl disable --now kubelet/s,
+  );
 });
 
 test('a machine stands aside without lines until it joins, and again after a reset', async ({

@@ -126,7 +126,7 @@ test.describe('on a small laptop', () => {
     const pod = `{ apiVersion: v1, kind: Pod, metadata: { name: big }, spec: { containers: [{ name: c, image: nginx, resources: { requests: { cpu: 99 } } }] } }`;
     await editor.paste([...maps, pod].join('---\n'));
     await page.keyboard.press('ControlOrMeta+Enter');
-    await expect(editor.region).toContainText('1 problem');
+    await expect(page.getByRole('button', { name: '1 problem' })).toHaveCount(1);
     await expect(editor.region.locator('.view-line', { hasText: '99' })).toContainText(
       'apiVersion',
     );

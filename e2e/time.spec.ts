@@ -37,7 +37,7 @@ test.describe('time', () => {
 
     await page.getByRole('button', { name: 'Undo the last change' }).click();
     await expect(cluster.pod('default/web')).toHaveCount(0);
-    await expect(page.getByText('The last change is undone')).toBeVisible();
+    await expect(page.getByText('Undone: creating pods/web')).toBeVisible();
     await page.evaluate(() => window.kubarium.advance('1m'));
     expect((await page.evaluate(() => window.kubarium.kubectl('kubectl get pods'))).stdout).toBe(
       '',

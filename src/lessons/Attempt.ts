@@ -60,6 +60,8 @@ export interface TaskStatus {
   readonly results?: Results;
   /** For how many seconds all checks have passed. */
   readonly held?: number;
+  /** The cluster has had a command since the task began, so time alone may complete it. */
+  readonly hasActed?: boolean;
 }
 
 const SECOND = 1e6;
@@ -273,7 +275,8 @@ export class Attempt {
       if (!results.every((r) => r?.passed)) {
         this.#passing = undefined;
         const warning = depth === 'all' ? await firstWarning(task, read) : undefined;
-        return { index, phase: openPhase(task, record, scene), vars, results, warning };
+        const hasActed = scene.commands.length > record.begun.commands;
+        return { index, phase: openPhase(task, record, scene), vars, results, warning, hasActed };
       }
       if (this.#passing?.record !== record || !hasPassed(this.#passing.since, scene)) {
         this.#passing = { record, since: markOf(scene) };

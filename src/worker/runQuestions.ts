@@ -1,4 +1,5 @@
 import type { RunInput } from '../protocol/RunInput.ts';
+import { lastAction } from './run/lastAction.ts';
 import { lastChange } from './run/lastChange.ts';
 import { checkSize, runHash } from './run/presetLimits.ts';
 import type { Run } from './run/Run.ts';
@@ -12,6 +13,8 @@ export const RUN_QUESTIONS = {
   now: ({ cluster }: Run): number => cluster.sim.now / 1000,
   /** When the visitor changed something last, µs; 0: never. */
   lastChange: (run: Run): number => lastChange(run),
+  /** What that change was. */
+  lastAction: (run: Run) => lastAction(run),
   snapshot: ({ cluster, commands }: Run): Uint8Array => {
     checkSize(cluster, 'snapshot');
     return encodeSnapshot({ config: cluster.config, commands, cluster: cluster.save() });

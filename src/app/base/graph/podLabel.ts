@@ -1,3 +1,4 @@
+import { podNameEnd, shortPodName } from '../../../protocol/podName.ts';
 import { shortName } from '../kit/shortName.ts';
 
 /**
@@ -7,6 +8,6 @@ import { shortName } from '../kit/shortName.ts';
 export function podLabel(name: string, workload: string, most: number): readonly [string, string] {
   if (!name.startsWith(`${workload}-`)) return [shortName(name, most), ''];
   const rest = name.slice(workload.length);
-  const end = rest.lastIndexOf('-');
-  return [workload, name.length <= most || end === 0 ? rest : `…${rest.slice(end + 1)}`];
+  const isWhole = name.length <= most || shortPodName(name, workload) === name;
+  return [workload, isWhole ? rest : podNameEnd(name, workload)];
 }

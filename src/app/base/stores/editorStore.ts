@@ -37,6 +37,8 @@ interface EditorState {
   readonly active: number;
   /** Files that are no text, by name. Only the terminal shows them. */
   readonly binaries: ReadonlyMap<string, string>;
+  /** The visitor's own files, while a lesson has the editor. */
+  readonly aside?: readonly EditorFile[] | undefined;
   /** The file closed last, for undo. */
   readonly closed: EditorFile | undefined;
   /** The results of the last Apply, by file. */
@@ -137,7 +139,7 @@ export function ignoreSavedFiles(): void {
 /** Writes the files to the browser's storage. */
 export function saveFiles(): void {
   // A lesson's files are no part of a new visit.
-  if (!savesFiles || useLessonOpen.getState()) return;
+  if (!savesFiles || useLessonOpen.getState() || useEditor.getState().aside) return;
   const { files, active } = useEditor.getState();
   if (kept && files.reduce((n, f) => n + (f.content ?? f.text).length, 0) > SHARED_MAX) return;
   storage.write(FILES_KEY, JSON.stringify({ files, active }));
@@ -271,9 +273,10 @@ export function dropUnusedFiles(unwanted: readonly EditorFile[]): void {
   }));
 }
 
-/** Takes over the files of an earlier visit. */
+/** Takes over the files of an earlier visit, or exchanges them with a lesson's. */
 export function restoreFiles(
-  kept: Pick<EditorState, 'files' | 'active'> & Partial<Pick<EditorState, 'binaries'>>,
+  kept: Pick<EditorState, 'files' | 'active'> &
+    Partial<Pick<EditorState, 'binaries' | 'aside' | 'closed'>>,
 ): void {
   useEditor.setState({ ...kept, broken: '' });
 }

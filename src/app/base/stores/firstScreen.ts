@@ -2,6 +2,7 @@ import type { ClusterView } from './clusterStore.ts';
 import { useCluster } from './clusterStore.ts';
 import { activeFile, FIRST_FILE, useEditor } from './editorStore.ts';
 import { isSystem } from './isSystem.ts';
+import { usePuzzle } from './puzzleStore.ts';
 
 /** Kinds that the user can make, and that a new cluster has only in its own namespaces. */
 const OWN_KINDS = new Set([
@@ -19,10 +20,11 @@ function isUnused({ large, pods, objects }: ClusterView): boolean {
   return !Object.values(objects).some((o) => OWN_KINDS.has(o.kind) && !isSystem(o.namespace));
 }
 
-/** Is true before the first Apply, while the untouched nginx.yaml is in front of an unused cluster. */
+/** Is true before the first Apply, while the untouched nginx.yaml is in front of an unused cluster without a puzzle. */
 export function useFirstScreen(): boolean {
   const untouched = useEditor(
     (s) => activeFile(s).text === FIRST_FILE.text && Object.keys(s.verdicts).length === 0,
   );
-  return useCluster((cluster) => untouched && isUnused(cluster));
+  const inPuzzle = usePuzzle((puzzle) => puzzle?.state === 'open');
+  return useCluster((cluster) => untouched && !inPuzzle && isUnused(cluster));
 }

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import type { LastAction } from '../../../protocol/lastAction.ts';
 import type { Opening, Progress } from '../../../protocol/messages.ts';
 import { isDescribed } from '../story/groups.ts';
 import type { Hop, Story } from '../story/Hop.ts';
@@ -25,6 +26,8 @@ export interface Playback {
   readonly progress: Progress | undefined;
   /** After Undo and until the next action: the branch that has the change, and its end in µs. */
   readonly undone?: { readonly branch: number; readonly until: number } | undefined;
+  /** What the last Undo has dropped. */
+  readonly undoneAction?: LastAction;
   /** Is set while a preset cluster is opened. */
   readonly opening?: Opening | undefined;
   /** Is true after a preset was refused for lack of memory. */
@@ -128,6 +131,11 @@ export function showProgress(progress: Progress | undefined): void {
 /** Offers Redo of the change on this branch; undefined withdraws the offer. */
 export function offerRedo(undone: Playback['undone']): void {
   if (usePlayback.getState().undone !== undone) usePlayback.setState({ undone });
+}
+
+/** Records the action that Undo is about to drop. */
+export function nameUndone(undoneAction: LastAction): void {
+  usePlayback.setState({ undoneAction });
 }
 
 /** Shows how far a preset cluster has been opened; undefined removes the note. */

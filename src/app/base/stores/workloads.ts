@@ -30,6 +30,12 @@ function hueOf(key: string, letter: string): number {
   return hue;
 }
 
+/** Lets the workloads of another cluster take the hues from the first one on. */
+export function forgetHues(): void {
+  hues.clear();
+  lastHueOf.clear();
+}
+
 /** Returns the chip of a name. Workloads with the same letter get different hues. */
 export function workloadNamed(namespace: string, name: string): Workload {
   const letter = VERSION.exec(name)?.[1] ?? name.charAt(0).toUpperCase();

@@ -23,6 +23,8 @@ const REACH = 14;
 const NOISE = new Set(['leases', 'tokenreviews', 'subjectaccessreviews']);
 const READS = new Set(['GET', 'LIST', 'WATCH', 'HEAD', 'OPTIONS']);
 const WRITES = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
+/** Answers to a component that acts on an old cache, or that is asked to come back later. */
+const RETRIED = new Set([404, 409, 429]);
 /** States of a container that get an explanation. */
 const STUCK = /BackOff|ErrImage|OOMKilled/;
 const STORES = new Set(['put', 'delete']);
@@ -136,9 +138,14 @@ export class StoryReader {
     return this.#growing.slice(before).map((g) => g.hop);
   }
 
+  /** The newest phase of kubeadm in this story. */
+  get #phase(): Hop | undefined {
+    return this.#growing.findLast((g) => g.hop.verb === 'KubeadmPhase')?.hop;
+  }
+
   /** Returns whether a row is a stop or start of the kubelet that a phase of kubeadm includes. */
   #isKubeadms({ verb, object }: TraceRowView): boolean {
-    const phase = this.#growing.findLast((g) => g.hop.verb === 'KubeadmPhase')?.hop;
+    const phase = this.#phase;
     const isPower = verb === 'Restarted' || verb === 'Stopped';
     return isPower && phase !== undefined && object === `${machineOf(phase.from)}/kubelet`;
   }
@@ -240,8 +247,8 @@ export class StoryReader {
 
   #refused(r: TraceRowView, open: OpenWrite | undefined): void {
     if (!isClient(r.to)) {
-      // Components that act on an old cache get 404 and 409 all the time, and retry.
-      const routine = r.num === 404 || r.num === 409;
+      // A component retries these, and the API pauses while kubeadm replaces its parts.
+      const routine = RETRIED.has(r.num) || (r.num >= 500 && this.#phase !== undefined);
       if (!open || routine || objectRef(r.object).resource === 'events') return;
     }
     if (open?.sent === false) this.#asked(open.row);

@@ -4,7 +4,7 @@ import {
   closeLeftLecture,
   followLectureLink,
 } from '../lessons/lecture/followLectureLink.ts';
-import { followLessonLink } from '../lessons/followLessonLink.ts';
+import { followLessonLink, useLessonAwaited } from '../lessons/followLessonLink.ts';
 import { scenarioOf } from '../../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
 import { acceptDrops } from '../../panels/editor/incoming.ts';
@@ -31,6 +31,7 @@ import { openLink } from './link/openLink.ts';
 import { linkSelection } from './linkSelection.ts';
 import { Narrow } from './narrow/Narrow.tsx';
 import { startCluster } from './startCluster.ts';
+import { Loading } from '../../base/kit/Loading.tsx';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { setKeysOpen, useKeysOpen, useShortcuts } from './useShortcuts.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
@@ -40,6 +41,11 @@ import { usePlayback } from '../../base/stores/playback.ts';
 async function animateViews(): Promise<void> {
   const code = await fetchLate(() => import('./switchViews.ts')).catch(() => undefined);
   code?.switchViews();
+}
+
+/** Loads the copying of shortened names. If that fails, a click only selects. */
+async function copyNames(): Promise<void> {
+  (await fetchLate(() => import('./copyNames.ts')).catch(() => undefined))?.copyNames();
 }
 
 /** Connects the rendered page to the cluster and to the address. */
@@ -54,6 +60,7 @@ async function begin(settings: Settings): Promise<void> {
   // Without them, the system's own font has the syllables that the first picture does not need.
   void session.started.then(() => import('../../base/kit/hangul.css')).catch(() => undefined);
   if (embed === '') void session.started.then(animateViews).then(fetchRest);
+  if (embed === '') void session.started.then(copyNames);
   await closeLeftLecture();
   await followLessonLink();
   await followLectureLink();
@@ -111,6 +118,7 @@ function Keys() {
 function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string }) {
   const narrow = useMedia(NARROW);
   const presenting = useView((s) => s.presenting);
+  if (useLessonAwaited()) return <Loading />;
   if (presenting) {
     return <Present machines={machines} onClose={stopPresenting} />;
   }

@@ -2,6 +2,8 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { late } from '../../base/kit/late.tsx';
 import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { HopText } from '../../panels/sequence/HopText.tsx';
@@ -11,10 +13,15 @@ import { useRestingCaption } from '../../base/stores/restingCaption.ts';
 import { currentBeat, useScene } from '../../base/stores/sceneStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { conclusionOf } from '../../base/story/conclusionOf.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { BeatMark } from './BeatMark.tsx';
 import { NowText } from './lateNowText.ts';
 import { useApplicationInSight } from './useApplicationInSight.ts';
+
+const UndoneText = late(
+  withTexts(['undone'], async () => (await import('./undone/UndoneText.tsx')).UndoneText),
+);
 
 /** The view Application has a line on its state, which follows a story sooner, µs. */
 const APPLICATION_US = 4e6;
@@ -23,8 +30,9 @@ const APPLICATION_US = 4e6;
 function outdatedAfter(p: Playback, storyPace: boolean, isApplication: boolean): number {
   if (!storyPace) return isApplication ? APPLICATION_US : 20e6;
   if (p.playing ? p.reading : !isApplication) return Infinity;
-  // The end of a long story is only counted.
-  if (p.playing && p.story?.more && p.lit === p.story.hops.length) return 3e6;
+  // The end of a long story is only counted, and a conclusion says more than the last side effect.
+  const isAtEnd = p.playing && p.lit === p.story?.hops.length;
+  if (isAtEnd && (p.story?.more || conclusionOf(p.story))) return 3e6;
   // After a fault, minutes pass between the hops, and the last one explains the wait.
   if (p.story?.hops[0]?.kind === 'work') return Infinity;
   return isApplication ? APPLICATION_US : 60e6;
@@ -81,7 +89,7 @@ export function CaptionText({ hop: about, idle }: CaptionTextProps) {
       <output className="grow" aria-live={beat?.silent ? 'off' : 'polite'} data-id="caption">
         {beat && <RichText text={t(beat.caption, literals(beat.params))} />}
         {note && <RichText text={note.text} />}
-        {undone && !note && <RichText text={t('undone')} />}
+        {undone && !note && <UndoneText />}
         {hop === undefined && idle}
         {hop === 'now' && <NowText />}
         {hop && hop !== 'now' && (

@@ -10,9 +10,11 @@ import { RichText } from '../../base/kit/RichText.tsx';
 import { allNodesRun, readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
 import { useRestingCaption } from '../../base/stores/restingCaption.ts';
 import { useCalm } from '../../base/stores/useCalm.ts';
 import type { Words } from '../../base/story/caption.ts';
+import { conclusionOf } from '../../base/story/conclusionOf.ts';
 
 const NAMES_MAX = 4;
 
@@ -57,10 +59,13 @@ function summary(t: Words['t']): string {
   ].join(' ');
 }
 
-/** The present state of nodes and Pods in one line, updated about once a second. */
+/** The present state of nodes and Pods in one line, after what the story has achieved. */
 function ClusterText() {
   const { t } = useTranslation('story');
-  return <RichText text={useCalm(useCallback(() => summary(t), [t]))} />;
+  const story = usePlayback((p) => (p.lit === p.story?.hops.length ? p.story : undefined));
+  const done = conclusionOf(story);
+  const state = useCalm(useCallback(() => summary(t), [t]));
+  return <RichText text={done ? `${t(done.code, { machine: done.machine })} ${state}` : state} />;
 }
 
 /** The present state in one line: of the application while it is shown and all nodes run. */

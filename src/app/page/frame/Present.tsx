@@ -116,6 +116,14 @@ function begin(): void {
   else void prepareStory();
 }
 
+/** Is true in Application while the story is still where it was when the presentation began. */
+function useEarlierStory(): boolean {
+  const [{ story, lit }] = useState(() => usePlayback.getState());
+  const isApplication = useView((s) => s.view === 'application');
+  const isSame = usePlayback((p) => p.story?.root === story?.root && (p.playing || p.lit === lit));
+  return isApplication && story !== undefined && isSame;
+}
+
 /** Says what the first press does. */
 function Invitation({ preparing }: { preparing: boolean }) {
   const { t } = useTranslation('notes');
@@ -127,7 +135,9 @@ function Invitation({ preparing }: { preparing: boolean }) {
 /** Renders presentation mode: a large caption, a close-up of the current hop, clicker keys. */
 export function Present({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('frame');
-  const hop = useCaptionHop();
+  const isPast = useEarlierStory();
+  const lit = useCaptionHop();
+  const hop = isPast ? 'now' : lit;
   const view = useRef<HTMLDivElement>(null);
   const { blank, spot, notes, closed, toggles } = usePresenting();
   const preparing = usePreparing();
@@ -162,7 +172,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
         onMouseDownCapture={(e) => e.currentTarget.contains(e.target as Node) && e.preventDefault()}
       >
         <Transport />
-        {subject.view !== 'traffic' && <HopBar />}
+        {subject.view !== 'traffic' && !isPast && <HopBar />}
         <BeatDashes />
         <Clock />
         <PresentKeys />

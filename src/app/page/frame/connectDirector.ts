@@ -1,6 +1,7 @@
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
+import { nameUndone } from '../../base/stores/playback.ts';
 import { cueOf } from './sceneCues.ts';
 
 /** Connects the director to the worker through the session. */
@@ -14,7 +15,14 @@ export function connectDirector(): void {
     shown: (n) => session.send({ type: 'shown', n }),
     seek: (at, branch, undo = false) =>
       session.order({ ask: 'seek', at, undo, ...(branch === undefined ? {} : { branch }) }, true),
-    lastChange: () => session.order({ ask: 'lastChange' }, true),
+    async lastChange() {
+      const [at, action] = await Promise.all([
+        session.order({ ask: 'lastChange' }, true),
+        session.order({ ask: 'lastAction' }, true),
+      ]);
+      if (action) nameUndone(action);
+      return at;
+    },
     recall: (root) =>
       session.order({ ask: 'trace', limit: 20_000, ...(root === undefined ? {} : { root }) }, true),
   });

@@ -21,6 +21,7 @@ import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping, openPanel } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
+import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
 
 // Every file that appears during a lesson belongs to it, also those that the terminal writes.
@@ -97,6 +98,7 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (open && isInFolder(open)) activateFileNamed(open);
   else if (open) openFile(open, await attempt.manifest(open));
   else if (attempt.records.length === 1) openFile('scratch', '');
+  if (attempt.records.length === 1) dropBlankFile();
   if (line) activateFile(fileOf(attempt.lesson, index));
   if (line || (open && useView.getState().view === 'traffic')) showEditor();
   if (window.matchMedia(NARROW).matches) return;

@@ -43,7 +43,7 @@ const CASES = [
     'echo "**a**" succeeds · the result contains b',
     'It is **a**.',
   ],
-  ['sent: curl', 'You have sent a request like curl', 'Not yet in this task.'],
+  ['sent: curl', 'You have sent a request like curl', 'You have sent none in this task.'],
   ['run: echo a, equals: b, label: L, found: F', 'L', 'F'],
   ['get: cm/none, jsonpath: "{.data}", label: L, found: F', 'L', 'none does not exist.'],
   ['run: echo, equals: b, label: L, found: "${{ value }}"', 'L', 'No value is set.'],

@@ -1,10 +1,19 @@
+import { create } from 'zustand';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { session } from '../../base/session/session.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
+import { useEditor } from '../../base/stores/editorStore.ts';
 import { LESSON_PROFILE, hideCauses, useLessonOpen } from '../../base/stores/lessonStore.ts';
 
 const inLesson = (): boolean => useContextOf.getState().profile === LESSON_PROFILE;
+
+const isNamed = (): boolean => /[?&#](lesson|course|exam)=/.test(window.location.href);
+
+/** Is true until the lesson that the address names has begun, so that the start page does not show first. */
+export const useLessonAwaited = create(isNamed);
+
+const endWait = (): void => useLessonAwaited.setState(false, true);
 
 /** Opens the lesson, course or exam of the address, or resumes a lesson after a reload. Called once. */
 export async function followLessonLink(): Promise<void> {
@@ -17,7 +26,13 @@ export async function followLessonLink(): Promise<void> {
     if (!useLessonOpen.getState()) hideCauses('lesson', false);
   };
   const { search, hash } = window.location;
-  if (inLesson() || /[?&#](lesson|course|exam)=/.test(search + hash)) await follow(search, hash);
+  const stop = useLessonOpen.subscribe(endWait);
+  try {
+    if (inLesson() || isNamed() || useEditor.getState().aside) await follow(search, hash);
+  } finally {
+    stop();
+    endWait();
+  }
   useContextOf.subscribe((now, was) => {
     if (now.profile !== was.profile && inLesson()) void follow('', '');
   });

@@ -2,9 +2,11 @@ import { refusal } from '../../../lessons/readDocument.ts';
 import { fragmentParameters } from '../../base/link/address.ts';
 import { decodeText } from '../../base/link/shareCode.ts';
 import { director } from '../../base/stores/Director.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { addCourse, findLesson, showIndex, showProblems } from './catalogue.ts';
 import { startExam } from './exam.ts';
 import { fetchCourse } from './fetchCourse.ts';
+import { takeOwnFilesBack } from './ownFiles.ts';
 import { openLesson, resumeLesson } from './player.ts';
 
 async function openNamed(id: string, course?: string): Promise<void> {
@@ -17,6 +19,8 @@ async function openNamed(id: string, course?: string): Promise<void> {
 export async function openLink(query: URLSearchParams, hash: string): Promise<void> {
   const fragment = fragmentParameters(hash);
   if (resumeLesson() && !fragment.has('lesson')) return;
+  // They are still aside if the lesson of the last visit cannot be resumed.
+  if (!useLessonOpen.getState()) takeOwnFilesBack();
   const [url, id, seed] = ['course', 'lesson', 'exam'].map(
     (name) => fragment.get(name) ?? query.get(name),
   );

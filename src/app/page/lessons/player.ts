@@ -20,6 +20,7 @@ import { arrangePage, chooseJob, closeLessonFiles, visitAfter } from './arrangeP
 import type { Entry } from './catalogue.ts';
 import { addressWith, DRAFT, parametersOf, taskKeys } from './catalogue.ts';
 import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
+import { putOwnFilesAside, takeOwnFilesBack } from './ownFiles.ts';
 import {
   beginAttempt,
   beginSolving,
@@ -126,7 +127,10 @@ function prepare(entry: Entry, task: number, pace: Pace | undefined): Promise<vo
   switching = act(async (attempt) => {
     await before;
     if (attempt !== current) return;
-    await startLessonCluster(entry.lesson);
+    // The cluster that is left records the visitor's file before its first wait.
+    const started = startLessonCluster(entry.lesson);
+    putOwnFilesAside();
+    await started;
     save([]);
     await attempt.prepare(task);
     if (pace) choosePace(pace);
@@ -177,13 +181,14 @@ function close(): void {
   endAttempt();
   setLessonOpen(false);
   setJob('build');
+  takeOwnFilesBack();
   setAddress({});
 }
 
 /** Ends the lesson and returns to the visitor's own cluster. */
 export function leaveLesson(): Promise<void> {
-  close();
   closeLessonFiles('all');
+  close();
   save([]);
   const left = switching.then(leaveLessonCluster);
   switching = left.catch(() => undefined);

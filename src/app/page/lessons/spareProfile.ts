@@ -3,12 +3,14 @@ import type { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { clusters } from '../../base/session/clusters.ts';
 import { session } from '../../base/session/session.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
 import { chooseNamespace, setOpenProfile, useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { activateFile, dropVerdicts, useEditor } from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { drawNamespace, select, useView } from '../../base/stores/viewStore.ts';
 import { closeWhy } from '../../base/stores/whyStore.ts';
+import { forgetHues } from '../../base/stores/workloads.ts';
 import { closeLentTerminals, useTerminals } from '../../panels/terminal/pageShell.ts';
 
 /** The visitor's own cluster, pace and file, restored when a lesson or a lecture is left. */
@@ -22,16 +24,22 @@ export interface Home {
 const isOpen = (name: string): boolean => useContextOf.getState().profile === name;
 
 /** Drops what belongs to the cluster that is left. A running command must not reach the next one. */
-function clearView(name: string): void {
+function clearView(): void {
   closeLentTerminals();
   for (const terminal of useTerminals.getState().all) {
     terminal.stop();
-    if (isOpen(name)) terminal.clear();
+    terminal.clear();
   }
   select('');
   drawNamespace('');
   dropVerdicts();
   closeWhy();
+  // Until the next cluster is drawn, the old one would take its hues again.
+  const stop = useCluster.subscribe(({ epoch }, was) => {
+    if (epoch === was.epoch) return;
+    stop();
+    forgetHues();
+  });
 }
 
 /** Starts a new, paused cluster in a profile. `onLeaving` is called if another profile was open. */
@@ -42,7 +50,7 @@ export async function startInProfile(
 ): Promise<void> {
   const { playing } = usePlayback.getState();
   director.pause();
-  clearView(name);
+  clearView();
   chooseNamespace('default', name);
   if (isOpen(name)) return void (await session.order({ ask: 'start', config, paused: true }));
   const { profile } = useContextOf.getState();
@@ -58,7 +66,7 @@ export async function leaveProfile(name: string, home: Home): Promise<void> {
   const { profile, pace, playing, file } = home;
   choosePace(pace);
   director.pause();
-  clearView(name);
+  clearView();
   if ((await clusters.list()).some((p) => p.name === profile)) await clusters.open(profile);
   else await clusters.start(profile, { controlPlanes: 3, workers: 3 });
   await clusters.remove(name);

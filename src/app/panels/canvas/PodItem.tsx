@@ -90,7 +90,7 @@ function PodText({ pod, size, w, h, workload, lost, wait }: TextProps) {
   return (
     <span className={two ? 'text two' : 'text'}>
       <span className="line">
-        <span className="fitting">
+        <span className="fitting" data-copies={stem + end === pod.name ? undefined : pod.name}>
           <b className="cut">{stem}</b>
           {end !== '' && <span className="end">{end}</span>}
         </span>

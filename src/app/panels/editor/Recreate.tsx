@@ -19,7 +19,6 @@ export function Recreate({ object, text }: Props) {
       type="button"
       className="primary fix"
       data-id="button/recreate"
-      title="kubectl replace --force --grace-period=0"
       ref={reveal}
       onClick={() => void applyActive((signal) => deleteToReplace(text, [object], signal))}
     >

@@ -6,9 +6,15 @@ import { sessionTransport } from '../../base/session/transport.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { noteCommand } from './commandNote.ts';
+import { replaceCommand } from './replaceCommand.ts';
 
 /** Interval at which an object with finalizers is looked up, µs. */
 const POLL_US = 200_000;
+
+function objectsIn(text: string) {
+  const rule = { namespace: namespaceOf(useContextOf.getState()), enforce: false };
+  return manifestObjects(text, 'STDIN', rule).infos;
+}
 
 /**
  * The first half of `kubectl replace --force --grace-period=0`: deletes those objects of a manifest
@@ -19,11 +25,10 @@ export async function deleteAtOnce(
   keys: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
-  const rule = { namespace: namespaceOf(useContextOf.getState()), enforce: false };
   const transport = sessionTransport({ run: false, hurry: true });
   const client = new Client(transport, () => undefined, signal);
   const options = { propagationPolicy: 'Background', gracePeriodSeconds: 0 };
-  for (const info of manifestObjects(text, 'STDIN', rule).infos) {
+  for (const info of objectsIn(text)) {
     if (!keys.includes(infoKey(info))) continue;
     try {
       await client.delete(info.kind, info, options, {});
@@ -43,6 +48,6 @@ export function deleteToReplace(
 ): Promise<void> {
   const { name } = activeFile(useEditor.getState());
   const why = keys.every((key) => key.startsWith('Pod/')) ? 'editor:replace.pod' : 'editor:replace';
-  if (keys.length > 0) noteCommand(`kubectl replace --force --grace-period=0 -f ${name}`, why);
+  if (keys.length > 0) noteCommand(replaceCommand(name, keys, objectsIn(text).map(infoKey)), why);
   return deleteAtOnce(text, keys, signal);
 }

@@ -24,6 +24,7 @@ export interface VisitRow {
 export interface FilesRow {
   readonly files: readonly EditorFile[];
   readonly active: number;
+  readonly aside?: readonly EditorFile[] | undefined;
   readonly binaries?: ReadonlyMap<string, string>;
 }
 

@@ -42,7 +42,7 @@ export function savePage(store: PageStore, id: string, touchedBefore: boolean): 
   filesAreKept();
   useEditor.subscribe((s, old) => {
     if (s.files === old.files && s.active === old.active && s.binaries === old.binaries) return;
-    files = { files: s.files, active: s.active, binaries: s.binaries };
+    files = { files: s.files, active: s.active, binaries: s.binaries, aside: s.aside };
     touched = true;
     soon();
   });

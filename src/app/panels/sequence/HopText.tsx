@@ -2,6 +2,7 @@ import { Explained } from '../../base/kit/Explained.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { useSay } from '../../base/stores/useSay.ts';
+import { isClient } from '../../base/story/actors.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { symptomOf } from '../../base/story/symptomOf.ts';
 
@@ -15,7 +16,10 @@ export function HopText({ hop, grouped = false }: { hop: Hop; grouped?: boolean 
         <RichText text={say(hop, grouped)} />
       </span>{' '}
       {message !== undefined && (
-        <Explained message={String(message)} refusal={hop.kind === 'response'} />
+        <Explained
+          message={String(message)}
+          refusal={hop.kind === 'response' && isClient(hop.to)}
+        />
       )}
     </span>
   );

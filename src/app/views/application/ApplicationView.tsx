@@ -86,11 +86,13 @@ function Body({ isStacked }: { isStacked: boolean }) {
     <>
       <div className="application-side">
         <Browser />
-        <Find />
-        <RolloutPanel />
-        <LoadPanel />
-        <RequestPanel />
-        {!isStacked && <SpareCallouts />}
+        <div className="application-stack">
+          {!isStacked && <SpareCallouts />}
+          <Find />
+          <RequestPanel />
+          <RolloutPanel />
+          <LoadPanel />
+        </div>
       </div>
       <Diagram stacked={isStacked} />
     </>

@@ -115,6 +115,11 @@ export class DataDirectory {
       peerUrls.length > 1
     )
       container.notModelled('a restore with members that were not in the cluster before');
+    // It belongs to the chain of the change that stopped the process.
+    const { sim } = this.#process;
+    sim.blaming(this.#process, () =>
+      sim.note(this.#process, { kind: 'work', verb: 'Restored', object: '' }),
+    );
     this.#leave(true);
     if (!own) {
       const urls = flags.list('initial-advertise-peer-urls');

@@ -67,7 +67,7 @@ tasks:
           en: The kubelet has reacted to the failed probes
           ko: kubelet이 실패한 프로브에 조치했습니다
         found:
-          en: Not yet.
+          en: It has done nothing so far.
           ko: 아직 조치하지 않았습니다.
     within: 100s
     after:

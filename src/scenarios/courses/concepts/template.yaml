@@ -46,7 +46,7 @@ tasks:
           en: Its container has been started
           ko: 컨테이너가 시작되었습니다
         found:
-          en: Not yet.
+          en: It has not started.
           ko: 아직 시작되지 않았습니다.
     solution:
       - apply: ubuntu

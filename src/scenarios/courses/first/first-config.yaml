@@ -36,7 +36,7 @@ tasks:
           en: You have read the shop’s page
           ko: 쇼핑몰의 페이지를 읽었습니다
         found:
-          en: Not yet.
+          en: You have not read it.
           ko: 아직 하지 않았습니다.
     solution:
       - run: kubectl exec client -- wget -qO- web

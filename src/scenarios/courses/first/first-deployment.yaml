@@ -92,7 +92,7 @@ tasks:
           en: One of the Pods was deleted
           ko: Pod 하나를 삭제했습니다
         found:
-          en: Not yet.
+          en: None was deleted.
           ko: 아직 하지 않았습니다.
       - get: deployment/web
         jsonpath: '{.metadata.uid}{.metadata.generation}'

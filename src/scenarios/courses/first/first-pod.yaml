@@ -49,7 +49,7 @@ tasks:
           en: You have read the log of `web`
           ko: '`web`의 로그를 읽었습니다'
         found:
-          en: Not yet.
+          en: You have not read it.
           ko: 아직 하지 않았습니다.
     solution:
       - run: kubectl logs web

@@ -49,7 +49,7 @@ tasks:
           en: A Pod has called `web` by name
           ko: Pod 안에서 `web`이라는 이름으로 요청했습니다
         found:
-          en: Not yet.
+          en: No Pod has called it.
           ko: 아직 하지 않았습니다.
     solution:
       - run: kubectl exec client -- wget -qO- web

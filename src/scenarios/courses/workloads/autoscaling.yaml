@@ -48,7 +48,7 @@ tasks:
           en: It has measured the Pods
           ko: Pod의 사용량을 측정했습니다
         found:
-          en: Not yet.
+          en: It has no measurement.
           ko: 아직 측정하지 못했습니다.
     solution:
       - run: kubectl autoscale deployment web --cpu=50% --min=1 --max=4

@@ -14,11 +14,12 @@ import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { Directory } from '../path/Directory.ts';
 import { addressKind } from '../path/requestPaths.ts';
 import { targetSocket } from '../../../engine/runtime/images/Image.ts';
+import { shortPodName } from '../../../protocol/podName.ts';
 
 /** A Pod, or an address without one, whose `key` is ''. */
 export interface Party {
   readonly key: string;
-  /** `api-…mnf2t`, `db-0` */
+  /** `api…mnf2t`, `db-0` */
   readonly name: string;
   readonly workload: string;
   readonly ip: string;
@@ -37,10 +38,9 @@ export interface Server extends Party {
 }
 
 function partyOf({ namespace, name, workload, ip }: PathParty): Party {
-  const end = name !== workload && /-([a-z\d]{5})$/.exec(name)?.[1];
   return {
     key: namespace && `Pod/${namespace}/${name}`,
-    name: end && name !== `${workload}-${end}` ? `${workload}-…${end}` : name,
+    name: workload ? shortPodName(name, workload) : name,
     workload: workload || name,
     ip,
   };

@@ -136,7 +136,7 @@ it.each(['ipvs', 'nftables', 'userspace'] as const)('has the same stops with %s'
   await change('create service clusterip none --tcp=80');
   const j = await call('web', 'fresh');
   expect(codes(j)).toBe('caller.named service.picks pod.answers answer.back');
-  expect(j.answer?.by).toMatch(/^catalog-…\w{5}$/);
+  expect(j.answer?.by).toMatch(/^catalog…\w{5}$/);
   expect(codes(await call('web', 'none'))).toBe('caller.named service.empty!');
   expect(codes(await call('web', 'fresh:81'))).toBe('caller.named service.noPort!');
 });

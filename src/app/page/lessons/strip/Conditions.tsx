@@ -28,6 +28,7 @@ function Tick({ lesson, status: { vars }, condition }: Props & { condition: Cond
     <li data-id="lesson/condition" data-state={state}>
       <Mark size={14} strokeWidth={2.25} aria-label={t(`condition.${state}`)} />
       <p>
+        {state !== 'met' && !isMasked && <span className="dim">{t('condition.goal')} </span>}
         <LessonText text={label} vars={vars} language={languageOf(label === check.label)} />{' '}
         {found && (
           <span className="task-found">

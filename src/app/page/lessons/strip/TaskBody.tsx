@@ -79,6 +79,8 @@ export function TaskBody({ entry, status }: Props) {
   const done = status.phase === 'done';
   const hints = done ? 0 : (revealed[index] ?? 0);
   const hasSolution = task.solution.length > 0;
+  const mayWait =
+    status.hasActed === true || status.phase !== 'open' || task.solution.every((step) => step.wait);
   const printed = outcome?.output;
   const say = (text: Text | undefined) => (
     <LessonText text={text} vars={vars} language={lesson.language} AsCode={TaskCode} />
@@ -124,7 +126,7 @@ export function TaskBody({ entry, status }: Props) {
           </button>
         )}
         {!exam && <RevealButton index={index} />}
-        {(exam ? !done : status.phase === 'open') && (
+        {mayWait && (exam ? !done : status.phase === 'open') && (
           <button
             type="button"
             className="btn bare"

@@ -7,6 +7,7 @@ import { RichText } from '../../../base/kit/RichText.tsx';
 import { StandInForm } from '../../../base/kit/StandInForm.tsx';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { revealLine } from '../../../base/stores/editorStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
 import { takeFix } from '../notes/takeFix.ts';
 import type { ImageField } from './imageFields.ts';
 import { readStandIn, writeStandIn } from './standInEdit.ts';
@@ -16,10 +17,16 @@ function Hint({ file, at, note }: { file: EditorFile; at: number; note: ImageNot
   const { text } = file;
   const { image, kind, meant } = note;
   const line = text.slice(0, at).split('\n').length;
-  const correct = (): void => {
-    const repository = image.replace(/[:@][^/]*$/, '');
-    takeFix(file, text.slice(0, at) + meant + text.slice(at + repository.length));
-  };
+  const corrected = meant && meant + image.slice(image.replace(/[:@][^/]*$/, '').length);
+  // Once it is applied, its problem has the button.
+  const isOffered = useProblems((all) =>
+    all.some(
+      ({ remedy }) =>
+        remedy.do === 'edit' && remedy.edits.some((e) => 'value' in e && e.value === corrected),
+    ),
+  );
+  const correct = (): void =>
+    takeFix(file, text.slice(0, at) + corrected + text.slice(at + image.length));
   const save = (value: string): string | undefined => {
     const edited = writeStandIn(text, at, value);
     if (edited !== undefined) takeFix(file, edited);
@@ -33,9 +40,9 @@ function Hint({ file, at, note }: { file: EditorFile; at: number; note: ImageNot
           {t('line', { ns: 'editor', line })}
         </button>{' '}
         <RichText text={t(`note.${kind}`, literals({ image, meant }))} />{' '}
-        {meant !== undefined && (
+        {corrected && !isOffered && (
           <button type="button" className="fix" onClick={correct}>
-            {t('correct', { meant })}
+            {t('correct', { meant: corrected })}
           </button>
         )}
         {(kind === 'standIn' || kind === 'private') && (

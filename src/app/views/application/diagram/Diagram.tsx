@@ -122,7 +122,7 @@ const Drawing = memo(function Drawing({ facts, ...room }: { facts: Application }
   const selected = useView((s) => s.selected);
   const query = useDiagram((s) => s.query.trim());
   const found = useMemo(() => matchesOf(facts, query), [facts, query]);
-  const frames = useFrames(facts, room, hovered !== undefined, found);
+  const frames = useFrames(facts, room, hovered?.id, found);
   const places = useMemo(() => placesOf(frames), [frames]);
   useSought(root, frames);
   useRoomForRequests(frames);

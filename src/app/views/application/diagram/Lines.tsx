@@ -19,13 +19,18 @@ function Age({ service }: { service: string }) {
   return t('ago.hours', { n: Math.floor(seconds / 3600) });
 }
 
-function Run({ text, style, tone, hue = 1, ageOf }: Span) {
+function Run({ text, style, tone, hue = 1, ageOf, copies }: Span) {
   if (style === 'chip') return <WorkloadChip letter={text} hue={hue} />;
   if (style === 'mark') return <Mark name={text as MarkName} size={13} />;
   if (style === 'lock') return <Lock className="dg-lock" size={13} strokeWidth={2.25} />;
   if (style === 'disk') return <i className={`dg-disk dg-${text}`} data-tone={tone} />;
   return (
-    <span className={`dg-${style}`} style={{ fontSize: fontSizeOf(style) }} data-tone={tone}>
+    <span
+      className={`dg-${style}`}
+      style={{ fontSize: fontSizeOf(style) }}
+      data-tone={tone}
+      data-copies={copies}
+    >
       {ageOf ? <Age service={ageOf} /> : text}
     </span>
   );

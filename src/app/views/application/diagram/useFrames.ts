@@ -61,20 +61,21 @@ function useOpen({ namespaces }: Application, found: readonly string[]): Readonl
   }, [namespaces, earlier, unfolded, needed, findings, verdicts, found]);
 }
 
-/** Lays the application out. Nothing changes its column while `pointed` or while a request is drawn. */
+/** Lays the application out. Nothing changes its column while the pointer is on a thing (`pointed` is its id) or while a request is drawn. */
 export function useFrames(
   facts: Application,
   { width, height, stacked }: Room,
-  pointed: boolean,
+  pointed: string | undefined,
   found: readonly string[],
 ): readonly Placed[] {
   const hasGateways = hasGatewayApi(facts);
   const { t, i18n, ready } = useTranslation(hasGateways ? WITH_GATEWAYS : 'diagram');
   const picture = usePicture(hasGateways);
   const gatewayPicture = ready ? picture : undefined;
-  const held = useApplication((s) => s.holding) || pointed;
+  const holding = useApplication((s) => s.holding);
+  const held = holding || pointed !== undefined;
   const settled = useHeld(facts.calls, held);
-  const slots = useSlots(facts, held);
+  const slots = useSlots(facts, holding || pointed?.startsWith('Pod/') === true);
   const open = useOpen(facts, found);
   const findings = useProblems();
   const hidden = useCausesHidden();

@@ -7,7 +7,7 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { parseAddress, urlOf } from '../request/address.ts';
 import { player } from '../request/JourneyPlayer.ts';
-import { coverBrowser, typeAddress } from '../request/requestStore.ts';
+import { coverBrowser, showRepeated } from '../request/requestStore.ts';
 import { curlArguments, visit } from '../request/sending.ts';
 import { BrowserStatus, LoadMeter } from './LoadMeter.tsx';
 import { PER_SECOND, useLoad } from './loadStore.ts';
@@ -38,7 +38,7 @@ export function LoadButton({ address }: { readonly address: string }) {
     coverBrowser(runs ? COVER : undefined);
   }, [runs]);
   useEffect(() => {
-    if (repeated !== undefined) typeAddress(repeated);
+    showRepeated(repeated);
   }, [repeated]);
   const Icon = runs ? Square : Waves;
   return (

@@ -20,6 +20,7 @@ import { Drawing } from './Drawing.tsx';
 import { leavePod } from './leavePod.ts';
 import { openPod } from './openPod.ts';
 import { podSentence } from './podSentence.ts';
+import { podNameEnd } from '../../../../protocol/podName.ts';
 import './pod.css';
 import './podParts.css';
 
@@ -62,7 +63,7 @@ function Crumbs({ pod, workload }: { pod: string; workload: string }) {
       <ArrowLeft size={16} className="ic" aria-hidden />
       <span className="sr">{t('back')}</span>
       <span className="cut">{[parseKey(pod).namespace, owner].filter(Boolean).join(' / ')} /</span>
-      <b className="cut">{owner === '' ? name : name.slice(name.lastIndexOf('-') + 1)}</b>
+      <b className="cut">{(owner && podNameEnd(name, owner)) || name}</b>
     </button>
   );
 }

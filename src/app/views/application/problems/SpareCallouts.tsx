@@ -1,17 +1,26 @@
 import { create } from 'zustand';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import { useCurrentProblem } from './currentProblem.ts';
 import { ProblemText } from './ProblemText.tsx';
 
 /** The keys of the callouts that found no room in the diagram. */
 const useSpare = create<readonly string[]>(() => []);
 
+const bringIntoView = (callout: HTMLElement | null): void =>
+  callout?.scrollIntoView({ block: 'nearest' });
+
 /** Renders those callouts beside the diagram. Their octagons show where they belong. Problems of components have no place in it. */
 export function SpareCallouts() {
   const keys = useSpare();
+  const current = useCurrentProblem((s) => s.key);
   return useProblems()
     .filter((problem) => problem.component ?? keys.includes(problemKey(problem)))
     .map((problem) => (
-      <div key={problemKey(problem)} className={`problem framed problem-spare ${problem.tone}`}>
+      <div
+        key={problemKey(problem)}
+        ref={problemKey(problem) === current ? bringIntoView : undefined}
+        className={`problem framed problem-spare ${problem.tone}`}
+      >
         <ProblemText problem={problem} />
       </div>
     ));

@@ -10,6 +10,8 @@ export type Visited =
 interface RequestState {
   /** The text of the address bar; undefined until the user types or sends. */
   readonly typed: string | undefined;
+  /** The address of the browser's load, while that runs. */
+  readonly repeated: string | undefined;
   readonly addresses: readonly OutsideAddress[];
   readonly visited: Visited | undefined;
   /** The client of a request that the view has sent and the worker has not finished. */
@@ -29,6 +31,7 @@ const TRIED_MAX = 6;
 
 export const useRequest = create<RequestState>(() => ({
   typed: undefined,
+  repeated: undefined,
   addresses: [],
   visited: undefined,
   sending: undefined,
@@ -40,8 +43,8 @@ export const useRequest = create<RequestState>(() => ({
 }));
 
 /** Returns the text of the address bar. */
-export function addressIn({ typed, addresses }: RequestState): string {
-  return typed ?? addresses[0]?.address ?? '';
+export function addressIn({ typed, repeated, addresses }: RequestState): string {
+  return typed ?? repeated ?? addresses[0]?.address ?? '';
 }
 
 /** Returns whether the dot has stops ahead of it. */
@@ -75,6 +78,11 @@ export function coverBrowser(cover: RequestState['cover']): void {
 /** Sets the text of the address bar; undefined for the first known address. */
 export function typeAddress(typed: string | undefined): void {
   useRequest.setState({ typed });
+}
+
+/** Shows the address of a load. It stays in the bar after the load, and outlasts a reset of the bar. */
+export function showRepeated(repeated: string | undefined): void {
+  useRequest.setState(({ typed }) => ({ repeated, typed: repeated ?? typed }));
 }
 
 /** Takes the addresses that the cluster has outside. */

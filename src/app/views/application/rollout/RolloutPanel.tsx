@@ -1,14 +1,15 @@
-import { Undo2, X } from 'lucide-react';
+import { ChevronRight, SquareCheck, Undo2, X } from 'lucide-react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { setPaused } from '../../../base/session/actions.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
 import { RolloutChart } from './RolloutChart.tsx';
-import { closeRollout, isStuck, leadingRollout, useRollouts } from './rolloutStore.ts';
+import { closeRollout, isStuck, leadingRollout, rolloutId, useRollouts } from './rolloutStore.ts';
 import './rollout.css';
 
 function Version({ name, isNew }: { name: string; isNew: boolean }) {
@@ -70,14 +71,41 @@ function Buttons({ rollout: { key, paused, endedAt } }: { rollout: Rollout }) {
   );
 }
 
-/** The newest rollout: its versions, its course between its limits, and its buttons. */
+function Finished({ name, onUnfold }: { name: string; onUnfold: () => void }) {
+  const { t } = useTranslation('rollout');
+  return (
+    <section className="rollout-finished" aria-label={t('name', { name })}>
+      <button
+        type="button"
+        data-id="button/unfold-rollout"
+        aria-expanded={false}
+        title={name}
+        onClick={onUnfold}
+      >
+        <SquareCheck className="ic" size={16} aria-hidden="true" />
+        <b className="cut">
+          {t('title')} {name}
+        </b>
+        <span className="dim grow">{t('done')}</span>
+        <ChevronRight className="ic" size={14} aria-hidden="true" />
+      </button>
+    </section>
+  );
+}
+
+/** The newest rollout: its versions, its course between its limits, and its buttons. Once done, it is one line. */
 export function RolloutPanel() {
   const { t } = useTranslation('rollout');
   const r = useRollouts(leadingRollout);
   const stuck = useProblems((all) => r?.endedAt === 0 && isStuck(all, r.key));
   const isHidden = useCausesHidden();
+  const inLesson = useLessonOpen();
+  const [unfolded, unfold] = useState('');
   if (!r || isHidden) return null;
   const name = nameInKey(r.key);
+  // A lesson's text explains the finished chart.
+  if (r.endedAt > 0 && !r.paused && !inLesson && unfolded !== rolloutId(r))
+    return <Finished name={name} onUnfold={() => unfold(rolloutId(r))} />;
   const close = (): void => closeRollout(r);
   return (
     <section className={stuck ? 'rollout stuck' : 'rollout'} aria-label={t('name', { name })}>

@@ -1,6 +1,7 @@
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
+import { shortPodName } from '../../../../protocol/podName.ts';
 
 /** The time to read a caption, ms. */
 const READ_MS = 3000;
@@ -28,7 +29,7 @@ export function rolloutBeat(r: Rollout, isStuck: boolean): Beat {
   const pod = change?.pod ?? '';
   const params = {
     workload,
-    pod: r.key.startsWith('StatefulSet/') ? pod : pod.slice(pod.lastIndexOf('-') + 1),
+    pod: shortPodName(pod, workload),
     version: r.image?.name ?? r.to,
     ceiling: r.wanted + r.surge,
     floor: r.wanted - r.unavailable,

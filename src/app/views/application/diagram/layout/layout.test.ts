@@ -222,6 +222,14 @@ describe('Pods', () => {
     expect(ends()).toBe('gfcdeb');
   });
 
+  it('leave no empty rows at the end of their card', () => {
+    const facts = shop([workload('web')], []);
+    const keys = ['Pod/shop/web-a', 'Pod/shop/web-b'];
+    const cardWith = (slots: readonly string[]) =>
+      draw(facts, { slots: () => slots }).things.find((thing) => thing.shape === 'card')!.box;
+    expect(cardWith([...keys, '', ''])).toEqual(cardWith(keys));
+  });
+
   it('beyond the room are marks, but a troubled one stays a tile', () => {
     const web = workload('web', 'abcdefghij'.split(''));
     const pods = web.pods.with(9, { ...web.pods[9]!, class: 'failed', status: 'Error' });

@@ -35,13 +35,6 @@ export function countOf(w: AppWorkload, { t }: Setting): string {
   return t(w.kind === 'Job' ? 'count.done' : ready, { ready: w.ready, wanted: w.wanted });
 }
 
-/** Returns the end of a Pod's name, which differs between the Pods of a workload. */
-export function podNameEnd(pod: AppPod, w: AppWorkload): string {
-  if (w.kind === 'Pod' || w.kind === 'StatefulSet') return pod.name;
-  const end = pod.name.slice(pod.name.lastIndexOf('-') + 1);
-  return end.length > 8 ? end.slice(-5) : end;
-}
-
 /** Returns what is wrong with a Pod or what it is doing; '' for a ready one. */
 export function podReason(pod: AppPod, { t }: Setting): string {
   if (pod.class === 'good') return '';

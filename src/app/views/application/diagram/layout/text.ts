@@ -38,6 +38,8 @@ export interface Span {
   readonly style: Style;
   readonly tone?: Tone | undefined;
   readonly hue?: number;
+  /** The whole name that the text abbreviates. A click copies it. */
+  readonly copies?: string;
   /** A Service. The age of its last call is shown in place of `text`, which only keeps the room. */
   readonly ageOf?: string;
 }

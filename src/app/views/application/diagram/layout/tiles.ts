@@ -1,4 +1,5 @@
 import type { AppPod, AppWorkload } from '../../../../../protocol/application.ts';
+import { podNameEnd } from '../../../../../protocol/podName.ts';
 import type { Box } from '../../../../base/graph/layout.ts';
 import { podMark } from '../../../../base/graph/podMark.ts';
 import { shortName } from '../../../../base/kit/shortName.ts';
@@ -6,7 +7,7 @@ import type { Thing } from './Drawing.ts';
 import { nameInKey } from './keys.ts';
 import { type Sheet, toneOf } from './Sheet.ts';
 import { ordinalOf } from './Slots.ts';
-import { podNameEnd, podReason, spokenPod } from './spoken.ts';
+import { podReason, spokenPod } from './spoken.ts';
 import { type Span, span, type Text, type Tone, widthOf, wrap } from './text.ts';
 
 const TILE = { h: 42, gap: 6 };
@@ -57,10 +58,11 @@ function claimLine(sheet: Sheet, key: string): Span[] {
 }
 
 function nameLine(pod: AppPod, w: AppWorkload, width: number): Span[] {
-  const name = span(podNameEnd(pod, w), 'id');
+  const end = podNameEnd(pod.name, w.name);
+  const name = end ? { ...span(end, 'id'), copies: pod.name } : span(pod.name, 'id');
   const version = span(shortName(pod.version, 14), pod.updated ? 'updated' : 'version');
   if (pod.version) return [name, span(' ', 'dim'), version];
-  const kind = span('Pod ', 'dim');
+  const kind = end ? { ...span(w.name, 'dim'), copies: pod.name } : span('Pod ', 'dim');
   return widthOf(kind, name) <= width ? [kind, name] : [name];
 }
 
@@ -155,9 +157,10 @@ function divide(slots: readonly (AppPod | undefined)[], rows: number, perRow: nu
   return { tiles, marks };
 }
 
-/** Returns how many slots a workload uses, with those of its missing Pods. */
+/** Returns how many slots a workload uses, with those of its missing Pods. Gaps at the end are none. */
 export function slotCount(sheet: Sheet, w: AppWorkload): number {
-  return Math.max(1, sheet.setting.slots(w).length, COUNTED.has(w.kind) ? w.wanted : 0);
+  const taken = sheet.setting.slots(w).findLastIndex((key) => key !== '') + 1;
+  return Math.max(1, taken, COUNTED.has(w.kind) ? w.wanted : 0);
 }
 
 interface Room extends Box {

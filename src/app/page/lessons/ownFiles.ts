@@ -1,0 +1,32 @@
+import type { EditorFile } from '../../base/stores/editorStore.ts';
+import { discardFile, freeName, restoreFiles, useEditor } from '../../base/stores/editorStore.ts';
+
+/** The editor always has a file. This one is what it has after its last one is closed. */
+const BLANK = { name: 'new.yaml', text: '' };
+
+const isBlank = (f: EditorFile): boolean => f.name === BLANK.name && f.text === '';
+
+/** Takes the visitor's files out of the editor. They are still stored with the visit. */
+export function putOwnFilesAside(): void {
+  const { files, aside, closed } = useEditor.getState();
+  if (aside) return;
+  const id = Math.max(closed?.id ?? 0, ...files.map((f) => f.id)) + 1;
+  restoreFiles({ files: [{ id, ...BLANK }], active: id, aside: files, closed: undefined });
+}
+
+/** Closes the blank file once a lesson has opened one of its own. */
+export function dropBlankFile(): void {
+  const { files, aside } = useEditor.getState();
+  const blank = files.find(isBlank);
+  if (aside && blank && files.length > 1) discardFile(blank.id);
+}
+
+/** Brings the visitor's files back. Those that a lesson has left open follow them. */
+export function takeOwnFilesBack(): void {
+  const { files: left, aside, active } = useEditor.getState();
+  if (!aside) return;
+  const files = [...aside];
+  for (const f of left) if (!isBlank(f)) files.push({ ...f, name: freeName(files, f.name) });
+  const shown = files.find((f) => f.id === active) ?? files[0]!;
+  restoreFiles({ files, active: shown.id, aside: undefined });
+}

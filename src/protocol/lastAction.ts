@@ -1,0 +1,9 @@
+/** The user's last action, by its first change. */
+export interface LastAction {
+  /** A request's method, `exec`, a fault's kind, or the name of another command. */
+  readonly what: string;
+  /** `deployments/web`, a machine, a path or a mode; or ''. */
+  readonly subject: string;
+  /** The number of further requests that belong to it. */
+  readonly more: number;
+}

@@ -1,0 +1,38 @@
+import type { ClusterCommand, RecordedCommand } from '../../engine/api/ClusterCommand.ts';
+import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import type { LastAction } from '../../protocol/lastAction.ts';
+import { isChange, lastChange } from './lastChange.ts';
+
+type Named = Omit<LastAction, 'more'>;
+
+/** Matches an API path: its resource, name and subresource. */
+const OBJECT =
+  /^\/(?:api|apis\/[^/]+)\/[^/]+(?:\/namespaces\/[^/]+)?\/([^/]+)(?:\/([^/]+))?(?:\/([^/]+))?/;
+
+function ofRequest({ method, path, body }: Extract<ClusterCommand, { do: 'request' }>): Named {
+  const [, resource, name, subresource] = OBJECT.exec(path) ?? [];
+  if (!resource) return { what: 'other', subject: '' };
+  const subject = [resource, name ?? (body as KubeObject | undefined)?.metadata?.name]
+    .filter(Boolean)
+    .join('/');
+  if (method === 'POST' && subresource) return { what: subresource, subject };
+  return { what: method === 'PUT' ? 'PATCH' : method, subject };
+}
+
+function named(c: ClusterCommand): Named {
+  if (c.do === 'request') return ofRequest(c);
+  if (c.do === 'fault') return { what: c.fault.kind, subject: c.fault.target };
+  if (c.do === 'writeFile') return { what: c.do, subject: `${c.machine}:${c.path}` };
+  if (c.do === 'proxyMode') return { what: c.do, subject: c.mode };
+  return { what: c.do, subject: 'machine' in c && typeof c.machine === 'string' ? c.machine : '' };
+}
+
+/** Names the action that Undo would drop; undefined if there is none. */
+export function lastAction(run: {
+  readonly commands: readonly RecordedCommand[];
+}): LastAction | undefined {
+  const since = lastChange(run);
+  const [first, ...rest] = run.commands.filter((c) => c.at >= since && isChange(c.command));
+  if (!first || since === 0) return undefined;
+  return { ...named(first.command), more: first.command.do === 'request' ? rest.length : 0 };
+}
