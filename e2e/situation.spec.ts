@@ -31,12 +31,13 @@ test('a lesson has only its own files, and the visitor’s return after a reload
   await expect(strip.part('forward')).toHaveCount(0);
   await page.evaluate(() => window.kubarium.keep());
   await page.addInitScript(() => {
-    const note = () => document.querySelector('.invitation') && (document.title = 'start page');
+    const note = () =>
+      document.querySelector('.invitation') && document.body.classList.add('flashed');
     new MutationObserver(note).observe(document, { childList: true, subtree: true });
   });
   await page.reload();
   await strip.expectPhase('open');
-  await expect(page).not.toHaveTitle('start page');
+  await expect(page.locator('body')).not.toHaveClass(/flashed/);
   await strip.press('leave');
   await expect(tabs).toHaveText(['nginx.yaml', 'ubuntu.yaml']);
 });
