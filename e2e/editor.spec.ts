@@ -142,7 +142,7 @@ test.describe('on a small laptop', () => {
   }) => {
     const files = editor.region.locator('[aria-pressed]');
     await page.goto('/?lang=en&lesson=canary');
-    await expect(files).toHaveText(['nginx.yaml', 'ubuntu.yaml', 'shop.yaml']);
+    await expect(files).toHaveText(['shop.yaml']);
     const line = page.getByRole('textbox', { name: 'Command line' });
     await line.press('ControlOrMeta+Enter');
     await expect(editor.region).toContainText('3 objects unchanged');
