@@ -118,7 +118,8 @@ function Keys() {
 function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string }) {
   const narrow = useMedia(NARROW);
   const presenting = useView((s) => s.presenting);
-  if (useLessonAwaited()) return <Loading />;
+  // A block must be there when its lesson or course asks for a panel.
+  if (useLessonAwaited() && embed === '') return <Loading />;
   if (presenting) {
     return <Present machines={machines} onClose={stopPresenting} />;
   }

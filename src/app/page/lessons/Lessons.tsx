@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useHidesView } from '../../base/stores/useHidesView.ts';
+import { returnToMap, useView } from '../../base/stores/viewStore.ts';
 import type { Entry, ListedCourse } from './catalogue.ts';
 import { entriesOf, taskKeys, turnToPage, useCatalogue } from './catalogue.ts';
 import { closeLessonEditor, useDraft } from './editor/draft.ts';
@@ -76,6 +77,22 @@ function CourseButton({ course, isCurrent, onChoose }: CourseProps) {
   );
 }
 
+/** The page hides the task, so it leads back there. A block shows both. */
+function ClosedForExam() {
+  const { t } = useTranslation('lessons');
+  const hidesTask = useView((s) => s.inPlace === 'lessons');
+  return (
+    <div className="lessons-closed lesson-row">
+      <p className="dim">{t('exam.closed')}</p>
+      {hidesTask && (
+        <button type="button" className="btn" data-id="exam/back" onClick={returnToMap}>
+          {t('exam.back')}
+        </button>
+      )}
+    </div>
+  );
+}
+
 /** The page of all lessons, by course and by exam domain, with exam, puzzle and the teacher's entries. */
 export function Lessons() {
   const { t } = useTranslation('lessons');
@@ -85,7 +102,7 @@ export function Lessons() {
   const inExam = usePlayer((p) => p.exam !== undefined);
   const middle = useRef<HTMLDivElement>(null);
   useHidesView();
-  if (inExam) return <p className="lessons-closed dim">{t('exam.closed')}</p>;
+  if (inExam) return <ClosedForExam />;
   const course = courses.find((c) => c.id === page) ?? courses[0]!;
   const all = courses.flatMap(entriesOf);
   const choose = (id: string): void => {

@@ -68,7 +68,8 @@ usePlayer.subscribe(({ entry, status }) => {
 /** Opens the address that a finished task names in the Browser of the Application view. */
 export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const address = lesson.tasks[index]!.visit;
-  if (!address) return;
+  // A task can end by itself while the page Lessons is open, which stays.
+  if (!address || useView.getState().inPlace === 'lessons') return;
   const { visit } = await import('../../views/application/request/sending.ts');
   showView('application');
   await visit(fill(address, vars));

@@ -16,9 +16,10 @@ function madeService({ id }: EditorFile): boolean {
 }
 
 function mayOpen(): boolean {
-  const { details, presenting, view } = useView.getState();
+  const { details, presenting, view, inPlace } = useView.getState();
   const isLink = linkSteps(window.location).length > 0;
-  return view === 'cluster' && !details && !presenting && !isLink && !useLessonOpen.getState();
+  const isOnMap = view === 'cluster' && !inPlace;
+  return isOnMap && !details && !presenting && !isLink && !useLessonOpen.getState();
 }
 
 /** A story pauses while an image is pulled, and goes on after that. */

@@ -59,7 +59,7 @@ function PageBody({ page, machines }: { page: Page; machines: ExpectedMachines }
   }
 }
 
-/** Renders the menu of the dock's panels, labelled with the open one. */
+/** Renders the menu of the panels, labelled with the open one. */
 function MorePanels({ onPlace }: { onPlace: () => void }) {
   const { t, i18n } = useTranslation('frame');
   const open = useView(frontPanel);
