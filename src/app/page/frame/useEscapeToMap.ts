@@ -3,7 +3,8 @@ import { useScene } from '../../base/stores/sceneStore.ts';
 import { returnToMap, useView } from '../../base/stores/viewStore.ts';
 
 /** Widgets that use Escape themselves. */
-const OWN_ESCAPE = '[role=menu], [role=dialog], .editor, input, select';
+const OWN_ESCAPE =
+  '[role=menu], [role=dialog], .editor, select, input:not([type=radio], [type=checkbox])';
 
 /** Lets Escape close the panel in place of the map, unless it closes a scene or a dialog. */
 export function useEscapeToMap(): void {
