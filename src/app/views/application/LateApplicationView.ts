@@ -12,7 +12,7 @@ export const LateApplicationView = late(
       'request',
       'security',
       'reach',
-      'stream',
+      'appLoad',
       'loadResults',
       'rollout',
     ],

@@ -8,9 +8,9 @@ import './load.css';
 
 const NAMES_MAX = 2;
 
-/** The rate at which Pods call a Service. Without a stream from Pods it renders `children`. */
+/** The rate at which Pods call a Service. Without a load from Pods it renders `children`. */
 export function CallRate({ service, children }: { service: string; children: ReactNode }) {
-  const { t } = useTranslation('stream');
+  const { t } = useTranslation('appLoad');
   const text = useLoad(({ flows }) => {
     const flow = flows.find((f) => f.via === service);
     const pods = flow?.callers.filter((c) => c.key.startsWith('Pod/')) ?? [];

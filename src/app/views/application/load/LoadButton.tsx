@@ -28,7 +28,7 @@ async function startLoad(typed: string): Promise<void> {
 
 /** Starts and stops the browser's load, and shows it in the browser while it runs. */
 export function LoadButton({ address }: { readonly address: string }) {
-  const { t } = useTranslation('stream');
+  const { t } = useTranslation('appLoad');
   const isFromPod = useLoad(({ load }) => load?.stoppedAt === 0 && load.pod !== '');
   const runs = useCluster((s) => s.load) && !isFromPod;
   const repeated = useLoad(({ load }) =>

@@ -27,7 +27,7 @@ function boxAround(strands: readonly Strand[], { width, height }: Places): Box {
   return { x, y, w, h };
 }
 
-function Stream({ strands, places }: { strands: readonly Strand[]; places: Places }) {
+function Ribbons({ strands, places }: { strands: readonly Strand[]; places: Places }) {
   const element = useRef<HTMLDivElement>(null);
   const worker = useRef<Worker>(undefined);
   const [look, renew] = useReducer((n: number) => n + 1, 0);
@@ -68,7 +68,7 @@ function Stream({ strands, places }: { strands: readonly Strand[]; places: Place
   );
 }
 
-/** The streams of calls over the diagram's wires. A worker draws them. */
+/** The loads over the diagram's wires. A worker draws them. */
 export function LoadLayer({ places }: { readonly places: Places }) {
   const flows = useLoad((s) => s.flows);
   const namespaces = useApplication((s) => s.facts?.namespaces);
@@ -76,5 +76,5 @@ export function LoadLayer({ places }: { readonly places: Places }) {
     () => (namespaces && flows.length > 0 ? strandsOf(flows, places, { namespaces }) : []),
     [flows, places, namespaces],
   );
-  return strands.length > 0 ? <Stream strands={strands} places={places} /> : null;
+  return strands.length > 0 ? <Ribbons strands={strands} places={places} /> : null;
 }

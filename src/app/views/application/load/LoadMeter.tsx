@@ -8,7 +8,7 @@ import './load.css';
 
 /** The browser's page under load: the rate, and a bar of the last ten seconds' answers. */
 export function LoadMeter() {
-  const { t } = useTranslation('stream');
+  const { t } = useTranslation('appLoad');
   const { load: browser, now } = useLoad();
   if (!browser || browser.stoppedAt > 0) return <p className="load-meter">{t('starting')}</p>;
   const seconds = Math.floor((now - browser.startedAt) / 1e6);

@@ -41,7 +41,7 @@ interface Drops {
   readonly route: Route;
   /** The newest first. */
   readonly all: Drop[];
-  /** Distance that the stream has moved since the newest drop, and failing drops that are due. */
+  /** Distance that the load has moved since the newest drop, and failing drops that are due. */
   moved: number;
   due: number;
 }
@@ -71,7 +71,7 @@ function tipOf({ wire, tip }: Strand): Path2D {
   );
 }
 
-/** Draws the streams of the Application view in a worker. */
+/** Draws the loads of the Application view in a worker. */
 export class LoadPainter {
   #ribbons: OffscreenCanvasRenderingContext2D | undefined;
   #pen: OffscreenCanvasRenderingContext2D | undefined;

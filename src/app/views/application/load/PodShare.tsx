@@ -4,7 +4,7 @@ import './load.css';
 
 /** A Pod's part of its Service's calls, in place of the mark on its tile. */
 export function PodShare({ pod }: { readonly pod: string }) {
-  const { t } = useTranslation('stream');
+  const { t } = useTranslation('appLoad');
   const percent = useLoad((s) => s.shares[pod]);
   if (percent === undefined) return null;
   return (

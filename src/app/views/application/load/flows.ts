@@ -3,7 +3,7 @@ import { objectOfRow } from '../../../../protocol/gateways.ts';
 import type { Leg, LoadAnswer } from '../../../../protocol/load.ts';
 import { GONE } from '../../../../protocol/load.ts';
 
-/** Fewer calls in ten seconds are single requests, and a stream ends after this silence, µs. */
+/** Fewer calls in ten seconds are single requests, and a load ends after this silence, µs. */
 const CALLS_MIN = 5;
 const SILENCE_US = 2_500_000;
 /** A Pod that is no ready endpoint keeps its ribbon this long after its last call, µs. */
@@ -18,7 +18,7 @@ export interface Branch {
   readonly gate: Leg['gate'];
 }
 
-/** The stream through a Service, an entrance or a route. */
+/** The load through a Service, an entrance or a route. */
 export interface Flow {
   readonly via: string;
   /** The rule that sends all of its calls, if it also sends to others, and this Service's part of them. */
@@ -68,7 +68,7 @@ function splitOf(own: readonly Leg[], all: readonly Leg[]): Pick<Flow, 'split'> 
   return part < 1 ? { split: { rule, part } } : {};
 }
 
-/** Returns the streams of a moment. `facts` says which Pods are ready endpoints. */
+/** Returns the loads of a moment. `facts` says which Pods are ready endpoints. */
 export function flowsOf({ legs, now }: LoadAnswer, facts: Application): readonly Flow[] {
   const services = new Map(facts.namespaces.flatMap((n) => n.services).map((s) => [s.key, s]));
   const failed = legs.filter((l) => l.failed > 0);

@@ -125,7 +125,7 @@ describe('a load from the browser', () => {
     );
     const rescale = { ...gaugesOf(w.flows(), w.facts())[0]!, decision: decision! };
     expect(loadBeat(w.answer().load, w.flows(), rescale)).toMatchObject({
-      caption: 'stream:scaledUp',
+      caption: 'appLoad:scaledUp',
       params: { name: 'catalog', rate: PER_SECOND, count: 3, from: 2, to: 3 },
     });
   });
@@ -136,7 +136,7 @@ describe('a load from the browser', () => {
     await w.wait(1);
     await w.load('/books/', 7);
     expect(w.answer().load!.results).toMatchObject([{ status: -1, outcome: 'timeout' }]);
-    expect(w.caption()).toMatchObject({ caption: 'stream:fails.gate', params: { percent: 100 } });
+    expect(w.caption()).toMatchObject({ caption: 'appLoad:fails.gate', params: { percent: 100 } });
     const places = {
       box: () => ({ x: -5, y: 35, w: 10, h: 10 }),
       way: () => [
@@ -164,7 +164,7 @@ describe('a load from the browser', () => {
     await w.load('/books/', 6);
     expect(w.flows().flatMap((f) => f.endsAt)).toEqual([CATALOG]);
     expect(w.answer().load!.results[0]!.status).toBe(502);
-    expect(w.caption()?.caption).toBe('stream:fails.empty');
+    expect(w.caption()?.caption).toBe('appLoad:fails.empty');
   });
 
   it('[LD7] continues from a snapshot and in a replay, and Undo ends it', async () => {
@@ -201,7 +201,7 @@ describe('a load from a Pod', () => {
       { via: WEB, calls: 100, callers: [{ key: 'Pod/bookshop/fortio' }], pods: [{ calls: 100 }] },
     ]);
     expect(w.caption()).toMatchObject({
-      caption: 'stream:spreads',
+      caption: 'appLoad:spreads',
       params: { rate: 10, count: 1 },
     });
   });

@@ -12,7 +12,7 @@ import { roundRate } from './flows.ts';
 /** Slower calls from inside the cluster leave the caption to the story. */
 const RATE_MIN = 2;
 
-/** An autoscaler behind a stream, with its newest rescale. */
+/** An autoscaler behind a load, with its newest rescale. */
 export interface Rescale {
   readonly via: string;
   readonly gauge: AppGauge;
@@ -20,10 +20,10 @@ export interface Rescale {
 }
 
 function beat(key: string, result: NonNullable<Beat['result']>, params: Beat['params']): Beat {
-  return { name: 'stream:load', caption: `stream:${key}`, params, ms: 0, result };
+  return { name: 'appLoad:load', caption: `appLoad:${key}`, params, ms: 0, result };
 }
 
-/** Returns the autoscalers of the workloads that streams reach, by Service. */
+/** Returns the autoscalers of the workloads that loads reach, by Service. */
 export function gaugesOf(flows: readonly Flow[], facts: Application) {
   return facts.namespaces.flatMap(({ services, workloads }) =>
     services

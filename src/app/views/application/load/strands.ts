@@ -4,8 +4,8 @@ import type { Places } from '../Places.ts';
 import { BROWSER, gateKey } from '../Places.ts';
 import type { Branch, Flow } from './flows.ts';
 
-/** The width of a whole stream, and the least width of a part of it. */
-const STREAM_PX = 15;
+/** The width of a whole load, and the least width of a part of it. */
+const LOAD_PX = 15;
 const STRAND_MIN_PX = 1.5;
 /** Drops are this far apart at the highest rate, or at `FULL_RATE` if all rates are lower. */
 const DROPS_APART_PX = 11;
@@ -44,7 +44,7 @@ interface Lane extends Branch {
 
 const ways = new WeakMap<Places, Map<string, readonly Point[] | undefined>>();
 
-/** Returns a way. It is searched once for each layout, since the streams change every second. */
+/** Returns a way. It is searched once for each layout, since the loads change every second. */
 function wayOf(places: Places, from: string, to: string): readonly Point[] | undefined {
   const known = ways.get(places) ?? new Map<string, readonly Point[] | undefined>();
   const id = `${from} ${to}`;
@@ -58,11 +58,11 @@ function direction([ax, ay]: Point, [bx, by]: Point): Point {
   return [(bx - ax) / length, (by - ay) / length];
 }
 
-/** Removes the sideways steps that are narrower than a stream, in which its strands would cross. */
+/** Removes the sideways steps that are narrower than a load, in which its strands would cross. */
 function withoutJogs(points: readonly Point[]): readonly Point[] {
   const i = points.findIndex(([x, y], n) => {
     const next = n > 1 && n < points.length - 2 ? points[n + 1] : undefined;
-    return next !== undefined && Math.hypot(next[0] - x, next[1] - y) < STREAM_PX;
+    return next !== undefined && Math.hypot(next[0] - x, next[1] - y) < LOAD_PX;
   });
   if (i < 0) return points;
   const [[x, y], [ax, ay], [bx, by]] = points.slice(i - 1) as [Point, Point, Point];
@@ -95,7 +95,7 @@ function cutAt(points: readonly Point[], [x, y]: Point): readonly Point[] {
 
 /** In a small card the Service is a disc on its edge, and a ribbon from there would cover the chip. */
 function liesOnCard(points: readonly Point[]): boolean {
-  return points.length === 2 && Math.abs(points[1]![0] - points[0]![0]) < 3 * STREAM_PX;
+  return points.length === 2 && Math.abs(points[1]![0] - points[0]![0]) < 3 * LOAD_PX;
 }
 
 function beforeEnd(points: readonly Point[]): Point {
@@ -122,7 +122,7 @@ function lanesOf(
   return [...lanes.values()];
 }
 
-/** Lays the streams along the wires of the diagram. */
+/** Lays the loads along the wires of the diagram. */
 class Weaver {
   readonly #places: Places;
   readonly #workloads: ReadonlyMap<string, string>;
@@ -144,7 +144,7 @@ class Weaver {
     );
     const height = (l: Lane): number => l.points.at(isOut ? -1 : 0)![1];
     const total = lanes.reduce((n, l) => n + l.calls, 0);
-    const px = STREAM_PX * (flow.split?.part ?? 1);
+    const px = LOAD_PX * (flow.split?.part ?? 1);
     let left = px / 2;
     return lanes
       .filter((lane) => !isOut || lane.failing > 0 || !liesOnCard(lane.points))
@@ -188,7 +188,7 @@ class Weaver {
   }
 }
 
-/** Returns the ribbons of all streams. */
+/** Returns the ribbons of all loads. */
 export function strandsOf(
   flows: readonly Flow[],
   places: Places,
