@@ -255,7 +255,8 @@ export class ApiClient implements Part {
     const w = this.state.waiting.get(d.id);
     if (!w) return;
     if (d.response.watch) {
-      this.state.waiting.set(d.id, { ...w, deadline: 0 });
+      const { then, data, server, incarnation, cause, root } = w;
+      this.state.waiting.set(d.id, { then, data, server, incarnation, deadline: 0, cause, root });
       if (w.deadline !== 0) this.#watches++;
       this.#armKeepAlive();
     } else this.#forget(d.id, w);

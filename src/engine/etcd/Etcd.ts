@@ -355,13 +355,14 @@ export class Etcd implements Part, RaftHost {
   #onRequest(call: EtcdCall): void {
     const r = call.request;
     const refusal = this.members.refusal(r);
-    if (refusal)
-      return this.#respondTo(call, {
-        type: 'error',
-        reason: refusal,
-        revision: this.state.revision,
-      });
+    const { revision } = this.state;
+    if (refusal) return this.#respondTo(call, { type: 'error', reason: refusal, revision });
     switch (r.type) {
+      case 'txn': {
+        const bytes = excessiveSize(r);
+        if (bytes === undefined) return this.#propose(call);
+        return this.#respondTo(call, { type: 'error', reason: 'tooLarge', revision, bytes });
+      }
       case 'memberList':
         return this.#queueRead(call);
       case 'memberPromote':
@@ -375,9 +376,9 @@ export class Etcd implements Part, RaftHost {
         return this.#watches.notify();
       case 'watchCancel':
         this.state.watches.delete(r.watch);
-        return this.#respondTo(call, { type: 'done', revision: this.state.revision });
+        return this.#respondTo(call, { type: 'done', revision });
       case 'progress':
-        return this.#respondTo(call, { type: 'done', revision: this.state.revision });
+        return this.#respondTo(call, { type: 'done', revision });
       default:
         return this.#propose(call);
     }
@@ -393,11 +394,6 @@ export class Etcd implements Part, RaftHost {
 
   #propose(call: EtcdCall): void {
     const s = this.state;
-    const bytes = excessiveSize(call.request);
-    if (bytes !== undefined) {
-      this.#respondTo(call, { type: 'error', reason: 'tooLarge', revision: s.revision, bytes });
-      return;
-    }
     const serial = ++s.serial;
     const { cause, root } = this.#actor.sim;
     const proposal: Proposal = { member: s.id, serial, request: call.request, cause, root };

@@ -40,10 +40,9 @@ function putSize(ops: readonly EtcdOp[], exact: boolean): number {
   return sum;
 }
 
-/** Returns the bytes of a request that is too large; undefined for any other. */
-export function excessiveSize(r: EtcdRequest): number | undefined {
-  if (r.type !== 'txn' || r.unmeasured || putSize(r.success, false) <= REQUEST_BYTES_MAX)
-    return undefined;
+/** Returns the bytes of a transaction that is too large; undefined for any other. */
+export function excessiveSize(r: Extract<EtcdRequest, { type: 'txn' }>): number | undefined {
+  if (r.unmeasured || putSize(r.success, false) <= REQUEST_BYTES_MAX) return undefined;
   const bytes = putSize(r.success, true);
   return bytes > REQUEST_BYTES_MAX ? bytes : undefined;
 }

@@ -48,6 +48,15 @@ interface Looked {
   readonly notReady: string | undefined;
 }
 
+/** A status and its inputs besides the conditions. */
+interface Built {
+  readonly status: Status;
+  readonly settings: MachineFacts['settings'];
+  /** Version of the images on disk. */
+  readonly images: number;
+  readonly old: Pick<Status, 'capacity' | 'allocatable'>;
+}
+
 interface NodeStatusParts {
   readonly node: Informer<Node>;
   readonly reporter: Reporter;
@@ -97,6 +106,7 @@ export class NodeStatus implements Part {
   readonly #log: KubeletLog;
   /** Derived: the status is unchanged while these inputs are. */
   #looked: Looked | undefined;
+  #built: Built | undefined;
 
   constructor(actor: Actor, api: ApiClient, parts: NodeStatusParts) {
     const { node, reporter, runtime, facts } = parts;
@@ -213,7 +223,23 @@ export class NodeStatus implements Part {
     };
   }
 
-  #status(conditions: readonly NodeCondition[], old: Status): Status {
+  #status(conditions: readonly NodeCondition[], { capacity, allocatable }: Status): Status {
+    const { settings } = this.#facts;
+    const images = this.#runtime().state.images.version;
+    const last = this.#built;
+    const isSame =
+      last?.settings === settings &&
+      last.images === images &&
+      last.old.capacity === capacity &&
+      last.old.allocatable === allocatable;
+    if (isSame) return { ...last.status, conditions };
+    const old = { capacity, allocatable };
+    const status = this.#build(conditions, old);
+    this.#built = { status, settings, images, old };
+    return status;
+  }
+
+  #build(conditions: readonly NodeCondition[], old: Built['old']): Status {
     const { ip } = this.#facts;
     const images = this.#images();
     return {

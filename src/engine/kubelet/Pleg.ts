@@ -110,8 +110,8 @@ export class Pleg implements Part {
   /** Whether the cache is newer than `at`. If not, `cacheReady` is called once it is. */
   newerThan(uid: string, at: number): boolean {
     const s = this.state;
-    const own = s.cache.get(uid)?.at ?? 0;
-    if (s.seen && (at === 0 || own > at || this.#lastRelist > at)) return true;
+    const isNewer = at === 0 || this.#lastRelist > at || (s.cache.get(uid)?.at ?? 0) > at;
+    if (s.seen && isNewer) return true;
     s.waiters.set(uid, at);
     this.#arm();
     return false;

@@ -28,9 +28,9 @@ export interface PodWorker {
   /** Termination grace period in seconds; 0 until it is determined. */
   readonly graceS: number;
   /** Set when the kubelet itself fails the Pod. */
-  readonly verdict?: PodVerdict;
+  readonly verdict: PodVerdict | undefined;
   /** The status of a Pod with init containers when its termination was requested. */
-  readonly statusAtRequest?: Pod['status'];
+  readonly statusAtRequest: Pod['status'];
   /** Time of the next scheduled resync; 0 for none. */
   readonly dueAt: number;
   readonly cause: number;
@@ -74,7 +74,26 @@ const TICK_US = SECOND;
 /** Delay between an update and the start of the worker. */
 const START_US = 200;
 
-const copyWorker = (w: PodWorker): PodWorker => ({ ...w });
+/** Names each field: V8 gives every spread of a spread a new layout, and then copies slowly. */
+function copyWorker(w: PodWorker): PodWorker {
+  return {
+    uid: w.uid,
+    pod: w.pod,
+    pending: w.pending,
+    working: w.working,
+    syncing: w.syncing,
+    lastSyncAt: w.lastSyncAt,
+    terminating: w.terminating,
+    terminated: w.terminated,
+    finished: w.finished,
+    graceS: w.graceS,
+    verdict: w.verdict,
+    statusAtRequest: w.statusAtRequest,
+    dueAt: w.dueAt,
+    cause: w.cause,
+    root: w.root,
+  };
+}
 
 declare module '../sim/Steps.ts' {
   interface Steps extends StepsOf<'podWorkers', PodWorkers> {}
@@ -126,7 +145,7 @@ export class PodWorkers implements Part {
   }
 
   #change(uid: string, change: Partial<PodWorker>): void {
-    const w = this.state.workers.edit(uid);
+    const w = this.state.workers.edit(uid, copyWorker);
     if (w) Object.assign(w, change);
   }
 
@@ -155,6 +174,8 @@ export class PodWorkers implements Part {
       terminated: false,
       finished: false,
       graceS: 0,
+      verdict: undefined,
+      statusAtRequest: undefined,
       dueAt: 0,
       cause,
       root,

@@ -1,6 +1,8 @@
 import type { ContainerStatus, Probe } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
+import type { Counted } from '../sim/ChangeCount.ts';
+import { ChangeCount } from '../sim/ChangeCount.ts';
 import { PMap } from '../sim/PMap.ts';
 import { parseRfc3339 } from '../sim/rfc3339.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
@@ -62,8 +64,6 @@ interface Ticker extends Periodic {
   readonly uid: string;
 }
 
-type Versioned = { readonly version: number };
-
 /** A probe's result: true for success, false for failure, undefined for unknown. */
 type Result = boolean | undefined;
 
@@ -72,7 +72,7 @@ export interface ProberOptions {
   readonly statusOf: (uid: string) => PodStatus | undefined;
   readonly podOf: (uid: string) => Pod | undefined;
   /** Returns the maps that these two read. */
-  readonly inputs: () => readonly Versioned[];
+  readonly inputs: () => readonly Counted[];
   readonly runtime: () => Containerd;
   /** Called when a result changes. */
   readonly onResult: (type: ProbeType, uid: string, containerID: string, result: Result) => void;
@@ -131,7 +131,7 @@ export class Prober implements Part, ProbeVerdicts {
   /** Derived: tickers whose probe succeeds without changing any state, at a version of the inputs. */
   #steady: Ticker[] = [];
   #steadyAt = -1;
-  #inputs: readonly Versioned[] | undefined;
+  #inputs: ChangeCount | undefined;
 
   constructor(actor: Actor, cri: CriClient, reporter: Reporter, options: ProberOptions) {
     this.#actor = actor;
@@ -267,9 +267,11 @@ export class Prober implements Part, ProbeVerdicts {
   }
 
   #isSteady(ticker: Ticker): boolean {
-    this.#inputs ??= [...this.#options.inputs(), ...this.#options.runtime().listeners.inputs()];
-    let version = 0;
-    for (const input of this.#inputs) version += input.version;
+    this.#inputs ??= new ChangeCount([
+      ...this.#options.inputs(),
+      ...this.#options.runtime().listeners.inputs(),
+    ]);
+    const version = this.#inputs.value;
     if (version !== this.#steadyAt) this.#steady = [];
     this.#steadyAt = version;
     return sharing.on && this.#steady.includes(ticker);

@@ -1,5 +1,6 @@
 import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
+import { ChangeCount } from '../sim/ChangeCount.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
@@ -61,6 +62,8 @@ interface Settled {
   readonly verdicts: number;
   readonly reasons: number;
   readonly resizes: number;
+  /** The count of changes at which all but `pod` were last found equal. */
+  checkedAt: number;
 }
 
 /** The result of starting a container. */
@@ -120,6 +123,8 @@ export class SyncPod implements Part, PodSyncer {
   readonly #p: Parts;
   /** Derived, by uid: a sync has nothing to do while these inputs are unchanged. */
   readonly #settled = new Map<string, Settled>();
+  /** Counts the changes of all inputs of `Settled` but the Pod. */
+  #inputs: ChangeCount | undefined;
 
   constructor(actor: Actor, parts: Parts) {
     this.#actor = actor;
@@ -273,19 +278,25 @@ export class SyncPod implements Part, PodSyncer {
       verdicts: this.#p.prober.version,
       reasons: this.state.reasons.version,
       resizes: resizes.version,
+      checkedAt: -1,
     });
   }
 
   /** Whether the inputs equal those of an earlier sync that had nothing to do. */
   #isSettled(w: PodWorker, s: Settled): boolean {
-    return (
-      s.pod === w.pod &&
-      s.status === this.#p.status.get(w.uid) &&
-      s.runtime === this.#p.pleg.get(w.uid) &&
-      s.verdicts === this.#p.prober.version &&
+    if (s.pod !== w.pod) return false;
+    if (s.checkedAt === this.#inputs?.value) return true;
+    const { status, pleg, prober, resizer } = this.#p;
+    const others = [prober.state.results, this.state.reasons, resizer.state.pods];
+    this.#inputs ??= new ChangeCount([status.state.said, pleg.state.cache, ...others]);
+    const isSame =
+      s.status === status.get(w.uid) &&
+      s.runtime === pleg.get(w.uid) &&
+      s.verdicts === prober.version &&
       s.reasons === this.state.reasons.version &&
-      s.resizes === this.#p.resizer.state.pods.version
-    );
+      s.resizes === resizer.state.pods.version;
+    if (isSame) s.checkedAt = this.#inputs.value;
+    return isSame;
   }
 
   #next(uid: string): void {

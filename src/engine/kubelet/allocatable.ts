@@ -1,3 +1,4 @@
+import { equalJson } from '../../go/json/jsonValue.ts';
 import { addQuantities, canonicalQuantity, quantityValue } from '../api/quantity.ts';
 import { isExtendedResource, isHugePages } from '../api/core/resourceNames.ts';
 import type { KubeletSettings } from './start/KubeletSettings.ts';
@@ -61,13 +62,16 @@ export function allocatableOf(m: Size): Resources {
  * stays and is allocatable; a machine has no huge pages. Models: nodestatus MachineInfo
  */
 export function nodeResources(m: Size, old: { capacity?: Resources; allocatable?: Resources }) {
+  const own = { capacity: capacityOf(m), allocatable: allocatableOf(m) };
+  if (equalJson(old.capacity, own.capacity) && equalJson(old.allocatable, own.allocatable))
+    return own;
   const added = Object.entries(old.capacity ?? {}).map(([name, amount]) => [
     name,
     isHugePages(name) ? '0' : amount,
   ]);
   const kept = Object.entries(old.allocatable ?? {}).filter(([name]) => !isExtendedResource(name));
   return {
-    capacity: { ...Object.fromEntries(added), ...capacityOf(m) } as Resources,
-    allocatable: { ...Object.fromEntries([...kept, ...added]), ...allocatableOf(m) } as Resources,
+    capacity: { ...Object.fromEntries(added), ...own.capacity } as Resources,
+    allocatable: { ...Object.fromEntries([...kept, ...added]), ...own.allocatable } as Resources,
   };
 }

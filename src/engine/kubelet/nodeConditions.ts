@@ -69,14 +69,15 @@ export function nodeConditions(
   now: string,
 ): { readonly conditions: readonly NodeCondition[]; readonly events: readonly string[] } {
   const events: string[] = [];
-  const conditions = verdicts(h).map(({ condition, event }) => {
+  const conditions: NodeCondition[] = [];
+  for (const { condition, event } of verdicts(h)) {
     const before = old.find((c) => c.type === condition.type);
     const same = before?.status === condition.status;
     // Ready records an Event only when it changes, not when it is first set.
     if (!same && (before || condition.type !== 'Ready')) events.push(event);
     const since = same ? (before?.lastTransitionTime ?? now) : now;
-    return { ...condition, lastHeartbeatTime: now, lastTransitionTime: since };
-  });
+    conditions.push({ ...condition, lastHeartbeatTime: now, lastTransitionTime: since });
+  }
   return { conditions, events };
 }
 

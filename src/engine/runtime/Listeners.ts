@@ -17,6 +17,7 @@ import {
   UNKNOWN_CERTIFICATE,
 } from '../network/tls/handshake.ts';
 import type { Actor } from '../sim/Actor.ts';
+import type { Counted } from '../sim/ChangeCount.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import { modelNamed } from './programs/models.ts';
 import type { Model, ProgramHost, Reply, ServerRequest, Upstream } from './programs/Program.ts';
@@ -204,7 +205,7 @@ export class Listeners implements PodServers {
   }
 
   /** Returns the maps whose changes can affect `reach`. */
-  inputs(): readonly { readonly version: number }[] {
+  inputs(): readonly Counted[] {
     const { state, files, processes } = this.#runtime;
     const remote = files.diskOf(AREA.remote).entries;
     return [state.servers, state.specs, state.disk, remote, processes.state.sessions];

@@ -1,4 +1,5 @@
 import type { Received } from '../network/client/tools/NetAccess.ts';
+import type { Counted } from '../sim/ChangeCount.ts';
 import type { PMap } from '../sim/PMap.ts';
 import type { Server, Written } from './programs/Program.ts';
 import type { ProbeLogs } from './ProbeLogs.ts';
@@ -14,7 +15,7 @@ export interface RuntimeView {
     readonly pods: PMap<string, RuntimePod>;
     readonly specs: PMap<string, NewContainer>;
     readonly servers: PMap<string, readonly Server[]>;
-    readonly disk: { readonly version: number };
+    readonly disk: Counted;
   };
   readonly files: MachineFiles;
   readonly failures: ProgramFailures;
@@ -35,7 +36,7 @@ export interface RuntimeView {
   };
   readonly processes: {
     readonly probeLogs: ProbeLogs;
-    readonly state: { readonly sessions: { readonly size: number; readonly version: number } };
+    readonly state: { readonly sessions: Counted & { readonly size: number } };
     signal(container: string, pid: number, name: 'TERM'): void;
     /** Passes a request to the `nc -l` that waits for it. */
     resume(container: string, pid: number, request: Received): void;

@@ -3,7 +3,7 @@ import type { SimEvent } from './SimEvent.ts';
 import { NOTHING } from './SimEvent.ts';
 
 /**
- * A binary heap of entries by (time, sequence). An entry stays in its slot, and only numbers move:
+ * A heap of entries, with four children a node, by (time, sequence). An entry stays in its slot, and only numbers move:
  * each move of a reference would cost a write barrier of the garbage collector.
  */
 export class EventHeap {
@@ -15,6 +15,8 @@ export class EventHeap {
   #times = new Float64Array(0);
   /** The slots in heap order, followed by the free ones. */
   #order = new Int32Array(0);
+  /** By slot. Equal times are frequent, and a waiting entry is rarely in the CPU's cache. */
+  #seqs = new Float64Array(0);
   readonly #slots: SimEvent[] = emptyArray();
 
   /** Sequence of the first entry; Infinity when there is none. */
@@ -42,8 +44,9 @@ export class EventHeap {
     let i = this.#size++;
     const slot = order[i]!;
     this.#slots[slot] = e;
+    this.#seqs[slot] = e.seq;
     while (i > 0) {
-      const p = (i - 1) >> 1;
+      const p = (i - 1) >> 2;
       const above = times[p]!;
       if (above < at || (above === at && this.#seqAt(p) < e.seq)) break;
       times[i] = above;
@@ -63,10 +66,14 @@ export class EventHeap {
     const slot = order[0]!;
     const at = times[n]!;
     let i = 0;
-    for (let c = 1; c < n; c = 2 * i + 1) {
-      const right = c + 1 < n ? times[c + 1]! : Infinity;
-      if (right < times[c]! || (right === times[c] && this.#seqAt(c + 1) < this.#seqAt(c))) c++;
-      const least = times[c]!;
+    for (let c = 1; c < n; c = 4 * i + 1) {
+      let least = times[c]!;
+      for (let next = c + 1, end = Math.min(c + 4, n); next < end; next++) {
+        const time = times[next]!;
+        if (time > least || (time === least && this.#seqAt(c) < this.#seqAt(next))) continue;
+        least = time;
+        c = next;
+      }
       if (at < least || (at === least && this.#seqAt(n) < this.#seqAt(c))) break;
       times[i] = least;
       order[i] = order[c]!;
@@ -88,7 +95,7 @@ export class EventHeap {
   }
 
   #seqAt(i: number): number {
-    return this.#slots[this.#order[i]!]!.seq;
+    return this.#seqs[this.#order[i]!]!;
   }
 
   /** Moves the entries to the first slots. */
@@ -96,6 +103,7 @@ export class EventHeap {
     const old = this.#slots.slice(0, this.#used);
     for (let i = 0; i < old.length; i++) {
       this.#slots[i] = old[this.#order[i]!]!;
+      this.#seqs[i] = this.#slots[i]!.seq;
       this.#order[i] = i;
     }
     this.#used = this.#size;
@@ -104,10 +112,13 @@ export class EventHeap {
   #grow(): void {
     const times = new Float64Array(Math.max(16, 2 * this.#size));
     const order = new Int32Array(times.length);
+    const seqs = new Float64Array(times.length);
     times.set(this.#times);
+    seqs.set(this.#seqs);
     order.set(this.#order);
     for (let i = this.#size; i < order.length; i++) order[i] = this.#slots.push(NOTHING) - 1;
     this.#times = times;
     this.#order = order;
+    this.#seqs = seqs;
   }
 }

@@ -44,6 +44,10 @@ describe('PLog', () => {
         const all: number[] = [];
         log.range(log.first, log.end, (x) => void all.push(x));
         expect(all).toEqual(model.list);
+        for (const { n } of list) {
+          const [from, to] = [Math.min(n >> 1, all.length), Math.min(n, all.length)];
+          expect(log.slice(log.first + from, log.first + to)).toEqual(all.slice(from, to));
+        }
       }),
       { numRuns: 200 },
     );

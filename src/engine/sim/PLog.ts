@@ -85,6 +85,10 @@ export class PLog<T> {
 
   /** Returns the elements in [from, to), all of which are kept. */
   slice(from: number, to: number): T[] {
+    const at = from - this.#base;
+    const c = Math.floor(at / CHUNK);
+    const end = to - this.#base - c * CHUNK;
+    if (from < to && end <= CHUNK) return this.#chunks[c]!.r.slice(at - c * CHUNK, end);
     const out: T[] = [];
     for (let i = from; i < to; i++) out.push(this.at(i)!);
     return out;

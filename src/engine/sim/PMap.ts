@@ -1,3 +1,4 @@
+import type { ChangeCount } from './ChangeCount.ts';
 import { emptyArray } from './emptyArray.ts';
 import { nextEpoch } from './epoch.ts';
 import type { Hash } from './hash.ts';
@@ -54,12 +55,19 @@ export class PMap<K extends string | number, V> {
   /** Number of entries; only the map changes it. */
   size = 0;
   #version = 0;
+  #counts: ChangeCount[] | undefined;
   /** The root that was given out last, if nothing has changed since. */
   #snapped: PMapRoot<K, V> | undefined;
 
   /** Increases with every change and `load`. Used for memoization; not part of the state. */
   get version(): number {
     return this.#version;
+  }
+
+  /** Increases `count` with the version, for as long as the map exists. */
+  reportTo(count: ChangeCount): void {
+    if (this.#counts) this.#counts.push(count);
+    else this.#counts = [count];
   }
 
   get(key: K): V | undefined {
@@ -249,6 +257,7 @@ export class PMap<K extends string | number, V> {
 
   #changed(): void {
     this.#version++;
+    if (this.#counts) increase(this.#counts);
     this.#snapped = undefined;
     this.#missed = undefined;
   }
@@ -324,6 +333,10 @@ export class PMap<K extends string | number, V> {
     n.k.splice(i + 1, 1);
     n.c!.splice(i + 1, 1);
   }
+}
+
+function increase(counts: readonly ChangeCount[]): void {
+  for (const count of counts) count.value++;
 }
 
 function shallowCopy<V>(value: V): V {

@@ -2,6 +2,7 @@ import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { Requirement } from '../../api/helpers/Requirement.ts';
 import { meets, SelectorError } from '../../api/helpers/Requirement.ts';
+import { emptyArray } from '../../sim/emptyArray.ts';
 
 /** Splits at commas; a backslash escapes the next character. */
 function split(text: string): string[] {
@@ -20,6 +21,7 @@ function split(text: string): string[] {
 
 /** Models: apimachinery pkg/fields UnescapeValue */
 function unescape(text: string): string {
+  if (!/[\\,=]/.test(text)) return text;
   return text.replace(/\\?(.|$)/gsu, (all, c: string) => {
     const special = c !== '' && '\\,='.includes(c);
     if (special === all.startsWith('\\')) return c;
@@ -35,15 +37,19 @@ function unescape(text: string): string {
  * Models: apimachinery pkg/fields/selector.go ParseSelector
  */
 export function parseFieldSelector(text: string): readonly Requirement[] {
-  if (text === '') return [];
-  return split(text)
-    .sort()
-    .filter((part) => part !== '')
-    .map((part) => {
-      const m = /^(.*?)(!=|==|=)(.*)$/s.exec(part);
-      if (!m) throw new SelectorError(`invalid selector: '${text}'; can't understand '${part}'`);
-      return { key: m[1]!, op: m[2] === '!=' ? 'notin' : 'in', values: [unescape(m[3]!)] };
+  // Not `map`: its result changes layout once V8 optimizes it, and each reader is compiled again.
+  const requirements = emptyArray<Requirement>();
+  for (const part of split(text).sort()) {
+    if (part === '') continue;
+    const m = /^(.*?)(!=|==|=)(.*)$/s.exec(part);
+    if (!m) throw new SelectorError(`invalid selector: '${text}'; can't understand '${part}'`);
+    requirements.push({
+      key: m[1]!,
+      op: m[2] === '!=' ? 'notin' : 'in',
+      values: [unescape(m[3]!)],
     });
+  }
+  return requirements;
 }
 
 /**
