@@ -26,7 +26,6 @@ async function breakIt(page: Page, component: string, fault: string): Promise<vo
 
 test('a fault shows its symptom and its line, and one Undo takes its three commands back', async ({
   page,
-  editor,
 }) => {
   await open(page, '');
   await breakIt(page, 'worker-1/kubelet', 'kubelet-binary');
@@ -44,7 +43,7 @@ test('a fault shows its symptom and its line, and one Undo takes its three comma
   await breakIt(page, 'cp-1/etcd', 'etcd-unknown-flag');
   await advance(page, '4s');
   await callout.getByRole('button', { name: /Open line/ }).click();
-  await expect(editor.region).toContainText('--datadir=');
+  await expect(page.getByRole('region', { name: 'Terminal' })).toContainText('--datadir=');
 });
 
 test('a puzzle hides its cause, also behind a link, and is recognised as solved', async ({

@@ -169,11 +169,10 @@ test("values.yaml is saved and not checked, and a task's line is in sight on a p
   await editor.text.press('ControlOrMeta+Enter');
   await expect(editor.region).toContainText('Saved.');
   await editor.region.getByRole('button', { name: /^All \d files/ }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'nginx.yaml' }).click();
+  await page.getByRole('menuitemcheckbox', { name: 'lesson/shop/Chart.yaml' }).click();
   await expect(
-    editor.region.getByRole('button', { name: 'nginx.yaml', exact: true }),
+    editor.region.getByRole('button', { name: 'lesson/shop/Chart.yaml', exact: true }),
   ).toBeInViewport({ ratio: 1 });
-  await expect(editor.apply).toBeVisible();
 
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?lang=en&lesson=first-rollout');

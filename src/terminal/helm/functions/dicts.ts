@@ -120,6 +120,6 @@ export const DICT_FUNCTIONS: Functions = {
   typeIsLike: takes('string any', (name: string, v: unknown) =>
     [name, `*${name}`].includes(typeName(v)),
   ),
-  reflectKind: takes('any', reflectKind),
+  kindOf: takes('any', reflectKind),
   kindIs: takes('string any', (kind: string, v: unknown) => reflectKind(v) === kind),
 };
