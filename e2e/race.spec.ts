@@ -75,6 +75,8 @@ test('a request that a NetworkPolicy blocks in Path fails in the race too', asyn
   const iptables = page.getByRole('radio', { name: 'iptables' });
   await expect(iptables).toHaveAccessibleDescription(/µs$/);
   await page.getByRole('combobox', { name: 'Case' }).selectOption('policy');
+  await expect(iptables).toHaveAccessibleDescription('on its way');
+  await page.locator('[data-id^="beat/"]').last().click();
   await expect(iptables).toHaveAccessibleDescription('failed');
   await page.getByRole('tab', { name: 'Race' }).click();
   const times = page.getByRole('table', { name: 'Race' }).locator('td:nth-child(2)');

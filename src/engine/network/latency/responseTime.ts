@@ -61,6 +61,13 @@ export function responseTime(
   return { network, proxy, rules, total: network + proxy + rules };
 }
 
+/** Returns the median time of a request on a connection that is already open. It meets no rules. */
+export function openResponseTime(m: LatencyModel, mode: AnyMode): ResponseTime {
+  const network = quantile(m.base.value, 0.5) + SERVE_US;
+  const proxy = mode === 'userspace' ? 2 * PROXY_US.copy : 0;
+  return { network, proxy, rules: 0, total: network + proxy };
+}
+
 /** Returns whether a mode's time is fitted to measurements or assumed. */
 export function basisOf(m: LatencyModel, mode: AnyMode): Constant<unknown>['basis'] {
   return mode === 'userspace' ? m.proxy.reachUs.basis : m.setupUs[mode].basis;

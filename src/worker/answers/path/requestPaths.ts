@@ -147,6 +147,19 @@ function isSticky(setting: PathSetting, matched: readonly HopRule[]): boolean {
   return matched.some((r) => /--rcheck|@affinity-\S+ goto/.test(r.text));
 }
 
+/** Returns a setting as it was before kube-proxy wrote the rules for the Service's endpoints. */
+function beforeEndpoints(setting: PathSetting): PathSetting {
+  const { mode, own, service } = setting;
+  const backends = setting.backends.map((b) => ({ ...b, eligible: false }));
+  // A virtual server and the jump to the node ports exist without endpoints too.
+  const stays = mode === 'ipvs' || (mode === 'iptables' && service.by === 'NodePort');
+  if (stays || own < 0) return { ...setting, backends };
+  const entries = setting.entries
+    .filter((e) => e.index !== own)
+    .map((e) => (e.index > own ? { ...e, index: e.index - 1 } : e));
+  return { ...setting, backends, entries, own: -1 };
+}
+
 interface Recorded {
   readonly client: Connection;
   readonly all: readonly Connection[];
@@ -180,10 +193,11 @@ function requestOf(
   const later = client.data[0]?.flight.hops.find((h) => h.place === 'conntrack');
   const { at } = client.syns[0]!;
   const outcome = outcomeOf(cluster, client, status);
+  const isEarly = first.end === 'rejected' && !isSent && backends.some((b) => b.eligible);
   return {
     id: `${at} ${own.sent.from}`,
     at,
-    setting: { ...setting, backends },
+    setting: isEarly ? beforeEndpoints(setting) : { ...setting, backends },
     first,
     dials,
     retriedUs: (dialled.at(-1)?.syns[0]!.at ?? 0) - (dialled[0]?.syns[0]!.at ?? 0),

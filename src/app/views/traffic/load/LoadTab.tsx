@@ -39,6 +39,7 @@ function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
   const { own } = useServices();
   const mode = useTraffic((s) => s.setting?.mode);
   const scheduler = useTraffic((s) => s.setting?.scheduler);
+  const runs = useCluster((s) => s.load);
   const times = Object.entries(lastByMode(periods)).map(
     ([name, p]) =>
       [name, p.times && p.answered.length > 0 ? partsOf(p, p.times.p50, own) : 'failed'] as const,
@@ -67,7 +68,7 @@ function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
             ))}
           </select>
         ) : (
-          t('hint')
+          runs && t('hint')
         )}
       </div>
       <ModeToggle
@@ -137,7 +138,9 @@ export function LoadTab() {
             <div className="load-empty">
               {note ? (
                 <p>
-                  <RichText text={t(note.caption, note.params)} />
+                  <RichText
+                    text={t(note.caption === 'load:idle' ? 'empty' : note.caption, note.params)}
+                  />
                 </p>
               ) : (
                 <Loading />

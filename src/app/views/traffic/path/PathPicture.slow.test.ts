@@ -171,6 +171,11 @@ describe.each(MODES)('the cases in the mode %s', (mode) => {
     expect([...find(picture, 'matched'), ...find(picture, 'passed')]).toEqual([]);
     const { dst, dport } = w().flights(request.root, 'GET /')[0]!.packet;
     expect(textsOf(picture, 'flag')[0]).toContain(`${dst}:${dport}`);
+    const count = { services: 30_000, own: 14 };
+    const many = drawPath({ setting: request.setting, request, beat: 4, later: true, count });
+    expect(textsOf(many, 'client')[0]).toContain(`200 OK ${proxied ? 64 : 42} µs`);
+    expect(textsOf(many, 'text').join()).not.toMatch(/rules read|\+1\s000 µs/);
+    expect(find(many, 'cost')).toEqual([]);
   });
 
   it('a backend refuses: only userspace tries another', () => {
@@ -267,6 +272,10 @@ describe.each(MODES)('the cases in the mode %s', (mode) => {
     expect(captionsOf(request)).toContain(proxied ? 'fail.noEndpoints' : 'stop.noEndpoints');
     expect(textsOf(picture, 'text')).toContain('no endpoints');
     expect(request.outcome).toBe(proxied ? 'closed' : 'refused');
+    const count = { services: 30_000, own: 14 };
+    const many = drawPath({ setting: request.setting, request, beat: 2, count });
+    expect(labelFaults(many)).toEqual([]);
+    if (mode === 'iptables') expect(passedIn(many)).toBe(30_000);
   });
 
   it('a headless Service', () => {
@@ -296,11 +305,12 @@ describe.each(MODES)('the cases in the mode %s', (mode) => {
       expect.stringContaining('38 more'),
     ]);
     const local = request.setting.backends.findIndex((b) => b.node.name === 'worker-1');
-    const [first] = [local, request.answeredBy].sort((a, b) => a - b);
-    if (mode === 'iptables') expect(textsOf(picture, 'odds')[0]).toBe(`1/${40 - first!}`);
-    expect(textsOf(picture, 'text').includes(`${request.answeredBy} missed`)).toBe(
-      mode === 'iptables' && request.answeredBy > Number(local < request.answeredBy),
-    );
+    const single = [local, request.answeredBy];
+    const stack = [0, 1, 2].find((i) => !single.includes(i))!;
+    const odds = [...single, stack]
+      .sort((a, b) => a - b)
+      .map((i) => (i === 39 ? 'rest' : `1/${40 - i}${i === stack ? '…' : ''}`));
+    if (mode === 'iptables') expect(textsOf(picture, 'odds')).toEqual(odds);
     if (mode === 'ipvs') expect(find(picture, 'ticks')[0]!.attributes['pathLength']).toBe('40');
   });
 
@@ -465,6 +475,22 @@ it('[WO50] a ladder of thousands of Services has the first rule, thin rungs and 
     expect(passedIn(picture)).toBe(setting.own);
     expect(find(picture, 'rung')).toHaveLength(2);
   }
+});
+
+it('a request that came before the rules of its Pods says so, and no wire leads to them', () => {
+  const w = new PathWorld(5);
+  w.service('web', []);
+  w.run(20);
+  const from = { at: 'node', name: 'worker-1' } as const;
+  const { address } = restingPath(w.cluster, { from, service: 'default/web' })!.service;
+  const { root } = w.curl(from, `http://${address}`);
+  w.pod('web-0', 2, 'web');
+  w.run(20);
+  const request = requestPaths(w.cluster, root)[0]!;
+  expect(captionsOf(request).slice(1)).toEqual(['find.noRule', 'stop.unwritten', 'fail.rejected']);
+  const d = new Drawing({ setting: request.setting, request, count: { services: 4, own: 4 } });
+  expect([d.cards.length, d.exits.length]).toEqual([1, 0]);
+  expect(find(drawn(request), 'matched')).toEqual([]);
 });
 
 it('[WO50] rules that an earlier mode left behind are drawn as that mode, and replaced ones not at all', () => {

@@ -21,13 +21,16 @@ export function leftOut(index: number, count: number): readonly PathEntry[] {
 export function assumed(setting: PathSetting, { services, own }: ServiceCount): PathSetting {
   const { mode, entries } = setting;
   const match = entries.find((e) => e.index === setting.own);
-  if (services === own || !match) return setting;
+  if (services === own || mode === 'ipvs') return setting;
   if (mode === 'nftables') {
     const keys = entries.filter((e) => e.rule);
     return { ...setting, entries: [...keys, ...leftOut(keys.length, services - keys.length)] };
   }
-  const index = Math.ceil(growingRules(mode, services, positionOf(setting)).rules) - 1;
   const first = entries.filter((e) => e.rule && e !== match).slice(0, 1);
+  if (!match) {
+    return { ...setting, entries: [...first, ...leftOut(first.length, services - first.length)] };
+  }
+  const index = Math.ceil(growingRules(mode, services, positionOf(setting)).rules) - 1;
   const rows = [
     ...first.map((e) => ({ ...e, index: 0 })),
     ...leftOut(first.length, index - first.length),

@@ -12,7 +12,7 @@ import { PLANS } from './plans.ts';
 import type { Rung } from './rungs.ts';
 import { rungsOf } from './rungs.ts';
 import type { Step, StepKind } from './steps.ts';
-import { isMasqueraded, stepsOf, TRAVEL_MS } from './steps.ts';
+import { isMasqueraded, showsLater, stepsOf, TRAVEL_MS } from './steps.ts';
 import type { Tally } from './tally.ts';
 import { NO_TALLY, tallied, untallied } from './tally.ts';
 
@@ -27,6 +27,8 @@ export class Drawing {
   readonly setting: PathSetting;
   readonly request: RequestPath | undefined;
   readonly steps: readonly Step[];
+  /** The steps are those of the connection's second packet. */
+  readonly later: boolean;
   /** The request is one of many: the picture rests, and only its packet moves. */
   readonly quick: boolean;
   /** The index of the current step; the number of steps when the picture rests. */
@@ -45,6 +47,7 @@ export class Drawing {
     this.setting = assumed(request?.setting ?? setting, count);
     this.request = request;
     this.steps = request ? stepsOf(request, later) : [];
+    this.later = request !== undefined && showsLater(request, later ?? false);
     this.quick = beat === 'quick';
     this.beat = Math.min(beat === 'quick' ? Infinity : beat, this.steps.length);
     this.rungs = rungsOf(this.setting, this.plan);

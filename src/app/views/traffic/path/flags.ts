@@ -57,6 +57,8 @@ export function flagsOf(d: Drawing, step: Step): readonly Flag[] {
       return [{ rows: [to], ...atDoor, changesAt: 0.9 }];
     case 'dnat': {
       const from = changed('from', ipOf(sent.from), ipOf(translated.from));
+      // In a small picture a flag at the gate would hide the dice.
+      if (!d.plan.large && !from.old) return [{ rows: [to], ...atDoor, changesAt: 0.4 }];
       const isTop = !d.plan.upright && d.cardOf(step.attempt)?.exit === 0;
       return [
         { rows: from.old ? [from, to] : [to], side: isTop ? 'below' : 'above', changesAt: 0.4 },

@@ -46,14 +46,21 @@ export function isStack({ members }: Pick<Card, 'members'>): boolean {
   return members.length > 1;
 }
 
+/** Returns the place of a card's first rule among those of the Service. */
+export function firstRule({ members }: Pick<Card, 'members'>): number {
+  return members.reduce((a, b) => Math.min(a, b));
+}
+
 /** Returns three cards at most, in their order. */
 export function cardsOf(setting: PathSetting, request?: RequestPath): readonly Card[] {
   const { backends, node, mode } = setting;
   const order = fixedOrder(setting);
   const groups = groupsOf(order, setting, request);
-  const led = groups.filter((members) => members.some((i) => backends[i]!.eligible));
+  // No wire leads on from a rule that stops the packet.
+  const isStopped = mode !== 'userspace' && request !== undefined && request.first.backend < 0;
+  const led = groups.filter((members) => !isStopped && members.some((i) => backends[i]!.eligible));
   const ruleOf = (members: readonly number[]): number =>
-    isStack({ members }) ? backends.length : members[0]!;
+    isStack({ members }) && mode !== 'iptables' ? backends.length : firstRule({ members });
   // Turns have no first one, so only dice keep the order of their rules.
   const hasDice = mode === 'iptables' || mode === 'nftables';
   const ruled = hasDice ? led.toSorted((a, b) => ruleOf(a) - ruleOf(b)) : led;

@@ -116,7 +116,7 @@ export function laneTo(d: Drawing, card: Card): readonly Point[] {
 function endOf({ plan }: Drawing, { end }: PathAttempt): number {
   if (end === 'egress') return plan.translated;
   if (end === 'rejected' || end === 'dropped' || end === 'lost') return plan.kernel + 10;
-  return plan.card - plan.packet / 2 - (end === 'ingress' ? 20 : 14);
+  return plan.card - plan.packet / 2 - (end === 'ingress' ? 24 : 14);
 }
 
 function toCard(d: Drawing, card: Card, attempt: PathAttempt): readonly Point[] {
@@ -142,7 +142,10 @@ function back(d: Drawing, card: Card | undefined, attempt: PathAttempt): readonl
   if (card && attempt.end === 'accepted')
     return [...toCard(d, card, attempt).toReversed(), ...insideProxy(d).toReversed(), ...home];
   if (d.indexOf('climb') >= 0) return [accepted, ...home];
-  const [x, y] = stop(d, attempt).at(-1)!;
+  const way = stop(d, attempt);
+  // A rejected packet has no entry in conntrack, so its refusal returns the way that it came.
+  if (d.setting.mode !== 'userspace') return [...way.toReversed(), [door[0], way[0]![1]], door];
+  const [x, y] = way.at(-1)!;
   return [[x, y], [x, lane], plate, door];
 }
 

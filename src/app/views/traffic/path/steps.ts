@@ -111,9 +111,8 @@ function stopCaption({ service, backends, node }: PathSetting, { end }: PathAtte
   if (!service.hasPort) return 'stop.noPort';
   if (end === 'lost') return 'stop.noRule';
   if (backends.length === 0) return 'stop.noEndpoints';
-  return service.local && backends.every((b) => b.node.name !== node.name)
-    ? 'stop.noLocal'
-    : 'stop.rule';
+  if (service.local && backends.every((b) => b.node.name !== node.name)) return 'stop.noLocal';
+  return end === 'rejected' ? 'stop.unwritten' : 'stop.rule';
 }
 
 /** Returns the step in which a packet reaches its backend, or does not. */
@@ -129,6 +128,10 @@ function replyCaption({ setting, dials, ok }: RequestPath): string {
   if (setting.service.by === 'Headless') return 'reply.direct';
   if (dials.length > 0) return 'reply.userspace';
   return setting.mode === 'ipvs' ? 'reply.ipvs' : 'reply';
+}
+
+function isPortClosed({ backend, end }: PathAttempt): boolean {
+  return backend >= 0 && end === 'refused';
 }
 
 /** Returns the last step: what the client gets. */
@@ -150,9 +153,10 @@ function ending(r: RequestPath): Step {
       return failed('wait', connected && r.laterTo ? 'wait.slow' : 'wait.timeout');
     case 'closed':
       if (connected) return failed('fail', 'fail.closed');
-      return failed('fail', r.dials.length > 0 ? 'fail.dials' : 'fail.noEndpoints');
+      if (r.dials.length === 0) return failed('fail', 'fail.noEndpoints');
+      return failed('fail', r.dials.every(isPortClosed) ? 'fail.dialsRefused' : 'fail.dials');
     case 'refused':
-      return failed('fail', attempt.backend < 0 ? 'fail.rejected' : 'fail.refused');
+      return failed('fail', isPortClosed(attempt) ? 'fail.refused' : 'fail.rejected');
     case 'unreachable':
       return failed('fail', 'fail.unreachable');
   }
@@ -204,11 +208,15 @@ function laterPacket({ setting, first, dials }: RequestPath): readonly Step[] {
   ];
 }
 
+/** Returns whether a request's second packet is drawn: it is asked for, and the request has one. */
+export function showsLater(r: RequestPath, later: boolean): boolean {
+  const hasLater = r.laterTo !== undefined && r.answeredBy >= 0;
+  return later && hasLater && r.setting.service.by !== 'Headless';
+}
+
 /** Returns the steps of a request's first packet, or of its second if `later` and it has one. */
 export function stepsOf(r: RequestPath, later = false): readonly Step[] {
-  const hasLater = r.laterTo !== undefined && r.answeredBy >= 0;
-  const shows = later && hasLater && r.setting.service.by !== 'Headless';
-  return [...(shows ? laterPacket(r) : firstPacket(r)), ending(r)];
+  return [...(showsLater(r, later) ? laterPacket(r) : firstPacket(r)), ending(r)];
 }
 
 function paramsOf({ setting, answer }: RequestPath, attempt: PathAttempt) {
@@ -219,6 +227,7 @@ function paramsOf({ setting, answer }: RequestPath, attempt: PathAttempt) {
     service: service.name,
     by: service.by,
     port: service.address.replace(/.*:/, ''),
+    podPort: translated.to.replace(/.*:/, ''),
     node: setting.node.name,
     source: ipOf(translated.from),
     mode: setting.mode,

@@ -13,9 +13,13 @@ export function viewBeats(sent: RequestPath, later: boolean, count: ServiceCount
   const { mode, own, service } = request.setting;
   const beats = beatsOf(request, later);
   if (!request.ok || later || service.by === 'Headless' || request.dials.length > 1) return beats;
-  const { proxy, rules } = requestTime(request, count.services);
+  const { proxy, rules } = requestTime(request, count.services, later);
   const isMany = count.services > count.own && Math.round(rules) > 0;
-  const params = { added: timeText(proxy + rules).join(' '), rules: formatNumber(own + 1) };
+  const params = {
+    added: timeText(proxy + rules).join(' '),
+    rules: formatNumber(own + 1),
+    all: formatNumber(count.services),
+  };
   const caption = `path:rest.${mode}${isMany ? '.many' : ''}`;
   return [...beats, { name: 'path:step.rest', caption, params, ms: 0, result: 'good' }];
 }

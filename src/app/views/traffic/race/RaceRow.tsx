@@ -88,7 +88,9 @@ export function RaceRow({ faults, ...bar }: Props) {
             <b data-count />
             <b>{fault ? '?' : total.toFixed(0)}</b> µs
           </span>
-          {!fault && basis === 'assumed' && <small>{t('basis.assumed')}</small>}
+          {!fault && basis === 'assumed' && (
+            <small title={t('fact.assumed')}>{t('basis.assumed')}</small>
+          )}
         </p>
       )}
     </div>

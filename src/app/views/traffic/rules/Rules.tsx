@@ -99,7 +99,7 @@ export function Rules(props: RulesProps) {
   const { t } = useTranslation('kernel');
   const hidden = useCausesHidden();
   return (
-    <section className="rules" id="panel-rules" aria-label={t('name')} data-id="region/rules">
+    <section className="node-rules" id="panel-rules" aria-label={t('name')} data-id="region/rules">
       {hidden ? <HiddenNote about="panel" /> : <Shown {...props} />}
     </section>
   );

@@ -1,8 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { useScene } from '../../../base/stores/sceneStore.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { memoByValue } from '../path/memoByValue.ts';
 import { requestTime } from '../path/requestTime.ts';
+import { stepsOf } from '../path/steps.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { chooseMode } from './actions.ts';
@@ -11,21 +13,38 @@ import { ModeToggle } from './ModeToggle.tsx';
 import { passFocus } from './passFocus.ts';
 import { shownKept, useTraffic } from './trafficStore.ts';
 
-const SteadyToggle = memoByValue(ModeToggle, ({ current, times, note }) => [current, times, note]);
+const SteadyToggle = memoByValue(ModeToggle, ({ current, times, note, later }) => [
+  current,
+  times,
+  note,
+  later,
+]);
+
+/** Returns the id of the request whose result is withheld, until its last step begins. */
+function useUnderway(): string | undefined {
+  const request = useTraffic((s) => (s.request?.id === s.withheld ? s.request : undefined));
+  const later = useTraffic((s) => s.later);
+  const last = request ? stepsOf(request, later).length - 1 : 0;
+  return useScene((s) => s.owner === 'path' && s.beat < last) ? request?.id : undefined;
+}
 
 function KeptTimes() {
   const { t } = useTranslation('trafficView');
   const { services } = useServices();
   const current = useTraffic((s) => s.nextMode ?? s.setting?.mode);
   const { requests } = useTraffic(shownKept);
-  const times = Object.entries(requests).map(
-    ([mode, r]) => [mode, r.ok ? requestTime(r, services) : 'failed'] as const,
-  );
+  const later = useTraffic((s) => s.later);
+  const underway = useUnderway();
+  const times = Object.entries(requests).map(([mode, r]) => {
+    const result = r.ok ? requestTime(r, services, later) : 'failed';
+    return [mode, r.id === underway ? 'underway' : result] as const;
+  });
   return (
     <SteadyToggle
       current={current}
       times={Object.fromEntries(times)}
       note={t('time.same')}
+      later={later}
       onChoose={chooseMode}
     />
   );

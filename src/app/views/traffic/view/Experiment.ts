@@ -235,7 +235,12 @@ export class Experiment {
   /** Runs the clock until the rules on the client's node are up to date. */
   async settle(): Promise<void> {
     await this.#port.order({ ask: 'advance', us: WATCH_US });
-    await this.#until('noRules', (p) => p.synced);
+    await this.awaitRules();
+  }
+
+  /** Runs the clock while the kube-proxy of the client's node has changes to write. */
+  awaitRules(): Promise<void> {
+    return this.#until('noRules', (p) => p.synced);
   }
 
   /** A client outside cannot call a ClusterIP. */

@@ -3,17 +3,18 @@ import { useTranslation } from 'react-i18next';
 import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
-import { basisOf, OTHER_NODE_US } from '../../../../engine/network/latency/responseTime.ts';
+import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { offeredModes, PROXY_MODES } from '../../../base/stores/proxyModes.ts';
+import { hopUs } from '../path/requestTime.ts';
 import { timeText } from '../timeText.ts';
 import './modeToggle.css';
 
 /** The time that each mode's button keeps. A mode without one was not tried yet. */
-export type ModeTimes = Readonly<Partial<Record<AnyMode, ResponseTime | 'failed'>>>;
+export type ModeTimes = Readonly<Partial<Record<AnyMode, ResponseTime | 'failed' | 'underway'>>>;
 
 /** The end of the bars' fixed scale, µs. */
 const SCALE_US = 600;
@@ -34,11 +35,12 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
   const [us, unit] = typeof time === 'object' ? timeText(time.total) : [undefined, 'µs'];
   const assumed = us !== undefined && basisOf(MEASURED, mode) === 'assumed';
   const said = us ? `${us} ${unit}${assumed ? `, ${t('time.assumed')}` : ''}` : undefined;
+  const about = `${t(`frame:mode.${mode}`)}${assumed ? `\n${t('time.assumed.why')}` : ''}`;
   return (
     <label
       className={`mode-button${checked ? ' on' : ''}${assumed ? ' assumed' : ''}`}
       data-id={`mode/${mode}`}
-      title={offered ? t(`frame:mode.${mode}`) : t('mode.tooLarge')}
+      title={offered ? about : t('mode.tooLarge')}
     >
       {/* A click on the chosen mode counts too, since it may not have been tried yet. */}
       <input
@@ -52,7 +54,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
         onClick={() => onChoose(mode)}
       />
       <span id={id} hidden>
-        {said ?? t(time ? 'time.failed' : 'time.untried')}
+        {said ?? t(`time.${typeof time === 'string' ? time : 'untried'}`)}
       </span>
       <ModeMark mode={mode} size={20} />
       <b>{mode}</b>
@@ -72,6 +74,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
           ))}
         {assumed && <span>{t('time.assumed')}</span>}
         {time === 'failed' && <span className="failed">{t('time.failed')}</span>}
+        {time === 'underway' && <span>{t('time.underway')}</span>}
         {!time && offered && <span>{t('time.choose')}</span>}
       </span>
     </label>
@@ -83,11 +86,13 @@ interface Props {
   readonly times: ModeTimes;
   /** Says what the times are, beside the heading. */
   readonly note: string;
+  /** The times are those of a later packet. */
+  readonly later?: boolean;
   readonly onChoose: (mode: AnyMode) => void;
 }
 
 /** The choice of kube-proxy's mode. Each button keeps a response time, with a bar of its parts. */
-export function ModeToggle({ current, times, note, onChoose }: Props) {
+export function ModeToggle({ current, times, note, later = false, onChoose }: Props) {
   const { t } = useTranslation('trafficView');
   const offered = useCluster(() => offeredModes().join()).split(',');
   return (
@@ -113,7 +118,7 @@ export function ModeToggle({ current, times, note, onChoose }: Props) {
           </span>
         ))}
       </p>
-      <p className="mode-apart">{t('time.apart', { us: formatNumber(OTHER_NODE_US) })}</p>
+      <p className="mode-apart">{t('time.apart', { us: formatNumber(hopUs(later)) })}</p>
     </div>
   );
 }

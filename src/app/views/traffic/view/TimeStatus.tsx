@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
-import { basisOf, OTHER_NODE_US } from '../../../../engine/network/latency/responseTime.ts';
+import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { isRemote, requestTime } from '../path/requestTime.ts';
+import { hopUs, isRemote, requestTime } from '../path/requestTime.ts';
 import { useServices } from '../services/useServices.ts';
 import { timeText } from '../timeText.ts';
 import { useTraffic } from './trafficStore.ts';
@@ -13,7 +13,10 @@ export function TimeStatus({ className }: { className: string }) {
   const { services } = useServices();
   const request = useTraffic((s) => (s.request?.outcome === 'pending' ? undefined : s.request));
   const quick = useTraffic((s) => s.quick);
-  const [us, unit] = request?.ok ? timeText(requestTime(request, services).total) : ['?', 'µs'];
+  const later = useTraffic((s) => s.later);
+  const [us, unit] = request?.ok
+    ? timeText(requestTime(request, services, later).total)
+    : ['?', 'µs'];
   const assumed = request?.ok && basisOf(MEASURED, request.setting.mode) === 'assumed';
   const hop =
     request?.ok && (isRemote(request.setting, request.answeredBy) ? 'time.hop' : 'time.local');
@@ -22,11 +25,11 @@ export function TimeStatus({ className }: { className: string }) {
       {request && !request.ok ? (
         <b className="failed">{t('time.failed')}</b>
       ) : (
-        <span>
+        <span title={assumed ? t('time.assumed.why') : undefined}>
           {assumed && t('time.assumed')} <b>{us}</b> {unit}
         </span>
       )}{' '}
-      <small>{hop ? t(hop, { us: formatNumber(OTHER_NODE_US) }) : t('time')}</small>
+      <small>{hop ? t(hop, { us: formatNumber(hopUs(later)) }) : t('time')}</small>
     </output>
   );
 }

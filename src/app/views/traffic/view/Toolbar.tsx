@@ -8,7 +8,8 @@ import { missingOf, useTraffic } from './trafficStore.ts';
 const useCannotSend = (): boolean =>
   useTraffic((s) => !s.parties || missingOf(s.parties) !== undefined);
 
-function CaseChoice() {
+/** The menu of cases. */
+export function CaseChoice() {
   const { t } = useTranslation('trafficView');
   const current = useTraffic(({ nextCase, parties, later }) => {
     const open = parties?.target?.case ?? '';
@@ -16,7 +17,7 @@ function CaseChoice() {
   });
   return (
     <select
-      className="btn"
+      className="btn traffic-case"
       aria-label={t('case')}
       data-id="select/case"
       value={current}

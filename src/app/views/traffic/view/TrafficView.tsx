@@ -16,7 +16,7 @@ import { RaceTab } from '../race/RaceTab.tsx';
 import { showStart } from './actions.ts';
 import { followCluster } from './following.ts';
 import { PathTab } from './PathTab.tsx';
-import { Toolbar } from './Toolbar.tsx';
+import { CaseChoice, Toolbar } from './Toolbar.tsx';
 import { useTraffic } from './trafficStore.ts';
 import './trafficView.css';
 
@@ -44,7 +44,8 @@ function Head({ hasTools }: { hasTools: boolean }) {
   const { t } = useTranslation('trafficView');
   const tab = useTrafficTab((s) => s.tab);
   const bar = useSize(useViewBarSlots((s) => s.start?.parentElement ?? null));
-  const tools = hasTools && <Toolbar hasCases hasDozen />;
+  const isInBar = bar.width >= BAR_MIN;
+  const tools = hasTools && <Toolbar hasCases={!isInBar} hasDozen />;
   return (
     <div className="traffic-head">
       <InViewBar slot="start">
@@ -57,8 +58,9 @@ function Head({ hasTools }: { hasTools: boolean }) {
           label={(id) => t(`tab.${id}`)}
           domName={(id) => `traffic-${id}`}
         />
+        {hasTools && isInBar && <CaseChoice />}
       </InViewBar>
-      {bar.width >= BAR_MIN ? <InViewBar slot="end">{tools}</InViewBar> : tools}
+      {isInBar ? <InViewBar slot="end">{tools}</InViewBar> : tools}
     </div>
   );
 }

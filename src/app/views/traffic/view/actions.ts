@@ -28,7 +28,9 @@ import {
   endAction,
   missingOf,
   setParties,
+  shownKept,
   useTraffic,
+  withholdResult,
 } from './trafficStore.ts';
 
 const transport = sessionTransport({ run: true, hurry: true });
@@ -63,10 +65,9 @@ export function rest(): void {
   const { parties, setting } = useTraffic.getState();
   const missing = missingOf(parties);
   const service = parties?.target?.name ?? '';
-  const beat = missing
-    ? note(`missing.${missing}`, 'waiting', { service })
-    : note(setting ? 'ready' : 'noPicture', setting ? 'good' : 'waiting', { service });
-  player.say(beat);
+  const ready = setting?.backends.length === 0 ? 'noEndpoints' : 'ready';
+  const key = missing ? `missing.${missing}` : setting ? ready : 'noPicture';
+  player.say(note(key, key === 'ready' ? 'good' : 'waiting', { service }));
 }
 
 function explain(error: unknown): void {
@@ -104,11 +105,15 @@ async function demonstrate(): Promise<void> {
   player.play(requests.at(-1)!);
 }
 
-/** Sends a request. For the second packet, the connection that is drawn is shown again. */
+/** Sends a request once the node's rules are written. For the second packet, the connection that is drawn is shown again. */
 export function send(): Promise<boolean> {
   return act(undefined, async () => {
-    const { later, request } = useTraffic.getState();
-    player.play(later && request?.ok ? request : await experiment.send());
+    const before = useTraffic.getState();
+    if (before.later && before.request?.ok) return player.play(before.request);
+    await experiment.awaitRules();
+    const request = await experiment.send();
+    player.play(request);
+    if (shownKept(before).requests[request.setting.mode]?.ok !== request.ok) withholdResult();
   });
 }
 
@@ -123,6 +128,7 @@ async function next(): Promise<void> {
 /** Sends twelve requests, which are counted from zero. */
 export function sendDozen(): Promise<boolean> {
   return act('send', async () => {
+    await experiment.awaitRules();
     const requests = [];
     for (let i = 0; i < SLOTS; i++) requests.push(await experiment.send());
     player.startSeries(undefined);
@@ -156,6 +162,7 @@ export function chooseCase(id: CaseId): void {
     player.startSeries(undefined);
     await (adds(id) ? experiment.enter(id) : experiment.leave());
     await demonstrate();
+    withholdResult();
   });
 }
 

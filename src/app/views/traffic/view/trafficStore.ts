@@ -20,6 +20,8 @@ interface TrafficState {
   readonly later: boolean;
   readonly tally: Tally;
   readonly kept: Kept;
+  /** The id of a request whose button shows its result only at its last step. */
+  readonly withheld: string;
   /** Number of actions that have not ended, and the mode and case that they lead to. */
   readonly busy: number;
   readonly nextMode: string | undefined;
@@ -34,6 +36,7 @@ export const useTraffic = create<TrafficState>(() => ({
   later: false,
   tally: NO_TALLY,
   kept: NOTHING_KEPT,
+  withheld: '',
   busy: 0,
   nextMode: undefined,
   nextCase: undefined,
@@ -82,6 +85,11 @@ export function countRequest(request: RequestPath): void {
     tally: tallied(s.tally, request),
     kept: keeping(s.kept, request),
   }));
+}
+
+/** Keeps the drawn request's result off its button until its last step, so that it can be predicted. */
+export function withholdResult(): void {
+  useTraffic.setState((s) => ({ withheld: s.request?.id ?? '' }));
 }
 
 /** Empties the tally. */

@@ -17,7 +17,7 @@ export function Redirects({ d }: Drawn) {
   const { t } = useTranslation('path');
   const { own, entries } = d.setting;
   const target = entries.find((e) => e.index === own)?.rule?.text.match(/-j (\w+)/)?.[1];
-  const run = d.whatIf && own >= 0 ? d.rungs[0]?.box : undefined;
+  const run = d.whatIf && own >= 0 && !d.later ? d.rungs[0]?.box : undefined;
   const read = own + 1 + growingRules('userspace', d.count.services).dialRules;
   return (
     <g className="path-list">
@@ -100,7 +100,8 @@ export function Arch({ d }: Drawn) {
     { x: arch.down, opened: proxied && (d.bypasses || d.moment(dial, 0.2)) },
   ];
   const how = d.request?.sticky ? 'sticky' : 'scheduler.rr';
-  const cost = large && proxied && d.request?.ok && requestTime(d.request, d.count.services).proxy;
+  const cost =
+    large && proxied && d.request?.ok && requestTime(d.request, d.count.services, d.later).proxy;
   return (
     <g className={proxied && proxyRuns ? undefined : 'unused'} data-part="arch">
       <rect className="solid" {...box} rx={13} />

@@ -54,10 +54,7 @@ const Title = memoByValue(
     const { namespace, name, workload } = d.setting.backends[card.members[0]!]!;
     const { at, max, look } = lineOf({ d, card }, 0);
     const more = t('more', { more: formatNumber(card.members.length) });
-    const own =
-      large || workload === ''
-        ? fitName(name, max, type.name)
-        : `Pod ${fitName(workload, max - 24, 13)}`;
+    const own = fitName(name, max, large ? type.name : 13);
     return (
       <>
         {large && workload !== '' && (
@@ -81,7 +78,9 @@ function BackendCard({ d, card }: CardProps) {
   const when = d.quick && reached ? QUICK_TRAVEL_MS : d.moment(step);
   const state = reached?.end === 'accepted' ? 'lit' : reached?.end === 'refused' ? 'failed' : '';
   const changesNote = state !== 'lit' || d.setting.client.at === 'outside';
-  const isWalled = d.steps.some((s) => s.attempt.end === 'ingress' && d.cardOf(s.attempt) === card);
+  const walled = d.steps
+    .map((s) => s.attempt)
+    .find((a) => a.end === 'ingress' && d.cardOf(a) === card);
   const box = cardBox(d, card);
   const socket = d.onCard(plan.card, card);
   return (
@@ -96,44 +95,35 @@ function BackendCard({ d, card }: CardProps) {
         {(done) => <Note d={d} card={card} reached={done ? reached : undefined} />}
       </At>
       {plan.large && <Counter d={d} card={card} />}
-      {isWalled ? (
-        <Wall d={d} at={d.onCard(plan.card - 12, card)} height={plan.cardSize[1] - 8} />
-      ) : (
-        <>
-          <circle className="socket" cx={socket[0]} cy={socket[1]} r={12} />
-          <Label at={socket} look="centre heavy soft" size={14} max={21}>
-            {card.number}
-          </Label>
-        </>
+      {walled && <Wall d={d} at={d.onCard(plan.card - 18, card)} height={plan.cardSize[1] - 8} />}
+      {walled && plan.large && (
+        <Label at={[box.x - 24, box.y + box.height + 9]} look="bold bad" size={13}>
+          {`NetworkPolicy ${fitName(walled.policies.join(', '), 104, 13)}`}
+        </Label>
       )}
+      <circle className="socket" cx={socket[0]} cy={socket[1]} r={12} />
+      <Label at={socket} look="centre heavy soft" size={14} max={21}>
+        {card.number}
+      </Label>
     </g>
   );
 }
 
-/** The NetworkPolicies that drop the request's packets, by name. */
-function Policies({ d }: Drawn) {
-  const attempt = d.steps.find((s) => s.attempt.policies.length > 0)?.attempt;
+/** The NetworkPolicies that drop the client's packets on their way out, by name. */
+function EgressPolicies({ d }: Drawn) {
+  const attempt = d.steps.find((s) => s.attempt.end === 'egress')?.attempt;
   if (!attempt) return null;
-  const { large, exits, translated, packet, kernel, width } = d.plan;
-  const names = attempt.policies.join(', ');
-  if (attempt.end === 'egress') {
-    const at = d.onExit(translated + packet / 2 + 8);
-    return (
-      <>
-        {!d.bypasses && <Wall d={d} at={at} height={exits[2] - exits[0] + 36} />}
-        {large && (
-          <Label at={[kernel - 8, 250]} look="end bold bad" size={16}>
-            {fitName(names, 180, 16)}
-          </Label>
-        )}
-      </>
-    );
-  }
-  if (!large || !d.cards[0]?.local || d.setting.client.at === 'outside') return null;
+  const { large, exits, translated, packet, kernel } = d.plan;
+  const at = d.onExit(translated + packet / 2 + 8);
   return (
-    <Label at={[width - 12, 20]} look="end bold bad" size={16}>
-      {`NetworkPolicy ${fitName(names, 170, 16)}`}
-    </Label>
+    <>
+      {!d.bypasses && <Wall d={d} at={at} height={exits[2] - exits[0] + 36} />}
+      {large && (
+        <Label at={[kernel - 8, 250]} look="end bold bad" size={16}>
+          {fitName(attempt.policies.join(', '), 180, 16)}
+        </Label>
+      )}
+    </>
   );
 }
 
@@ -156,7 +146,7 @@ export function Backends({ d }: Drawn) {
       {d.cards.map((card) => (
         <BackendCard key={card.place} d={d} card={card} />
       ))}
-      <Policies d={d} />
+      <EgressPolicies d={d} />
     </>
   );
 }

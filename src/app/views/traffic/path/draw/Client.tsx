@@ -1,6 +1,5 @@
 import { Globe, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { OTHER_NODE_US } from '../../../../../engine/network/latency/responseTime.ts';
 import type { RequestPath } from '../../../../../protocol/requestPath.ts';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
 import { timeText } from '../../timeText.ts';
@@ -9,7 +8,7 @@ import { boxAround } from '../geometry.ts';
 import { memoByValue } from '../memoByValue.ts';
 import type { PathProps } from '../PathProps.ts';
 import { plateBox, policyBox } from '../places.ts';
-import { isRemote, requestTime } from '../requestTime.ts';
+import { hopUs, isRemote, requestTime } from '../requestTime.ts';
 import { ipOf } from '../steps.ts';
 import { fitName, textWidth } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
@@ -22,7 +21,7 @@ function Timed({ d, request }: Drawn & { request: RequestPath }) {
   const { t } = useTranslation('path');
   const { x, y, width } = d.plan.client;
   const right = x + width - 12;
-  const [time, unit] = timeText(requestTime(request, d.count.services).total);
+  const [time, unit] = timeText(requestTime(request, d.count.services, d.later).total);
   return (
     <>
       <Label at={[right, y + 22]} look="end heavy good" max={72}>
@@ -35,7 +34,7 @@ function Timed({ d, request }: Drawn & { request: RequestPath }) {
       {isRemote(d.setting, request.answeredBy) && (
         <g data-part="hop">
           <Label at={[right, y + 48]} look="end bold soft" size={16}>
-            {`+${formatNumber(OTHER_NODE_US)} µs`}
+            {`+${formatNumber(hopUs(d.later))} µs`}
           </Label>
           <Label at={[right, y + 66]} look="end soft" size={14}>
             {t('hop')}
@@ -56,7 +55,8 @@ function ClientCard({ d, menus, ended }: Props & { ended: boolean }) {
   const tone = request?.ok ? 'good' : request?.outcome === 'pending' ? 'waiting' : 'bad';
   const Icon = client.at === 'outside' ? Globe : SquareTerminal;
   const whole = { pod: client.name, node: t('process'), outside: t('browser') }[client.at];
-  const name = fitName(whole, width - (large ? 146 : 46), type.name);
+  const taken = large ? (request?.ok ? 146 : 70) : 46;
+  const name = fitName(whole, width - taken, type.name);
   const note = request ? request.answer || t(`outcome.${request.outcome}`) : client.ip;
   return (
     <g data-part="client">

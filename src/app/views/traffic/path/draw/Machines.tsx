@@ -1,5 +1,4 @@
 import { useTranslation } from 'react-i18next';
-import { OTHER_NODE_US } from '../../../../../engine/network/latency/responseTime.ts';
 import type { PathNode } from '../../../../../protocol/requestPath.ts';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
 import type { Drawing } from '../drawing.ts';
@@ -9,6 +8,7 @@ import type { Card } from '../layout.ts';
 import { nodeLeft } from '../places.ts';
 import type { Plan } from '../Plan.ts';
 import { pointAt } from '../Plan.ts';
+import { hopUs } from '../requestTime.ts';
 import { fitName } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
 import { Label, Sign } from './marks.tsx';
@@ -110,7 +110,7 @@ function OtherNodes({ d }: Drawn) {
         )}
         {large && (
           <Label at={[box.x + box.width - 11, at[1]]} look="end faint" size={type.text}>
-            {`+${formatNumber(OTHER_NODE_US)} µs`}
+            {`+${formatNumber(hopUs(d.later))} µs`}
           </Label>
         )}
       </g>
@@ -118,17 +118,44 @@ function OtherNodes({ d }: Drawn) {
   });
 }
 
+/** The names of user space and kernel. In a small picture they are to the right of the packet's flag. */
+function Spaces({ d: { plan, setting } }: Drawn) {
+  const { t } = useTranslation('path');
+  const { border, large, upright, width, arch } = plan;
+  const end = upright && setting.mode !== 'userspace' ? width - 8 : arch.down - 8;
+  const [x, gap, size] = large ? [16, 14, 16] : [end, 10, 13];
+  const look = `bold faint ${large ? '' : 'end'}`;
+  return (
+    <>
+      {setting.client.at === 'outside' ? (
+        <Label at={[12, large ? 22 : 16]} look="bold faint" size={size}>
+          {t('outside')}
+        </Label>
+      ) : (
+        <Label at={[x, border - gap]} {...{ look, size }}>
+          {t('userSpace')}
+        </Label>
+      )}
+      <Label at={[x, border + gap]} {...{ look, size }}>
+        {t('kernel')}
+      </Label>
+    </>
+  );
+}
+
 /** The opened node with its user space and kernel, and the other nodes. */
 export function Machines({ d }: Drawn) {
   const { t } = useTranslation('path');
-  const { node, client, mode, leftover } = d.setting;
+  const { node, client, mode, leftover, own } = d.setting;
   const { plan } = d;
-  const { border, large, type, spine } = plan;
+  const { border, large, type, ladder } = plan;
   const outside = client.at === 'outside';
   const outline = outlineOf(d);
   const kernel = boxBetween([1, border], pointAt(plan, plan.kernel, extentOf(plan)[1]));
   const left = nodeLeft(d);
-  const [margin, top] = large ? [16, 22] : [spine + 14, 16];
+  const top = large ? 22 : 16;
+  // A packet that passes the whole list ends beside the mode's name.
+  const noteAt = mode === 'iptables' && own < 0 ? { x: ladder.first.x } : { dx: 8 };
   return (
     <>
       <path className="machine" d={outline} />
@@ -137,22 +164,13 @@ export function Machines({ d }: Drawn) {
       <path className="edge" d={outline} />
       <path className="edge dashed" d={`M${left},${border}H${kernel.width}`} />
       <NodeName d={d} node={node} at={[left + 13, top]} width={outside || !large ? 130 : 340} />
-      <Label
-        at={outside ? [12, top] : [margin, border - 14]}
-        look="bold faint"
-        size={large ? 16 : 13}
-      >
-        {t(outside ? 'outside' : 'userSpace')}
-      </Label>
-      <Label at={[margin, border + 14]} look="bold faint" size={large ? 16 : 13}>
-        {t('kernel')}
-      </Label>
+      <Spaces d={d} />
       {large && (
         <text x={16} y={510}>
           <tspan className="heavy hue" fontSize={type.title}>
             {mode}
           </tspan>
-          <tspan className="soft" dx={8} fontSize={type.note}>
+          <tspan className="soft" {...noteAt} fontSize={type.note}>
             {t(leftover ? 'leftover' : `since.${mode}`)}
           </tspan>
         </text>

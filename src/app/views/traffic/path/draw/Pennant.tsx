@@ -33,7 +33,8 @@ interface Props extends Drawn {
 /** A packet's flag, drawn around the origin. */
 export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
   const { t } = useTranslation('path');
-  const { name: size, note } = plan.type;
+  const { name, text, note } = plan.type;
+  const size = plan.upright ? text : name;
   const [gap, line] = [plan.packet / 2 + 9, size + 4];
   const lines = flag.rows.flatMap((row) => linesOf(row, row.key && t(row.key), changed));
   const valueWidth = Math.max(...lines.map((l) => textWidth(l.value, size, true)));

@@ -9,9 +9,10 @@ export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
   const { t } = useTranslation('path');
   const { mode, proxyRuns } = d.setting;
   if (mode === 'userspace') return null;
-  const { writer, writes, type, large, border } = d.plan;
+  const { writer, writes, type, large, upright, border } = d.plan;
   const [x, tip] = writes;
   const line = (nth: number): number => writer.y + writer.height * (0.31 + 0.41 * nth);
+  const below = upright ? 41 : 16;
   const runs = syncedAt !== firstSync;
   return (
     <g data-part="writer">
@@ -29,7 +30,11 @@ export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
       >
         <path className="dots" d={`M${x},${writer.y + writer.height + 6}V${tip - 4}`} />
         <path d={`M${x - 6},${tip - 7}l6,7 6,-7`} />
-        <Label at={[x + 10, large ? border - 26 : border + 16]} look="bold" size={large ? 16 : 13}>
+        <Label
+          at={[x + 10, large ? border - 26 : border + below]}
+          look="bold"
+          size={large ? 16 : 13}
+        >
           {t('writes')}
         </Label>
       </g>

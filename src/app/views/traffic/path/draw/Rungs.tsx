@@ -75,7 +75,7 @@ function ThinRungs({ d, rung: { entry, box, thin } }: Drawn & { rung: Rung }) {
 function Cost({ d }: Drawn) {
   const run = d.rungs.find((r) => r.thin > 0);
   const us = Math.round(settingTime(d.setting, d.count.services).rules);
-  if (!run || !d.whatIf || us === 0 || d.setting.own < 0) return null;
+  if (!run || !d.whatIf || d.later || us === 0 || d.setting.own < 0) return null;
   const [middle, y] = middleOf(run.box);
   const x = d.plan.large ? d.plan.spine / 2 - 2 : middle;
   return (
@@ -111,6 +111,7 @@ function AllRungs({ d }: Drawn) {
 export const Rungs = memoByValue(AllRungs, ({ d }) => [
   d.rungs,
   d.count,
+  d.later,
   d.setting.own,
   d.setting.mode,
   d.moment('find'),
