@@ -1,10 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import { useScene } from '../../../base/stores/sceneStore.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { memoByValue } from '../path/memoByValue.ts';
 import { requestTime } from '../path/requestTime.ts';
-import { stepsOf } from '../path/steps.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { chooseMode } from './actions.ts';
@@ -12,6 +10,7 @@ import { adds, hasOwnPods } from './cases.ts';
 import { ModeToggle } from './ModeToggle.tsx';
 import { passFocus } from './passFocus.ts';
 import { shownKept, useTraffic } from './trafficStore.ts';
+import { useUnderway } from './useUnderway.ts';
 
 const SteadyToggle = memoByValue(ModeToggle, ({ current, times, note, later }) => [
   current,
@@ -19,14 +18,6 @@ const SteadyToggle = memoByValue(ModeToggle, ({ current, times, note, later }) =
   note,
   later,
 ]);
-
-/** Returns the id of the request whose result is withheld, until its last step begins. */
-function useUnderway(): string | undefined {
-  const request = useTraffic((s) => (s.request?.id === s.withheld ? s.request : undefined));
-  const later = useTraffic((s) => s.later);
-  const last = request ? stepsOf(request, later).length - 1 : 0;
-  return useScene((s) => s.owner === 'path' && s.beat < last) ? request?.id : undefined;
-}
 
 function KeptTimes() {
   const { t } = useTranslation('trafficView');

@@ -6,12 +6,16 @@ import { hopUs, isRemote, requestTime } from '../path/requestTime.ts';
 import { useServices } from '../services/useServices.ts';
 import { timeText } from '../timeText.ts';
 import { useTraffic } from './trafficStore.ts';
+import { useUnderway } from './useUnderway.ts';
 
 /** The response time of the drawn request, with the hop between nodes apart. */
 export function TimeStatus({ className }: { className: string }) {
   const { t } = useTranslation('trafficView');
   const { services } = useServices();
-  const request = useTraffic((s) => (s.request?.outcome === 'pending' ? undefined : s.request));
+  const isUnderway = useUnderway() !== undefined;
+  const request = useTraffic((s) =>
+    isUnderway || s.request?.outcome === 'pending' ? undefined : s.request,
+  );
   const quick = useTraffic((s) => s.quick);
   const later = useTraffic((s) => s.later);
   const [us, unit] = request?.ok
