@@ -38,7 +38,7 @@ function Odds({ d, card, nth }: Drawn & { card: Exit; nth: number }) {
           </At>
         </g>
       )}
-      <ExitLabel d={d} card={card}>
+      <ExitLabel d={d} card={card} hasDie={!isLast}>
         {isLast ? t('rest') : odds}
       </ExitLabel>
     </>

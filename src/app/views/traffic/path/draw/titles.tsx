@@ -29,20 +29,25 @@ export function PickTitle({ d, mode, how }: Drawn & { mode: KernelMode; how: str
   );
 }
 
+interface ExitProps extends Drawn {
+  readonly card: Exit;
+  readonly hasDie?: boolean;
+  readonly children: string;
+}
+
 /** The label of an exit, beside its die. */
-export function ExitLabel({ d, card, children }: Drawn & { card: Exit; children: string }) {
-  const { dice, die, type, upright, crossing } = d.plan;
+export function ExitLabel({ d, card, hasDie = true, children }: ExitProps) {
+  const { dice, die, type, upright, crossing, width } = d.plan;
   const [x, y] = d.onExit(dice, card.slot);
-  const isLeft = upright && card.slot === 2;
-  const aside = (die / 2 + 6) * (isLeft ? -1 : 1);
+  const aside = upright && !hasDie ? 10 : die / 2 + 6;
   return (
     <At when={card === d.picked && d.moment('pick', 0.6)}>
       {(done) => (
         <Label
           at={[x + aside, upright ? y + 17 : y - type.name]}
-          look={`heavy odds ${done ? 'hue' : 'soft'} ${isLeft ? 'end' : ''}`}
+          look={`heavy odds ${done ? 'hue' : 'soft'}`}
           size={upright ? type.text : type.name}
-          max={upright ? 60 : crossing[1] - x - aside}
+          max={upright ? Math.min(60, width - 2 - x - aside) : crossing[1] - x - aside}
         >
           {children}
         </Label>
