@@ -42,7 +42,7 @@ test('every part of the map says what it does, by mouse and by keys', async ({ p
     'part/workers': 'run your Pods',
   };
   for (const [id, sentence] of Object.entries(sentences)) {
-    await byId(page, id).getByRole('button').click();
+    await byId(page, id).getByRole('button').first().click();
     await expect(callout).toContainText(sentence);
     await expect(callout).toBeInViewport({ ratio: 1 });
   }
