@@ -15,7 +15,7 @@ export function useLoadCourse(key: string): LoadCourse | undefined {
     const ask = () => session.order({ ask: 'loadCourse', key });
     const options = { restMs: REST_MS, followsClock: true };
     return repeatAsking(ask, (course) => setRead({ key, course }), options).stop;
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- a load can begin or end while the clock stands still
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- a load can begin or end while the clock is paused
   }, [key, runs]);
   return read?.key === key ? read.course : undefined;
 }
