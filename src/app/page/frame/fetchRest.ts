@@ -2,17 +2,23 @@ import { pageClock } from '../../base/kit/pageClock.ts';
 import { whenIdle } from '../../base/kit/whenIdle.ts';
 import { session } from '../../base/session/session.ts';
 
-/** How long a busy page puts the next file off at most, ms. */
+/** Scripts that are fetched together. */
+const GROUP_SIZE = 12;
+
+/** How long a busy page puts the next files off at most, ms. */
 const PATIENCE_MS = 5000;
 
 /** Delay while a slow page handles input, ms. */
 const YIELD_MS = 500;
 
+const isStyle = (file: string): boolean => file.endsWith('.css');
+
 /** Returns a `<link>` that fetches a stylesheet, or a script without running it. */
 function linkTo(file: string): HTMLLinkElement {
   const link = document.createElement('link');
-  link.rel = file.endsWith('.css') ? 'stylesheet' : 'modulepreload';
+  link.rel = isStyle(file) ? 'stylesheet' : 'modulepreload';
   link.crossOrigin = '';
+  link.fetchPriority = 'low';
   link.href = new URL(file, document.baseURI).href;
   return link;
 }
@@ -49,22 +55,33 @@ function storeForOffline(): void {
   navigator.serviceWorker?.register('sw.js').catch(() => undefined);
 }
 
+/** Splits parts into what is fetched together. Styles are one group: each arrival restyles the page. */
+function groupsOf(parts: readonly string[]): string[][] {
+  const scripts = parts.filter((file) => !isStyle(file));
+  const groups = [parts.filter(isStyle)];
+  while (scripts.length > 0) groups.push(scripts.splice(0, GROUP_SIZE));
+  return groups;
+}
+
 /**
- * Fetches what the first load left out, one file after the other whenever the page is idle. A page
+ * Fetches what the first load left out, one group after the other whenever the page is idle. A page
  * that was opened once keeps working fully without its server.
  */
 export function fetchRest(): void {
   const list = document.getElementById('late-files')?.textContent;
   if (!list || savesData()) return;
   const { parts, workers } = JSON.parse(list) as Record<'parts' | 'workers', string[]>;
-  const jobs = [...parts.map((f) => () => fetchPart(f)), ...workers.map((f) => () => fillCache(f))];
+  const jobs = [
+    ...groupsOf(parts).map((group) => () => Promise.all(group.map(fetchPart))),
+    () => Promise.all(workers.map(fillCache)),
+  ];
   const next = (): void => {
     // A stylesheet restyles the whole page, which would delay input.
     if (session.pictures.yielding) return void pageClock.after(YIELD_MS, next);
     const job = jobs.shift();
+    if (!job) return storeForOffline();
     // The first failure ends it: the rest is fetched with its first use.
-    if (job) whenIdle(() => void job().then((came) => void (came && next())), PATIENCE_MS);
-    else storeForOffline();
+    whenIdle(() => void job().then((came) => void (came.every(Boolean) && next())), PATIENCE_MS);
   };
   next();
 }
