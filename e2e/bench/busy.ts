@@ -49,14 +49,19 @@ export async function busy(browser: Browser, page: Page, ms: number): Promise<re
   return bins;
 }
 
-/** Waits until the page has fetched its other files, which it does while it is idle. */
+/** Waits until the page has fetched and stored its other files, which it does while it is idle. */
 export async function untilIdle(page: Page): Promise<void> {
-  const hasAll = (): boolean => {
-    const list = document.getElementById('late-files')!.textContent;
-    const last = (JSON.parse(list) as { parts: string[] }).parts.at(-1)!;
-    return [...document.querySelectorAll('link')].some(({ href }) => href.endsWith(last));
-  };
-  await page.waitForFunction(hasAll, undefined, { polling: 500, timeout: 120_000 });
+  await page.waitForFunction(
+    () => {
+      const list = document.getElementById('late-files')!.textContent;
+      const { parts } = JSON.parse(list) as { parts: string[] };
+      const last = parts.findLast((file) => file.endsWith('.js'))!;
+      return [...document.querySelectorAll('link')].some(({ href }) => href.endsWith(last));
+    },
+    undefined,
+    { polling: 500, timeout: 120_000 },
+  );
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await page.waitForTimeout(2_000);
 }
 

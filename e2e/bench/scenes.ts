@@ -1,6 +1,6 @@
 // Main-thread time of the scenes and of the view Traffic at Story pace: `npm run bench -- scenes`.
 import { readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { test } from '@playwright/test';
 import { figure } from '../../src/bench/Figure.ts';
 import '../fixtures/kubarium.ts';
@@ -48,6 +48,13 @@ const STARTS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   probe: (page) => showHow(page, UNHEALTHY, 'Unhealthy'),
 };
 
+/** The scheduler's scene is drawn on the map; the others cover it. */
+function sceneOf(page: Page, kind: string): Locator {
+  return kind === 'schedule'
+    ? page.getByRole('group', { name: /^Scheduling of/ })
+    : page.locator(`.scene-cover[data-scene="${kind}"]`);
+}
+
 async function open(page: Page): Promise<void> {
   await page.goto('/?lang=en&seed=1&details=0');
   await page.evaluate(() => window.kubarium.ready);
@@ -64,7 +71,7 @@ for (const [kind, start] of Object.entries(STARTS)) {
     for (let round = 0; round < ROUNDS; round++) {
       if (round > 0) await open(page);
       await start(page);
-      await page.locator(`.caption [data-scene="${kind}"]`).waitFor({ timeout: 60_000 });
+      await sceneOf(page, kind).waitFor({ timeout: 60_000 });
       playing.push(await busy(browser, page, MEASURE_MS));
     }
     const more = typical(playing, 0.95) - typical(idle, 0.95);
