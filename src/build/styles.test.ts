@@ -64,6 +64,29 @@ it('no two animations have the same name, of which the last to load would win', 
   expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
 });
 
+/** Replaces each pseudo-class that has arguments, other than `:is` and `:where`, by its name. */
+function withoutArguments(selector: string): string {
+  const shorter = selector.replace(/:([\w-]+)\(([^()]*)\)/, (_, name: string, inner: string) =>
+    ['is', 'where'].includes(name) ? inner.replaceAll(/[\s>+~]+/g, '') : `:${name}`,
+  );
+  return shorter === selector ? selector : withoutArguments(shorter);
+}
+
+/** Chromium joins all such rules. After a change below any `:has`, it restyles whatever one of them could match. */
+function restylesTooMuch(selector: string): boolean {
+  const compounds = withoutArguments(selector).split(/[\s>+~]+(?![^[]*\])/);
+  const subject = compounds.pop()!;
+  const isRare = /\.(?!mk\b)|\[(?!data-id)|^(h1|header|label|nav|output)\b/.test(subject);
+  return compounds.some((c) => c.includes(':has')) && !isRare;
+}
+
+it('a rule that depends on an ancestor with :has selects few elements', () => {
+  expect(['.a:has(.b) > :not(.c)', '.a:has(.b) span'].map(restylesTooMuch)).toEqual([true, true]);
+  const selectors: string[] = [];
+  for (const { root } of sheets) root.walkRules((rule) => void selectors.push(...rule.selectors));
+  expect(selectors.filter(restylesTooMuch)).toEqual([]);
+});
+
 describe('layers', () => {
   const ORDER = '@layerreset,base,panels,views,page,variant;';
   const layered = (from: string, css: string): string =>

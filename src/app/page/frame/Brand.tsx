@@ -19,7 +19,11 @@ export function Brand({ name }: { name: boolean }) {
           <circle cx="15.6" cy="14.2" r="1.1" />
         </g>
       </svg>
-      {name && <span aria-hidden="true">Kubarium</span>}
+      {name && (
+        <span className="brand-name" aria-hidden="true">
+          Kubarium
+        </span>
+      )}
     </h1>
   );
 }

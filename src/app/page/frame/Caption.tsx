@@ -100,7 +100,12 @@ export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
         </button>
       )}
       {scene?.link && (
-        <button type="button" className="link" data-id="button/scene-link" onClick={scene.link.act}>
+        <button
+          type="button"
+          className="link scene-link"
+          data-id="button/scene-link"
+          onClick={scene.link.act}
+        >
           {t(scene.link.text)}
         </button>
       )}

@@ -13,12 +13,12 @@ function Result({ result }: { result: LoadResult }) {
   const { t } = useTranslation('loadResults');
   const { status, outcome, calls, medianUs, p99Us, slowestUs } = result;
   return (
-    <li data-id={`load-result/${status}`}>
+    <li className="load-result" data-id={`load-result/${status}`}>
       <Mark name={isSuccess(status) ? 'ready' : isFailure(status) ? 'error' : 'notready'} />
       {status < 0 ? <span>{t('noAnswer')}</span> : <code>{status}</code>}
       <b>{t('requests', { count: calls, n: formatNumber(calls) })}</b>
       {slowestUs > 0 && (
-        <p>
+        <p className="load-note">
           {status < 0
             ? t([`outcome.${outcome}`, 'outcome.other'])
             : t('times', { median: ms(medianUs), p99: ms(p99Us), slowest: ms(slowestUs) })}

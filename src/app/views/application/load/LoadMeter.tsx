@@ -17,7 +17,7 @@ export function LoadMeter() {
   return (
     <div className="load-meter" data-id="load-meter">
       <b>{t('rate', { rate: roundRate(browser.rate) })}</b>
-      <p>{t('clients', { n: browser.clients, time })}</p>
+      <p className="load-note">{t('clients', { n: browser.clients, time })}</p>
       <div aria-hidden="true">
         <i style={{ width: `${percentOfResults(browser, isSuccess)}%` }} />
         <i className="failing" style={{ width: `${percentOfResults(browser, isFailure)}%` }} />
