@@ -28,7 +28,7 @@ describe('an attempt', () => {
   it('solves the examples of the manual and of the editor', async () => {
     const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
     const examples = [
-      ...read('../docs/lessons.md').matchAll(/^```(?:yaml|markdown)\n(.*?)^```/gms),
+      ...read('../docs/writing-lessons.md').matchAll(/^```(?:yaml|markdown)\n(.*?)^```/gms),
     ].map((m) => m[1]!);
     expect(examples).toHaveLength(2);
     for (const text of [...examples, read('../app/page/lessons/editor/example.yaml')]) {

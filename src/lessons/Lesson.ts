@@ -11,7 +11,7 @@ import { loadAddress } from './load.ts';
 import { variablesIn } from './variables.ts';
 import { isInFolder } from './lessonFolder.ts';
 
-// The schema of a lesson file, as `docs/lessons.md` describes it.
+// The schema of a lesson file, as `docs/writing-lessons.md` describes it.
 // The message of a validation is the code of a `Problem`, a space, and its detail.
 
 const LIST_MAX = 50;
