@@ -34,6 +34,12 @@ export const LATE_S = 3;
 /** Kinds of which a recording shows only the objects it is about. */
 export const NAMED = new Set(['Lease', 'Node', 'ConfigMap', 'Namespace']);
 
+/** A recording says nothing of a Node that no step names. */
+function isAboutNode(r: TraceRecording, name: string): boolean {
+  const changed = r.timeline.some((c) => c.kind === 'Node' && c.name === name);
+  return changed || r.events.some((e) => e.object === `Node/${name}`);
+}
+
 /** The changes of ours that a recording would hold. */
 function relevant(
   r: TraceRecording,
@@ -45,6 +51,7 @@ function relevant(
   const disturbed = disturbedNodes(r);
   return changes.filter((c) => {
     if (isDisturbed(c, disturbed) || c.name.includes(SECOND_NAME)) return false;
+    if (c.kind === 'Node' && !isAboutNode(r, c.name)) return false;
     if (NAMED.has(c.kind)) return names.has(`${c.kind}/${canon(c.name)}`);
     if (c.namespace && c.namespace !== r.namespace) return false;
     return kinds.has(c.kind) || ALWAYS.has(c.kind);
@@ -135,7 +142,8 @@ export function traceDifference(r: TraceRecording, played: Played): Found | unde
       const own =
         (e.namespace ?? r.namespace) === r.namespace || (elects && e.reason === 'LeaderElection');
       if (!e.object.startsWith('Node/')) return own && e.t <= end;
-      return nodes.has(e.reason) && e.t <= lastT + NODE_LOOK_S;
+      const isRecorded = nodes.has(e.reason) && isAboutNode(r, e.object.slice('Node/'.length));
+      return isRecorded && e.t <= lastT + NODE_LOOK_S;
     });
     return eventsDifference(recorded, RECORDED, compared, { gotCanon: canon, lastT });
   };

@@ -60,6 +60,8 @@ export function eventsDifference(
     const g = gs.get(key);
     // The count of a series lags, and neighbours' changes make the scheduler try again.
     if (g && key.includes(' FailedScheduling ')) continue;
+    // A kubelet also records these at each attempt to register, before the recording begins.
+    if (g && / NodeHas(?:No|Sufficient)/.test(key)) continue;
     if (g && near(e.count, g.count)) continue;
     const path = `event at ${e.first.toFixed(2)}s: ${key}`;
     return { equal: false, path, expected: e.count, got: g?.count ?? similar(key, gs, es) };
