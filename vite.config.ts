@@ -146,7 +146,9 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     projects: [
       {
         extends: true,
-        test: { name: 'page', ...testsIn('src/app', mode) },
+        // React's development build takes a stack trace for each element.
+        oxc: { jsx: { development: false } },
+        test: { name: 'page', ...testsIn('src/app', mode), env: { NODE_ENV: 'production' } },
       },
       {
         extends: true,

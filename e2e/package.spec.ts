@@ -135,7 +135,7 @@ test('the tarball has page, run, shell, library, types and licences', async ({ p
   expect(licences('node')).toMatch(/Copyright 2008 Google[^]*===== yaml /);
 });
 
-test('a git address is built when it is installed', { tag: '@background' }, async ({ page }) => {
+test('a git address is built when it is installed', async ({ page }) => {
   test.slow();
   const repository = join(scratch, 'repository');
   for (const name of SOURCES) cpSync(join(ROOT, name), join(repository, name), { recursive: true });

@@ -9,16 +9,19 @@ const address = `http://127.0.0.1:${port}/`;
 /** `npm test` runs the walks and `test:long` the rest; each keeps its results. */
 const part = process.argv.includes('--project=walks') ? 'walks' : 'e2e';
 
+/** Tests that mostly wait, or that do not depend on the pace of the page. */
+const BACKGROUND = /@background|\b(a11y|lessonsByKeys|package|styles|subfolder)\.spec/;
+
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.ts',
   outputDir: '../test-results/e2e',
-  // Tests of the page run one at a time. Two that mostly wait run beside the first of them.
+  // Tests of the page run one at a time. Those of the background run beside them.
   workers: 2,
   projects: [
     { name: 'walks', grep: /@walk/, workers: 1 },
-    { name: 'background', grep: /@background/, workers: 1 },
-    { name: 'page', grepInvert: /@background|@walk/, workers: 1 },
+    { name: 'background', grep: BACKGROUND, grepInvert: /@walk/, workers: 1 },
+    { name: 'page', grepInvert: [BACKGROUND, /@walk/], workers: 1 },
   ],
   fullyParallel: false,
   retries: 0,

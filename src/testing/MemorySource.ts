@@ -2,9 +2,16 @@ import { WATCHED } from '../cli/view/resources.ts';
 import type { ObjectSource, PastChange, Stored } from '../worker/read/ObjectSource.ts';
 import { WatchedSource } from '../worker/real/WatchedSource.ts';
 
+/** The last copy of each stored object. A test makes dozens of sources from one cluster. */
+const COPIES = new WeakMap<Stored, Stored>();
+
 function overWire(o: Stored, revision: number): Stored {
-  const metadata = { ...o.metadata, resourceVersion: String(revision) };
-  return JSON.parse(JSON.stringify({ ...o, metadata })) as Stored;
+  const resourceVersion = String(revision);
+  if (COPIES.get(o)?.metadata?.resourceVersion !== resourceVersion) {
+    const sent = { ...o, metadata: { ...o.metadata, resourceVersion } };
+    COPIES.set(o, JSON.parse(JSON.stringify(sent)) as Stored);
+  }
+  return COPIES.get(o)!;
 }
 
 /** The source of `kubarium view`, filled from another source without a network. It may not read the kinds of `hidden`. */
