@@ -178,3 +178,26 @@ test('Present offers the lecture, which goes live with its file and view and is 
   await byId(page, 'handout/chapter').selectOption('2 etcd');
   await expect(handout).not.toContainText('The control plane decides');
 });
+
+test("a probe's slide has the next one in its notes, and goes live at its own moment", async ({
+  page,
+}) => {
+  await page.goto('/?lecture=core-concepts&step=readiness&lang=en');
+  await expectSlide(page, 'readiness.1');
+  await page.keyboard.press('s');
+  await expect(byId(page, 'slide/copy').locator('svg.sketch')).toContainText('no requests');
+  const [notes] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('n')]);
+  await expect(byId(notes, 'slide/copy').locator('svg.sketch')).toBeVisible();
+  await notes.close();
+  await page.keyboard.press('b');
+  await expect(byId(page, 'lecture')).toHaveClass(/blank/);
+  await page.keyboard.press('PageDown');
+  await expectSlide(page, 'readiness.2');
+  await expect(byId(page, 'lecture')).not.toHaveClass(/blank/);
+
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.lecture-room [data-id="Pod/default/web-1"]')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+  const pod = await page.evaluate(() => window.kubarium.kubectl('get pod web-1 --no-headers'));
+  expect(pod.stdout).toMatch(/0\/1 +Running/);
+});

@@ -166,4 +166,11 @@ test('Show how opens the scene of a step, which has the keys of the others', asy
   });
   await page.getByRole('button', { name: 'Show how the probe fails' }).click();
   await expect(page.getByRole('group', { name: 'A probe fails' })).toBeInViewport();
+
+  await page.keyboard.press('Escape');
+  await page.locator('.pod[data-id^="Pod/default/web-"] > button').click();
+  const summary = page.getByRole('region', { name: 'Containers', exact: true });
+  await expect(summary).toContainText('killed it, because its liveness probe failed');
+  await summary.getByRole('button', { name: 'Show how the probe fails' }).click();
+  await expect(page.getByRole('group', { name: 'A probe fails' })).toContainText('TCP :81');
 });

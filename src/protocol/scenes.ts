@@ -177,7 +177,7 @@ export interface Probing {
   readonly node: string;
   readonly ip: string;
   readonly type: 'liveness' | 'readiness' | 'startup';
-  /** `GET /`, `TCP :80`, `cat /tmp/ok`. */
+  /** `GET /`, `GET :8080/healthz`, `TCP :80`, `cat /tmp/ok`. */
   readonly action: string;
   readonly periodSeconds: number;
   readonly failureThreshold: number;

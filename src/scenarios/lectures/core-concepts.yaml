@@ -632,8 +632,8 @@ chapters:
           en: The same fault with a `readinessProbe`
           ko: '`readinessProbe`에서 같은 장애가 나면'
         notes:
-          en: This probe restarts nothing. It only decides whether the Pod gets requests, which leads to the next chapter.
-          ko: 이 프로브는 아무것도 재시작하지 않습니다. Pod가 요청을 받을지만 정하며, 이 내용은 다음 장으로 이어집니다.
+          en: We move the page away, and later put it back. This probe restarts nothing. It only decides whether the Pod gets requests, which leads to the next chapter.
+          ko: 페이지를 치웠다가 나중에 되돌려 놓습니다. 이 프로브는 아무것도 재시작하지 않습니다. Pod가 요청을 받을지만 정하며, 이 내용은 다음 장으로 이어집니다.
 
   - title: 6 kube-proxy
     start:

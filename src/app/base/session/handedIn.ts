@@ -16,6 +16,8 @@ interface HandedIn {
   /** A block has no tabs that lead back from another view. */
   readonly isBlock: boolean;
   readonly PanelBody: ComponentType<{ tab: PanelId }>;
+  /** Opens the scene of a probe's Event. */
+  readonly ProbeLink: ComponentType<{ event: string }>;
 }
 
 let parts: HandedIn | undefined;

@@ -13,6 +13,8 @@ export interface Beat {
   readonly params: HopParams;
   /** How long it stays at Story pace and normal reading speed, ms. */
   readonly ms: number;
+  /** The cluster's time in the picture, µs, if the cluster later changes what it shows. */
+  readonly at?: number | undefined;
   /** Replaces the caption's number by the mark of a result. */
   readonly result?: 'good' | 'progress' | 'waiting' | 'failed';
   /** Screen readers do not announce the caption. */

@@ -34,7 +34,8 @@ function keyOf(h: Hop, w: Words): string {
   const own = h.kind === 'request' && h.code.startsWith('call.') ? `${h.code}.${h.verb}` : h.code;
   for (const code of [own, h.code]) {
     if (!w.exists(code)) continue;
-    if (h.params['note'] === '' && code === 'request.status') return `${code}.bare`;
+    if (h.params['note'] === '' && code === 'request.status')
+      return h.count > 1 ? `${code}.many.bare` : `${code}.bare`;
     if (h.count > 1 && w.exists(`${code}.many`)) return `${code}.many`;
     return h.params['note'] === '' && w.exists(`${code}.bare`) ? `${code}.bare` : code;
   }

@@ -27,6 +27,8 @@ function probeEvents(problems: readonly Finding[]): string | undefined {
 function Link({ how, name }: { readonly how: How; readonly name: string }) {
   const { t } = useTranslation('story');
   const [isMissing, setMissing] = useState(false);
+  const isReplayable = useCluster((s) => Boolean(s.past) && !s.large);
+  if (!isReplayable) return null;
   if (isMissing) return <span className="why">{t('showHow.none')}</span>;
   const load = async () => {
     const code = await fetchClicked(() => import('../../views/scenes/how/loadHow.ts'));
@@ -46,20 +48,21 @@ function Link({ how, name }: { readonly how: How; readonly name: string }) {
   );
 }
 
+/** Opens the scene of the failures that an Event (`default/web.18a2`) counts. */
+export function ProbeLink({ event }: { readonly event: string }) {
+  return <Link key={event} how={{ kind: 'probe', event }} name="showHow.probe" />;
+}
+
 /** Opens the scene that explains the caption's hop, or after the story that of a probe that fails. */
 export function HowLink({ hop }: { readonly hop: Hop | undefined }) {
   const hops = usePlayback((p) => p.story?.hops) ?? [];
   const isAtEnd = usePlayback((p) => p.lit >= hops.length);
-  const isReplayable = useCluster((s) => Boolean(s.past) && !s.large);
   const isHidden = useCausesHidden();
   const isStory = useScene((s) => s.owner === 'story' || s.owner === 'lesson');
   const hasScene = useScene((s) => s.scene !== undefined);
   const event = useProblems(probeEvents);
-  if (!isReplayable || isHidden || hasScene) return null;
+  if (isHidden || hasScene) return null;
   const how = isStory && hop && howOf(hop, hops, hasOwner);
   if (how) return <Link key={hop.row} how={how} name="showHow" />;
-  return (
-    event &&
-    (isAtEnd || !hop) && <Link key={event} how={{ kind: 'probe', event }} name="showHow.probe" />
-  );
+  return event && (isAtEnd || !hop) && <ProbeLink event={event} />;
 }

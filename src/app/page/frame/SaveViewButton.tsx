@@ -4,6 +4,7 @@ import { useView } from '../../base/stores/viewStore.ts';
 import { useBegun } from './useBegun.ts';
 
 const shownView = (): HTMLElement | null =>
+  document.querySelector('.cplane') ??
   document.querySelector(':is(.map-area, .narrow) [id^="panel-"]');
 
 /** Saves the shown view as a picture. The first screen does without it, and a scene has its own. */

@@ -1,6 +1,7 @@
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { handIn } from '../../base/session/handedIn.ts';
 import { loadScheduling } from '../../views/scenes/schedule/loadScheduling.ts';
+import { ProbeLink } from './HowLink.tsx';
 import { PanelBody } from './PanelBody.tsx';
 
 /** Gives the lower layers what they need from those above. Called once. */
@@ -22,5 +23,6 @@ export function handInParts(isBlock: boolean): void {
     loadOpenFiles: async () => (await import('../lessons/openFiles.ts')).openFiles,
     isBlock,
     PanelBody,
+    ProbeLink,
   });
 }

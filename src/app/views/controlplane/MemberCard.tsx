@@ -33,7 +33,7 @@ function Doings({ member, alone }: { readonly member: MemberView; readonly alone
     ...(well ? [{ id: 'slow', act: () => slow(machine, SLOW_MS) }] : []),
   ] as const;
   return (
-    <div className="doings">
+    <div className="doings" data-no-picture>
       {all.map(({ id, act }) => (
         <button
           key={id}

@@ -21,7 +21,7 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
     { id: 'even', load: loadEven },
   ];
   return (
-    <div className="scenes">
+    <div className="scenes" data-no-picture>
       {scenes.map(({ id, load }) => (
         <button
           key={id}

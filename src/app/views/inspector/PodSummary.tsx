@@ -2,13 +2,12 @@ import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { Explained } from '../../base/kit/Explained.tsx';
 import { Explanation } from '../../base/kit/Explanation.tsx';
-import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { ContainerImage } from './ContainerImage.tsx';
-import { useEventsOf } from './EventsTab.tsx';
 import { Facts } from './Facts.tsx';
 import type { ContainerSpec, ContainerStatus, Loose } from './looseObject.ts';
 import { PodTrack } from './PodTrack.tsx';
+import { KilledNote, ProbeNote } from './ProbeNote.tsx';
 import { Unscheduled } from './Unscheduled.tsx';
 import { WhyHere } from './WhyHere.tsx';
 
@@ -23,20 +22,6 @@ function stateText(s: ContainerStatus['state']): string {
 interface OfPod {
   readonly pod: PodRow;
   readonly object: Loose | undefined;
-}
-
-/** Names the probe that keeps a running container from being ready, with its last failure. */
-function ProbeNote({ pod, type }: { pod: PodRow; type: 'startup' | 'readiness' }) {
-  const { t } = useTranslation('inspector');
-  const failure = useEventsOf(keyOfRow('Pod', pod)).find(
-    (e) => e.reason === 'Unhealthy' && e.message.toLowerCase().startsWith(type),
-  );
-  return (
-    <>
-      <p className="probe-note">{t(failure ? 'probe.fails' : 'probe.waits', { type })}</p>
-      {failure && <p className="mono dim">{failure.message}</p>}
-    </>
-  );
 }
 
 function Container({
@@ -60,6 +45,7 @@ function Container({
         {last && ` · ${t('lastEnd', { state: stateText({ terminated: last }) })}`}
       </p>
       {awaitsProbe && <ProbeNote pod={of.pod} type={type} />}
+      {last && <KilledNote pod={of.pod} container={c.name ?? ''} since={last.startedAt ?? ''} />}
       {message !== undefined && <p className="mono dim">{message}</p>}
       <Explanation
         message={

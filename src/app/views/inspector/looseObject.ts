@@ -13,6 +13,7 @@ interface ContainerState {
   readonly terminated?: {
     readonly reason?: string;
     readonly exitCode?: number;
+    readonly startedAt?: string;
     readonly finishedAt?: string;
     readonly message?: string;
   };

@@ -34,7 +34,7 @@ const SPREAD_US = 2 * SECOND;
 const UNREADY_MAX_US = 120 * SECOND;
 
 function actionText({ exec, httpGet, tcpSocket, grpc }: Probe): string {
-  if (httpGet) return `GET ${httpGet.path ?? '/'}`;
+  if (httpGet) return `GET ${httpGet.port === 80 ? '' : `:${httpGet.port}`}${httpGet.path ?? '/'}`;
   if (tcpSocket) return `TCP :${tcpSocket.port}`;
   return grpc ? `gRPC :${grpc.port}` : (exec?.command ?? []).join(' ');
 }

@@ -44,15 +44,17 @@ export async function savePicture(element: HTMLElement, name: string): Promise<v
   const cssText = await fontsInUse(element.textContent + own);
   if (!element.isConnected) return;
   const style = getComputedStyle(element);
+  // An element that scrolls is saved whole.
+  const scrolls = style.overflowY === 'auto';
   const picture = await domToBlob(element, {
     scale: SCALE,
     width: element.offsetWidth,
-    height: element.offsetHeight,
+    height: scrolls ? element.scrollHeight : element.offsetHeight,
     backgroundColor: backgroundOf(element),
     style: { position: 'relative', inset: '0' },
     // Without CSS the library would fetch every font by itself.
     font: cssText !== '' && { cssText },
-    features: { restoreScrollPosition: true, copyScrollbar: false },
+    features: { restoreScrollPosition: !scrolls, copyScrollbar: false },
     // Each element would repeat all variables, whose values its styles have already.
     includeStyleProperties: [...style].filter((property) => !property.startsWith('--')),
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),

@@ -64,11 +64,22 @@ function useSwitches() {
         // The browser may forbid the window.
         setHere(!notes && !opened);
       },
-      live: () => (here ? setHere(false) : void goLive()),
+      live() {
+        setBlank(false);
+        void goLive();
+      },
       fullScreen: toggleFullScreen,
       handout: openHandout,
     }),
-    [t, notes, here],
+    [t, notes],
+  );
+  useEffect(
+    () =>
+      useOpenLecture.subscribe((now, before) => {
+        const [a, b] = [now?.shown, before?.shown];
+        if (a?.step !== b?.step || a?.slide !== b?.slide) setBlank(false);
+      }),
+    [],
   );
   useLectureKeys(window, toggles);
   useLectureKeys(notes, toggles);

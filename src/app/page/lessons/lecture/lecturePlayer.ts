@@ -15,7 +15,13 @@ import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
 import { setServices, setTrafficTab, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { beginTyping } from '../../../base/stores/panelPlaces.ts';
-import { setDockOpen, setPresenting, showView, useView } from '../../../base/stores/viewStore.ts';
+import {
+  select,
+  setDockOpen,
+  setPresenting,
+  showView,
+  useView,
+} from '../../../base/stores/viewStore.ts';
 import type { Deck } from './Deck.ts';
 import { needsCluster } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
@@ -193,12 +199,15 @@ export async function goLive(): Promise<void> {
   const text =
     name && (Object.hasOwn(lecture.files, name) ? lecture.files[name] : await templateText(name));
   if (open !== useOpenLecture.getState() || useLectureMode.getState() !== 'script') return;
-  const { at } = shown.slides[shown.slide]!;
+  const { scene, at: end } = shown.slides[shown.slide]!;
+  const at = scene?.of.beats[scene.beat]!.at ?? end;
   if (name && text) lendFile(name, text);
   walk.forgetCluster();
   // The slide's race gives the visitor's number back as it closes.
   flushSync(() => beginLiveUse(Boolean(text), at));
   own = { services: useTrafficTab.getState().services };
+  // After a reload, the selection of the visitor's own cluster may have been restored.
+  select('');
   showViewOf(outline[shown.step]!.step);
   beginTyping();
   if (error !== '') return;

@@ -23,6 +23,8 @@ const COMPLETE: Readonly<Record<string, string>> = {
   race: '.race',
   recap: '.slide-recap:not(:has(.scanned)), .qr-code',
 };
+/** A scene is drawn once its box has been measured. */
+const UNMEASURED = '.scene-stage:not(:has(> .stage-picture))';
 /** The frames without a change after which a slide is complete, and the most to wait for. */
 const FRAMES = { own: 2, late: 8, most: 400 };
 /** A hidden window has no frames, ms. */
@@ -30,7 +32,8 @@ const FRAME_MAX_MS = 250;
 
 function nextFrame(): Promise<void> {
   return new Promise((resolve) => {
-    requestAnimationFrame(() => resolve());
+    // A size that is measured in this frame is rendered by a task after it.
+    requestAnimationFrame(() => pageClock.after(0, resolve));
     pageClock.after(FRAME_MAX_MS, resolve);
   });
 }
@@ -42,6 +45,7 @@ async function settle(element: Element, step: LectureStep): Promise<void> {
   observer.observe(element, { subtree: true, childList: true });
   for (let n = 0; n < FRAMES.most && quiet < (complete ? FRAMES.late : FRAMES.own); n++) {
     await nextFrame();
+    if (element.querySelector(UNMEASURED)) continue;
     if (!complete || element.querySelector(`${complete}, [role='alert']`)) quiet++;
   }
   observer.disconnect();

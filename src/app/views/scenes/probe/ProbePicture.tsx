@@ -24,7 +24,8 @@ function Columns({ facts, beat, upright }: Props) {
   const { status, step, says } = beat;
   if (!status) return null;
   const { ready, containers, restarts } = status;
-  const isAboutReady = facts.type === 'readiness' && (step === 'report' || says === 'ready');
+  const isAboutReady =
+    facts.type === 'readiness' && (step === 'report' || step === 'out' || says === 'ready');
   const columns = [
     {
       name: 'READY',
@@ -48,7 +49,7 @@ function Columns({ facts, beat, upright }: Props) {
       name: 'RESTARTS',
       value: restarts,
       tone: restarts > 0 ? 'fail' : 'ink-1',
-      isLit: says === 'restarts' || step === 'out',
+      isLit: says === 'restarts',
       x: 436,
       width: 150,
     },

@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
-import { shortPodName } from '../../../../protocol/podName.ts';
+import { podNameEnd, shortPodName } from '../../../../protocol/podName.ts';
 import type { Probing } from '../../../../protocol/scenes.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
-import { textWidth } from '../stage/fitText.ts';
+import { fitText, textWidth } from '../stage/fitText.ts';
 import {
   Appear,
   Arrow,
@@ -184,9 +184,9 @@ function Results({
   const { successes, failures, next, containers, says } = beat;
   const isRestarted = containers.length > 1;
   const places = Math.min(threshold, FAILURES_MAX);
-  const failed = Math.min(failures, FAILURES_MAX, threshold + 1);
   // A container that has never been ready has no threshold to reach.
   const isCounted = failures > 0 && says !== 'start' && says !== 'never';
+  const failed = Math.min(failures, FAILURES_MAX, isCounted ? threshold + 1 : Infinity);
   const open = isCounted && next === undefined ? Math.max(0, places - failed) : 0;
   const marks = [
     ...Array<boolean>(successes).fill(true),
@@ -195,7 +195,7 @@ function Results({
   ];
   // Upright, the line from the Service crosses the end of the row.
   const room = width - (upright && type === 'readiness' ? 190 : 130);
-  const pitch = Math.min(104, room / (successes + places + 1));
+  const pitch = Math.min(104, room / (successes + Math.max(places + 1, failed)));
   const size = Math.min(62, pitch - 8);
   const xOf = (n: number): number => 58 + n * pitch;
   const [from, until] = [xOf(successes), xOf(marks.length - 1)];
@@ -246,13 +246,22 @@ function Results({
 /** A longer name leaves no room for the word Pod. */
 const TITLED_MAX = 9;
 
+/** Returns the Pod's short name. If that is too wide, it keeps the end that tells replicas apart. */
+function fittedName({ pod, workload }: Probing, max: number): string {
+  const [name, end] = [shortPodName(pod, workload), podNameEnd(pod, workload)];
+  if (!end || fitText(name, 28, 'bold', max)[0] === name) return name;
+  const [stem] = fitText(workload, 28, 'bold', max - textWidth(end, 28));
+  return stem.replace(/…$/, '') + end;
+}
+
 /** Draws the node from its own corner: the kubelet, the Pod, and the results of the probe. */
 export function ProbedNode(props: Props) {
   const { t } = useTranslation('probe');
   const { facts, beat, width, upright } = props;
   const { pod, podX, kubelet } = planOf(width);
   const hasAddress = pod > 300;
-  const name = shortPodName(facts.pod, facts.workload);
+  const nameMax = hasAddress ? 200 : 220;
+  const name = fittedName(facts, nameMax);
   return (
     <>
       <Card size={[width, 500]} />
@@ -270,7 +279,7 @@ export function ProbedNode(props: Props) {
       </Text>
       <Box rect={[podX, 66, pod, 272]} round={14} fill="sea 15" tone="ink-2" width={2.5} />
       <Chip at={[podX + 32, 98]} of={workloadNamed(facts.namespace, facts.workload)} />
-      <Text at={[podX + 58, 98]} size={28} max={hasAddress ? 200 : 220}>
+      <Text at={[podX + 58, 98]} size={28} max={nameMax}>
         {name.length > TITLED_MAX ? name : `Pod ${name}`}
       </Text>
       {hasAddress && (

@@ -88,12 +88,15 @@ class Course {
     const before = results(0, first - 1).filter((e) => e.attempt === this.attempt);
     const isItsEvent = (e: ProbeEvent): boolean =>
       e.what === 'recorded' && e.at - events[at]!.at < 1e6;
+    const newest = events.findLast((e, i) => i <= at && /probed|recorded/.test(e.what));
+    const awaitsEvent = step === 'failure' && newest?.what === 'probed';
     const membership = this.last('listed', at)?.membership;
     const waitUs = step === 'backoff' ? this.last('waits', at)!.us : 0;
     const seconds = { seconds: waitUs / 1e6, longest: backOffs.at(-1)! / 1e6 };
     return {
       step,
       says,
+      at: events[at]?.at,
       params: { period, threshold, count, service: membership?.service ?? '', ...seconds },
       successes: Math.min(
         SUCCESSES_MAX,
@@ -104,8 +107,7 @@ class Course {
       knock: this.last('probed', at),
       containers: [{ n: this.attempt + 1, is: 'running' }],
       status: this.last('reported', at)?.status,
-      recorded:
-        this.last('recorded', (step === 'failure' && this.next(at, isItsEvent)) || at)?.count ?? 0,
+      recorded: this.last('recorded', (awaitsEvent && this.next(at, isItsEvent)) || at)?.count ?? 0,
       membership,
       sends: ({ failure: 'event', report: 'status' } as const)[step as 'failure'],
       waitUs,

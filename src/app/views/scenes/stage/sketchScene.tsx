@@ -51,10 +51,11 @@ export function sketchScene<Facts, B extends SketchBeat>(sketch: Sketch<Facts, B
       </Stage>
     );
   }
-  const words = beats.map(({ step, says, params }) => ({
+  const words = beats.map(({ step, says, params, at }) => ({
     name: `${kind}:${step}`,
     caption: `${kind}:${step}.${says}`,
     params,
+    at,
     ms: BEAT_MS,
   }));
   return { kind, beats: words, Large };
