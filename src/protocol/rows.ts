@@ -157,6 +157,8 @@ export interface KubeEventRow {
   readonly message: string;
   readonly count: number;
   readonly last: string;
+  /** The container, if the Event is about one. */
+  readonly container?: string;
   /** Component that reports it. */
   readonly source: string;
 }

@@ -9,7 +9,8 @@ interface Series {
 
 /** Returns the page's row for an Event, under its etcd key. */
 export function eventRow(key: string, e: KubeEvent): KubeEventRow {
-  const { kind, namespace, name } = e.involvedObject ?? {};
+  const { kind, namespace, name, fieldPath = '' } = e.involvedObject ?? {};
+  const container = /\{(.*)\}/.exec(fieldPath)?.[1];
   const series = e.series as Series | undefined;
   return {
     key,
@@ -19,6 +20,7 @@ export function eventRow(key: string, e: KubeEvent): KubeEventRow {
     message: e.message ?? '',
     count: series?.count ?? e.count ?? 1,
     last: series?.lastObservedTime ?? e.lastTimestamp ?? e.eventTime ?? '',
+    ...(container && { container }),
     source: e.source?.component || e.reportingComponent || '',
   };
 }

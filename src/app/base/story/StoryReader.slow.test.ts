@@ -225,6 +225,15 @@ describe('other chains', () => {
     expect(caption(hop!, { t: (used) => used, exists: (k) => k === key }, true)).toBe(key);
   });
 
+  it('the statuses of several Pods are counted, also without a note', () => {
+    const { hops } = told(start(), 20, pod('web', 'nginx:1.27'));
+    const hop = hops.find((h) => h.code === 'request.status')!;
+    const several = { ...hop, count: 2, params: { ...hop.params, note: '' } };
+    expect(caption(several, { t: (key) => key, exists: () => true })).toBe(
+      'request.status.many.bare',
+    );
+  });
+
   it('a dropped packet names the NetworkPolicy that let nothing like it through', () => {
     const reader = new StoryReader(1);
     const ends = { from: 'worker-1/kernel', to: 'worker-2/kernel', object: 'tcp a:1 > b:80' };

@@ -7,7 +7,7 @@ import { ContainerImage } from './ContainerImage.tsx';
 import { Facts } from './Facts.tsx';
 import type { ContainerSpec, ContainerStatus, Loose } from './looseObject.ts';
 import { PodTrack } from './PodTrack.tsx';
-import { KilledNote, ProbeNote } from './ProbeNote.tsx';
+import { ProbeNotes } from './ProbeNotes.tsx';
 import { Unscheduled } from './Unscheduled.tsx';
 import { WhyHere } from './WhyHere.tsx';
 
@@ -32,8 +32,6 @@ function Container({
   const { t } = useTranslation('inspector');
   const message = status?.state?.waiting?.message ?? status?.state?.terminated?.message;
   const last = status?.lastState?.terminated;
-  const type = c.startupProbe && !status?.started ? 'startup' : 'readiness';
-  const awaitsProbe = status?.state?.running && !status.ready && c[`${type}Probe`] !== undefined;
   return (
     <li>
       <p>
@@ -44,8 +42,7 @@ function Container({
         {(status?.restartCount ?? 0) > 0 && ` · ${t('restarts', { count: status!.restartCount! })}`}
         {last && ` · ${t('lastEnd', { state: stateText({ terminated: last }) })}`}
       </p>
-      {awaitsProbe && <ProbeNote pod={of.pod} type={type} />}
-      {last && <KilledNote pod={of.pod} container={c.name ?? ''} since={last.startedAt ?? ''} />}
+      {status && <ProbeNotes pod={of.pod} spec={c} status={status} />}
       {message !== undefined && <p className="mono dim">{message}</p>}
       <Explanation
         message={

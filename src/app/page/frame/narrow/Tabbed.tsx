@@ -11,9 +11,11 @@ import { Guard } from '../../../base/kit/Guard.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
+import { director } from '../../../base/stores/Director.ts';
 import { editorShown, useEditor } from '../../../base/stores/editorStore.ts';
 import { PANELS } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
 import type { ViewId } from '../../../base/stores/views.ts';
 import { domName, VIEWS } from '../../../base/stores/views.ts';
 import { isInView, openPanel } from '../../../base/stores/panelPlaces.ts';
@@ -107,6 +109,10 @@ function usePage(): readonly [Page, (page: Page) => void] {
       editorShown.subscribe(() => choose('yaml')),
       useWhy.subscribe((now, was) => {
         if (now.subject && !was.subject) setPage('map');
+      }),
+      useScene.subscribe(({ scene }, was) => {
+        const isAsked = scene?.Large !== undefined && director.scenes.hop === 0;
+        if (isAsked && scene !== was.scene) setPage('map');
       }),
       usePlayback.subscribe((now, was) => {
         if (!now.story || now.story.root === was.story?.root) return;

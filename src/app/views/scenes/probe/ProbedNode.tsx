@@ -186,7 +186,7 @@ function Results({
   const places = Math.min(threshold, FAILURES_MAX);
   // A container that has never been ready has no threshold to reach.
   const isCounted = failures > 0 && says !== 'start' && says !== 'never';
-  const failed = Math.min(failures, FAILURES_MAX, isCounted ? threshold + 1 : Infinity);
+  const failed = Math.min(failures, FAILURES_MAX);
   const open = isCounted && next === undefined ? Math.max(0, places - failed) : 0;
   const marks = [
     ...Array<boolean>(successes).fill(true),
@@ -195,7 +195,7 @@ function Results({
   ];
   // Upright, the line from the Service crosses the end of the row.
   const room = width - (upright && type === 'readiness' ? 190 : 130);
-  const pitch = Math.min(104, room / (successes + Math.max(places + 1, failed)));
+  const pitch = Math.min(104, room / (successes + Math.max(places, failed - 1) + 1));
   const size = Math.min(62, pitch - 8);
   const xOf = (n: number): number => 58 + n * pitch;
   const [from, until] = [xOf(successes), xOf(marks.length - 1)];
