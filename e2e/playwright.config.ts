@@ -9,19 +9,19 @@ const address = `http://127.0.0.1:${port}/`;
 /** `npm test` runs the walks and `test:long` the rest; each keeps its results. */
 const part = process.argv.includes('--project=walks') ? 'walks' : 'e2e';
 
-/** Tests that mostly wait, or that do not depend on the pace of the page. */
-const BACKGROUND = /@background|\b(a11y|lessonsByKeys|package|styles|subfolder)\.spec/;
+/** Long tests that mostly wait. */
+const BACKGROUND = /@background|\bpackage\.spec/;
 
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.ts',
   outputDir: '../test-results/e2e',
-  // Tests of the page run one at a time. Those of the background run beside them.
+  // The background begins first, because it has the longest tests.
   workers: 2,
   projects: [
     { name: 'walks', grep: /@walk/, workers: 1 },
     { name: 'background', grep: BACKGROUND, grepInvert: /@walk/, workers: 1 },
-    { name: 'page', grepInvert: [BACKGROUND, /@walk/], workers: 1 },
+    { name: 'page', grepInvert: [BACKGROUND, /@walk/] },
   ],
   fullyParallel: false,
   retries: 0,

@@ -19,6 +19,7 @@ export default defineConfig({
   testDir: '.',
   testMatch: /(page|answers|lasting|load|policies|race|scenes|stream|view)\.ts$/,
   outputDir: '../../test-results/bench',
+  workers: 1,
   reporter: 'line',
   timeout: 300_000,
   use: { ...tests.use, baseURL: process.env['KUBARIUM_TURN'] === 'other' ? other.url : own.url! },
