@@ -7,10 +7,15 @@ interface Series {
   readonly lastObservedTime?: string;
 }
 
+/** Returns the container's name in an Event's `involvedObject.fieldPath`, such as `spec.containers{web}`; '' if it has none. */
+export function containerIn(fieldPath: string): string {
+  return /\{(.*)\}/.exec(fieldPath)?.[1] ?? '';
+}
+
 /** Returns the page's row for an Event, under its etcd key. */
 export function eventRow(key: string, e: KubeEvent): KubeEventRow {
   const { kind, namespace, name, fieldPath = '' } = e.involvedObject ?? {};
-  const container = /\{(.*)\}/.exec(fieldPath)?.[1];
+  const container = containerIn(fieldPath);
   const series = e.series as Series | undefined;
   return {
     key,

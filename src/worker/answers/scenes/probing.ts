@@ -9,6 +9,7 @@ import type { ProbeEvent, Probing } from '../../../protocol/scenes.ts';
 import type { ObjectSource } from '../../read/ObjectSource.ts';
 import { StoredObjects } from '../../read/StoredObjects.ts';
 import { workloadOf } from '../../read/workloadOf.ts';
+import { containerIn } from '../../rows/eventRow.ts';
 import type { Run } from '../../run/Run.ts';
 import { EtcdSource } from '../../simulated/EtcdSource.ts';
 import { replayAround } from '../failover/replayAround.ts';
@@ -50,7 +51,7 @@ function probedBy(
     .toSorted((a, b) => b.revision - a.revision)[0]?.object as EventObject | undefined;
   const { namespace, name: podName, fieldPath = '' } = event?.involvedObject ?? {};
   const pod = source.entry('pods', `${namespace}/${podName}`)?.object as Pod | undefined;
-  const container = /\{(.*)\}/.exec(fieldPath)?.[1] ?? '';
+  const container = containerIn(fieldPath);
   const type = event && PROBE_TYPES.find((t) => t === failedProbe(event));
   const spec = pod && containerNamed(pod, container);
   const probe = spec && type && probeOf(spec, type);

@@ -246,7 +246,7 @@ function Results({
 /** A longer name leaves no room for the word Pod. */
 const TITLED_MAX = 9;
 
-/** Returns the Pod's short name. If that is too wide, it keeps the end that tells replicas apart. */
+/** Truncates the workload's part of a Pod's short name to the width `max`, and keeps the random suffix. */
 function fittedName({ pod, workload }: Probing, max: number): string {
   const [name, end] = [shortPodName(pod, workload), podNameEnd(pod, workload)];
   if (!end || fitText(name, 28, 'bold', max)[0] === name) return name;
