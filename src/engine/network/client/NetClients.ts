@@ -12,7 +12,7 @@ import type { Flight } from '../path/Flight.ts';
 import type { Origin } from '../path/Walker.ts';
 import type { Arrived, ClientRef, DnsArrived, HttpArrived, Returned } from '../sockets/messages.ts';
 import type { HttpRequestLine } from '../sockets/PodServers.ts';
-import { endsConnection } from '../sockets/PodServers.ts';
+import { endsConnection, GREETING } from '../sockets/PodServers.ts';
 import { hasArrived, resendUs } from '../sockets/resend.ts';
 import type { Outgoing, Sender } from '../sockets/Sender.ts';
 import type { Handshake } from '../tls/handshake.ts';
@@ -338,7 +338,8 @@ export class NetClients implements Part {
     } else if (request.kind !== 'dial') this.#end(r.task, t, 'ok', r.response);
     else {
       this.state.tasks.set(r.task, { ...t, phase: 'open', round: t.round + 1 });
-      this.#report(r.task, t, 'ok');
+      if (request.greeting) this.write(r.task, GREETING, t.then, request.greeting);
+      else this.#report(r.task, t, 'ok');
     }
   }
 

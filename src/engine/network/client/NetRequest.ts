@@ -94,6 +94,8 @@ export interface DialRequest {
   readonly local?: LocalEnd;
   /** It stays open after an answer, for the next request. */
   readonly keep?: boolean;
+  /** The process is notified only after the response to a `GREETING`, or after `maxTimeUs`. Needs `keep`. */
+  readonly greeting?: { readonly maxTimeUs: number };
   /** Handler that is called when the peer closes the idle connection. */
   readonly closed?: Then;
 }

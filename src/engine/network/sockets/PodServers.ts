@@ -50,6 +50,17 @@ export function isRaw({ headers }: HttpRequestLine): boolean {
   return headers['Protocol'] === 'raw';
 }
 
+/**
+ * The first message of a client whose protocol is not modelled, such as a database's driver. Every
+ * server acknowledges it. A proxy that has only accepted the connection cannot.
+ */
+export const GREETING: HttpRequestLine = { path: '', headers: { Protocol: 'greeting' } };
+
+/** Returns whether a request is a `GREETING`. */
+export function isGreeting({ headers }: HttpRequestLine): boolean {
+  return headers['Protocol'] === GREETING.headers['Protocol'];
+}
+
 /** Returns whether a server closes the connection after a response, whatever its client wants. */
 export function endsConnection({ status, staysOpen }: HttpResponse): boolean {
   return status === 0 && !staysOpen;

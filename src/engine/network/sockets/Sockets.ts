@@ -20,7 +20,7 @@ import type {
   Returned,
   SocketOf,
 } from './messages.ts';
-import { endsConnection, isRaw, PLAIN_HTTP } from './PodServers.ts';
+import { endsConnection, isGreeting, isRaw, PLAIN_HTTP } from './PodServers.ts';
 import { hasArrived, resendUs } from './resend.ts';
 import type { Sender } from './Sender.ts';
 import { asContained } from '../../startup/OwnContainer.ts';
@@ -35,6 +35,8 @@ const HOST_PORTS: Readonly<Record<number, string>> = {
 };
 
 const NO_HTTPS = { status: 501, server: '', body: 'not modelled: HTTPS to this port\n' };
+
+const GREETED = { status: 0, server: '', body: '', staysOpen: true };
 
 interface HealthServer {
   healthPage?(port: number, path: string): Answering['response'];
@@ -163,6 +165,8 @@ export class Sockets implements Part {
 
   #http(a: HttpArrived): void {
     if (this.#handed(a, 'ports.read')) return;
+    if (isGreeting(a) && this.#listens(a.to, a.packet))
+      return this.#after(SERVE_US, { ...a, response: GREETED });
     const servers = this.#servers();
     const container = servers?.listener(a.to, a.packet);
     const isWeb = (a.packet.dport === 80 || a.packet.dport === 443) && !(isRaw(a) && !a.body);

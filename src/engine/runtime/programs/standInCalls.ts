@@ -78,21 +78,36 @@ function callsOf(
   return known.get(settings)!;
 }
 
-/** Returns why a call has failed. Without a scheme, a server that speaks no HTTP only has to accept it. */
+/** Returns why a call has failed. Only a URL with `http://` needs a server that speaks HTTP. */
 function failureOf(
-  { scheme }: NamedHost,
-  { outcome, response, connectedUs }: Finding,
+  { scheme, calledPort }: NamedHost,
+  { outcome, response }: Finding,
 ): string | undefined {
   if (response) return response.status >= 500 ? `it answers ${response.status}` : undefined;
-  const isAccepted = scheme === '' && connectedUs > 0 && outcome !== 'timeout';
-  return outcome === 'ok' || isAccepted
+  const needsHttp = scheme !== '' && isHttp(scheme, calledPort);
+  return outcome === 'ok' || (outcome === 'not http' && !needsHttp)
     ? undefined
     : (REASONS[outcome] ?? 'the connection was closed');
 }
 
+/**
+ * Returns whether a `GET` to a host without a scheme was cut off. A server of another protocol does
+ * that, but so does a userspace kube-proxy without endpoints. A greeting tells them apart.
+ */
+function isCutOff({ scheme, calledPort }: NamedHost, { outcome }: Finding): boolean {
+  const isGuess = scheme === '' && isHttp(scheme, calledPort);
+  return isGuess && (outcome === 'closed' || outcome === 'reset');
+}
+
+/** A handshake is not enough, because in userspace mode kube-proxy completes it by itself. */
+function greetingOf({ host, calledPort: port }: NamedHost): NonNullable<Reply['dial']> {
+  const greeting = { maxTimeUs: ANSWER_US };
+  return { kind: 'dial', host, port, connectTimeoutUs: CONNECT_US, keep: true, greeting };
+}
+
 function dialOf(call: NamedHost, visited: string): NonNullable<Reply['dial']> {
   const { host, calledPort: port, scheme, path } = call;
-  if (!isHttp(scheme, port)) return { kind: 'dial', host, port, connectTimeoutUs: CONNECT_US };
+  if (!isHttp(scheme, port)) return greetingOf(call);
   const headers = { 'User-Agent': 'stand-in', [VISITED]: visited };
   return proxyRequest({ host, port, path, headers }, CONNECT_US, ANSWER_US);
 }
@@ -118,16 +133,23 @@ export function nextCall(
   const returned = dialled.findLast((f) => f.response?.headers?.[VISITED])?.response?.headers;
   const own = before === undefined ? settings.id : `${before},${settings.id}`;
   const visited = returned?.[VISITED] ?? own;
-  const done = calls.slice(0, dialled.length);
-  const failures = done.map((call, i) => failureOf(call, dialled[i]!));
-  const hasFailed = failures.some(Boolean);
-  const next = hasFailed ? undefined : calls[dialled.length];
-  if (next) return { dial: dialOf(next, visited) };
-  const lines = done.map((call, i) => {
+  const findings = [...dialled];
+  const lines: string[] = [];
+  let failure: string | undefined;
+  for (const call of calls) {
+    const first = findings.shift();
+    if (!first) return { dial: dialOf(call, visited) };
+    const finding = isCutOff(call, first) ? findings.shift() : first;
+    if (!finding) return { dial: greetingOf(call) };
     const named = `${targetOf(call)} (${call.where})`;
-    return failures[i]
-      ? `cannot call ${named}: ${failures[i]}\n`
-      : `called ${named}: ${dialled[i]!.response?.status ?? 'connected'}\n`;
-  });
+    failure = failureOf(call, finding);
+    lines.push(
+      failure
+        ? `cannot call ${named}: ${failure}\n`
+        : `called ${named}: ${finding.response?.status ?? 'connected'}\n`,
+    );
+    if (failure) break;
+  }
+  const hasFailed = failure !== undefined;
   return { lines, hasFailed, ...(before !== undefined && { headers: { [VISITED]: visited } }) };
 }

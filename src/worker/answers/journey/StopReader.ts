@@ -227,7 +227,9 @@ export class StopReader {
   /** Follows each call of a stand-in, or only the one that has failed. Returns whether it has followed any. */
   #followStandIn(served: Served, more: Pick<Stop, 'sender'>): boolean {
     const all = this.#callsFor(served);
-    const calls = replyOn(served.connection)?.response.status === 502 ? all.slice(-1) : all;
+    // After a request that was cut off, a stand-in greets the same host. That is one call.
+    const firstTries = all.filter((call, i) => i === 0 || targetOf(call) !== targetOf(all[i - 1]!));
+    const calls = replyOn(served.connection)?.response.status === 502 ? all.slice(-1) : firstTries;
     const [first, depth] = [this.stops.length, this.served.length];
     for (const call of calls) {
       if (this.stops.length >= STOPS_MAX || this.stops.at(-1)?.last) break;
