@@ -100,3 +100,17 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   await page.mouse.move(640, 700);
   await expectPicture(page, page.locator(`.lecture-tools ${button}`), slide, 'slide-81');
 });
+
+test('a picture is saved when its fonts cannot be fetched again', async ({ page, guard }) => {
+  await page.addInitScript(noteFonts);
+  await page.goto('/?lang=ko&seed=1&paused=1&view=application#template=ingress&wait=40s');
+  await page.evaluate(() => window.kubarium.ready);
+  await page.locator('[data-id="Service/default/front"]').first().waitFor();
+  await page.evaluate(() => document.fonts.ready.then(() => undefined));
+  await page.route('**/*.woff2', (route) => route.abort('internetdisconnected'));
+  const button = page.locator('.view-bar [data-id="button/picture"]');
+  const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
+  expect(readFileSync(await file.path()).toString('latin1', 1, 4)).toBe('PNG');
+  expect(await page.evaluate(() => sessionStorage.getItem('fonts'))).toBe('');
+  expect(new Set(guard.splice(0))).toEqual(new Set([expect.stringContaining('DISCONNECTED')]));
+});

@@ -17,12 +17,23 @@ function faceRules(rules: CSSRuleList): readonly CSSFontFaceRule[] {
   });
 }
 
+/** Returns undefined if a font cannot be fetched. Offline, an expired copy in the HTTP cache will do. */
+async function fetchFont(url: URL): Promise<Blob | undefined> {
+  try {
+    const response = await fetch(url, { cache: 'force-cache' });
+    return response.ok ? await response.blob() : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns a rule with its font's data. Without that it is left out, and a system font is used. */
 async function withData({ cssText, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
   const [source, address] = /url\("?([^")]+)"?\)/.exec(cssText) ?? [];
   if (!source || !address) return cssText;
-  const response = await fetch(new URL(address, parentStyleSheet?.href ?? document.baseURI));
-  if (!response.ok) throw new Error(`${address}: status ${response.status}`);
-  const [file, reader] = [await response.blob(), new FileReader()];
+  const file = await fetchFont(new URL(address, parentStyleSheet?.href ?? document.baseURI));
+  if (!file) return '';
+  const reader = new FileReader();
   await new Promise((resolve) => {
     reader.addEventListener('loadend', resolve);
     reader.readAsDataURL(file);
@@ -48,5 +59,5 @@ export async function fontsInUse(text: string): Promise<string> {
         rangesOf(range).some(([first, last]) => codes.some((code) => code >= first && code <= last))
       );
     });
-  return (await Promise.all(rules.map(withData))).join('\n');
+  return (await Promise.all(rules.map(withData))).filter(Boolean).join('\n');
 }
