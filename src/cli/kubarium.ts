@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { readFileSync } from 'node:fs';
-import { printable } from './printable.ts';
+import { printable } from '../protocol/printable.ts';
 import { UsageError } from './Subcommand.ts';
 import { SUBCOMMANDS } from './subcommands.ts';
 

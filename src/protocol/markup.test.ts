@@ -47,6 +47,24 @@ it('loses nothing but marks, and nothing of a value', () => {
   );
 });
 
+it.each([
+  ...[0x61c, 0x200e, 0x200f, 0x202a, 0x202b, 0x202c, 0x202d, 0x202e, 0x2066, 0x2067, 0x2068, 0x2069]
+    .concat(0x7f, 0x85, 0x2028, 0x2029)
+    .map((code) => [`\\u${code.toString(16).padStart(4, '0')}`, String.fromCodePoint(code)]),
+  ['^@', '\0'],
+  ['^[', '\x1b'],
+  ['^M', '\r'],
+])('spells out the control character %s', (spelled, character) => {
+  expect(tagged(`**a${character}** \`${character}\` ${character}`)).toBe(
+    `<b>a${spelled}</b> <c>${spelled}</c> ${spelled}`,
+  );
+});
+
+it('keeps lines, tabs, right-to-left letters and joined emoji', () => {
+  const text = 'a\n\tשלום 👩\u200d💻';
+  expect(plainText(text)).toBe(text);
+});
+
 it('takes only Korean particles for a choice of particles', () => {
   expect(josa('keys [app.kubernetes.io/name] web[이/가]')).toBe(
     'keys [app.kubernetes.io/name] web이',

@@ -1,6 +1,8 @@
 // Texts of lessons, captions and problems have **bold** and `code`, and no other markup.
 
-/** A stretch of a text without markup. */
+import { printable } from './printable.ts';
+
+/** A stretch of a text without markup. Its control characters are spelled out. */
 export interface Span {
   readonly text: string;
   readonly isCode: boolean;
@@ -40,7 +42,8 @@ function spanOf(text: string, isCode = false): Span {
  * Splits a text at its markup. As in Markdown, `**` opens before a character that is no space and
  * closes after one. A mark without its partner stays in the text.
  */
-export function parseMarkup(text: string): readonly Phrase[] {
+export function parseMarkup(source: string): readonly Phrase[] {
+  const text = printable(source);
   const phrases: Phrase[] = [];
   const spans: Span[] = [];
   /** The index of the span with the asterisks that have opened. */

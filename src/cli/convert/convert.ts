@@ -7,7 +7,7 @@ import { copyHints } from '../../kubectl/manifest/copyHints.ts';
 import { notText } from '../../kubectl/manifest/decodeFile.ts';
 import { MANIFEST_MAX } from '../../kubectl/manifest/manifestMax.ts';
 import { plainText } from '../../protocol/markup.ts';
-import { printable } from '../printable.ts';
+import { printable } from '../../protocol/printable.ts';
 import { parseFlags, UsageError } from '../Subcommand.ts';
 import { userText } from '../userText.ts';
 

@@ -1,5 +1,5 @@
 import { durationText } from '../../go/duration.ts';
-import { printable } from '../printable.ts';
+import { printable } from '../../protocol/printable.ts';
 import type { Report, WorkloadReport } from './checkManifests.ts';
 import type { PlacedProblem } from './placeProblems.ts';
 import { skippedLines } from './readManifests.ts';

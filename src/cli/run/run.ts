@@ -1,8 +1,8 @@
 import { openCluster } from '../../library/openCluster.ts';
+import { printableJson } from '../../protocol/printable.ts';
 import { addonsFlag } from '../addonsFlag.ts';
 import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterOptions, durationFlag } from '../clusterFlags.ts';
 import { DOWNLOAD_FLAG, DOWNLOAD_USAGE, downloadFlag } from '../downloadFlag.ts';
-import { printableJson } from '../printable.ts';
 import { parseFlags, UsageError } from '../Subcommand.ts';
 import { checkManifests } from './checkManifests.ts';
 import { readManifests } from './readManifests.ts';

@@ -1,7 +1,7 @@
+import { printable, printableJson } from '../../protocol/printable.ts';
 import { NAMESPACE_NAME } from '../../protocol/real.ts';
 import { openBrowser } from '../openBrowser.ts';
 import { PAGE_FOLDER } from '../pageFolder.ts';
-import { printable, printableJson } from '../printable.ts';
 import { integerFlag, parseFlags, UsageError } from '../Subcommand.ts';
 import { loadLogin } from './loadLogin.ts';
 import { problemReport, problemText } from './problemReport.ts';

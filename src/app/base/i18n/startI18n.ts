@@ -4,6 +4,7 @@ import { initReactI18next } from 'react-i18next';
 import { formatNumber } from '../kit/formatNumber.ts';
 import { FIRST_TEXTS } from './firstTexts.ts';
 import { josa } from '../../../protocol/josa.ts';
+import { printable } from '../../../protocol/printable.ts';
 import type { Language } from './languages.ts';
 import { koreanOrdinal } from './koreanOrdinal.ts';
 import { loadTexts } from './loadTexts.ts';
@@ -29,6 +30,8 @@ const backend: BackendModule = {
 /** Loads the texts of the first picture. Keys are flat: a dot in one means nothing. */
 export async function startI18n(lang: Language): Promise<void> {
   i18next.use({ type: 'postProcessor', name: 'josa', process: josa });
+  // A value can be a user's text, whose control characters would reorder the rest of the sentence.
+  i18next.use({ type: 'postProcessor', name: 'printable', process: printable });
   i18next.use(backend).use(initReactI18next);
   await i18next.init({
     lng: lang,
@@ -37,7 +40,7 @@ export async function startI18n(lang: Language): Promise<void> {
     ns: FIRST_TEXTS,
     defaultNS: 'frame',
     keySeparator: false,
-    postProcess: ['josa'],
+    postProcess: ['josa', 'printable'],
     interpolation: { escapeValue: false },
     react: { useSuspense: false },
     parseMissingKeyHandler: (key: string, _: unknown, options?: { ns?: string }) =>
