@@ -27,6 +27,7 @@ const SOURCES = [
   'tsconfig.json',
   'package.json',
   'package-lock.json',
+  '.gitattributes',
   '.gitignore',
   'LICENSE',
   'README.md',
@@ -34,7 +35,16 @@ const SOURCES = [
 const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
   version: string;
 };
-const BIN = 'node_modules/.bin/kubarium';
+const BIN = join('node_modules', '.bin', 'kubarium');
+
+/** Returns the `npm install` command in the manual that has this placeholder, with a value for it. */
+function documentedInstall(placeholder: string, value: string): string {
+  const manual = readFileSync(join(ROOT, 'src/docs/command-line.md'), 'utf8');
+  const commands = manual.match(/(?<=`)npm install [^`]+/g) ?? [];
+  const command = commands.find((line) => line.includes(placeholder));
+  if (!command) throw new Error(`the manual installs nothing from ${placeholder}`);
+  return command.replace(placeholder, value);
+}
 
 /** `CI` keeps the browser closed. npm's own variable would lead child processes to this project. */
 const env = {
@@ -75,7 +85,8 @@ function sh(line: string, { cwd = project, input = '', code = 0 } = {}): string 
 async function expectPage(page: Page): Promise<void> {
   const script = `const c = await (await import('kubarium')).createCluster(); await c.advance('20s'); console.log(await c.hash())`;
   const hash = sh('node --input-type=module', { input: script }).trim();
-  const server = spawn(BIN, ['--port', '0'], { cwd: project, env });
+  const program = 'node_modules/kubarium/dist/node/kubarium.js';
+  const server = spawn(process.execPath, [program, '--port', '0'], { cwd: project, env });
   try {
     const [address] = /http\S+/.exec(String(await once(server.stdout, 'data')))!;
     await page.goto(`${address}?paused=1#wait=20s`);
@@ -103,10 +114,9 @@ async function expectWorkingPackage(page: Page): Promise<void> {
 }
 
 test('the tarball has page, run, shell, library, types and licences', async ({ page }) => {
-  const packed = sh(`npm pack --json --ignore-scripts --pack-destination "${scratch}"`, {
-    cwd: ROOT,
-  });
-  sh(`npm install --offline ../${/kubarium-[\w.-]+\.tgz/.exec(packed)![0]}`);
+  // The tests run against the last build, so `prepare` must not replace it.
+  sh(`npm pack --ignore-scripts --pack-destination "${project}"`, { cwd: ROOT });
+  sh(documentedInstall('VERSION', version));
   await expectWorkingPackage(page);
   expect(sh(`${BIN} --version`)).toBe(`${version}\n`);
   expect(brokenLinks(join(project, 'node_modules/kubarium'))).toEqual([]);
@@ -120,7 +130,7 @@ test('the tarball has page, run, shell, library, types and licences', async ({ p
   });
   for (const args of ['run missing.yaml', '--port x', 'nothing']) sh(`${BIN} ${args}`, { code: 2 });
 
-  symlinkSync(join(ROOT, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
+  symlinkSync(join(ROOT, 'node_modules/vitest'), join(project, 'node_modules/vitest'), 'junction');
   sh('node node_modules/vitest/vitest.mjs run operator');
   sh(
     `"${ROOT}node_modules/.bin/tsc" --noEmit --strict --skipLibCheck --module nodenext operator.test.mts`,
@@ -135,12 +145,13 @@ test('the tarball has page, run, shell, library, types and licences', async ({ p
   expect(licences('node')).toMatch(/Copyright 2008 Google[^]*===== yaml /);
 });
 
-test('a git address is built when it is installed', async ({ page }) => {
+test('a Git URL is built when it is installed', async ({ page }) => {
+  test.skip(spawnSync('git', ['--version']).status !== 0, 'not installed: git');
   test.slow();
   const repository = join(scratch, 'repository');
   for (const name of SOURCES) cpSync(join(ROOT, name), join(repository, name), { recursive: true });
   const git = 'git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false';
   sh(`git init -q && git add . && ${git} commit -qm sources`, { cwd: repository });
-  sh(`npm install git+${pathToFileURL(repository).href}`);
+  sh(documentedInstall('https://HOST/OWNER/kubarium.git', pathToFileURL(repository).href));
   await expectWorkingPackage(page);
 });
