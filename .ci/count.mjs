@@ -1,5 +1,5 @@
-// Reads the test runners' reports in test-results. Prints the slowest files, the tests that
-// failed or were skipped, and last "N passed, N failed, N skipped".
+// Reads the test runners' reports in test-results. Prints the slowest files, a line for each file
+// and reason with skipped tests, the tests that failed, and last "N passed, N failed, N skipped".
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
@@ -15,6 +15,7 @@ function unitTests(report) {
       file,
       title: t.fullName,
       status: t.status === 'passed' || t.status === 'failed' ? t.status : 'skipped',
+      reason: t.meta?.skipReason,
       ms: (endTime - startTime) / assertionResults.length,
     }));
     const failedOutside = status === 'failed' && !tests.some((t) => t.status === 'failed');
@@ -31,6 +32,7 @@ function browserTests({ suites = [], specs = [] }) {
       file: join('e2e', file),
       title,
       status: PLAYWRIGHT[t.status] ?? 'failed',
+      reason: t.annotations.find(({ type }) => type === 'skip')?.description,
       ms: t.results.reduce((sum, r) => sum + r.duration, 0),
     })),
   );
@@ -48,8 +50,16 @@ console.log(`The ${SLOWEST} slowest files:`);
 for (const [file, ms] of [...times].sort((a, b) => b[1] - a[1]).slice(0, SLOWEST))
   console.log(`${(ms / 1000).toFixed(0).padStart(5)} s  ${file}`);
 
+// The runners also skip tests by themselves, after a failed hook or with a filter.
+const skips = new Map();
+for (const { status, file, reason = 'not run' } of tests) {
+  const line = `${file}: ${reason}`;
+  if (status === 'skipped') skips.set(line, (skips.get(line) ?? 0) + 1);
+}
+for (const [line, count] of skips) console.log(`skipped ${count} in ${line}`);
+
 for (const { status, file, title } of tests)
-  if (status !== 'passed') console.log(`${status}: ${file}: ${title}`);
+  if (status === 'failed') console.log(`failed: ${file}: ${title}`);
 
 const [passed, failed, skipped] = ['passed', 'failed', 'skipped'].map(
   (status) => tests.filter((t) => t.status === status).length,

@@ -53,6 +53,8 @@ export default defineConfig({
   webServer: {
     command: `node dist/node/kubarium.js --port ${port}`,
     cwd: '..',
+    // Otherwise the server opens the page in the developer's own browser.
+    env: { CI: '1' },
     url: address,
     reuseExistingServer: false,
   },

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { filesBelow } from './build/filesBelow.ts';
 import { brokenLinks } from './testing/markdownLinks.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -14,6 +15,15 @@ it('has no link without its file or heading', () => {
 it('reaches every page from a README', () => {
   const readmes = read('README.md') + read('README.ko.md');
   expect(PAGES.filter((page) => !readmes.includes(`](${page})`))).toEqual([]);
+});
+
+it('describes every key under which the page stores something', () => {
+  const keys = filesBelow(join(ROOT, 'src/app'))
+    .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
+    .flatMap((file) => read(`src/app/${file}`).match(/(?<=')kubarium\.[\w.]+(?=')/g) ?? []);
+  expect(keys).toContain('kubarium.theme');
+  const formats = read('src/worker/FORMATS.md');
+  expect(keys.filter((key) => !formats.includes(`\`${key}\``))).toEqual([]);
 });
 
 it("begins the changes with the package's version", () => {

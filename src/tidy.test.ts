@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, join, posix } from 'node:path';
 import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
+import { filesBelow } from './build/filesBelow.ts';
 import type { Import } from './testing/Layers.ts';
 import { circles, Layers } from './testing/Layers.ts';
 
@@ -98,11 +99,12 @@ function read(path: string): Source {
   return { path, text, program, comments, imports: [...imports, ...reexports], reexports };
 }
 
-const all = readdirSync(ROOT, { recursive: true, encoding: 'utf8' })
+const all = filesBelow(ROOT)
   .filter((f) => /\.tsx?$/.test(f) && !f.endsWith('.d.ts'))
   .map(read);
 const E2E = join(ROOT, '../e2e');
-const recordings = readdirSync(join(E2E, 'golden'), { recursive: true, encoding: 'utf8' });
+/** The files of the recordings, and their folders. */
+const recordings = filesBelow(join(E2E, 'golden')).flatMap((file) => [file, posix.dirname(file)]);
 const sources = all.filter((s) => !/\.test\.tsx?$/.test(s.path));
 
 /** Returns the imports of the project's own files, also those of types and by `import()`. */
@@ -113,7 +115,7 @@ function importsOf({ path, program }: Source): readonly (Import & { isLate: bool
     if (typeof specifier !== 'string' || !specifier.startsWith('.')) return;
     found.push({
       from: path,
-      to: relative(ROOT, join(ROOT, dirname(path), specifier.replace(/\?.*$/, ''))),
+      to: posix.join(posix.dirname(path), specifier.replace(/\?.*$/, '')),
       isType: n['importKind'] === 'type' || n.type === 'TSImportType',
       isLate: n.type === 'ImportExpression',
     });
@@ -315,7 +317,7 @@ describe('the house', () => {
   });
 
   it('has one rule for each id that tests cite, and a test or a recording for each rule', () => {
-    const specs = readdirSync(ROOT, { recursive: true, encoding: 'utf8' });
+    const specs = filesBelow(ROOT);
     const rules = specs.filter((f) => basename(f) === 'SPEC.md').flatMap(rulesOf);
     const ids = rules.map((r) => r.id);
     const cited = citedIds();
@@ -429,9 +431,19 @@ describe('the house', () => {
   it('leaves nothing for later', () => {
     const words = /\b(TO[D]O|FIX[M]E|X[X]X|H[A]CK)\b/;
     expect(all.filter((s) => words.test(s.text)).map((s) => s.path)).toEqual([]);
-    const skipped = /\b(it|test|describe)\.(skip|only|todo|fixme)\b/;
+    // A test that cannot run everywhere takes the options of `skipUnless`, which give a reason.
+    const skipped = /\b(it|test|describe)\.(skip|skipIf|runIf|only|todo|fixme)\b/;
     const tests = all.filter((s) => s.path.endsWith('.test.ts') && s.path !== 'tidy.test.ts');
     expect(tests.filter((s) => skipped.test(s.text)).map((s) => s.path)).toEqual([]);
+  });
+
+  it('reads paths in the same way on every system', () => {
+    const listsAtDepth = /readdirSync\(.*\brecursive\b/;
+    const listing = all.filter((source) => listsAtDepth.test(source.text));
+    expect(listing.map((source) => source.path)).toEqual(['build/filesBelow.ts']);
+    // The `pathname` of a file's URL has %20 for a space, and /C:/ on Windows: use fileURLToPath.
+    const usesPathname = /import\.meta\.url\)\.pathname/;
+    expect(all.filter((source) => usesPathname.test(source.text))).toEqual([]);
   });
 
   it('makes no RegExp from text that a user can write', () => {

@@ -50,6 +50,12 @@ const PATIENT = { timeout: 60_000 };
 
 const there = (selector: string): string => `!!document.querySelector(${JSON.stringify(selector)})`;
 
+/** Ends the test as skipped. Playwright's list does not show the reason, so it is printed. */
+function skip(reason: string): void {
+  process.stdout.write(`Some tests are skipped: ${reason}\n`);
+  test.skip(true, reason);
+}
+
 /** Waits until the view has its size. Skips the test when it stays 1 px high, where the driver hangs. */
 async function requireWindow(tab: Tab): Promise<void> {
   const sized = `new Promise((done) => {
@@ -59,8 +65,7 @@ async function requireWindow(tab: Tab): Promise<void> {
     check();
   })`;
   if (await tab.evaluate(sized)) return;
-  process.stdout.write('skipped: the browser opened no usable window\n');
-  test.skip(true, 'no usable window');
+  skip('the browser opened no usable window');
 }
 
 async function firstMinute(tab: Tab, address: string): Promise<void> {
@@ -94,9 +99,8 @@ async function firstMinute(tab: Tab, address: string): Promise<void> {
 for (const { name, programs, needs, start } of ENGINES) {
   test(`the first minute and a preset's hash in ${name}`, async ({ baseURL }, info) => {
     const program = programs.find((p) => existsSync(p));
-    const missing = program === undefined || !needs();
-    if (missing) process.stdout.write(`${name}: skipped: not installed\n`);
-    test.skip(missing, 'not installed');
+    if (program === undefined) skip(`${name} is not installed`);
+    if (!needs()) skip(`${name} needs a display, or Xvfb and a window manager`);
     const tab = await start(program!);
     try {
       await firstMinute(tab, baseURL!);

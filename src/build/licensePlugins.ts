@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
+import { filesBelow } from './filesBelow.ts';
 
 /** The descriptions of the API's fields come from this package through a virtual module. */
 const DESCRIPTIONS = 'node_modules/kubernetes-models';
@@ -46,9 +47,10 @@ function packagesIn(bundle: Rolldown.OutputBundle): readonly string[] {
 }
 
 function licenseTexts(folder: string, recursive: boolean): readonly string[] {
-  return readdirSync(folder, { recursive, withFileTypes: true })
-    .filter((file) => file.isFile() && LICENSE_FILE.test(file.name))
-    .map((file) => readFileSync(join(file.parentPath, file.name), 'utf8').trim());
+  return (recursive ? filesBelow(folder) : readdirSync(folder).sort())
+    .map((name) => join(folder, name))
+    .filter((path) => LICENSE_FILE.test(basename(path)) && statSync(path).isFile())
+    .map((path) => readFileSync(path, 'utf8').trim());
 }
 
 function headerOf(file: string): string {

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
+import { filesBelow } from './filesBelow.ts';
 
 const NAME = 'virtual:engine-revision';
 const RESOLVED = `\0${NAME}`;
@@ -14,8 +15,8 @@ function revision(): string {
   const hash = createHash('sha256');
   const src = join(import.meta.dirname, '..');
   for (const folder of FOLDERS) {
-    const files = readdirSync(join(src, folder), { recursive: true, encoding: 'utf8' });
-    for (const f of files.filter((x) => x.endsWith('.ts') && !x.endsWith('.test.ts')).sort()) {
+    const files = filesBelow(join(src, folder));
+    for (const f of files.filter((x) => x.endsWith('.ts') && !x.endsWith('.test.ts'))) {
       hash
         .update(f)
         .update('\0')

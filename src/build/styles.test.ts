@@ -1,13 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Declaration } from 'postcss';
 import postcss from 'postcss';
 import { describe, expect, it } from 'vitest';
+import { filesBelow } from './filesBelow.ts';
 import { layersPlugin } from './layersPlugin.ts';
 
 const APP = fileURLToPath(new URL('../app/', import.meta.url));
 
-const sheets = readdirSync(APP, { recursive: true, encoding: 'utf8' })
+const sheets = filesBelow(APP)
   .filter((file) => file.endsWith('.css'))
   .map((file) => ({ file, root: postcss.parse(readFileSync(APP + file, 'utf8')) }));
 

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
+import { filesBelow } from '../filesBelow.ts';
 
 /** A field of a model as the API's documents describe it. */
 interface ModelField {
@@ -47,7 +48,8 @@ function declarations(): readonly string[] {
   const shared = createRequire(kinds).resolve('@kubernetes-models/apimachinery/package.json');
   return [kinds, shared].flatMap((manifest) => {
     const folder = dirname(manifest);
-    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+    // The core group's folder is the shallowest. Its model wins when two groups fit equally well.
+    const files = filesBelow(folder).sort((a, b) => a.split('/').length - b.split('/').length);
     return files.filter((f) => f.endsWith('.d.ts')).map((f) => join(folder, f));
   });
 }

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
+import { NEEDS_SYMBOLIC_LINKS } from '../../testing/needsSymbolicLinks.ts';
 import { main as run } from '../run/run.ts';
 import { main as convert } from './convert.ts';
 
@@ -33,7 +34,6 @@ const COMPOSE = `services:
   web:
     build: .
     ports: ["8080:80"]
-    env_file: [linked.env]
     environment: {DATABASE_URL: "postgres://my_db/shop"}
   my_db:
     image: postgres:16
@@ -45,10 +45,9 @@ volumes: {data: }
 
 it('prints manifests that run, and its notes on standard error', async () => {
   file('app/.env', Buffer.from('\uFEFFSHOP_PASSWORD=from-file\r\n', 'utf16le'));
-  symlinkSync(file('outside.env', 'OUTSIDE=1'), join(root, 'app/linked.env'));
   const compose = file('app/compose.yaml', COMPOSE);
   const { code, out, err } = await printed(convert, compose);
-  expect([code, out.includes('from-file'), out.includes('OUTSIDE')]).toEqual([0, true, false]);
+  expect([code, out.includes('from-file')]).toEqual([0, true]);
   expect(err).toContain(`${compose}:3: build is left out: Kubernetes only pulls images.`);
   expect(await printed(run, file('manifests.yaml', out), '--strict', '--for', '40s')).toMatchObject(
     { code: 0 },
@@ -59,6 +58,13 @@ it('prints manifests that run, and its notes on standard error', async () => {
     expect.stringContaining(`Run: kubarium convert ${compose} |`),
   ]);
 }, 30_000);
+
+it('does not follow a link out of the folder', NEEDS_SYMBOLIC_LINKS, async () => {
+  symlinkSync(file('outside.env', 'OUTSIDE=1'), join(root, 'app/linked.env'));
+  const compose = file('app/linked.yaml', 'services: {web: {image: nginx, env_file: linked.env}}');
+  const { code, out, err } = await printed(convert, compose);
+  expect([code, out.includes('OUTSIDE'), err.includes('linked.env')]).toEqual([0, false, true]);
+});
 
 it('prints a mistake with its line, and no manifests', async () => {
   const path = file('bad.yaml', 'services:\n  web:\n    image: NGINX\n');

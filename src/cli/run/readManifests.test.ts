@@ -1,7 +1,8 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
+import { NEEDS_SYMBOLIC_LINKS } from '../../testing/needsSymbolicLinks.ts';
 import { cp949 } from '../../testing/savedForms.ts';
 import { readManifests } from './readManifests.ts';
 import { main } from './run.ts';
@@ -25,13 +26,13 @@ async function run(folder: string, ...flags: string[]): Promise<readonly [number
   try {
     const code = await main([folder, '--for=20s', '--nodes=1', '--control-planes=1', ...flags]);
     const output = write.mock.calls.map(([text]) => String(text)).join('');
-    return [code, output.replaceAll(`${folder}/`, '')];
+    return [code, output.replaceAll(folder + sep, '')];
   } finally {
     write.mockRestore();
   }
 }
 
-it('names what it skips, and reads subfolders with -R', async () => {
+it('names what it skips, and reads subfolders with -R', NEEDS_SYMBOLIC_LINKS, async () => {
   const folder = folderOf({
     'app.yaml': MAP,
     'db/bad.yaml': 'kind: [',
@@ -58,23 +59,28 @@ Objects accepted: 1 of 1. Workloads available after 20s: 0 of 0. Skipped: 7.
   ]);
   expect(await run(folder, '-R')).toEqual([
     1,
-    expect.stringContaining('error parsing db/bad.yaml'),
+    expect.stringContaining(`error parsing ${join('db', 'bad.yaml')}`),
   ]);
 });
 
-it('refuses a broken link to a manifest, another encoding, and a folder of only folders', async () => {
+it('refuses another encoding, and a folder of only folders', async () => {
   const folder = folderOf({ 'a/a.yaml': cp949(`${MAP}# 한`), 'b/b.yaml': MAP });
-  fs.symlinkSync('nowhere', join(folder, 'b/c.yaml'));
   await expect(readManifests([folder])).rejects.toThrow('Skipped (a subfolder, which -R reads)');
   await expect(readManifests([join(folder, 'a')])).rejects.toThrow('a.yaml:4: not a text');
-  await expect(readManifests([join(folder, 'b')])).rejects.toThrow('c.yaml: no such file');
+});
+
+it('refuses a broken link to a manifest', NEEDS_SYMBOLIC_LINKS, async () => {
+  const folder = folderOf({ 'b.yaml': MAP });
+  fs.symlinkSync('nowhere', join(folder, 'c.yaml'));
+  await expect(readManifests([folder])).rejects.toThrow('c.yaml: no such file');
 });
 
 it('prints no control character of a manifest or of its name', async () => {
   const spec = String.raw`spec: {containers: [{name: c, image: "a\e[2Jb\r\x9b2J\b"}]}`;
-  const folder = folderOf({ 'a.yaml': MAP.replace('ConfigMap', 'Pod') + spec, '\x1b[2J': '' });
+  // Windows allows no Escape in a file's name, but this control character.
+  const folder = folderOf({ 'a.yaml': MAP.replace('ConfigMap', 'Pod') + spec, '\x9b2J': '' });
   const [[code, text], [, json]] = [await run(folder), await run(folder, '-o', 'json')];
-  expect([code, text]).toEqual([1, expect.stringMatching(/FAIL.*\^\[\[2J/s)]);
+  expect([code, text]).toEqual([1, expect.stringMatching(/FAIL.*Skipped.*\\u009b2J/s)]);
   expect((text + json).replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
-  expect(JSON.parse(json)).toMatchObject({ skipped: [{ file: '\x1b[2J' }] });
+  expect(JSON.parse(json)).toMatchObject({ skipped: [{ file: '\x9b2J' }] });
 });

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { buildKubectl } from '../../testing/buildKubectl.ts';
+import { skipUnless } from '../../testing/skipUnless.ts';
 import { TestServer } from '../../testing/TestServer.ts';
 import session from './kubectlSession.txt?raw';
 
@@ -26,13 +27,17 @@ if (!isInstalled('kubectl') && isInstalled('go')) {
   process.stdout.write(`kubectl: ${buildKubectl(BUILT) ?? 'built'}\n`);
 }
 
-/** Prints and returns whether a program is there. */
-function has(name: string): boolean {
-  const found = isInstalled(name);
-  process.stdout.write(
-    `${name}: ${found ? 'found, its tests run' : 'not found, its tests are skipped'}\n`,
-  );
-  return found;
+/** Returns the options of tests that run these programs in bash. */
+function needs(...programs: readonly string[]) {
+  if (process.platform === 'win32') return skipUnless(false, 'real clients are not run on Windows');
+  const missing = programs.filter((program) => !isInstalled(program));
+  return skipUnless(missing.length === 0, `not installed: ${missing.join(', ')}`);
+}
+
+function kubectlMinor(): number {
+  const options = { env: { PATH }, encoding: 'utf8' } as const;
+  const { stdout } = spawnSync('kubectl', ['version', '--client'], options);
+  return Number(/v1\.(\d+)/.exec(stdout)?.[1]);
 }
 
 /** Keeps the programs away from the user's own configuration. */
@@ -69,7 +74,7 @@ function start(server: TestServer, line: string, env: NodeJS.ProcessEnv = {}) {
   return child.stdout;
 }
 
-describe.runIf(has('kubectl'))('kubectl', () => {
+describe('kubectl', needs('kubectl'), () => {
   let server: TestServer;
 
   beforeAll(async () => {
@@ -78,17 +83,28 @@ describe.runIf(has('kubectl'))('kubectl', () => {
   }, SESSION_MS);
 
   it('runs a long session', { timeout: SESSION_MS }, async () => {
-    const minor = /v1\.(\d+)/.exec((await shell(server, 'k version --client')).output)![1];
-    const lines = [...session.matchAll(/^(?:\[1\.(\d+)\] )?(! )?(\w.*) => (.*)$/gm)];
+    const lines = [...session.matchAll(/^(! )?(\w.*) => (.*)$/gm)];
     expect(lines.length).toBeGreaterThan(150);
-    for (const [, oldest = 0, fails, command = '', pattern = ''] of lines) {
-      if (Number(minor) < Number(oldest)) continue;
+    for (const [, fails, command = '', pattern = ''] of lines) {
       const expected = {
         failed: fails !== undefined,
         output: expect.stringMatching(new RegExp(pattern, 'm')),
       };
       expect.soft(await shell(server, command), command).toEqual(expected);
     }
+  });
+
+  const needsNewer = skipUnless(
+    !isInstalled('kubectl') || kubectlMinor() >= 34,
+    'kubectl before 1.34 adds `creationTimestamp: null` to the revision that it compares',
+  );
+
+  it('does not roll a DaemonSet back to its current revision', needsNewer, async () => {
+    const command = 'k rollout undo -n kube-system daemonset/kube-proxy --to-revision=1';
+    expect(await shell(server, command)).toEqual({
+      failed: false,
+      output: expect.stringContaining('skipped rollback'),
+    });
   });
 
   it.each(['true', 'false'])('forwards a port; through a WebSocket: %s', async (tunnel) => {
@@ -109,7 +125,7 @@ describe.runIf(has('kubectl'))('kubectl', () => {
   });
 });
 
-describe.runIf(has('helm'))('Helm installs, upgrades, rolls back and uninstalls', () => {
+describe('Helm installs, upgrades, rolls back and uninstalls', needs('helm'), () => {
   let server: TestServer;
 
   beforeAll(async () => {
@@ -194,24 +210,21 @@ describe.runIf(has('helm'))('Helm installs, upgrades, rolls back and uninstalls'
 
 const COMPONENTS = ['kube-scheduler', 'kube-controller-manager'];
 
-it.runIf(COMPONENTS.every((name) => has(name)))(
-  'a real scheduler and controller manager run a Deployment',
-  async () => {
-    const server = await TestServer.start({ without: COMPONENTS, speed: 1 });
-    onTestFinished(() => server.stop());
-    const template = '{metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: nginx}]}}';
-    await server.post(
-      DEPLOYMENTS,
-      `{metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {a: b}}, template: ${template}}}`,
-    );
-    start(server, 'kube-scheduler --secure-port=0');
-    start(
-      server,
-      `kube-controller-manager --secure-port=0 --flex-volume-plugin-dir=${server.home}/flex`,
-    );
-    await server.until(DEPLOYMENTS, /"availableReplicas":2/);
-    expect(String((await server.send('/metrics')).bytes)).toContain(
-      'resource="replicasets",verb="POST"',
-    );
-  },
-);
+it('a real scheduler and controller manager run a Deployment', needs(...COMPONENTS), async () => {
+  const server = await TestServer.start({ without: COMPONENTS, speed: 1 });
+  onTestFinished(() => server.stop());
+  const template = '{metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: nginx}]}}';
+  await server.post(
+    DEPLOYMENTS,
+    `{metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {a: b}}, template: ${template}}}`,
+  );
+  start(server, 'kube-scheduler --secure-port=0');
+  start(
+    server,
+    `kube-controller-manager --secure-port=0 --flex-volume-plugin-dir=${server.home}/flex`,
+  );
+  await server.until(DEPLOYMENTS, /"availableReplicas":2/);
+  expect(String((await server.send('/metrics')).bytes)).toContain(
+    'resource="replicasets",verb="POST"',
+  );
+});

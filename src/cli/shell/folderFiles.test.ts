@@ -6,6 +6,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { bootDriver } from '../../library/bootDriver.ts';
 import { createShell } from '../../library/createShell.ts';
+import { NEEDS_SYMBOLIC_LINKS } from '../../testing/needsSymbolicLinks.ts';
 import { cp949, savedForms } from '../../testing/savedForms.ts';
 import { folderFiles } from './folderFiles.ts';
 
@@ -39,7 +40,7 @@ async function run(line: string, files = folderFiles(folder)): Promise<string> {
   return output;
 }
 
-describe('symbolic links', () => {
+describe('symbolic links', NEEDS_SYMBOLIC_LINKS, () => {
   it.each([
     'echo x > file; echo x > dir/new; echo x > dangling; echo x > ../work2/p',
     'echo x >> file; echo x | tee -a dir/p; sed -i s/keep/x/ file; truncate -s 0 dir/p',
@@ -203,10 +204,10 @@ describe('a file that cannot be read', () => {
   beforeEach(() => {
     create({ big: '', out: 'old' });
     fs.truncateSync(at('big'), SIZE);
-    fs.symlinkSync('nowhere', at('dangling'));
   });
 
-  it('is listed with its size', async () => {
+  it('is listed with its size', NEEDS_SYMBOLIC_LINKS, async () => {
+    fs.symlinkSync('nowhere', at('dangling'));
     expect(await run('ls -1; chmod 600 big; stat -c %s big')).toBe(`big\ndangling\nout\n${SIZE}\n`);
   });
 

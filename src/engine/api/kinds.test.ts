@@ -1,3 +1,4 @@
+import { filesBelow } from '../../build/filesBelow.ts';
 import { KINDS, kindOfObject } from './kinds.ts';
 import { apiVersionOf } from './Kind.ts';
 import { DEFAULT_TABLE } from './meta/TablePrinter.ts';
@@ -30,7 +31,7 @@ function errorsOf(apiVersion: string, kind: string, rest: Json): string[] {
 
 /** Returns the files that call `kind({ … })`. */
 function kindFiles(): readonly string[] {
-  const files = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' });
+  const files = filesBelow(import.meta.dirname);
   return files.filter((f) => {
     if (!/^\w+\/\w+\/\w+\.ts$/.test(f)) return false;
     return / = kind<\w+>\(/.test(readFileSync(join(import.meta.dirname, f), 'utf8'));

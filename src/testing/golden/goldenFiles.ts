@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { filesBelow } from '../../build/filesBelow.ts';
 
 /** Recordings above this size are kept compressed. */
 const PLAIN_BYTES_MAX = 32_768;
@@ -8,9 +9,8 @@ const PLAIN_BYTES_MAX = 32_768;
 /** Names of the recordings of a folder: paths below it without `.json` or `.json.gz`, sorted. */
 export function goldenNames(folder: string): readonly string[] {
   if (!existsSync(folder)) return [];
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((f) => f.isFile() && /\.json(\.gz)?$/.test(f.name))
-    .map((f) => join(f.parentPath, f.name).slice(folder.length + 1))
+  return filesBelow(folder)
+    .filter((f) => /\.json(\.gz)?$/.test(f))
     .map((f) => f.replace(/\.json(\.gz)?$/, ''))
     .sort();
 }

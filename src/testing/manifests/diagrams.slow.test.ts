@@ -1,19 +1,24 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { filesBelow } from '../../build/filesBelow.ts';
 import { applyText } from '../../kubectl/apply/applyText.ts';
 import { bootDriver } from '../../library/bootDriver.ts';
 import { applicationAnswer } from '../../worker/answers/application/applicationAnswer.ts';
 import { sourceOf } from '../../worker/simulated/sourceOf.ts';
 import { diagramFaults, drawAll, ROOMS } from '../diagramFaults.ts';
-import { FOLDER, IS_CHOSEN } from './folder.ts';
+import { FOLDER, IS_CHOSEN, NEEDS_MANIFESTS, OUTCOMES } from './folder.ts';
 
 const TEMPLATES = join(import.meta.dirname, '../../scenarios/templates');
 
 function filesIn(folder: string): string[] {
-  const all = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [];
-  return all.filter((file) => /\.ya?ml$/.test(file)).sort();
+  return filesBelow(folder).filter((file) => /\.ya?ml$/.test(file));
 }
+
+/** A sample, or all files when KUBARIUM_MANIFESTS names their folder. */
+const PUBLISHED = IS_CHOSEN
+  ? filesIn(FOLDER)
+  : OUTCOMES.map(([file]) => file).filter((_, i) => i % 5 === 0);
 
 async function faultsOf(path: string): Promise<string[]> {
   const text = readFileSync(path, 'utf8');
@@ -33,8 +38,7 @@ describe('the diagram has no overlap, cut name or wire through a card', () => {
     expect(await faultsOf(join(TEMPLATES, file))).toEqual([]);
   });
 
-  // All files are drawn when KUBARIUM_MANIFESTS names their folder.
-  it.each(filesIn(FOLDER).filter((_, i) => IS_CHOSEN || i % 16 === 0))('%s', async (file) => {
+  it.each(PUBLISHED)('%s', NEEDS_MANIFESTS, async (file) => {
     expect(await faultsOf(join(FOLDER, file))).toEqual([]);
   });
 });

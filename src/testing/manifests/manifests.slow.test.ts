@@ -1,14 +1,9 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import { createCluster } from '../../library/library.ts';
-import { FOLDER } from './folder.ts';
-
-const ROWS = readFileSync(join(import.meta.dirname, 'outcomes.txt'), 'utf8')
-  .split('\n')
-  .filter((line) => /^\w/.test(line))
-  .map((line) => line.split(': ') as [file: string, outcome: string]);
+import { FOLDER, NEEDS_MANIFESTS, OUTCOMES } from './folder.ts';
 
 function outcomeOf({ spec, status }: Pod): string {
   const { phase, containerStatuses: all = [], initContainerStatuses: init = [] } = status ?? {};
@@ -35,14 +30,11 @@ async function run(text: string): Promise<string> {
 }
 
 describe('published manifests', () => {
-  it('of the table are distinct and exist', () => {
-    const names = ROWS.map(([file]) => file);
-    expect(new Set(names).size).toBe(124);
-    if (!existsSync(FOLDER)) return;
-    expect(names.filter((file) => !existsSync(join(FOLDER, file)))).toEqual([]);
+  it('of the table are distinct', () => {
+    expect(new Set(OUTCOMES.map(([file]) => file)).size).toBe(124);
   });
 
-  it.each(existsSync(FOLDER) ? ROWS : [])('%s: %s', async (file, outcome) => {
+  it.each(OUTCOMES)('%s: %s', NEEDS_MANIFESTS, async (file, outcome) => {
     expect(await run(readFileSync(join(FOLDER, file), 'utf8'))).toBe(outcome);
   });
 });

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { filesBelow } from '../../../build/filesBelow.ts';
 
 const SRC = join(import.meta.dirname, '../../..');
 
@@ -17,7 +18,7 @@ const terms = read('docs/korean.md')
   });
 
 /** Every line with Hangul in a JSON, YAML or source file or a Korean page, without its key, code and placeholders' names. */
-const texts = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
+const texts = filesBelow(SRC)
   .filter((path) => /\.(json|yaml|ko\.md)$|(?<!\.test)\.ts$/.test(path))
   .concat('../README.ko.md')
   .flatMap((path) =>

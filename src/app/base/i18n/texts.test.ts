@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { filesBelow } from '../../../build/filesBelow.ts';
 import { STANDALONE } from '../stores/panelPlaces.ts';
 import { LANGUAGES } from './languages.ts';
 
@@ -21,7 +22,7 @@ function placeholders(text: string): string[] {
   return [...text.matchAll(/\{\{([^}]+)\}\}/g)].map((m) => m[1]!).sort();
 }
 
-const files = readdirSync(APP, { recursive: true, encoding: 'utf8' });
+const files = filesBelow(APP);
 const english = files.filter((f) => f.endsWith('.en.json')).sort();
 const others = LANGUAGES.map((l) => l.id).filter((id) => id !== 'en');
 const pairs = english.flatMap((f) => others.map((l) => [f.replace(/en\.json$/, `${l}.json`), f]));

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
+import { filesBelow } from '../../../build/filesBelow.ts';
 import { DownloadError } from '../../../download/DownloadError.ts';
 import { copyHints } from '../../../kubectl/manifest/copyHints.ts';
 import { inPageLanguage } from './inPageLanguage.ts';
@@ -20,7 +21,7 @@ const sources = [
   'app/panels/terminal',
 ]
   .flatMap((folder) =>
-    readdirSync(join(SRC, folder), { recursive: true, encoding: 'utf8' })
+    filesBelow(join(SRC, folder))
       .filter((name) => /(?<!\.test)\.ts$/.test(name))
       .map((name) => readFileSync(join(SRC, folder, name), 'utf8')),
   )

@@ -3,6 +3,7 @@ import { statSync } from 'node:fs';
 import type { RequestOptions } from 'node:https';
 import { beforeAll, expect, it } from 'vitest';
 import { issueToken } from '../../../engine/api/core/serviceaccount/token.ts';
+import { skipUnless } from '../../../testing/skipUnless.ts';
 import { TestServer } from '../../../testing/TestServer.ts';
 import { parseTokenFile } from './Authenticator.ts';
 import { createAuthority } from './certificates.ts';
@@ -42,7 +43,9 @@ const whoami = async (options: RequestOptions): Promise<unknown> => {
   return r.json.status.userInfo ?? r.code;
 };
 
-it('writes secrets for their owner only', () => {
+const NEEDS_MODES = skipUnless(process.platform !== 'win32', 'Windows has no POSIX file modes');
+
+it('writes secrets for their owner only', NEEDS_MODES, () => {
   for (const path of [server.served.kubeconfig, `${server.home}/pki/ca.key`])
     expect(statSync(path).mode & 0o777).toBe(0o600);
 });
