@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { filesBelow } from '../../build/filesBelow.ts';
 import { fromBytes } from '../../engine/shell/text/bytes.ts';
 import type { Answer, Overlay } from './Overlay.ts';
 import {
@@ -104,8 +105,7 @@ function compareFolders(top: string): void {
       stat(path)?.isFile() ? fromBytes(fs.readFileSync(path)) : undefined,
     listFiles: (path: string) => (stat(path)?.isDirectory() ? fs.readdirSync(path) : undefined),
   };
-  const folders = fs
-    .readdirSync(top, { recursive: true, encoding: 'utf8' })
+  const folders = filesBelow(top)
     .filter((path) => /(?:^|\/)kustomization\.ya?ml$/.test(path))
     .map((path) => fs.realpathSync(join(top, dirname(path))));
   report(folders.map((f) => [f, () => verdict(answerFrom(disk, f), () => realAnswer(f))]));
