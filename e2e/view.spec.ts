@@ -1,8 +1,10 @@
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
 import { expect, test } from '@playwright/test';
 import { ClusterPanel } from './fixtures/ClusterPanel.ts';
-import { startKubarium } from './fixtures/startKubarium.ts';
+import { PROGRAM, startKubarium } from './fixtures/startKubarium.ts';
 
 const programs = new AbortController();
 test.afterAll(() => programs.abort());
@@ -74,4 +76,26 @@ test('kubarium view follows a cluster, also after a restart of its server', asyn
 
   child.kill();
   await expect(page.getByRole('alert')).toContainText('kubarium view');
+});
+
+// oxlint-disable-next-line no-empty-pattern -- Playwright requires a pattern here
+test('kubarium view names a missing login plugin, and prints no deprecation warning', ({}, info) => {
+  const kubeconfig = info.outputPath('config');
+  writeFileSync(
+    kubeconfig,
+    `current-context: a
+contexts: [{name: a, context: {cluster: a, user: a}}]
+clusters: [{name: a, cluster: {server: 'https://127.0.0.1:1'}}]
+users: [{name: a, user: {exec: {command: kubarium-no-such-plugin, installHint: Install it.}}}]`,
+  );
+  // With this flag, Node 20 warns about what later versions have deprecated.
+  const args = ['--pending-deprecation', PROGRAM, 'view', '--problems', '--kubeconfig', kubeconfig];
+  const { status, stderr } = spawnSync(process.execPath, args, { env: {}, encoding: 'utf8' });
+  expect(status).toBe(2);
+  expect(stderr.split('\n')).toEqual([
+    'login: the plugin kubarium-no-such-plugin is not installed',
+    'Install it.',
+    'the cluster of the context "a" cannot be read: the login failed; the terminal says why',
+    '',
+  ]);
 });

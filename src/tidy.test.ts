@@ -376,6 +376,7 @@ describe('the house', () => {
       'library/bootDriver.ts': 'bytes for decodeSnapshot',
       'cli/servePage.ts': 'bytes of the page',
       'cli/shell/folderFiles.ts': 'bytes for the shell',
+      'cli/view/login/readLoginFile.ts': 'bytes for decodeBytes, keys and tokens',
       'standalone/serviceWorker.ts': 'index.html',
     };
     const reads =

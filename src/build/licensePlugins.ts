@@ -28,7 +28,6 @@ const NOTICES: Readonly<Record<string, string>> = {
     'Includes yaml-language-server, Copyright (c) Red Hat, Inc. and others, and vscode-json-languageservice, Copyright (c) Microsoft Corporation, both under the MIT licence above.',
   'react-remove-scroll-bar':
     'Copyright (c) Anton Korzunov, under the MIT licence, whose text is in the section of react-remove-scroll.',
-  tr46: 'Copyright (c) Sebastian Mayr, under the MIT licence, whose text is in the section of whatwg-url.',
 };
 
 /** Files of packages whose opening comment is a licence of its own. */

@@ -25,6 +25,7 @@ export function downloadFlag(
   return async (path, signal) => {
     if (base === '') throw new DownloadError({ reason: 'off' });
     if (!isAllowed) throw new DownloadError({ reason: 'flag', host: new URL(base).host });
-    return fetchFile(base, path, signal);
+    const { sendDownload } = await import('./network/sendDownload.ts');
+    return fetchFile(base, path, signal, { send: sendDownload });
   };
 }

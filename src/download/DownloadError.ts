@@ -6,6 +6,8 @@ export interface DownloadFailure {
   readonly host?: string;
   readonly path?: string;
   readonly status?: number;
+  /** What went wrong at a proxy. Only the command line knows this. */
+  readonly detail?: string;
 }
 
 /** For programs. The page's own sentences are in `download.LANG.json`. */
@@ -18,8 +20,10 @@ const SENTENCES = {
   absent: 'this shell cannot download files',
   missing: '{{host}} has no file {{path}} (status 404)',
   refused: '{{host}} refused the request (status {{status}})',
+  busy: '{{host}} is limiting requests (status 429); wait a few minutes and try again',
   redirect: '{{host}} answered with a redirect, which is not followed',
   network: '{{host}} cannot be reached; check the connection',
+  proxy: '{{host}} cannot be reached through the {{detail}}',
   large: 'the file is larger than 10 MB',
   slow: '{{host}} has not sent the file in time',
 };

@@ -1,4 +1,7 @@
+import type { ServerResponse } from 'node:http';
+import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { sendDownload } from '../cli/network/sendDownload.ts';
 import { Mirror, EXAMPLES } from '../testing/Mirror.ts';
 import { downloadBase, pathOnHost } from './addresses.ts';
 import { fetchFile } from './fetchFile.ts';
@@ -44,11 +47,20 @@ it('reads the setting of the base, and refuses what would change the rest of a p
     expect(() => downloadBase(wrong)).toThrow('KUBARIUM_DOWNLOAD_BASE must be "off" or an address');
 });
 
-describe('fetchFile', () => {
+describe.each([
+  ['the page', undefined],
+  ['the command line', sendDownload],
+])('fetchFile in %s', (_, send) => {
+  const zipped = (text: string) => (response: ServerResponse) =>
+    void response.writeHead(200, { 'Content-Encoding': 'gzip' }).end(gzipSync(text));
   const other = new Mirror({ '/file': 'other' });
   const mirror = new Mirror({
     '/file': Uint8Array.of(0, 255),
     '/forbidden': (response) => void response.writeHead(403).end(),
+    '/busy': (response) => void response.writeHead(429).end(),
+    '/zipped': zipped('a'),
+    '/bomb': zipped('x'.repeat(101)),
+    '/short': (response) => void response.write('x', () => response.destroy()),
     '/moved': (response) => void response.writeHead(302, { location: `${otherBase}/file` }).end(),
     '/large': (response) => void response.write('x'.repeat(101)),
     '/stalled': (response) => void response.write('x'),
@@ -59,26 +71,36 @@ describe('fetchFile', () => {
   afterAll(() => Promise.all([mirror.stop(), other.stop()]));
 
   it('sends one GET without credentials or referrer', async () => {
-    expect([...(await fetchFile(base, '/file'))]).toEqual([0, 255]);
+    expect([...(await fetchFile(base, '/file', undefined, { send }))]).toEqual([0, 255]);
     const { method, headers } = mirror.requests.at(-1)!;
     expect(method).toBe('GET');
     expect(Object.keys(headers).filter((name) => /cookie|auth|refer/.test(name))).toEqual([]);
   });
 
+  it('decompresses a response', async () => {
+    expect([...(await fetchFile(base, '/zipped', undefined, { send }))]).toEqual([97]);
+  });
+
   it.each([
     ['/none', /has no file \/none \(status 404\)$/],
     ['/forbidden', /refused the request \(status 403\)$/],
+    ['/busy', /\(status 429\); wait a few minutes and try again$/],
+    ['/bomb', /is larger than/],
+    ['/short', /cannot be reached/],
     ['/moved', /redirect, which is not followed$/],
     ['/large', /is larger than/],
     ['/cut', /cannot be reached/],
   ])('explains %s', async (path, message) => {
     const limits = { bytes: 100, ms: 60_000 };
-    await expect(fetchFile(base, path, undefined, limits)).rejects.toThrow(message);
+    await expect(fetchFile(base, path, undefined, { limits, send })).rejects.toThrow(message);
     expect(other.requests).toEqual([]);
   });
 
   it('gives up on a body that does not end', async () => {
-    const stalled = fetchFile(base, '/stalled', undefined, { bytes: 100, ms: 20 });
+    const stalled = fetchFile(base, '/stalled', undefined, {
+      limits: { bytes: 100, ms: 20 },
+      send,
+    });
     await expect(stalled).rejects.toThrow('has not sent the file in time');
   });
 });

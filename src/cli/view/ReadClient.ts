@@ -1,16 +1,20 @@
-import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
-import { get as getPlain } from 'node:http';
-import type { RequestOptions } from 'node:https';
-import { get as getSecure } from 'node:https';
+import type { IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
+import { setTimeout as delay } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
-import type { KubeConfig } from '@kubernetes/client-node/dist/config.js';
-import type { Login } from './loadLogin.ts';
+import { sendGet } from '../network/sendGet.ts';
+import { CredentialCache } from './login/CredentialCache.ts';
+import type { Login } from './login/loadLogin.ts';
+import type { Credential } from './login/obtainCredential.ts';
 
-/** A login is made anew after the first time; one that has failed or is refused, after the second. */
-const LOGIN_MS = 60_000;
-const RETRY_MS = 10_000;
+/** As in client-go: how often a request is repeated, and the wait after a connection was reset. */
+const RETRIES = 10;
+const RESET_WAIT_MS = 1000;
+
+/** A longer `Retry-After` is reported as an error, because waiting silently would look like a hang. */
+const RETRY_AFTER_MAX_MS = 60_000;
 
 /** The server's clock counts when its `Date` differs by more than this. */
 const SKEW_MS = 2000;
@@ -22,6 +26,8 @@ export interface Read {
   readonly path: string;
   readonly query?: Query;
   readonly idleMs: number;
+  /** How often it is repeated while the server is busy. The default is 10. */
+  readonly retries?: number;
   readonly signal: AbortSignal;
 }
 
@@ -48,31 +54,39 @@ async function bodyOf(response: IncomingMessage): Promise<string> {
   return String(response.headers['content-encoding'] === 'gzip' ? gunzipSync(bytes) : bytes);
 }
 
-/** A client of the API that can send nothing but GET. The logins are those of `@kubernetes/client-node`. */
+/** Returns how long a busy server asks the client to wait; undefined if the response is final. */
+function retryAfterMs({ statusCode = 0, headers }: IncomingMessage): number | undefined {
+  const seconds = headers['retry-after'] ?? '';
+  if ((statusCode !== 429 && statusCode < 500) || !/^\d+$/.test(seconds)) return undefined;
+  const ms = Number(seconds) * 1000;
+  return ms <= RETRY_AFTER_MAX_MS ? ms : undefined;
+}
+
+/** A client of the API that can send nothing but GET. */
 export class ReadClient {
   /** The server's clock minus the local one, ms. */
   skewMs = 0;
   /** The `file` of its login. */
   readonly kubeconfig: string;
-  readonly #config: KubeConfig;
-  readonly #warn: (text: string) => void;
-  #login: { readonly options: Promise<RequestOptions>; at: number; keptMs: number } | undefined;
-  #warned = '';
-
-  /** Only `warn` learns why a login has failed, since a plugin's words may hold a credential. */
-  constructor({ config, file }: Login, warn: (text: string) => void) {
-    this.#config = config;
-    this.kubeconfig = file;
-    this.#warn = warn;
-  }
-
-  get context(): string {
-    return this.#config.currentContext;
-  }
-
+  readonly context: string;
   /** The Namespace of the context. */
-  get namespace(): string {
-    return this.#config.getContextObject(this.context)?.namespace ?? 'default';
+  readonly namespace: string;
+  readonly #login: Login;
+  readonly #credentials: CredentialCache;
+  readonly #wait: (ms: number, signal: AbortSignal) => Promise<void>;
+
+  /** `warn` receives the reason when a login fails. */
+  constructor(
+    login: Login,
+    warn: (text: string) => void,
+    wait = (ms: number, signal: AbortSignal): Promise<void> => delay(ms, undefined, { signal }),
+  ) {
+    this.kubeconfig = login.file;
+    this.context = login.context;
+    this.namespace = login.namespace;
+    this.#login = login;
+    this.#credentials = new CredentialCache(login, warn);
+    this.#wait = wait;
   }
 
   /** Returns the body of a get or a list. */
@@ -92,49 +106,71 @@ export class ReadClient {
     }
   }
 
-  /** All requests share one login, also one that has failed, so that an exec plugin runs once. */
-  #options(): Promise<RequestOptions> {
-    if (this.#login && Date.now() - this.#login.at < this.#login.keptMs) return this.#login.options;
-    const own: RequestOptions = { headers: { 'User-Agent': 'kubarium-view' } };
-    const options = this.#config.applyToHTTPSOptions(own).then(
-      () => {
-        Object.assign(login, { at: Date.now(), keptMs: LOGIN_MS });
-        return own;
-      },
-      (error: Error) => {
-        Object.assign(login, { at: Date.now(), keptMs: RETRY_MS });
-        const reason = error instanceof SyntaxError ? '' : error.message.trim();
-        const text = `login: ${reason || 'its plugin printed no credential'}`;
-        if (text !== this.#warned) this.#warn(text);
-        this.#warned = text;
-        throw new Error('the login failed; the terminal says why');
-      },
-    );
-    const login = (this.#login = { options, at: 0, keptMs: Infinity });
-    return options;
+  /** Stops a login that is still in progress. */
+  close(): void {
+    this.#credentials.close();
   }
 
-  async #open(
+  /** Returns a response with status 200. The request is repeated while the server is busy. */
+  async #open(read: Read, encoding: string): Promise<IncomingMessage> {
+    for (let left = read.retries ?? RETRIES; ; left--) {
+      const response = await this.#sendLoggedIn(read, encoding).catch(
+        (error: NodeJS.ErrnoException) => {
+          if (error.code !== 'ECONNRESET' || left === 0) throw error;
+        },
+      );
+      if (response?.statusCode === 200) return response;
+      const waitMs = response ? retryAfterMs(response) : RESET_WAIT_MS;
+      if (response && (waitMs === undefined || left === 0)) {
+        const { statusCode: code = 0, statusMessage } = response;
+        throw new StatusError(
+          code,
+          messageIn(await bodyOf(response)) ?? `${code} ${statusMessage}`,
+        );
+      }
+      response?.destroy();
+      await this.#wait(waitMs ?? 0, read.signal);
+    }
+  }
+
+  /** After a 401, logs in again and repeats the request if that gave another credential. */
+  async #sendLoggedIn(read: Read, encoding: string): Promise<IncomingMessage> {
+    const credential = await this.#credentials.current();
+    const response = await this.#send(read, encoding, credential);
+    if (response.statusCode !== 401) return response;
+    const message = messageIn(await bodyOf(response)) ?? `401 ${response.statusMessage}`;
+    const renewed = await this.#credentials.current();
+    if (isDeepStrictEqual(renewed, credential)) throw new StatusError(401, message);
+    return this.#send(read, encoding, renewed);
+  }
+
+  async #send(
     { path, query = {}, idleMs, signal }: Read,
     encoding: string,
+    credential: Credential,
   ): Promise<IncomingMessage> {
-    const url = new URL(this.#config.getCurrentCluster()!.server.replace(/\/+$/, '') + path);
+    const { server, proxy, authority, cluster } = this.#login;
+    const url = new URL(server);
+    url.pathname = url.pathname.replace(/\/+$/, '') + path;
+    url.search = '';
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, String(value));
-    const login = await this.#options();
-    const headers = { ...(login.headers as OutgoingHttpHeaders), 'Accept-Encoding': encoding };
-    const options = { ...login, headers, signal, timeout: idleMs };
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      const request = (url.protocol === 'http:' ? getPlain : getSecure)(url, options, resolve);
-      request.on('error', reject);
-      request.on('timeout', () =>
-        request.destroy(new Error(`no answer within ${idleMs / 1000} s`)),
-      );
-    });
+    const headers = {
+      ...credential.headers,
+      'User-Agent': 'kubarium-view',
+      'Accept-Encoding': encoding,
+    };
+    const tls = {
+      ...credential.certificate,
+      ca: authority,
+      // Go trusts every certificate of certificate-authority, also one that is not a root.
+      allowPartialTrustChain: true,
+      servername: cluster['tls-server-name'],
+      ...(cluster['insecure-skip-tls-verify'] && { rejectUnauthorized: false }),
+    };
+    const response = await sendGet(url, { headers, proxy, tls, idleMs, signal });
     const skew = Date.parse(response.headers.date ?? '') - Date.now();
     if (!Number.isNaN(skew)) this.skewMs = Math.abs(skew) > SKEW_MS ? skew : 0;
-    const { statusCode: code = 0, statusMessage } = response;
-    if (code === 200) return response;
-    if (code === 401 && this.#login?.keptMs === LOGIN_MS) this.#login.keptMs = RETRY_MS;
-    throw new StatusError(code, messageIn(await bodyOf(response)) ?? `${code} ${statusMessage}`);
+    if (response.statusCode === 401) this.#credentials.noteRefusal(credential);
+    return response;
   }
 }

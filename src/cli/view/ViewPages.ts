@@ -71,6 +71,7 @@ export class ViewPages {
 
   close(): void {
     this.#cluster.close();
+    this.#client.close();
   }
 
   #turn(page: Page): void {

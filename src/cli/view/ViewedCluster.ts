@@ -154,7 +154,7 @@ export class ViewedCluster implements Gaps {
     while (!signal.aborted) {
       await sleep(PING_MS, signal);
       const failure = await this.#client
-        .text({ path: '/version', idleMs: PING_IDLE_MS, signal })
+        .text({ path: '/version', idleMs: PING_IDLE_MS, retries: 0, signal })
         .then(
           () => undefined,
           (error: NodeJS.ErrnoException) => (error instanceof StatusError ? undefined : error),

@@ -9,7 +9,7 @@ import { WebSocket } from 'ws';
 import { decodeMessage, encodeMessage } from '../../protocol/live.ts';
 import { TestServer } from '../../testing/TestServer.ts';
 import { parseTokenFile } from '../serve/auth/Authenticator.ts';
-import { loadLogin } from './loadLogin.ts';
+import { loadLogin } from './login/loadLogin.ts';
 import type { ProblemReport } from './problemReport.ts';
 import { ReadClient } from './ReadClient.ts';
 import { startView } from './startView.ts';

@@ -3,7 +3,7 @@ import { NAMESPACE_NAME } from '../../protocol/real.ts';
 import { openBrowser } from '../openBrowser.ts';
 import { PAGE_FOLDER } from '../pageFolder.ts';
 import { integerFlag, parseFlags, UsageError } from '../Subcommand.ts';
-import { loadLogin } from './loadLogin.ts';
+import { loadLogin } from './login/loadLogin.ts';
 import { problemReport, problemText } from './problemReport.ts';
 import { ReadClient } from './ReadClient.ts';
 import { startView, USUAL_VIEW_PORT } from './startView.ts';

@@ -56,6 +56,7 @@ it.each([
   'node',
   'missing',
   'refused',
+  'busy',
   'redirect',
   'network',
   'large',
