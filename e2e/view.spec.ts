@@ -1,8 +1,10 @@
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { promisify } from 'node:util';
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
 import { expect, test } from '@playwright/test';
+import { MockApi } from '../src/testing/MockApi.ts';
 import { ClusterPanel } from './fixtures/ClusterPanel.ts';
 import { PROGRAM, startKubarium } from './fixtures/startKubarium.ts';
 
@@ -98,4 +100,17 @@ users: [{name: a, user: {exec: {command: kubarium-no-such-plugin, installHint: I
     'the cluster of the context "a" cannot be read: the login failed; the terminal says why',
     '',
   ]);
+});
+
+test('kubarium view trusts the authorities of NODE_EXTRA_CA_CERTS', async () => {
+  const api = await MockApi.start();
+  programs.signal.addEventListener('abort', () => api.stop());
+  const env = {
+    KUBECONFIG: api.write('config', api.kubeconfig({ 'certificate-authority-data': null })),
+    NODE_EXTRA_CA_CERTS: api.write('root.crt', api.certificates.root.cert),
+  };
+  const { stdout } = await promisify(execFile)(process.execPath, [PROGRAM, 'view', '--problems'], {
+    env,
+  });
+  expect(stdout).toBe('No problems found in any Namespace.\n');
 });

@@ -163,7 +163,8 @@ export class ReadClient {
       ...credential.certificate,
       ca: authority,
       // Go trusts every certificate of certificate-authority, also one that is not a root.
-      allowPartialTrustChain: true,
+      // Without an authority, this option would make Node 20 ignore NODE_EXTRA_CA_CERTS.
+      allowPartialTrustChain: authority !== undefined,
       servername: cluster['tls-server-name'],
       ...(cluster['insecure-skip-tls-verify'] && { rejectUnauthorized: false }),
     };

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { isatty } from 'node:tty';
 import * as v from 'valibot';
 import type { Entry } from './Kubeconfig.ts';
 import type { Login } from './loadLogin.ts';
@@ -48,7 +49,7 @@ function whyNotStarted({ command, installHint }: Plugin, code: string | undefine
 /** Runs a plugin and returns its standard output. In a terminal, the user sees its messages at once. */
 function outputOf(plugin: Plugin, login: Login, signal: AbortSignal): Promise<string> {
   const { command, args, env, interactiveMode } = plugin;
-  const isInteractive = interactiveMode !== 'Never' && Boolean(process.stdin.isTTY);
+  const isInteractive = interactiveMode !== 'Never' && isatty(0);
   if (interactiveMode === 'Always' && !isInteractive)
     throw new Error(`the plugin ${command} needs a terminal (interactiveMode: Always)`);
   const child = spawn(command, args, {
@@ -60,7 +61,7 @@ function outputOf(plugin: Plugin, login: Login, signal: AbortSignal): Promise<st
     stdio: [
       isInteractive ? 'inherit' : 'ignore',
       'pipe',
-      isInteractive || process.stderr.isTTY ? 'inherit' : 'pipe',
+      isInteractive || isatty(2) ? 'inherit' : 'pipe',
     ],
     signal,
   });
