@@ -12,8 +12,10 @@ export interface AdmissionPlugin {
   readonly name: string;
   /** It is off unless `--enable-admission-plugins` names it. */
   readonly isOptional?: true;
-  /** Kinds whose requests it handles; all when absent. */
+  /** Built-in kinds whose requests it handles; all kinds, custom ones too, when absent. */
   readonly kinds?: readonly string[];
+  /** Custom kinds that it handles besides `kinds`. One may have a built-in kind's name, as Longhorn's `Node` does. */
+  readonly customKinds?: readonly string[];
   admit?(a: Attributes, env: Environment): KubeObject | undefined | Refusal;
   validate?(a: Attributes, env: Environment): Refusal | undefined;
   /** Returns warnings for a request that is admitted. */

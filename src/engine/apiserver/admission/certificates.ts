@@ -33,14 +33,14 @@ export const certificates: AdmissionPlugin = {
   name: 'Certificates',
   kinds: ['CertificateSigningRequest'],
   admit(a) {
-    if (a.operation !== 'CREATE' || a.kind.custom) return a.object;
+    if (a.operation !== 'CREATE') return a.object;
     const { uid: _, extra: __, ...spec } = (a.object as CertificateSigningRequest).spec ?? {};
     return { ...a.object, spec: { ...spec, ...a.user } };
   },
   validate(a, env) {
-    if (a.operation === 'CREATE' && !a.kind.custom)
+    if (a.operation === 'CREATE')
       return isDisabled('CertificateSubjectRestriction', env) ? undefined : restrictSubject(a);
-    if (a.subresource === '' || a.kind.custom || isTrusted(a.user)) return undefined;
+    if (a.subresource === '' || isTrusted(a.user)) return undefined;
     const verb = a.subresource === 'approval' ? 'approve' : 'sign';
     if (isDisabled(verb === 'sign' ? 'CertificateSigning' : 'CertificateApproval', env))
       return undefined;

@@ -86,7 +86,10 @@ const chains = new WeakMap<Kind, Chain>();
 function chainOf(kind: Kind): Chain {
   let chain = chains.get(kind);
   if (!chain) {
-    const own = CHAIN.filter((p) => p.kinds?.includes(kind.kind) !== false);
+    const own = CHAIN.filter(
+      ({ kinds, customKinds }) =>
+        !kinds || (kind.custom ? customKinds : kinds)?.includes(kind.kind),
+    );
     chain = {
       admitting: own.filter((p) => p.admit),
       validating: own.filter((p) => p.validate),

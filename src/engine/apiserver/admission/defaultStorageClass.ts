@@ -11,9 +11,7 @@ export const defaultStorageClass: AdmissionPlugin = {
   name: 'DefaultStorageClass',
   kinds: ['PersistentVolumeClaim'],
   admit(a, env) {
-    if (a.kind.kind !== 'PersistentVolumeClaim' || a.operation !== 'CREATE' || a.subresource) {
-      return a.object;
-    }
+    if (a.operation !== 'CREATE') return a.object;
     const claim = a.object as PersistentVolumeClaim;
     const asks = claim.metadata?.annotations?.[STORAGE_CLASS] ?? claim.spec?.storageClassName;
     if (asks !== undefined) return claim;

@@ -164,7 +164,8 @@ function claimMistakes(claim: PersistentVolumeClaim, range: LimitRange): string[
 }
 
 function isLooked(a: Attributes): boolean {
-  if (a.operation === 'DELETE' || a.object === undefined) return false;
+  // A claim that is being deleted must be able to lose its finalizers, whatever its size.
+  if (a.operation === 'DELETE' || a.old?.metadata?.deletionTimestamp) return false;
   if (a.kind.kind === 'PersistentVolumeClaim') return a.subresource === '';
   return a.subresource === 'resize' || (a.subresource === '' && a.operation === 'CREATE');
 }

@@ -174,7 +174,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
 /** Returns the refusal of a node's write. Evictions and token requests, which pass no chain, call it too. */
 export function restrictNode(a: Attributes, env: Environment): ApiResponse | undefined {
   const node = nodeNameOf(a.user);
-  if (node === undefined || a.kind.custom || env.settings?.lacksNodeRestriction) return undefined;
+  if (node === undefined || env.settings?.lacksNodeRestriction) return undefined;
   const why =
     node === ''
       ? `could not determine node from user "${a.user.username}"`

@@ -11,7 +11,7 @@ export const nodeTaint: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   kinds: ['Node'],
   admit(a) {
-    if (a.operation !== 'CREATE' || a.kind.kind !== 'Node' || a.subresource !== '') return a.object;
+    if (a.operation !== 'CREATE') return a.object;
     const node: Node = a.object!;
     const taints: readonly Taint[] = node.spec?.taints ?? [];
     const has = taints.some((t) => t.key === NOT_READY.key && t.effect === NOT_READY.effect);

@@ -34,11 +34,10 @@ export const podTopologyLabels: AdmissionPlugin = {
   name: 'PodTopologyLabels',
   kinds: ['Pod'],
   admit(a, env) {
-    if (a.kind.kind !== 'Pod' || a.object === undefined || a.operation === 'DELETE')
-      return a.object;
+    if (a.operation !== 'CREATE') return a.object;
     if (a.subresource === 'binding') {
       const { target } = a.object as WithTarget;
-      return target?.kind === 'Node' ? labelled(a.object, target.name, env) : a.object;
+      return target?.kind === 'Node' ? labelled(a.object!, target.name, env) : a.object;
     }
     const pod = podOf(a);
     return pod ? labelled(pod, pod.spec?.nodeName, env) : a.object;

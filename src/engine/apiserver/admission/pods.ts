@@ -4,8 +4,7 @@ import type { Attributes } from './Attributes.ts';
 
 /** Returns the Pod of a request to the Pod itself; undefined for other requests. */
 export function podOf(a: Attributes): Pod | undefined {
-  if (a.kind.kind !== 'Pod' || a.kind.group !== '' || a.subresource !== '') return undefined;
-  return a.operation === 'DELETE' ? undefined : a.object;
+  return a.kind.kind === 'Pod' && a.subresource === '' ? a.object : undefined;
 }
 
 /** Returns the Pod that a request creates. */

@@ -31,14 +31,17 @@ function has(list: readonly string[] | undefined, value: string): boolean {
 
 function isOf(r: ResourceRule, a: Attributes): boolean {
   const { group, version, resource, namespaced } = a.kind;
-  const full = a.subresource === '' ? resource : `${resource}/${a.subresource}`;
-  const some = a.subresource === '' ? ['*'] : ['*/*', `*/${a.subresource}`, `${resource}/*`];
+  // As upstream does, `pods/*` also matches Pods themselves.
+  const matches = (pattern: string): boolean => {
+    const [main = '', subresource = ''] = pattern.split('/');
+    return has([main], resource) && has([subresource], a.subresource);
+  };
   const scope = namespaced ? 'Namespaced' : 'Cluster';
   return (
     has(r.operations, a.operation) &&
     has(r.apiGroups, group) &&
     has(r.apiVersions, version) &&
-    (r.resources ?? []).some((x) => x === full || some.includes(x) || x === '*/*') &&
+    (r.resources ?? []).some(matches) &&
     (!r.resourceNames?.length || r.resourceNames.includes(a.name)) &&
     (r.scope === undefined || r.scope === '*' || r.scope === scope)
   );

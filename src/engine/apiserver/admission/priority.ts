@@ -15,10 +15,10 @@ interface PriorityClass extends KubeObject {
 }
 
 /** Built-in classes, available before any is stored. Models: pkg/apis/scheduling/v1/helpers.go */
-const SYSTEM: Readonly<Record<string, PriorityClass>> = {
-  'system-cluster-critical': { value: 2_000_000_000, preemptionPolicy: 'PreemptLowerPriority' },
-  'system-node-critical': { value: 2_000_001_000, preemptionPolicy: 'PreemptLowerPriority' },
-};
+const SYSTEM: ReadonlyMap<string, PriorityClass> = new Map([
+  ['system-cluster-critical', { value: 2_000_000_000, preemptionPolicy: 'PreemptLowerPriority' }],
+  ['system-node-critical', { value: 2_000_001_000, preemptionPolicy: 'PreemptLowerPriority' }],
+]);
 
 const NONE: PriorityClass = { value: 0, preemptionPolicy: 'PreemptLowerPriority' };
 
@@ -43,7 +43,7 @@ function admitNew(a: Attributes, pod: Pod, env: Environment): Pod | Refusal {
   const name = byDefault?.metadata?.name ?? asked;
   const stored: PriorityClass | undefined =
     asked === '' ? (byDefault ?? NONE) : env.get('priorityclasses', '', asked);
-  const found = stored ?? SYSTEM[asked];
+  const found = stored ?? SYSTEM.get(asked);
   if (!found) return refuse(a, `no PriorityClass with name ${asked} was found`);
   const value = found.value ?? 0;
   if (spec.priority !== undefined && spec.priority !== value) {
@@ -93,7 +93,7 @@ export const priority: AdmissionPlugin = {
   validate(a, env) {
     // Upstream guards only the deletion by name; that of the collection takes system classes too.
     const isByName = a.operation === 'DELETE' && (!a.call || infoOf(a.call).name !== '');
-    if (isByName && a.kind.kind === 'PriorityClass' && SYSTEM[a.name]) {
+    if (isByName && a.kind.kind === 'PriorityClass' && SYSTEM.has(a.name)) {
       return refuse(a, 'this is a system priority class and cannot be deleted');
     }
     if (a.kind.kind !== 'PriorityClass' || a.operation === 'DELETE') return undefined;

@@ -1,5 +1,6 @@
 import type { PolicyRule, RoleRef } from '../../api/rbac/policyRule.ts';
 import { RBAC_GROUP } from '../../api/rbac/subjects.ts';
+import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import { isTrusted } from '../authorize.ts';
 import { escalation } from '../rbac/escalation.ts';
@@ -12,7 +13,18 @@ import { Refusal } from './Admission.ts';
 
 const ROLES = new Set(['Role', 'ClusterRole']);
 
-type Ruled = { readonly rules?: readonly PolicyRule[]; readonly roleRef?: RoleRef };
+interface Ruled extends KubeObject {
+  readonly rules?: readonly PolicyRule[];
+  readonly aggregationRule?: { readonly clusterRoleSelectors?: readonly unknown[] };
+  readonly roleRef?: RoleRef;
+}
+
+/** Whether an update changes only what garbage collection changes. Models: IsOnlyMutatingGCFields */
+function changesOnlyOwnership(object: KubeObject, old: KubeObject): boolean {
+  const { ownerReferences, finalizers, managedFields } = old.metadata ?? {};
+  const metadata = { ...object.metadata, ownerReferences, finalizers, managedFields };
+  return semanticEqual({ ...object, metadata }, old);
+}
 
 /** Whether a user was given the verb (`bind`, `escalate`) on a role. */
 function may(
@@ -36,9 +48,15 @@ function refuse(
 
 function checkRole(a: Attributes, env: Environment): Refusal | undefined {
   const { rules = [] } = a.object as Ruled;
-  if (a.old && semanticEqual(rules, (a.old as Ruled).rules ?? [])) return undefined;
   if (may(a, 'escalate', a.kind.resource, { name: a.name, env })) return undefined;
-  return refuse(a, rules, env);
+  const refusal = refuse(a, rules, env);
+  // An aggregation rule can collect any permission, and a user who has them all may also escalate.
+  const aggregates = [a.object, a.old].some(
+    (role: Ruled | undefined) => role?.aggregationRule?.clusterRoleSelectors?.length,
+  );
+  if (refusal || !aggregates) return refusal;
+  const why = 'must have cluster-admin privileges to use the aggregationRule';
+  return new Refusal(forbiddenBy(a.kind, a.name, why));
 }
 
 function checkBinding(a: Attributes, env: Environment): Refusal | undefined {
@@ -59,9 +77,8 @@ export const rbacEscalation: AdmissionPlugin = {
   name: 'RBACEscalation',
   kinds: [...ROLES, 'RoleBinding', 'ClusterRoleBinding'],
   admit(a, env) {
-    if (a.kind.group !== RBAC_GROUP || a.operation === 'DELETE' || isTrusted(a.user)) {
-      return a.object;
-    }
+    if (a.operation === 'DELETE' || isTrusted(a.user)) return a.object;
+    if (a.old && changesOnlyOwnership(a.object!, a.old)) return a.object;
     const refusal = ROLES.has(a.kind.kind) ? checkRole(a, env) : checkBinding(a, env);
     return refusal ?? a.object;
   },

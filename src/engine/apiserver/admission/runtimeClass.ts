@@ -53,8 +53,9 @@ const OTHER = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined
 function scheduled(a: Attributes, spec: PodSpec, c: RuntimeClass): PodSpec | Refusal {
   const s = c.scheduling;
   if (!s) return spec;
+  const selected = new Map(Object.entries(spec.nodeSelector ?? {}));
   for (const [k, v] of Object.entries(s.nodeSelector ?? {})) {
-    const own = spec.nodeSelector?.[k];
+    const own = selected.get(k);
     if (own === undefined || own === v) continue;
     const why = `conflict: runtimeClass.scheduling.nodeSelector[${k}] = ${v}; pod.spec.nodeSelector[${k}] = ${own}`;
     return refuse(a, why);

@@ -3,6 +3,7 @@ import { PROJECTED_VOLUME_SOURCE } from '../../api/core/pod/containerFields.ts';
 import type { Pod, PodSpec } from '../../api/core/pod/fields.ts';
 import type { ServiceAccount } from '../../api/core/serviceaccount/fields.ts';
 import { formed } from '../../api/fields/decode.ts';
+import { referencedNames } from '../../api/helpers/apiReference.ts';
 import type { ApiResponse } from '../../api/Request.ts';
 import { forbiddenBy } from '../status.ts';
 import { nameSuffix } from '../strategy/newName.ts';
@@ -70,12 +71,12 @@ function withAccount(spec: PodSpec, name: string, account: ServiceAccount): PodS
 function checkMirror(pod: Pod): string | undefined {
   const spec = pod.spec ?? {};
   if (spec.serviceAccountName) return 'a mirror pod may not reference service accounts';
+  if (referencedNames(spec, 'secrets').length > 0) return 'a mirror pod may not reference secrets';
   const projects = (v: Volume): boolean =>
     v.projected?.sources?.some((s) => s.serviceAccountToken !== undefined) ?? false;
-  if (spec.volumes?.some(projects)) {
-    return 'a mirror pod may not use ServiceAccountToken volume projections';
-  }
-  return spec.volumes?.some((v) => v.secret) ? 'a mirror pod may not reference secrets' : undefined;
+  return spec.volumes?.some(projects)
+    ? 'a mirror pod may not use ServiceAccountToken volume projections'
+    : undefined;
 }
 
 function notThere(name: string): string {

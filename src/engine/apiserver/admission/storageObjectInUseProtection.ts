@@ -14,13 +14,11 @@ export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
   kinds: ['PersistentVolume', 'PersistentVolumeClaim'],
   admit(a) {
-    const finalizer = a.kind.group === '' ? FINALIZERS[a.kind.kind] : undefined;
-    if (!finalizer || !a.object || a.operation !== 'CREATE' || a.subresource !== '') {
-      return a.object;
-    }
-    const { finalizers = [] } = a.object.metadata ?? {};
+    if (a.operation !== 'CREATE') return a.object;
+    const finalizer = FINALIZERS[a.kind.kind]!;
+    const { finalizers = [] } = a.object!.metadata ?? {};
     if (finalizers.includes(finalizer)) return a.object;
-    const metadata = { ...a.object.metadata, finalizers: [...finalizers, finalizer] };
+    const metadata = { ...a.object!.metadata, finalizers: [...finalizers, finalizer] };
     return { ...a.object, metadata } as KubeObject;
   },
 };

@@ -16,7 +16,8 @@ function corefileWarnings({ metadata, data }: ConfigMap): readonly string[] {
 /** Warns of objects that a real add-on would act on and its model does not. Has no upstream counterpart. */
 export const unmodelledAddons: AdmissionPlugin = {
   name: 'UnmodelledAddons',
-  kinds: ['ConfigMap', 'Certificate', 'Issuer', 'ClusterIssuer'],
+  kinds: ['ConfigMap'],
+  customKinds: ['Certificate', 'Issuer', 'ClusterIssuer'],
   warnings({ kind, object, subresource }, env) {
     if (!object || subresource) return [];
     if (kind.group === '') return corefileWarnings(object as ConfigMap);

@@ -69,7 +69,8 @@ function routeWarnings(route: HTTPRoute): readonly string[] {
 /** Warns of objects of Gateway API on which no controller acts as they ask. Has no upstream counterpart. */
 export const unservedGateways: AdmissionPlugin = {
   name: 'UnservedGateways',
-  kinds: ['GatewayClass', 'Gateway', 'HTTPRoute', ...UNMODELLED_KINDS],
+  kinds: [],
+  customKinds: ['GatewayClass', 'Gateway', 'HTTPRoute', ...UNMODELLED_KINDS],
   warnings({ kind, object, subresource }, env) {
     if (!object || subresource || kind.group !== GATEWAY_GROUP || !('spec' in object)) return [];
     if (kind.kind === 'Gateway') return gatewayWarnings(object as Gateway, env);
