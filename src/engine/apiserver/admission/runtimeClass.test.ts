@@ -68,6 +68,7 @@ describe('[AS23] the tolerations of a RuntimeClass and a Pod', () => {
     [equal(), { ...equal(''), effect: 'NoSchedule' }],
     [equal(''), { ...equal(), effect: 'NoSchedule' }],
     [evicts(), evicts(5)],
+    [evicts(), { ...evicts(), ...equal('a') }],
     [evicts(6), evicts(5)],
     [evicts(5), { ...evicts(5), ...equal('a') }],
   ])('%j covers %j', (wide, narrow) => {
