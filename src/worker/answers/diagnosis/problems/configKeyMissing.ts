@@ -1,8 +1,24 @@
+import type { Worded } from '../../../../protocol/problems.ts';
 import { useValue } from '../actions.ts';
 import { requiredReferences, waitingMessages } from '../references.ts';
 import type { Rule } from '../Rule.ts';
 import { similarName } from '../similarName.ts';
 import { code } from '../wording.ts';
+
+function noKey(name: string, key: string, meant: string | undefined): Worded {
+  const has = meant === undefined ? undefined : code(meant);
+  return {
+    en: `**${name} has no key ${code(key)}${has ? `;** it has ${has}.` : '.**'}`,
+    ko: `**${name}에 ${code(key)} 키가 없습니다.**${has ? ` ${has}[은/는] 있습니다.` : ''}`,
+  };
+}
+
+function onlyBinary(name: string, key: string): Worded {
+  return {
+    en: `**${name} has ${code(key)} only in \`binaryData\`,** which a variable cannot use.`,
+    ko: `**${name}의 ${code(key)} 키는 \`binaryData\`에만 있어** 환경 변수로 쓸 수 없습니다.`,
+  };
+}
 
 export const configKeyMissing: Rule<'workload'> = {
   id: 'config-key-missing',
@@ -19,15 +35,15 @@ export const configKeyMissing: Rule<'workload'> = {
             text === `couldn't find key ${key} in ${kind} ${w.namespace}/${name}` ||
             text.endsWith(`non-existent ${kind === 'Secret' ? 'secret' : 'config'} key: ${key}`),
         );
-      const present = Object.keys({ ...source.data, ...source.binaryData });
+      const { data, binaryData = {} } = source;
       return keys.flatMap(({ key, field }) => {
+        // The kubelet reads `binaryData` for files, but not for variables.
+        const present = Object.keys({ ...data, ...(!field.includes('valueFrom') && binaryData) });
         if (isHidden ? !isReported(key) : present.includes(key)) return [];
         const meant = similarName(key, present);
-        const has = meant === undefined ? undefined : code(meant);
-        const says = {
-          en: `**${name} has no key ${code(key)}${has ? `;** it has ${has}.` : '.**'}`,
-          ko: `**${name}에 ${code(key)} 키가 없습니다.**${has ? ` ${has}[은/는] 있습니다.` : ''}`,
-        };
+        const says = Object.hasOwn(binaryData, key)
+          ? onlyBinary(name, key)
+          : noKey(name, key, meant);
         const action = w.replacesPods ? useValue(w.key, [field], meant) : undefined;
         return {
           field,

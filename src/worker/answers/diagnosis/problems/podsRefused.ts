@@ -4,6 +4,7 @@ import { code, plain } from '../wording.ts';
 
 const REASON_MAX = 120;
 const QUOTA_NEEDS = /^failed quota: (\S+): must specify (\S+) for: ([\w-]+)/;
+const NAMED_CONTAINER = /containers? "([\w-]+)"/;
 
 export const podsRefused: Rule<'workload'> = {
   id: 'pods-refused',
@@ -23,10 +24,16 @@ export const podsRefused: Rule<'workload'> = {
       en: `**The Pods of ${w.name} are refused:** ${why.en}.`,
       ko: `**${w.name}의 Pod 생성이 거부됩니다.** ${why.ko}`,
     };
-    const isClass = refusal.includes('PriorityClass');
-    const at = isClass
-      ? ['priorityClassName']
-      : ['containers', 0, /PodSecurity/.test(refusal) ? 'securityContext' : 'resources'];
-    return [{ field: [...w.field, ...at], says }];
+    if (refusal.includes('PriorityClass'))
+      return [{ field: [...w.field, 'priorityClassName'], says }];
+    const named = container ?? NAMED_CONTAINER.exec(refusal)?.[1];
+    const at = w.containers.find(({ name }) => name === named)?.field ?? [
+      ...w.field,
+      'containers',
+      0,
+    ];
+    return [
+      { field: [...at, /PodSecurity/.test(refusal) ? 'securityContext' : 'resources'], says },
+    ];
   },
 };

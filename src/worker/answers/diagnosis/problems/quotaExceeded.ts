@@ -37,7 +37,8 @@ export const quotaExceeded: Rule<'workload'> = {
             ko: `**쿼터 ${code(`${resource}=${limit}`)} 중 ${taken}[이/가] 사용 중인데** ${w.name}에 ${more}[이/가] 더 필요합니다.`,
           };
     const button = { en: 'Show the quota', ko: '쿼터 보기' };
-    const field = wanted > 1 ? ['spec', 'replicas'] : [...w.field, 'containers', 0, 'resources'];
+    const hasReplicas = wanted > 1 && w.kind !== 'DaemonSet';
+    const field = hasReplicas ? ['spec', 'replicas'] : [...w.field, 'containers', 0, 'resources'];
     return [{ field, says, other, action: { button, remedy: { do: 'inspect', object: other } } }];
   },
 };
