@@ -1,0 +1,264 @@
+import { expect } from 'vitest';
+import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
+import { object, observed, service } from '../../../../testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
+import { CONTAINER, workload } from '../../../../testing/diagnosis/workloads.ts';
+
+const calling = (value: string, shape: Shape = {}) =>
+  workload({ ...shape, container: { env: [{ name: 'API', value }] } });
+const withArguments = (address: string) => workload({ container: { args: ['curl', address] } });
+const bySecret = (value: string) => [
+  workload({ container: { envFrom: [{ secretRef: { name: 'settings' } }] } }),
+  object('Secret', 'settings', { data: { API: btoa(value) } }),
+];
+const byFile = (text: string) => [
+  workload({
+    container: { volumeMounts: [{ name: 'settings', mountPath: '/etc/app' }] },
+    spec: { volumes: [{ name: 'settings', configMap: { name: 'settings' } }] },
+  }),
+  object('ConfigMap', 'settings', { data: { proxy: text } }),
+];
+const CALLER = calling('http://api');
+const API = workload({ name: 'api' });
+const FAILED = { breaks: ['calls Deployment/web'] };
+
+const IN_SECRET = {
+  object: 'Secret/settings',
+  field: 'data.API',
+  at: 'Deployment/web',
+  identity: 'Secret/settings api',
+  other: undefined,
+};
+const IN_FILE = {
+  object: 'ConfigMap/settings',
+  field: 'data.proxy',
+  at: 'Deployment/web',
+  identity: 'ConfigMap/settings api',
+};
+const ofHost = (host: string) => ({ other: host, identity: `Deployment/web ${host}` });
+const annotated = workload({ annotations: { 'kubarium/stand-in': 'calls=api' } });
+const IN_ANNOTATION = { field: 'spec.template.metadata.annotations.kubarium/stand-in' };
+const DATABASE = [workload({ name: 'db' }), service('db', [{ port: 5432 }])];
+const memberOf = (serviceName: string) => [
+  calling('http://db-0.db'),
+  workload({ kind: 'StatefulSet', name: 'db', patch: { spec: { serviceName } } }),
+];
+const subdomain = (name: string) => ({
+  object: 'StatefulSet/db',
+  field: 'spec.serviceName',
+  at: 'Deployment/web',
+  other: 'db-0.db',
+  identity: 'StatefulSet/db',
+  says: `API names db-0.db, but the serviceName of db is ${name}, and there is no such Service.`,
+});
+const LOOKED_UP = { ...FAILED, says: 'No Service api in default, but web looks it up.' };
+
+describeRule('name-not-resolved', {
+  usual: {
+    object: 'Deployment/web',
+    field: `${CONTAINER}.env[0].value`,
+    ...ofHost('api'),
+    pods: 'web-0',
+    breaks: [],
+  },
+  reports: {
+    'a mistyped Service': [
+      [CALLER, service('apis')],
+      {
+        says: 'API names api; there is no such Service. Did you mean apis?',
+        fix: 'Use apis: set "http://apis"',
+      },
+    ],
+    'a mistyped Service that only the search path resolves': [
+      [CALLER, service('apis'), observed('api', 'resolved')],
+      {
+        says: 'API names api; there is no such Service. Did you mean apis?',
+        fix: 'Use apis: set "http://apis"',
+      },
+    ],
+    'a Service in another Namespace': [
+      [CALLER, service('other/api')],
+      {
+        says: 'No Service api in default; there is one in other.',
+        fix: 'Use api.other: set "http://api.other"',
+      },
+    ],
+    'a wrong Namespace in the host': [
+      [calling('http://api.other'), service('api')],
+      {
+        ...ofHost('api.other'),
+        says: 'No Service api in other; there is one in default.',
+        fix: 'Use api.default: set "http://api.default"',
+      },
+    ],
+    'a workload without a Service': [
+      [CALLER, API],
+      {
+        says: 'API names api, but api has no Service.',
+        fix: 'Create the Service api: create',
+        manifest: {
+          apiVersion: 'v1',
+          kind: 'Service',
+          metadata: { name: 'api', namespace: 'default' },
+          spec: { selector: { app: 'api' }, ports: [{ port: 80, targetPort: 80 }] },
+        },
+      },
+    ],
+    localhost: [
+      [calling('localhost:5432'), DATABASE],
+      {
+        ...ofHost('localhost'),
+        says: 'API names localhost, which is the Pod itself. Did you mean db?',
+        fix: 'Use db: set "db:5432"',
+      },
+    ],
+    'a failed lookup without a candidate': [
+      [CALLER, observed('api', 'resolved'), observed('api', 'unresolved')],
+      LOOKED_UP,
+    ],
+    'a file by its name': [
+      [byFile('proxy_pass http://api;'), API],
+      {
+        ...IN_FILE,
+        says: 'proxy names api, but api has no Service.',
+        fix: 'Create the Service api: create',
+        manifest: expect.objectContaining({ kind: 'Service' }),
+      },
+    ],
+    'a mistyped Service in a file': [
+      [byFile('proxy_pass http://api;'), service('apis')],
+      {
+        ...IN_FILE,
+        says: 'No Service api in default; there is apis.',
+        fix: 'Use apis and restart web: set "proxy_pass http://apis;", restart Deployment/web',
+      },
+    ],
+    'a host in the annotation of a stand-in': [
+      annotated,
+      { ...IN_ANNOTATION, says: 'calls names api; there is no such Service.' },
+    ],
+    'a Secret without its value or a fix': [
+      [bySecret('http://api'), service('other/api')],
+      { ...IN_SECRET, says: 'API names a host; there is no such Service. There is one in other.' },
+    ],
+    'localhost in a Secret without saying so': [
+      [bySecret('localhost:5432'), DATABASE],
+      {
+        ...IN_SECRET,
+        identity: 'Secret/settings localhost',
+        says: 'API names a host; there is no such Service. Did you mean db?',
+      },
+    ],
+    'the serviceName of a StatefulSet': [memberOf('members'), subdomain('members')],
+    'an empty serviceName': [memberOf(''), subdomain('""')],
+  },
+  ignores: {
+    'an existing Service': [CALLER, service('api')],
+    'a host without a candidate or a lookup': CALLER,
+    'the failed lookup of another host': [CALLER, observed('cache', 'unresolved')],
+    'a lookup that a policy has dropped': [CALLER, observed('api', 'dns dropped')],
+    'a name that DNS knows': [annotated, observed('api', 'resolved')],
+    'a failed lookup of a value in a Secret': [
+      bySecret('http://api'),
+      observed('api', 'unresolved'),
+    ],
+    'a workload without Pods': [calling('http://api', { pods: [] }), service('apis')],
+  },
+});
+
+const ON_8080 = service('api', [{ name: 'http', port: 8080, targetPort: 3000 }]);
+const APPEND = 'append {"name":"port-81","port":81,"targetPort":3000}';
+const TO_81 = calling('http://api:81');
+const NO_PORT = workload({ container: { env: [{ name: 'API_HOST', value: 'api' }] } });
+
+describeRule('service-port-missing', {
+  usual: {
+    object: 'Service/api',
+    field: 'spec.ports',
+    says: 'web calls api:81, but the Service offers 8080.',
+    fix: `Add port 81: ${APPEND}`,
+    other: 'Deployment/web',
+    pods: 'web-0',
+    identity: 'Service/api 81',
+    breaks: [],
+  },
+  reports: {
+    'a named port': [[TO_81, ON_8080, observed(82, 'refused')]],
+    'a named port that was called': [
+      [TO_81, ON_8080, observed(82, 'refused'), observed(81, 'refused')],
+      FAILED,
+    ],
+    'a called port that is not named': [
+      [NO_PORT, ON_8080, observed(8080, 'accepted'), observed(81, 'refused')],
+      FAILED,
+    ],
+    'a port in arguments that was called': [
+      [withArguments('http://api:81'), ON_8080, observed(81, 'refused')],
+      FAILED,
+    ],
+    'a fix that names the first port': [
+      [TO_81, service('api', [{ port: 8080, targetPort: 3000 }])],
+      { fix: `Add port 81: set spec.ports[0].name "port-8080", ${APPEND}` },
+    ],
+    'no fix with two ports': [
+      [TO_81, service('api', [{}, { port: 443 }])],
+      { says: 'web calls api:81, but the Service offers 80, 443.', fix: undefined },
+    ],
+    'no fix for UDP': [
+      [TO_81, service('api', [{ port: 8080, protocol: 'UDP' }])],
+      { fix: undefined },
+    ],
+    'no fix without a selector': [
+      [TO_81, service('api', [{ port: 8080 }], { selector: null }), observed(81, 'refused')],
+      { ...FAILED, fix: undefined },
+    ],
+    'a Secret without its port or a fix': [
+      [bySecret('http://api:81'), ON_8080],
+      { says: 'web calls api on another port, but the Service offers 8080.', fix: undefined },
+    ],
+  },
+  ignores: {
+    'an offered port': [CALLER, service('api')],
+    'a host without a port': [NO_PORT, ON_8080],
+    'a headless Service': [TO_81, service('api', [{}], { clusterIP: 'None' })],
+    'a port in arguments that was not called': [withArguments('http://api:81'), ON_8080],
+    'calls beside a host in arguments without a port': [
+      withArguments('api'),
+      ON_8080,
+      observed(81, 'refused'),
+    ],
+  },
+});
+
+const STOPPED = [service('api'), workload({ name: 'api', pods: [] })];
+
+describeRule('service-no-endpoints', {
+  usual: {
+    object: 'Deployment/api',
+    field: 'spec.replicas',
+    says: 'web calls api, but the Deployment api has 0 replicas.',
+    fix: 'Set replicas to 1: set 1',
+    at: 'Service/api',
+    other: 'Deployment/web',
+    pods: 'web-0',
+    breaks: [],
+  },
+  reports: {
+    'a named Service': [[CALLER, STOPPED]],
+    'a Service that was called': [[CALLER, STOPPED, observed(80, 'refused')], FAILED],
+  },
+  ignores: {
+    'one replica': [CALLER, service('api'), API],
+    'replicas in a second workload': [
+      CALLER,
+      STOPPED,
+      workload({ name: 'canary', labels: { app: 'api' } }),
+    ],
+    'a Service without workloads': [CALLER, service('api')],
+    'a caller that is being scaled down too': [
+      calling('http://api', { patch: { spec: { replicas: 0 } } }),
+      STOPPED,
+    ],
+    'a host in arguments': [withArguments('http://api'), STOPPED],
+  },
+});

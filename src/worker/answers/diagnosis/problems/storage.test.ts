@@ -1,0 +1,281 @@
+import { PROVISIONER } from '../../../../engine/api/storage/provisioners.ts';
+import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
+import {
+  aged,
+  ago,
+  condition,
+  event,
+  object,
+  real,
+} from '../../../../testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
+import { SPEC, workload } from '../../../../testing/diagnosis/workloads.ts';
+
+const VOLUMES = [
+  { name: 'cache', emptyDir: {} },
+  { name: 'data', persistentVolumeClaim: { claimName: 'data' } },
+];
+const user = (shape: Shape = {}) => workload({ spec: { volumes: VOLUMES }, ...shape });
+const claim = (spec: object = {}, patch: object = {}, name = 'data') =>
+  object(
+    'PersistentVolumeClaim',
+    name,
+    {
+      spec: {
+        storageClassName: 'fast',
+        accessModes: ['ReadWriteOnce'],
+        resources: { requests: { storage: '1Gi' } },
+      },
+      status: { phase: 'Pending' },
+    },
+    { spec },
+    patch,
+  );
+const SIMILAR = 'There is no PersistentVolumeClaim data; there is date.';
+
+describeRule('claim-missing', {
+  usual: {
+    object: 'Deployment/web',
+    field: `${SPEC}.volumes[1].persistentVolumeClaim.claimName`,
+    says: 'There is no PersistentVolumeClaim data.',
+    other: 'PersistentVolumeClaim/data',
+    identity: 'PersistentVolumeClaim/data',
+    pods: 'web-0',
+  },
+  reports: {
+    'a missing claim': [user()],
+    'a similar name': [
+      [user(), claim({}, {}, 'date')],
+      { says: SIMILAR, fix: 'Use date: set "date"' },
+    ],
+    'no fix for a StatefulSet': [
+      [user({ kind: 'StatefulSet' }), claim({}, {}, 'date')],
+      { object: 'StatefulSet/web', says: SIMILAR },
+    ],
+  },
+  ignores: {
+    'an existing claim': [user(), claim()],
+    'a workload without Pods': user({ pods: [] }),
+    'a volume that a claim template replaces': user({
+      kind: 'StatefulSet',
+      pods: [
+        {
+          spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data-web-0' } }] },
+        },
+      ],
+    }),
+  },
+});
+
+const fast = (provisioner: string, volumeBindingMode = 'Immediate') =>
+  object('StorageClass', 'fast', { provisioner, volumeBindingMode });
+const volume = (phase: string, seconds: number, storageClassName = 'fast') =>
+  object(
+    'PersistentVolume',
+    `${phase}-${storageClassName}`,
+    { spec: { storageClassName }, status: { phase } },
+    aged(seconds),
+  );
+const annotated = (key: string, value: string) => ({ metadata: { annotations: { [key]: value } } });
+const about = (reason: string, message?: string, patch?: object) =>
+  event('PersistentVolumeClaim/data', reason, message, patch);
+const asked = (seconds: number) => [
+  real(),
+  fast('ebs'),
+  claim({}, annotated('volume.kubernetes.io/storage-provisioner', 'ebs')),
+  about('ExternalProvisioning', '', { firstTimestamp: ago(seconds) }),
+];
+const unscheduled = (message: string) => condition('PodScheduled', 'False', { message });
+const setWith = (name: string, ...templates: string[]) =>
+  object('StatefulSet', name, {
+    spec: { volumeClaimTemplates: templates.map((template) => ({ metadata: { name: template } })) },
+  });
+const DEFAULT = object(
+  'StorageClass',
+  'standard',
+  annotated('storageclass.kubernetes.io/is-default-class', 'true'),
+);
+const MANUAL = 'kubernetes.io/no-provisioner';
+const LATE = fast('ebs', 'WaitForFirstConsumer');
+const NO_VOLUME = {
+  field: 'spec.resources',
+  says: 'No free PersistentVolume fits 1Gi, ReadWriteOnce.',
+  korean: 'PersistentVolume이 없습니다',
+};
+const NO_PROVISIONER = { says: 'Nothing here makes volumes of the class fast: it needs ebs.' };
+const USE_DEFAULT = { fix: 'Use the default: remove, recreate' };
+const USED = { other: 'Deployment/web', pods: 'web-0', breaks: ['Deployment/web'] };
+const NOT_PROVISIONED = about(
+  'ProvisioningFailed',
+  'failed to provision volume with StorageClass "fast": no space',
+);
+const NOT_FOUND = about('ProvisioningFailed', 'storageclass.storage.k8s.io "fast" not found');
+
+describeRule('claim-cannot-bind', {
+  usual: {
+    object: 'PersistentVolumeClaim/data',
+    field: 'spec.storageClassName',
+    says: 'There is no StorageClass fast.',
+    breaks: [],
+  },
+  reports: {
+    'a missing class, with the workloads that use the claim': [
+      [claim(), user(), workload({ name: 'api' }), volume('Available', 0, 'slow')],
+      USED,
+    ],
+    'the default class as a fix': [[claim(), DEFAULT], USE_DEFAULT],
+    'no fix for a claim with a selector': [[claim({ selector: {} }), DEFAULT]],
+    'no fix for a class in the annotation': [
+      [
+        claim(
+          { storageClassName: null },
+          annotated('volume.beta.kubernetes.io/storage-class', 'fast'),
+        ),
+        DEFAULT,
+      ],
+    ],
+    'the template of a StatefulSet': [
+      [
+        claim({}, {}, 'data-db-10'),
+        setWith('cache', 'data'),
+        setWith('db', 'data', 'logs'),
+        DEFAULT,
+      ],
+      {
+        object: 'StatefulSet/db',
+        at: 'PersistentVolumeClaim/data-db-10',
+        field: 'spec.volumeClaimTemplates[0].spec.storageClassName',
+      },
+    ],
+    'a class that only names volumes, after 16 s': [
+      [claim(), volume('Available', 16), DEFAULT],
+      NO_VOLUME,
+    ],
+    'a class whose new volume is taken': [[claim(), volume('Bound', 0)], NO_VOLUME],
+    'a claim without a class': [claim({ storageClassName: '' }), NO_VOLUME],
+    'the selector of a claim': [
+      [claim({ selector: { matchLabels: { disk: 'ssd' } } }), fast(MANUAL)],
+      { ...NO_VOLUME, says: 'No free PersistentVolume fits 1Gi, ReadWriteOnce, disk=ssd.' },
+    ],
+    'a named volume': [
+      [claim({ volumeName: 'disk' }), fast(PROVISIONER)],
+      { field: 'spec.resources', says: 'No free PersistentVolume disk fits 1Gi, ReadWriteOnce.' },
+    ],
+    'a failure of the provisioner': [
+      [claim(), fast(PROVISIONER), NOT_FOUND, NOT_PROVISIONED],
+      NO_VOLUME,
+    ],
+    'an unknown provisioner': [
+      [claim(), fast('ebs'), volume('Bound', 60), DEFAULT],
+      { ...NO_PROVISIONER, ...USE_DEFAULT },
+    ],
+    'a late binding with a selected node': [
+      [claim({}, annotated('volume.kubernetes.io/selected-node', 'node-1')), LATE],
+      NO_PROVISIONER,
+    ],
+    'a late binding for which a Pod waits': [
+      [
+        claim(),
+        LATE,
+        user({ pods: [{}, unscheduled("didn't find available persistent volumes to bind")] }),
+        user({ name: 'worker' }),
+      ],
+      {
+        ...NO_PROVISIONER,
+        other: 'Deployment/web',
+        pods: 'web-0 web-1 worker-0',
+        breaks: ['Deployment/web', 'Deployment/worker'],
+      },
+    ],
+    'a real claim without a class, with advice': [
+      [real(), claim({ storageClassName: '' })],
+      {
+        ...NO_VOLUME,
+        says: `${NO_VOLUME.says} Without a StorageClass none is made: create one.`,
+        korean: '직접 만드세요',
+      },
+    ],
+    'a real named volume without that advice': [
+      [real(), claim({ storageClassName: '', volumeName: 'disk' })],
+      { field: 'spec.resources', says: 'No free PersistentVolume disk fits 1Gi, ReadWriteOnce.' },
+    ],
+    'a real class without a provisioner': [[real(), claim(), fast(MANUAL)], NO_VOLUME],
+    'the words of a real provisioner': [
+      [real(), claim(), fast('ebs'), NOT_PROVISIONED],
+      { field: 'spec.resources', says: 'No volume is made for this claim: no space' },
+    ],
+    'a real provisioner that is silent for 20 s': [asked(20), NO_PROVISIONER],
+    'the Events if classes may not be read': [[real('StorageClass'), claim(), NOT_FOUND]],
+    'the Events if volumes may not be read': [
+      [real('PersistentVolume'), claim(), about('FailedBinding')],
+      NO_VOLUME,
+    ],
+  },
+  ignores: {
+    'a bound claim': claim({}, { status: { phase: 'Bound' } }),
+    'a volume that is 15 s old': [claim(), volume('Available', 15), volume('Bound', 60)],
+    'a provisioner that works': [claim(), fast(PROVISIONER), NOT_FOUND],
+    'a late binding without a Pod': [claim(), LATE],
+    'a late binding whose Pod waits for something else': [
+      claim(),
+      LATE,
+      user({ pods: [unscheduled('Insufficient cpu')] }),
+    ],
+    'a real claim without Events': [real(), claim(), fast('ebs')],
+    'a real provisioner that is silent for 19 s': asked(19),
+    'a real provisioner that has begun': [asked(20), about('Provisioning')],
+  },
+});
+
+const PENDING = { status: { phase: 'Pending' } };
+const mounting = (message: string, pod: object = PENDING) => [
+  user({ pods: [pod] }),
+  event('Pod/web-0', 'FailedMount', message),
+];
+const setUp = (why: string, name = 'data') =>
+  `MountVolume.SetUp failed for volume "${name}" : ${why}`;
+const because = (why: string, name = 'data') => ({
+  says: `The volume ${name} cannot be mounted: ${why}.`,
+});
+const NO_PATH = setUp('no such path');
+
+describeRule('volume-cannot-mount', {
+  usual: { object: 'Deployment/web', field: `${SPEC}.volumes[1]`, pods: 'web-0' },
+  reports: {
+    'the reason of the kubelet': [
+      mounting(setUp('exit 32\nno such path')),
+      because('exit 32 no such path'),
+    ],
+    'the first volume': [
+      mounting(setUp('full', 'cache')),
+      { ...because('full', 'cache'), field: `${SPEC}.volumes[0]` },
+    ],
+    'a volume that the template lacks': [
+      mounting(setUp('full', 'pvc')),
+      { ...because('full', 'pvc'), field: `${SPEC}.volumes` },
+    ],
+    'a template without volumes': [
+      [workload({ pods: [PENDING] }), event('Pod/web-0', 'FailedMount', NO_PATH)],
+      { ...because('no such path'), field: `${SPEC}.volumes` },
+    ],
+    'a missing driver': [
+      mounting('unmounted volumes=[data]: no driver nfs'),
+      because('no driver nfs'),
+    ],
+    'a wrong mode': [
+      mounting('unmounted volumes=[data]: it has volumeMode Block'),
+      because('it has volumeMode Block'),
+    ],
+    'the first 120 characters': [mounting(setUp('x'.repeat(121))), because(`${'x'.repeat(119)}…`)],
+  },
+  ignores: {
+    'a Pod without Events': user({ pods: [PENDING] }),
+    'a Pod that runs': mounting(NO_PATH, {}),
+    'a Pod without a node': mounting(NO_PATH, { ...PENDING, spec: { nodeName: null } }),
+    'a Pod that is pulling its image': [mounting(NO_PATH), event('Pod/web-0', 'Pulling')],
+    'a Pod that has its image': [mounting(NO_PATH), event('Pod/web-0', 'Pulled')],
+    'a timeout': mounting('unmounted volumes=[data]: context deadline exceeded'),
+    'a missing ConfigMap': mounting(setUp('configmap "settings" not found')),
+    'a missing key': mounting(setUp('references non-existent secret key: password')),
+  },
+});
