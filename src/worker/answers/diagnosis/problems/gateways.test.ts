@@ -137,6 +137,10 @@ describeRule('gateway-not-accepted', {
     'the status of a simulated Gateway without a controller': foreign(REFUSED),
     'an accepted real Gateway': [real(), foreign(ACCEPTED)],
     'a real Gateway that is not programmed for 299 s': [real(), unprogrammed(299)],
+    'missing Secrets, which have their own rule': gateway([
+      https({ name: 'shop-tls' }),
+      { ...https({ name: 'news-tls' }), name: 'news', port: 8443 },
+    ]),
   },
 });
 

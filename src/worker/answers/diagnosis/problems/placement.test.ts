@@ -104,6 +104,10 @@ describeRule('quota-exceeded', {
         says: 'The quota allows cpu=1, with 0 in use; web needs 2 more.',
       },
     ],
+    'a quota on count/pods': [
+      [refused(exceeded('count/pods=1'), 2), quota({ 'count/pods': '1' }, { 'count/pods': '1' })],
+      { says: 'The quota allows 1 Pod; web wants 2.' },
+    ],
   },
   ignores: {
     'a quota that has exactly enough room by now': [
@@ -171,11 +175,11 @@ const UNBOUND = {
   spec: { nodeName: null },
   status: { phase: 'Pending', conditions: [], containerStatuses: [] },
 };
-const unschedulable = (reasons: string, count = 2) => ({
+const unschedulable = (reasons: string, count = 2, rest = ' preemption: not helpful.') => ({
   ...UNBOUND,
   ...condition('PodScheduled', 'False', {
     reason: 'Unschedulable',
-    message: `0/${count} nodes are available: ${reasons}. preemption: not helpful.`,
+    message: `0/${count} nodes are available: ${reasons}.${rest}`,
   }),
 });
 const pending = (reasons: string, shape: Shape = {}) =>
@@ -292,7 +296,7 @@ describeRule('no-node-fits', {
       noFit('1 node(s) are skewed', 'topologySpreadConstraints'),
     ],
     'only the Pods without a node': [
-      pending('', { pods: [{}, unschedulable(TAINT), UNBOUND] }),
+      pending('', { pods: [{}, unschedulable(TAINT, 1, ''), UNBOUND] }),
       { ...noFit(TAINT), pods: 'web-1 web-2', fix: 'Why?: why Pod/web-1' },
     ],
     'an unknown scheduler after 10 s': [
@@ -302,6 +306,16 @@ describeRule('no-node-fits', {
         says: 'No scheduler named mine has taken this Pod.',
         fix: undefined,
       },
+    ],
+    'a message that ends after its reasons': [
+      [
+        real('Node'),
+        workload({
+          container: requests({ cpu: '3' }),
+          pods: [unschedulable('12 Insufficient cpu', 12, '')],
+        }),
+      ],
+      UNKNOWN_ROOM,
     ],
   },
   ignores: {

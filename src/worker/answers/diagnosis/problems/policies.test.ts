@@ -146,6 +146,20 @@ describeRule('policy-drops-call', {
       [caller({ labels: {} }), callee(), DENY],
       { fix: undefined },
     ],
+    'a dropped call to its own Service': [
+      [
+        caller({}, 'http://web'),
+        service('web', [{ targetPort: 8080 }]),
+        workload({ name: 'canary', labels: { app: 'web' } }),
+        ingress([], app('web')),
+        observed(80, 'ingress'),
+      ],
+      {
+        ...FAILED,
+        at: 'Deployment/canary',
+        identity: 'NetworkPolicy/fence ingress Deployment/web Service/web',
+      },
+    ],
   },
   ignores: {
     'no policy': BOTH,
@@ -219,6 +233,17 @@ describeRule('policy-drops-dns', {
     'unseen servers if UDP stays in the Namespace': [
       unseen([{ to: [app('db')], ports: [UDP] }]),
       UNSEEN,
+    ],
+    'unseen servers at the policy that has rules': [
+      [
+        unseen([{ ports: [tcp(80)] }]),
+        ingress([], { ...app('web'), policyTypes: ['Egress'] }, 'deny'),
+      ],
+      UNSEEN,
+    ],
+    'the real servers if only other Namespaces are hidden': [
+      [real('Service/other'), caller(), CLOSED],
+      { says: UNSEEN.says },
     ],
   },
   ignores: {

@@ -287,6 +287,10 @@ describeRule('job-failed', {
     ],
     'a failure after a success': [cronJob(COMPLETE, 61), LAST_JOB],
     'a failure while the next Job runs': [cronJob({}, 59), LAST_JOB],
+    'the only container of a Job whose Pods are gone': [
+      job([], undefined, { others: [] }),
+      { says: 'The Job web has failed: BackoffLimitExceeded.', fix: undefined, pods: undefined },
+    ],
   },
   ignores: {
     'a Job that tries again': workload({ kind: 'Job', pods: [EXITED] }),
@@ -365,7 +369,12 @@ describeRule('rollout-stuck', {
     ],
     'a passed deadline without old Pods': [
       late({ pods: [unready()] }),
-      { ...LATE, says: 'The new Pod is not ready.', fix: SHOW },
+      {
+        ...LATE,
+        says: 'The new Pod is not ready.',
+        fix: SHOW,
+        korean: '새 Pod가 준비되지 않습니다.',
+      },
     ],
     'an old Pod of a StatefulSet in a back-off': [behindOld(BACKING_OFF), OLD_POD],
     'an old Pod that cannot pull its image': [behindOld(waiting('ErrImagePull')), OLD_POD],

@@ -345,6 +345,11 @@ describeRule('target-port-closed', {
       GUESSED,
       listens(81),
     ],
+    'a container without a port beside one that has started': [
+      sendingTo(8080),
+      workload({ others: [HELPER], pods: [startedAgo(29)] }),
+      listens(80, { container: 'helper' }),
+    ],
   },
 });
 

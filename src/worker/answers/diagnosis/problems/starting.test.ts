@@ -106,6 +106,10 @@ describeRule('image-not-found', {
       realPull('ErrImagePull:'),
       { says: 'shop cannot be pulled: ErrImagePull:' },
     ],
+    'no other tag for one that exists': [
+      pulling('nginx:1.27.1', {}, 'ErrImageNeverPull'),
+      { says: 'The node has no nginx:1.27.1, and the pull policy is Never.' },
+    ],
   },
   ignores: {
     'another reason to wait': pulling('ngnix', {}, 'ContainerCreating'),

@@ -210,6 +210,14 @@ describeRule('claim-cannot-bind', {
       [real('PersistentVolume'), claim(), about('FailedBinding')],
       NO_VOLUME,
     ],
+    'the template of a StatefulSet whose name has a number': [
+      [claim({}, {}, 'data-db-2-0'), setWith('db-0', 'data'), setWith('db-2', 'logs', 'data')],
+      {
+        object: 'StatefulSet/db-2',
+        at: 'PersistentVolumeClaim/data-db-2-0',
+        field: 'spec.volumeClaimTemplates[1].spec.storageClassName',
+      },
+    ],
   },
   ignores: {
     'a bound claim': claim({}, { status: { phase: 'Bound' } }),
