@@ -162,3 +162,18 @@ test('vi writes ranges and other files, and neither Present nor a lesson loses i
   await press('file/b-2.txt');
   await expect(editor.region).toContainText('not saved');
 });
+
+test('Hangul input in normal mode or in a command shows a hint', async ({ page, terminal }) => {
+  await page.goto(PAGE);
+  await terminal.open('vi a.yaml');
+  await terminal.type('iab<Escape>');
+  const browser = await page.context().newCDPSession(page);
+  await browser.send('Input.imeSetComposition', { text: 'ㅑ', selectionStart: 1, selectionEnd: 1 });
+  await expect(terminal.message).toContainText('Press 한/영');
+  await terminal.expectLines('ab');
+  await terminal.type('x');
+  await terminal.expectLines('a');
+  await expect(terminal.message).toHaveText('');
+  await terminal.type(':ㅈㅂ\n');
+  await expect(terminal.message).toContainText(/^E492: .* ㅈㅂ\s+Hangul input is on/);
+});

@@ -5,6 +5,8 @@ import { drawSelection, EditorView, highlightActiveLine, keymap, panels } from '
 import { getCM, vim, Vim } from '@replit/codemirror-vim';
 import i18next from 'i18next';
 import type { Editing } from '../TerminalSession.ts';
+import { draftCommands } from './draftCommands.ts';
+import { hintAtHangul, withHangulHint } from './hangulHint.ts';
 import { optionEffects } from './optionEffects.ts';
 import { undoByCommand } from './undoByCommand.ts';
 import type { Lines, VimHost } from './vimKeys.ts';
@@ -17,6 +19,9 @@ import { yamlColours } from './yamlColours.ts';
 
 /** Files of YAML, and kubeconfigs. */
 const YAML_NAME = /(?:\.ya?ml|\.conf|\bconfig)$/;
+
+/** What edits need in the view and in the draft of a command. */
+const EDITING = [EditorState.allowMultipleSelections.of(true), keymap.of(standardKeymap)];
 
 const SUB_MODES: Readonly<Record<string, string>> = { linewise: ' LINE', blockwise: ' BLOCK' };
 
@@ -58,8 +63,8 @@ export class ViEditor implements VimHost {
         history(),
         drawSelection(),
         highlightActiveLine(),
-        EditorState.allowMultipleSelections.of(true),
-        keymap.of([...standardKeymap, ...historyKeymap]),
+        EDITING,
+        keymap.of(historyKeymap),
         panels({ bottomContainer: this.commandLine }),
         YAML_NAME.test(name) ? yamlColours : [],
         EditorView.contentAttributes.of(() => ({
@@ -93,6 +98,8 @@ export class ViEditor implements VimHost {
     const cm = getCM(this.view);
     if (!cm) return;
     adjustVim(cm, () => i18next.t('vi:command'));
+    draftCommands(cm, () => [optionEffects(this.options), EDITING]);
+    hintAtHangul(cm, this.status);
     cm.on('vim-mode-change', ({ mode, subMode = '' }: { mode: string; subMode?: string }) => {
       if (mode === 'normal') return this.status.show({ mode: '' });
       const paste = mode === 'insert' && this.options.paste ? ' (paste)' : '';
@@ -156,7 +163,7 @@ export class ViEditor implements VimHost {
   }
 
   say(message: string, isError = false): void {
-    this.status.show({ message, isError });
+    this.status.show({ message: withHangulHint(message), isError });
   }
 
   #refuse(message: string): false {

@@ -1,6 +1,8 @@
 import { Facet } from '@codemirror/state';
 import type { CodeMirror, ExParams } from '@replit/codemirror-vim';
 import { Vim } from '@replit/codemirror-vim';
+import { withView } from './draftCommands.ts';
+import { defineGlobalCommands } from './globalCommand.ts';
 import { safeSubstitute } from './safeSubstitute.ts';
 import type { VimOptions } from './vimOptions.ts';
 import { shiftWidth } from './vimOptions.ts';
@@ -63,7 +65,8 @@ for (const [names, command] of Object.entries(COMMANDS)) {
   const [short, name] = names.split(' ');
   Vim.defineEx(name!, short, (cm, { argString = '', line, lineEnd = line }: Partial<ExParams>) => {
     const lines = line === undefined ? undefined : ([line + 1, lineEnd! + 1] as const);
-    command(hostOf(cm), argString.startsWith('!'), argString.replace(/^!/, '').trim(), lines);
+    const argument = argString.replace(/^!/, '').trim();
+    withView(cm, () => command(hostOf(cm), argString.startsWith('!'), argument, lines));
   });
 }
 for (const sign of ['>', '<']) {
@@ -72,8 +75,9 @@ for (const sign of ['>', '<']) {
     for (const key of `${Math.abs(last - first) + 1}${sign}${sign}`) Vim.handleKey(cm, key, 'user');
   });
 }
-Vim.defineAction('exit', (cm) => hostOf(cm).exit());
-Vim.defineAction('discard', (cm) => hostOf(cm).quit(true));
+defineGlobalCommands();
+Vim.defineAction('exit', (cm) => withView(cm, () => hostOf(cm).exit()));
+Vim.defineAction('discard', (cm) => withView(cm, () => hostOf(cm).quit(true)));
 Vim.mapCommand('ZZ', 'action', 'exit', {}, { context: 'normal' });
 Vim.mapCommand('ZQ', 'action', 'discard', {}, { context: 'normal' });
 Vim.setOption('pcre', false);
