@@ -7,6 +7,7 @@ import './app/base/kit/controls.css';
 import './app/page/frame/app.css';
 import { repairLocale } from './app/base/i18n/repairLocale.ts';
 import { startI18n } from './app/base/i18n/startI18n.ts';
+import { listenForEscape } from './app/base/kit/escapeStack.ts';
 import { Guard } from './app/base/kit/Guard.tsx';
 import { pageClock } from './app/base/kit/pageClock.ts';
 import { linkSteps } from './app/base/link/address.ts';
@@ -26,6 +27,7 @@ handInParts(settings.embed !== '');
 if (settings.real === '') installAutomation();
 if (settings.embed !== '' || linkSteps(window.location).length > 0) ignoreSavedFiles();
 startLook(settings.embed !== '');
+listenForEscape(window);
 
 /** The first render waits this long at most for the browser's database, ms. */
 const HEAD_START_MS = 1500;

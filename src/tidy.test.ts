@@ -357,6 +357,20 @@ describe('the house', () => {
     expect(waiting.map((s) => s.path).sort()).toEqual(Object.keys(reasons));
   });
 
+  it('leaves Escape to the stack of open things', () => {
+    // Everything else that Escape closes calls `useEscape` or `closeOnEscape`.
+    const reasons: Readonly<Record<string, string>> = {
+      'app/base/kit/escapeStack.ts': 'the stack itself',
+      'app/base/kit/keys.ts': 'the list of keys',
+      'app/panels/canvas/explain/Explainer.tsx': 'closes on every other key',
+      'app/panels/editor/monaco/letTabLeave.ts': "Monaco's own key",
+      'app/panels/terminal/ScreenTerminal.tsx': "the terminal's own key",
+    };
+    const listens = /['"`]Escape['"`]|\.Escape\b|\b(keyCode|which) [!=]== 27\b/;
+    const listeners = sources.filter((s) => s.path.startsWith('app/') && listens.test(s.text));
+    expect(listeners.map((s) => s.path).sort()).toEqual(Object.keys(reasons));
+  });
+
   it('posts between threads in the session and in workers only', () => {
     const allowed =
       /^(worker|standalone|app\/base\/session|app\/page\/frame\/(block|clock)|app\/panels\/canvas\/(flying|tiles)|app\/views\/application\/load)\/|^app\/panels\/editor\/[\w/]*[wW]orker\w*\.ts$/;

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
 import { createPortal } from 'react-dom';
+import { listenForEscape } from './escapeStack.ts';
 
 const SIZE = 'popup,width=1100,height=720';
 
@@ -54,6 +55,7 @@ export function SecondWindow({ where, onClosed, children }: Props) {
     where.addEventListener('pagehide', onClosed);
     return () => where.removeEventListener('pagehide', onClosed);
   }, [where, onClosed]);
+  useEffect(() => listenForEscape(where), [where]);
   useEffect(() => followStyles(where.document), [where]);
   useEffect(() => () => where.close(), [where]);
   return createPortal(children, where.document.body);

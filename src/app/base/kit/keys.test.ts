@@ -14,6 +14,12 @@ it('a press means what the table says, with Ctrl or Command, in either case', ()
   expect(keyIn('present', press('B', { shiftKey: true }))).toBe('blank');
 });
 
+it('leaves Escape to its stack, except in nano', () => {
+  expect(keyIn('present', press('Escape'))).toBeUndefined();
+  expect(keyIn('lecture', press('Escape'))).toBeUndefined();
+  expect(keyIn('nano', press('Escape'))).toBe('cancel');
+});
+
 it('no key means two things in one place', () => {
   for (const place of Object.values(KEYS)) {
     const keys = Object.values<readonly string[]>(place).flat();

@@ -102,12 +102,16 @@ export function hasOwnKeys(target: EventTarget | null): boolean {
   return (target as Element | null)?.closest?.('[data-own-keys]') != null;
 }
 
-/** Returns a key press's action in a place, or undefined if it has none there. */
+/**
+ * Returns a key press's action in a place, or undefined if it has none there. Outside of nano,
+ * Escape is in the table only for the list of keys: `escapeStack.ts` handles it.
+ */
 export function keyIn<P extends KeyPlace>(
   place: P,
   e: Press,
 ): (keyof (typeof KEYS)[P] & string) | undefined {
   const press = written(e);
+  if (press === 'Escape' && place !== 'nano') return undefined;
   const found = Object.entries<readonly string[]>(KEYS[place]).find(([, k]) => k.includes(press));
   return found?.[0] as (keyof (typeof KEYS)[P] & string) | undefined;
 }
@@ -115,7 +119,6 @@ export function keyIn<P extends KeyPlace>(
 /** Returns whether a key belongs to its target: Space or Enter on a button, any key in a field. */
 export function meantFor(target: EventTarget | null, key: string): boolean {
   const el = target as HTMLElement | null;
-  if (hasOwnKeys(el) || el?.closest?.('[role=dialog], [role=menu]')) return true;
-  if (el?.closest?.('textarea')) return key !== 'Escape';
+  if (hasOwnKeys(el) || el?.closest?.('[role=dialog], [role=menu], textarea')) return true;
   return (key === ' ' || key === 'Enter') && el?.closest?.('button') != null;
 }

@@ -2,6 +2,7 @@ import type { ComponentType } from 'react';
 import { useEffect, useState } from 'react';
 import { Fault } from './Fault.tsx';
 import { fetchClicked, fetchLate } from './fetchLate.ts';
+import { useEscape } from './useEscape.ts';
 
 /** What dialogs and menus have: how they are closed, and whether they are open. */
 interface Closable {
@@ -35,6 +36,8 @@ export function late<P extends object>(
     const { open = true } = props as Closable;
     const close = closeOf(props);
     const wanted = !Found && open && error === undefined;
+    // A menu or dialog that still loads is open for the user.
+    useEscape(wanted && close);
     useEffect(() => {
       if (!wanted) return;
       const bring = close ? fetchClicked(load) : fetchLate(load);

@@ -37,6 +37,8 @@ export interface Scene {
   readonly Large?: ComponentType<SceneProps>;
   /** Keeps the last beat open while it returns true, until the user's next action. */
   readonly staysWhile?: (cluster: ClusterView) => boolean;
+  /** Called when the user closes the scene with Escape, before it closes. */
+  readonly onEscape?: () => void;
   /** A link at the end of the caption. */
   readonly link?: { readonly text: string; readonly act: () => void };
 }

@@ -1,3 +1,4 @@
+import { closeOnEscape } from '../kit/escapeStack.ts';
 import type { Clock } from '../kit/Timer.ts';
 import { Timer } from '../kit/Timer.ts';
 import type { Story } from '../story/Hop.ts';
@@ -33,6 +34,8 @@ export class ScenePlayer {
   #next: { readonly hop: number; loaded: boolean; scene?: Scene | undefined } | undefined;
   #open: HopScene | undefined;
   #release: (() => void) | undefined;
+  /** Takes the scene off the stack of things that Escape closes. */
+  #leaveStack: (() => void) | undefined;
   /** A scene that stays, while later hops need the map. */
   #hidden: HopScene | undefined;
 
@@ -116,6 +119,7 @@ export class ScenePlayer {
 
   /** Opens a scene that the user asked for, at `beat` (-1: the last). */
   open(load: SceneCue['load'], beat = 0): void {
+    this.#joinStack();
     this.#load(0, load, () => this.#begin(undefined, beat));
   }
 
@@ -204,6 +208,7 @@ export class ScenePlayer {
     const { scene, hop } = open;
     this.#timer.clear();
     this.#open = open;
+    this.#joinStack();
     this.#release = this.#captions.claimStage(scene, {
       beat,
       hasEnded,
@@ -229,6 +234,16 @@ export class ScenePlayer {
   #remove(): void {
     this.#timer.clear();
     this.#open = undefined;
+    this.#leaveStack?.();
     this.#release?.();
+  }
+
+  /** Lets Escape close the scene that is shown, or the one that the user is waiting for. */
+  #joinStack(): void {
+    this.#leaveStack?.();
+    this.#leaveStack = closeOnEscape(() => {
+      this.#open?.scene.onEscape?.();
+      this.close();
+    }, 'view');
   }
 }

@@ -3,6 +3,7 @@ import { createPortal } from 'react-dom';
 import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { late } from '../../base/kit/late.tsx';
+import { useEscape } from '../../base/kit/useEscape.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { LateCompare } from '../../panels/editor/compose/lateCompose.ts';
 import { LessonSlot } from '../lessons/LessonSlot.tsx';
@@ -18,7 +19,6 @@ import { keepTypingFocus } from './keepTypingFocus.ts';
 import { reopenEditor } from './panelSizes.ts';
 import { movablePart } from './Place.tsx';
 import { TypeRoom } from './TypeRoom.tsx';
-import { useEscapeToMap } from './useEscapeToMap.ts';
 
 const LectureRoom = late(async () => (await import('./LectureRoom.tsx')).LectureRoom);
 
@@ -41,7 +41,9 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
   const [dock] = useState(movablePart);
   const job = useView((s) => (s.inPlace === 'lessons' ? 'choose' : s.job));
   const Room = useLectureMode() === 'live' && job === 'type' ? LectureRoom : ROOMS[job];
-  useEscapeToMap();
+  const inPlace = useView((s) => s.inPlace);
+  // Scenes play over the control plane, but the page Lessons hides them.
+  useEscape(inPlace && returnToMap, inPlace === 'lessons' ? 'front' : 'view');
   useEffect(() => editorShown.subscribe(showBuildRoom), []);
   return (
     <main className="app" onMouseDownCapture={keepTypingFocus}>

@@ -36,6 +36,7 @@ import type { Toggles } from './presenterKeys.ts';
 import { pressApplies, usePresenterKeys } from './presenterKeys.ts';
 import { prepareStory, usePreparing } from './rehearse.ts';
 import { openWindow, SecondWindow } from '../../base/kit/SecondWindow.tsx';
+import { useEscape } from '../../base/kit/useEscape.ts';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
 import { Transport } from './Transport.tsx';
 
@@ -66,10 +67,10 @@ function usePresenting() {
       blank: () => setBlank((b) => !b),
       spot: () => setSpot((s) => !s),
       notes: () => setNotes(notes ? undefined : openWindow('kubarium-notes', t('title'))),
-      leave,
     }),
     [t, notes],
   );
+  useEscape(leave, 'presentation');
   usePresenterKeys(window, toggles);
   usePresenterKeys(notes, toggles);
   return { blank, spot, notes, closed, toggles };

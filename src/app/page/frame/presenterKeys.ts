@@ -18,7 +18,6 @@ export interface Toggles {
   readonly blank: () => void;
   readonly spot: () => void;
   readonly notes: () => void;
-  readonly leave: () => void;
 }
 
 /** Returns whether there is nothing to step through yet, so that a press applies the open file. */
@@ -70,8 +69,7 @@ export function usePresenterKeys(where: Window | undefined, toggles: Toggles): v
   useEffect(() => {
     const press = (e: KeyboardEvent): void => {
       const meant = keyIn('present', e);
-      const closesDrawer = e.key === 'Escape' && document.querySelector('.rules-drawer') !== null;
-      if (!meant || closesDrawer || meantFor(e.target, e.key)) return;
+      if (!meant || meant === 'leave' || meantFor(e.target, e.key)) return;
       e.preventDefault();
       e.stopPropagation();
       ({ ...TIME, ...TRAFFIC, ...toggles })[meant]();

@@ -15,9 +15,6 @@ const MOVES =
 /** The application's diagram, in which only the arrows mean something else. */
 const WALKS = '.dg';
 
-/** Widgets that use Escape themselves. */
-const CLOSES = '[role=menu], [role=dialog], .xterm';
-
 /** Whether the list of keys is open. */
 export const useKeysOpen = create(() => false);
 
@@ -34,7 +31,6 @@ export function useShortcuts(): void {
   useEffect(() => {
     const press = (e: KeyboardEvent): void => {
       const on = e.target as HTMLElement;
-      if (e.key === 'Escape' && !on.closest?.(CLOSES)) director.scenes.close();
       const meant = keyIn('page', e);
       // The editor handles Apply.
       if (!meant || meant === 'apply' || e.defaultPrevented || on.closest?.(WRITES)) return;

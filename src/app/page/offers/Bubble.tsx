@@ -62,6 +62,11 @@ function returnFocus(): void {
   document.querySelector<HTMLElement>('[data-id="button/apply"]')?.focus();
 }
 
+/** Keeps the keyboard's focus from being lost with the bubble. */
+function rescueFocus(): void {
+  if (document.querySelector('.offer-bubble :focus-visible')) returnFocus();
+}
+
 /** React passes a portal's events to the map, which would take them for its own. */
 function keepFromMap(e: SyntheticEvent): void {
   e.stopPropagation();
@@ -88,13 +93,13 @@ export function Bubble({ name, pods, onClose, children }: Props) {
     follow();
     return pageClock.every(FOLLOW_MS, follow);
   }, [pods, slot]);
+  useLayoutEffect(() => rescueFocus, []);
   return createPortal(
     <fieldset
       ref={bubble}
       className="offer-bubble"
       aria-label={name}
       onClickCapture={(e) => e.detail === 0 && returnFocus()}
-      onKeyDownCapture={(e) => e.key === 'Escape' && returnFocus()}
       onPointerDown={keepFromMap}
     >
       {children}

@@ -1,11 +1,12 @@
 import { X } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { LateNotice } from '../../base/kit/LateNotice.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
 import '../../base/kit/present.css';
 import { Sprite } from '../../base/kit/Sprite.tsx';
+import { useEscape } from '../../base/kit/useEscape.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useReal } from '../../base/stores/realStore.ts';
@@ -33,16 +34,6 @@ interface Props {
 function leave(): void {
   setPresenting(false);
   if (document.fullscreenElement) void document.exitFullscreen();
-}
-
-function closeOnEscape(): () => void {
-  const close = (e: KeyboardEvent): void => {
-    if (e.key !== 'Escape' || e.defaultPrevented) return;
-    if (useView.getState().presenting) leave();
-    else select('');
-  };
-  window.addEventListener('keydown', close);
-  return () => window.removeEventListener('keydown', close);
 }
 
 /** The view and the newest Event, large enough for a class. */
@@ -122,7 +113,9 @@ function Watch({ onNamespace }: Props) {
 /** The page of `kubarium view`: the map or the application, the inspector, and the cluster's Events. */
 export function RealPage(props: Props) {
   const isPresenting = useView((s) => s.presenting);
-  useEffect(closeOnEscape, []);
+  const hasSelection = useView((s) => s.selected !== '');
+  useEscape(hasSelection && (() => select('')), 'view');
+  useEscape(isPresenting && leave, 'presentation');
   return (
     <>
       <Sprite />

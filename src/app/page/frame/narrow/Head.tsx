@@ -1,7 +1,8 @@
 import { Menu, X } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ProfilesButton } from '../../../panels/profiles/ProfilesButton.tsx';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import { STANDALONE, openPanel } from '../../../base/stores/panelPlaces.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
@@ -49,13 +50,7 @@ function PanelButtons({ onOpened }: { onOpened: () => void }) {
 function Settings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void }) {
   const { t } = useTranslation('frame');
   const details = useView((s) => s.details);
-  useEffect(() => {
-    const press = (e: KeyboardEvent): void => {
-      if (e.key === 'Escape' && !e.defaultPrevented) onClose();
-    };
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
-  }, [onClose]);
+  useEscape(onClose);
   return (
     <section className="settings" id="settings" aria-label={t('settings')}>
       {details ? (

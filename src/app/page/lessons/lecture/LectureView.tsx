@@ -17,6 +17,7 @@ import { useLectureKeys } from './lectureKeys.ts';
 import { LectureNotes, StepNotes } from './LectureNotes.tsx';
 import type { OpenLecture } from './lecturePlayer.ts';
 import {
+  closeHandout,
   goLive,
   moveToChapter,
   openHandout,
@@ -28,6 +29,7 @@ import { LectureTools, LiveBar } from './LectureTools.tsx';
 import { SlideView } from './SlideView.tsx';
 import { SlowNote } from './SlowNote.tsx';
 import '../../../base/kit/present.css';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import './lecture.css';
 
 /** What the audience sees during live use. */
@@ -146,6 +148,8 @@ export function LectureView() {
   const isLive = useLectureMode() === 'live';
   const view = useRef<HTMLDivElement>(null);
   const { blank, list, here, notes, closed, toggles } = useSwitches();
+  useEscape(!isLive && toggles.live, 'presentation');
+  useEscape(open?.handout && closeHandout);
   const pointing = usePointing();
   const { t, i18n } = useTranslation('lecture');
   useEffect(() => {

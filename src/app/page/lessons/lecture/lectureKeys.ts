@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { hasOwnKeys, keyIn, meantFor } from '../../../base/kit/keys.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import { closeHandout, moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
+import { moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
 
 /** What a lecturer switches on and off. */
 export type LectureToggles = Readonly<
@@ -20,15 +20,10 @@ const MOVES = {
     moveLecture({ step: (useOpenLecture.getState()?.outline.length ?? 1) - 1, slide: Infinity }),
 };
 
-/** Returns what a key does in the handout. All others scroll, print or tick its box. */
-function inHandout(e: KeyboardEvent): (() => void) | undefined {
-  return e.key === 'Escape' ? closeHandout : undefined;
-}
-
 /** Returns what a key does in the script. The page's own keys would move or change the cluster. */
 function inScript(e: KeyboardEvent, toggles: LectureToggles): (() => void) | undefined {
-  if (meantFor(e.target, e.key)) return undefined;
-  if (useOpenLecture.getState()?.handout) return inHandout(e);
+  // In the handout, keys scroll, print or tick its box.
+  if (meantFor(e.target, e.key) || useOpenLecture.getState()?.handout) return undefined;
   const meant = keyIn('lecture', e);
   if (meant) return { ...MOVES, ...toggles }[meant];
   const ofPage = keyIn('page', e);
@@ -48,7 +43,7 @@ export function useLectureKeys(where: Window | undefined, toggles: LectureToggle
     const press = (e: KeyboardEvent): void => {
       const act = useLectureMode.getState() === 'live' ? whileLive(e) : inScript(e, toggles);
       // The page's own keys would move the cluster while it is photographed.
-      if (useOpenLecture.getState()?.handout) e.stopPropagation();
+      if (useOpenLecture.getState()?.handout && keyIn('page', e)) e.stopPropagation();
       if (!act) return;
       e.preventDefault();
       e.stopPropagation();

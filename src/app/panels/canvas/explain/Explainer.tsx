@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 
 const Callout = late(withTexts(['kinds'], async () => (await import('./Callout.tsx')).Callout));
@@ -14,6 +15,7 @@ function isInspected(button: HTMLElement): boolean {
 /** Returns the button of the part that was last clicked, until the next press of any other kind. */
 function useClickedPart(map: HTMLElement): HTMLElement | undefined {
   const [clicked, setClicked] = useState<HTMLElement>();
+  useEscape(clicked && (() => setClicked(undefined)));
   useEffect(() => {
     const open = (e: MouseEvent): void => {
       const button = (e.target as Element).closest<HTMLElement>('[data-part]');
@@ -25,7 +27,7 @@ function useClickedPart(map: HTMLElement): HTMLElement | undefined {
     map.addEventListener('click', open, options);
     map.addEventListener('wheel', close, options);
     window.addEventListener('pointerdown', close, options);
-    window.addEventListener('keydown', close, options);
+    window.addEventListener('keydown', (e) => e.key !== 'Escape' && close(), options);
     return () => listening.abort();
   }, [map]);
   return clicked;

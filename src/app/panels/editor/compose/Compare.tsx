@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { Conversion } from '../../../../compose/Conversion.ts';
 import { keyIn } from '../../../base/kit/keys.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import './compose.css';
 import { applyManifests, editVariables, stopComparing, useConverted } from './converting.ts';
@@ -64,6 +65,7 @@ function Comparison({ file, conversion }: { file: EditorFile; conversion: Conver
   const { services, manifests } = conversion;
   const [{ followed, isPointed }, follow] = useState({ followed: 0, isPointed: true });
   const room = useRef<HTMLElement>(null);
+  useEscape(stopComparing);
   useEffect(() => {
     const fold = room.current!.querySelector<HTMLElement>('.compare-fold[aria-expanded=true]')!;
     fold.parentElement!.scrollIntoView({ block: 'nearest' });
@@ -82,8 +84,7 @@ function Comparison({ file, conversion }: { file: EditorFile; conversion: Conver
       const step = target.matches?.('.compare-fold') ? STEPS[e.key] : undefined;
       if (keyIn('page', e) === 'apply') {
         if (!e.repeat) applyManifests(manifests);
-      } else if (e.key === 'Escape') stopComparing();
-      else if (step)
+      } else if (step)
         follow((now) => ({
           followed: Math.min(Math.max(now.followed + step, 0), services.length - 1),
           isPointed: false,

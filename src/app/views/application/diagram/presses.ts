@@ -35,6 +35,12 @@ export function press({ action, uid }: Thing): void {
   else if (uid) select(uid);
 }
 
+/** Does what Escape does: clears the selection, or else makes the enlarged card small again. */
+export function goBack(): void {
+  if (useView.getState().selected) select('');
+  else ACTIONS.close('');
+}
+
 /** Returns the thing that an event's target lies in. */
 export function spotOf(target: EventTarget): Spot | undefined {
   const element = (target as Element).closest<HTMLElement>('[data-thing]');
@@ -84,10 +90,7 @@ export function pressKey(e: KeyboardEvent<HTMLElement>, frames: readonly Placed[
   else if (meant === 'send') send(root, frames, thing);
   else if (meant === 'address')
     document.querySelector<HTMLElement>('[data-id="browser/address"]')?.focus();
-  else if (meant === 'back') {
-    if (useView.getState().selected) select('');
-    else if (useDiagram.getState().opened) ACTIONS.close('');
-  } else if (meant === 'left' || meant === 'right' || meant === 'up' || meant === 'down') {
+  else if (meant === 'left' || meant === 'right' || meant === 'up' || meant === 'down') {
     elementAt(root, move(frames, spot, meant))?.focus();
   } else return;
   e.preventDefault();

@@ -7,6 +7,7 @@ import type { PodInside as Inside } from '../../../../protocol/podInside.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { setRestingCaption } from '../../../base/stores/restingCaption.ts';
@@ -23,8 +24,6 @@ import { podSentence } from './podSentence.ts';
 import { podNameEnd } from '../../../../protocol/podName.ts';
 import './pod.css';
 import './podParts.css';
-
-const OWN_KEYS = '.inside, .view-bar';
 
 /** Offers the newest other Pod of a workload. With `follows` it opens that by itself. */
 function Successor({ workload, of, follows }: { workload: string; of: string; follows?: boolean }) {
@@ -83,16 +82,10 @@ function useCaption(pod: Inside | undefined): void {
   }, [text]);
 }
 
-/** Focuses the opened Pod, and closes it on Escape unless the key is meant for another panel. */
-function takeKeys(root: HTMLElement): () => void {
-  const onKey = ({ key, target }: KeyboardEvent): void => {
-    const isOwn = target === document.body || (target as Element).closest?.(OWN_KEYS);
-    if (key === 'Escape' && isOwn) leavePod();
-  };
+/** Focuses the opened Pod, unless the user is typing. */
+function takeFocus(root: HTMLElement | null): void {
   if (!document.activeElement?.closest('.xterm, .monaco-editor'))
-    root.focus({ preventScroll: true });
-  window.addEventListener('keydown', onKey);
-  return () => window.removeEventListener('keydown', onKey);
+    root?.focus({ preventScroll: true });
 }
 
 function Opened({ id }: { id: string }) {
@@ -108,7 +101,7 @@ function Opened({ id }: { id: string }) {
   const gone = !asking && !pod;
   return (
     <section
-      ref={takeKeys}
+      ref={takeFocus}
       className="inside"
       tabIndex={-1}
       aria-label={t('name', { name: nameInKey(id) })}
@@ -146,5 +139,6 @@ function Opened({ id }: { id: string }) {
 
 /** An opened Pod. What lies in a box ends with that box. */
 export function PodInside({ pod }: { readonly pod: string }) {
+  useEscape(leavePod, 'view');
   return <Opened key={pod} id={pod} />;
 }

@@ -6,6 +6,7 @@ import type { AppNamespace } from '../../../../protocol/application.ts';
 import type { ReachMatrix } from '../../../../protocol/reach.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { useApplication } from '../applicationStore.ts';
 import { CellPanel } from './CellPanel.tsx';
@@ -51,25 +52,17 @@ function NamespaceReach({ namespace }: { namespace: string }) {
   const matrix = useFollowed({ ask: 'reach', namespace });
   const chosen = useReach((s) => s.cell);
   const box = useRef<HTMLDivElement>(null);
-  if (!matrix) return <Loading />;
-  if (matrix.rows.length === 0) return <Empty namespace={namespace} />;
-  const from = matrix.rows.find((row) => row.key === chosen?.from);
-  const to = matrix.columns.find((column) => column.key === chosen?.to);
+  const from = matrix?.rows.find((row) => row.key === chosen?.from);
+  const to = matrix?.columns.find((column) => column.key === chosen?.to);
   const close = (): void => {
     box.current?.querySelector<HTMLElement>('[aria-selected=true] button')?.focus();
     closeMatrixCell();
   };
+  useEscape(from && to && close, 'view');
+  if (!matrix) return <Loading />;
+  if (matrix.rows.length === 0) return <Empty namespace={namespace} />;
   return (
-    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- Escape from the controls inside
-    <div
-      className="reach-body"
-      ref={box}
-      onKeyDown={(e) => {
-        if (e.key !== 'Escape' || !from || !to) return;
-        e.stopPropagation();
-        close();
-      }}
-    >
+    <div className="reach-body" ref={box}>
       <div className="reach-main">
         <Matrix matrix={matrix} namespace={namespace} chosen={chosen} />
         <Legend matrix={matrix} />

@@ -5,6 +5,7 @@ import type { WhyAnswer, WhySubject } from '../../../../protocol/answers.ts';
 import type { PodRow } from '../../../../protocol/rows.ts';
 import { clockParts } from '../../../base/kit/clock.ts';
 import { download } from '../../../base/kit/download.ts';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import {
   chooseWhyPoints,
@@ -153,17 +154,6 @@ function Body({ answer, pod }: { answer: WhyAnswer; pod: PodRow | undefined }) {
   );
 }
 
-function closeOnEscape(e: KeyboardEvent): void {
-  if (e.key === 'Escape' && !e.defaultPrevented) closeWhy();
-}
-
-function useEscape(): void {
-  useEffect(() => {
-    window.addEventListener('keydown', closeOnEscape);
-    return () => window.removeEventListener('keydown', closeOnEscape);
-  }, []);
-}
-
 /** The scheduler's table of a Pod, over the picture. */
 export function WhyPanel({ subject }: { subject: WhySubject }) {
   const { t } = useTranslation('why');
@@ -174,7 +164,7 @@ export function WhyPanel({ subject }: { subject: WhySubject }) {
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- what the answer depends on; a walk keeps it
   const version = useMemo(() => ({}), [live && pod, live && nodes]);
   const { value, asking, error } = useAsked({ ask: 'why', of: subject }, version);
-  useEscape();
+  useEscape(closeWhy);
   useEffect(() => setWhyAnswer(value), [value]);
   const onMap = view === 'map' && value !== undefined;
   return (

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import { closeRules, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { LateRules } from '../rules/LateRules.ts';
 import { useTraffic } from './trafficStore.ts';
@@ -11,19 +12,10 @@ function OpenDrawer() {
   const request = useTraffic((s) => s.request);
   const node = useTraffic((s) => (s.request ?? s).setting?.node.name);
   const mode = useTraffic((s) => s.setting?.mode);
+  useEscape(closeRules);
   useEffect(() => {
     const [element, opener] = [drawer.current!, document.activeElement];
-    const onKey = (e: KeyboardEvent): void => {
-      const isMeant = !(e.target as Element).closest?.(
-        '[role=menu], [role=dialog], dialog, .xterm, textarea',
-      );
-      if (e.key !== 'Escape' || !isMeant) return;
-      e.preventDefault();
-      closeRules();
-    };
-    window.addEventListener('keydown', onKey);
     return () => {
-      window.removeEventListener('keydown', onKey);
       const isLost =
         document.activeElement === document.body || element.contains(document.activeElement);
       if (isLost && opener instanceof HTMLElement) opener.focus();
