@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { keyIn, meantFor } from '../../base/kit/keys.ts';
 import { loadEven } from '../../views/scenes/even/loadEven.ts';
@@ -66,7 +66,8 @@ const TIME = {
 
 /** Listens to the presenter's keys in a window: the class's, or that of the notes. */
 export function usePresenterKeys(where: Window | undefined, toggles: Toggles): void {
-  useEffect(() => {
+  // With a passive effect, a key that is pressed right after the first picture would be lost.
+  useLayoutEffect(() => {
     const press = (e: KeyboardEvent): void => {
       const meant = keyIn('present', e);
       if (!meant || meant === 'leave' || meantFor(e.target, e.key)) return;

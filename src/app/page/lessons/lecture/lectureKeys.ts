@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { hasOwnKeys, keyIn, meantFor } from '../../../base/kit/keys.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
@@ -39,7 +39,8 @@ function whileLive(e: KeyboardEvent): (() => void) | undefined {
 
 /** Listens to the lecturer's keys in a window: the class's, or that of the notes. */
 export function useLectureKeys(where: Window | undefined, toggles: LectureToggles): void {
-  useEffect(() => {
+  // With a passive effect, a key that is pressed right after the first picture would be lost.
+  useLayoutEffect(() => {
     const press = (e: KeyboardEvent): void => {
       const act = useLectureMode.getState() === 'live' ? whileLive(e) : inScript(e, toggles);
       // The page's own keys would move the cluster while it is photographed.

@@ -59,7 +59,7 @@ describe('a command on 1,000 lines', () => {
   it.each([
     [':%s/some/any/', replaced],
     [':g/some/s//any/', replaced],
-    [':g/some/s/999/last/', LINES.with(-1, 'some last')],
+    [':g/some/s/999/last/', LINES.with(999, 'some last')],
     [':g/[02468]$/d', odd],
     [':v/[13579]$/d', odd],
     [':%normal A;', LINES.map((line) => `${line};`)],
