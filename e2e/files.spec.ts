@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { readFileSync } from 'node:fs';
 import { dropFiles } from './fixtures/dropFiles.ts';
 import { test } from './fixtures/test.ts';
 
@@ -48,4 +49,52 @@ test('the plain terminal keeps 5,000 lines, and dropped bytes survive a reload',
   await enter('seq 99999; base64 ks.jks');
   await expect(log).toContainText('/u0AAQ==');
   expect((await log.textContent())!.split('\n', 1)).toEqual(['95001']);
+});
+
+const mapOf = (name: string, value: string): string =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  key: ${value}\n`;
+
+test('files are opened and applied with one Undo, and a saved run brings them back without .env', async ({
+  page,
+  editor,
+}) => {
+  const maps = async (): Promise<string> =>
+    (await page.evaluate(() => window.kubarium.kubectl('kubectl get cm -o name'))).stdout;
+  const tabs = editor.region.locator('.file-tab > :first-child');
+  await page.goto('/?lang=en');
+  await page.getByRole('button', { name: 'Files', exact: true }).click();
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('menuitem', { name: 'Open files…' }).click();
+  const files = {
+    'kustomization.yaml': 'resources: [a.yaml, b.yaml]\nnamePrefix: dev-\n',
+    'a.yaml': mapOf('a', 'v') + `---\n${mapOf('c', 'v')}`,
+    'b.yaml': mapOf('b', '1'),
+    '.env': 'KEY=private',
+  };
+  await (await chooser).setFiles(
+    Object.entries(files).map(([name, text]) => ({ ...fileOf(Buffer.from(text)), name })),
+  );
+  await expect(editor.region).toContainText('kubectl apply -k .');
+  await page.evaluate(() => window.kubarium.play('max'));
+  await page.getByRole('button', { name: 'Apply all' }).click();
+  const summary = page.locator('[data-id="files/applied"]');
+  await expect(summary).toContainText('1 object refused · 2 created');
+  await page.evaluate(() => window.kubarium.pause());
+  await summary.getByRole('button', { name: 'b.yaml, line 6' }).click();
+  await expect(editor.region).toContainText('kubectl apply -f b.yaml');
+
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(page.getByRole('checkbox', { name: '.env' })).not.toBeChecked();
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as a file' }).click();
+  const run = readFileSync(await (await saved).path(), 'utf8');
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await page.keyboard.press('Control+z');
+  await expect(summary).toBeHidden();
+  expect(await maps()).not.toContain('dev-');
+
+  await dropFiles(page.getByRole('main'), [['run.kubarium', run]]);
+  await expect(page.getByText('This is exactly the shared moment')).toBeVisible();
+  await expect(tabs).toHaveText(['nginx.yaml', 'ubuntu.yaml', ...Object.keys(files).slice(0, 3)]);
+  expect(await maps()).toContain('configmap/dev-a\nconfigmap/dev-c\n');
 });

@@ -3,8 +3,12 @@ import { notText } from '../kubectl/manifest/decodeFile.ts';
 import { MANIFEST_MAX } from '../kubectl/manifest/manifestMax.ts';
 import { UsageError } from './Subcommand.ts';
 
-/** Reads a file or a pipe to its end. Refuses all of it unless it is UTF-8 or UTF-16 of up to 10 MB. */
-export async function userText(name: string, stream: AsyncIterable<Buffer>): Promise<string> {
+/** Reads a file or a pipe to its end. Refuses all of it if it is larger than 10 MB or `decode` refuses it. */
+export async function userText(
+  name: string,
+  stream: AsyncIterable<Buffer>,
+  decode = decodeBytes,
+): Promise<string> {
   const chunks: Buffer[] = [];
   let length = 0;
   try {
@@ -19,7 +23,7 @@ export async function userText(name: string, stream: AsyncIterable<Buffer>): Pro
     throw new UsageError(`${name}: ${reason}`, { cause: error });
   }
   if (length > MANIFEST_MAX) throw new UsageError(`${name} is larger than 10 MB`);
-  const decoded = decodeBytes(Buffer.concat(chunks));
+  const decoded = decode(Buffer.concat(chunks));
   if ('text' in decoded) return decoded.text;
   throw new UsageError(notText(name, decoded.line));
 }

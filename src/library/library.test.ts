@@ -25,6 +25,8 @@ describe('the library', () => {
     const verbs: string[] = [];
     for (const bytes of savedForms(text)) verbs.push((await cluster.apply(bytes)).results[0]!.verb);
     expect(verbs).toEqual(['created', ...Array<string>(11).fill('unchanged')]);
+    const commented = Buffer.concat([cp949('# 한\n'), Buffer.from(text)]);
+    expect((await cluster.apply(commented)).results).toMatchObject([{ verb: 'unchanged' }]);
     await expect(cluster.apply(cp949(text))).rejects.toMatchObject({
       code: 'BadArgument',
       message: 'manifest:4: not a text in UTF-8 or UTF-16',

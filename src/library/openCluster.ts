@@ -1,7 +1,8 @@
-import { decodeBytes } from '../engine/shell/text/decodeBytes.ts';
+import { fromBytes } from '../engine/shell/text/bytes.ts';
 import { applyText } from '../kubectl/apply/applyText.ts';
 import { goDuration } from '../go/duration.ts';
 import { notText } from '../kubectl/manifest/decodeFile.ts';
+import { decodeManifest } from '../kubectl/manifest/decodeManifest.ts';
 import type { AppCall } from '../protocol/application.ts';
 import type { Finding } from '../protocol/problems.ts';
 import { runLine } from '../terminal/runLine.ts';
@@ -24,7 +25,7 @@ function microseconds(duration: api.Duration): number {
 function manifestText(manifest: unknown): string {
   if (typeof manifest === 'string') return manifest;
   if (manifest instanceof Uint8Array) {
-    const decoded = decodeBytes(manifest);
+    const decoded = decodeManifest(fromBytes(manifest));
     if ('text' in decoded) return decoded.text;
     throw new Refusal('BadArgument', notText('manifest', decoded.line));
   }

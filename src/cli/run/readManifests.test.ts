@@ -63,8 +63,13 @@ Objects accepted: 1 of 1. Workloads available after 20s: 0 of 0. Skipped: 7.
   ]);
 });
 
-it('refuses another encoding, and a folder of only folders', async () => {
-  const folder = folderOf({ 'a/a.yaml': cp949(`${MAP}# 한`), 'b/b.yaml': MAP });
+it('reads a manifest with comments in CP949', async () => {
+  const { files } = await readManifests([folderOf({ 'a.yaml': cp949(`${MAP}# 한`) })]);
+  expect(files.map(({ text }) => text)).toEqual([`${MAP}# 한`]);
+});
+
+it('refuses a value in another encoding, and a folder of only folders', async () => {
+  const folder = folderOf({ 'a/a.yaml': cp949(`${MAP}data: {k: 한}`), 'b/b.yaml': MAP });
   await expect(readManifests([folder])).rejects.toThrow('Skipped (a subfolder, which -R reads)');
   await expect(readManifests([join(folder, 'a')])).rejects.toThrow('a.yaml:4: not a text');
 });

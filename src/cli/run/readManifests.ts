@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { pathOnHost } from '../../download/addresses.ts';
 import { DownloadError } from '../../download/DownloadError.ts';
 import type { Downloads } from '../../download/Downloads.ts';
+import { fromBytes } from '../../engine/shell/text/bytes.ts';
+import { decodeManifest } from '../../kubectl/manifest/decodeManifest.ts';
 import { readManifest } from '../../kubectl/manifest/readManifest.ts';
 import { downloadFlag } from '../downloadFlag.ts';
 import { UsageError } from '../Subcommand.ts';
@@ -95,7 +97,9 @@ export async function readManifests(
     if (typeof entry !== 'string') skipped.push(entry);
     else {
       const name = entry === '-' ? 'STDIN' : entry;
-      const text = await userText(name, open(entry, download));
+      const text = await userText(name, open(entry, download), (bytes) =>
+        decodeManifest(fromBytes(bytes)),
+      );
       if (readManifest(text).length > 0) files.push({ name, text });
       else skipped.push({ file: name, reason: 'no objects' });
     }

@@ -15,9 +15,9 @@ export function decodeContent(content: string): DecodedBytes {
   return isPlain ? { text: content } : decodeBytes(toBytes(content));
 }
 
-/** Returns the text of a shell's file or pipe. Throws unless it is UTF-8 or UTF-16. */
-export function decodeFile(name: string, content: string): string {
-  const decoded = decodeContent(content);
+/** Returns the text of a shell's file or pipe. Throws if `decode` refuses it. */
+export function decodeFile(name: string, content: string, decode = decodeContent): string {
+  const decoded = decode(content);
   if ('text' in decoded) return decoded.text;
   throw new ToolError(notText(name, decoded.line));
 }

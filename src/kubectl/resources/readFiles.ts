@@ -1,6 +1,7 @@
 import { parseLabelSelector } from '../../engine/api/helpers/parseLabelSelector.ts';
 import { matches } from '../../engine/api/helpers/Requirement.ts';
 import { decodeFile } from '../manifest/decodeFile.ts';
+import { decodeManifest } from '../manifest/decodeManifest.ts';
 import { childPath } from '../../engine/shell/paths.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { withChangeCause } from '../cli/changeCause.ts';
@@ -28,11 +29,12 @@ function textsOf(
   c: Invocation,
   path: string,
 ): readonly (readonly [source: string, text: string])[] {
-  if (path === '-' || path === '/dev/stdin') return [['STDIN', decodeFile('STDIN', c.env.stdin)]];
+  if (path === '-' || path === '/dev/stdin')
+    return [['STDIN', decodeFile('STDIN', c.env.stdin, decodeManifest)]];
   const builtIn = builtInText(c.env, path);
   if (builtIn !== undefined) return [[path, builtIn]];
   const text = c.env.readFile?.(path);
-  if (text !== undefined) return [[path, decodeFile(path, text)]];
+  if (text !== undefined) return [[path, decodeFile(path, text, decodeManifest)]];
   if (!c.env.listFiles?.(path)) throw new KubectlError(`the path ${quoted(path)} does not exist`);
   const inside = manifestsIn(c, path);
   if (inside.length > 0) return inside.flatMap((p) => textsOf(c, p));

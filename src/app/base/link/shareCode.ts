@@ -3,6 +3,16 @@ import type { RunInput } from '../../../protocol/RunInput.ts';
 type Stamp = RunInput['until'];
 type RecordedCommand = RunInput['commands'][number];
 
+/**
+ * A file of a run, with its bytes as `text` or, if they are not UTF-8, in `base64`. With neither, it
+ * has the text of the run's `file` of this name, or else of the example of this name.
+ */
+export interface SharedFile {
+  readonly name: string;
+  readonly text?: string;
+  readonly base64?: string;
+}
+
 /** A shareable run: its whole input, the moment, and the expected result. */
 export interface SharedRun {
   readonly format: 1;
@@ -18,8 +28,10 @@ export interface SharedRun {
   readonly selected: string;
   /** The selected hop: the root of its story and its number there. */
   readonly hop?: { readonly root: number; readonly n: number };
-  /** The manifest that the editor showed. */
+  /** The file that the editor showed; both fields are empty if it was left out. */
   readonly file: { readonly name: string; readonly text: string };
+  /** All shared files, in the order of their tabs. Codes of 1.0.0 and earlier have only `file`. */
+  readonly files?: readonly SharedFile[];
 }
 
 /** Why a code could not be read. */
@@ -39,6 +51,8 @@ const FORMAT = '1.';
 /** Maximum decompressed size, since a small code could expand to gigabytes. */
 const TEXT_MAX = 20_000_000;
 
+const FILES_MAX = 1000;
+
 const DOES = new Set([
   'cancel',
   'configureScheduler',
@@ -54,13 +68,15 @@ const DOES = new Set([
   'break',
 ]);
 
-function toBase64Url(bytes: Uint8Array): string {
+/** Encodes bytes as URL-safe text. */
+export function toBase64Url(bytes: Uint8Array): string {
   let text = '';
   for (const b of bytes) text += String.fromCodePoint(b);
   return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-function fromBase64Url(code: string): Uint8Array<ArrayBuffer> {
+/** Returns the bytes of a text from `toBase64Url`. */
+export function fromBase64Url(code: string): Uint8Array<ArrayBuffer> {
   const text = atob(code.replaceAll('-', '+').replaceAll('_', '/'));
   return Uint8Array.from(text, (c) => c.codePointAt(0)!);
 }
@@ -87,14 +103,21 @@ async function readAll(stream: ReadableStream<Uint8Array>): Promise<Uint8Array<A
   return all;
 }
 
-/** Encodes a run as URL-safe text. */
-export function encodeShare(run: SharedRun): Promise<string> {
+function checkFileCount({ files }: Partial<SharedRun>): void {
+  if (Array.isArray(files) && files.length > FILES_MAX)
+    throw new ShareError('size', `more than ${FILES_MAX} files`);
+}
+
+/** Encodes a run as URL-safe text. Rejects with a `ShareError` if it would be too large to open. */
+export async function encodeShare(run: SharedRun): Promise<string> {
+  checkFileCount(run);
   return encodeText(JSON.stringify(run));
 }
 
 /** Compresses a text into a code for an address. */
 export async function encodeText(text: string): Promise<string> {
   const bytes = new TextEncoder().encode(text);
+  if (bytes.length > TEXT_MAX) throw new ShareError('size', `more than ${TEXT_MAX} bytes`);
   const small = await readAll(through(bytes, new CompressionStream('deflate-raw')));
   return FORMAT + toBase64Url(small);
 }
@@ -132,12 +155,21 @@ function isRequest(x: unknown): boolean {
   return typeof method === 'string' && typeof path === 'string';
 }
 
+function isSharedFile(file: unknown): boolean {
+  const { name, text = '', base64 = '' } = (file ?? {}) as Readonly<Record<string, unknown>>;
+  if (typeof name !== 'string' || typeof text !== 'string' || typeof base64 !== 'string')
+    return false;
+  return name !== '' && !/[^\w-]/.test(base64) && base64.length % 4 !== 1;
+}
+
 function problemOf(run: Partial<SharedRun>): string {
   if (!isStamp(run.until)) return 'until';
   if (!Array.isArray(run.commands) || !run.commands.every(isCommand)) return 'commands';
   if (!isCount(run.seed)) return 'seed';
   if (run.hop && !(isCount(run.hop.root) && isCount(run.hop.n))) return 'hop';
   if (typeof run.file?.name !== 'string' || typeof run.file.text !== 'string') return 'file';
+  const { files = [] } = run;
+  if (!Array.isArray(files) || !files.every(isSharedFile)) return 'files';
   const texts = ['engine', 'scenario', 'hash', 'selected'] as const;
   return texts.find((k) => typeof run[k] !== 'string') ?? '';
 }
@@ -155,6 +187,7 @@ export async function decodeShare(code: string): Promise<SharedRun> {
     throw new ShareError('damaged', error instanceof Error ? error.message : String(error));
   }
   if (typeof run !== 'object' || run === null) throw new ShareError('content', 'no run');
+  checkFileCount(run);
   const problem = problemOf(run as Partial<SharedRun>);
   if (problem !== '') throw new ShareError('content', problem);
   return run as SharedRun;

@@ -13,6 +13,11 @@ interface HandedIn {
   readonly loadChangedCells: () => Promise<ComponentType<ReachChanges>>;
   /** Loads the function that opens lessons, course indexes and progress files. */
   readonly loadOpenFiles: () => Promise<(files: readonly [name: string, text: string][]) => void>;
+  /** Loads the two functions that put a saved cluster in place of the current one. */
+  readonly loadOpenShared: () => Promise<{
+    readonly openShared: (code: string) => Promise<boolean>;
+    readonly openSnapshot: (bytes: Uint8Array) => Promise<void>;
+  }>;
   /** A block has no tabs that lead back from another view. */
   readonly isBlock: boolean;
   readonly PanelBody: ComponentType<{ tab: PanelId }>;

@@ -14,6 +14,8 @@ export interface EditorFile {
   readonly text: string;
   /** What the terminal reads until the text is edited, if that differs: a mark, UTF-16, mixed line ends. */
   readonly content?: string | undefined;
+  /** It was opened from the user's disk, and has not changed since. */
+  readonly isAsOpened?: true | undefined;
 }
 
 /** The result for one document or problem, with its line and original message. */
@@ -22,6 +24,8 @@ export interface Verdict {
   readonly needsGateway?: boolean;
   readonly ok: boolean;
   readonly line: number;
+  /** The file that has the line, if a kustomization has read it from another one. */
+  readonly file?: string;
   readonly column?: number;
   readonly message: string;
   /** The result for its object. Warnings and an object's further problems have none. */
@@ -63,7 +67,8 @@ const FILES_KEY = 'kubarium.files.1';
 /** The file that is in front at a first visit. */
 export const FIRST_FILE: EditorFile = { id: 1, name: 'nginx.yaml', text: NGINX.trimEnd() };
 const UBUNTU_FILE: EditorFile = { id: 2, name: 'ubuntu.yaml', text: UBUNTU };
-const FIRST_FILES = [FIRST_FILE, UBUNTU_FILE];
+/** The files of a first visit. */
+export const FIRST_FILES = [FIRST_FILE, UBUNTU_FILE];
 
 /** Returns whether a file is one of those of a first visit, unedited. */
 export function isExample(file: EditorFile): boolean {
@@ -161,7 +166,9 @@ export function activeVerdicts(s: EditorState): readonly Verdict[] {
 export function setText(id: number, text: string): void {
   useEditor.setState((s) => ({
     files: s.files.map((f) =>
-      f.id === id && f.text !== text ? { ...f, text, content: undefined } : f,
+      f.id === id && f.text !== text
+        ? { ...f, text, content: undefined, isAsOpened: undefined }
+        : f,
     ),
   }));
 }
@@ -191,6 +198,13 @@ export function writeFile(name: string, text: string, content?: string): number 
     files: there ? s.files.map((f) => (f === there ? file : f)) : [...s.files, file],
   });
   return id;
+}
+
+/** Records that these files are as they were on the user's disk. */
+export function markAsOpened(names: ReadonlySet<string>): void {
+  useEditor.setState(({ files }) => ({
+    files: files.map((file) => (names.has(file.name) ? { ...file, isAsOpened: true } : file)),
+  }));
 }
 
 /** Counts the requests to bring a folded or hidden editor into view. */

@@ -21,6 +21,7 @@ export function handInParts(isBlock: boolean): void {
       async () => (await import('../../views/application/reach/ChangedCells.tsx')).ChangedCells,
     ),
     loadOpenFiles: async () => (await import('../lessons/openFiles.ts')).openFiles,
+    loadOpenShared: () => import('../../panels/share/openShared.ts'),
     isBlock,
     PanelBody,
     ProbeLink,

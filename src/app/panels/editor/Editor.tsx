@@ -7,17 +7,20 @@ import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { applyActive } from './applying.ts';
 import { LateConvertRow } from './compose/lateCompose.ts';
 import './editor.css';
+import { useFilesNotes } from './files/filesNotes.ts';
 import { FileTabs } from './FileTabs.tsx';
 import { Headline } from './Headline.tsx';
 import { takePaste } from './incoming.ts';
-import { isComposeFile, isManifest } from './isManifest.ts';
+import { isComposeFile, isKustomization, isManifest } from './isManifest.ts';
 import { Outcome } from './Outcome.tsx';
-import { RefusedList } from './RefusedList.tsx';
 import { SaveRow } from './SaveRow.tsx';
 import { saveActive } from './saving.ts';
 import { Text } from './Text.tsx';
 
 const Gallery = late(withTexts(['templates'], async () => (await import('./Gallery.tsx')).Gallery));
+const FilesNotes = late(
+  withTexts(['files'], async () => (await import('./files/NotesOnFiles.tsx')).NotesOnFiles),
+);
 const Preview = late(
   withTexts(['preview'], async () => (await import('./preview/Preview.tsx')).Preview),
 );
@@ -42,7 +45,10 @@ export function Editor() {
   const { t } = useTranslation('editor');
   const broken = useEditor((s) => s.broken);
   const untouched = useEditor((s) => s.untouched);
-  const applies = useEditor((s) => isManifest(activeFile(s)));
+  const applies = useEditor(
+    (s) => isManifest(activeFile(s)) || isKustomization(activeFile(s).name),
+  );
+  const hasNotes = useFilesNotes((notes) => Object.values(notes).some(Boolean));
   const converts = useEditor((s) => isComposeFile(activeFile(s)));
   const [dialog, setDialog] = useState<'gallery' | 'preview' | undefined>();
   const previewed = useEditor((s) => (dialog === 'preview' ? activeFile(s).text : ''));
@@ -65,7 +71,7 @@ export function Editor() {
           {t('broken')} <code>{broken}</code>
         </p>
       )}
-      <RefusedList />
+      {hasNotes && <FilesNotes />}
       <Text />
       {applies ? <Outcome /> : converts ? <LateConvertRow /> : <SaveRow />}
       {dialog === 'gallery' && <Gallery onClose={close} />}

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { baseName } from '../../../engine/shell/paths.ts';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
+import { handedIn } from '../../base/session/handedIn.ts';
 import {
   activateFile,
   activeFile,
@@ -14,6 +15,7 @@ import {
   useEditor,
 } from '../../base/stores/editorStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { FilesMenu } from './files/FilesMenu.tsx';
 import { isManifest } from './isManifest.ts';
 
 function Tool({ name, ...props }: ComponentProps<'button'> & { readonly name: string }) {
@@ -39,7 +41,7 @@ function useChosenRow(list: RefObject<HTMLElement | null>, tabs: string): boolea
   return hasMore;
 }
 
-/** The open manifests, and the buttons for the preview and the templates. */
+/** The open manifests, the menu Files, and the buttons for the preview and the templates. */
 export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview') => void }) {
   const { t } = useTranslation('editor');
   // Subscribes to the names only: the texts change with every keystroke.
@@ -108,6 +110,7 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
           <FileDiff size={16} strokeWidth={1.75} aria-hidden />
         </Tool>
       )}
+      {!handedIn().isBlock && <FilesMenu />}
       <Tool name={t('templates')} data-id="button/templates" onClick={() => onDialog('gallery')}>
         <Plus size={16} strokeWidth={1.75} aria-hidden />
         {t('templates')}

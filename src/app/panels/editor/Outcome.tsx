@@ -19,6 +19,7 @@ import { handedIn } from '../../base/session/handedIn.ts';
 import type { Progress } from './applying.ts';
 import { applyActive, stopApplying, useApplying } from './applying.ts';
 import { clearCommandNote, useCommandNote } from './commandNote.ts';
+import { isKustomization, kustomizeArgument } from './isManifest.ts';
 import { StandingClock } from './StandingClock.tsx';
 import { tally } from './tally.ts';
 import { Verdicts } from './Verdicts.tsx';
@@ -69,7 +70,8 @@ function ProgressText({ stopped, done, documents }: Progress) {
 function Prompt({ first }: { first: boolean }) {
   const { t } = useTranslation('editor');
   const name = useEditor((s) => activeFile(s).name);
-  if (!first) return <code className="dim">kubectl apply -f {name}</code>;
+  const source = isKustomization(name) ? `-k ${kustomizeArgument(name)}` : `-f ${name}`;
+  if (!first) return <code className="dim">kubectl apply {source}</code>;
   return (
     <p className="invitation">
       <b>{t('invite.press')}</b> {t('invite.watch')}

@@ -3,19 +3,24 @@ import { Explained } from '../../base/kit/Explained.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import type { Verdict } from '../../base/stores/editorStore.ts';
-import { revealLine } from '../../base/stores/editorStore.ts';
+import { activateFileNamed, revealLine } from '../../base/stores/editorStore.ts';
 
 const Recreate = late(async () => (await import('./Recreate.tsx')).Recreate);
 const EnableGateway = late(async () => (await import('./EnableGateway.tsx')).EnableGateway);
 
-function Refusal({ line, message, recreate, needsGateway }: Verdict) {
+/** Renders a refusal with a button that goes to its line. */
+export function Refusal({ file, line, message, recreate, needsGateway }: Verdict) {
   const { t } = useTranslation('editor');
+  const reveal = (): void => {
+    if (file !== undefined) activateFileNamed(file);
+    revealLine(line);
+  };
   return (
     <li className="editor-note fail">
       <Mark name="error" />
       <div>
-        <button type="button" className="link" onClick={() => revealLine(line)}>
-          {t('line', { line })}
+        <button type="button" className="link" onClick={reveal}>
+          {file === undefined ? t('line', { line }) : t('fileLine', { file, line })}
         </button>{' '}
         <Explained message={message} />
         {recreate && <Recreate {...recreate} />}

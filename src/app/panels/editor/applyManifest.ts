@@ -2,7 +2,7 @@ import { ENABLE_GATEWAY } from '../../../engine/api/gateway/unmodelled.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { isImmutable } from '../../base/kit/reasons.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
-import type { AppliedObject } from '../../../kubectl/apply/applyText.ts';
+import type { AppliedObject, ApplyTextOptions } from '../../../kubectl/apply/applyText.ts';
 import { applyText } from '../../../kubectl/apply/applyText.ts';
 import { sessionTransport, transport } from '../../base/session/transport.ts';
 import type { Verdict } from '../../base/stores/editorStore.ts';
@@ -40,8 +40,23 @@ const NOTHING: Verdict = {
 /** More documents are not shown hop by hop at Story pace. */
 const TOLD_MAX = 30;
 
-function countDocuments(text: string): number {
+/** Returns the number of documents in a manifest. */
+export function countDocuments(text: string): number {
   return text.split(/^---/m).filter((part) => part.trim() !== '').length;
+}
+
+/** Applies a text in the page's namespace. `documents` counts those of the whole action. */
+export function sendManifest(
+  text: string,
+  documents: number,
+  options: Pick<ApplyTextOptions, 'only' | 'onResult' | 'signal'>,
+): Promise<readonly AppliedObject[]> {
+  const hurried = sessionTransport({ run: false, hurry: true });
+  return applyText(text, documents > TOLD_MAX ? hurried : transport, {
+    ...options,
+    namespace: namespaceOf(useContextOf.getState()),
+    addonTransport: hurried,
+  });
 }
 
 /** Interval between result updates in ms, so that a long list is not redrawn for each. */
@@ -72,8 +87,6 @@ export async function applyManifest(
   only?: string,
 ): Promise<Applied> {
   const documents = only === undefined ? countDocuments(text) : 1;
-  const hurried = sessionTransport({ run: false, hurry: true });
-  const way = documents > TOLD_MAX ? hurried : transport;
   const verdicts: Verdict[] = [];
   let done = 0;
   let shownAt = -SHOWN_APART_MS;
@@ -84,13 +97,7 @@ export async function applyManifest(
     shownAt = pageClock.now();
     onProgress({ verdicts: [...verdicts], done, documents });
   };
-  const results = await applyText(text, way, {
-    namespace: namespaceOf(useContextOf.getState()),
-    only,
-    addonTransport: hurried,
-    onResult,
-    signal,
-  });
+  const results = await sendManifest(text, documents, { only, onResult, signal });
   return appliedOf(results, text);
 }
 

@@ -13,8 +13,8 @@ import { reportFailure } from '../../base/stores/failureStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { ApplyProgress } from './applyManifest.ts';
 import { clearCommandNote } from './commandNote.ts';
-import { dismissRefused } from './incoming.ts';
-import { isComposeFile, isManifest } from './isManifest.ts';
+import { closeNotesForApply, setFilesNotes } from './files/filesNotes.ts';
+import { isComposeFile, isKustomization, isManifest } from './isManifest.ts';
 import { saveActive } from './saving.ts';
 
 /** The progress of a running or stopped Apply of many documents. */
@@ -53,6 +53,7 @@ const begunAt = new Map<number, number>();
 /** Drops the results of every Apply that began after the last change that Undo has left. */
 async function dropUndone(): Promise<void> {
   clearCommandNote();
+  setFilesNotes({ applied: undefined });
   const changedAt = await session.order({ ask: 'lastChange' });
   dropVerdicts((id) => (begunAt.get(id) ?? -1) < changedAt);
   setApplied('');
@@ -65,33 +66,86 @@ usePlayback.subscribe((now, was) => {
   if (now.seeking !== 0 && was.seeking === 0 && useApplying.getState().pending) stopApplying();
 });
 
+/** Records that the Apply of a file begins. */
+export function markSent({ id, text }: EditorFile): void {
+  markApplied(id, text);
+  begunAt.set(id, session.now);
+  setVerdicts(id, []);
+}
+
+/** Ends the Apply in progress and begins that of `last`. Returns the signal that stops it. */
+function begin(last: EditorFile): AbortSignal {
+  running?.abort();
+  running = new AbortController();
+  useApplying.setState({ pending: true, progress: undefined, last });
+  clearCommandNote();
+  closeNotesForApply();
+  return running.signal;
+}
+
+function end(signal: AbortSignal): void {
+  if (!signal.aborted) useApplying.setState({ pending: false, progress: undefined });
+}
+
+function showFailure(id: number, error: unknown): void {
+  const message = error instanceof Error ? error.message : String(error);
+  setVerdicts(id, [{ ok: false, line: 1, verb: 'failed', message }]);
+}
+
+/**
+ * Runs the Apply of several files, whose manifests together are `text`, as one change for Undo.
+ * Resolves to undefined if it was stopped or has failed.
+ */
+export async function applySeveral<T>(
+  text: string,
+  work: (signal: AbortSignal, onProgress: (done: number, documents: number) => void) => Promise<T>,
+): Promise<T | undefined> {
+  const last = { ...activeFile(useEditor.getState()), text };
+  const signal = begin(last);
+  const onProgress = (done: number, documents: number): void => {
+    if (!signal.aborted) useApplying.setState({ progress: { done, documents, stopped: false } });
+  };
+  try {
+    return await session.together(() => work(signal, onProgress));
+  } catch (error) {
+    if (!signal.aborted) showFailure(last.id, error);
+    return undefined;
+  } finally {
+    end(signal);
+  }
+}
+
+/** Applies every manifest and kustomization of the editor. */
+export async function applyAllFiles(): Promise<void> {
+  await (await fetchClicked(() => import('./files/applyAll.ts')))?.applyAll();
+}
+
 /** Work that precedes an Apply in the same action. Its error is shown as the result. */
-type Preparation = (signal: AbortSignal) => Promise<void>;
+export type Preparation = (signal: AbortSignal) => Promise<void>;
 
 /**
  * Applies the active file, or `only` the object with this key, and stores the results with the file.
- * Resolves to whether all was accepted. A Compose file is only converted, and any other file only saved.
+ * Resolves to whether all was accepted. A kustomization is built first. A Compose file is only
+ * converted, and any other file only saved.
  */
 export async function applyActive(prepare?: Preparation, only?: string): Promise<boolean> {
   if (isComposeFile(activeFile(useEditor.getState()))) {
     (await fetchClicked(() => import('./compose/converting.ts')))?.convertActive();
     return false;
   }
+  const { name } = activeFile(useEditor.getState());
+  if (isKustomization(name)) {
+    const code = await fetchClicked(() => import('./files/applyAll.ts'));
+    return code?.applyKustomization(name, prepare) ?? false;
+  }
   if (!isManifest(activeFile(useEditor.getState()))) {
     saveActive();
     return false;
   }
-  running?.abort();
-  const mine = (running = new AbortController());
-  const { signal } = mine;
   const last = { ...activeFile(useEditor.getState()) };
   const { id, text } = last;
-  const sent = { ...useApplying.getState().sent, [id]: text };
-  useApplying.setState({ pending: true, progress: undefined, sent, last });
-  begunAt.set(id, session.now);
-  setVerdicts(id, []);
-  clearCommandNote();
-  dismissRefused();
+  const signal = begin(last);
+  markSent(last);
   const onProgress = ({ verdicts, done, documents }: ApplyProgress): void => {
     if (signal.aborted) return;
     setVerdicts(id, verdicts);
@@ -108,11 +162,10 @@ export async function applyActive(prepare?: Preparation, only?: string): Promise
     setApplied(subject);
     return verdicts.every((v) => v.ok);
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
-    if (!signal.aborted) setVerdicts(id, [{ ok: false, line: 1, verb: 'failed', message }]);
+    if (!signal.aborted) showFailure(id, error);
     return false;
   } finally {
-    if (!signal.aborted) useApplying.setState({ pending: false, progress: undefined });
+    end(signal);
   }
 }
 

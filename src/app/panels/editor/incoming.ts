@@ -1,14 +1,10 @@
 import type { ClipboardEvent } from 'react';
-import { create } from 'zustand';
 import { MANIFEST_MAX } from '../../../kubectl/manifest/manifestMax.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { session } from '../../base/session/session.ts';
-import { activeFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
+import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { widenEditorFor } from '../../base/stores/editorWidth.ts';
-import type { Refused } from './openDropped.ts';
-
-/** The files and texts of the last drop or paste that were refused. */
-export const useRefused = create<readonly Refused[]>(() => []);
+import { showRefused } from './files/filesNotes.ts';
 
 async function openLink(address: string): Promise<void> {
   const before = activeFile(useEditor.getState());
@@ -21,37 +17,49 @@ async function openLink(address: string): Promise<void> {
     });
   });
   const [code] = await Promise.all([fetchClicked(() => import('./openPastedLink.ts')), pasted]);
-  if (code) showOpened(await code.openPastedLink(address, before));
-}
-
-function showOpened(refused: readonly Refused[]): void {
-  useRefused.setState(refused, true);
-  widenEditorFor(activeFile(useEditor.getState()).text);
+  await code?.openPastedLink(address, before);
 }
 
 /** Opens a pasted link, widens the editor for a text, or cancels a paste that is longer than a manifest may be. */
 export function takePaste(e: ClipboardEvent): void {
   const text = e.clipboardData.getData('text/plain');
   const fits = text.length <= MANIFEST_MAX;
-  useRefused.setState(fits ? [] : [{ code: 'pasteTooLarge', params: {} }], true);
+  showRefused(fits ? [] : [{ code: 'pasteTooLarge', params: {} }]);
   if (fits && /^\s*https?:\/\/\S+\s*$/.test(text)) return void openLink(text.trim());
   if (fits) return widenEditorFor(text);
   e.preventDefault();
   e.stopPropagation();
 }
 
-async function open(data: DataTransfer): Promise<void> {
-  // The items are readable only during the event.
-  const dropped = [...data.items].flatMap((item) => {
+/** Opens the files of a drop or of any file dialog, whatever their kind. */
+export async function openIncoming(files: readonly (File | FileSystemEntry)[]): Promise<void> {
+  const code = await fetchClicked(() => import('./openDropped.ts'));
+  // Until then, the files of an earlier visit may still replace those of the editor.
+  await session.started;
+  await code?.openDropped(files);
+}
+
+/** Shows the browser's dialog for files or for a folder, and opens what the user chooses. */
+export function chooseFiles(what: 'files' | 'folder'): void {
+  const input = document.createElement('input');
+  Object.assign(input, { type: 'file', multiple: true, hidden: true });
+  input.webkitdirectory = what === 'folder';
+  input.addEventListener('cancel', () => input.remove());
+  input.addEventListener('change', () => {
+    void openIncoming([...(input.files ?? [])]);
+    input.remove();
+  });
+  // Safari reports the choice only to an input in the document.
+  document.body.append(input);
+  input.click();
+}
+
+/** The items are readable only during the event. */
+function itemsIn(data: DataTransfer): readonly (File | FileSystemEntry)[] {
+  return [...data.items].flatMap((item) => {
     const entry = item.webkitGetAsEntry();
     return entry?.isDirectory ? entry : (item.getAsFile() ?? []);
   });
-  const code = await fetchClicked(() => import('./openDropped.ts'));
-  if (!code) return;
-  // Until then, the files of an earlier visit may still replace those of the editor.
-  await session.started;
-  showOpened(await code.openDropped(dropped));
-  showEditor();
 }
 
 function onDrag(e: DragEvent): void {
@@ -59,16 +67,11 @@ function onDrag(e: DragEvent): void {
   if ((e.target as Element).closest('[data-drop], input[type=file]')) return;
   e.preventDefault();
   e.stopPropagation();
-  if (e.type === 'drop') void open(e.dataTransfer);
+  if (e.type === 'drop') void openIncoming(itemsIn(e.dataTransfer));
 }
 
 /** Opens files that are dropped anywhere on the page, except on elements with `data-drop`. */
 export function acceptDrops(): void {
   document.body.addEventListener('dragover', onDrag, true);
   document.body.addEventListener('drop', onDrag, true);
-}
-
-/** Closes the list of what was refused. */
-export function dismissRefused(): void {
-  useRefused.setState([], true);
 }

@@ -21,6 +21,21 @@ export function isManifestName(name: string): boolean {
   return isYamlName(name) && !TOOL_NAME.test(name);
 }
 
+/** Returns whether a file of this name is for `kubectl apply -k`. */
+export function isKustomization(name: string): boolean {
+  return /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/.test(name);
+}
+
+/** Returns the folder of a file with its last slash, or '' at the top. */
+export function folderPrefix(name: string): string {
+  return name.slice(0, name.lastIndexOf('/') + 1);
+}
+
+/** Returns the argument of `kubectl apply -k` for the kustomization with this name. */
+export function kustomizeArgument(name: string): string {
+  return folderPrefix(name).slice(0, -1) || '.';
+}
+
 /** Returns whether a file gets Convert. Helm's values can have a key `services` too. */
 export function isComposeFile({ name, text }: Pick<EditorFile, 'name' | 'text'>): boolean {
   return isManifestName(name) && isCompose(text);
@@ -30,7 +45,7 @@ export function isComposeFile({ name, text }: Pick<EditorFile, 'name' | 'text'>)
 export function isManifest({ name, text }: Pick<EditorFile, 'name' | 'text'>): boolean {
   const head = text.slice(0, READ_MAX);
   const isTemplate = /(?:^|\/)templates\//.test(name) && head.includes('{{');
-  if (isTemplate || /\.(?:sh|md)$/.test(name) || CONFIGURATION.test(head)) return false;
-  if (isComposeFile({ name, text })) return false;
+  if (isTemplate || /\.(?:sh|md|bak)$/.test(name) || CONFIGURATION.test(head)) return false;
+  if (isKustomization(name) || isComposeFile({ name, text })) return false;
   return isManifestName(name) || (/^apiVersion:/m.test(head) && /^kind:/m.test(head));
 }

@@ -1,140 +1,141 @@
 import { fromBytes } from '../../../engine/shell/text/bytes.ts';
-import { decodeBytes } from '../../../engine/shell/text/decodeBytes.ts';
-import { STUDENTS_MAX } from '../../../lessons/class/Student.ts';
+import { baseName } from '../../../engine/shell/paths.ts';
 import { MANIFEST_MAX } from '../../../kubectl/manifest/manifestMax.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { activateFile, freeName } from '../../base/stores/editorStore.ts';
+import { codeIn } from '../../base/link/shareAddress.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
-import { fileNames, readContent, writeContent } from './fileContents.ts';
+import { activeFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
+import { widenEditorFor } from '../../base/stores/editorWidth.ts';
+import { useLive } from '../../base/stores/liveStore.ts';
+import { editorText } from './fileContents.ts';
+import type { Refused } from './files/filesNotes.ts';
+import { setFilesNotes, showRefused } from './files/filesNotes.ts';
+import type { Folder } from './files/folders.ts';
+import { chosenFolder, CLASS_ENTRIES_MAX, droppedFolder, ENTRIES_MAX } from './files/folders.ts';
+import { putFiles } from './files/putFiles.ts';
+import { readZip } from './files/readZip.ts';
+import type { Recognized } from './files/recognizeFile.ts';
+import { recognizeFile } from './files/recognizeFile.ts';
 
-/** Why a file or a text was refused: a key of `editor.json` and its parameters. */
-export interface Refused {
-  readonly code:
-    | 'tooLarge'
-    | 'binary'
-    | 'encoding'
-    | 'folder'
-    | 'onlyProgress'
-    | 'unreadable'
-    | 'pasteTooLarge'
-    | 'download';
-  readonly params: Readonly<Record<string, string | number>>;
+/** The files of one drop or file dialog, by where they go. */
+interface Sorted {
+  readonly contents: Map<string, string>;
+  /** Lessons, course indexes, lectures and progress files. The page Lessons opens them. */
+  readonly course: [name: string, text: string][];
+  readonly refused: Refused[];
 }
 
-/** Files and subfolders that a dropped folder may contain. */
-const ENTRIES_MAX = 100;
-
-/** The same for the folder of a class, in which each student may have a subfolder with several files. */
-const CLASS_ENTRIES_MAX = 10 * STUDENTS_MAX;
-
-/** Dropped lessons, course indexes and progress files. The lessons' panel opens them. */
-type CourseFiles = [name: string, text: string][];
-
-const PROGRESS_MARK = '"kubarium-progress-';
-
-function isCourseFile(text: string): boolean {
-  const has = (key: string): boolean => text.startsWith(key) || text.includes(`\n${key}`);
-  // With a misspelt key it is still opened there, where the mistake is named.
-  const isMisspelt = has('id:') && has('title:') && /^ +(- )?(steps|check):/m.test(text);
-  const isLesson =
-    isMisspelt || (['tasks:', 'lessons:', 'chapters:'].some(has) && ['id:', 'title:'].some(has));
-  return (isLesson || text.includes(PROGRESS_MARK)) && !/^kind:/m.test(text);
+function tell(refused: Refused): void {
+  showRefused([refused]);
+  showEditor();
 }
 
-/** Opens a file under its own name, or under a free one when that has other content. The terminal gets its bytes in any case. */
-async function openOne(file: File, name: string, course: CourseFiles): Promise<readonly Refused[]> {
-  if (file.size > MANIFEST_MAX) return [{ code: 'tooLarge', params: { name } }];
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const decoded = decodeBytes(bytes);
-  if ('text' in decoded && isCourseFile(decoded.text)) {
-    course.push([decoded.text.includes(PROGRESS_MARK) ? name : file.name, decoded.text]);
-    return [];
-  }
+/** Opens a saved run or a snapshot in place of the current cluster. */
+async function openCluster(name: string, { kind, bytes, text }: Recognized): Promise<void> {
+  if (useLive.getState().connection !== 'off') return tell({ code: 'served', params: { name } });
+  const code = await fetchClicked(handedIn().loadOpenShared);
+  showRefused([]);
+  if (kind === 'run') return void (await code?.openShared(codeIn(text)));
+  await code?.openSnapshot(bytes).catch((error: unknown) => {
+    const why = error instanceof Error ? error.message : String(error);
+    tell({ code: 'badSnapshot', params: { name, why } });
+  });
+}
+
+/** Opens the parameters of a link with this page, wherever the link points. */
+function openLink(text: string): void {
+  const { search, hash } = new URL(text.trim().replace(/^[^?#]*/, ''), 'https://localhost/');
+  if (/^#(?:lesson|lecture)=/.test(hash)) window.location.hash = hash;
+  else window.open(`${window.location.pathname}${search}${hash}`, '_blank', 'noopener');
+}
+
+/** The terminal gets the bytes of a file in any case, and the editor its text if it has one. */
+function sortContent(name: string, bytes: Uint8Array, into: Sorted): void {
+  if (bytes.length > MANIFEST_MAX)
+    return void into.refused.push({ code: 'tooLarge', params: { name } });
   const content = fromBytes(bytes);
-  const others = fileNames().filter((other) => readContent(other) !== content);
-  const free = freeName(
-    others.map((other) => ({ name: other })),
-    name,
-  );
-  const active = writeContent(free, content);
-  if (active !== undefined) activateFile(active);
-  return 'text' in decoded
-    ? []
-    : [{ code: decoded.refused, params: { name: free, line: decoded.line } }];
+  into.contents.set(name, content);
+  const decoded = editorText(name, content);
+  if ('refused' in decoded)
+    into.refused.push({ code: decoded.refused, params: { name, line: decoded.line } });
 }
 
-/** Returns what is in and below a folder. It stops after more than `CLASS_ENTRIES_MAX` entries. */
-async function entriesIn(folder: FileSystemEntry): Promise<readonly FileSystemEntry[]> {
-  const entries = [folder];
-  for (const entry of entries) {
-    if (!entry.isDirectory) continue;
-    const reader = (entry as FileSystemDirectoryEntry).createReader();
-    for (let more = true; more && entries.length - 1 <= CLASS_ENTRIES_MAX;) {
-      const batch = await new Promise<FileSystemEntry[]>((ok, fail) =>
-        reader.readEntries(ok, fail),
-      );
-      entries.push(...batch.filter((e) => e.isFile || !e.name.startsWith('.')));
-      more = batch.length > 0;
-    }
-  }
-  return entries.slice(1);
+/** Sorts a file that may be part of a project. Archives, tables and pictures stay files there. */
+function sortFile(name: string, file: Recognized, into: Sorted): void {
+  const { kind, text } = file;
+  if (kind === 'course') into.course.push([baseName(name), text]);
+  else if (kind === 'progress') into.course.push([name, text]);
+  else if (kind === 'tooLarge' || kind === 'data')
+    into.refused.push({ code: kind, params: { name } });
+  else if (kind === 'run' || kind === 'snapshot')
+    into.refused.push({ code: kind, params: { name }, open: () => void openCluster(name, file) });
+  else sortContent(name, file.bytes, into);
 }
 
-function fileOf(entry: FileSystemEntry): Promise<File> {
-  return new Promise((ok, fail) => (entry as FileSystemFileEntry).file(ok, fail));
-}
-
-/** Returns the progress files among a folder's files. */
-async function progressFiles(files: readonly FileSystemEntry[]): Promise<CourseFiles> {
-  const found: CourseFiles = [];
-  for (const entry of files) {
-    const file = await fileOf(entry);
-    const decoded =
-      file.size <= MANIFEST_MAX && decodeBytes(new Uint8Array(await file.arrayBuffer()));
-    if (decoded && 'text' in decoded && decoded.text.slice(0, 200).includes(PROGRESS_MARK))
-      found.push([entry.fullPath.slice(1), decoded.text]);
-  }
-  return found;
+/** Sorts a file that the user has named itself. */
+async function sortLoose(name: string, file: Recognized, into: Sorted): Promise<void> {
+  const { kind } = file;
+  if (kind === 'link')
+    into.refused.push({ code: kind, params: { name }, open: () => openLink(file.text) });
+  else if (kind === 'classTable' || kind === 'whyTable' || kind === 'picture')
+    into.refused.push({ code: kind, params: { name } });
+  else if (kind === 'zip') {
+    const files = readZip(name, file.bytes);
+    if ('code' in files) into.refused.push(files);
+    else for (const one of files) sortFile(one.name, await recognizeFile(one), into);
+  } else sortFile(name, file, into);
 }
 
 /** Of a folder that is too large for the editor, only progress files are opened. */
-async function openFolder(
-  folder: FileSystemEntry,
-  course: CourseFiles,
-): Promise<readonly Refused[]> {
-  const { name } = folder;
-  const entries = await entriesIn(folder);
-  const files = entries.filter((e) => e.isFile && e.name !== '.DS_Store');
-  if (entries.length > ENTRIES_MAX) {
-    const found = entries.length > CLASS_ENTRIES_MAX ? [] : await progressFiles(files);
-    if (found.length === 0) return [{ code: 'folder', params: { name, most: ENTRIES_MAX } }];
-    course.push(...found);
-    const others = files.length - found.length;
-    return others > 0 ? [{ code: 'onlyProgress', params: { name, others } }] : [];
+async function sortFolder({ name, entries, files }: Folder, into: Sorted): Promise<void> {
+  if (files.length === 0) return void into.refused.push({ code: 'empty', params: { name } });
+  const fits = entries <= ENTRIES_MAX;
+  let others = files.length;
+  for (const { path, read } of entries > CLASS_ENTRIES_MAX ? [] : files) {
+    const file = await recognizeFile(await read());
+    if (!fits && file.kind !== 'progress') continue;
+    sortFile(path, file, into);
+    others--;
   }
-  const refused: Refused[] = [];
-  for (const entry of files)
-    refused.push(...(await openOne(await fileOf(entry), entry.fullPath.slice(1), course)));
-  return refused;
+  if (others === files.length)
+    into.refused.push({ code: 'folder', params: { name, most: ENTRIES_MAX } });
+  else if (others > 0) into.refused.push({ code: 'onlyProgress', params: { name, others } });
 }
 
-/** Opens dropped files and folders in the editor; returns those that were refused. */
-export async function openDropped(
-  dropped: readonly (File | FileSystemEntry)[],
-): Promise<readonly Refused[]> {
-  const refused: Refused[] = [];
-  const course: CourseFiles = [];
-  for (const one of dropped) {
+function deliver({ contents, course, refused }: Sorted): void {
+  if (contents.size > 0) {
+    setFilesNotes({ opened: putFiles(contents), applied: undefined, zipped: undefined });
+    widenEditorFor(activeFile(useEditor.getState()).text);
+  }
+  showRefused(refused);
+  if (contents.size + refused.length > 0) showEditor();
+  if (course.length > 0) void fetchClicked(handedIn().loadOpenFiles).then((open) => open?.(course));
+}
+
+/**
+ * Opens dropped or chosen files and folders, each where it belongs, and lists those that were
+ * refused. A saved run or a snapshot replaces the cluster, so it opens by itself only if it is alone.
+ */
+export async function openDropped(dropped: readonly (File | FileSystemEntry)[]): Promise<void> {
+  const sorted: Sorted = { contents: new Map(), course: [], refused: [] };
+  const isChosenFolder = dropped.some((one) => one instanceof File && one.webkitRelativePath);
+  const items = isChosenFolder ? [chosenFolder(dropped as readonly File[])] : dropped;
+  let openAlone: (() => Promise<void> | void) | undefined;
+  for (const one of items) {
     try {
-      refused.push(
-        ...(await (one instanceof File ? openOne(one, one.name, course) : openFolder(one, course))),
-      );
+      if (!(one instanceof File)) {
+        await sortFolder('files' in one ? one : await droppedFolder(one), sorted);
+        continue;
+      }
+      const file = await recognizeFile(one);
+      const isCluster = file.kind === 'run' || file.kind === 'snapshot';
+      const isLesson = file.kind === 'link' && /#(?:lesson|lecture)=/.test(file.text);
+      if (items.length > 1 || !(isCluster || isLesson)) await sortLoose(one.name, file, sorted);
+      else openAlone = () => (isCluster ? openCluster(one.name, file) : openLink(file.text));
     } catch {
-      refused.push({ code: 'unreadable', params: { name: one.name } });
+      sorted.refused.push({ code: 'unreadable', params: { name: one.name } });
     }
   }
-  if (course.length > 0) {
-    void fetchClicked(handedIn().loadOpenFiles).then((open) => open?.(course));
-  }
-  return refused;
+  deliver(sorted);
+  await openAlone?.();
 }

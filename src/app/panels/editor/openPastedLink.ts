@@ -3,7 +3,8 @@ import { DownloadError } from '../../../download/DownloadError.ts';
 import { downloadInPage, explainDownload } from '../../base/download/pageDownloads.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { setText, useEditor } from '../../base/stores/editorStore.ts';
-import type { Refused } from './openDropped.ts';
+import { widenEditorFor } from '../../base/stores/editorWidth.ts';
+import { showRefused } from './files/filesNotes.ts';
 import { openDropped } from './openDropped.ts';
 
 /** Returns whether a paste has put an address where YAML has no value: that is a wish to open it. */
@@ -19,23 +20,20 @@ export function isPastedAsLink(address: string, before: string, after: string): 
 }
 
 /** Takes a pasted link out of a file again, and opens what it names as a dropped file is opened. */
-export async function openPastedLink(
-  address: string,
-  before: EditorFile,
-): Promise<readonly Refused[]> {
+export async function openPastedLink(address: string, before: EditorFile): Promise<void> {
   const after = useEditor.getState().files.find((f) => f.id === before.id)?.text ?? '';
-  if (!isPastedAsLink(address, before.text, after)) return [];
+  if (!isPastedAsLink(address, before.text, after)) return widenEditorFor(after);
   setText(before.id, before.text);
   try {
     const path = pathOnHost(address);
     if (path === undefined) throw new DownloadError({ reason: 'elsewhere' });
-    return await openDropped([new File([await downloadInPage(path, 'user')], fileNameIn(path))]);
+    await openDropped([new File([await downloadInPage(path, 'user')], fileNameIn(path))]);
   } catch (error) {
-    return [
+    showRefused([
       {
         code: 'download',
         params: { name: fileNameIn(address), why: await explainDownload(error) },
       },
-    ];
+    ]);
   }
 }

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { create } from 'zustand';
@@ -8,8 +9,12 @@ import { BLOCK_PANELS, figureOf, FIGURES } from '../../base/link/blockPanels.ts'
 import { lookParameters } from '../../base/link/firstLook.ts';
 import { LinkProblems } from '../../base/link/LinkProblems.tsx';
 import { CHOICES, parseLink } from '../../base/link/parseLink.ts';
+import { useEditor } from '../../base/stores/editorStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { FileChoice } from './FileChoice.tsx';
+import { fileStep } from './fileStep.ts';
 import './linkForm.css';
+import { hasSecret } from './secrets.ts';
 import { LINK_MAX, pageAddress } from './makeShare.ts';
 import type { LinkDraft } from './snippets.ts';
 import { linkText, SNIPPET_FORMS, snippets } from './snippets.ts';
@@ -50,7 +55,10 @@ function firstDraft(): LinkDraft {
       ),
       ...lookParameters(useView.getState()),
     },
-    steps: steps.length > 0 || own.has('lesson') ? steps : [newStep('apply')],
+    steps:
+      steps.length > 0 || own.has('lesson')
+        ? steps
+        : [newStep('apply')].filter(({ value }) => value !== ''),
   };
 }
 
@@ -154,8 +162,43 @@ function Result({ draft, panels }: { draft: LinkDraft; panels: string | undefine
   );
 }
 
-/** Builds a written link or a block, and explains each parameter. `code` is this moment's share code. */
-export function LinkForm({ isBlock, code }: { isBlock: boolean; code: string | undefined }) {
+/** Lists the editor's files. A file is in a written link while a step carries it. */
+function FilesInSteps({ steps }: Pick<LinkDraft, 'steps'>) {
+  const { t } = useTranslation('share');
+  const files = useEditor((state) => state.files).filter(({ text }) => text !== '');
+  const carries = (step: LinkDraft['steps'][number], file: (typeof files)[number]): boolean =>
+    step.value === fileStep(file).value;
+  const toggle = (name: string): void => {
+    const file = files.find((other) => other.name === name)!;
+    const rest = steps.filter((step) => !carries(step, file));
+    useEdits.setState({ steps: rest.length < steps.length ? rest : [...steps, fileStep(file)] });
+  };
+  const chosen = files.filter((file) => steps.some((step) => carries(step, file)));
+  return (
+    <>
+      {files.length > 0 && (
+        <FileChoice
+          names={files.map(({ name }) => name)}
+          chosen={chosen.map(({ name }) => name)}
+          onToggle={toggle}
+        />
+      )}
+      {steps.some(({ value }) => hasSecret(value)) && (
+        <p className="share-warning">{t('secrets.steps')}</p>
+      )}
+    </>
+  );
+}
+
+interface Props {
+  readonly isBlock: boolean;
+  /** This moment's share code, and the list of what it contains. */
+  readonly code: string | undefined;
+  readonly contents: ReactNode;
+}
+
+/** Builds a written link or a block, and explains each parameter. */
+export function LinkForm({ isBlock, code, contents }: Props) {
   const { t } = useTranslation('link');
   const [first] = useState(firstDraft);
   const look = useView(useShallow(lookParameters));
@@ -163,14 +206,14 @@ export function LinkForm({ isBlock, code }: { isBlock: boolean; code: string | u
   const { panels = [first.query['lesson'] ? 'lesson' : 'map'], ...edits } = useEdits();
   const isFigure = isBlock && figureOf(panels.join()) !== undefined;
   const written = isFigure ? { ...first, query: {}, steps: [] } : { ...first, ...edits };
-  const draft = recorded && !isFigure ? { ...first, query: look, code } : written;
+  const draft = recorded && !isFigure ? { ...first, query: look, steps: [], code } : written;
   const hasFields = !recorded && !isFigure;
   return (
     <>
       <div className="link-form">
         <p>{t(isBlock ? 'intro.block' : 'intro.link')}</p>
         {isBlock && <PanelChoice panels={panels} />}
-        {isBlock && !isFigure && code !== undefined && (
+        {isBlock && !isFigure && (recorded || code !== undefined) && (
           <label className="link-choices">
             <input
               type="checkbox"
@@ -180,6 +223,7 @@ export function LinkForm({ isBlock, code }: { isBlock: boolean; code: string | u
             {t('recorded')}
           </label>
         )}
+        {hasFields ? <FilesInSteps steps={draft.steps} /> : !isFigure && contents}
         {hasFields && (
           <StepList steps={draft.steps} onChange={(steps) => useEdits.setState({ steps })} />
         )}

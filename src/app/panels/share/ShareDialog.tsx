@@ -1,22 +1,19 @@
 import { Check, Copy, Download, FolderOpen, X } from 'lucide-react';
 import { Dialog, Tabs } from 'radix-ui';
-import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { fromBytes } from '../../../engine/shell/text/bytes.ts';
-import { decodeBytes } from '../../../engine/shell/text/decodeBytes.ts';
 import { clockParts } from '../../base/kit/clock.ts';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { download } from '../../base/kit/download.ts';
-import { codeIn } from '../../base/link/shareAddress.ts';
+import { ShareError } from '../../base/link/shareCode.ts';
+import { openIncoming } from '../editor/incoming.ts';
+import { FileChoice } from './FileChoice.tsx';
 import { LinkForm } from './LinkForm.tsx';
-import type { Share } from './makeShare.ts';
-import { LINK_MAX, makeShare, pageAddress } from './makeShare.ts';
-import { openShared } from './openShared.ts';
+import type { Moment, Share } from './makeShare.ts';
+import { LINK_MAX, pageAddress } from './makeShare.ts';
+import { writesSecret } from './secrets.ts';
+import { useSharing } from './useSharing.ts';
 import '../../base/kit/dialog.css';
 import './share.css';
-
-/** Maximum bytes read of a file; a larger one cannot be a shared run. */
-const FILE_MAX = 20_000_000;
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true, className: 'ic' } as const;
 
@@ -47,13 +44,10 @@ function Address({ share }: { share: Share }) {
 
 function OpenFile({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('share');
-  const open = async (file: File | undefined): Promise<void> => {
-    if (!file) return;
-    const bytes = new Uint8Array(await file.slice(0, FILE_MAX).arrayBuffer());
-    const decoded = decodeBytes(bytes);
-    // A code is ASCII, so it is also found in a mail that was saved in another encoding.
-    const opened = await openShared(codeIn('text' in decoded ? decoded.text : fromBytes(bytes)));
-    if (opened) onClose();
+  const open = (files: FileList | null): void => {
+    if (!files?.length) return;
+    void openIncoming([...files]);
+    onClose();
   };
   return (
     <label className="btn">
@@ -62,27 +56,24 @@ function OpenFile({ onClose }: { onClose: () => void }) {
       <input
         type="file"
         className="sr"
-        accept=".kubarium"
         data-id="button/open-run"
-        onChange={(e) => void open(e.currentTarget.files?.[0])}
+        onChange={(e) => open(e.currentTarget.files)}
       />
     </label>
   );
 }
 
-function Body({ share }: { share: Share }) {
+function About({ until, commands }: Moment) {
   const { t } = useTranslation('share');
-  const [seconds, fraction] = clockParts(share.at);
+  const [seconds, fraction] = clockParts(until.at);
   const moment = `${seconds}${fraction.slice(0, 4)}`;
-  return (
-    <>
-      <p>{t('about', { moment, count: share.commands })}</p>
-      <Address share={share} />
-      <p className="share-note">
-        {t('hash')} <code>{share.hash}</code>
-      </p>
-    </>
-  );
+  return <p>{t('about', { moment, count: commands.length })}</p>;
+}
+
+function Failure({ error }: { error: unknown }) {
+  const { t } = useTranslation('share');
+  const why = error instanceof Error ? error.message : String(error);
+  return <p role="alert">{t(error instanceof ShareError ? 'tooLarge' : 'failed', { why })}</p>;
 }
 
 const TABS = ['moment', 'link', 'embed'] as const;
@@ -97,11 +88,14 @@ export function ShareDialog({
   onClose: () => void;
 }) {
   const { t } = useTranslation('share');
-  const [share, setShare] = useState<Share>();
-  const [failed, setFailed] = useState('');
-  useEffect(() => {
-    makeShare().then(setShare, (e: unknown) => setFailed(e instanceof Error ? e.message : ''));
-  }, []);
+  const { moment, names, chosen, toggle, share, error } = useSharing();
+  const contents = (
+    <>
+      <FileChoice names={names} chosen={chosen} onToggle={toggle} />
+      {moment && writesSecret(moment.commands) && <p className="share-warning">{t('secrets')}</p>}
+      {error !== undefined && <Failure error={error} />}
+    </>
+  );
   return (
     <Dialog.Root open onOpenChange={(o) => !o && onClose()}>
       <Dialog.Portal>
@@ -117,8 +111,14 @@ export function ShareDialog({
               ))}
             </Tabs.List>
             <Tabs.Content className="share-column" value="moment">
-              {failed !== '' && <p role="alert">{t('failed', { why: failed })}</p>}
-              {share && <Body share={share} />}
+              {moment && <About {...moment} />}
+              {contents}
+              <div className="share-address">{share && <Address share={share} />}</div>
+              {moment && (
+                <p className="share-note">
+                  {t('hash')} <code>{moment.hash}</code>
+                </p>
+              )}
               <div className="share-row">
                 <button
                   type="button"
@@ -134,7 +134,7 @@ export function ShareDialog({
             </Tabs.Content>
             {['link', 'embed'].map((id) => (
               <Tabs.Content key={id} className="share-column" value={id}>
-                <LinkForm isBlock={id === 'embed'} code={share?.code} />
+                <LinkForm isBlock={id === 'embed'} code={share?.code} contents={contents} />
               </Tabs.Content>
             ))}
           </Tabs.Root>

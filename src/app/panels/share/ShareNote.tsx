@@ -40,7 +40,8 @@ function useSentence(state: ShareState): string {
     case 'broken':
       return `${t(state.stays ? 'broken.stays' : 'broken')} ${t(`broken.${state.problem}`, { detail: state.detail })}`;
     case 'same':
-      return t('same', { at: time(state.at) });
+    case 'snapshot':
+      return t(state.is, { at: time(state.at) });
     case 'stopped':
       return t('stopped', { at: time(state.at), until: time(state.until) });
     case 'differs':

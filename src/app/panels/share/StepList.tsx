@@ -4,8 +4,9 @@ import type { LinkStep } from '../../base/link/address.ts';
 import { STEP_NAMES } from '../../base/link/address.ts';
 import { CHOICES } from '../../base/link/parseLink.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
+import { fileStep } from './fileStep.ts';
 
-/** Steps that are not listed begin with the editor's manifest. */
+/** Steps that are not listed begin with the file in front, if that is a manifest. */
 const FIRST_VALUES: Partial<Record<LinkStep['name'], string>> = {
   template: 'deployment',
   do: 'kubectl get pods',
@@ -15,7 +16,8 @@ const FIRST_VALUES: Partial<Record<LinkStep['name'], string>> = {
 
 /** Returns a step with an example as its value. */
 export function newStep(name: LinkStep['name']): LinkStep {
-  return { name, value: FIRST_VALUES[name] ?? activeFile(useEditor.getState()).text };
+  const front = fileStep(activeFile(useEditor.getState()));
+  return { name, value: FIRST_VALUES[name] ?? (front.name === 'apply' ? front.value : '') };
 }
 
 function StepField({ step, onChange }: { step: LinkStep; onChange: (value: string) => void }) {

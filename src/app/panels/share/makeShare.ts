@@ -2,12 +2,15 @@ import revision from 'virtual:engine-revision';
 import { ALL_SCENARIOS, scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { lookParameters } from '../../base/link/firstLook.ts';
 import { addressOf } from '../../base/link/shareAddress.ts';
+import type { SharedRun } from '../../base/link/shareCode.ts';
 import { encodeShare } from '../../base/link/shareCode.ts';
 import { readSelection } from '../../base/link/selection.ts';
 import { session } from '../../base/session/session.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { captionHop, usePlayback } from '../../base/stores/playback.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { allContents } from '../editor/fileContents.ts';
+import { packFiles } from './sharedFiles.ts';
 
 /** Maximum link length. Some mail and chat programs cut longer links, so those become files. */
 export const LINK_MAX = 8192;
@@ -17,10 +20,6 @@ export interface Share {
   /** The whole code; what a file holds. */
   readonly code: string;
   readonly address: string;
-  readonly commands: number;
-  /** Virtual time of the moment, µs. */
-  readonly at: number;
-  readonly hash: string;
 }
 
 /** Returns the scenario that a run was started from. */
@@ -38,8 +37,11 @@ export function pageAddress(): string {
   );
 }
 
-/** Makes the share of exactly this moment. */
-export async function makeShare(): Promise<Share> {
+/** The run up to one moment, without its files. */
+export type Moment = Omit<SharedRun, 'file' | 'files'>;
+
+/** Records exactly this moment. */
+export async function recordMoment(): Promise<Moment> {
   const [input, hash] = await Promise.all([
     session.order({ ask: 'input' }),
     session.order({ ask: 'hash' }),
@@ -47,8 +49,7 @@ export async function makeShare(): Promise<Share> {
   const { story } = usePlayback.getState();
   const hop = captionHop(usePlayback.getState());
   const { config, commands, until } = input;
-  const { name, text } = activeFile(useEditor.getState());
-  const code = await encodeShare({
+  return {
     format: 1,
     engine: revision,
     scenario: scenarioOfRun(config, config.seed),
@@ -58,10 +59,17 @@ export async function makeShare(): Promise<Share> {
     hash,
     selected: readSelection(window.location.hash),
     ...(story && hop ? { hop: { root: story.root, n: hop.n } } : {}),
-    file: { name, text },
+  };
+}
+
+/** Makes the code and the link of a moment with these of the editor's files. */
+export async function makeShare(moment: Moment, names: readonly string[]): Promise<Share> {
+  const contents = new Map([...allContents()].filter(([name]) => names.includes(name)));
+  const code = await encodeShare({
+    ...moment,
+    ...packFiles(contents, activeFile(useEditor.getState())),
   });
   const { lang } = document.documentElement;
   const query = new URLSearchParams({ lang, ...lookParameters(useView.getState()) });
-  const address = addressOf(`${pageAddress()}?${query}`, code);
-  return { code, address, commands: commands.length, at: until.at, hash };
+  return { code, address: addressOf(`${pageAddress()}?${query}`, code) };
 }

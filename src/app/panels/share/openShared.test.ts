@@ -21,7 +21,7 @@ vi.mock('../../base/session/session.ts', () => ({
 }));
 vi.mock('../../base/session/reportNoRoom.ts', () => ({ reportNoRoom: () => false }));
 vi.mock('../../base/stores/Director.ts', () => ({ director: {} }));
-vi.mock('../../base/stores/editorStore.ts', () => ({ openFile: () => undefined }));
+vi.mock('./sharedFiles.ts', () => ({ showRunFiles: () => undefined }));
 vi.mock('../../base/link/selection.ts', () => ({ writeSelection: () => undefined }));
 
 const RUN: SharedRun = {

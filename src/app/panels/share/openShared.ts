@@ -6,9 +6,9 @@ import { decodeShare, ShareError } from '../../base/link/shareCode.ts';
 import { reportNoRoom } from '../../base/session/reportNoRoom.ts';
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
-import { openFile } from '../../base/stores/editorStore.ts';
 import { setPlaying } from '../../base/stores/playback.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
+import { showRunFiles } from './sharedFiles.ts';
 import { setShareState } from './shareStore.ts';
 
 function inputOf(run: SharedRun) {
@@ -58,7 +58,7 @@ function broken(problem: ShareProblem | 'scenario', detail: string): void {
 }
 
 /**
- * Opens a share code in place of the current run. If it is unreadable, shows the reason, changes
+ * Opens a share code in place of the current run and files. If it is unreadable, shows the reason, changes
  * nothing and returns false.
  */
 export async function openShared(code: string): Promise<boolean> {
@@ -74,7 +74,7 @@ export async function openShared(code: string): Promise<boolean> {
     broken('scenario', run.scenario);
     return false;
   }
-  if (run.file.text !== '') openFile(run.file.name.replace(/\.ya?ml$/, ''), run.file.text);
+  showRunFiles(run);
   void repeat(run).catch((error: unknown) => {
     if (!reportNoRoom(error)) throw error;
     setShareState({ is: 'none' });
@@ -82,4 +82,12 @@ export async function openShared(code: string): Promise<boolean> {
   });
   writeSelection(run.selected);
   return true;
+}
+
+/** Opens a snapshot in place of the current cluster, paused. If it is unreadable, rejects and changes nothing. */
+export async function openSnapshot(bytes: Uint8Array): Promise<void> {
+  await session.order({ ask: 'restore', bytes });
+  setPlaying(false);
+  writeSelection('');
+  setShareState({ is: 'snapshot', at: (await session.order({ ask: 'now' })) * 1000 });
 }

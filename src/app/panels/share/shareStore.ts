@@ -15,6 +15,7 @@ export type ShareState =
   | { readonly is: 'repeating'; readonly until: number }
   /** The same state hash as where it was shared. */
   | { readonly is: 'same'; readonly at: number }
+  | { readonly is: 'snapshot'; readonly at: number }
   | { readonly is: 'stopped'; readonly at: number; readonly until: number }
   /** The replay diverged. `from` is the first divergence, or -1 if only the end state differs. */
   | {

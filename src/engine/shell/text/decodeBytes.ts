@@ -2,7 +2,7 @@ import { fromBytes } from './bytes.ts';
 
 /** Node and all browsers have it; the engine is compiled without their types. */
 declare const TextDecoder: new (
-  encoding: 'utf-8',
+  encoding: 'utf-8' | 'euc-kr',
   options: { fatal: true },
 ) => { decode(bytes: Uint8Array): string };
 
@@ -60,6 +60,19 @@ export function utf16Order(bytes: Uint8Array): ByteOrder | undefined {
 function fromUtf8(bytes: Uint8Array): string | undefined {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Returns the text of bytes that are Korean in CP949, for display only: browsers know all of its
+ * syllables, and Node only the 2,350 common ones.
+ */
+export function fromCp949(bytes: Uint8Array): string | undefined {
+  try {
+    const text = new TextDecoder('euc-kr', { fatal: true }).decode(bytes);
+    return /[ㄱ-ㅣ가-힣]/.test(text) && !/[\x80-\x9f]/.test(text) ? text : undefined;
   } catch {
     return undefined;
   }

@@ -50,7 +50,7 @@ export function OtherEntries({ page, onChoose }: Props) {
         {entry('lectures', Presentation)}
         {entry('write', Pencil, t('write'), () => editLesson())}
         {entry('class', Table)}
-        <FileButton dataId="lessons/open" accept=".yaml,.yml,.md" multiple onFiles={openChosen}>
+        <FileButton dataId="lessons/open" multiple onFiles={openChosen}>
           {words('open', t('open'))}
         </FileButton>
       </div>

@@ -135,7 +135,7 @@ function takeOver(editor: Instance, from: Handover | undefined): void {
 function markers(verdicts: readonly Verdict[], model: monaco.editor.ITextModel): void {
   const last = model.getLineCount();
   const found = verdicts
-    .filter((v) => !v.ok)
+    .filter((v) => !v.ok && v.file === undefined)
     .map((v) => {
       const line = Math.min(v.line, last);
       return {
@@ -202,6 +202,7 @@ export function MonacoPane({ file, from }: Props) {
   const { t } = useTranslation('editor');
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<Instance>(undefined);
+  const isSyncing = useRef(false);
   const verdicts = useEditor(activeVerdicts);
   const reveal = useEditor((s) => s.reveal);
 
@@ -238,7 +239,9 @@ export function MonacoPane({ file, from }: Props) {
     if (editor.current?.getModel() !== model) editor.current?.setModel(model);
     // Without this, Monaco colours the visible lines only when the page is idle.
     editor.current?.handleInitialized?.();
-    const sub = model.onDidChangeContent(() => setText(file.id, model.getValue()));
+    const sub = model.onDidChangeContent(
+      () => isSyncing.current || setText(file.id, model.getValue()),
+    );
     return () => sub.dispose();
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the text is compared below
   }, [file.id]);
@@ -246,7 +249,10 @@ export function MonacoPane({ file, from }: Props) {
   useEffect(() => {
     const model = modelOf(file);
     if (model.getValue() === file.text) return;
+    // The old text with the new line ends must not count as an edit.
+    isSyncing.current = true;
     model.pushEOL(lineEndOf(file));
+    isSyncing.current = false;
     const range = model.getFullModelRange();
     model.pushEditOperations([], [{ range, text: file.text }], () => null);
   }, [file]);

@@ -1,0 +1,168 @@
+import { Play, Undo2, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
+import { applyAllFiles } from '../applying.ts';
+import { tally } from '../tally.ts';
+import { Refusal } from '../Verdicts.tsx';
+import './files.css';
+import type { AppliedAll, Opened, Refused, Zipped } from './filesNotes.ts';
+import { setFilesNotes, useFilesNotes } from './filesNotes.ts';
+import { APPLY_SCRIPT } from './zipNames.ts';
+
+const NAMES_MAX = 8;
+
+function listed(names: readonly string[]): string {
+  const shown = names.slice(0, NAMES_MAX).join(', ');
+  return names.length > NAMES_MAX ? `${shown} (+${names.length - NAMES_MAX})` : shown;
+}
+
+interface NoteProps {
+  readonly about: keyof ReturnType<typeof useFilesNotes.getState>;
+  readonly isBad?: boolean;
+  readonly children: ReactNode;
+}
+
+function Note({ about, isBad = false, children }: NoteProps) {
+  const { t } = useTranslation('files');
+  return (
+    <div
+      role={isBad ? 'alert' : 'status'}
+      className={isBad ? 'files-note bad' : 'files-note'}
+      data-id={`files/${about}`}
+    >
+      <div>{children}</div>
+      <button
+        type="button"
+        className="btn bare"
+        aria-label={t('close')}
+        title={t('close')}
+        onClick={() => setFilesNotes({ [about]: undefined })}
+      >
+        <X size={14} aria-hidden />
+      </button>
+    </div>
+  );
+}
+
+function RefusedNote({ refused }: { refused: readonly Refused[] }) {
+  const { t } = useTranslation('files');
+  return (
+    <Note about="refused" isBad>
+      <ul>
+        {refused.map(({ code, params, open }, index) => (
+          <li key={index}>
+            {t(`refused.${code}`, { ...params, limit: MANIFEST_MAX / 1e6 })}
+            {open && (
+              <>
+                {' '}
+                <button type="button" className="link" onClick={open}>
+                  {t('open')}
+                </button>
+              </>
+            )}
+          </li>
+        ))}
+      </ul>
+    </Note>
+  );
+}
+
+function OpenedNote({ count, canApply, replaced, backups, undo }: Opened) {
+  const { t } = useTranslation('files');
+  return (
+    <Note about="opened">
+      <p>
+        {count > 1 && <b>{t('opened', { count })} </b>}
+        {replaced.length > 0 && t('replaced', { names: listed(replaced) })}
+      </p>
+      {backups.length > 0 && <p>{t('backups', { names: listed(backups) })}</p>}
+      {(canApply || undo) && (
+        <div className="files-actions">
+          {canApply && (
+            <button
+              type="button"
+              className="primary"
+              data-id="button/apply-all"
+              onClick={() => void applyAllFiles()}
+            >
+              <Play size={12} fill="currentColor" aria-hidden />
+              {t('menu.apply-all', { ns: 'editor' })}
+            </button>
+          )}
+          {undo && (
+            <button type="button" data-id="button/undo-open" onClick={undo}>
+              <Undo2 size={14} aria-hidden />
+              {t('undo')}
+            </button>
+          )}
+        </div>
+      )}
+    </Note>
+  );
+}
+
+function AppliedNote({ verdicts, skipped }: AppliedAll) {
+  const { t } = useTranslation(['files', 'editor']);
+  const counts = tally(verdicts).map(({ verb, count }, index) =>
+    t(`editor:${index === 0 ? 'objects' : 'more'}.${verb}`, { count }),
+  );
+  const errors = verdicts.filter(({ ok }) => !ok);
+  const reasons = [...new Set(skipped.map(({ reason }) => reason))].map((reason) => {
+    const names = skipped.filter((file) => file.reason === reason).map(({ name }) => name);
+    return <li key={reason}>{t(`skipped.${reason}`, { names: listed(names) })}</li>;
+  });
+  // An overlay that was left out is a choice that the user may want to change.
+  const isOpen = verdicts.length === 0 || skipped.some(({ reason }) => reason === 'overlay');
+  return (
+    <Note about="applied" isBad={errors.length > 0}>
+      <p>
+        <b>{verdicts.length === 0 ? t('nothing') : counts.join(' · ')}</b>
+      </p>
+      {errors.length > 0 && (
+        <ul>
+          {errors.map(({ recreate: _text, needsGateway: _needs, ...verdict }, index) => (
+            <Refusal key={index} {...verdict} />
+          ))}
+        </ul>
+      )}
+      {skipped.length > 0 && (
+        <details open={isOpen}>
+          <summary>{t('skipped', { count: skipped.length })}</summary>
+          <ul>{reasons}</ul>
+        </details>
+      )}
+    </Note>
+  );
+}
+
+/** More commands are left to the script. */
+const COMMANDS_MAX = 3;
+
+function ZippedNote({ commands, renamed, leftOut }: Zipped) {
+  const { t } = useTranslation('files');
+  const shown = commands.length > COMMANDS_MAX ? [`sh ${APPLY_SCRIPT}`] : commands;
+  return (
+    <Note about="zipped">
+      <p>{t(commands.length > 0 ? 'zipped' : 'zipped.nothing')}</p>
+      {shown.length > 0 && <pre>{shown.join('\n')}</pre>}
+      {renamed.length > 0 && (
+        <p>{t('zipped.renamed', { names: listed(renamed.map((names) => names.join(' → '))) })}</p>
+      )}
+      {leftOut.length > 0 && <p>{t('zipped.leftOut', { names: listed(leftOut) })}</p>}
+    </Note>
+  );
+}
+
+/** Renders the results of opening files, of Apply all and of Download all. */
+export function NotesOnFiles() {
+  const { refused, opened, applied, zipped } = useFilesNotes();
+  return (
+    <div className="files-notes">
+      {zipped && <ZippedNote {...zipped} />}
+      {applied && <AppliedNote {...applied} />}
+      {opened && <OpenedNote {...opened} />}
+      {refused && <RefusedNote refused={refused} />}
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+import { create } from 'zustand';
+import type { Verdict } from '../../../base/stores/editorStore.ts';
+
+/** Why a file or a text was not opened in the editor: a key of `files.json` and its parameters. */
+export interface Refused {
+  readonly code:
+    | 'tooLarge'
+    | 'binary'
+    | 'encoding'
+    | 'folder'
+    | 'onlyProgress'
+    | 'unreadable'
+    | 'pasteTooLarge'
+    | 'download'
+    | 'empty'
+    | 'zip'
+    | 'zipTooLarge'
+    | 'run'
+    | 'snapshot'
+    | 'badSnapshot'
+    | 'served'
+    | 'link'
+    | 'data'
+    | 'classTable'
+    | 'whyTable'
+    | 'picture';
+  readonly params: Readonly<Record<string, string | number>>;
+  /** Opens the file, if that needs the user's decision. */
+  readonly open?: () => void;
+}
+
+/** What the last drop or file dialog has put into the editor. */
+export interface Opened {
+  readonly count: number;
+  /** One of the files is a manifest or a kustomization. */
+  readonly canApply: boolean;
+  readonly replaced: readonly string[];
+  /** The copies of replaced files that the user had edited. */
+  readonly backups: readonly string[];
+  /** Is absent once it was used. */
+  readonly undo?: () => void;
+}
+
+/** A file that Apply all has left out. */
+export interface SkippedFile {
+  readonly name: string;
+  readonly reason: 'other' | 'example' | 'compose' | 'chart' | 'unlisted' | 'overlay';
+}
+
+/** The result of Apply all. Each verdict names its file. */
+export interface AppliedAll {
+  readonly verdicts: readonly Verdict[];
+  readonly skipped: readonly SkippedFile[];
+}
+
+/** What the user must know about the zip of Download all. */
+export interface Zipped {
+  readonly commands: readonly string[];
+  readonly renamed: readonly (readonly [inEditor: string, inZip: string])[];
+  readonly leftOut: readonly string[];
+}
+
+interface FilesNotes {
+  readonly refused?: readonly Refused[] | undefined;
+  readonly opened?: Opened | undefined;
+  readonly applied?: AppliedAll | undefined;
+  readonly zipped?: Zipped | undefined;
+}
+
+/** The notes between the editor's tabs and its text. None of them closes after a time. */
+export const useFilesNotes = create<FilesNotes>(() => ({}));
+
+/** Shows these notes, or closes those that are undefined. The others stay. */
+export function setFilesNotes(notes: FilesNotes): void {
+  useFilesNotes.setState(notes);
+}
+
+/** Lists what was refused, in place of the last such list. */
+export function showRefused(refused: readonly Refused[]): void {
+  setFilesNotes({ refused: refused.length > 0 ? refused : undefined });
+}
+
+/** Closes the notes that an Apply makes obsolete. The Undo of a replacement stays. */
+export function closeNotesForApply(): void {
+  useFilesNotes.setState(({ opened }) => (opened?.replaced.length ? { opened } : {}), true);
+}
+
+/** Closes all notes, because the editor has other files. */
+export function closeFilesNotes(): void {
+  useFilesNotes.setState({}, true);
+}

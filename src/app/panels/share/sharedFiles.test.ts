@@ -1,0 +1,98 @@
+import { expect, it, vi } from 'vitest';
+import { fromBytes } from '../../../engine/shell/text/bytes.ts';
+import { bootDriver } from '../../../library/bootDriver.ts';
+import { createShell } from '../../../library/createShell.ts';
+import { runLine } from '../../../terminal/runLine.ts';
+import { HandClock } from '../../../testing/HandClock.ts';
+import { cp949 } from '../../../testing/savedForms.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
+import type { SharedRun } from '../../base/link/shareCode.ts';
+import { decodeShare, encodeShare } from '../../base/link/shareCode.ts';
+import { activeFile, FIRST_FILES, useEditor } from '../../base/stores/editorStore.ts';
+import { allContents } from '../editor/fileContents.ts';
+import { fileStep } from './fileStep.ts';
+import { hasSecret, writesSecret } from './secrets.ts';
+import { isEnvFile, packFiles, showRunFiles } from './sharedFiles.ts';
+
+vi.stubGlobal('window', {});
+pageClock.inject(new HandClock());
+
+const STAMP = { at: 1, seq: 1, step: 1 };
+const RUN: SharedRun = {
+  format: 1,
+  engine: '',
+  scenario: 'small',
+  seed: 1,
+  commands: [],
+  until: STAMP,
+  hash: '',
+  selected: '',
+  file: { name: 'old.yml', text: 'a: b' },
+};
+const EXAMPLES = FIRST_FILES.map(({ name, text }) => [name, text] as const);
+const FRONT = { id: 1, name: 'app/a.yaml', text: '# 한' };
+
+it('a run brings back all files with their bytes, in place of the others', async () => {
+  const contents = new Map([
+    ...EXAMPLES.slice(1),
+    [FRONT.name, fromBytes(cp949(FRONT.text))],
+    ['empty', ''],
+    ['marked.txt', '\uFEFFa\r\n'],
+    ['ks.jks', '\udcfe\udced\0\u0001'],
+  ]);
+  const run = await decodeShare(await encodeShare({ ...RUN, ...packFiles(contents, FRONT) }));
+  showRunFiles(run);
+  expect([...allContents()]).toEqual([...contents]);
+  const { name, text } = activeFile(useEditor.getState());
+  expect([{ name, text }, run.file]).toEqual(Array(2).fill({ name: FRONT.name, text: '# 한' }));
+});
+
+it('a run holds neither the text of an example nor a file that is left out, even in front', () => {
+  expect(packFiles(new Map(EXAMPLES), { id: 3, name: '.env', text: 'KEY=a' })).toEqual({
+    file: { name: '', text: '' },
+    files: [{ name: 'nginx.yaml' }, { name: 'ubuntu.yaml' }],
+  });
+});
+
+it('an older run has its one file, and a run without files an empty editor', () => {
+  showRunFiles(RUN);
+  expect([...allContents()]).toEqual([['old.yml', 'a: b']]);
+  showRunFiles(packFiles(new Map(), FRONT));
+  expect([...allContents()]).toEqual([['new.yaml', '']]);
+});
+
+it.each([[{}], [[null]], [[{ name: '' }]], [[{ name: 'a', text: 1 }]], [[{ name: 'a', base64: '*' }]]])(
+  'the files %j are refused',
+  async (files) => {
+    const code = await encodeShare({ ...RUN, files } as SharedRun);
+    await expect(decodeShare(code)).rejects.toMatchObject({ problem: 'content', message: 'files' });
+  },
+);
+
+it('a run that could not be opened is not written', async () => {
+  const files = [{ name: 'a', text: 'a'.repeat(20_000_000) }];
+  await expect(encodeShare({ ...RUN, files })).rejects.toMatchObject({ problem: 'size' });
+});
+
+it('knows env files by their names', () => {
+  const names = ['.env', '.env.local', 'app.env', 'a/b/.env', 'APP.ENV', '.env.bak', '.env-prod', '.envrc', 'env'];
+  const others = ['envoy.yaml', 'env.yaml', 'a.env/b.yaml', 'environment', 'a.envoy'];
+  expect([...names, ...others].filter(isEnvFile)).toEqual(names);
+});
+
+it('finds Secrets in commands that write them, and in texts', () => {
+  const writes = (method: string, resource: string): boolean =>
+    writesSecret([{ ...STAMP, command: { do: 'request', method, path: `/api/v1/namespaces/a/${resource}` } }]);
+  expect([writes('POST', 'secrets'), writes('PATCH', 'secrets/b')]).toEqual([true, true]);
+  expect([writes('GET', 'secrets/b'), writes('POST', 'configmaps')]).toEqual([false, false]);
+  const texts = ['a: b\nkind: Secret', '{"kind":"Secret"}', 'k create secret generic a'];
+  expect([...texts, 'kind: SecretStore'].filter(hasSecret)).toEqual(texts);
+});
+
+it('a written link applies a manifest, and writes any other file as it is', async () => {
+  expect(fileStep({ name: 'a.yaml', text: 'kind: Pod' })).toEqual({ name: 'apply', value: 'kind: Pod' });
+  const text = "A='$(b)' \\n\\c 100%\r\n\tB=한!\n";
+  const { value } = fileStep({ name: 'my app/.env', text });
+  const shell = createShell(bootDriver({ nodes: 1, controlPlanes: 1 }));
+  expect((await runLine(`${value}; cat 'my app/.env'`, shell)).stdout).toBe(text);
+});

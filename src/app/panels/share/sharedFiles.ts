@@ -1,0 +1,79 @@
+import { baseName } from '../../../engine/shell/paths.ts';
+import { fromBytes, isUtf8, toBytes } from '../../../engine/shell/text/bytes.ts';
+import type { SharedFile, SharedRun } from '../../base/link/shareCode.ts';
+import { fromBase64Url, toBase64Url } from '../../base/link/shareCode.ts';
+import type { EditorFile } from '../../base/stores/editorStore.ts';
+import {
+  dropVerdicts,
+  FIRST_FILES,
+  nextId,
+  restoreFiles,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
+import { editorText, isUneditedExample } from '../editor/fileContents.ts';
+import { closeFilesNotes } from '../editor/files/filesNotes.ts';
+
+type RunFiles = Pick<SharedRun, 'file' | 'files'>;
+
+/**
+ * Returns whether a file is named like one with environment variables, which are often passwords:
+ * `.env`, `.env.local`, `app.env`, `.envrc`, and `env`, as browsers save `.env`.
+ */
+export function isEnvFile(name: string): boolean {
+  return (
+    /(?:^|\.)env(?:rc)?(?:$|\.)|\.env[-_]/i.test(baseName(name)) &&
+    !/^env\.(?:ya?ml|json)$/i.test(baseName(name))
+  );
+}
+
+/** Returns the fields of a run for these contents. `front` is the file that the editor shows. */
+export function packFiles(contents: ReadonlyMap<string, string>, front: EditorFile): RunFiles {
+  const file = contents.has(front.name)
+    ? { name: front.name, text: front.text }
+    : { name: '', text: '' };
+  const files = [...contents].map(([name, content]): SharedFile => {
+    const isKnown = name === file.name ? content === file.text : isUneditedExample(name, content);
+    if (isKnown) return { name };
+    return isUtf8(content)
+      ? { name, text: content }
+      : { name, base64: toBase64Url(toBytes(content)) };
+  });
+  return { file, files };
+}
+
+function unpackFiles({ file, files }: RunFiles): ReadonlyMap<string, string> {
+  const contents = new Map<string, string>();
+  for (const { name, text, base64 } of files ?? (file.text === '' ? [] : [{ name: file.name }])) {
+    const known = [file, ...FIRST_FILES].find((other) => other.name === name)?.text;
+    contents.set(
+      name,
+      base64 === undefined ? (text ?? known ?? '') : fromBytes(fromBase64Url(base64)),
+    );
+  }
+  return contents;
+}
+
+/** Replaces the editor's files with those of a run. */
+export function showRunFiles(run: RunFiles): void {
+  const before = useEditor.getState();
+  let id = nextId(before);
+  const files: EditorFile[] = [];
+  const binaries = new Map<string, string>();
+  for (const [name, content] of unpackFiles(run)) {
+    const decoded = editorText(name, content);
+    if ('refused' in decoded) {
+      binaries.set(name, content);
+      continue;
+    }
+    const same = before.files.find(
+      (file) => file.name === name && (file.content ?? file.text) === content,
+    );
+    const { text } = decoded;
+    files.push(same ?? { id: id++, name, text, content: text === content ? undefined : content });
+  }
+  if (files.length === 0) files.push({ id, name: 'new.yaml', text: '' });
+  const { id: active } = files.find(({ name }) => name === run.file.name) ?? files[0]!;
+  closeFilesNotes();
+  dropVerdicts();
+  restoreFiles({ files, active, binaries, closed: undefined });
+}
