@@ -71,9 +71,9 @@ test('files are opened and applied with one Undo, and a saved run brings them ba
     'b.yaml': mapOf('b', '1'),
     '.env': 'KEY=private',
   };
-  await (await chooser).setFiles(
-    Object.entries(files).map(([name, text]) => ({ ...fileOf(Buffer.from(text)), name })),
-  );
+  await (
+    await chooser
+  ).setFiles(Object.entries(files).map(([name, text]) => ({ ...fileOf(Buffer.from(text)), name })));
   await expect(editor.region).toContainText('kubectl apply -k .');
   await page.evaluate(() => window.kubarium.play('max'));
   await page.getByRole('button', { name: 'Apply all' }).click();

@@ -10,7 +10,13 @@ import { HandClock } from '../../../testing/HandClock.ts';
 import { cp949, savedForms } from '../../../testing/savedForms.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { handIn } from '../../base/session/handedIn.ts';
-import { activeFile, FIRST_FILES, restoreFiles, setText, useEditor } from '../../base/stores/editorStore.ts';
+import {
+  activeFile,
+  FIRST_FILES,
+  restoreFiles,
+  setText,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
 import { EDITOR_FILES } from '../terminal/editorFiles.ts';
 import { allContents, readContent } from './fileContents.ts';
 import { closeFilesNotes, closeNotesForApply, useFilesNotes } from './files/filesNotes.ts';
@@ -30,7 +36,9 @@ beforeEach(() => {
 
 /** Drops files together, and returns the refusals. */
 async function dropAll(files: Readonly<Record<string, Uint8Array | string>>) {
-  await openDropped(Object.entries(files).map(([name, bytes]) => new File([Buffer.from(bytes)], name)));
+  await openDropped(
+    Object.entries(files).map(([name, bytes]) => new File([Buffer.from(bytes)], name)),
+  );
   return useFilesNotes.getState().refused ?? [];
 }
 
@@ -94,9 +102,18 @@ describe('a file whose name exists', () => {
     await dropAll({ '.env': 'PW=first', ks: Uint8Array.of(0, 1) });
     const before = allContents();
     await dropAll({ '.env': 'PW=second', ks: 'text', 'a.yaml': MAP });
-    expect([...allContents()].slice(2)).toEqual([['.env', 'PW=second'], ['ks', 'text'], ['a.yaml', MAP]]);
+    expect([...allContents()].slice(2)).toEqual([
+      ['.env', 'PW=second'],
+      ['ks', 'text'],
+      ['a.yaml', MAP],
+    ]);
     closeNotesForApply();
-    expect(opened()).toMatchObject({ count: 3, canApply: true, replaced: ['.env', 'ks'], backups: [] });
+    expect(opened()).toMatchObject({
+      count: 3,
+      canApply: true,
+      replaced: ['.env', 'ks'],
+      backups: [],
+    });
     opened()!.undo!();
     expect(allContents()).toEqual(before);
     expect(shown().name).toBe('.env');
@@ -134,7 +151,10 @@ describe('a file whose name exists', () => {
     setText(1, 'typed');
     await drop('nginx.yaml', MAP);
     opened()!.undo!();
-    expect([readContent('nginx.yaml'), readContent('nginx.yaml.bak')]).toEqual(['typed', undefined]);
+    expect([readContent('nginx.yaml'), readContent('nginx.yaml.bak')]).toEqual([
+      'typed',
+      undefined,
+    ]);
   });
 });
 

@@ -61,13 +61,16 @@ it('an older run has its one file, and a run without files an empty editor', () 
   expect([...allContents()]).toEqual([['new.yaml', '']]);
 });
 
-it.each([[{}], [[null]], [[{ name: '' }]], [[{ name: 'a', text: 1 }]], [[{ name: 'a', base64: '*' }]]])(
-  'the files %j are refused',
-  async (files) => {
-    const code = await encodeShare({ ...RUN, files } as SharedRun);
-    await expect(decodeShare(code)).rejects.toMatchObject({ problem: 'content', message: 'files' });
-  },
-);
+it.each([
+  [{}],
+  [[null]],
+  [[{ name: '' }]],
+  [[{ name: 'a', text: 1 }]],
+  [[{ name: 'a', base64: '*' }]],
+])('the files %j are refused', async (files) => {
+  const code = await encodeShare({ ...RUN, files } as SharedRun);
+  await expect(decodeShare(code)).rejects.toMatchObject({ problem: 'content', message: 'files' });
+});
 
 it('a run that could not be opened is not written', async () => {
   const files = [{ name: 'a', text: 'a'.repeat(20_000_000) }];
@@ -75,14 +78,26 @@ it('a run that could not be opened is not written', async () => {
 });
 
 it('knows env files by their names', () => {
-  const names = ['.env', '.env.local', 'app.env', 'a/b/.env', 'APP.ENV', '.env.bak', '.env-prod', '.envrc', 'env'];
+  const names = [
+    '.env',
+    '.env.local',
+    'app.env',
+    'a/b/.env',
+    'APP.ENV',
+    '.env.bak',
+    '.env-prod',
+    '.envrc',
+    'env',
+  ];
   const others = ['envoy.yaml', 'env.yaml', 'a.env/b.yaml', 'environment', 'a.envoy'];
   expect([...names, ...others].filter(isEnvFile)).toEqual(names);
 });
 
 it('finds Secrets in commands that write them, and in texts', () => {
   const writes = (method: string, resource: string): boolean =>
-    writesSecret([{ ...STAMP, command: { do: 'request', method, path: `/api/v1/namespaces/a/${resource}` } }]);
+    writesSecret([
+      { ...STAMP, command: { do: 'request', method, path: `/api/v1/namespaces/a/${resource}` } },
+    ]);
   expect([writes('POST', 'secrets'), writes('PATCH', 'secrets/b')]).toEqual([true, true]);
   expect([writes('GET', 'secrets/b'), writes('POST', 'configmaps')]).toEqual([false, false]);
   const texts = ['a: b\nkind: Secret', '{"kind":"Secret"}', 'k create secret generic a'];
@@ -90,9 +105,14 @@ it('finds Secrets in commands that write them, and in texts', () => {
 });
 
 it('a written link applies a manifest, and writes any other file as it is', async () => {
-  expect(fileStep({ name: 'a.yaml', text: 'kind: Pod' })).toEqual({ name: 'apply', value: 'kind: Pod' });
+  expect(fileStep({ name: 'a.yaml', text: 'kind: Pod' })).toEqual({
+    name: 'apply',
+    value: 'kind: Pod',
+  });
   const text = "A='$(b)' \\n\\c 100%\r\n\tB=한!\n";
   const { value } = fileStep({ name: 'my app/.env', text });
   const shell = createShell(bootDriver({ nodes: 1, controlPlanes: 1 }));
-  expect((await runLine(`${value}; cat 'my app/.env'`, shell)).stdout).toBe(text);
+  expect((await runLine(`k version >/dev/null; ${value}; cat 'my app/.env'`, shell)).stdout).toBe(
+    text,
+  );
 });

@@ -73,7 +73,10 @@ describe('Apply all', () => {
   it.each([
     [{ 'base/a.yaml': `${map('a')}  b: c: d\n` }, 'base/a.yaml:7'],
     [{ 'base/a.yaml': fromBytes(cp949(`\n# 한\n${map('a')}`)) }, 'base/a.yaml:2'],
-    [{ 'base/kustomization.yaml': 'resources:\n- a.yaml\n- gone.yaml' }, 'base/kustomization.yaml:3'],
+    [
+      { 'base/kustomization.yaml': 'resources:\n- a.yaml\n- gone.yaml' },
+      'base/kustomization.yaml:3',
+    ],
     [{ 'dev/kustomization.yaml': 'resources: [../base]\nnamspace: a' }, 'dev/kustomization.yaml:2'],
     [{ 'dev/kustomization.yaml': 'resources: [../base]\na: b: c' }, 'dev/kustomization.yaml:2'],
   ])('places the error of a build at its file and line (%#)', (changed, place) => {
@@ -99,8 +102,16 @@ describe('Apply all', () => {
 
 describe('Download all', () => {
   it('leaves only manifests to kubectl apply -R', () => {
-    const files = { 'a.yaml': map('a'), 'b/b.yaml': map('b'), 'z.yaml': NAMESPACE, '.env': 'A=b', 'e.yaml': '' };
-    const zip = writeZip(contentsOf({ ...EXAMPLES, ...files, 'compose.yaml': COMPOSE }), '', ['nginx.yaml']);
+    const files = {
+      'a.yaml': map('a'),
+      'b/b.yaml': map('b'),
+      'z.yaml': NAMESPACE,
+      '.env': 'A=b',
+      'e.yaml': '',
+    };
+    const zip = writeZip(contentsOf({ ...EXAMPLES, ...files, 'compose.yaml': COMPOSE }), '', [
+      'nginx.yaml',
+    ]);
     expect(Object.keys(unzipSync(zip.bytes))).toEqual([
       'nginx.yaml',
       ...Object.keys(files),
@@ -115,7 +126,12 @@ describe('Download all', () => {
   });
 
   it('names each source beside a kustomization, whose files keep their names', () => {
-    const files = { ...OVERLAYS, 'dev/patch.json': '[]', "it's $(a).yaml": map('b'), 'c,d.yaml': map('c') };
+    const files = {
+      ...OVERLAYS,
+      'dev/patch.json': '[]',
+      "it's $(a).yaml": map('b'),
+      'c,d.yaml': map('c'),
+    };
     expect(writeZip(contentsOf(files), '', [])).toMatchObject({
       commands: [
         'kubectl apply -k dev',
