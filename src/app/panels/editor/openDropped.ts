@@ -7,6 +7,7 @@ import { handedIn } from '../../base/session/handedIn.ts';
 import { activeFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
 import { widenEditorFor } from '../../base/stores/editorWidth.ts';
 import { useLive } from '../../base/stores/liveStore.ts';
+import { returnToMap, useView } from '../../base/stores/viewStore.ts';
 import { editorText } from './fileContents.ts';
 import type { Refused } from './files/filesNotes.ts';
 import { setFilesNotes, showRefused } from './files/filesNotes.ts';
@@ -35,6 +36,7 @@ async function openCluster(name: string, { kind, bytes, text }: Recognized): Pro
   if (useLive.getState().connection !== 'off') return tell({ code: 'served', params: { name } });
   const code = await fetchClicked(handedIn().loadOpenShared);
   showRefused([]);
+  if (useView.getState().inPlace === 'lessons') returnToMap();
   if (kind === 'run') return void (await code?.openShared(codeIn(text)));
   await code?.openSnapshot(bytes).catch((error: unknown) => {
     const why = error instanceof Error ? error.message : String(error);

@@ -44,7 +44,8 @@ it('a run brings back all files with their bytes, in place of the others', async
   showRunFiles(run);
   expect([...allContents()]).toEqual([...contents]);
   const { name, text } = activeFile(useEditor.getState());
-  expect([{ name, text }, run.file]).toEqual(Array(2).fill({ name: FRONT.name, text: '# 한' }));
+  expect(run.file).toEqual({ name: FRONT.name, text: '# 한' });
+  expect({ name, text }).toEqual(run.file);
 });
 
 it('a run holds neither the text of an example nor a file that is left out, even in front', () => {
