@@ -68,6 +68,42 @@ test('a Compose file is converted beside its manifests, and Apply ends in Applic
   await expect(page.locator('[data-id="problems/none"]')).toBeVisible();
 });
 
+test('converting again keeps a fix, and Set in .env leads to the value', async ({
+  page,
+  editor,
+}) => {
+  const compose = `services:
+  api:
+    build: .
+    environment:
+      DATABASE_URL: postgres://notes:\${DB_PASSWORD}@database:5432/notes
+  db:
+    image: postgres:16
+    environment: {POSTGRES_PASSWORD: x}
+`;
+  const both = page.getByRole('region', { name: 'Conversion' });
+  const convert = async (): Promise<void> => {
+    await editor.region.getByRole('button', { name: 'compose.yaml', exact: true }).click();
+    await editor.region.getByRole('button', { name: 'Convert' }).click();
+  };
+  await dropFiles(editor.region, [['compose.yaml', compose]]);
+  await convert();
+  await both.getByRole('button', { name: 'Apply' }).click();
+  await page.getByRole('button', { name: 'Use db' }).first().click({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: 'Use db' })).toHaveCount(0);
+
+  await convert();
+  await both.getByRole('button', { name: 'Set in .env' }).click();
+  await expect(editor.region.getByRole('textbox')).toBeFocused();
+  await page.keyboard.type('pw');
+  await convert();
+  await expect(both).toContainText('postgres://notes:pw@db:5432/notes');
+  await expect(both.locator('[data-id="compose/kept"]')).toContainText('api: env.DATABASE_URL');
+  await expect(both.locator('[data-id="compose/unset"]')).toHaveCount(0);
+  await both.getByRole('button', { name: 'Leave them out' }).click();
+  await expect(both.getByRole('heading', { name: 'manifests-2.yaml' })).toBeVisible();
+});
+
 test('a pasted application starts on its diagram, and one press plays its steps', async ({
   page,
   editor,

@@ -3,10 +3,26 @@ import type { Worded } from '../protocol/problems.ts';
 /** Characters of a Compose file, and of each file that it names. */
 export const COMPOSE_MAX = 500_000;
 
+/** Values of a file, counting those that aliases, `extends` and env files repeat. */
+export const VALUES_MAX = 50_000;
+
+/** The result of reading a file that is too large to be held in memory. */
+export const TOO_LARGE = Symbol('too large');
+
 /** What a Compose file can refer to. */
 export interface Surroundings {
-  /** Returns a file by its path from the Compose file's folder, such as `db/password.txt`. */
-  readonly read: (path: string) => string | undefined;
+  /**
+   * Returns the bytes of a file (`engine/shell/text/bytes.ts`) by its path from the Compose file's
+   * folder, such as `db/password.txt`.
+   */
+  readonly read: (path: string) => string | typeof TOO_LARGE | undefined;
+  /** The name of the Compose file in its folder. Standard input has none. */
+  readonly name?: string | undefined;
+  /** The files to merge, in place of those of `COMPOSE_FILE`. */
+  readonly files?: readonly string[] | undefined;
+  readonly folderName?: string;
+  /** The absolute paths of the folder. Without them, it is recognized in a path by its name. */
+  readonly folderPaths?: readonly string[];
   /** The shell's variables, which win over those of `.env`. */
   readonly variables?: Readonly<Record<string, string | undefined>>;
 }
@@ -55,7 +71,7 @@ export interface Conversion {
   readonly services: readonly ConvertedService[];
   /** In the order of their lines. */
   readonly notes: readonly Note[];
-  /** The variables without a value. */
+  /** The variables without a value, or with an empty one. */
   readonly unset: readonly string[];
 }
 

@@ -255,7 +255,7 @@ it('drops no key in silence, at any depth', () => {
       'deploy: {resources: {limits: {pids: 1}}}',
       'healthcheck: {test: [CMD, x], odd: 1}',
       'ports: [{target: 80, host_ip: 127.0.0.1, mode: host}]',
-      'volumes: [{source: v, target: /v, volume: {nocopy: true}}]',
+      'volumes: [{source: v, target: /v, volume: {odd: true}}]',
       'networks: {n: {ipv4_address: 10.0.0.2}}',
     )}\nvolumes: {v: {driver: nfs}, w: }\nmodels: {m: 1}\n---\nservices: {}`,
   );
@@ -263,7 +263,7 @@ it('drops no key in silence, at any depth', () => {
     '4 pids',
     '5 odd',
     '6 mode',
-    '7 nocopy',
+    '7 odd',
     '8 networks',
     '9 w',
     '9 driver',

@@ -11,8 +11,8 @@ import { projectOf } from './write/projectOf.ts';
 import { runsOnce, workloadOf } from './write/workload.ts';
 
 const OVERRIDES = ['compose', 'docker-compose'].flatMap((name) => [
-  `${name}.override.yaml`,
   `${name}.override.yml`,
+  `${name}.override.yaml`,
 ]);
 
 /** Returns the objects of each service, with the lines that they are made from. */
@@ -36,22 +36,30 @@ function objectsOf(project: Project): readonly ReadonlyMap<Made, readonly Lines[
 function noteUnused({ file, members, shared }: Project): void {
   for (const section of ['volumes', 'secrets', 'configs'])
     for (const entry of file.root.get(section)?.entries() ?? [])
-      if (!shared.has(`${section} ${entry.key}`) && !entry.key.startsWith('x-'))
+      if (!shared.has(`${section} ${entry.key}`))
         noteLeftOut(file, entry, { en: 'no service uses it.', ko: '쓰는 서비스가 없습니다.' });
   for (const { item } of members) noteTheRest(file, item);
   noteTheRest(file, file.root);
-  const override = OVERRIDES.find((name) => file.text(name, 1) !== undefined);
-  if (override)
-    file.leftOut(file.root, {
-      en: `**${quoted(override)} is left out.** \`docker compose config\` prints both files as one.`,
-      ko: `**${quoted(override)}[은/는] 빠집니다.** \`docker compose config\` 명령이 두 파일을 하나로 출력합니다.`,
-    });
 }
 
-function convert(file: ComposeFile): Conversion {
+/** Compose adds an override file by itself, unless it is told which files to read. */
+function noteOverride(file: ComposeFile, { name }: Surroundings): void {
+  if (name === undefined || file.listed.length > 0) return;
+  const override = OVERRIDES.find((other) => other !== name && file.find(other) !== undefined);
+  if (!override) return;
+  const setting = quoted(`COMPOSE_FILE=${name}:${override}`);
+  file.leftOut(file.root, {
+    en: `**${quoted(override)} is left out.** To merge it with this file, put ${setting} in \`.env\`.`,
+    ko: `**${quoted(override)}[은/는] 빠집니다.** 이 파일과 합치려면 \`.env\`에 ${setting}[을/를] 적으세요.`,
+  });
+}
+
+function convert(text: string, around: Surroundings): Conversion {
+  const file = new ComposeFile(text, around);
   const project = projectOf(file);
   const byMember = objectsOf(project);
   noteUnused(project);
+  noteOverride(file, around);
   const made = [...new Set(byMember.flatMap((objects) => [...objects.keys()]))];
   const texts = made.map(({ object }) => manifestText(object));
   let line = 1;
@@ -84,9 +92,19 @@ export function convertCompose(
   around: Surroundings,
 ): Conversion | { readonly mistake: Remark } {
   try {
-    return convert(new ComposeFile(text, around));
+    return convert(text, around);
   } catch (error) {
     if (error instanceof ComposeError) return { mistake: error.remark };
+    throw error;
+  }
+}
+
+/** Returns the files that `COMPOSE_FILE` lists in a folder. A mistake in `.env` is left to the conversion. */
+export function filesListedIn(around: Surroundings): readonly string[] {
+  try {
+    return new ComposeFile('services: {any: {}}', around).listed;
+  } catch (error) {
+    if (error instanceof ComposeError) return [];
     throw error;
   }
 }

@@ -2,12 +2,22 @@ import { goDuration } from '../../go/duration.ts';
 import type { Worded } from '../../protocol/problems.ts';
 import type { Lines } from '../Conversion.ts';
 import { ComposeError } from '../Conversion.ts';
+import { isAbsolute } from './pathInside.ts';
 import { quoted } from './quoted.ts';
 
 type Value = string | null | readonly Item[] | ReadonlyMap<string, Item>;
 
-/** Replaces the variables in a text of this line. */
-export type Expand = (text: string, line: number) => string;
+/** Where and how an item was written. */
+export interface Origin {
+  /** Replaces the variables in a text of this line. */
+  readonly expand: (text: string, line: number) => string;
+  /** The folder in which its relative paths begin: `sub/`. */
+  readonly folder?: string;
+  /** For an item of another file: the lines that name that file. */
+  readonly lines?: Lines;
+  /** It has the tag `!override` or `!reset`. */
+  readonly replaces?: boolean;
+}
 
 const INT32_MAX = 2 ** 31 - 1;
 
@@ -18,15 +28,15 @@ export class Item implements Lines {
   readonly line: number;
   readonly endLine: number;
   readonly value: Value;
-  readonly #expand: Expand;
+  readonly #origin: Origin;
   #state: 'unread' | 'open' | 'done' = 'unread';
 
-  constructor(key: string, { line, endLine }: Lines, value: Value, expand: Expand) {
+  constructor(key: string, { line, endLine }: Lines, value: Value, origin: Origin) {
     this.key = key;
     this.line = line;
     this.endLine = endLine;
     this.value = value;
-    this.#expand = expand;
+    this.#origin = origin;
   }
 
   get isMap(): boolean {
@@ -37,9 +47,22 @@ export class Item implements Lines {
     return Array.isArray(this.value);
   }
 
+  get replaces(): boolean {
+    return this.#origin.replaces === true;
+  }
+
+  get isFromOtherFile(): boolean {
+    return this.#origin.lines !== undefined;
+  }
+
+  /** The items of a map or a list. Looking at them here does not count as reading. */
+  get children(): readonly Item[] {
+    return this.value === null || typeof this.value === 'string' ? [] : [...this.value.values()];
+  }
+
   /** Returns an item with the same lines. */
   withValue(value: Value, key = this.key): Item {
-    return new Item(key, this, value, this.#expand);
+    return new Item(key, this, value, this.#origin);
   }
 
   /** Throws that the value is not what it must be. */
@@ -63,16 +86,19 @@ export class Item implements Lines {
     if (this.#state === 'unread') this.#state = 'open';
     if (this.value === null) return [];
     if (!this.isMap) this.refuse({ en: 'a map of keys and values', ko: '키와 값의 맵' });
-    return [...(this.value as ReadonlyMap<string, Item>).values()];
+    return this.children;
+  }
+
+  /** Returns the item of a key, even if it is null. */
+  entry(key: string): Item | undefined {
+    if (this.#state === 'unread' || !this.isMap) this.entries();
+    return (this.value as ReadonlyMap<string, Item> | null)?.get(key);
   }
 
   /** Returns the item of a key, unless it is absent or null. */
   get(key: string): Item | undefined {
-    if (this.#state === 'unread' || !this.isMap) this.entries();
-    const item = (this.value as ReadonlyMap<string, Item> | null)?.get(key);
-    if (item?.value !== null) return item;
-    item.done();
-    return undefined;
+    const item = this.entry(key);
+    return item?.value === null ? undefined : item;
   }
 
   list(): readonly Item[] {
@@ -89,7 +115,12 @@ export class Item implements Lines {
   /** Returns the text with its variables replaced. */
   text(): string {
     if (typeof this.value !== 'string') this.refuse({ en: 'a text', ko: '문자열' });
-    return this.done().#expand(this.value, this.line);
+    return this.done().#origin.expand(this.value, this.line);
+  }
+
+  /** Returns its text, or a part of it, as a path from the folder of the converted file. */
+  path(text = this.text()): string {
+    return isAbsolute(text) ? text : (this.#origin.folder ?? '') + text;
   }
 
   flag(): boolean {
@@ -105,9 +136,13 @@ export class Item implements Lines {
     return this.refuse({ en: 'a whole number', ko: '0 이상의 정수' });
   }
 
-  /** Returns a duration in seconds, rounded up. */
+  /** Returns a duration in seconds, rounded up. Compose adds days and weeks to Go's units. */
   seconds(): number {
-    const seconds = Math.ceil((goDuration(this.text()) ?? -1e6) / 1e6);
+    const inHours = this.text().replace(
+      /(?<![\d.])([\d.]+)([dw])/g,
+      (_, number: string, unit: string) => `${Number(number) * (unit === 'd' ? 24 : 168)}h`,
+    );
+    const seconds = Math.ceil((goDuration(inHours) ?? -1e6) / 1e6);
     if (seconds >= 0 && seconds <= INT32_MAX) return seconds;
     return this.refuse({ en: 'a duration such as 1m30s', ko: '1m30s 같은 시간' });
   }
@@ -115,7 +150,7 @@ export class Item implements Lines {
   /** Returns a map, or a list of `NAME=VALUE`. A name alone has no value. */
   pairs(): readonly (readonly [name: string, value: string | undefined, at: Item])[] {
     if (!this.isList)
-      return this.entries().map((i) => [i.done().key, i.value === null ? undefined : i.text(), i]);
+      return this.entries().map((i) => [i.key, i.value === null ? undefined : i.text(), i]);
     return this.list().map((item) => {
       if (item.isMap) item.refuse({ en: 'a list of NAME=VALUE', ko: 'NAME=VALUE의 목록' });
       const [name = '', ...value] = item.text().split('=');
@@ -125,8 +160,8 @@ export class Item implements Lines {
 
   /** Returns the outermost items below it that were not read, except extensions (`x-`). */
   unread(): readonly Item[] {
-    if (this.#state === 'done' || this.key.startsWith('x-') || this.value === null) return [];
-    if (this.#state === 'unread') return [this];
-    return (this.isList ? this.list() : this.entries()).flatMap((item) => item.unread());
+    if (this.#state === 'done' || this.value === null) return [];
+    if (this.#state === 'unread') return this.key.startsWith('x-') ? [] : [this];
+    return this.children.flatMap((item) => item.unread());
   }
 }

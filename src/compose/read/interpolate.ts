@@ -5,7 +5,7 @@ import { quoted } from './quoted.ts';
 export interface Scope {
   readonly line: number;
   readonly valueOf: (name: string) => string | undefined;
-  /** Is called for a variable that has neither a value nor a default. */
+  /** Is called for a variable without a default whose value is missing or empty. */
   readonly onUnset: (name: string) => void;
 }
 
@@ -22,7 +22,7 @@ function closingBrace(text: string, open: number): number {
 
 function plainValue(name: string, scope: Scope): string {
   const value = scope.valueOf(name);
-  if (value === undefined) scope.onUnset(name);
+  if (!value) scope.onUnset(name);
   return value ?? '';
 }
 

@@ -2,7 +2,27 @@ import { ComposeError } from '../Conversion.ts';
 import type { Scope } from './interpolate.ts';
 import { interpolate } from './interpolate.ts';
 
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
+const ESCAPES: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+  $: '$$',
+};
+
+/** A name, and the sign before its value if it has one. */
+const HEAD = /^\s*(?:export\s+)?([\p{L}\p{N}_.[\]-]+)\s*(?:([=:])[ \t]*|$)/u;
+const RAW_HEAD = /^\s*([^\s=#][^\s=]*)(?:(=)|$)/;
+
+/** Returns what stands between double quotes without its escapes. `\0101` is an octal number. */
+function unescaped(text: string): string {
+  return text.replace(/\\([abfnrtv$"\\]|0[0-3][0-7]{2})/g, (_, code: string) =>
+    code.length > 1 ? String.fromCharCode(parseInt(code, 8)) : (ESCAPES[code] ?? code),
+  );
+}
 
 /** Returns the index of the quote that closes the one at `open`, or -1. */
 function closingQuote(text: string, open: number): number {
@@ -24,12 +44,11 @@ export function readEnvFile(
 ): ReadonlyMap<string, string> {
   const own = new Map<string, string>();
   const all = `${text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')}\n`;
-  for (let at = 0, line = 1; at < all.length;) {
-    let end = all.indexOf('\n', at);
+  for (let at = 0, end = -1, line = 1; at < all.length;) {
+    if (end < at) end = all.indexOf('\n', at);
     const row = all.slice(at, end);
     const scope = scopeAt(line, own);
-    const [head = '', name, sign] =
-      /^\s*(?:export\s+)?([\w.-]+)\s*(?:([=:])[ \t]*|$)/.exec(row) ?? [];
+    const [head = '', name, sign] = (raw ? RAW_HEAD : HEAD).exec(row) ?? [];
     const rest = row.slice(head.length);
     if (name === undefined) {
       if (!/^\s*(?:#|$)/.test(row))
@@ -50,10 +69,15 @@ export function readEnvFile(
           ko: '따옴표가 닫히지 않았습니다.',
         });
       const inner = all.slice(at + head.length + 1, close);
-      const unescaped = inner.replace(/\\([nrt$"\\])/g, (_, c: string) => ESCAPES[c] ?? c);
-      own.set(name, rest[0] === "'" ? inner.replaceAll("\\'", "'") : interpolate(unescaped, scope));
+      const isLiteral = rest[0] === "'";
+      own.set(
+        name,
+        isLiteral ? inner.replaceAll("\\'", "'") : interpolate(unescaped(inner), scope),
+      );
       line += inner.split('\n').length - 1;
-      end = all.indexOf('\n', close);
+      // The next variable may follow on the same line.
+      at = close + 1;
+      continue;
     }
     at = end + 1;
     line++;

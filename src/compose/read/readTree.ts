@@ -1,40 +1,47 @@
 import type { LineCounter, Node, Scalar, YAMLMap } from 'yaml';
 import { isAlias, isMap, isNode, isScalar, isSeq } from 'yaml';
+import { floatText } from '../../go/floatText.ts';
 import { composeYaml } from '../../go/yaml/composeYaml.ts';
 import { goYamlError } from '../../go/yaml/goYamlError.ts';
 import { literal } from '../../protocol/markup.ts';
 import type { Lines } from '../Conversion.ts';
-import { COMPOSE_MAX, ComposeError } from '../Conversion.ts';
-import type { Expand } from './Item.ts';
+import { COMPOSE_MAX, ComposeError, VALUES_MAX } from '../Conversion.ts';
+import type { Origin } from './Item.ts';
 import { Item } from './Item.ts';
 import { quoted } from './quoted.ts';
 
-/** Values of a file, counting those that aliases repeat. */
-const VALUES_MAX = 50_000;
 const DEPTH_MAX = 40;
+
+/** Returns a number as Go prints it: exactly if it is an integer of 64 bits. */
+function numberText(value: number, source: string): string {
+  const [, sign, digits] =
+    /^([-+]?)(0|[1-9]\d{0,19}|0[0-7]+|0[xob][\da-f]+)$/i.exec(source.replaceAll('_', '')) ?? [];
+  if (digits === undefined) return floatText(value);
+  const size = BigInt(digits.replace(/^0(?=\d)/, '0o'));
+  if (sign === '-') return size <= 2n ** 63n ? `-${size}` : floatText(value);
+  return size < 2n ** 64n ? `${size}` : floatText(value);
+}
 
 /** Compose reads YAML 1.2: `no` and `on` are text. */
 function scalarText({ value, source = '' }: Scalar): string | null {
   if (value === null || typeof value === 'string') return value;
-  if (typeof value === 'boolean') return /^(?:true|false)$/i.test(source) ? `${value}` : source;
-  return typeof value === 'number' && !/^[1-9]\d*$/.test(source) ? `${value}` : source;
+  if (typeof value === 'number') return numberText(value, source);
+  return /^(?:true|false)$/i.test(source) ? source.toLowerCase() : source;
 }
 
 /** Turns syntax nodes into items, with a copy for each alias and merge key. */
 class TreeBuilder {
   readonly #lines: LineCounter;
-  readonly #expand: Expand;
-  readonly #fixed: Lines | undefined;
+  readonly #origin: Origin;
   readonly #anchors = new Map<string, Node>();
   readonly #targets = new Map<Node, Node>();
   /** The line of the outermost alias that is being copied. */
   #aliasLine: number | undefined;
   #values = 0;
 
-  constructor(lines: LineCounter, expand: Expand, fixed: Lines | undefined) {
+  constructor(lines: LineCounter, origin: Origin) {
     this.#lines = lines;
-    this.#expand = expand;
-    this.#fixed = fixed;
+    this.#origin = origin;
   }
 
   #linesOf(first: unknown, last: unknown): Lines {
@@ -66,7 +73,9 @@ class TreeBuilder {
     }
     if (isNode(node) && node.anchor && this.#aliasLine === undefined)
       this.#anchors.set(node.anchor, node);
-    return new Item(key, this.#fixed ?? at, this.#value(key, node, depth + 1), this.#expand);
+    const replaces = isNode(node) && (node.tag === '!override' || node.tag === '!reset');
+    const origin = replaces ? { ...this.#origin, replaces } : this.#origin;
+    return new Item(key, origin.lines ?? at, this.#value(key, node, depth + 1), origin);
   }
 
   #value(key: string, node: unknown, depth: number): Item['value'] {
@@ -101,8 +110,8 @@ class TreeBuilder {
   }
 }
 
-/** Reads the documents of a Compose file. With `fixed`, every item has these lines of another file. */
-export function readTree(text: string, expand: Expand, fixed?: Lines): readonly Item[] {
+/** Reads the documents of a Compose file. */
+export function readTree(text: string, origin: Origin): readonly Item[] {
   if (text.length > COMPOSE_MAX)
     throw new ComposeError(1, {
       en: 'The file is larger than 500 kB.',
@@ -123,7 +132,7 @@ export function readTree(text: string, expand: Expand, fixed?: Lines): readonly 
       ko: `올바른 YAML이 아닙니다: ${why}.`,
     });
   }
-  const builder = new TreeBuilder(lines, expand, fixed);
+  const builder = new TreeBuilder(lines, origin);
   return documents
     .map(({ contents }) => {
       const { line } = lines.linePos(contents?.range[0] ?? 0);

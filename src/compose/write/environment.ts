@@ -45,67 +45,100 @@ function noteSecret(
   });
 }
 
-/** Returns a container's `env`. */
-export function variablesOf(project: Project, by: Member): readonly object[] {
+/** A variable's value, and the line that sets it. */
+type Settings = Map<string, readonly [value: string, at: Item]>;
+
+/** Returns the variables of a service's `environment`. Of two with one name the later one counts. */
+function ownVariables(project: Project, by: Member): Settings {
   const { file } = project;
-  const values = new Map<string, string>();
-  for (const [name, written, at] of by.item.get('environment')?.pairs() ?? []) {
-    if (!/^[ -<>-~]+$/.test(name))
-      at.refuse({ en: 'a variable with a name in ASCII', ko: 'ASCII 이름을 가진 변수' });
+  const pairs = by.item.get('environment')?.pairs() ?? [];
+  const settings: Settings = new Map();
+  for (const [name, written, at] of new Map(pairs.map((pair) => [pair[0], pair])).values()) {
     const value = written ?? file.variable(name, at.line);
-    if (value === undefined) file.unset(name, at.line);
-    else values.set(name, withServiceNames(project, value, { by, at, variable: name }));
+    if (written === undefined && !value) file.unset(name, at.line);
+    if (value === undefined) continue;
+    settings.set(name, [value, at]);
     // The file that is shared did not have this value.
-    const isFromOutside =
-      written === undefined || (typeof at.value === 'string' && /\$[{\w]/.test(at.value));
-    if (value !== undefined && isFromOutside) noteSecret(project, at, [[name, value]]);
+    if (written === undefined || /\$[{\w]/.test(at.value as string))
+      noteSecret(project, at, [[name, value]]);
   }
-  return [...values].map(([name, value]) => ({ name, value: unexpanded(value) }));
+  return settings;
 }
 
-/** Returns a container's `envFrom`: a ConfigMap for each `env_file`. */
-export function envFilesOf(project: Project, by: Member): readonly object[] {
+function noteMissing({ file }: Project, at: Item, path: string, isRequired: boolean): void {
+  const says = {
+    en: `**${quoted(path)} is not beside this file,** so its variables are missing.`,
+    ko: `**이 파일 옆에 ${quoted(path)}[이/가] 없어서** 그 변수가 빠집니다.`,
+  };
+  if (isRequired) file.leftOut(at, says);
+  else file.changed(at, says);
+}
+
+/** The keys that a ConfigMap can have. */
+const KEY = /^(?!\.\.|\.$)[\w.-]{1,253}$/;
+
+/** The names that a container's variables can have: printable ASCII without `=`. */
+const NAME = /^[ -<>-~]+$/;
+
+/** Returns the ConfigMap of an env file. Services share it if the file gives them the same values. */
+function envConfigMap(project: Project, by: Member, at: Item, [path, data]: [string, object]) {
+  const id = `env_file ${project.file.inside(path)} ${JSON.stringify(data)}`;
+  return useShared(project, by, { id, from: [at] }, () => ({
+    object: {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: project.dataNames.take(project.file.inside(path)!) },
+      data,
+    },
+    purpose: {
+      en: `has the variables of ${quoted(path)}; passwords belong in a Secret`,
+      ko: `${quoted(path)}의 변수입니다. 비밀번호는 Secret에 두세요`,
+    },
+  })).object;
+}
+
+/** Returns a container's `env`, and its `envFrom` with a ConfigMap for each `env_file`. */
+export function environmentOf(
+  project: Project,
+  by: Member,
+): { readonly env: readonly object[]; readonly envFrom: readonly object[] } {
   const { file } = project;
-  return (by.item.get('env_file')?.oneOrList() ?? []).flatMap((at) => {
+  const own = ownVariables(project, by);
+  const environment = new Map([...own].map(([name, [value]]) => [name, value]));
+  const earlier = new Map<string, string>();
+  /** The variables of env files that no ConfigMap can hold, such as `list[0]`. */
+  const loose: Settings = new Map();
+  const envFrom = (by.item.get('env_file')?.oneOrList() ?? []).flatMap((at) => {
     const option = (key: string): Item | undefined => (at.isMap ? at.get(key) : undefined);
-    const path = (option('path') ?? at).text();
+    const path = (option('path') ?? at).path();
     const isRequired = option('required')?.flag() ?? true;
-    const values = file.envFile(path, at.line, option('format')?.text() === 'raw');
-    const shown = quoted(path);
+    const isRaw = option('format')?.text() === 'raw';
+    const values = file.envFile(path, at.line, { isRaw, environment, earlier });
     if (!values) {
-      const says = {
-        en: `**${shown} is not beside this file,** so its variables are missing.`,
-        ko: `**이 파일 옆에 ${shown}[이/가] 없어서** 그 변수가 빠집니다.`,
-      };
-      if (isRequired) file.leftOut(at, says);
-      else file.changed(at, says);
+      noteMissing(project, at, path, isRequired);
       return [];
     }
     noteSecret(project, at, values);
-    const data = Object.fromEntries(
-      [...values]
-        .filter(
-          ([name]) =>
-            !/^\.(?:\.|$)/.test(name) ||
-            at.refuse({ en: 'a file with valid names', ko: '이름이 올바른 파일' }),
-        )
-        .map(([variable, value]) => [
-          variable,
-          withServiceNames(project, value, { by, at, variable }),
-        ]),
-    );
-    const { object } = useShared(project, by, { id: `env_file ${path}`, from: [at] }, () => ({
-      object: {
-        apiVersion: 'v1',
-        kind: 'ConfigMap',
-        metadata: { name: project.dataNames.take(path) },
-        data,
-      },
-      purpose: {
-        en: `has the variables of ${shown}; passwords belong in a Secret`,
-        ko: `${shown}의 변수입니다. 비밀번호는 Secret에 두세요`,
-      },
-    }));
-    return [{ configMapRef: object.metadata }];
+    const data: [string, string][] = [];
+    for (const [variable, value] of values) {
+      earlier.set(variable, value);
+      if (!KEY.test(variable)) loose.set(variable, [value, at]);
+      else data.push([variable, withServiceNames(project, value, { by, at, variable })]);
+    }
+    const { metadata } = envConfigMap(project, by, at, [path, Object.fromEntries(data)]);
+    return [{ configMapRef: metadata }];
   });
+  const env = [...new Map([...loose, ...own])].flatMap(([name, [value, at]]) => {
+    if (NAME.test(name))
+      return {
+        name,
+        value: unexpanded(withServiceNames(project, value, { by, at, variable: name })),
+      };
+    file.leftOut(at, {
+      en: `**The variable ${quoted(name)} is left out:** Kubernetes accepts only names in ASCII.`,
+      ko: `**변수 ${quoted(name)}[은/는] 빠집니다.** 쿠버네티스는 ASCII 이름만 받습니다.`,
+    });
+    return [];
+  });
+  return { env, envFrom };
 }

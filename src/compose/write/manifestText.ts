@@ -39,7 +39,8 @@ function lines(head: string, value: unknown, indent: number): readonly string[] 
   if (typeof value !== 'object' || value === null) return [`${head} ${scalar(value, indent)}`];
   const short = `${head} ${flow(value)}`;
   const mayFlow =
-    !/ (?:spec|containers):$|^(?:spec|data|stringData):$/.test(head) && !('image' in value);
+    !/ (?:spec|containers):$|^(?:spec|data|stringData|binaryData):$/.test(head) &&
+    !('image' in value);
   if ((mayFlow && short.length <= WIDTH) || (short.endsWith(' {}') && filled(value).length === 0))
     return [short];
   const pad = ' '.repeat(indent);

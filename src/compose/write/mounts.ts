@@ -1,7 +1,9 @@
-import { absolutePath } from '../../engine/shell/paths.ts';
-import { ComposeError } from '../Conversion.ts';
+import { absolutePath, baseName } from '../../engine/shell/paths.ts';
+import { byteLength } from '../../engine/shell/text/bytes.ts';
+import { ComposeError, TOO_LARGE } from '../Conversion.ts';
 import type { Item } from '../read/Item.ts';
 import { quoted } from '../read/quoted.ts';
+import { fileObject, isText } from './fileObject.ts';
 import { Names } from './Names.ts';
 import type { Made, Member, Project } from './Project.ts';
 import { useShared } from './Project.ts';
@@ -22,7 +24,9 @@ interface Written {
   readonly type: string;
   readonly source: string;
   readonly target: string;
-  readonly isReadOnly: boolean;
+  readonly isReadOnly?: boolean | undefined;
+  /** Docker does not fill the volume with the image's files. */
+  readonly isNoCopy?: boolean | undefined;
 }
 
 function writtenVolume(at: Item): Written {
@@ -30,21 +34,20 @@ function writtenVolume(at: Item): Written {
     const [type = 'volume', source = '', target = ''] = ['type', 'source', 'target'].map((key) =>
       at.get(key)?.text(),
     );
-    return { type, source, target, isReadOnly: at.get('read_only')?.flag() ?? false };
+    const isNoCopy = at.get('volume')?.get('nocopy')?.flag();
+    return { type, source, target, isReadOnly: at.get('read_only')?.flag(), isNoCopy };
   }
   // The colon of a Windows drive separates nothing.
   const [first = '', second, options = ''] = at.text().split(/(?<!^[a-z](?=:[\\/].*:)):/i);
-  if (second === undefined) return { type: 'volume', source: '', target: first, isReadOnly: false };
+  if (second === undefined) return { type: 'volume', source: '', target: first };
   const type = /^[\w][\w.-]*$/.test(first) ? 'volume' : 'bind';
-  return { type, source: first, target: second, isReadOnly: options.split(',').includes('ro') };
+  const [isReadOnly, isNoCopy] = ['ro', 'nocopy'].map((flag) => options.split(',').includes(flag));
+  return { type, source: first, target: second, isReadOnly, isNoCopy };
 }
 
 /** Returns the entry of the top level that a service names. */
 function declared({ file }: Project, section: string, name: string, at: Item): Item {
-  const found = file.root
-    .get(section)
-    ?.entries()
-    .find((entry) => entry.key === name);
+  const found = file.root.get(section)?.entry(name);
   if (found) return found;
   throw new ComposeError(at.line, {
     en: `${quoted(name)} is not declared under the top-level ${quoted(section)}.`,
@@ -84,8 +87,53 @@ function inMemory(path: string, bytes = 0): Mount {
   };
 }
 
-function volumeMount(project: Project, by: Member, at: Item): Mount | undefined {
-  const { type, source, target, isReadOnly } = writtenVolume(at);
+/** Returns the mount of an object that `fileObject` made. */
+function mountOfFile({ object }: Made, mountPath: string, defaultMode?: number): Mount {
+  const { name } = object.metadata;
+  const source =
+    object.kind === 'Secret'
+      ? { secret: { secretName: name, defaultMode } }
+      : { configMap: { name, defaultMode } };
+  return { mountPath, name, subPath: name, source };
+}
+
+/** `kubectl apply` copies an object into an annotation, which holds 256 KiB with its escapes. */
+const BOUND_BYTES_MAX = 100_000;
+
+const EXECUTABLE = 0o755;
+
+/** Returns the mount of a text file in the Compose file's folder, as a copy. */
+function boundFile(project: Project, by: Member, at: Item, written: Written): Mount | undefined {
+  const { file } = project;
+  const path = at.path(written.source);
+  const content = file.find(path);
+  if (content === undefined) return undefined;
+  const mountPath = absolutePath('/', written.target);
+  if (content === TOO_LARGE || byteLength(content) > BOUND_BYTES_MAX || !isText(content)) {
+    file.leftOut(at, {
+      en: `**${quoted(path)} is left out:** only a text file of up to 100 kB becomes a ConfigMap. Put it in the image.`,
+      ko: `**${quoted(path)}[은/는] 빠집니다.** 100 kB 이하의 텍스트 파일만 ConfigMap이 됩니다. 이미지에 넣으세요.`,
+    });
+    return { mountPath };
+  }
+  const inside = file.inside(path)!;
+  const isSecret = inside.endsWith('.env') || content.includes('PRIVATE KEY-----');
+  const made = useShared(project, by, { id: `bind ${inside}`, from: [at.done()] }, () =>
+    fileObject(project.dataNames.take(baseName(inside)), content, isSecret),
+  );
+  const { kind } = made.object;
+  file.changed(at, {
+    en: `**${quoted(path)} is copied into a ${kind}.** The container cannot write to it, and does not see later changes to your file.`,
+    ko: `**${quoted(path)}[을/를] ${kind}에 복사합니다.** 컨테이너는 이 파일에 쓸 수 없고, 나중에 원본을 고쳐도 반영되지 않습니다.`,
+  });
+  return mountOfFile(made, mountPath, content.startsWith('#!') ? EXECUTABLE : undefined);
+}
+
+/** Folders that the images of databases leave empty. */
+const DATA_FOLDER = /^\/(?:var\/lib\/(?:postgresql(?:\/data)?|mysql)|data\/db)$/;
+
+function volumeMount(project: Project, by: Member, at: Item, written: Written): Mount | undefined {
+  const { type, source, target, isReadOnly, isNoCopy } = written;
   if (target === '')
     at.refuse({ en: '`SOURCE:TARGET` with a target', ko: '대상이 있는 `SOURCE:TARGET`' });
   const mountPath = absolutePath('/', target);
@@ -95,6 +143,8 @@ function volumeMount(project: Project, by: Member, at: Item): Mount | undefined 
     return inMemory(target, size && bytesOf(size));
   }
   if (type !== 'volume') {
+    const copy = boundFile(project, by, at, written);
+    if (copy) return copy;
     project.file.leftOut(
       at,
       source.endsWith('docker.sock')
@@ -103,8 +153,8 @@ function volumeMount(project: Project, by: Member, at: Item): Mount | undefined 
             ko: '**Docker 소켓은 빠집니다.** 노드는 containerd를 실행하며, 프로그램은 API 서버에 요청합니다.',
           }
         : {
-            en: '**A bind mount is left out:** the nodes do not have your folder. Put the files in a ConfigMap or in the image.',
-            ko: '**바인드 마운트는 빠집니다.** 노드에는 내 폴더가 없습니다. 파일을 ConfigMap이나 이미지에 넣으세요.',
+            en: '**A bind mount is left out:** the nodes do not have your folder. A single file becomes a ConfigMap if it is beside this one; put other files in the image.',
+            ko: '**바인드 마운트는 빠집니다.** 노드에는 내 폴더가 없습니다. 파일 하나는 이 파일 옆에 있으면 ConfigMap이 됩니다. 나머지는 이미지에 넣으세요.',
           },
     );
     return { mountPath };
@@ -118,6 +168,11 @@ function volumeMount(project: Project, by: Member, at: Item): Mount | undefined 
     return undefined;
   }
   const { name } = claimOf(project, by, source, at).object.metadata;
+  if (!isNoCopy && !DATA_FOLDER.test(mountPath))
+    project.file.changed(at, {
+      en: `**The claim starts empty and hides the image's files in ${quoted(mountPath)}.** Docker copies them into a new volume; in a Pod, an init container can do that.`,
+      ko: `**클레임은 빈 채로 시작하며 이미지의 ${quoted(mountPath)} 폴더를 가립니다.** Docker는 그 파일을 새 볼륨에 복사합니다. Pod에서는 init 컨테이너로 복사할 수 있습니다.`,
+    });
   const subPath = absolutePath('/', option('subpath')?.text() ?? '').slice(1) || undefined;
   const readOnly = isReadOnly || undefined;
   return {
@@ -144,10 +199,12 @@ function tmpfsMount({ file }: Project, at: Item): Mount {
 const PLACEHOLDER = 'change-me';
 
 function contentOf({ file }: Project, entry: Item): string {
-  const [path, variable] = [entry.get('file')?.text(), entry.get('environment')?.text()];
+  const [path, variable] = [entry.get('file')?.path(), entry.get('environment')?.text()];
   const content =
     entry.get('content')?.text() ??
-    (path === undefined ? file.variable(variable ?? '', entry.line) : file.text(path, entry.line));
+    (path === undefined
+      ? file.variable(variable ?? '', entry.line)
+      : file.content(path, entry.line));
   if (content !== undefined) return content;
   const what = quoted(path ?? variable ?? entry.key);
   file.leftOut(entry, {
@@ -162,45 +219,27 @@ function fileMount(project: Project, by: Member, at: Item): Mount {
   const isSecret = at.key === 'secrets';
   const source = ((at.isMap && at.get('source')) || at).text();
   const entry = declared(project, at.key, source, at);
-  const { object } = useShared(
-    project,
-    by,
-    { id: `${at.key} ${source}`, from: [at, entry] },
-    () => {
-      const name = project.dataNames.take(source);
-      const content = { [name]: contentOf(project, entry) };
-      return {
-        object: {
-          apiVersion: 'v1',
-          kind: isSecret ? 'Secret' : 'ConfigMap',
-          metadata: { name },
-          [isSecret ? 'stringData' : 'data']: content,
-        },
-        purpose: isSecret
-          ? {
-              en: 'is mounted as a file; keep it out of Git',
-              ko: '파일로 마운트됩니다. Git에 올리지 마세요',
-            }
-          : { en: 'is mounted as a file', ko: '파일로 마운트됩니다' },
-      };
-    },
+  const made = useShared(project, by, { id: `${at.key} ${source}`, from: [at, entry] }, () =>
+    fileObject(project.dataNames.take(source), contentOf(project, entry), isSecret),
   );
-  const { name } = object.metadata;
   const target = (at.isMap && at.get('target')?.text()) || source;
-  return {
-    mountPath: absolutePath(isSecret ? '/run/secrets' : '/', target),
-    name,
-    subPath: name,
-    source: isSecret ? { secret: { secretName: name } } : { configMap: { name } },
-  };
+  return mountOfFile(made, absolutePath(isSecret ? '/run/secrets' : '/', target));
 }
 
 /** Returns all mounts of a service. Of two at one path the later one counts. */
 export function mountsOf(project: Project, by: Member): readonly Mount[] {
   const listed = (key: string): readonly Item[] => by.item.get(key)?.list() ?? [];
   const shared = by.item.get('shm_size');
+  const volumes = new Map<string, readonly [Item, Written]>();
+  for (const at of listed('volumes')) {
+    const written = writtenVolume(at);
+    const path = absolutePath('/', written.target);
+    // A volume that is replaced gets neither a claim nor a note.
+    volumes.get(path)?.[0].done();
+    volumes.set(path, [at, written]);
+  }
   const all = [
-    ...listed('volumes').flatMap((at) => volumeMount(project, by, at) ?? []),
+    ...[...volumes.values()].flatMap((volume) => volumeMount(project, by, ...volume) ?? []),
     ...(by.item.get('tmpfs')?.oneOrList() ?? []).map((at) => tmpfsMount(project, at)),
     ...(shared ? [inMemory('/dev/shm', bytesOf(shared))] : []),
     ...[...listed('secrets'), ...listed('configs')].map((at) => fileMount(project, by, at)),

@@ -1,10 +1,11 @@
 import { imageNameError } from '../../engine/runtime/images/imageName.ts';
 import { lookUpImage } from '../../engine/runtime/images/registry.ts';
+import { absolutePath } from '../../engine/shell/paths.ts';
 import { isIP } from '../../go/ip.ts';
 import { ComposeError } from '../Conversion.ts';
 import type { Item } from '../read/Item.ts';
 import { quoted } from '../read/quoted.ts';
-import { commandWords, envFilesOf, unexpanded, variablesOf } from './environment.ts';
+import { commandWords, environmentOf, unexpanded } from './environment.ts';
 import { withServiceNames } from './hosts.ts';
 import type { Mount } from './mounts.ts';
 import { mountsOf } from './mounts.ts';
@@ -24,12 +25,10 @@ const HOST_NAME = /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/;
 /** Returns the folder that a service builds, if it has no other settings for that. */
 function buildOf({ item }: Member): string | undefined {
   const build = item.get('build');
-  const folder = (text: string): string => text.replace(/^\.\/|\/$/g, '');
-  if (!build?.isMap) return typeof build?.value === 'string' ? folder(build.value) : undefined;
-  const [only, ...more] = (build.value as ReadonlyMap<string, Item>).values();
-  return only?.key === 'context' && more.length === 0 && typeof only.value === 'string'
-    ? folder(only.value)
-    : undefined;
+  const [only, ...more] = build?.isMap ? build.children : [build];
+  const isPlain = only === build || (only?.key === 'context' && more.length === 0);
+  if (!isPlain || typeof only?.value !== 'string') return undefined;
+  return absolutePath('/project', only.path(only.value));
 }
 
 function imageFor({ file, members }: Project, member: Member): string {
@@ -174,8 +173,7 @@ export function planPod(project: Project, member: Member): PodPlan {
   if (pulls) policy!.done();
   const rest = {
     workingDir: item.get('working_dir')?.text(),
-    env: variablesOf(project, member),
-    envFrom: envFilesOf(project, member),
+    ...environmentOf(project, member),
     readinessProbe: probeOf(project, member, mounts),
     resources: resourcesOf(project.file, item),
     securityContext: securityOf(project, item),

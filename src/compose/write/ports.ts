@@ -37,6 +37,8 @@ function portRange({ file }: Project, at: Item, text: string): readonly Port[] {
 function portParts(at: Item): readonly [string, string, string] {
   if (at.isMap) {
     const field = (key: string): string => at.get(key)?.text() ?? '';
+    // `docker compose config` prints this default for every port.
+    if (at.get('mode')?.value === 'ingress') at.get('mode')!.done();
     return [
       field('host_ip'),
       field('published'),
@@ -75,6 +77,16 @@ function publishedPorts(project: Project, { item, name }: Member): readonly Port
   });
 }
 
+function exposedPorts(project: Project, at: Item): readonly Port[] {
+  const parts = at.text().split(':');
+  if (parts.length > 1)
+    project.file.changed(at, {
+      en: "**Only the container's port is used:** `expose` publishes nothing. To publish it, move it to `ports`.",
+      ko: '**컨테이너의 포트만 씁니다.** `expose` 키는 포트를 공개하지 않습니다. 공개하려면 `ports` 아래로 옮기세요.',
+    });
+  return portRange(project, at, parts.at(-1)!);
+}
+
 /**
  * Returns the ports of a service. In Compose others reach every port, so these include the ports
  * with which they name it and, unless it is set up otherwise, those of a known `image`.
@@ -86,7 +98,7 @@ export function portsOf(
 ): readonly Port[] {
   const written: readonly Port[] = [
     ...publishedPorts(project, member),
-    ...(member.item.get('expose')?.list() ?? []).flatMap((at) => portRange(project, at, at.text())),
+    ...(member.item.get('expose')?.list() ?? []).flatMap((at) => exposedPorts(project, at)),
     ...[...member.calledPorts].map((port) => ({ port })),
   ];
   const sockets = image === undefined ? undefined : imageOf(image).sockets;

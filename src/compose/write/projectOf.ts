@@ -17,8 +17,9 @@ function isStarted(file: ComposeFile, service: Item): boolean {
       .get('profiles')
       ?.list()
       .map((profile) => profile.text()) ?? [];
-  const active = file.variable('COMPOSE_PROFILES', service.line)?.split(',') ?? [];
-  if (profiles.length === 0 || active.some((p) => p === '*' || profiles.includes(p))) return true;
+  const active = file.variable('COMPOSE_PROFILES', service.line) ?? '';
+  const isActive = (profile: string): boolean => profile === '*' || profiles.includes(profile);
+  if (profiles.length === 0 || active.split(',').some((name) => isActive(name.trim()))) return true;
   const setting = quoted(`COMPOSE_PROFILES=${profiles[0]}`);
   noteLeftOut(file, service, {
     en: `Compose starts it only with its profile. To convert it, put ${setting} in \`.env\`.`,
@@ -29,16 +30,17 @@ function isStarted(file: ComposeFile, service: Item): boolean {
 
 function membersOf(file: ComposeFile, names: Names): readonly Member[] {
   const section = file.root.get('services')!;
-  const written = section
-    .done()
-    .entries()
-    .filter((service) => !service.key.startsWith('x-'));
+  const written = section.done().entries();
   if (written.length > SERVICES_MAX)
     section.refuse({
       en: `at most ${SERVICES_MAX} services`,
       ko: `${SERVICES_MAX}개 이하의 서비스`,
     });
-  const services = written.map((s) => extended(file, s)).filter((s) => isStarted(file, s));
+  const services = written.flatMap((own) => {
+    const service = extended(file, own);
+    file.count(service);
+    return isStarted(file, service) ? [service] : [];
+  });
   if (services.length === 0)
     throw new ComposeError(section.line, {
       en: 'No service starts without a profile. Put `COMPOSE_PROFILES=NAME` in a file `.env`.',

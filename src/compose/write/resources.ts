@@ -2,12 +2,13 @@ import { ComposeError } from '../Conversion.ts';
 import type { ComposeFile } from '../read/ComposeFile.ts';
 import type { Item } from '../read/Item.ts';
 
-const UNITS = ['', 'Ki', 'Mi', 'Gi', 'Ti'];
+const UNITS = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi'];
 
-/** Returns a size of Compose, whose `m` is 1,024 × 1,024, in bytes. */
+/** Returns a size of Compose, whose `m` is 1,024 × 1,024, in bytes. Docker's -1 for no limit gives 0. */
 export function bytesOf(item: Item, text = item.text()): number {
-  const [, number, unit = ''] = /^(\d{1,15}(?:\.\d+)?) ?([kmgt])?i?b?$/i.exec(text) ?? [];
-  const bytes = Math.floor(Number(number) * 1024 ** ' kmgt'.indexOf(unit.toLowerCase()));
+  if (text === '-1') return 0;
+  const [, number, unit = ''] = /^(\d{1,16}(?:\.\d*)?|\.\d+) ?([kmgtp])?i?b?$/i.exec(text) ?? [];
+  const bytes = Math.floor(Number(number) * 1024 ** ' kmgtp'.indexOf(unit.toLowerCase()));
   if (Number.isSafeInteger(bytes)) return bytes;
   return item.refuse({ en: 'a size such as 512m', ko: '512m 같은 크기' });
 }
@@ -20,6 +21,7 @@ export function sizeText(bytes: number): string {
 
 function millicoresOf(item: Item): number {
   const text = item.text();
+  if (text === '-1') return 0;
   if (/^(?:\d{1,6}(?:\.\d*)?|\.\d+)$/.test(text)) return Math.round(Number(text) * 1000);
   return item.refuse({ en: 'a number of CPUs such as 0.5', ko: '0.5 같은 CPU 수' });
 }

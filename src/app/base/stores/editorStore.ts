@@ -16,6 +16,8 @@ export interface EditorFile {
   readonly content?: string | undefined;
   /** It was opened from the user's disk, and has not changed since. */
   readonly isAsOpened?: true | undefined;
+  /** For converted manifests: the name of their Compose file, and their text before any edit. */
+  readonly converted?: { readonly from: string; readonly text: string } | undefined;
 }
 
 /** The result for one document or problem, with its line and original message. */
@@ -52,7 +54,9 @@ interface EditorState {
   /** Why the saved files could not be read; '' when they could. */
   readonly broken: string;
   /** A line of the active file to scroll to; with `focus` the caret goes there. The text resets it. */
-  readonly reveal: { readonly line: number; readonly focus: boolean } | undefined;
+  readonly reveal:
+    | { readonly line: number; readonly column?: number; readonly focus: boolean }
+    | undefined;
   /** Lines of the active file that something elsewhere on the page is about. */
   readonly lit: readonly number[];
   /** `blue` for lines that are being used, `amber` for lines that block. */
@@ -193,7 +197,7 @@ export function writeFile(name: string, text: string, content?: string): number 
   const there = s.files.find((f) => f.name === name);
   const id = there?.id ?? nextId(s);
   if (there?.text === text && there.content === content) return id;
-  const file = { id, name, text, content };
+  const file = { ...there, id, name, text, content, isAsOpened: undefined };
   useEditor.setState({
     files: there ? s.files.map((f) => (f === there ? file : f)) : [...s.files, file],
   });
@@ -204,6 +208,16 @@ export function writeFile(name: string, text: string, content?: string): number 
 export function markAsOpened(names: ReadonlySet<string>): void {
   useEditor.setState(({ files }) => ({
     files: files.map((file) => (names.has(file.name) ? { ...file, isAsOpened: true } : file)),
+  }));
+}
+
+/** Records that a file has the latest manifests of a Compose file. */
+export function markConverted(id: number, converted: NonNullable<EditorFile['converted']>): void {
+  useEditor.setState(({ files }) => ({
+    files: files.map((file) => {
+      if (file.id === id) return { ...file, converted };
+      return file.converted?.from === converted.from ? { ...file, converted: undefined } : file;
+    }),
   }));
 }
 
@@ -260,8 +274,8 @@ export function setApplied(applied: string): void {
 }
 
 /** Moves the caret of the active file to a line. */
-export function revealLine(line: number): void {
-  useEditor.setState({ reveal: { line, focus: true } });
+export function revealLine(line: number, column = 1): void {
+  useEditor.setState({ reveal: { line, column, focus: true } });
 }
 
 /** Puts a file in front, if it is open. */

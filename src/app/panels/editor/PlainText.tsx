@@ -130,7 +130,7 @@ export function PlainText({ file }: { file: EditorFile }) {
     const el = field.current;
     if (!el || !reveal) return;
     if (reveal.focus) {
-      const at = offsetOf(el.value, reveal.line);
+      const at = offsetOf(el.value, reveal.line) + (reveal.column ?? 1) - 1;
       el.setSelectionRange(at, at);
       el.focus();
     }

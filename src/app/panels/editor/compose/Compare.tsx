@@ -7,8 +7,10 @@ import { RichText } from '../../../base/kit/RichText.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import './compose.css';
-import { applyManifests, editVariables, stopComparing, useConverted } from './converting.ts';
+import { applyManifests, stopComparing, targetName, useConverted } from './converting.ts';
+import type { Earlier } from './earlierEdits.ts';
 import { ManifestPane, ServiceChip, useKindWord } from './ManifestPane.tsx';
+import { Edits, Unset } from './Notices.tsx';
 import { SourcePane } from './SourcePane.tsx';
 import { Ties } from './Ties.tsx';
 
@@ -44,25 +46,15 @@ function Summary({
   );
 }
 
-/** Variables without a value usually keep the application from starting. */
-function Unset({ file, names }: { file: EditorFile; names: readonly string[] }) {
-  const { t } = useTranslation('compose');
-  if (names.length === 0) return null;
-  return (
-    <p className="compare-unset" data-id="compose/unset">
-      <span>
-        <b>{t('unset', { count: names.length })}</b> <code>{names.join(', ')}</code>
-      </span>
-      <button type="button" className="btn" onClick={() => editVariables(file, names)}>
-        {t('setInEnv')}
-      </button>
-    </p>
-  );
+interface Props {
+  readonly file: EditorFile;
+  readonly conversion: Conversion;
+  readonly earlier: Earlier | undefined;
 }
 
-function Comparison({ file, conversion }: { file: EditorFile; conversion: Conversion }) {
+function Comparison({ file, conversion, earlier }: Props) {
   const { t } = useTranslation(['compose', 'editor']);
-  const { services, manifests } = conversion;
+  const { services } = conversion;
   const [{ followed, isPointed }, follow] = useState({ followed: 0, isPointed: true });
   const room = useRef<HTMLElement>(null);
   useEscape(stopComparing);
@@ -83,7 +75,7 @@ function Comparison({ file, conversion }: { file: EditorFile; conversion: Conver
       if (target.closest?.('[role=dialog], [role=menu]')) return;
       const step = target.matches?.('.compare-fold') ? STEPS[e.key] : undefined;
       if (keyIn('page', e) === 'apply') {
-        if (!e.repeat) applyManifests(manifests);
+        if (!e.repeat) applyManifests();
       } else if (step)
         follow((now) => ({
           followed: Math.min(Math.max(now.followed + step, 0), services.length - 1),
@@ -95,7 +87,7 @@ function Comparison({ file, conversion }: { file: EditorFile; conversion: Conver
     };
     window.addEventListener('keydown', press, true);
     return () => window.removeEventListener('keydown', press, true);
-  }, [manifests, services]);
+  }, [services]);
   return (
     <section ref={room} className="compare" aria-label={t('compare')}>
       <div className="compare-both">
@@ -108,11 +100,13 @@ function Comparison({ file, conversion }: { file: EditorFile; conversion: Conver
         />
         <Ties key={followed} count={services[followed]!.ties.length} />
         <ManifestPane
+          name={targetName({ earlier })}
           conversion={conversion}
           followed={followed}
           onFollow={(i) => follow({ followed: i, isPointed: false })}
         />
       </div>
+      {earlier && <Edits earlier={earlier} />}
       <Unset file={file} names={conversion.unset} />
       <div className="compare-foot">
         <Summary conversion={conversion} followed={followed} />
@@ -123,7 +117,7 @@ function Comparison({ file, conversion }: { file: EditorFile; conversion: Conver
           data-id="button/apply"
           title="Ctrl+Enter"
           aria-keyshortcuts="Control+Enter Meta+Enter"
-          onClick={() => applyManifests(manifests)}
+          onClick={applyManifests}
         >
           <Play size={14} fill="currentColor" aria-hidden />
           {t('editor:apply')}
@@ -137,5 +131,6 @@ function Comparison({ file, conversion }: { file: EditorFile; conversion: Conver
 export function Compare() {
   const converted = useConverted();
   if (!converted || 'mistake' in converted.result) return null;
-  return <Comparison file={converted.file} conversion={converted.result} />;
+  const { file, result, earlier } = converted;
+  return <Comparison file={file} conversion={earlier?.conversion ?? result} earlier={earlier} />;
 }

@@ -26,7 +26,7 @@ import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { CodeLine } from './CodeLine.tsx';
-import { editManifests, MANIFESTS, stopComparing } from './converting.ts';
+import { editManifests, stopComparing } from './converting.ts';
 import { tieAt } from './tieAt.ts';
 
 const ICONS: Readonly<Record<string, LucideIcon>> = {
@@ -88,6 +88,8 @@ function Made({ object, tie, lines, notes }: MadeProps) {
 }
 
 interface Props {
+  /** The file that gets the manifests. */
+  readonly name: string;
   readonly conversion: Conversion;
   readonly followed: number;
   readonly onFollow: (service: number) => void;
@@ -95,6 +97,7 @@ interface Props {
 
 /** The objects of the service that is followed, between one line for each other service. */
 export function ManifestPane({
+  name,
   conversion: { manifests, objects, services, notes },
   followed,
   onFollow,
@@ -103,20 +106,22 @@ export function ManifestPane({
   const word = useKindWord();
   const lines = useMemo(() => manifests.split('\n'), [manifests]);
   const madeBy = ({ ties }: ConvertedService) => ties.map((tie) => objects[tie.object]!);
-  const spanOf = (service: ConvertedService) => ({
-    line: madeBy(service)[0]!.line,
-    endLine: Math.max(...madeBy(service).map((o) => o.endLine)),
-  });
+  const spanOf = (service: ConvertedService): string => {
+    // An object that the user has removed has no lines.
+    const written = madeBy(service).filter(({ line, endLine }) => line <= endLine);
+    const endLine = Math.max(...written.map((object) => object.endLine));
+    return written[0] ? t('lines', { line: written[0].line, endLine }) : '';
+  };
   return (
     <section className="compare-pane compare-manifests" aria-label={t('manifests')}>
       <header>
-        <h2>{MANIFESTS}.yaml</h2>
+        <h2>{name}</h2>
         <span className="compare-count">{t('objects', { count: objects.length })}</span>
         <button
           type="button"
           className="btn bare"
           aria-label={t('edit')}
-          onClick={() => editManifests(manifests)}
+          onClick={() => editManifests()}
         >
           <Pencil size={16} strokeWidth={1.75} aria-hidden />
           <span>{t('edit')}</span>
@@ -125,7 +130,7 @@ export function ManifestPane({
           type="button"
           className="btn bare"
           aria-label={t('download')}
-          onClick={() => download(`${MANIFESTS}.yaml`, manifests)}
+          onClick={() => download(name, manifests)}
         >
           <Download size={16} strokeWidth={1.75} aria-hidden />
           <span>{t('download')}</span>
@@ -158,7 +163,7 @@ export function ManifestPane({
                   .map((o) => word(o.kind))
                   .join(', ')}
               </span>
-              <small>{t('lines', spanOf(service))}</small>
+              <small>{spanOf(service)}</small>
             </button>
             {i === followed && (
               <div className="compare-objects">

@@ -2,15 +2,17 @@ import i18next from 'i18next';
 import { create } from 'zustand';
 import type { Conversion, Remark } from '../../../../compose/Conversion.ts';
 import { convertCompose } from '../../../../compose/convertCompose.ts';
+import { baseName } from '../../../../engine/shell/paths.ts';
 import { josa } from '../../../../protocol/josa.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import {
   activateFile,
   activeFile,
+  freeName,
   lightLines,
-  openFile,
-  setText,
+  markConverted,
+  revealLine,
   showEditor,
   useEditor,
   writeFile,
@@ -19,13 +21,18 @@ import { widenEditorFor } from '../../../base/stores/editorWidth.ts';
 import { beginComparing } from '../../../base/stores/panelPlaces.ts';
 import { setJob, showView, useView } from '../../../base/stores/viewStore.ts';
 import { applyActive } from '../applying.ts';
+import { readContent } from '../fileContents.ts';
+import type { Earlier } from './earlierEdits.ts';
+import { earlierEdits } from './earlierEdits.ts';
+import { withVariables } from './withVariables.ts';
 
 /** The name of the converted file. */
-export const MANIFESTS = 'manifests';
+const MANIFESTS = 'manifests.yaml';
 
 interface Converted {
   readonly file: EditorFile;
   readonly result: Conversion | { readonly mistake: Remark };
+  readonly earlier?: Earlier | undefined;
 }
 
 /** The last conversion. */
@@ -39,52 +46,67 @@ export function stopComparing(): void {
 // A lesson, a link or a dropped file can put another file in front.
 useEditor.subscribe((now) => activeFile(now) !== useConverted.getState()?.file && stopComparing());
 
-/** The manifests that were opened last. */
-let opened: string | undefined;
+/** Returns the name of the file that gets the manifests. A file with edits that they lack is never replaced. */
+export function targetName({ earlier }: Pick<Converted, 'earlier'>): string {
+  const { files } = useEditor.getState();
+  const isCurrent = files.some(
+    ({ id, text }) => id === earlier?.file.id && text === earlier.file.text,
+  );
+  return isCurrent && !earlier!.stays ? earlier!.file.name : freeName(files, MANIFESTS);
+}
 
-/** Opens manifests in a file of their own: that of the last conversion, unless it was edited. */
-export function editManifests(text: string): void {
-  const earlier = useEditor.getState().files.find((f) => f.text === opened);
-  if (earlier) setText(earlier.id, text);
-  opened = text;
-  openFile(MANIFESTS, text);
+/** Opens the manifests of the last conversion in a file, below `notes`. */
+export function editManifests(notes = ''): void {
+  const { file, result, earlier } = useConverted.getState()!;
+  if ('mistake' in result) return;
+  const text = notes + (earlier?.conversion ?? result).manifests;
+  const same = useEditor.getState().files.find((open) => open.text === text);
+  const id = same?.id ?? writeFile(targetName({ earlier }), text);
+  markConverted(id, { from: file.name, text: notes + result.manifests });
+  activateFile(id);
   widenEditorFor(text);
   stopComparing();
   showEditor();
 }
 
-/** Applies manifests, and shows them in the view Application. */
-export function applyManifests(text: string): void {
-  editManifests(text);
+/** Applies the manifests of the last conversion, and shows them in the view Application. */
+export function applyManifests(): void {
+  editManifests();
   showView('application');
   void applyActive();
 }
 
-/** Returns manifests below their notes, for a page that has no room for the comparison. */
-function withNotes(
-  { manifests, notes }: Conversion,
-  name: string,
-  language: keyof Remark['says'],
-): string {
-  return (
-    notes
-      .map(({ line, says }) => `# ${name}:${line}: ${plainText(josa(says[language]))}\n`)
-      .join('') + manifests
+/** Shows the conversion without the edits of the earlier one, whose file then stays as it is. */
+export function forgetEdits(): void {
+  useConverted.setState({ earlier: undefined });
+}
+
+/** Returns the notes as comments, for a page that has no room for the comparison. */
+function notesOf({ notes }: Conversion, name: string, earlier: Earlier | undefined): string {
+  const language = i18next.language === 'ko' ? 'ko' : 'en';
+  const lines = notes.map(
+    ({ line, says }) => `${name}:${line}: ${plainText(josa(says[language]))}`,
   );
+  if (earlier?.stays) {
+    const values = { ns: 'compose', name: earlier.file.name } as const;
+    lines.unshift(
+      [i18next.t(earlier.stays, values), earlier.lost.join(', ')].join(' '),
+      i18next.t('stays', values),
+    );
+  }
+  return lines.map((line) => `# ${line.replace(/\s+/g, ' ').trimEnd()}\n`).join('');
 }
 
 const folderOf = ({ name }: EditorFile): string => name.slice(0, name.lastIndexOf('/') + 1);
 
-/** Opens the `.env` beside a Compose file, with a line for each of these variables. */
+/** Opens the `.env` beside a Compose file, with a line for each variable and the caret at the first value. */
 export function editVariables(beside: EditorFile, names: readonly string[]): void {
   const name = `${folderOf(beside)}.env`;
-  const old = useEditor
-    .getState()
-    .files.find((f) => f.name === name)
-    ?.text.trimEnd();
-  const lines = [...(old ? [old] : []), ...names.map((variable) => `${variable}=`)];
-  activateFile(writeFile(name, lines.join('\n')));
+  const old = useEditor.getState().files.find((file) => file.name === name);
+  const { text, line, column } = withVariables(old?.text ?? '', names);
+  activateFile(writeFile(name, text));
   showEditor();
+  revealLine(line, column);
 }
 
 /** Converts the active file with the editor's other files, and shows the result or its mistake. */
@@ -92,10 +114,13 @@ export function convertActive(): void {
   const state = useEditor.getState();
   const file = activeFile(state);
   const folder = folderOf(file);
-  const read = (path: string) => state.files.find((f) => f.name === folder + path)?.text;
-  const result = convertCompose(file.text, { read });
-  useConverted.setState({ file, result }, true);
+  const result = convertCompose(file.text, {
+    read: (path) => readContent(folder + path),
+    name: file.name.slice(folder.length),
+    folderName: baseName(folder),
+  });
+  const earlier = 'mistake' in result ? undefined : earlierEdits(state.files, file.name, result);
+  useConverted.setState({ file, result, earlier }, true);
   if ('mistake' in result) lightLines(file, [result.mistake.line], true);
-  else if (!beginComparing())
-    editManifests(withNotes(result, file.name, i18next.language === 'ko' ? 'ko' : 'en'));
+  else if (!beginComparing()) editManifests(notesOf(result, file.name, earlier));
 }

@@ -263,7 +263,7 @@ export function MonacoPane({ file, from }: Props) {
     if (!reveal) return;
     editor.current?.revealLineInCenterIfOutsideViewport(reveal.line);
     if (reveal.focus) {
-      editor.current?.setPosition({ lineNumber: reveal.line, column: 1 });
+      editor.current?.setPosition({ lineNumber: reveal.line, column: reveal.column ?? 1 });
       editor.current?.focus();
     }
     endReveal();
