@@ -1,44 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readManifest } from '../kubectl/manifest/readManifest.ts';
-import { listAt, maybeMap } from '../kubectl/print/read.ts';
-import { plainText } from '../protocol/markup.ts';
-import { convertCompose } from './convertCompose.ts';
+import { listAt } from '../kubectl/print/read.ts';
+import { converted, withFields } from '../testing/composeCases.ts';
 import { isCompose } from './isCompose.ts';
 import { manifestText } from './write/manifestText.ts';
-
-type Files = Readonly<Record<string, string>>;
-
-function converted(text: string, files: Files = {}, variables: Files = {}) {
-  const result = convertCompose(text, { read: (path) => files[path], variables });
-  if ('mistake' in result)
-    throw new Error(`${result.mistake.line}: ${plainText(result.mistake.says.en)}`);
-  const values = readManifest(result.manifests).map((document) => document.value);
-  const objects = Object.fromEntries(
-    result.objects.map((o, i) => [`${o.kind}/${o.name}`, values[i]]),
-  );
-  const pod = (name: string) => maybeMap(objects[`Deployment/${name}`], 'spec.template.spec')!;
-  return {
-    ...result,
-    byKey: objects,
-    pod,
-    container: (name: string) => listAt(pod(name), 'containers')[0]!,
-    env: (name: string) =>
-      Object.fromEntries(
-        listAt(listAt(pod(name), 'containers')[0], 'env').map((e) => [
-          String(e['name']),
-          e['value'],
-        ]),
-      ),
-    said: result.notes.map(({ line, says }) => `${line} ${plainText(says.en.split('**')[1]!)}`),
-  };
-}
-
-/** Returns a file with one service `a`, whose fields begin in line 4. */
-const withFields = (...fields: string[]): string =>
-  ['services:', '  a:', '    image: example/a:1', ...fields.map((field) => `    ${field}`)].join(
-    '\n',
-  );
 
 const SHOP = `services:
   web:
@@ -115,7 +81,7 @@ describe('variables', () => {
         '  - ABSENT',
       ),
       { '.env': 'SHELL_WINS=no\r\nexport FILE="f" # note\r\nEMPTY=\r\n' },
-      { SHELL_WINS: 'yes' },
+      { variables: { SHELL_WINS: 'yes' } },
     );
     expect(env('a')).toEqual({ A: 'yes f f xz', B: '$HOME $$(DATE) $ ', FILE: 'f' });
     expect(said).toEqual(['6 UNSET has no value.', '8 ABSENT has no value.']);

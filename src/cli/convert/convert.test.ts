@@ -71,3 +71,28 @@ it('prints a mistake with its line, and no manifests', async () => {
   const err = `${path}:3: image must be the name of an image, not NGINX.\n`;
   expect(await printed(convert, path)).toEqual({ code: 1, out: '', err });
 });
+
+it('reads a binary secret by its absolute path', async () => {
+  const path = file('keystore', Buffer.from([0xfe, 0xed, 0]));
+  const text = `services: {a: {image: a, secrets: [ks]}}\nsecrets: {ks: {file: ${JSON.stringify(path)}}}`;
+  const { code, out, err } = await printed(convert, file('secret.yaml', text));
+  expect([code, out, err]).toEqual([0, expect.stringContaining('ks: /u0A'), '']);
+});
+
+it('chooses the files that Compose would', async () => {
+  for (const ending of ['yml', 'yaml'])
+    file(`docker-compose.${ending}`, `services: {a: {image: ${ending}}}`);
+  mkdirSync(join(root, 'sub'));
+  file('sub/one.yaml', 'services: {a: {image: one}}');
+  file('sub/two.yaml', 'services: {b: {image: two}}');
+  const images = async () => (await printed(convert)).out.match(/(?<=image: ).*/g);
+  const before = process.cwd();
+  process.chdir(root);
+  try {
+    expect(await images()).toEqual(['yml']);
+    file('.env', 'COMPOSE_FILE=sub/one.yaml:sub/two.yaml');
+    expect(await images()).toEqual(['one', 'two']);
+  } finally {
+    process.chdir(before);
+  }
+});
