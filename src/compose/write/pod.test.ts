@@ -312,7 +312,7 @@ describe('mounts', () => {
       automountServiceAccountToken: false,
       volumes: [{ name: 'v' }, { name: 'v-2' }, { name: 'run' }],
     });
-    expect(said[0]).toMatch(/^7 /);
+    expect(said[0]).toBe('6 v is left out:');
   });
 
   it('leave out a file that was too large to be read', () => {

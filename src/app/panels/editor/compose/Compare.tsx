@@ -10,7 +10,7 @@ import './compose.css';
 import { applyManifests, stopComparing, targetName, useConverted } from './converting.ts';
 import type { Earlier } from './earlierEdits.ts';
 import { ManifestPane, ServiceChip, useKindWord } from './ManifestPane.tsx';
-import { Edits, Unset } from './Notices.tsx';
+import { Edits, Unset } from './notices.tsx';
 import { SourcePane } from './SourcePane.tsx';
 import { Ties } from './Ties.tsx';
 
