@@ -1,10 +1,11 @@
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
+import { PROXY_MODES } from '../engine/api/ProxyMode.ts';
 import type { LabClient } from '../lab/labWay.ts';
 import { labWay } from '../lab/labWay.ts';
 import { establishedRules, valueAtShare, spread } from '../lab/modeLatencies.ts';
 import { backgroundPorts } from '../lab/backgroundPorts.ts';
 import { rulesOfMode } from '../lab/rulesOfMode.ts';
 import { MEASURED_ROWS, publishedFigures } from '../engine/network/latency/figures.ts';
-import type { AnyMode } from '../engine/network/latency/firstPacket.ts';
 import { rulesUs } from '../engine/network/latency/firstPacket.ts';
 import type { LatencyModel } from '../engine/network/latency/LatencyModel.ts';
 import { MEASURED } from '../engine/network/latency/measured.ts';
@@ -14,7 +15,6 @@ import { metOf, modelled } from './modelled.ts';
 import { cpuSeconds, figure, heapMB, print, within } from './Figure.ts';
 import { LAB_CLIENT, LAB_CONFIG } from './labNode.ts';
 
-const MODES: readonly AnyMode[] = ['userspace', 'iptables', 'ipvs', 'nftables'];
 const REQUESTS = 200;
 
 function round(x: number): number {
@@ -22,7 +22,7 @@ function round(x: number): number {
 }
 
 /** µs of a first packet at p99. */
-function p99(mode: AnyMode, n: number): number {
+function p99(mode: ProxyMode, n: number): number {
   return valueAtShare(spread(PUBLISHED, mode, metOf(n, 'any', PUBLISHED)[mode]), 0.99);
 }
 
@@ -93,12 +93,12 @@ function againstOwn(): void {
 
 /** Measures rules on established connections, and their cost over a hundred requests each. */
 function keptAlive(): void {
-  for (const mode of MODES) {
+  for (const mode of PROXY_MODES) {
     const [few, many] = [1, 30_000].map((n) => establishedRules(LAB_CONFIG, LAB_CLIENT, mode, n));
     const what = `rules a request on an established connection meets, ${mode}, 30,000 Services over 1`;
     within(`established-${mode}`, what, (many! + 1) / (few! + 1), { low: 1, high: 1 });
   }
-  for (const mode of MODES) {
+  for (const mode of PROXY_MODES) {
     const walks = metOf(10_000, 'any', PUBLISHED)[mode];
     const us = walks.reduce((sum, x) => sum + rulesUs(PUBLISHED, mode, x), 0) / walks.length;
     const what = `1,000 requests/s, 100 a connection, 10,000 Services: CPU for rules, ${mode}`;
@@ -115,7 +115,7 @@ function cost(client: LabClient): void {
     const served = [ports[n >> 1]!];
     let rules: readonly ReturnType<typeof rulesOfMode>[] = [];
     const made = cpuSeconds(() => {
-      rules = MODES.map((mode) => rulesOfMode(mode, { config: LAB_CONFIG, ports, served }));
+      rules = PROXY_MODES.map((mode) => rulesOfMode(mode, { config: LAB_CONFIG, ports, served }));
     });
     const prng = new Prng(1);
     const ask = (): void => {

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
 import type { MeasuredRow } from '../engine/network/latency/figures.ts';
 import { MEASURED_ROWS, publishedFigures } from '../engine/network/latency/figures.ts';
-import type { AnyMode } from '../engine/network/latency/firstPacket.ts';
 import { PUBLISHED } from '../engine/network/latency/published.ts';
 import { valueAtShare, spread } from '../lab/modeLatencies.ts';
 import { metOf, modelled } from './modelled.ts';
@@ -41,7 +41,7 @@ interface Panel {
   readonly lines: readonly Line[];
 }
 
-function published(mode: AnyMode, share: number): Line {
+function published(mode: ProxyMode, share: number): Line {
   const us = SIZES.map((n) =>
     valueAtShare(spread(PUBLISHED, mode, metOf(n, 'any', PUBLISHED)[mode]), share),
   );

@@ -1,7 +1,7 @@
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
 import type { ModeMet, Place } from '../lab/modeLatencies.ts';
 import { meetRules, valueAtShare, spread } from '../lab/modeLatencies.ts';
 import type { MeasuredRow } from '../engine/network/latency/figures.ts';
-import type { AnyMode } from '../engine/network/latency/firstPacket.ts';
 import { fixedUs, listenUs } from '../engine/network/latency/firstPacket.ts';
 import type { LatencyModel } from '../engine/network/latency/LatencyModel.ts';
 import { MEASURED, MEASURED_NFT } from '../engine/network/latency/measured.ts';
@@ -23,7 +23,7 @@ export function metOf(n: number, place: Place, m: LatencyModel): ModeMet {
 /** The median that the model has for a cell of our own measurement, µs. */
 export function modelled(r: MeasuredRow): number {
   const m = r.mode === 'iptables-nft' ? MEASURED_NFT : MEASURED;
-  const mode = r.mode.startsWith('iptables') ? 'iptables' : (r.mode as AnyMode);
+  const mode = r.mode.startsWith('iptables') ? 'iptables' : (r.mode as ProxyMode);
   const all = metOf(r.services, r.place === 'last' ? 'last' : 'any', m)[mode];
   const same = r.place === 'last' ? all.map((x) => ({ ...x, services: 1 })) : all;
   const own = mode === 'userspace' && r.until === 'connect';

@@ -1,3 +1,5 @@
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
+import { PROXY_MODES } from '../engine/api/ProxyMode.ts';
 import { syncMs } from '../engine/network/latency/syncCosts.ts';
 import { SYNC_FIGURES } from '../engine/network/latency/syncFigures.ts';
 import { SYNC_MODELS } from '../engine/network/latency/syncModels.ts';
@@ -83,12 +85,12 @@ class Userspace implements Subject {
   }
 }
 
-const MODES: readonly (readonly [string, () => Subject])[] = [
-  ['userspace', () => new Userspace()],
-  ['iptables', () => new Iptables()],
-  ['ipvs', () => new Ipvs()],
-  ['nftables', () => new Nftables()],
-];
+const SUBJECTS: Readonly<Record<ProxyMode, () => Subject>> = {
+  userspace: () => new Userspace(),
+  iptables: () => new Iptables(),
+  ipvs: () => new Ipvs(),
+  nftables: () => new Nftables(),
+};
 
 function trackerOf(services: number): ProxyTracker {
   const t = new ProxyTracker('IPv4', 'node-1');
@@ -141,6 +143,6 @@ function besideSources(): void {
 export function proxySync(): void {
   besideSources();
   for (const services of SIZES) {
-    for (const [mode, make] of MODES) measure(mode, make, services);
+    for (const mode of PROXY_MODES) measure(mode, SUBJECTS[mode], services);
   }
 }

@@ -1,6 +1,6 @@
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
 import type { ProxyConfig } from '../engine/network/rules/model/ProxyConfig.ts';
 import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
-import type { AnyMode } from '../engine/network/latency/firstPacket.ts';
 import type { Netfilter } from '../engine/network/netfilter/Netfilter.ts';
 
 /** The input for a mode's rules. */
@@ -17,6 +17,6 @@ export interface LabInput {
 
 /** The rules of one mode over many Services. */
 export interface LabRules {
-  readonly mode: AnyMode;
+  readonly mode: ProxyMode;
   readonly netfilter: Netfilter;
 }

@@ -1,3 +1,4 @@
+import { isKernelMode } from '../engine/api/ProxyMode.ts';
 import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
 import type { Prng } from '../engine/sim/Prng.ts';
 import type { Met } from '../engine/network/latency/firstPacket.ts';
@@ -61,7 +62,7 @@ export function labWay(
   const count = (packet: HookPacket): number =>
     walked(judgeAtNode(netfilter, packet, envOf(c, prng)).steps);
   const rules = count(packetTo(c, p));
-  if (mode !== 'userspace') return { rules, dialRules: 0 };
+  if (isKernelMode(mode)) return { rules, dialRules: 0 };
   const { ip: dst, port: dport } = p.endpoints[0]!;
   const dial = { ...packetTo(c, p), src: c.nodeIP, dst, dport, inInterface: '' };
   return { rules, dialRules: count(dial) };

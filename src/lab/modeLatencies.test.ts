@@ -1,13 +1,9 @@
 import { expect, it } from 'vitest';
 import { LAB_CLIENT, LAB_CONFIG } from '../bench/labNode.ts';
+import { PROXY_MODES } from '../engine/api/ProxyMode.ts';
 import { MEASURED_ROWS, publishedFigures } from '../engine/network/latency/figures.ts';
 import { PUBLISHED } from '../engine/network/latency/published.ts';
-import {
-  BACK_ENDS,
-  growingRules,
-  MODES_BY_AGE,
-  responseTime,
-} from '../engine/network/latency/responseTime.ts';
+import { BACK_ENDS, growingRules, responseTime } from '../engine/network/latency/responseTime.ts';
 import type { Place } from './modeLatencies.ts';
 import { establishedRules, meetRules, valueAtShare, spread } from './modeLatencies.ts';
 
@@ -18,7 +14,7 @@ function met(services: number, place: Place) {
 
 it('[LB1] the rules that each mode writes grow as the latency model assumes', () => {
   const [one, many] = [met(1, 'last'), met(2001, 'last')];
-  for (const mode of MODES_BY_AGE) {
+  for (const mode of PROXY_MODES) {
     const { rules, dialRules } = growingRules(mode, 2000, 1);
     expect(many[mode][0]!.rules - one[mode][0]!.rules).toBe(rules);
     expect(many[mode][0]!.dialRules - one[mode][0]!.dialRules).toBe(dialRules);
@@ -44,7 +40,7 @@ it('[LB3] with the published constants, first packets come near the published ch
   }
 });
 
-it.each(MODES_BY_AGE)('[LB4] %s: an established connection passes no rules of Services', (mode) => {
+it.each(PROXY_MODES)('[LB4] %s: an established connection passes no rules of Services', (mode) => {
   const few = establishedRules(LAB_CONFIG, LAB_CLIENT, mode, 1);
   expect(establishedRules(LAB_CONFIG, LAB_CLIENT, mode, 2000)).toBe(few);
 });

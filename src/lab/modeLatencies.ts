@@ -1,7 +1,9 @@
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
+import { byMode, isKernelMode } from '../engine/api/ProxyMode.ts';
 import type { ProxyConfig } from '../engine/network/rules/model/ProxyConfig.ts';
 import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
 import { Prng } from '../engine/sim/Prng.ts';
-import type { AnyMode, Met } from '../engine/network/latency/firstPacket.ts';
+import type { Met } from '../engine/network/latency/firstPacket.ts';
 import { fixedUs, rulesUs } from '../engine/network/latency/firstPacket.ts';
 import type { LatencyModel, Points } from '../engine/network/latency/LatencyModel.ts';
 import { quantile } from '../engine/network/latency/LatencyModel.ts';
@@ -21,7 +23,7 @@ const PARTS = 50;
 export type Place = 'any' | 'first' | 'last';
 
 /** The rule counts of first packets, by mode; each represents an equal share of connections. */
-export type ModeMet = Readonly<Record<AnyMode, readonly Met[]>>;
+export type ModeMet = Readonly<Record<ProxyMode, readonly Met[]>>;
 
 function partsOf(n: number): readonly number[] {
   return Array.from({ length: n }, (_, i) => (i + 0.5) / n);
@@ -51,16 +53,10 @@ export function meetRules(
   const ports = backgroundPorts(n);
   const asked = targets(ports, place, positions);
   const prng = new Prng(n);
-  const of = (mode: AnyMode): readonly Met[] => {
+  return byMode((mode) => {
     const rules = rulesOfMode(mode, { config, ports, served: [...new Set(asked)] });
     return asked.map((p) => ({ ...labWay(rules, client, p, prng), services: n }));
-  };
-  return {
-    userspace: of('userspace'),
-    iptables: of('iptables'),
-    ipvs: of('ipvs'),
-    nftables: of('nftables'),
-  };
+  });
 }
 
 /**
@@ -70,15 +66,16 @@ export function meetRules(
 export function establishedRules(
   config: ProxyConfig,
   client: LabClient,
-  mode: AnyMode,
+  mode: ProxyMode,
   n: number,
 ): number {
   const ports = backgroundPorts(n);
   const last = ports.at(-1)!;
   const rules = rulesOfMode(mode, { config, ports, served: [last] });
   const { ip, port } = last.endpoints[0]!;
-  const own =
-    mode === 'userspace' ? { dst: client.gateway, dport: 10_000 } : { dst: ip, dport: port };
+  const own = isKernelMode(mode)
+    ? { dst: ip, dport: port }
+    : { dst: client.gateway, dport: 10_000 };
   const packet = { ...packetTo(client, last), ...own, state: 'ESTABLISHED', dnat: true } as const;
   return walked(judgeAtNode(rules.netfilter, packet, envOf(client, new Prng(1))).steps);
 }
@@ -86,9 +83,9 @@ export function establishedRules(
 /** Times of a mode in rising order, µs: each represents an equal share of connections. */
 export function spread(
   m: LatencyModel,
-  mode: AnyMode,
+  mode: ProxyMode,
   met: readonly Met[],
-  fixed: (m: LatencyModel, mode: AnyMode, u: number) => number = fixedUs,
+  fixed: (m: LatencyModel, mode: ProxyMode, u: number) => number = fixedUs,
 ): readonly number[] {
   const parts = partsOf(PARTS).map((u) => fixed(m, mode, u));
   return met

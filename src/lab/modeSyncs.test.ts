@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
 import { LAB_CONFIG } from '../bench/labNode.ts';
+import { PROXY_MODES } from '../engine/api/ProxyMode.ts';
 import { syncMs } from '../engine/network/latency/syncCosts.ts';
 import { SYNC_FIGURES } from '../engine/network/latency/syncFigures.ts';
 import { SYNC_MODELS } from '../engine/network/latency/syncModels.ts';
 import { modeSyncs, writtenOver } from './modeSyncs.ts';
 
-it.each(['userspace', 'iptables', 'ipvs', 'nftables'] as const)(
+it.each(PROXY_MODES)(
   '[LB6] %s: what is written over many Services is told without writing it',
   (mode) => {
     for (const full of [true, false]) {

@@ -1,10 +1,10 @@
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
+import { MODE_TRAITS, PROXY_MODES } from '../engine/api/ProxyMode.ts';
 import type { ProxyConfig } from '../engine/network/rules/model/ProxyConfig.ts';
 import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
 import type { SyncDone, Written } from '../engine/network/rules/written/writtenBySync.ts';
 import { writtenBySync } from '../engine/network/rules/written/writtenBySync.ts';
-import type { ProxyMode } from '../engine/network/kernel/NodeRules.ts';
 import type { Constant, LatencyModel } from '../engine/network/latency/LatencyModel.ts';
-import { MODES_BY_AGE } from '../engine/network/latency/responseTime.ts';
 import { syncMs } from '../engine/network/latency/syncCosts.ts';
 import { SYNC_FIGURES } from '../engine/network/latency/syncFigures.ts';
 import { SYNC_MODELS } from '../engine/network/latency/syncModels.ts';
@@ -60,10 +60,10 @@ export function modeSyncs(
   config: ProxyConfig,
 ): readonly SyncRow[] {
   const costs = SYNC_MODELS[model];
-  return MODES_BY_AGE.flatMap((mode) =>
+  return PROXY_MODES.flatMap((mode) =>
     [true, false].map((full): SyncRow => {
       const { lines, calls } = writtenOver(config, mode, full, services);
-      const runs = mode === 'userspace' ? calls : 1;
+      const runs = MODE_TRAITS[mode].relays ? calls : 1;
       const figure = SYNC_FIGURES.find(
         (f) =>
           f.model === model &&

@@ -1,11 +1,11 @@
-import type { AnyMode } from '../engine/network/latency/firstPacket.ts';
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
 import { iptablesLab } from './iptablesLab.ts';
 import { ipvsLab } from './ipvsLab.ts';
 import type { LabInput, LabRules } from './LabRules.ts';
 import { nftablesLab } from './nftablesLab.ts';
 import { userspaceLab } from './userspaceLab.ts';
 
-const MAKERS: Readonly<Record<AnyMode, (i: LabInput) => LabRules>> = {
+const MAKERS: Readonly<Record<ProxyMode, (i: LabInput) => LabRules>> = {
   userspace: userspaceLab,
   iptables: iptablesLab,
   ipvs: ipvsLab,
@@ -13,6 +13,6 @@ const MAKERS: Readonly<Record<AnyMode, (i: LabInput) => LabRules>> = {
 };
 
 /** Returns the kernel rules that a mode of kube-proxy writes for these Services. */
-export function rulesOfMode(mode: AnyMode, input: LabInput): LabRules {
+export function rulesOfMode(mode: ProxyMode, input: LabInput): LabRules {
   return MAKERS[mode](input);
 }

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { IPVS_SCHEDULERS } from '../engine/api/ClusterCommand.ts';
+import { PROXY_MODES } from '../engine/api/ProxyMode.ts';
 import { canonicalQuantity } from '../engine/api/quantity.ts';
 import { JsonPath } from '../go/jsonpath/jsonPath.ts';
 import { goPattern } from '../go/regexp.ts';
@@ -98,7 +99,7 @@ const step = v.pipe(
     run: v.optional(words),
     apply: v.optional(words),
     fault: v.optional(fault),
-    mode: v.optional(v.picklist(['iptables', 'ipvs', 'nftables', 'userspace'])),
+    mode: v.optional(v.picklist(PROXY_MODES)),
     scheduler: v.optional(v.picklist(IPVS_SCHEDULERS)),
     load: v.optional(address),
     perSecond: v.optional(rate),

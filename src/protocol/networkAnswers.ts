@@ -1,3 +1,5 @@
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
+
 /** Rules of a node's kernel. */
 export interface RulesAnswer {
   /** `iptables` …, or '' while there are none. */
@@ -24,7 +26,7 @@ export interface SyncSummary {
   readonly at: number;
   readonly us: number;
   readonly full: boolean;
-  readonly mode: string;
+  readonly mode: ProxyMode;
   /** Services that it was for. */
   readonly services: number;
   /** Lines and bytes of text, and the number of individual calls; absent in a preset cluster. */

@@ -1,4 +1,5 @@
-import type { ClusterProxyMode, TrafficFrom } from '../engine/api/ClusterCommand.ts';
+import type { TrafficFrom } from '../engine/api/ClusterCommand.ts';
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
 import type { SaidOfRule } from './networkAnswers.ts';
 import type { Outcome, PacketEnd } from './outcome.ts';
 
@@ -71,7 +72,7 @@ export interface PathEntry {
 
 /** What a node's kernel has for one client and one address of a Service. */
 export interface PathSetting {
-  readonly mode: ClusterProxyMode;
+  readonly mode: ProxyMode;
   /** kube-proxy runs in another mode, and has not removed these rules. */
   readonly leftover: boolean;
   /** The node whose rules apply. */

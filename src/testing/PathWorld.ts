@@ -1,4 +1,5 @@
-import type { ClusterProxyMode, IpvsScheduler, TrafficFrom } from '../engine/api/ClusterCommand.ts';
+import type { IpvsScheduler, TrafficFrom } from '../engine/api/ClusterCommand.ts';
+import type { ProxyMode } from '../engine/api/ProxyMode.ts';
 import type { Cluster } from '../engine/Cluster.ts';
 import type { Flight } from '../engine/network/path/Flight.ts';
 import { SECOND } from '../engine/sim/time.ts';
@@ -57,7 +58,7 @@ export class PathWorld {
     });
   }
 
-  mode(mode: ClusterProxyMode, scheduler: IpvsScheduler = 'rr'): void {
+  mode(mode: ProxyMode, scheduler: IpvsScheduler = 'rr'): void {
     this.cluster.command({ do: 'proxyMode', mode, scheduler });
     this.run(15);
   }

@@ -1,6 +1,7 @@
 import type { Trust } from './certificates/verify.ts';
 import type { MachineConfig } from './ClusterConfig.ts';
 import type { KubeadmStep } from './KubeadmCall.ts';
+import type { ProxyMode } from './ProxyMode.ts';
 
 /** A request to the API by the administrator outside; the body is decoded JSON or text. */
 export interface RequestCommand {
@@ -58,9 +59,6 @@ export type Fault =
     }
   /** Restores all Links of a machine. */
   | { readonly kind: 'heal'; readonly target: string };
-
-/** Modes in which kube-proxy of a cluster can run; userspace as it was in 1.25, its last release. */
-export type ClusterProxyMode = 'iptables' | 'nftables' | 'ipvs' | 'userspace';
 
 /** How the ipvs mode chooses endpoints. Not modelled: lblc, lblcr, fo, ovf. */
 export const IPVS_SCHEDULERS = ['rr', 'wrr', 'lc', 'wlc', 'sed', 'nq', 'sh', 'dh', 'mh'] as const;
@@ -156,7 +154,7 @@ export type ClusterCommand =
    */
   | {
       readonly do: 'proxyMode';
-      readonly mode: ClusterProxyMode;
+      readonly mode: ProxyMode;
       readonly machine?: string;
       readonly scheduler?: IpvsScheduler;
     };

@@ -1,6 +1,8 @@
 import type { Node } from '../api/core/node/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
+import type { ModeTraits, ProxyMode } from '../api/ProxyMode.ts';
+import { isKernelMode, MODE_TRAITS } from '../api/ProxyMode.ts';
 import type { Informer } from '../client/Informer.ts';
 import { keyOfObject } from '../client/Informer.ts';
 import { LARGE_CLUSTER_ENDPOINTS } from '../network/rules/iptables/largeCluster.ts';
@@ -13,7 +15,7 @@ import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Tuple } from '../network/kernel/Conntrack.ts';
 import type { Kernel } from '../network/kernel/Kernel.ts';
-import type { Leftover, NodeRules, ProxyMode } from '../network/kernel/NodeRules.ts';
+import type { Leftover, NodeRules } from '../network/kernel/NodeRules.ts';
 import { leftoverOf, rulesCount } from '../network/kernel/NodeRules.ts';
 import { MEASURED_SYNCS, syncMs } from '../network/latency/syncCosts.ts';
 import { changedKeys, UNCHANGED, withChanged } from './changedServices.ts';
@@ -170,6 +172,10 @@ export class KubeProxy implements Part {
     return this.#o.configuration.config(this.state.scheduler);
   }
 
+  get #traits(): ModeTraits {
+    return MODE_TRAITS[this.state.mode];
+  }
+
   onStart(): void {
     const s = this.state;
     this.#readFile();
@@ -187,7 +193,7 @@ export class KubeProxy implements Part {
     s.rules = null;
     s.ports = null;
     this.#model = undefined;
-    if (s.mode === 'userspace') this.#o.userspace.begin(s.left);
+    if (this.#traits.relays) this.#o.userspace.begin(s.left);
     this.#warn();
     this.#o.recordEvent('Normal', 'Starting', '');
     this.#setConntrackMax();
@@ -203,7 +209,7 @@ export class KubeProxy implements Part {
     const s = this.state;
     const file = this.#o.configuration.state.read?.file;
     if (!file || this.#o.podStartedAt() < s.switchedAt) return;
-    if (file.mode === 'userspace' && this.#o.onDemand)
+    if (MODE_TRAITS[file.mode].relays && this.#o.onDemand)
       this.#o.recordEvent('Warning', 'NotModelled', NO_USERSPACE);
     else if (file.mode !== s.file.mode && file.mode !== s.mode) {
       s.left = leftoverOf(this.#o.kernel().state.rules, file.mode);
@@ -236,7 +242,7 @@ export class KubeProxy implements Part {
 
   #onSlice(old: EndpointSlice | undefined, now: EndpointSlice | undefined): void {
     for (const service of servicesOfChange(old, now)) {
-      if (this.state.mode === 'userspace') this.#balance(service);
+      if (this.#traits.relays) this.#balance(service);
       else this.#touch(service);
     }
   }
@@ -268,8 +274,8 @@ export class KubeProxy implements Part {
 
   /** Whether a further change would only add its Service to those of the next sync. */
   #isSyncAhead(): boolean {
-    const { mode, pendingSince, busy, runAt } = this.state;
-    return mode !== 'userspace' && pendingSince !== 0 && (busy || runAt > 0);
+    const { pendingSince, busy, runAt } = this.state;
+    return !this.#traits.relays && pendingSince !== 0 && (busy || runAt > 0);
   }
 
   /**
@@ -293,9 +299,9 @@ export class KubeProxy implements Part {
 
   #changeMode(mode: ProxyMode): void {
     const { userspace } = this.#o;
-    if (this.state.mode === 'userspace') userspace.end();
+    if (this.#traits.relays) userspace.end();
     this.state.left = leftoverOf(this.#o.kernel().state.rules, mode);
-    if (mode === 'userspace') userspace.begin(this.state.left);
+    if (MODE_TRAITS[mode].relays) userspace.begin(this.state.left);
     this.state.mode = mode;
     if (this.#actor.up) this.#warn();
   }
@@ -348,15 +354,14 @@ export class KubeProxy implements Part {
     if (s.runAt !== at || s.busy) return;
     s.runAt = 0;
     s.busy = true;
-    // The modes ipvs and userspace have no partial syncs.
-    s.writesFull = s.full || s.mode === 'ipvs' || s.mode === 'userspace';
+    s.writesFull = s.full || !this.#traits.hasPartialSyncs;
     const { services, runs } = this.#o.onDemand ? this.#prepareSource() : this.#prepareRules();
     s.begunAt = this.#actor.now;
     s.due = s.full ? null : changedKeys(s.changed.snap());
     s.changed.load(UNCHANGED);
     s.full = false;
     // ipvs recomputes everything each time, but writes only the differences to the kernel.
-    const anew = s.mode === 'ipvs' ? this.#o.kernel().mode !== 'ipvs' : s.writesFull;
+    const anew = this.#traits.hasVirtualServers ? this.#o.kernel().mode !== s.mode : s.writesFull;
     const ms = syncMs(MEASURED_SYNCS, s.mode, services, { full: anew, runs });
     this.#actor.after(Math.round(ms * MS), 'proxier.written', undefined);
   }
@@ -394,7 +399,7 @@ export class KubeProxy implements Part {
   #rulesOf(model: ProxyModel): { readonly rules: NodeRules; readonly runs: number } {
     const { mode, left, full, changed } = this.state;
     const before = this.#o.kernel().state.rules === null ? null : left;
-    if (mode !== 'userspace') {
+    if (isKernelMode(mode)) {
       return { rules: MODE_RULES[mode](model, this.config, before), runs: 1 };
     }
     const due = new Set([...(full ? model.services.keys() : []), ...changed.keys()]);
@@ -436,9 +441,9 @@ export class KubeProxy implements Part {
       s.replaced = kernel.state.rules;
       kernel.write(s.rules);
       // Flows of the userspace mode end at kube-proxy itself.
-      if (s.mode !== 'userspace') staleUdp(kernel, s.ports, this.#actor.now);
+      if (!this.#traits.relays) staleUdp(kernel, s.ports, this.#actor.now);
       // The userspace mode had no health checks of Services.
-      this.health.sync(s.mode === 'userspace' ? [] : s.ports);
+      this.health.sync(this.#traits.relays ? [] : s.ports);
       this.#traceSync(s.rules.mode, rulesCount(s.rules));
     } else if (s.source) this.#writeSource(s.source, kernel);
     s.rules = null;

@@ -1,4 +1,4 @@
-import type { ProxyMode } from '../network/kernel/NodeRules.ts';
+import type { ProxyMode } from '../api/ProxyMode.ts';
 
 /** The settings of kube-proxy's configuration file that a command can switch. */
 export interface ProxyFile {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterProxyMode } from '../api/ClusterCommand.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
+import type { ProxyMode } from '../api/ProxyMode.ts';
+import { PROXY_MODES } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 import type { ClientOutput } from '../network/client/clientProgram.ts';
@@ -29,7 +30,7 @@ function pod(c: Cluster, name: string, container: object, nodeName: string): voi
 }
 
 /** Pods `web-0` … behind a Service `web`, and `shell` on worker-1, its client. */
-function world(seed: number, mode: ClusterProxyMode, pods: number): Cluster {
+function world(seed: number, mode: ProxyMode, pods: number): Cluster {
   const c = networked(seed);
   c.command({ do: 'proxyMode', mode });
   const selector = { app: 'web' };
@@ -158,9 +159,7 @@ function clusterIP(c: Cluster): string {
   return (kv!.value as Service).spec!.clusterIP!;
 }
 
-const MODES = ['iptables', 'nftables', 'ipvs', 'userspace'] as const;
-
-describe.each(MODES)('[PX16] one of three endpoints is dead, mode %s', (mode) => {
+describe.each(PROXY_MODES)('[PX16] one of three endpoints is dead, mode %s', (mode) => {
   const n = 60;
 
   /** Of 60 draws over 3 the standard deviation is 3.7. */

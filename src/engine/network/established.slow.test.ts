@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { networked, post } from '../../testing/networkWorld.ts';
-import type { ClusterProxyMode } from '../api/ClusterCommand.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
+import type { ProxyMode } from '../api/ProxyMode.ts';
+import { PROXY_MODES } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 import type { LoadCall } from './load/LoadCall.ts';
 import { Walker } from './path/Walker.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
-const MODES = ['iptables', 'nftables', 'ipvs', 'userspace'] as const;
 
 function run(c: Cluster, seconds: number): void {
   c.sim.runUntil(c.sim.now + seconds * SECOND);
@@ -21,7 +21,7 @@ function pod(c: Cluster, name: string, labels: object, container: object, node: 
 }
 
 /** `web-0` … `web-2` behind a Service, with enough keep-alive connections that each has some. */
-function underLoad(mode: ClusterProxyMode): Cluster {
+function underLoad(mode: ProxyMode): Cluster {
   const c = networked(41);
   c.command({ do: 'proxyMode', mode });
   const web = { app: 'web' };
@@ -67,7 +67,7 @@ function relabelled(c: Cluster, name: string): string {
   return (response.body as Pod).status!.podIP!;
 }
 
-describe.each(MODES)('[NW31] connections that are kept, mode %s', (mode) => {
+describe.each(PROXY_MODES)('[NW31] connections that are kept, mode %s', (mode) => {
   it('go on at their endpoints while the rules change', () => {
     const c = underLoad(mode);
     const before = endpoints(callsOf(c));

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { ConfigMap } from '../api/core/configmap/fields.ts';
 import type { KubeEvent } from '../api/core/event/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
-import type { ClusterProxyMode, IpvsScheduler } from '../api/ClusterCommand.ts';
+import type { IpvsScheduler } from '../api/ClusterCommand.ts';
+import type { ProxyMode } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { SECOND } from '../sim/time.ts';
@@ -23,7 +24,7 @@ function run(c: Cluster, seconds: number): void {
 }
 
 /** A cluster with a Deployment `web` behind a NodePort Service, in a mode. */
-function withWeb(seed: number, mode: ClusterProxyMode, replicas = REPLICAS): Cluster {
+function withWeb(seed: number, mode: ProxyMode, replicas = REPLICAS): Cluster {
   const c = networked(seed);
   const labels = { app: 'web' };
   const container = { name: 'c', image: 'nginx', ports: [{ containerPort: 80 }] };

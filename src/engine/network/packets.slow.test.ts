@@ -5,7 +5,7 @@ import type { Probe } from '../../testing/packets/Prober.ts';
 import { Prober } from '../../testing/packets/Prober.ts';
 import type { RandomWorld } from '../../testing/packets/randomServices.ts';
 import { randomWorld } from '../../testing/packets/randomServices.ts';
-import type { ClusterProxyMode } from '../api/ClusterCommand.ts';
+import type { ProxyMode } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import { Prng } from '../sim/Prng.ts';
 import { SECOND } from '../sim/time.ts';
@@ -24,7 +24,7 @@ const WAYS = [...MODES.map((m) => ({ name: m, modes: [m] })), { name: 'all four'
 const PACKETS = 600;
 
 /** Each machine takes the next of the modes. */
-function switchTo(c: Cluster, modes: readonly ClusterProxyMode[]): void {
+function switchTo(c: Cluster, modes: readonly ProxyMode[]): void {
   c.machines.forEach(({ name }, i) => {
     c.command({ do: 'proxyMode', mode: modes[i % modes.length]!, machine: name });
   });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { networked, post } from '../../testing/networkWorld.ts';
 import type { ClusterCommand, TrafficFrom } from '../api/ClusterCommand.ts';
 import type { Service } from '../api/core/service/fields.ts';
+import { PROXY_MODES } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 import type { ClientOutput } from './client/clientProgram.ts';
@@ -72,63 +73,60 @@ function world(mode: Mode): Cluster {
   return c;
 }
 
-describe.each(['iptables', 'nftables', 'ipvs', 'userspace'] as const)(
-  '[NW27] what Services ask for holds in mode %s',
-  (mode) => {
-    const c = world(mode);
-    const kernel = mode !== 'userspace';
-    const ip = (name: string): string => specOf(c, name).clusterIP!;
+describe.each(PROXY_MODES)('[NW27] what Services ask for holds in mode %s', (mode) => {
+  const c = world(mode);
+  const kernel = mode !== 'userspace';
+  const ip = (name: string): string => specOf(c, name).clusterIP!;
 
-    it('session affinity keeps a client at one endpoint', () => {
-      expect(answerers(c, SHELL, ip('sticky')).size).toBe(1);
-    });
+  it('session affinity keeps a client at one endpoint', () => {
+    expect(answerers(c, SHELL, ip('sticky')).size).toBe(1);
+  });
 
-    it('internalTrafficPolicy Local serves from the node itself, or not at all', () => {
-      const here = answerers(c, SHELL, ip('inner'));
-      expect([...here]).toEqual(kernel ? ['web-1'] : expect.any(Array));
-      const elsewhere = curl(c, { at: 'node', name: 'worker-3' }, ip('inner'));
-      expect(elsewhere.exit !== 0).toBe(kernel);
-    });
+  it('internalTrafficPolicy Local serves from the node itself, or not at all', () => {
+    const here = answerers(c, SHELL, ip('inner'));
+    expect([...here]).toEqual(kernel ? ['web-1'] : expect.any(Array));
+    const elsewhere = curl(c, { at: 'node', name: 'worker-3' }, ip('inner'));
+    expect(elsewhere.exit !== 0).toBe(kernel);
+  });
 
-    it('trafficDistribution PreferSameNode is followed', () => {
-      const near = answerers(c, SHELL, ip('near'));
-      if (kernel) expect([...near]).toEqual(['web-1']);
-      else expect(near.size).toBe(3);
-    });
+  it('trafficDistribution PreferSameNode is followed', () => {
+    const near = answerers(c, SHELL, ip('near'));
+    if (kernel) expect([...near]).toEqual(['web-1']);
+    else expect(near.size).toBe(3);
+  });
 
-    it('externalTrafficPolicy Local keeps the client, and drops where no endpoint is', () => {
-      const { nodePort } = specOf(c, 'outer').ports![0]!;
-      const asked = curl(c, OUTSIDE, `${c.machines[1]!.ip}:${nodePort}`);
-      expect(field(asked, 'RemoteAddr').startsWith('198.51.100.10')).toBe(kernel);
-      const none = curl(c, OUTSIDE, `${c.machines[3]!.ip}:${nodePort}`);
-      expect(none.exit).toBe(kernel ? 28 : 0);
-    });
+  it('externalTrafficPolicy Local keeps the client, and drops where no endpoint is', () => {
+    const { nodePort } = specOf(c, 'outer').ports![0]!;
+    const asked = curl(c, OUTSIDE, `${c.machines[1]!.ip}:${nodePort}`);
+    expect(field(asked, 'RemoteAddr').startsWith('198.51.100.10')).toBe(kernel);
+    const none = curl(c, OUTSIDE, `${c.machines[3]!.ip}:${nodePort}`);
+    expect(none.exit).toBe(kernel ? 28 : 0);
+  });
 
-    it('health check node port and port 10256 answer load balancers', () => {
-      const { healthCheckNodePort: port } = specOf(c, 'outer');
-      const counts = c.machines.map((m) => {
-        const { exit, stdout } = curl(c, OUTSIDE, `${m.ip}:${port}`);
-        return exit === 0 ? Number(/"localEndpoints": (\d+)/.exec(stdout)![1]) : 'refused';
-      });
-      const refused = counts.map(() => 'refused');
-      expect(counts).toEqual(kernel ? [0, 1, 2, 0] : refused);
-      const { stdout } = curl(c, OUTSIDE, `${c.machines[1]!.ip}:10256/healthz`);
-      expect(JSON.parse(stdout)).toMatchObject({ healthy: true, nodeEligible: true });
+  it('health check node port and port 10256 answer load balancers', () => {
+    const { healthCheckNodePort: port } = specOf(c, 'outer');
+    const counts = c.machines.map((m) => {
+      const { exit, stdout } = curl(c, OUTSIDE, `${m.ip}:${port}`);
+      return exit === 0 ? Number(/"localEndpoints": (\d+)/.exec(stdout)![1]) : 'refused';
     });
+    const refused = counts.map(() => 'refused');
+    expect(counts).toEqual(kernel ? [0, 1, 2, 0] : refused);
+    const { stdout } = curl(c, OUTSIDE, `${c.machines[1]!.ip}:10256/healthz`);
+    expect(JSON.parse(stdout)).toMatchObject({ healthy: true, nodeEligible: true });
+  });
 
-    it('externalIPs are served on every node', () => {
-      expect(answerers(c, SHELL, EXTERNAL_IP).size).toBe(3);
-    });
+  it('externalIPs are served on every node', () => {
+    expect(answerers(c, SHELL, EXTERNAL_IP).size).toBe(3);
+  });
 
-    it('hairpin: a Pod reaches itself through its Service', () => {
-      const self = curl(c, { at: 'pod', name: 'default/one' }, ip('one'));
-      expect(field(self, 'Hostname')).toBe('one');
-    });
+  it('hairpin: a Pod reaches itself through its Service', () => {
+    const self = curl(c, { at: 'pod', name: 'default/one' }, ip('one'));
+    expect(field(self, 'Hostname')).toBe('one');
+  });
 
-    it('an endpoint that leaves serves on while it is the last one', () => {
-      c.kubectl.ask({ method: 'DELETE', path: `${PODS}/one` });
-      run(c, 5);
-      expect(curl(c, SHELL, ip('one')).exit === 0).toBe(kernel);
-    });
-  },
-);
+  it('an endpoint that leaves serves on while it is the last one', () => {
+    c.kubectl.ask({ method: 'DELETE', path: `${PODS}/one` });
+    run(c, 5);
+    expect(curl(c, SHELL, ip('one')).exit === 0).toBe(kernel);
+  });
+});

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { networked, post } from '../../testing/networkWorld.ts';
-import type { ClusterProxyMode } from '../api/ClusterCommand.ts';
 import type { KubeEvent } from '../api/core/event/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
+import type { ProxyMode } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 
@@ -37,7 +37,7 @@ function pods(c: Cluster, nodes: readonly string[]): void {
 
 /** Two workers in zone-a, one in zone-b, one in zone-c, an endpoint on each of `nodes`. */
 function world(
-  mode: ClusterProxyMode,
+  mode: ProxyMode,
   wish: string | undefined,
   nodes: readonly string[],
   annotations = {},

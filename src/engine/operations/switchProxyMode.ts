@@ -1,6 +1,7 @@
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
 import type { ClusterCommand } from '../api/ClusterCommand.ts';
 import type { ConfigMap } from '../api/core/configmap/fields.ts';
+import { MODE_TRAITS, PROXY_MODES } from '../api/ProxyMode.ts';
 import type { ApiServerActor } from '../apiserver/ApiServerActor.ts';
 import type { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import { editProxyFile, IPVS_SCHEDULERS, NO_USERSPACE } from '../kubeproxy/ProxyFile.ts';
@@ -44,15 +45,13 @@ function writeConfigMap(servers: readonly ApiServerActor[], c: Switch): string |
   return text;
 }
 
-const MODES = ['iptables', 'nftables', 'ipvs', 'userspace'];
-
 /** Returns why a `proxyMode` command is invalid, or undefined. */
 export function proxyModeError(
   cluster: { readonly config: ClusterConfig; present(): readonly MachineConfig[] },
   { mode, scheduler, machine }: Extract<ClusterCommand, { do: 'proxyMode' }>,
 ): string | undefined {
-  if (!MODES.includes(mode)) return `not modelled: kube-proxy mode ${mode}`;
-  if (mode === 'userspace' && cluster.config.preset) return NO_USERSPACE;
+  if (!PROXY_MODES.includes(mode)) return `not modelled: kube-proxy mode ${mode}`;
+  if (MODE_TRAITS[mode].relays && cluster.config.preset) return NO_USERSPACE;
   if (scheduler !== undefined && !IPVS_SCHEDULERS.includes(scheduler))
     return `not modelled: ipvs scheduler ${scheduler}`;
   const exists = machine === undefined || cluster.present().some((m) => m.name === machine);

@@ -1,5 +1,6 @@
 import type { Service } from '../../engine/api/core/service/fields.ts';
 import type { EndpointSlice } from '../../engine/api/discovery/endpointslice/fields.ts';
+import type { ProxyMode } from '../../engine/api/ProxyMode.ts';
 import type { Netfilter } from '../../engine/network/netfilter/Netfilter.ts';
 import type { IPFamily } from '../../engine/network/rules/model/ipFamily.ts';
 import type { ProxyConfig } from '../../engine/network/rules/model/ProxyConfig.ts';
@@ -13,8 +14,9 @@ import { ReplayNftables } from './proxyNftables.ts';
 /** A recorded response; status 0 means that nothing was listening. */
 export type RecordedAnswer = HealthAnswer | { readonly port: number; readonly status: 0 };
 
-/** Modes that were recorded. */
-export type ProxyMode = 'iptables' | 'nftables' | 'ipvs';
+/** The modes that were recorded. */
+export const MODES = ['iptables', 'nftables', 'ipvs'] as const satisfies readonly ProxyMode[];
+export type RecordedMode = (typeof MODES)[number];
 
 interface Change {
   readonly op: 'apply' | 'delete' | 'failNextSync' | 'forceFullSync';
@@ -24,14 +26,14 @@ interface Change {
 type ModeState = Readonly<Partial<Record<IPFamily, Record<string, unknown>>>>;
 
 /** What happened before one sync, and what each mode had programmed after it. */
-export interface ProxyStep extends Readonly<Partial<Record<ProxyMode, ModeState>>> {
+export interface ProxyStep extends Readonly<Partial<Record<RecordedMode, ModeState>>> {
   readonly changes: readonly Change[];
   readonly healthCheckNodePorts?: readonly RecordedAnswer[];
 }
 
 /** One recorded case. */
 export interface ProxyCase {
-  readonly modes?: readonly ProxyMode[];
+  readonly modes?: readonly RecordedMode[];
   readonly config: ProxyConfig & {
     readonly ipFamilies: readonly IPFamily[];
     readonly nodeLabels?: Readonly<Record<string, string>>;
@@ -40,10 +42,8 @@ export interface ProxyCase {
   readonly steps: readonly ProxyStep[];
 }
 
-export const MODES: readonly ProxyMode[] = ['iptables', 'nftables', 'ipvs'];
-
 /** Returns the modes that a case is recorded in. */
-export const modesOf = (c: ProxyCase): readonly ProxyMode[] => c.modes ?? MODES;
+export const modesOf = (c: ProxyCase): readonly RecordedMode[] => c.modes ?? MODES;
 
 const ZONE = 'topology.kubernetes.io/zone';
 
@@ -71,7 +71,7 @@ interface Replay {
   sync(t: ProxyTracker, fails: boolean, forced: boolean): Record<string, unknown>;
 }
 
-function makeReplay(mode: ProxyMode, config: ProxyConfig, family: IPFamily): Replay {
+function makeReplay(mode: RecordedMode, config: ProxyConfig, family: IPFamily): Replay {
   if (mode === 'iptables') return new ReplayIptables(config, family);
   if (mode === 'nftables') return new ReplayNftables(config, family);
   return new ReplayIpvs(config, family);
@@ -84,7 +84,7 @@ export class ProxyReplay {
   /** Ports as of the last sync that the kernel took. */
   served: readonly ProxiedPort[] = [];
 
-  constructor(c: ProxyCase, mode: ProxyMode, family: IPFamily) {
+  constructor(c: ProxyCase, mode: RecordedMode, family: IPFamily) {
     this.#tracker = new ProxyTracker(family, c.config.nodeName);
     this.#tracker.setZone(c.config.nodeLabels?.[ZONE] ?? '');
     this.replay = makeReplay(mode, c.config, family);

@@ -7,7 +7,7 @@ import { compareScale } from './proxyScale.ts';
 import { sortDenied } from './proxyIpvs.ts';
 import type { OutcomeRow } from './proxyOutcomes.ts';
 import { judgeOutcomes } from './proxyOutcomes.ts';
-import type { ProxyCase, ProxyMode } from './ProxyReplay.ts';
+import type { ProxyCase, RecordedMode } from './ProxyReplay.ts';
 import { MODES, modesOf, ProxyReplay } from './ProxyReplay.ts';
 
 /** How much of a mode agrees. */
@@ -18,9 +18,9 @@ interface Tally {
   statesEqual: number;
 }
 
-const tallies = new Map<ProxyMode, Tally>();
+const tallies = new Map<RecordedMode, Tally>();
 
-function tallyOf(mode: ProxyMode): Tally {
+function tallyOf(mode: RecordedMode): Tally {
   let t = tallies.get(mode);
   if (!t) tallies.set(mode, (t = { cases: 0, casesEqual: 0, states: 0, statesEqual: 0 }));
   return t;
@@ -47,7 +47,7 @@ function sampled(want: unknown, got: unknown): unknown {
 /** Compares one family's result for a step with the recording; undefined without a recording. */
 function compareStep(
   c: ProxyCase,
-  mode: ProxyMode,
+  mode: RecordedMode,
   family: IPFamily,
   { replay, i }: { readonly replay: ProxyReplay; readonly i: number },
 ): GoldenResult | undefined {
@@ -61,7 +61,7 @@ function compareStep(
 }
 
 /** Replays a case in one mode; all states are compared, the first difference is reported. */
-function replayMode(c: ProxyCase, mode: ProxyMode): GoldenResult {
+function replayMode(c: ProxyCase, mode: RecordedMode): GoldenResult {
   const proxiers = new Map(c.config.ipFamilies.map((f) => [f, new ProxyReplay(c, mode, f)]));
   const tally = tallyOf(mode);
   const found: GoldenResult[] = [];
@@ -81,7 +81,7 @@ function replayMode(c: ProxyCase, mode: ProxyMode): GoldenResult {
 }
 
 /** Packets that were judged in a mode, and how many of them ended as recorded. */
-const packets = new Map<ProxyMode, { compared: number; equal: number }>();
+const packets = new Map<RecordedMode, { compared: number; equal: number }>();
 
 function compareOutcomes(json: unknown, read: (name: string) => unknown): GoldenResult {
   let first: GoldenResult = { equal: true };

@@ -9,11 +9,11 @@ import type {
 import { NO_RECENT } from '../../engine/network/netfilter/RecentList.ts';
 import type { IPFamily } from '../../engine/network/rules/model/ipFamily.ts';
 import { hostPort, isLoopback } from '../../engine/network/rules/model/ipFamily.ts';
-import type { ProxyCase, ProxyMode } from './ProxyReplay.ts';
+import type { ProxyCase, RecordedMode } from './ProxyReplay.ts';
 import { ProxyReplay } from './ProxyReplay.ts';
 
 /** A recorded probe packet: outcome → probability, for all modes or for each. */
-export interface OutcomeRow extends Readonly<Partial<Record<ProxyMode, Outcomes>>> {
+export interface OutcomeRow extends Readonly<Partial<Record<RecordedMode, Outcomes>>> {
   readonly step: number;
   readonly family: IPFamily;
   readonly what: string;
@@ -37,7 +37,7 @@ export interface WrongOutcome {
 const HOST = 'HOST (to a process on the node, not a Service)';
 
 /** Formats an outcome as recorded. For ipvs, endpoints at the node's address are not distinct. */
-function textOf(j: NodeJudgement, mode: ProxyMode): string {
+function textOf(j: NodeJudgement, mode: RecordedMode): string {
   if (j.end === 'REJECT' || j.end === 'DROP') return j.end;
   if (j.to && j.end === 'HOST' && mode !== 'ipvs') {
     return `${HOST} after DNAT ${j.to.ip}:${j.to.port}`;
@@ -54,7 +54,7 @@ function allOutcomes(
   n: Netfilter,
   p: HookPacket,
   local: (ip: string) => boolean,
-  mode: ProxyMode,
+  mode: RecordedMode,
 ): Outcomes {
   const out: Record<string, number> = {};
   const pending: (readonly boolean[])[] = [[]];
@@ -108,7 +108,7 @@ function localOf(c: ProxyCase): (ip: string) => boolean {
 export function wrongOutcomes(
   c: ProxyCase,
   rows: readonly OutcomeRow[],
-  mode: ProxyMode,
+  mode: RecordedMode,
   netfilter: Netfilter,
 ): readonly WrongOutcome[] {
   const local = localOf(c);
@@ -129,7 +129,7 @@ export function wrongOutcomes(
 export function judgeOutcomes(
   c: ProxyCase,
   rows: readonly OutcomeRow[],
-  mode: ProxyMode,
+  mode: RecordedMode,
 ): { readonly compared: number; readonly wrong: readonly WrongOutcome[] } {
   const wrong: WrongOutcome[] = [];
   let compared = 0;

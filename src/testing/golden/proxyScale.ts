@@ -1,14 +1,14 @@
 import { LOAD_CONFIG, loadService, loadSlice } from '../proxyLoad.ts';
 import { difference } from './difference.ts';
 import type { GoldenResult } from './GoldenKind.ts';
-import type { ProxyCase, ProxyMode } from './ProxyReplay.ts';
+import type { ProxyCase, RecordedMode } from './ProxyReplay.ts';
 import { ProxyReplay } from './ProxyReplay.ts';
 
 type Counts = Readonly<Record<string, number>>;
 
 /** What a mode keeps and writes for a given number of Services. */
 interface ScaleRow {
-  readonly mode: ProxyMode;
+  readonly mode: RecordedMode;
   readonly services: number;
   readonly endpointsPerService: number;
   readonly afterFirstSync: Counts;

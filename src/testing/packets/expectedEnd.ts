@@ -1,5 +1,5 @@
 import type { Service } from '../../engine/api/core/service/fields.ts';
-import type { ClusterProxyMode } from '../../engine/api/ClusterCommand.ts';
+import type { ProxyMode } from '../../engine/api/ProxyMode.ts';
 import type { Backend } from './randomServices.ts';
 
 /** A connection attempt to one of a Service's addresses. */
@@ -12,7 +12,7 @@ export interface Attempt {
   readonly to: 'clusterIP' | 'externalIP' | 'nodePort';
   /** The node whose rules decide, and its zone. */
   readonly judge: { readonly name: string; readonly zone: string };
-  readonly mode: ClusterProxyMode;
+  readonly mode: ProxyMode;
 }
 
 /** The outcomes that the documentation of Services allows. */

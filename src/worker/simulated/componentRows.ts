@@ -1,3 +1,4 @@
+import { MODE_TRAITS } from '../../engine/api/ProxyMode.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { ContainerdActor } from '../../engine/runtime/ContainerdActor.ts';
 import { runsInContainer } from '../../engine/runtime/daemons.ts';
@@ -28,7 +29,10 @@ function memberRows(c: Cluster): ComponentRow[] {
 
 function proxyRow(a: KubeProxyActor): ComponentRow {
   const { mode, scheduler } = a.proxier.state;
-  return { ...row(a, 'running', mode), ...(mode === 'ipvs' ? { scheduler } : {}) };
+  return {
+    ...row(a, 'running', mode),
+    ...(MODE_TRAITS[mode].hasVirtualServers ? { scheduler } : {}),
+  };
 }
 
 /** Returns the symptoms of the programs that fail, by their ids. */

@@ -1,3 +1,5 @@
+import { byMode } from '../../../engine/api/ProxyMode.ts';
+
 /**
  * The keys of the page by the place where they work. Handlers look presses up here with `keyIn`, and the
  * list that `?` opens is drawn from the same table. `Mod` is Ctrl, or Command on a Mac.
@@ -54,10 +56,7 @@ export const KEYS = {
     spot: ['l'],
     notes: ['n'],
     even: ['e'],
-    userspace: ['1'],
-    iptables: ['2'],
-    ipvs: ['3'],
-    nftables: ['4'],
+    ...byMode((_mode, index) => [String(index + 1)]),
     race: ['r'],
     leave: ['Escape'],
   },

@@ -1,10 +1,10 @@
+import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
 import { suggestions } from '../../../kubectl/cli/suggestions.ts';
 import { ALL_SCENARIOS } from '../../../scenarios/scenarios.ts';
 import { TEMPLATES } from '../../../scenarios/templates.ts';
 import { LANGUAGES } from '../i18n/languages.ts';
 import { durationMs } from '../session/durationMs.ts';
 import { PANELS } from '../stores/panels.ts';
-import { PROXY_MODES } from '../stores/proxyModes.ts';
 import { MATRIX, VIEWS } from '../stores/views.ts';
 import type { Address, LinkStep } from './address.ts';
 import { fragmentParameters, queryParameters, STEP_NAMES, linkSteps } from './address.ts';

@@ -1,8 +1,5 @@
-import type {
-  ClusterCommand,
-  ClusterProxyMode,
-  Fault,
-} from '../../../engine/api/ClusterCommand.ts';
+import type { ClusterCommand, Fault } from '../../../engine/api/ClusterCommand.ts';
+import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { ObjectRow } from '../../../protocol/rows.ts';
 import { session } from './session.ts';
@@ -112,7 +109,7 @@ export function heal(target: string): void {
 }
 
 /** Starts one node's kube-proxy anew in another mode. */
-export function setProxyMode(machine: string, mode: ClusterProxyMode): void {
+export function setProxyMode(machine: string, mode: ProxyMode): void {
   void session.order(proxyModeOrder(mode, { machine }));
 }
 

@@ -1,22 +1,12 @@
-import type {
-  ClusterCommand,
-  ClusterProxyMode,
-  IpvsScheduler,
-} from '../../../engine/api/ClusterCommand.ts';
+import type { ClusterCommand, IpvsScheduler } from '../../../engine/api/ClusterCommand.ts';
+import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
+import { isKernelMode, PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
 import type { ClusterView } from './clusterStore.ts';
 import { readCluster } from './clusterStore.ts';
 
-/** Modes that kube-proxy can be given, in the order of their introduction. */
-export const PROXY_MODES: readonly ClusterProxyMode[] = [
-  'userspace',
-  'iptables',
-  'ipvs',
-  'nftables',
-];
-
 /** Returns the modes to choose from. A large cluster has no userspace mode. */
-export function offeredModes(): readonly ClusterProxyMode[] {
-  return PROXY_MODES.filter((m) => m !== 'userspace' || !readCluster().totals);
+export function offeredModes(): readonly ProxyMode[] {
+  return PROXY_MODES.filter((mode) => isKernelMode(mode) || !readCluster().totals);
 }
 
 type Rows = Pick<ClusterView, 'components' | 'componentIds'>;
@@ -37,7 +27,7 @@ export function proxyModes({ components, componentIds }: Rows): string {
 
 /** Returns the order that switches kube-proxy's mode, on one machine or on all. */
 export function proxyModeOrder(
-  mode: ClusterProxyMode,
+  mode: ProxyMode,
   more: { readonly machine?: string; readonly scheduler?: IpvsScheduler } = {},
 ): { readonly ask: 'command'; readonly command: ClusterCommand } {
   return { ask: 'command', command: { do: 'proxyMode', mode, ...more } };

@@ -1,4 +1,6 @@
 import { useLayoutEffect } from 'react';
+import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
+import { byMode } from '../../../engine/api/ProxyMode.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { keyIn, meantFor } from '../../base/kit/keys.ts';
 import { loadEven } from '../../views/scenes/even/loadEven.ts';
@@ -7,7 +9,6 @@ import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
-import type { PROXY_MODES } from '../../base/stores/proxyModes.ts';
 import { setTrafficTab, useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
@@ -42,15 +43,12 @@ function jump(to: 'first' | 'last'): void {
 
 const showsTraffic = (): boolean => ['path', 'race'].includes(useScene.getState().owner);
 
-function switchMode(mode: (typeof PROXY_MODES)[number]): void {
+function switchMode(mode: ProxyMode): void {
   if (showsTraffic()) void loadActions().then((code) => code?.chooseMode(mode));
 }
 
 const TRAFFIC = {
-  userspace: () => switchMode('userspace'),
-  iptables: () => switchMode('iptables'),
-  ipvs: () => switchMode('ipvs'),
-  nftables: () => switchMode('nftables'),
+  ...byMode((mode) => () => switchMode(mode)),
   race: () =>
     showsTraffic() && setTrafficTab(useTrafficTab.getState().tab === 'race' ? 'path' : 'race'),
 } as const;

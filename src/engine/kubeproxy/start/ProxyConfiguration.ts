@@ -1,9 +1,10 @@
 import { goQuote } from '../../../go/goQuote.ts';
 import type { FindMachine } from '../../api/kubeconfig/reachServer.ts';
 import { reachServer } from '../../api/kubeconfig/reachServer.ts';
+import type { ProxyMode } from '../../api/ProxyMode.ts';
+import { MODE_TRAITS } from '../../api/ProxyMode.ts';
 import type { Answer } from '../../client/ApiClient.ts';
 import { listedCollection } from '../../client/listedCollection.ts';
-import type { ProxyMode } from '../../network/kernel/NodeRules.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import { SECOND } from '../../sim/time.ts';
 import { klog } from '../../startup/klog.ts';
@@ -50,7 +51,7 @@ export class ProxyConfiguration implements Part {
 
   /** Returns the least time between two syncs. */
   minSyncUs(mode: ProxyMode): number {
-    return this.state.read?.minSyncUs[mode] ?? (mode === 'ipvs' ? 0 : SECOND);
+    return this.state.read?.minSyncUs[mode] ?? MODE_TRAITS[mode].minSyncSeconds * SECOND;
   }
 
   /** Returns the size of the conntrack table; 0 leaves it as it is. Models: cmd/kube-proxy/app getConntrackMax */

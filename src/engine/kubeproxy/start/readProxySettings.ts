@@ -6,7 +6,7 @@ import { CLUSTER_ENDPOINT } from '../../api/kubeconfig/clusterEndpoint.ts';
 import type { Kubeconfig } from '../../api/kubeconfig/loadKubeconfig.ts';
 import { loadKubeconfig } from '../../api/kubeconfig/loadKubeconfig.ts';
 import { ACCOUNT_CA, proxyKubeconfigText } from '../../api/proxyDefaults.ts';
-import type { ProxyMode } from '../../network/kernel/NodeRules.ts';
+import { isKernelMode, MODE_TRAITS, PROXY_MODES } from '../../api/ProxyMode.ts';
 import type { Flags } from '../../startup/Flags.ts';
 import { containerFlags } from '../../startup/Flags.ts';
 import { klog } from '../../startup/klog.ts';
@@ -21,7 +21,7 @@ import type { ProxyConfig } from '../../network/rules/model/ProxyConfig.ts';
 import type { ProxyValues } from './decodeProxyConfig.ts';
 import { decodeProxyConfig } from './decodeProxyConfig.ts';
 import { FLAG_OF_KEY, PROXY_FLAGS, PROXY_KEYS } from './proxyTable.ts';
-import { proxyMistakes, socketOf } from './validateProxyConfig.ts';
+import { configuredMode, proxyMistakes, socketOf } from './validateProxyConfig.ts';
 
 /** What kube-proxy has read at its start. Plain data. */
 export interface ProxySettings {
@@ -137,16 +137,16 @@ export function readProxySettings(
   const kubeconfig = start.kubeconfig();
   const ignored = unmodelled(start, node);
   if (ignored.length > 0) container.notModelled(ignored.join(', '));
-  const mode = (of('mode') || 'iptables') as ProxyMode;
+  const mode = configuredMode(of);
   if (mode === 'userspace')
     container.log('not modelled: that kube-proxy 1.36 refuses the mode userspace; it runs as 1.25');
-  const tables = mode === 'nftables' ? mode : 'iptables';
+  const { tables } = MODE_TRAITS[mode];
   const listOf = (key: string) => (of(key) === '' ? [] : of(key).split(','));
   const [host, port] = socketOf(of('metricsBindAddress'))!;
   // The file of an earlier release names this range in a cluster with a wider one too.
   const isReduced =
     of('clientConnection.kubeconfig') === '' && of('clusterCIDR') === '10.244.0.0/16';
-  const sections = ['iptables', 'ipvs', 'nftables'];
+  const sections = PROXY_MODES.filter(isKernelMode);
   return {
     file: { mode, scheduler: IPVS_SCHEDULERS.find((s) => s === of('ipvs.scheduler')) ?? '' },
     rules: {

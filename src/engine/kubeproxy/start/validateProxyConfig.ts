@@ -1,6 +1,8 @@
 import { durationText, goDuration } from '../../../go/duration.ts';
 import { goQuote } from '../../../go/goQuote.ts';
 import { isIP } from '../../../go/ip.ts';
+import type { ProxyMode } from '../../api/ProxyMode.ts';
+import { isKernelMode, isProxyMode, MODE_TRAITS, PROXY_MODES } from '../../api/ProxyMode.ts';
 
 /** An invalid value. */
 export interface Mistake {
@@ -11,8 +13,6 @@ export interface Mistake {
 /** Returns the value of a key, or its default. */
 export type ValueOf = (key: string) => string;
 
-/** The mode `userspace` of kube-proxy 1.25 is kept for comparison. */
-const MODE = /^(?:|iptables|ipvs|nftables|userspace)$/;
 const NOT_NEGATIVE = 'must be greater than or equal to 0';
 const LINUX = 'KubeProxyLinuxConfiguration';
 
@@ -43,12 +43,17 @@ function* socketMistakes(key: string, field: string, text: string): Generator<Mi
   return undefined;
 }
 
+/** Returns the mode of a configuration; the default if it names none, or an unknown one. */
+export function configuredMode(of: ValueOf): ProxyMode {
+  return PROXY_MODES.find((mode) => mode === of('mode')) ?? 'iptables';
+}
+
 function* numberMistakes(of: ValueOf): Generator<Mistake> {
-  const isNft = of('mode') === 'nftables';
+  const { tables } = MODE_TRAITS[configuredMode(of)];
   const conntrack = `${LINUX}.KubeProxyConntrackConfiguration`;
-  const bit = `KubeProxy${isNft ? 'NF' : 'IP'}TablesConfiguration.MasqueradeBit`;
+  const bit = `KubeProxy${tables.slice(0, 2).toUpperCase()}TablesConfiguration.MasqueradeBit`;
   const ranges = [
-    [`${isNft ? 'nf' : 'ip'}tables.masqueradeBit`, bit, 0, 31],
+    [`${tables}.masqueradeBit`, bit, 0, 31],
     ['conntrack.maxPerCore', `${conntrack}.MaxPerCore`, 0, Infinity],
     ['conntrack.min', `${conntrack}.Min`, 0, Infinity],
     ['oomScoreAdj', `${LINUX}.OOMScoreAdj`, -1000, 1000],
@@ -60,13 +65,10 @@ function* numberMistakes(of: ValueOf): Generator<Mistake> {
   }
 }
 
-/** Returns the section of the file that holds the periods of the mode. */
-function sectionOf(mode: string): string {
-  return mode === 'ipvs' || mode === 'nftables' ? mode : 'iptables';
-}
-
 function* periodMistakes(of: ValueOf): Generator<Mistake> {
-  const section = sectionOf(of('mode'));
+  const mode = configuredMode(of);
+  // The file has no section for the userspace mode.
+  const section = isKernelMode(mode) ? mode : 'iptables';
   const key = `${section}.minSyncPeriod`;
   const least = goDuration(of(key))!;
   if (least < 0) yield mistake(key, 'MinSyncPeriod', durationText(least), NOT_NEGATIVE);
@@ -95,7 +97,7 @@ export function* proxyMistakes(of: ValueOf): Generator<Mistake> {
   const modes = 'must be iptables, ipvs, nftables or blank';
   const blank = '(blank means the best-available proxy [currently iptables])';
   yield* numberMistakes(of);
-  if (!MODE.test(of('mode')))
+  if (of('mode') !== '' && !isProxyMode(of('mode')))
     yield mistake('mode', 'Mode.ProxyMode', of('mode'), `${modes} ${blank}`);
   yield* periodMistakes(of);
   const notIP = 'not a valid textual representation of an IP address';

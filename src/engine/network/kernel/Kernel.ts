@@ -1,3 +1,4 @@
+import type { ProxyMode } from '../../api/ProxyMode.ts';
 import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { SECOND } from '../../sim/time.ts';
@@ -9,7 +10,7 @@ import type { Connection } from './Conntrack.ts';
 import type { Judged } from './RuleLog.ts';
 import { RuleLog } from './RuleLog.ts';
 import { Conntrack } from './Conntrack.ts';
-import type { NodeRules, ProxyMode } from './NodeRules.ts';
+import type { NodeRules } from './NodeRules.ts';
 import { netfilterOf } from '../netfilter/netfilterOf.ts';
 import type { RuleSource } from './proxyRules/RuleSource.ts';
 import { sourceNetfilter } from './proxyRules/sourceRules.ts';

@@ -1,4 +1,5 @@
-import type { ClusterProxyMode } from '../../api/ClusterCommand.ts';
+import type { ProxyMode } from '../../api/ProxyMode.ts';
+import { MODE_TRAITS } from '../../api/ProxyMode.ts';
 import type { IptablesKernel } from '../rules/iptables/IptablesKernel.ts';
 import type { IpvsData } from '../rules/ipvs/IpvsKernel.ts';
 import type { NftOwn } from '../rules/nftables/NftData.ts';
@@ -16,9 +17,6 @@ export type NodeRules =
   | { readonly mode: 'nftables'; readonly shared: NftData; readonly own: NftOwn }
   | { readonly mode: 'ipvs'; readonly ipvs: IpvsData };
 
-/** Modes of kube-proxy whose rules a node's kernel can hold. */
-export type ProxyMode = ClusterProxyMode;
-
 /**
  * The rules that an iptables-based mode leaves to the next mode.
  * Models: cmd/kube-proxy/app platformCleanup
@@ -34,7 +32,8 @@ export interface Leftover {
  * starts.
  */
 export function leftoverOf(r: NodeRules | null, next: ProxyMode): Leftover | null {
-  if (!r || r.mode === 'nftables' || r.mode === 'userspace' || next === 'nftables') return null;
+  if (!r || r.mode === 'nftables' || r.mode === 'userspace') return null;
+  if (MODE_TRAITS[next].tables !== 'iptables') return null;
   let left = leftovers.get(r);
   if (!left) leftovers.set(r, (left = leftoverIn(r)));
   return left;

@@ -1,3 +1,5 @@
+import type { KernelMode } from '../../api/ProxyMode.ts';
+
 /** Points of a quantile function or piecewise linear function, sorted by the first number. */
 export type Points = readonly (readonly [number, number])[];
 
@@ -9,9 +11,6 @@ export interface Constant<T> {
   /** Measured for this project, published by others, or assumed by us. */
   readonly basis: 'measured' | 'published' | 'assumed';
 }
-
-/** Modes in which the kernel alone brings a packet to its endpoint. */
-export type KernelMode = 'iptables' | 'ipvs' | 'nftables';
 
 /** The costs of a new connection in the userspace mode's process. */
 export interface ProxyCosts {

@@ -1,4 +1,4 @@
-import type { AnyMode } from './firstPacket.ts';
+import type { ProxyMode } from '../../api/ProxyMode.ts';
 
 /** Quantiles of one measurement, µs. */
 export interface MeasuredRow {
@@ -264,7 +264,7 @@ const CHART: Readonly<Record<number, readonly number[]>> = {
 };
 
 /** The published quantiles for a mode and a number of Services; none where nothing was published. */
-export function publishedFigures(mode: AnyMode, services: number): readonly Figure[] {
+export function publishedFigures(mode: ProxyMode, services: number): readonly Figure[] {
   const iptables = CHART[services];
   if (!iptables || (mode !== 'iptables' && mode !== 'nftables')) return [];
   const us = mode === 'iptables' ? iptables : NFTABLES;

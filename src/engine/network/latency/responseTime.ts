@@ -1,13 +1,12 @@
+import type { ProxyMode } from '../../api/ProxyMode.ts';
+import { isKernelMode, MODE_TRAITS } from '../../api/ProxyMode.ts';
 import { WIRE } from '../../sim/Link.ts';
-import type { AnyMode, Met } from './firstPacket.ts';
+import type { Met } from './firstPacket.ts';
 import { rulesUs } from './firstPacket.ts';
 import type { Constant, LatencyModel } from './LatencyModel.ts';
 import { quantile } from './LatencyModel.ts';
 import { MEASURED, MEASURED_NFT } from './measured.ts';
 import { PROXY_US } from './proxyCosts.ts';
-
-/** The modes in the order of their introduction in Kubernetes. */
-export const MODES_BY_AGE: readonly AnyMode[] = ['userspace', 'iptables', 'ipvs', 'nftables'];
 
 /** The constants for each back end of iptables. Simulated nodes use the first. */
 export const BACK_ENDS = { 'iptables-legacy': MEASURED, 'iptables-nft': MEASURED_NFT } as const;
@@ -31,11 +30,11 @@ export interface ResponseTime {
 }
 
 /** Returns the rule counts that grow with the Services. A lookup in a hash table does not. */
-export function growingRules(mode: AnyMode, services: number, position = 0.5): Met {
-  const listed = mode === 'iptables' || mode === 'userspace';
+export function growingRules(mode: ProxyMode, services: number, position = 0.5): Met {
+  const { listsRules, relays } = MODE_TRAITS[mode];
   return {
-    rules: listed ? services * position : 0,
-    dialRules: mode === 'userspace' ? services : 0,
+    rules: listsRules ? services * position : 0,
+    dialRules: relays ? services : 0,
     services,
   };
 }
@@ -47,28 +46,28 @@ export function growingRules(mode: AnyMode, services: number, position = 0.5): M
  */
 export function responseTime(
   m: LatencyModel,
-  mode: AnyMode,
+  mode: ProxyMode,
   services: number,
   share = 0.5,
 ): ResponseTime {
   const roundTrip = quantile(m.base.value, share);
   const network = 2 * roundTrip + MEASURED.setupUs.iptables.value / 2 + SERVE_US;
   // The proxy's two connections together pass six veth pairs, where a direct one passes eight.
-  const proxy = mode === 'userspace' ? 3 * PROXY_US.copy + PROXY_US.dial - roundTrip / 2 : 0;
+  const proxy = MODE_TRAITS[mode].relays ? 3 * PROXY_US.copy + PROXY_US.dial - roundTrip / 2 : 0;
   // The userspace proxy was measured with iptables-legacy only.
-  const costs = mode === 'userspace' ? MEASURED : m;
+  const costs = MODE_TRAITS[mode].relays ? MEASURED : m;
   const rules = rulesUs(costs, mode, growingRules(mode, services, share));
   return { network, proxy, rules, total: network + proxy + rules };
 }
 
 /** Returns the median time of a request on a connection that is already open. It meets no rules. */
-export function openResponseTime(m: LatencyModel, mode: AnyMode): ResponseTime {
+export function openResponseTime(m: LatencyModel, mode: ProxyMode): ResponseTime {
   const network = quantile(m.base.value, 0.5) + SERVE_US;
-  const proxy = mode === 'userspace' ? 2 * PROXY_US.copy : 0;
+  const proxy = MODE_TRAITS[mode].relays ? 2 * PROXY_US.copy : 0;
   return { network, proxy, rules: 0, total: network + proxy };
 }
 
 /** Returns whether a mode's time is fitted to measurements or assumed. */
-export function basisOf(m: LatencyModel, mode: AnyMode): Constant<unknown>['basis'] {
-  return mode === 'userspace' ? m.proxy.reachUs.basis : m.setupUs[mode].basis;
+export function basisOf(m: LatencyModel, mode: ProxyMode): Constant<unknown>['basis'] {
+  return isKernelMode(mode) ? m.setupUs[mode].basis : m.proxy.reachUs.basis;
 }

@@ -1,4 +1,4 @@
-import type { ProxyMode } from '../kernel/NodeRules.ts';
+import type { ProxyMode } from '../../api/ProxyMode.ts';
 import type { Constant, Points } from './LatencyModel.ts';
 import { along } from './LatencyModel.ts';
 

@@ -1,4 +1,4 @@
-import type { ProxyMode } from '../kernel/NodeRules.ts';
+import type { ProxyMode } from '../../api/ProxyMode.ts';
 import type { LatencyModel } from './LatencyModel.ts';
 
 /** A measured sync. */

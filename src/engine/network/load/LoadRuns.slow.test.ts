@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ClusterProxyMode } from '../../api/ClusterCommand.ts';
+import type { ProxyMode } from '../../api/ProxyMode.ts';
 import type { Cluster } from '../../Cluster.ts';
 import { SECOND } from '../../sim/time.ts';
 import { networked, post } from '../../../testing/networkWorld.ts';
@@ -13,7 +13,7 @@ function pod(name: string, labels: object, container: object): object {
 }
 
 /** Two endpoints that answer and one whose process does not listen, under load in a mode. */
-function underLoad(mode: ClusterProxyMode, flags: string, deaf = true): Cluster {
+function underLoad(mode: ProxyMode, flags: string, deaf = true): Cluster {
   const c = networked(1);
   c.command({ do: 'proxyMode', mode });
   const web = { app: 'web' };

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { LOAD_CONFIG, loadService, loadSlice } from '../../../testing/proxyLoad.ts';
-import type { ProxyMode } from '../../../testing/golden/ProxyReplay.ts';
 import { ProxyReplay } from '../../../testing/golden/ProxyReplay.ts';
 import { ipvsLookup } from '../rules/ipvs/IpvsData.ts';
 import { IpvsProxier } from '../rules/ipvs/IpvsProxier.ts';
@@ -49,7 +48,7 @@ const many = Array.from({ length: CONNECTIONS }, (_, i) => packet(i));
 describe('[PX8] connections are spread over endpoints as the mode spreads them', () => {
   it.each(['iptables', 'nftables', 'ipvs'] as const)('%s: at random within 5 sigma', (mode) => {
     const config = { ...LOAD_CONFIG, ipFamilies: ['IPv4'] as const };
-    const proxy = new ProxyReplay({ config, steps: [] }, mode as ProxyMode, 'IPv4');
+    const proxy = new ProxyReplay({ config, steps: [] }, mode, 'IPv4');
     proxy.step({
       changes: [
         { op: 'apply', object: { ...loadService(1), kind: 'Service' } },

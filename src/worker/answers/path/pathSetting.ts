@@ -1,5 +1,5 @@
-import type { ClusterProxyMode } from '../../../engine/api/ClusterCommand.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
+import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import { servicePortsOf } from '../../../engine/network/rules/model/ServicePortInfo.ts';
@@ -27,7 +27,7 @@ export interface Target {
   readonly ip: string;
   readonly port: number;
   /** The mode whose rules took the packet; an earlier mode may have left them behind. */
-  readonly takenBy?: ClusterProxyMode | undefined;
+  readonly takenBy?: ProxyMode | undefined;
 }
 
 export const OUTSIDE_CLIENT: PathSetting['client'] = {

@@ -1,5 +1,6 @@
-import type { ClusterProxyMode } from '../../../engine/api/ClusterCommand.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
+import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
+import { MODE_TRAITS } from '../../../engine/api/ProxyMode.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import { servicePortsOf } from '../../../engine/network/rules/model/ServicePortInfo.ts';
@@ -53,11 +54,16 @@ function matchedBy(c: Connection): readonly HopRule[] {
   return (c.replies.length > 0 ? judged.at(-1) : judged[0]) ?? [];
 }
 
-function modeOf(rules: readonly HopRule[]): ClusterProxyMode | undefined {
-  if (rules.some((r) => r.table === 'ipvs')) return 'ipvs';
-  if (rules.some((r) => r.table === 'kube-proxy')) return 'nftables';
-  if (rules.some((r) => /^KUBE-(PORTALS-|NODEPORT-[CH])/.test(r.chain))) return 'userspace';
-  return rules.some((r) => r.chain.startsWith('KUBE-SEP-')) ? 'iptables' : undefined;
+/** Recognizes the rules of each mode. A packet can also match leftovers, so the first entry wins. */
+const IS_RULE_OF: Readonly<Record<ProxyMode, (rule: HopRule) => boolean>> = {
+  ipvs: ({ table }) => table === 'ipvs',
+  nftables: ({ table }) => table === 'kube-proxy',
+  userspace: ({ chain }) => /^KUBE-(PORTALS-|NODEPORT-[CH])/.test(chain),
+  iptables: ({ chain }) => chain.startsWith('KUBE-SEP-'),
+};
+
+function modeOf(rules: readonly HopRule[]): ProxyMode | undefined {
+  return (Object.keys(IS_RULE_OF) as ProxyMode[]).find((mode) => rules.some(IS_RULE_OF[mode]));
 }
 
 /** Returns whether a connection was handed to a userspace kube-proxy. */
@@ -143,7 +149,7 @@ function outcomeOf(cluster: Cluster, c: Connection, status: number): RequestPath
 }
 
 function isSticky(setting: PathSetting, matched: readonly HopRule[]): boolean {
-  if (setting.mode === 'ipvs' || setting.mode === 'userspace') return setting.service.affinity;
+  if (!MODE_TRAITS[setting.mode].picksByRules) return setting.service.affinity;
   return matched.some((r) => /--rcheck|@affinity-\S+ goto/.test(r.text));
 }
 
@@ -152,7 +158,8 @@ function beforeEndpoints(setting: PathSetting): PathSetting {
   const { mode, own, service } = setting;
   const backends = setting.backends.map((b) => ({ ...b, eligible: false }));
   // A virtual server and the jump to the node ports exist without endpoints too.
-  const stays = mode === 'ipvs' || (mode === 'iptables' && service.by === 'NodePort');
+  const stays =
+    MODE_TRAITS[mode].hasVirtualServers || (mode === 'iptables' && service.by === 'NodePort');
   if (stays || own < 0) return { ...setting, backends };
   const entries = setting.entries
     .filter((e) => e.index !== own)

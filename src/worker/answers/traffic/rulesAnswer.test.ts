@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
 import { Cluster } from '../../../engine/Cluster.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { networked, post } from '../../../testing/networkWorld.ts';
@@ -37,7 +38,7 @@ describe('questions about the network', () => {
     expect(connectionsAnswer(c, 'worker-9')).toBeUndefined();
   });
 
-  it.each(['iptables', 'nftables', 'ipvs', 'userspace'] as const)(
+  it.each(PROXY_MODES)(
     '[WO12] [NW26] the way of a new connection through the lines of mode %s',
     (mode) => {
       const c = networked(2);

@@ -1,3 +1,4 @@
+import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { appliedOf } from '../../../panels/editor/applyManifest.ts';
@@ -16,7 +17,7 @@ import {
   setVerdicts,
   useEditor,
 } from '../../../base/stores/editorStore.ts';
-import { PROXY_MODES, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
+import { proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
 
 type Failure = Pick<LinkProblem, 'reason' | 'detail' | 'output'>;

@@ -6,7 +6,7 @@ import { route } from '../../../base/graph/route.ts';
 import { isFolded } from '../../../base/graph/stations.ts';
 import type { MarkName } from '../../../base/kit/marks.ts';
 import { allColours } from '../../../base/kit/paintMark.ts';
-import { proxyMark } from '../../../base/kit/proxyMark.ts';
+import { modeLook } from '../../../base/kit/modeLooks.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { proxyModes } from '../../../base/stores/proxyModes.ts';
 import type { Flight } from '../../../base/stores/traffic.ts';
@@ -18,7 +18,7 @@ const REACH_PX = 14;
 
 /** Returns a message's mark; a packet's mark shows the kube-proxy mode. */
 function markOf(look: MessageLook, mode: string): MarkName {
-  return look.mark === 'p-ipt' ? proxyMark(mode) : look.mark;
+  return look.mark === 'p-ipt' ? modeLook(mode).mark : look.mark;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MODES_BY_AGE } from '../../../../engine/network/latency/responseTime.ts';
+import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import type { LoadCourse } from '../../../../protocol/load.ts';
 import { duration } from '../../../base/kit/clock.ts';
 import { LoadResults } from '../../../panels/load/LoadResults.tsx';
@@ -19,7 +19,7 @@ function LoadTable({ periods }: Pick<LoadCourse, 'periods'>) {
       name={t('name')}
       columns={[t('column.mode'), 'p50', 'p99', t('failed'), t('column.sync')]}
     >
-      {MODES_BY_AGE.flatMap((mode) => last[mode] ?? []).map((period) => (
+      {PROXY_MODES.flatMap((mode) => last[mode] ?? []).map((period) => (
         <tr key={period.mode}>
           <th scope="row">{period.mode}</th>
           <td>{time(period.times?.p50)}</td>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ClusterProxyMode } from '../../../../engine/api/ClusterCommand.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { OTHER_NODE_US } from '../../../../engine/network/latency/responseTime.ts';
 import { rank } from '../../../../engine/network/load/LoadCall.ts';
 import { HostPage, PODS } from '../../../../testing/HostPage.ts';
@@ -62,8 +62,7 @@ function cluster(backends: readonly (readonly [node: string, container: object])
       const all = { perSecond: 50, connections: 4, keepAlive: false, ...choice };
       page.order({ ask: 'command', command: loadCommand(target, CLIENT, all) });
     },
-    use: (mode: ClusterProxyMode) =>
-      page.order({ ask: 'command', command: { do: 'proxyMode', mode } }),
+    use: (mode: ProxyMode) => page.order({ ask: 'command', command: { do: 'proxyMode', mode } }),
     add(breakage: Breakage) {
       for (const o of brokenEndpoint(target, breakage) as { kind: string; spec: object }[]) {
         if (o.kind !== 'Pod') page.call('POST', POLICIES, o);

@@ -1,5 +1,6 @@
 import i18next from 'i18next';
-import type { ClusterProxyMode, IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
+import type { IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
 import { session } from '../../../base/session/session.ts';
 import { director } from '../../../base/stores/Director.ts';
@@ -67,7 +68,7 @@ export function chooseService(service: string, runs: boolean): void {
 }
 
 /** Switches all kube-proxies, and runs the clock until the new rules are in force. */
-export function switchMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): void {
+export function switchMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
   attempt(() => experiment.setMode(mode, scheduler));
 }
 

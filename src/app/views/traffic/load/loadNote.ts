@@ -1,3 +1,4 @@
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { LoadPeriod } from '../../../../protocol/load.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { comparable, failedPercent, modeOf } from './readings.ts';
@@ -36,6 +37,6 @@ export function resultNote(periods: readonly LoadPeriod[], words: Words): Beat |
   const [before, from] = [modeOf(earlier), earlier.times!.p50];
   const params = { mode, before, from: words.time(from), to: words.time(to) };
   if (Math.max(from, to) < TIE * Math.min(from, to)) return loadNote('ties', 'good', params);
-  if (before === 'userspace' && to < from) return loadNote('falls', 'good', params);
-  return loadNote(mode === 'userspace' && to > from ? 'rises' : 'differs', 'good', params);
+  if (MODE_TRAITS[before].relays && to < from) return loadNote('falls', 'good', params);
+  return loadNote(MODE_TRAITS[mode].relays && to > from ? 'rises' : 'differs', 'good', params);
 }

@@ -1,4 +1,4 @@
-import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { PROXY_US } from '../../../../engine/network/latency/proxyCosts.ts';
 import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
@@ -6,7 +6,7 @@ import { responseTime } from '../../../../engine/network/latency/responseTime.ts
 import type { LoadPeriod } from '../../../../protocol/load.ts';
 
 /** Returns a period's mode without the scheduler of ipvs. */
-export const modeOf = ({ mode }: LoadPeriod): AnyMode => mode.split(' ')[0] as AnyMode;
+export const modeOf = ({ mode }: LoadPeriod): ProxyMode => mode.split(' ')[0] as ProxyMode;
 
 /** Returns the periods that can be compared with the newest: those with the same keep-alive. */
 export function comparable(periods: readonly LoadPeriod[]): readonly LoadPeriod[] {
@@ -14,7 +14,7 @@ export function comparable(periods: readonly LoadPeriod[]): readonly LoadPeriod[
 }
 
 /** Returns the last period of each mode. */
-export function lastByMode(periods: readonly LoadPeriod[]): Partial<Record<AnyMode, LoadPeriod>> {
+export function lastByMode(periods: readonly LoadPeriod[]): Partial<Record<ProxyMode, LoadPeriod>> {
   return Object.fromEntries(comparable(periods).map((p) => [modeOf(p), p]));
 }
 

@@ -2,6 +2,8 @@ import i18next from 'i18next';
 import { describe, expect, it } from 'vitest';
 import type { TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
 import { controlPlaneMachine } from '../../../../engine/api/machines.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { openPreset } from '../../../../engine/preset/openPreset.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
@@ -18,7 +20,6 @@ import type { StepKind } from './steps.ts';
 import { stepsOf } from './steps.ts';
 import { NO_TALLY, tallied } from './tally.ts';
 
-const MODES = ['iptables', 'nftables', 'ipvs', 'userspace'] as const;
 const SIZES = ['large', 'wide', 'upright'] as const;
 const CLIENT: TrafficFrom = { at: 'pod', name: 'default/client' };
 const OUTSIDE: TrafficFrom = { at: 'outside' };
@@ -57,7 +58,7 @@ function passedIn(picture: Shape): number {
   );
 }
 
-function caseWorld(mode: (typeof MODES)[number]): PathWorld {
+function caseWorld(mode: ProxyMode): PathWorld {
   const w = new PathWorld(4);
   w.mode(mode);
   w.pod('client', 1);
@@ -89,7 +90,7 @@ function caseWorld(mode: (typeof MODES)[number]): PathWorld {
   return w;
 }
 
-describe.each(MODES)('the cases in the mode %s', (mode) => {
+describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
   let world: PathWorld | undefined;
   const w = (): PathWorld => {
     world ??= caseWorld(mode);
@@ -370,9 +371,9 @@ describe.each(MODES)('the cases in the mode %s', (mode) => {
   });
 });
 
-describe.each(MODES)('random Services and clients in the mode %s', (mode) => {
+describe.each(PROXY_MODES)('random Services and clients in the mode %s', (mode) => {
   it('[WO50] are drawn as their hops were recorded', () => {
-    const w = new PathWorld(11 + MODES.indexOf(mode));
+    const w = new PathWorld(11 + PROXY_MODES.indexOf(mode));
     const draw = (n: number): number => w.cluster.sim.prng.int(n);
     const names = Array.from({ length: 8 }, (_, i) => `${'azk'[draw(3)]}-${i}`);
     for (const name of names)

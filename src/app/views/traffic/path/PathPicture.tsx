@@ -1,7 +1,9 @@
-import type { CSSProperties, ReactNode } from 'react';
+import type { ComponentType, CSSProperties, ReactNode } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { plainText } from '../../../../protocol/markup.ts';
+import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { Controls } from './Controls.tsx';
 import { Arch, Redirects } from './draw/Arch.tsx';
 import { Backends } from './draw/Backends.tsx';
@@ -25,7 +27,19 @@ import { beatsOf } from './steps.ts';
 import './path.css';
 import './pathMotion.css';
 
-const MECHANISMS = { userspace: Redirects, iptables: Ladder, ipvs: Dial, nftables: KeyMap };
+/** What a mode draws: its mechanism, what lies below the trail, and what shows during the pick. */
+interface ModeParts {
+  readonly Mechanism: ComponentType<Drawn>;
+  readonly Face?: ComponentType<Drawn & { hasMenu: boolean }>;
+  readonly Picker?: ComponentType<Drawn>;
+}
+
+const PARTS: Readonly<Record<ProxyMode, ModeParts>> = {
+  userspace: { Mechanism: Redirects },
+  iptables: { Mechanism: Ladder },
+  ipvs: { Mechanism: Dial, Face: DialFace },
+  nftables: { Mechanism: KeyMap, Picker: MapDie },
+};
 
 /** A part of the drawing. The browser paints an SVG again as a whole when anything in it moves. */
 function Layer({ d: { plan }, children }: Drawn & { children: ReactNode }) {
@@ -39,10 +53,11 @@ function Layer({ d: { plan }, children }: Drawn & { children: ReactNode }) {
 /** What lies below the trail. It does not change from one request to the next. */
 const Ground = memoByValue(
   function Ground({ d, hasMenu, syncedAt }: Drawn & { hasMenu: boolean; syncedAt: number }) {
+    const { Face } = PARTS[d.setting.mode];
     return (
       <Layer d={d}>
         <Machines d={d} />
-        {d.setting.mode === 'ipvs' && <DialFace d={d} hasMenu={hasMenu} />}
+        {Face && <Face d={d} hasMenu={hasMenu} />}
         <Wires d={d} />
         <RuleWriter key={d.setting.node.name} d={d} syncedAt={syncedAt} />
       </Layer>
@@ -62,13 +77,14 @@ export function PathPicture(props: PathProps) {
   const beats = request && !d.quick ? beatsOf({ ...request, setting: d.setting }, later) : [];
   const captions = beats.map((b) => plainText(t(b.caption, b.params)));
   const resting = t('resting', { node: node.name, mode, service: service.name });
-  const Mechanism = MECHANISMS[mode];
+  const { Mechanism, Picker } = PARTS[mode];
+  const { colour, fill } = MODE_LOOKS[mode];
   return (
     <figure
       className={`path-picture ${dimmed ? 'dimmed' : ''} ${large ? '' : 'compact'}`}
       aria-label={t('label')}
       data-id="path"
-      data-mode={mode}
+      style={{ '--mode': colour, '--wash': fill } as CSSProperties}
     >
       <div className="path-stage" style={{ '--ratio': width / height } as CSSProperties}>
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
@@ -82,9 +98,9 @@ export function PathPicture(props: PathProps) {
             <Layer d={d}>
               <g className={d.bypasses ? 'unused' : undefined}>
                 <Mechanism d={d} />
-                {mode !== 'userspace' && <Gates d={d} />}
+                {!d.traits.relays && <Gates d={d} />}
               </g>
-              {mode === 'userspace' && <Arch d={d} />}
+              {d.traits.relays && <Arch d={d} />}
               {large && <Conntrack d={d} />}
             </Layer>
             <Layer d={d}>
@@ -93,7 +109,7 @@ export function PathPicture(props: PathProps) {
             </Layer>
             <Layer d={d}>
               {d.quick ? <QuickPacket key={request?.id} d={d} /> : <Packet d={d} />}
-              {mode === 'nftables' && d.isAt('pick') && <MapDie d={d} />}
+              {Picker && d.isAt('pick') && <Picker d={d} />}
             </Layer>
           </Fragment>
         </div>

@@ -1,4 +1,4 @@
-import type { KernelMode } from '../../../../engine/network/latency/LatencyModel.ts';
+import type { KernelMode } from '../../../../engine/api/ProxyMode.ts';
 import type { Box, Point } from './geometry.ts';
 
 type Three<T> = readonly [T, T, T];

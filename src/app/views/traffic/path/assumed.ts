@@ -1,3 +1,4 @@
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import { growingRules } from '../../../../engine/network/latency/responseTime.ts';
 import type { PathEntry, PathSetting } from '../../../../protocol/requestPath.ts';
 
@@ -21,8 +22,8 @@ export function leftOut(index: number, count: number): readonly PathEntry[] {
 export function assumed(setting: PathSetting, { services, own }: ServiceCount): PathSetting {
   const { mode, entries } = setting;
   const match = entries.find((e) => e.index === setting.own);
-  if (services === own || mode === 'ipvs') return setting;
-  if (mode === 'nftables') {
+  if (services === own || MODE_TRAITS[mode].hasVirtualServers) return setting;
+  if (!MODE_TRAITS[mode].listsRules) {
     const keys = entries.filter((e) => e.rule);
     return { ...setting, entries: [...keys, ...leftOut(keys.length, services - keys.length)] };
   }

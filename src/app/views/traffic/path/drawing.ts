@@ -1,4 +1,6 @@
 import type { CSSProperties } from 'react';
+import type { ModeTraits } from '../../../../engine/api/ProxyMode.ts';
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import type { ServiceCount } from './assumed.ts';
 import { assumed } from './assumed.ts';
@@ -25,6 +27,7 @@ export class Drawing {
   readonly count: ServiceCount;
   /** The setting with the assumed number of Services. */
   readonly setting: PathSetting;
+  readonly traits: ModeTraits;
   readonly request: RequestPath | undefined;
   readonly steps: readonly Step[];
   /** The steps are those of the connection's second packet. */
@@ -45,6 +48,7 @@ export class Drawing {
     this.plan = PLANS[size];
     this.count = count;
     this.setting = assumed(request?.setting ?? setting, count);
+    this.traits = MODE_TRAITS[this.setting.mode];
     this.request = request;
     this.steps = request ? stepsOf(request, later) : [];
     this.later = request !== undefined && showsLater(request, later ?? false);

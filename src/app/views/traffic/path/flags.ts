@@ -58,7 +58,7 @@ export function flagsOf(d: Drawing, step: Step): readonly Flag[] {
     case 'send':
       return [{ rows: asked, side: 'right' }];
     case 'find':
-      if (d.setting.mode !== 'userspace') return [{ rows: asked, ...atDoor }];
+      if (!d.traits.relays) return [{ rows: asked, ...atDoor }];
       return [{ rows: [to], ...atDoor, changesAt: 0.9 }];
     case 'dnat': {
       const from = changed('from', ipOf(sent.from), ipOf(translated.from));

@@ -1,3 +1,4 @@
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 
 /** The card of one backend, or a stack of all that have no card of their own. */
@@ -53,17 +54,17 @@ export function firstRule({ members }: Pick<Card, 'members'>): number {
 
 /** Returns three cards at most, in their order. */
 export function cardsOf(setting: PathSetting, request?: RequestPath): readonly Card[] {
-  const { backends, node, mode } = setting;
+  const { backends, node } = setting;
+  const { relays, listsRules, picksByRules } = MODE_TRAITS[setting.mode];
   const order = fixedOrder(setting);
   const groups = groupsOf(order, setting, request);
   // No wire leads on from a rule that stops the packet.
-  const isStopped = mode !== 'userspace' && request !== undefined && request.first.backend < 0;
+  const isStopped = !relays && request !== undefined && request.first.backend < 0;
   const led = groups.filter((members) => !isStopped && members.some((i) => backends[i]!.eligible));
   const ruleOf = (members: readonly number[]): number =>
-    isStack({ members }) && mode !== 'iptables' ? backends.length : firstRule({ members });
+    isStack({ members }) && !listsRules ? backends.length : firstRule({ members });
   // Turns have no first one, so only dice keep the order of their rules.
-  const hasDice = mode === 'iptables' || mode === 'nftables';
-  const ruled = hasDice ? led.toSorted((a, b) => ruleOf(a) - ruleOf(b)) : led;
+  const ruled = picksByRules ? led.toSorted((a, b) => ruleOf(a) - ruleOf(b)) : led;
   const isLocal = (members: readonly number[]): boolean =>
     members.every((i) => backends[i]!.node.name === node.name);
   const top = groups.some(isLocal) || groups.length === CARDS ? 0 : 1;

@@ -40,24 +40,30 @@ function insideProxy(d: Drawing): readonly Point[] {
   return [accepted, [accepted[0], accepted[1] - 8], [dialled[0], dialled[1] - 8], dialled];
 }
 
-/** Returns where a lookup ends: at the dial's hub, or in front of the map's key. */
-function foundAt(d: Drawing): Point {
-  if (d.setting.mode === 'ipvs') return d.plan.dial.hub;
+/** Returns the point in front of the map's key. */
+function beforeKey(d: Drawing): Point {
   const key = keyBox(d);
   return [key.x - d.plan.packet / 2, middleOf(key)[1]];
 }
 
 /** Returns the way from the kernel's top to the end of the lookup. */
 export function findLeg(d: Drawing): Leg {
-  const { mode } = d.setting;
-  const { spine, border, lane } = d.plan;
+  const { spine, border, lane, dial } = d.plan;
   const { door, corner } = stationsOf(d);
-  if (mode === 'userspace') return leg([door, [spine, corner[1]], corner], 'steady');
-  if (mode === 'iptables') return leg([door, [spine, corner[1]]], 'steady');
-  const [x, y] = foundAt(d);
-  const bulge = mode === 'ipvs' ? spine : Math.max(spine - 70, 4);
-  const curve = `C${bulge},${lane + 70} ${bulge},${y} ${x},${y}`;
-  return { d: `M${spine},${border}V${lane + 20}${curve}`, end: [x, y], motion: 'swoop' };
+  const swoop = ([x, y]: Point, bulge: number): Leg => {
+    const curve = `C${bulge},${lane + 70} ${bulge},${y} ${x},${y}`;
+    return { d: `M${spine},${border}V${lane + 20}${curve}`, end: [x, y], motion: 'swoop' };
+  };
+  switch (d.setting.mode) {
+    case 'userspace':
+      return leg([door, [spine, corner[1]], corner], 'steady');
+    case 'iptables':
+      return leg([door, [spine, corner[1]]], 'steady');
+    case 'ipvs':
+      return swoop(dial.hub, spine);
+    case 'nftables':
+      return swoop(beforeKey(d), Math.max(spine - 70, 4));
+  }
 }
 
 /** Returns the way from the list to kube-proxy's port. */
@@ -72,14 +78,20 @@ export function toGate(d: Drawing, card: Pick<Card, 'slot' | 'exit'>): readonly 
   const [from, to] = plan.crossing;
   const { slot = 1, exit = 1 } = card;
   const out = [d.onExit(from, slot), d.onExit(to, exit)];
-  if (setting.mode === 'ipvs') return [foundAt(d), contactAt(d, slot), ...out];
   const die = d.onExit(plan.dice, slot);
-  if (setting.mode === 'nftables')
-    return [foundAt(d), ...plan.fromMap, d.onExit(plan.dice), die, ...out];
-  const y = ladderEnd(d);
-  const first = d.exits[0]?.slot ?? slot;
-  const riser = plan.fromRung(y, plan.exits[first]!);
-  return [[plan.spine, y], ...riser, d.onExit(plan.dice, first), die, ...out];
+  switch (setting.mode) {
+    case 'ipvs':
+      return [plan.dial.hub, contactAt(d, slot), ...out];
+    case 'nftables':
+      return [beforeKey(d), ...plan.fromMap, d.onExit(plan.dice), die, ...out];
+    case 'userspace':
+    case 'iptables': {
+      const y = ladderEnd(d);
+      const first = d.exits[0]?.slot ?? slot;
+      const riser = plan.fromRung(y, plan.exits[first]!);
+      return [[plan.spine, y], ...riser, d.onExit(plan.dice, first), die, ...out];
+    }
+  }
 }
 
 /** Returns where a card's wire turns towards it. A straight wire needs no column of its own. */
@@ -128,7 +140,7 @@ function toCard(d: Drawing, card: Card, attempt: PathAttempt): readonly Point[] 
 }
 
 function stop(d: Drawing, { end }: PathAttempt): readonly Point[] {
-  if (d.setting.mode !== 'userspace') return toGate(d, NO_CARD).slice(0, -1);
+  if (!d.traits.relays) return toGate(d, NO_CARD).slice(0, -1);
   const { border, lane, arch } = d.plan;
   return climbPoints(d).with(2, [arch.up, end === 'refused' ? border : lane + 16]);
 }
@@ -144,7 +156,7 @@ function back(d: Drawing, card: Card | undefined, attempt: PathAttempt): readonl
   if (d.indexOf('climb') >= 0) return [accepted, ...home];
   const way = stop(d, attempt);
   // A rejected packet has no entry in conntrack, so its refusal returns the way that it came.
-  if (d.setting.mode !== 'userspace') return [...way.toReversed(), [door[0], way[0]![1]], door];
+  if (!d.traits.relays) return [...way.toReversed(), [door[0], way[0]![1]], door];
   const [x, y] = way.at(-1)!;
   return [[x, y], [x, lane], plate, door];
 }
@@ -161,7 +173,7 @@ export function legOf(d: Drawing, { kind, attempt }: Step): Leg | undefined {
     case 'climb':
       return leg(climbPoints(d));
     case 'pick':
-      if (d.setting.mode === 'userspace') return leg(insideProxy(d));
+      if (d.traits.relays) return leg(insideProxy(d));
       return leg(toGate(d, card ?? NO_CARD), 'late');
     case 'dnat':
       return leg(

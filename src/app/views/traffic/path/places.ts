@@ -32,8 +32,8 @@ export function archBox({ plan: { arch }, setting }: Drawing): Box {
 }
 
 /** Returns the table of connections. */
-export function conntrackBox({ plan: { lane }, setting }: Drawing): Box {
-  return setting.mode === 'userspace' ? box(322, lane - 16, 98, 32) : box(408, lane - 24, 246, 48);
+export function conntrackBox({ plan: { lane }, traits }: Drawing): Box {
+  return traits.relays ? box(322, lane - 16, 98, 32) : box(408, lane - 24, 246, 48);
 }
 
 export function cardBox({ plan }: Drawing, { place }: Pick<Card, 'place'>): Box {
@@ -56,11 +56,11 @@ export function contactAt({ plan: { dial } }: Drawing, place: number): Point {
 }
 
 /** Returns the height at which a packet leaves the list: at its rule, or below the last. */
-export function ladderEnd({ plan, rungs, setting }: Drawing): number {
+export function ladderEnd({ plan, rungs, setting, traits }: Drawing): number {
   const match = rungs.find((r) => r.thin === 0 && r.entry.index === setting.own);
   if (match) return middleOf(match.box)[1];
   const last = rungs.at(-1)?.box ?? { ...plan.ladder.first, height: 0 };
-  return last.y + last.height + (setting.mode === 'userspace' ? 30 : 6);
+  return last.y + last.height + (traits.relays ? 30 : 6);
 }
 
 /** Returns the label REDIRECT of the userspace mode. */

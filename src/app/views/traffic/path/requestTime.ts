@@ -1,3 +1,4 @@
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import { rulesUs } from '../../../../engine/network/latency/firstPacket.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
@@ -24,7 +25,7 @@ export function hopUs(later: boolean): number {
 /** Returns the median time of a call, without the hop between nodes. */
 export function settingTime(setting: PathSetting, services: number): ResponseTime {
   // A packet to a Pod's own address is not redirected, so it only passes the list.
-  const isDirect = setting.service.by === 'Headless' && setting.mode === 'userspace';
+  const isDirect = setting.service.by === 'Headless' && MODE_TRAITS[setting.mode].relays;
   const mode = isDirect ? 'iptables' : setting.mode;
   const { network, proxy } = responseTime(MEASURED, mode, services);
   const rules = rulesUs(MEASURED, mode, growingRules(mode, services, positionOf(setting)));

@@ -44,10 +44,11 @@ function ofLookup(d: Drawing): readonly Candidate[] {
 
 /** Returns the rungs, dice, dial and keys of the large picture with their rules. */
 export function ruleSpots(d: Drawing): readonly RuleSpot[] {
-  const { mode, backends } = d.setting;
   const exits = d.exits.map((card): Candidate => {
-    const at = mode === 'ipvs' ? contactAt(d, card.slot) : d.onExit(d.plan.dice, card.slot);
-    const rule = isStack(card) ? undefined : backends[card.members[0]!]!.rule;
+    const at = d.traits.hasVirtualServers
+      ? contactAt(d, card.slot)
+      : d.onExit(d.plan.dice, card.slot);
+    const rule = isStack(card) ? undefined : d.setting.backends[card.members[0]!]!.rule;
     return { kind: 'exit', name: card.number, box: boxAround(at, 44), rule };
   });
   const box = boxAround(verdictAt(d), 92, 32);

@@ -1,3 +1,4 @@
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { PathEntry, PathSetting } from '../../../../protocol/requestPath.ts';
 import { leftOut } from './assumed.ts';
 import type { Box } from './geometry.ts';
@@ -33,15 +34,16 @@ function passed({ entries, own }: PathSetting): readonly PathEntry[] {
 /** Returns the rungs of a setting's list, from the top. */
 export function rungsOf(setting: PathSetting, { ladder }: Plan): readonly Rung[] {
   const { mode, own } = setting;
-  if (mode !== 'iptables' && mode !== 'userspace') return [];
+  const { listsRules, relays } = MODE_TRAITS[mode];
+  if (!listsRules) return [];
   const { first, step } = ladder;
   let { y } = first;
-  return (mode === 'userspace' ? passed(setting) : fitting(setting, ladder.rungs)).map((entry) => {
+  return (relays ? passed(setting) : fitting(setting, ladder.rungs)).map((entry) => {
     const share = Math.min(1, 0.2 + (0.8 * entry.count) / THIN_FULL);
     const most = own >= 0 && entry.index > own ? 2 : Math.max(4, Math.round(ladder.thin * share));
     const thin = entry.rule ? 0 : Math.min(entry.count, most);
     const height = thin > 0 ? thin * THIN_STEP - 2 : first.height;
-    const width = mode === 'userspace' ? Math.round(first.width * 0.6) : first.width;
+    const width = relays ? Math.round(first.width * 0.6) : first.width;
     const box = { ...first, y, width, height };
     y += height + step - first.height;
     return { entry, box, thin };

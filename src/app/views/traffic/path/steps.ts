@@ -1,3 +1,4 @@
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
@@ -67,7 +68,7 @@ function sendCaption({ client, service }: PathSetting): string {
 }
 
 function findCaption({ mode, own, service, leftover }: PathSetting): string {
-  if (own < 0) return mode === 'iptables' || mode === 'userspace' ? 'find.noRule' : 'find.noEntry';
+  if (own < 0) return MODE_TRAITS[mode].listsRules ? 'find.noRule' : 'find.noEntry';
   if (leftover) return 'find.leftover';
   return mode === 'iptables' && service.by === 'NodePort' ? 'find.nodePorts' : `find.${mode}`;
 }
@@ -75,16 +76,20 @@ function findCaption({ mode, own, service, leftover }: PathSetting): string {
 function pickCaption({ setting, sticky }: RequestPath, backend: number): string {
   const { mode, scheduler, service } = setting;
   const count = eligibleCount(setting);
-  if (count === 1) return service.local && mode !== 'userspace' ? 'pick.local' : 'pick.only';
+  if (count === 1) return service.local && !MODE_TRAITS[mode].relays ? 'pick.local' : 'pick.only';
   if (sticky) return 'pick.sticky';
-  if (mode === 'ipvs') {
-    if (/^w?rr$/.test(scheduler)) return 'pick.turn';
-    return /^[sdm]h$/.test(scheduler) ? `pick.${scheduler}` : 'pick.least';
+  switch (mode) {
+    case 'userspace':
+    case 'nftables':
+      return `pick.${mode}`;
+    case 'ipvs':
+      if (/^w?rr$/.test(scheduler)) return 'pick.turn';
+      return /^[sdm]h$/.test(scheduler) ? `pick.${scheduler}` : 'pick.least';
+    case 'iptables':
+      if (backend === 0) return 'pick.first';
+      if (backend >= count - 1) return 'pick.last';
+      return backend === 1 ? 'pick.second' : 'pick.later';
   }
-  if (mode !== 'iptables') return `pick.${mode}`;
-  if (backend === 0) return 'pick.first';
-  if (backend >= count - 1) return 'pick.last';
-  return backend === 1 ? 'pick.second' : 'pick.later';
 }
 
 function dnatCaption({ node }: PathSetting, attempt: PathAttempt): string {
@@ -127,7 +132,7 @@ function replyCaption({ setting, dials, ok }: RequestPath): string {
   if (!ok) return 'reply.error';
   if (setting.service.by === 'Headless') return 'reply.direct';
   if (dials.length > 0) return 'reply.userspace';
-  return setting.mode === 'ipvs' ? 'reply.ipvs' : 'reply';
+  return MODE_TRAITS[setting.mode].hasVirtualServers ? 'reply.ipvs' : 'reply';
 }
 
 function isPortClosed({ backend, end }: PathAttempt): boolean {
@@ -182,11 +187,10 @@ function firstPacket(r: RequestPath): readonly Step[] {
     return [send, step('track', 'track.direct'), toBackend(r, attempt)];
   }
   const start = [send, step('find', findCaption(setting))];
-  if (setting.mode === 'userspace' && attempt.end === 'accepted') {
-    return [...start, ...throughProxy(r)];
-  }
+  const { relays } = MODE_TRAITS[setting.mode];
+  if (relays && attempt.end === 'accepted') return [...start, ...throughProxy(r)];
   if (attempt.backend < 0) {
-    const isDown = setting.mode === 'userspace' && attempt.end === 'refused';
+    const isDown = relays && attempt.end === 'refused';
     const caption = isDown ? 'stop.down' : stopCaption(setting, attempt);
     return [...start, { ...step('stop', caption), result: 'failed' }];
   }
@@ -200,7 +204,7 @@ function firstPacket(r: RequestPath): readonly Step[] {
 
 function laterPacket({ setting, first, dials }: RequestPath): readonly Step[] {
   const dial = dials.at(-1);
-  const table = setting.mode === 'ipvs' ? 'track.ipvs' : 'track';
+  const table = MODE_TRAITS[setting.mode].hasVirtualServers ? 'track.ipvs' : 'track';
   return [
     { kind: 'send', caption: 'send.later', attempt: first },
     { kind: 'track', caption: dial ? 'track.userspace' : table, attempt: first },

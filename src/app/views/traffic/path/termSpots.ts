@@ -23,8 +23,8 @@ function gateSpots(d: Drawing): readonly TermSpot[] {
 
 /** Returns kube-proxy, the table of connections and the gates of the large picture. */
 export function termSpots(d: Drawing): readonly TermSpot[] {
-  const { mode } = d.setting;
-  const table = { id: mode === 'ipvs' ? 'table' : 'conntrack', box: conntrackBox(d) } as const;
-  if (mode === 'userspace') return [{ id: 'proxy', box: archBox(d) }, table];
+  const { hasVirtualServers, relays } = d.traits;
+  const table = { id: hasVirtualServers ? 'table' : 'conntrack', box: conntrackBox(d) } as const;
+  if (relays) return [{ id: 'proxy', box: archBox(d) }, table];
   return [{ id: 'writer', box: d.plan.writer }, table, ...gateSpots(d)];
 }

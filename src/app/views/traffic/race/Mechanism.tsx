@@ -1,4 +1,7 @@
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import { isKernelMode } from '../../../../engine/api/ProxyMode.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import type { Runner } from './runners.ts';
 import { rungsFor } from './runners.ts';
@@ -21,38 +24,46 @@ function Ladder({ rungs }: { rungs: number }) {
   );
 }
 
-function Lookup({ mode }: Pick<Runner, 'mode'>) {
+function Lookup({ children }: { children: ReactNode }) {
   return (
     <svg className="race-lookup" viewBox="0 0 104 52">
       <path className="race-way" d="M2 34Q10 -6 40 10" />
       <path className="race-head" d="M0 0L-18 -11V11z" transform="translate(54 19) rotate(34)" />
-      {mode === 'ipvs' ? (
-        <g transform="translate(78 26) rotate(-30)">
-          <circle className="race-dial" r={23} />
-          <circle r={6} />
-          <path d="M0 -3H9V-7L19 0 9 7V3H0z" />
-        </g>
-      ) : (
-        <>
-          <rect x={56} y={4} width={46} height={44} rx={8} />
-          <path
-            className="race-keyhole"
-            d="M75 26a5.5 5.5 0 1 0 -11 0a5.5 5.5 0 1 0 11 0h18v6m-6 -6v6"
-          />
-        </>
-      )}
+      {children}
     </svg>
   );
 }
 
+const PICTURES: Readonly<Record<ProxyMode, (compared: number) => ReactNode>> = {
+  userspace: () => null,
+  iptables: (compared) => <Ladder rungs={rungsFor(compared)} />,
+  ipvs: () => (
+    <Lookup>
+      <g transform="translate(78 26) rotate(-30)">
+        <circle className="race-dial" r={23} />
+        <circle r={6} />
+        <path d="M0 -3H9V-7L19 0 9 7V3H0z" />
+      </g>
+    </Lookup>
+  ),
+  nftables: () => (
+    <Lookup>
+      <rect x={56} y={4} width={46} height={44} rx={8} />
+      <path
+        className="race-keyhole"
+        d="M75 26a5.5 5.5 0 1 0 -11 0a5.5 5.5 0 1 0 11 0h18v6m-6 -6v6"
+      />
+    </Lookup>
+  ),
+};
+
 /** Shows how a mode finds the Service: by a list that grows, or by one lookup. */
 export function Mechanism({ mode, compared }: Pick<Runner, 'mode' | 'compared'>) {
   const { t } = useTranslation('race');
-  const work = mode === 'iptables' && compared > FEW_RULES ? 'manyRules' : mode;
+  const work = isKernelMode(mode) && compared > FEW_RULES ? 'manyRules' : mode;
   return (
     <p className="race-work">
-      {mode === 'iptables' && <Ladder rungs={rungsFor(compared)} />}
-      {(mode === 'ipvs' || mode === 'nftables') && <Lookup mode={mode} />}
+      {PICTURES[mode](compared)}
       <span>{t(`work.${work}`, { shown: formatNumber(compared) })}</span>
     </p>
   );

@@ -2,7 +2,9 @@ import { Send } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { useCaption } from '../useCaption.ts';
@@ -50,6 +52,11 @@ function ResultTable({ all, faults }: { all: readonly Runner[]; faults: Faults |
   );
 }
 
+const ROWS = {
+  '--modes': PROXY_MODES.length,
+  '--mode-rows': PROXY_MODES.map((mode) => `${MODE_LOOKS[mode].raceHeight}fr`).join(' '),
+};
+
 interface Props {
   /** The view Traffic shows it, with the verdict as its caption and with the sources. */
   readonly inView?: boolean;
@@ -73,7 +80,7 @@ export function Race({ inView = false, faults }: Props) {
   useCaption('race', inView ? verdict : undefined, start);
   return (
     <div ref={root} className="race" data-id="race" data-failing={faults?.service}>
-      <div className="race-board" style={{ '--own': ownUs / axisUs } as CSSProperties}>
+      <div className="race-board" style={{ ...ROWS, '--own': ownUs / axisUs } as CSSProperties}>
         <div className="race-drive">
           <ServiceSlider onMove={finish} />
           <button type="button" className="primary" data-id="button/race" onClick={start}>

@@ -1,14 +1,14 @@
 import { useTranslation } from 'react-i18next';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import {
   nearestReply,
   PUBLISHED_COUNTS,
   publishedFigures,
 } from '../../../../engine/network/latency/figures.ts';
-import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
 import {
   BACK_ENDS,
   basisOf,
-  MODES_BY_AGE,
   OTHER_NODE_US,
   responseTime,
 } from '../../../../engine/network/latency/responseTime.ts';
@@ -24,7 +24,7 @@ import { SyncTimes } from './SyncTimes.tsx';
 
 const PERCENTILES = [50, 90, 99];
 
-function PercentileRow({ mode, services }: { mode: AnyMode; services: number }) {
+function PercentileRow({ mode, services }: { mode: ProxyMode; services: number }) {
   const { t } = useTranslation('race');
   const backEnd = useBackEnd();
   const model = BACK_ENDS[backEnd];
@@ -70,7 +70,7 @@ export function RaceDetails({ services }: { services: number }) {
         name={t('percentiles', { count: services, shown: formatNumber(services) })}
         columns={[t('column.mode'), ...percentiles, t('column.basis'), t('column.compared')]}
       >
-        {MODES_BY_AGE.map((mode) => (
+        {PROXY_MODES.map((mode) => (
           <PercentileRow key={mode} mode={mode} services={services} />
         ))}
       </FigureTable>

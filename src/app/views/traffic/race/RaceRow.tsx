@@ -1,5 +1,8 @@
+import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
+import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
 import type { Faults } from './faults.ts';
 import { Mechanism } from './Mechanism.tsx';
@@ -25,7 +28,7 @@ interface Props {
 function Bar({ runner, axisUs, grown }: Omit<Props, 'faults'>) {
   const { t } = useTranslation('race');
   const { mode, total, rules } = runner;
-  const isThin = mode === 'userspace';
+  const isThin = MODE_TRAITS[mode].relays;
   const beside = !isThin && rules < LABEL_ROOM * axisUs;
   const label = (part: (typeof PARTS)[number]): string => {
     const us = runner[part].toFixed(0);
@@ -59,7 +62,8 @@ export function RaceRow({ faults, ...bar }: Props) {
   const fault = faults?.byMode[mode];
   return (
     <div
-      className={`race-row ${mode} ${basis}`}
+      className={`race-row ${MODE_TRAITS[mode].relays ? 'relays' : ''} ${basis}`}
+      style={{ '--mode': MODE_LOOKS[mode].colour } as CSSProperties}
       data-id={`race/${mode}`}
       data-us={fault ? undefined : shownUs}
       aria-hidden="true"

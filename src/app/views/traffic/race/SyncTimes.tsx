@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
@@ -18,7 +19,7 @@ function Row({ row }: { row: Answers['labSyncs'][number] }) {
     count > 0 ? [t(key, { count, shown: formatNumber(count) })] : [];
   const written = [
     ...counted('sync.lines', lines),
-    ...counted(mode === 'userspace' ? 'sync.runs' : 'sync.calls', calls),
+    ...counted(MODE_TRAITS[mode].relays ? 'sync.runs' : 'sync.calls', calls),
   ];
   return (
     <tr>

@@ -1,5 +1,5 @@
-import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
-import { MODES_BY_AGE } from '../../../../engine/network/latency/responseTime.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import type { Target } from '../../../../protocol/parties.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 
@@ -9,7 +9,7 @@ export type Fault = 'noPods' | 'failed' | 'untried';
 /** The modes that have no time for a Service. */
 export interface Faults {
   readonly service: string;
-  readonly byMode: Readonly<Partial<Record<AnyMode, Fault>>>;
+  readonly byMode: Readonly<Partial<Record<ProxyMode, Fault>>>;
 }
 
 /**
@@ -18,10 +18,10 @@ export interface Faults {
  */
 export function faultsOf(
   { name, ready }: Pick<Target, 'name' | 'ready'>,
-  last: Readonly<Partial<Record<AnyMode, Pick<RequestPath, 'ok'>>>>,
+  last: Readonly<Partial<Record<ProxyMode, Pick<RequestPath, 'ok'>>>>,
 ): Faults | undefined {
   if (ready > 0 && Object.values(last).every((r) => r.ok)) return undefined;
-  const faults = MODES_BY_AGE.flatMap((mode): [AnyMode, Fault][] => {
+  const faults = PROXY_MODES.flatMap((mode): [ProxyMode, Fault][] => {
     if (ready === 0) return [[mode, 'noPods']];
     return last[mode]?.ok ? [] : [[mode, last[mode] ? 'failed' : 'untried']];
   });

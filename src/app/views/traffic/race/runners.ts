@@ -1,10 +1,10 @@
-import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import type { BackEnd, ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
 import {
   BACK_ENDS,
   basisOf,
   growingRules,
-  MODES_BY_AGE,
   responseTime,
 } from '../../../../engine/network/latency/responseTime.ts';
 import { SERVICES_MAX } from '../services/serviceCount.ts';
@@ -20,7 +20,7 @@ const TIE = 1.05;
 
 /** One mode in the race. */
 export interface Runner extends ResponseTime {
-  readonly mode: AnyMode;
+  readonly mode: ProxyMode;
   readonly basis: ReturnType<typeof basisOf>;
   /** The number of Service rules that the client's packet is compared with. */
   readonly compared: number;
@@ -29,7 +29,7 @@ export interface Runner extends ResponseTime {
 /** Returns the median request of each mode. */
 export function runners(services: number, backEnd: BackEnd): readonly Runner[] {
   const model = BACK_ENDS[backEnd];
-  return MODES_BY_AGE.map((mode) => {
+  return PROXY_MODES.map((mode) => {
     const time = responseTime(model, mode, services);
     return {
       ...time,
@@ -54,7 +54,7 @@ export function rungsFor(compared: number): number {
 
 /** Returns the key of the race's conclusion, and the ratio that it names. */
 export function verdictOf(all: readonly Runner[]): { key: 'tie' | 'grown'; times: string } {
-  const us = (mode: AnyMode): number => all.find((r) => r.mode === mode)!.total;
+  const us = (mode: ProxyMode): number => all.find((r) => r.mode === mode)!.total;
   const tie = us('iptables') < TIE * us('nftables');
   const times = us(tie ? 'userspace' : 'iptables') / us('nftables');
   return { key: tie ? 'tie' : 'grown', times: times.toFixed(1) };

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 import { clockParts, duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
@@ -34,7 +35,7 @@ function useWritten(): (s: Rules['syncs'][number]) => string {
     const { lines, bytes, calls } = wrote;
     const size = bytes < 1000 ? `${bytes} B` : `${(bytes / 1000).toFixed(1)} kB`;
     const text = lines > 0 ? [t('sync.lines', { count: lines, size })] : [];
-    const runs = t(mode === 'userspace' ? 'sync.runs' : 'sync.calls', { count: calls });
+    const runs = t(MODE_TRAITS[mode].relays ? 'sync.runs' : 'sync.calls', { count: calls });
     return [...text, ...(calls > 0 ? [runs] : [])].join(', ');
   };
 }

@@ -1,8 +1,6 @@
-import type {
-  ClusterProxyMode,
-  IpvsScheduler,
-  TrafficFrom,
-} from '../../../../engine/api/ClusterCommand.ts';
+import type { IpvsScheduler, TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { KubeRequest, KubeResponse } from '../../../../kubectl/client/Transport.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Choice, Parties, Target } from '../../../../protocol/parties.ts';
@@ -159,11 +157,11 @@ export class Experiment {
   }
 
   /** Switches all kube-proxies. */
-  async setMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): Promise<void> {
+  async setMode(mode: ProxyMode, scheduler?: IpvsScheduler): Promise<void> {
     await this.#port.order(proxyModeOrder(mode, scheduler ? { scheduler } : {}));
     await this.settle();
     // The rules that the last mode left behind would still take the case's node port.
-    const open = mode === 'userspace' ? (await this.parties()).target?.case : undefined;
+    const open = MODE_TRAITS[mode].relays ? (await this.parties()).target?.case : undefined;
     if (open && adds(open) && isFromOutside(open)) await this.enter(open);
   }
 

@@ -1,6 +1,8 @@
+import type { CSSProperties } from 'react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
 import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
@@ -8,13 +10,13 @@ import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { offeredModes, PROXY_MODES } from '../../../base/stores/proxyModes.ts';
+import { offeredModes } from '../../../base/stores/proxyModes.ts';
 import { hopUs } from '../path/requestTime.ts';
 import { timeText } from '../timeText.ts';
 import './modeToggle.css';
 
 /** The time that each mode's button keeps. A mode without one was not tried yet. */
-export type ModeTimes = Readonly<Partial<Record<AnyMode, ResponseTime | 'failed' | 'underway'>>>;
+export type ModeTimes = Readonly<Partial<Record<ProxyMode, ResponseTime | 'failed' | 'underway'>>>;
 
 /** The end of the bars' fixed scale, µs. */
 const SCALE_US = 600;
@@ -22,11 +24,11 @@ const SCALE_US = 600;
 const PARTS = ['network', 'proxy', 'rules'] as const;
 
 interface ButtonProps {
-  readonly mode: AnyMode;
-  readonly time: ModeTimes[AnyMode];
+  readonly mode: ProxyMode;
+  readonly time: ModeTimes[ProxyMode];
   readonly checked: boolean;
   readonly offered: boolean;
-  readonly onChoose: (mode: AnyMode) => void;
+  readonly onChoose: (mode: ProxyMode) => void;
 }
 
 function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
@@ -88,7 +90,7 @@ interface Props {
   readonly note: string;
   /** The times are those of a later packet. */
   readonly later?: boolean;
-  readonly onChoose: (mode: AnyMode) => void;
+  readonly onChoose: (mode: ProxyMode) => void;
 }
 
 /** The choice of kube-proxy's mode. Each button keeps a response time, with a bar of its parts. */
@@ -96,7 +98,7 @@ export function ModeToggle({ current, times, note, later = false, onChoose }: Pr
   const { t } = useTranslation('trafficView');
   const offered = useCluster(() => offeredModes().join()).split(',');
   return (
-    <div className="mode-toggle">
+    <div className="mode-toggle" style={{ '--modes': PROXY_MODES.length } as CSSProperties}>
       <p className="mode-what">
         <b>{t('time')}</b> {note}
       </p>

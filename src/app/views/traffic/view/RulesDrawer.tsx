@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useEscape } from '../../../base/kit/useEscape.ts';
+import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import { closeRules, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { LateRules } from '../rules/LateRules.ts';
 import { useTraffic } from './trafficStore.ts';
@@ -26,7 +27,7 @@ function OpenDrawer() {
       ref={drawer}
       className="rules-drawer"
       aria-label={t('frame:panel.rules')}
-      data-mode={mode}
+      data-lookup={mode && !MODE_TRAITS[mode].listsRules}
     >
       <LateRules {...{ node, request, rule }} onClose={closeRules} />
     </aside>

@@ -1,4 +1,5 @@
-import type { ClusterProxyMode, IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
+import type { IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { Choice } from '../../../../protocol/parties.ts';
 import { session } from '../../../base/session/session.ts';
@@ -143,7 +144,7 @@ export function addMissing(missing: 'service' | 'client'): Promise<boolean> {
   });
 }
 
-export function chooseMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): void {
+export function chooseMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
   if (!offeredModes().includes(mode)) return;
   setTrafficTab('path');
   // The drawer stays open, but its rule belongs to the old mode.

@@ -1,10 +1,10 @@
-import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
+import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 
 /** The last request of each mode that one client sent to one Service. */
 export interface Kept {
   readonly call: string;
-  readonly requests: Readonly<Partial<Record<AnyMode, RequestPath>>>;
+  readonly requests: Readonly<Partial<Record<ProxyMode, RequestPath>>>;
 }
 
 export const NOTHING_KEPT: Kept = { call: '', requests: {} };

@@ -1,3 +1,4 @@
+import type { ProxyMode } from '../../../api/ProxyMode.ts';
 import { LARGE_CLUSTER_ENDPOINTS } from '../iptables/largeCluster.ts';
 import { Prng } from '../../../sim/Prng.ts';
 import type { IptablesKernel } from '../iptables/IptablesKernel.ts';
@@ -14,7 +15,7 @@ import { PortsInForce } from '../model/PortsInForce.ts';
 
 /** The inputs of a completed sync. */
 export interface SyncDone {
-  readonly mode: 'iptables' | 'ipvs' | 'nftables' | 'userspace';
+  readonly mode: ProxyMode;
   /** The ports before the sync; empty when the kernel had no rules of this mode. */
   readonly before: readonly ProxiedPort[];
   readonly ports: readonly ProxiedPort[];
@@ -103,7 +104,7 @@ function byUserspace(s: SyncDone, config: ProxyConfig): Written {
   return { lines: 0, bytes: 0, calls: calls.length + checks };
 }
 
-const BY_MODE: Readonly<Record<SyncDone['mode'], (s: SyncDone, c: ProxyConfig) => Written>> = {
+const BY_MODE: Readonly<Record<ProxyMode, (s: SyncDone, c: ProxyConfig) => Written>> = {
   iptables: byIptables,
   ipvs: byIpvs,
   nftables: byNftables,

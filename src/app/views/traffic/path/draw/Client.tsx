@@ -108,11 +108,11 @@ function PlateTitle({ d, menus, box }: Props & { box: Box }) {
 const Plate = memoByValue(
   function Plate({ d, menus }: Props) {
     const { t } = useTranslation('path');
-    const { service, mode } = d.setting;
+    const { service } = d.setting;
     const { large, type } = d.plan;
     const box = plateBox(d);
     const isHeadless = service.by === 'Headless';
-    const isBound = mode === 'ipvs' || service.by === 'NodePort' || isHeadless;
+    const isBound = d.traits.hasVirtualServers || service.by === 'NodePort' || isHeadless;
     const kind = !large ? 'Service' : isHeadless ? t('dnsAnswer') : service.by;
     const address = isHeadless ? ipOf(service.address) : service.address;
     const y = box.y + box.height - (large ? 13 : 15);

@@ -41,11 +41,10 @@ function Entry({ d, used }: Drawn & { used: boolean }) {
 /** The kernel's table of connections. In the kernel's modes it shows the connection's entry. */
 export function Conntrack({ d }: Drawn) {
   const { t } = useTranslation('path');
-  const { mode } = d.setting;
+  const { relays, hasVirtualServers } = d.traits;
   const box = conntrackBox(d);
-  const proxied = mode === 'userspace';
   return (
-    <At when={laneUsedAt(d, proxied ? 0.7 : 0.3)}>
+    <At when={laneUsedAt(d, relays ? 0.7 : 0.3)}>
       {(used) => (
         <g data-part="conntrack">
           <rect className={`entry ${used ? 'lit' : ''}`} {...box} rx={8} />
@@ -54,9 +53,9 @@ export function Conntrack({ d }: Drawn) {
             look={`centre bold ${used ? 'data' : 'soft'}`}
             size={16}
           >
-            {mode === 'ipvs' ? t('table') : 'conntrack'}
+            {hasVirtualServers ? t('table') : 'conntrack'}
           </Label>
-          {!proxied && <Entry d={d} used={used} />}
+          {!relays && <Entry d={d} used={used} />}
         </g>
       )}
     </At>

@@ -119,10 +119,10 @@ function OtherNodes({ d }: Drawn) {
 }
 
 /** The names of user space and kernel. In a small picture they are to the right of the packet's flag. */
-function Spaces({ d: { plan, setting } }: Drawn) {
+function Spaces({ d: { plan, setting, traits } }: Drawn) {
   const { t } = useTranslation('path');
   const { border, large, upright, width, arch } = plan;
-  const end = upright && setting.mode !== 'userspace' ? width - 8 : arch.down - 8;
+  const end = upright && !traits.relays ? width - 8 : arch.down - 8;
   const [x, gap, size] = large ? [16, 14, 16] : [end, 10, 13];
   const look = `bold faint ${large ? '' : 'end'}`;
   return (
@@ -155,7 +155,8 @@ export function Machines({ d }: Drawn) {
   const left = nodeLeft(d);
   const top = large ? 22 : 16;
   // A packet that passes the whole list ends beside the mode's name.
-  const noteAt = mode === 'iptables' && own < 0 ? { x: ladder.first.x } : { dx: 8 };
+  const noteAt =
+    d.traits.listsRules && !d.traits.relays && own < 0 ? { x: ladder.first.x } : { dx: 8 };
   return (
     <>
       <path className="machine" d={outline} />

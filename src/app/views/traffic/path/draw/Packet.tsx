@@ -1,5 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react';
-import { proxyMark } from '../../../../base/kit/proxyMark.ts';
+import { MODE_LOOKS } from '../../../../base/kit/modeLooks.ts';
 import { flaggedStep, flagsOf } from '../flags.ts';
 import type { Point } from '../geometry.ts';
 import { boxAround } from '../geometry.ts';
@@ -93,7 +93,7 @@ function Parcel({ d, look, style }: Drawn & { look: string; style?: CSSPropertie
   return (
     <g className={`path-packet ${look}`} style={style} data-part="packet">
       <rect {...boxAround(ORIGIN, d.plan.packet)} rx={7} />
-      <Sign name={proxyMark(d.setting.mode)} at={ORIGIN} size={d.plan.packet + 2} />
+      <Sign name={MODE_LOOKS[d.setting.mode].mark} at={ORIGIN} size={d.plan.packet + 2} />
     </g>
   );
 }

@@ -7,8 +7,8 @@ import { Label, Sign } from './marks.tsx';
 export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
   const [firstSync] = useState(syncedAt);
   const { t } = useTranslation('path');
-  const { mode, proxyRuns } = d.setting;
-  if (mode === 'userspace') return null;
+  const { proxyRuns } = d.setting;
+  if (d.traits.relays) return null;
   const { writer, writes, type, large, upright, border } = d.plan;
   const [x, tip] = writes;
   const line = (nth: number): number => writer.y + writer.height * (0.31 + 0.41 * nth);

@@ -20,7 +20,7 @@ function Head({ d, last }: Drawn & { last: Travel }) {
 /** The way that the packet has come. It fades while the reply travels. */
 export function Trail({ d }: Drawn) {
   if (d.quick) return <path className="path-trail quick" d={wayOut(d)} />;
-  const proxied = d.setting.mode === 'userspace' && d.request?.dials.length !== 0;
+  const proxied = d.traits.relays && d.request?.dials.length !== 0;
   const legs = travelled(d).filter(
     ({ step }) => step.kind !== 'bounce' && !(proxied && step.kind === 'pick'),
   );

@@ -6,10 +6,10 @@ import type { Drawn } from './marks.tsx';
 /** Returns the way from the client through the lookup. */
 function entranceOf(d: Drawing): string {
   const { spine, client, border } = d.plan;
-  const { mode } = d.setting;
+  const { relays } = d.traits;
   const last = d.rungs.at(-1);
-  const bottom = mode === 'iptables' && last ? middleOf(last.box)[1] : border;
-  const climb = mode === 'userspace' ? lineThrough(climbPoints(d), 12) : '';
+  const bottom = last && !relays ? middleOf(last.box)[1] : border;
+  const climb = relays ? lineThrough(climbPoints(d), 12) : '';
   return `M${spine},${client.y + client.height}V${bottom}${findLeg(d).d}${climb}`;
 }
 
@@ -28,10 +28,10 @@ function lanesOf(d: Drawing, proxied: boolean): string {
 
 /** The ways that a packet can take. */
 export function Wires({ d }: Drawn) {
-  const proxied = d.setting.mode === 'userspace';
+  const proxied = d.traits.relays;
   const ways = d.exits.map((card) => {
     // The way across the dial is the pointer's.
-    const inner = toGate(d, card).slice(d.setting.mode === 'ipvs' ? 1 : 0);
+    const inner = toGate(d, card).slice(d.traits.hasVirtualServers ? 1 : 0);
     return lineThrough([...(proxied ? fromProxy(d, card) : inner), ...wireTo(d, card)], 12);
   });
   return (

@@ -1,13 +1,13 @@
 import { useTranslation } from 'react-i18next';
-import type { KernelMode } from '../../../../../engine/network/latency/LatencyModel.ts';
+import type { KernelMode } from '../../../../../engine/api/ProxyMode.ts';
 import type { Exit } from '../layout.ts';
 import type { Drawn } from './marks.tsx';
 import { At, Label } from './marks.tsx';
 
 /** Says how a mode finds the Service. */
-export function FindTitle({ d: { plan, setting }, children }: Drawn & { children: string }) {
+export function FindTitle({ d: { plan, traits }, children }: Drawn & { children: string }) {
   const [x] = plan.findTitle;
-  const end = setting.mode === 'userspace' ? plan.connections[0][0] - 50 : plan.writes[0] - 10;
+  const end = traits.relays ? plan.connections[0][0] - 50 : plan.writes[0] - 10;
   return (
     <Label at={plan.findTitle} look="heavy hue" size={plan.type.title} max={end - x}>
       {children}
