@@ -82,6 +82,7 @@ function fill(count: number): void {
     restarts: 0,
     ip: `10.244.${i % nodes.length}.${i % 250}`,
     owner: '',
+    workload: 'web',
     milliCPU: 0,
     memory: 0,
     labels: { app: 'web', 'pod-template-hash': '5c4798c59b' },

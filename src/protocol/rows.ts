@@ -114,6 +114,8 @@ export interface PodRow {
   readonly ip: string;
   /** uid of the object that controls it, or ''. */
   readonly owner: string;
+  /** The name of its workload, such as a Deployment; its own name if it has none. */
+  readonly workload: string;
   /** Requests: thousandths of a CPU, and bytes. */
   readonly milliCPU: number;
   readonly memory: number;

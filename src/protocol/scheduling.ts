@@ -14,18 +14,23 @@ export interface SchedulingQuestion {
   readonly hopAt?: number;
 }
 
+/** A Pod with the name of its workload. */
+export interface ShownPod extends PodRef {
+  readonly workload: string;
+}
+
 /** A node at the moment of a decision. Facts that cannot be read any more are left out. */
 export interface NodeAtDecision {
   readonly name: string;
   readonly controlPlane: boolean;
-  readonly refusal?: { readonly status: PluginStatus; readonly finding: Finding };
+  readonly refusal?: { readonly status: PluginStatus; readonly finding: Finding<ShownPod> };
   /** Set for a node that fits. */
-  readonly room?: Room;
+  readonly room?: Room<ShownPod>;
 }
 
 /** A decision with the facts that it was made from. */
 export interface DecisionView {
-  readonly pod: PodRef;
+  readonly pod: ShownPod;
   readonly uid: string;
   /** The machine of the scheduler that holds the Lease. */
   readonly scheduler: string;
@@ -35,12 +40,12 @@ export interface DecisionView {
   /** Paths of the Pod's requests. */
   readonly requestFields: readonly string[];
   /** The Pods that are preempted for it. */
-  readonly victims: readonly PodRef[];
+  readonly victims: readonly ShownPod[];
 }
 
 /** A Pod and the node that was chosen for it. */
 export interface Assignment {
-  readonly pod: PodRef;
+  readonly pod: ShownPod;
   readonly node: string;
 }
 

@@ -13,6 +13,10 @@ import type {
   PodRow,
   TraceRowView,
 } from '../protocol/rows.ts';
+import { OwnerChanges } from './read/OwnerChanges.ts';
+import type { StoredObjects } from './read/StoredObjects.ts';
+import { workloadName } from './read/workloadOf.ts';
+import { storedObjects } from './simulated/EtcdSource.ts';
 import { newestMember } from './simulated/newestMember.ts';
 import { controlPlaneRows, otherRows, symptomsOf } from './simulated/componentRows.ts';
 import { eventRow } from './rows/eventRow.ts';
@@ -104,6 +108,8 @@ export class Observer {
   fast = false;
   readonly #cluster: Cluster;
   readonly #large: boolean;
+  #objects: StoredObjects;
+  #owners = new OwnerChanges();
   #revision = 0;
   #etcdId: string | undefined;
   /** Modes of the kube-proxies, in order, the progress of kubeadm, and the symptoms. */
@@ -123,6 +129,7 @@ export class Observer {
   constructor(cluster: Cluster, large = false) {
     this.#large = large;
     this.#cluster = cluster;
+    this.#objects = storedObjects(cluster);
     this.#marks = cluster.sim.trace.marks();
   }
 
@@ -133,11 +140,14 @@ export class Observer {
     if (this.#large) return this.#controlPlane();
     this.#nodes.clear();
     this.#ids.clear();
+    this.#objects = storedObjects(this.#cluster);
+    this.#owners = new OwnerChanges();
     this.#lifecycle = -1;
     const { state } = newestMember(this.#cluster);
     this.#revision = state.revision;
     this.#count();
     state.kvs.range(REGISTRY, REGISTRY_END, (kv) => this.#present(kv.key, kv.value, out));
+    this.#podsOfOwners(out);
     this.#machines(out);
     this.#trace(out);
     return out;
@@ -147,6 +157,7 @@ export class Observer {
   changes(): RowChanges {
     if (this.#large) return this.#controlPlane();
     const out = none();
+    this.#objects = storedObjects(this.#cluster);
     const { state, store } = newestMember(this.#cluster);
     const isOther = state.cluster.id !== (this.#etcdId ?? state.cluster.id);
     this.#etcdId = state.cluster.id;
@@ -154,6 +165,7 @@ export class Observer {
     if (isOther) this.#revision = 0;
     if (isOther || state.compacted > this.#revision) this.#compare(state, out);
     else if (state.revision > this.#revision) this.#follow(state, store, out);
+    this.#podsOfOwners(out);
     this.#machines(out);
     this.#trace(out);
     return out;
@@ -216,7 +228,13 @@ export class Observer {
 
   #pod(pod: Pod, out: RowChanges): void {
     const machine = this.#index.get(pod.spec?.nodeName ?? '');
-    out.pods.push(podRow(pod, podWait(pod, worksiteOf(this.#cluster, machine))));
+    const wait = podWait(pod, worksiteOf(this.#cluster, machine));
+    out.pods.push(podRow(pod, wait, workloadName(this.#objects, pod)));
+  }
+
+  #podsOfOwners(out: RowChanges): void {
+    for (const pod of this.#owners.affectedPods(this.#objects.source, out))
+      this.#pod(pod as Pod, out);
   }
 
   #absent(key: string, out: RowChanges): void {

@@ -9,6 +9,7 @@ import { podWait } from '../rows/podWait.ts';
 import type { Internals, Machine, PodSocket, Source } from './Internals.ts';
 import type { Change, Stored } from './ObjectSource.ts';
 import { fullNameOf, objectKey, StoredObjects } from './StoredObjects.ts';
+import { workloadName } from './workloadOf.ts';
 
 /** A node name with its Node, machine and Pods. */
 export interface NodeEntry {
@@ -129,7 +130,8 @@ export class ClusterIndex {
 
   podRow(stored: Stored): PodRow {
     const pod = stored as Pod;
-    return podRow(pod, this.internals?.waitOf(pod) ?? podWait(pod, undefined));
+    const wait = this.internals?.waitOf(pod) ?? podWait(pod, undefined);
+    return podRow(pod, wait, workloadName(this.objects, stored));
   }
 
   /** Returns a machine's row, or undefined if there is no such machine. */

@@ -31,3 +31,8 @@ export function workloadOf(objects: StoredObjects, o: Stored): Stored {
   }
   return top;
 }
+
+/** Returns the name of an object's workload, from which every view takes its letter and colour. */
+export function workloadName(objects: StoredObjects, object: Stored): string {
+  return workloadOf(objects, object).metadata?.name ?? '';
+}

@@ -2,7 +2,9 @@ import type { KubeEvent } from '../../engine/api/core/event/fields.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import type { Frame } from '../../protocol/messages.ts';
 import type { Change } from '../read/ObjectSource.ts';
-import { fullNameOf } from '../read/StoredObjects.ts';
+import { OwnerChanges } from '../read/OwnerChanges.ts';
+import { fullNameOf, StoredObjects } from '../read/StoredObjects.ts';
+import { workloadName } from '../read/workloadOf.ts';
 import { eventRow } from '../rows/eventRow.ts';
 import { objectRow } from '../rows/objectRow.ts';
 import { podRow } from '../rows/podRow.ts';
@@ -14,8 +16,8 @@ import type { WatchedSource } from './WatchedSource.ts';
 const WITHOUT_ROWS = new Set(['leases', 'nodes', 'apiservices']);
 
 /** The containers of a Pod on a lost node stay ready. Without the Node, only the Pod's condition shows that. */
-function rowOf(pod: Pod): Frame['pods'][number] {
-  const row = podRow(pod, podWait(pod, undefined));
+function rowOf(objects: StoredObjects, pod: Pod): Frame['pods'][number] {
+  const row = podRow(pod, podWait(pod, undefined), workloadName(objects, pod));
   const isUnready = pod.status?.conditions?.some((c) => c.type === 'Ready' && c.status !== 'True');
   return row.class === 'good' && isUnready ? { ...row, class: 'waiting' } : row;
 }
@@ -48,6 +50,7 @@ export class SourceFrames {
   readonly #components = new SentRows<Frame['components'][number]>((row) => row.id);
   /** The number of Pods on each node. */
   readonly #hosts = new Map<string, number>();
+  readonly #owners = new OwnerChanges();
   #changes: Change[] = [];
   #version = 0;
   #gaps: string | undefined;
@@ -69,7 +72,9 @@ export class SourceFrames {
   next(): Frame {
     this.#catchUp();
     this.#gaps = this.source.gaps?.version;
-    const rows = this.#rowsOf(this.#changes.splice(0));
+    const stored = new StoredObjects(this.source);
+    const rows = this.#rowsOf(stored, this.#changes.splice(0));
+    const affected = this.#owners.affectedPods(this.source, rows);
     const machines = machineRows(this.source, this.#hosts.keys());
     const nodes = this.#nodes.replace(machines.nodes);
     const components = this.#components.replace(machines.components);
@@ -83,6 +88,7 @@ export class SourceFrames {
       now: this.source.now,
       running: true,
       pace: 1,
+      pods: [...rows.pods, ...affected.map((pod) => rowOf(stored, pod as Pod))],
       nodes: nodes.changed,
       components: components.changed,
       gone: { ...rows.gone, nodes: nodes.gone, components: components.gone },
@@ -94,7 +100,7 @@ export class SourceFrames {
     this.source.unfollow(this.#catchUp);
   }
 
-  #rowsOf(changes: readonly Change[]) {
+  #rowsOf(stored: StoredObjects, changes: readonly Change[]) {
     const rows = { pods: new Map(), objects: new Map(), events: new Map() };
     const gone = { pods: [] as string[], objects: [] as string[], events: [] as string[] };
     for (const { resource, old, object } of changes) {
@@ -110,7 +116,7 @@ export class SourceFrames {
       }
       if (sort === 'pods') this.#count(old?.spec?.nodeName, object?.spec?.nodeName);
       if (!object) continue;
-      if (sort === 'pods') rows.pods.set(id, rowOf(object as Pod));
+      if (sort === 'pods') rows.pods.set(id, rowOf(stored, object as Pod));
       else if (sort === 'events') rows.events.set(id, eventRow(id!, object as KubeEvent));
       else rows.objects.set(id, objectRow(object));
     }

@@ -27,7 +27,7 @@ describe('the row of a Pod', () => {
     ['1/2 CrashLoopBackOff failed', [READY, waits('CrashLoopBackOff')]],
     ['0/2 Error failed', [ended('Error', 2), waits('ErrImagePull')]],
   ])('is %s', (expected, states) => {
-    const row = podRow(pod(states), null);
+    const row = podRow(pod(states), null, '');
     expect(`${row.ready}/${row.containers} ${row.status} ${row.class}`).toBe(expected);
   });
 
@@ -37,12 +37,13 @@ describe('the row of a Pod', () => {
       podRow(
         { spec: { containers: [], volumes }, status: { phase: 'Pending', nominatedNodeName } },
         null,
+        '',
       ).note;
     expect(['', 'worker-1'].map(noteWith)).toEqual(['', 'volume']);
   });
 
   it('is leaving from its deletion on, even while it is ready', () => {
     const deleted = pod([READY], { deletionTimestamp: '2026-01-01T00:00:00Z' });
-    expect(podRow(deleted, null)).toMatchObject({ status: 'Terminating', class: 'leaving' });
+    expect(podRow(deleted, null, '')).toMatchObject({ status: 'Terminating', class: 'leaving' });
   });
 });

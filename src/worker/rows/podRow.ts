@@ -88,7 +88,7 @@ export function podState(pod: Pod): Pick<PodRow, 'status' | 'class' | 'ready'> {
 }
 
 /** Returns the row for a Pod. */
-export function podRow(pod: Pod, wait: PodWait | null): PodRow {
+export function podRow(pod: Pod, wait: PodWait | null, workload: string): PodRow {
   const statuses = pod.status?.containerStatuses ?? [];
   const containers = pod.spec?.containers?.length ?? 0;
   const { status, class: podClass, ready } = podState(pod);
@@ -105,6 +105,7 @@ export function podRow(pod: Pod, wait: PodWait | null): PodRow {
     restarts: statuses.reduce((n, c) => n + (c.restartCount ?? 0), 0),
     ip: pod.status?.podIP ?? '',
     owner: controllerOf(pod),
+    workload,
     milliCPU: requests.milliCPU,
     memory: requests.memory,
     labels: pod.metadata?.labels ?? NONE,

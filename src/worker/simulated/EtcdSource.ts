@@ -66,9 +66,10 @@ export class EtcdSource implements Source {
   }
 
   kinds(): readonly KindName[] {
-    const custom = this.entries('customresourcedefinitions', '').map(({ object }) => {
-      const { group, names } = (object as unknown as Definition).spec;
-      return { kind: names.kind, resource: `${group}/${names.plural}` };
+    const custom = this.entries('customresourcedefinitions', '').flatMap(({ object }) => {
+      // `etcdctl put` can store any text.
+      const { group, names } = (object as Partial<Definition>).spec ?? {};
+      return names ? { kind: names.kind, resource: `${group}/${names.plural}` } : [];
     });
     return [...KINDS, ...custom];
   }

@@ -12,7 +12,7 @@ function object(kind: string, name: string, more: Partial<ObjectRow> = {}): Obje
 function pod(name: string, owner: string, app: string): PodRow {
   const where = { namespace: 'default', node: 'worker-1', ip: '', note: '' };
   const state = { status: 'Running', class: 'good' as const, ready: 1, containers: 1, restarts: 0 };
-  const rest = { milliCPU: 0, memory: 0, wait: null, labels: { app } };
+  const rest = { workload: name, milliCPU: 0, memory: 0, wait: null, labels: { app } };
   return { uid: name, name, owner, ...where, ...state, ...rest };
 }
 

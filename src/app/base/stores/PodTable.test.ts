@@ -6,7 +6,7 @@ import { rowListeners } from './rowListeners.ts';
 function pod(uid: string, node: string, status = 'Running'): PodRow {
   const where = { namespace: 'default', name: uid, node, ip: '', note: '', owner: '', labels: {} };
   const state = { status, class: 'good' as const, ready: 1, containers: 1, restarts: 0 };
-  return { uid, ...where, ...state, milliCPU: 0, memory: 0, wait: null };
+  return { uid, ...where, ...state, workload: uid, milliCPU: 0, memory: 0, wait: null };
 }
 
 let version = 0;

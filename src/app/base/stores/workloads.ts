@@ -1,6 +1,3 @@
-import type { PodRow } from '../../../protocol/rows.ts';
-import type { ClusterView } from './clusterStore.ts';
-
 /** A workload as its chip shows it, the same in every view. */
 export interface Workload {
   readonly name: string;
@@ -11,8 +8,6 @@ export interface Workload {
 }
 
 const HUES = 6;
-/** Owners of owners that are followed: ReplicaSet and Deployment, or Job and CronJob. */
-const OWNERS_MAX = 3;
 const VERSION = /-(v\d)$/;
 
 /** Hues by namespace and name, given in the order of first use, so that a chip keeps its colour. */
@@ -40,14 +35,4 @@ export function forgetHues(): void {
 export function workloadNamed(namespace: string, name: string): Workload {
   const letter = VERSION.exec(name)?.[1] ?? name.charAt(0).toUpperCase();
   return { name, letter, hue: hueOf(`${namespace}/${name}`, letter.charAt(0).toUpperCase()) };
-}
-
-/** Returns the name of the topmost owner of a Pod, or its own name. */
-export function workloadName(
-  pod: Pick<PodRow, 'name' | 'owner'>,
-  objects: ClusterView['objects'],
-): string {
-  let { name, owner } = pod;
-  for (let i = 0; i < OWNERS_MAX && objects[owner]; i++) ({ name, owner } = objects[owner]!);
-  return name;
 }

@@ -17,7 +17,7 @@ import { can, useReal } from '../../base/stores/realStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { usePod } from '../../base/stores/usePod.ts';
 import { hover, select, useView } from '../../base/stores/viewStore.ts';
-import { workloadName, workloadNamed } from '../../base/stores/workloads.ts';
+import { workloadNamed } from '../../base/stores/workloads.ts';
 import { useChangePulse } from './useChangePulse.ts';
 import { usePodName } from './usePodName.ts';
 import { WaitMark } from './WaitMark.tsx';
@@ -120,7 +120,6 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
   const { t } = useTranslation('canvas');
   const row = usePod(uid);
   const pod = useCausesHidden() && row ? { ...row, note: '' } : row;
-  const workload = useCluster((s) => (pod ? workloadName(pod, s.objects) : ''));
   const version = useCluster((s) => (pod ? podVersion(pod, s.objects) : ''));
   const selected = useView((s) => s.selected === uid);
   const until = pod?.wait?.until ?? 0;
@@ -129,7 +128,7 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
   const item = useRef<HTMLLIElement>(null);
   useChangePulse(item, `${pod?.class} ${pod?.status}`);
   if (!pod) return null;
-  const { namespace, name, status, note } = pod;
+  const { namespace, name, workload, status, note } = pod;
   const mark = lost ? 'unknown' : podMark(pod);
   const wait = lost || over || pod.class === 'good' ? null : pod.wait;
   const system = isSystem(namespace);

@@ -14,6 +14,7 @@ const ROW: PodRow = {
   restarts: 0,
   ip: '',
   owner: '',
+  workload: 'web',
   milliCPU: 0,
   memory: 0,
   labels: {},

@@ -13,9 +13,9 @@ export interface Amounts {
 }
 
 /** A resource of a node in millicores, bytes or units, with the Pods that request most of it. */
-export interface Room extends Amounts {
+export interface Room<Pod = PodRef> extends Amounts {
   readonly resource: string;
-  readonly pods: readonly PodRef[];
+  readonly pods: readonly Pod[];
 }
 
 /** The sorts of refusal. `repelled` is another Pod's anti-affinity, `pinned` a fixed node. */
@@ -37,7 +37,7 @@ export type FindingKind =
   | 'other';
 
 /** The facts behind a node's first refusal. */
-export interface Finding {
+export interface Finding<Pod = PodRef> {
   readonly kind: FindingKind;
   /** The resource, taint, label, selector, port, claim, node or gate; '' if it is not known. */
   readonly subject: string;
@@ -48,5 +48,5 @@ export interface Finding {
   /** For `spread`, `has` is the number of matching Pods that the node's domain may have. */
   readonly amounts?: Amounts;
   /** Pods that hold the resource or port, or that must be avoided. */
-  readonly pods?: readonly PodRef[];
+  readonly pods?: readonly Pod[];
 }

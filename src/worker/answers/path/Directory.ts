@@ -4,7 +4,7 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import { SERVICE_NAME } from '../../../engine/network/rules/model/EndpointInfo.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import type { PathBackend, PathNode, PathParty } from '../../../protocol/requestPath.ts';
-import { workloadOf } from '../../read/workloadOf.ts';
+import { workloadName } from '../../read/workloadOf.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
 import type { StoredObjects } from '../../read/StoredObjects.ts';
 
@@ -45,7 +45,7 @@ export class Directory {
     const party = {
       namespace,
       name,
-      workload: workloadOf(this.#objects, pod).metadata?.name ?? name,
+      workload: workloadName(this.#objects, pod),
       ip,
     };
     return { party, node: pod.spec?.nodeName ?? '' };

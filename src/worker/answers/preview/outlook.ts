@@ -64,7 +64,7 @@ function family(root: Typed, owned: Stored['owned']): ReadonlySet<Typed> {
 }
 
 function podOutlook(pod: Pod, since: Since): PodOutlook {
-  const { node, status, class: c, restarts, note } = podRow(pod, null);
+  const { node, status, class: c, restarts, note } = podRow(pod, null, '');
   // A container that exits although it should keep running is restarted repeatedly.
   const ends = c === 'finished' && pod.status?.phase !== 'Succeeded';
   const ready = pod.status?.conditions?.find((x) => x.type === 'Ready' && x.status === 'True');

@@ -11,7 +11,7 @@ import type { Gate, ObjectField, Passage, QuotaUse } from '../../../protocol/sce
 import { GATES } from '../../../protocol/scenes.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { StoredObjects } from '../../read/StoredObjects.ts';
-import { workloadOf } from '../../read/workloadOf.ts';
+import { workloadName } from '../../read/workloadOf.ts';
 import type { Run } from '../../run/Run.ts';
 import { EtcdSource } from '../../simulated/EtcdSource.ts';
 import { changedFields } from './objectFields.ts';
@@ -181,7 +181,7 @@ function workloadIn(
     ? owners.filter((o) => typeof o?.name === 'string')
     : [];
   const metadata = { ...object?.metadata, namespace, name, ownerReferences };
-  return workloadOf(objects, { kind, metadata }).metadata!.name!;
+  return workloadName(objects, { kind, metadata });
 }
 
 /** Replays a request on a copy of the cluster; undefined if the API server does not answer it. */

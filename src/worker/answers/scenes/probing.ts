@@ -8,7 +8,7 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import type { ProbeEvent, Probing } from '../../../protocol/scenes.ts';
 import type { ObjectSource } from '../../read/ObjectSource.ts';
 import { StoredObjects } from '../../read/StoredObjects.ts';
-import { workloadOf } from '../../read/workloadOf.ts';
+import { workloadName } from '../../read/workloadOf.ts';
 import { containerIn } from '../../rows/eventRow.ts';
 import type { Run } from '../../run/Run.ts';
 import { EtcdSource } from '../../simulated/EtcdSource.ts';
@@ -139,7 +139,7 @@ export function probing(run: Run, question: ProbeQuestion): Probing | undefined 
       found && {
         namespace: pod.metadata!.namespace!,
         pod: pod.metadata!.name!,
-        workload: workloadOf(new StoredObjects(source), pod).metadata!.name!,
+        workload: workloadName(new StoredObjects(source), pod),
         node: pod.spec!.nodeName!,
         ip: pod.status?.podIP ?? '',
         type,

@@ -1,10 +1,12 @@
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Decision } from '../../../engine/scheduler/Decision.ts';
 import type { PluginStatus } from '../../../engine/scheduler/framework/PluginStatus.ts';
-import type { Finding } from '../../../engine/scheduler/why/Finding.ts';
+import type { Finding, PodRef } from '../../../engine/scheduler/why/Finding.ts';
 import { podRef } from '../../../engine/scheduler/why/rooms.ts';
 import { whyOf } from '../../../engine/scheduler/why/SchedulerWhy.ts';
-import type { DecisionView, NodeAtDecision } from '../../../protocol/scheduling.ts';
+import type { DecisionView, NodeAtDecision, ShownPod } from '../../../protocol/scheduling.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
+import { shownPod } from './shownPod.ts';
 
 /** Returns each node's first refusal in a decision. */
 function refusals(d: Decision): (node: string) => PluginStatus | undefined {
@@ -14,7 +16,7 @@ function refusals(d: Decision): (node: string) => PluginStatus | undefined {
 }
 
 /** Drops what was read from the node, because it may have changed since the decision. */
-function withoutNodeFacts({ kind, subject, fields }: Finding): Finding {
+function withoutNodeFacts({ kind, subject, fields }: Finding): Finding<never> {
   return { kind, subject: kind === 'taint' ? '' : subject, fields };
 }
 
@@ -37,23 +39,27 @@ export function decisionView(
   const findings = whyOf(scheduler).findings(pod.pod);
   const statusOf = decision ? refusals(decision) : () => gate;
   const feasible = new Set(decision?.feasible);
+  const objects = storedObjects(cluster);
+  const shown = (ref: PodRef): ShownPod => shownPod(objects, ref);
   const nodeOf = (name: string): NodeAtDecision => {
     const node = { name, controlPlane: cluster.isControlPlane(name) };
     const status = statusOf(name);
-    if (!status)
-      return unchanged && feasible.has(name) ? { ...node, room: findings.room(name) } : node;
-    const finding = findings.of(name, status);
-    return {
-      ...node,
-      refusal: { status, finding: unchanged ? finding : withoutNodeFacts(finding) },
-    };
+    if (!status) {
+      const room = unchanged && feasible.has(name) && findings.room(name);
+      return room ? { ...node, room: { ...room, pods: room.pods.map(shown) } } : node;
+    }
+    const { pods, ...facts } = findings.of(name, status);
+    const finding = unchanged
+      ? { ...facts, ...(pods && { pods: pods.map(shown) }) }
+      : withoutNodeFacts(facts);
+    return { ...node, refusal: { status, finding } };
   };
   const victims = (decision?.preemption?.victims ?? []).map((victim) => {
     const info = scheduler.info(victim);
-    return info ? podRef(info) : { key: victim, owner: '' };
+    return shown(info ? podRef(info) : { key: victim, owner: '' });
   });
   return {
-    pod: podRef(pod),
+    pod: shown(podRef(pod)),
     uid: pod.uid,
     scheduler: actor.machine,
     nodes: findings.nodes.map(nodeOf),

@@ -10,8 +10,10 @@ import type {
 } from '../../../protocol/scheduling.ts';
 import { BATCH_US } from '../../../protocol/scheduling.ts';
 import type { Run } from '../../run/Run.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { schedulerOf } from '../../simulated/schedulerOf.ts';
 import { decisionView } from './decisionView.ts';
+import { shownPod } from './shownPod.ts';
 
 /** No other scheduling cycle ends within this time after a decision, µs. */
 const SAME_CYCLE_US = 100;
@@ -39,6 +41,7 @@ function runAt(run: Run, at: number): Run | undefined {
 function followBatch(copy: Run, first: DecisionView) {
   const { cluster } = copy;
   const { trace } = cluster.sim;
+  const objects = storedObjects(cluster);
   const later: Assignment[] = [];
   let second: DecisionView | undefined;
   let end = cluster.sim.now + BATCH_US;
@@ -46,7 +49,7 @@ function followBatch(copy: Run, first: DecisionView) {
   const collect = (): boolean => {
     for (const row of trace.caused(read)) {
       if (row.verb !== 'Decided') continue;
-      const pod = podRef(schedulerOf(cluster)!.info(row.object)!);
+      const pod = shownPod(objects, podRef(schedulerOf(cluster)!.info(row.object)!));
       later.push({ pod, node: String(row.body) });
       end = Math.max(end, row.at + BURST_US);
       if (pod.owner !== '' && pod.owner === first.pod.owner)

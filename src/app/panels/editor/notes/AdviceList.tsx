@@ -6,7 +6,6 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeVerdicts, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
-import { workloadName } from '../../../base/stores/workloads.ts';
 import { applyFix } from '../applyFix.ts';
 import type { Advice } from './advice.ts';
 import { adviceFor } from './advice.ts';
@@ -20,9 +19,7 @@ function Note({ file, advice }: { file: EditorFile; advice: Advice }) {
   const loops = useCluster(
     (cluster) =>
       about !== undefined &&
-      podsOf(verdicts, cluster).some(
-        (pod) => hasEnded(pod) && workloadName(pod, cluster.objects) === about,
-      ),
+      podsOf(verdicts, cluster).some((pod) => hasEnded(pod) && pod.workload === about),
   );
   // The restart loop is explained once it has begun, by this note or by its scene on the map.
   const hasScene = useScene((s) => s.scene?.kind === 'offers');

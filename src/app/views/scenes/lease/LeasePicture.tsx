@@ -4,7 +4,7 @@ import type { Takeover, WaitingPod } from '../../../../protocol/failover.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { workloadName, workloadNamed } from '../../../base/stores/workloads.ts';
+import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { Flashback } from '../stage/Flashback.tsx';
 import { MarkAt } from '../stage/MarkAt.tsx';
 import type { Room } from '../stage/room.ts';
@@ -77,17 +77,14 @@ function Process({ contender, lease, roomy }: ProcessProps) {
 
 function Pods({ pods, taken, max }: { pods: readonly WaitingPod[]; taken: boolean; max: number }) {
   const { t } = useTranslation('lease');
-  const { pods: rows, objects } = readCluster();
+  const rows = readCluster().pods;
   const placed = taken && pods.every((p) => p.placed);
   return (
     <div className={`waiting-pods ${placed ? 'placed' : ''}`} data-id="scene/waiting">
       {pods.length > 0 && <b>{t(placed ? 'pods.placed' : 'pods.waiting')}</b>}
       {pods.slice(0, max).map((pod) => {
-        const row = rows.get(pod.uid);
-        const { letter, hue } = workloadNamed(
-          pod.namespace,
-          row ? workloadName(row, objects) : pod.name,
-        );
+        const workload = rows.get(pod.uid)?.workload ?? pod.name;
+        const { letter, hue } = workloadNamed(pod.namespace, workload);
         const isPlaced = taken && pod.placed;
         return (
           <span key={pod.uid} className={isPlaced ? 'placed' : ''}>

@@ -1,5 +1,5 @@
-import type { Finding, PodRef } from '../../../../engine/scheduler/why/Finding.ts';
-import type { DecisionView, NodeAtDecision } from '../../../../protocol/scheduling.ts';
+import type { Finding } from '../../../../engine/scheduler/why/Finding.ts';
+import type { DecisionView, NodeAtDecision, ShownPod } from '../../../../protocol/scheduling.ts';
 
 /** A plugin's part of a node's total. */
 export interface Bar {
@@ -17,12 +17,12 @@ export interface NodeResult extends NodeAtDecision {
   readonly bars: readonly Bar[];
   /** Undefined if the node was not scored. */
   readonly total: number | undefined;
-  readonly victims: readonly PodRef[];
+  readonly victims: readonly ShownPod[];
 }
 
 /** One decision, as the scene draws it. */
 export interface Picture {
-  readonly pod: PodRef;
+  readonly pod: ShownPod;
   readonly uid: string;
   /** The machine of the scheduler that holds the Lease. */
   readonly scheduler: string;

@@ -2,7 +2,8 @@ import type { LucideIcon } from 'lucide-react';
 import { Hand, HardDrive, Link, Lock, Pin, Plug, Tag, Unlink } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Amounts, PodRef } from '../../../../engine/scheduler/why/Finding.ts';
+import type { Amounts } from '../../../../engine/scheduler/why/Finding.ts';
+import type { ShownPod } from '../../../../protocol/scheduling.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import { namespaceIn } from './podName.ts';
 import { PodChip, PodTag } from './PodTag.tsx';
@@ -45,7 +46,7 @@ function Squares({ amounts: { taken, asks } }: { amounts: Amounts }) {
   );
 }
 
-function drawingOf({ finding }: Refusal, pod: PodRef): ReactNode {
+function drawingOf({ finding }: Refusal, pod: ShownPod): ReactNode {
   const { kind, subject, amounts, pods: [other] = [] } = finding;
   switch (kind) {
     case 'taint':
@@ -96,13 +97,13 @@ function sentenceOf({ finding: { kind, actual, amounts }, status }: Refusal): st
 }
 
 /** A small picture of what a node lacks, with one line of words. */
-export function RefusalPicture({ refusal, pod }: { refusal: Refusal; pod: PodRef }) {
+export function RefusalPicture({ refusal, pod }: { refusal: Refusal; pod: ShownPod }) {
   const { t } = useTranslation('schedule');
   const { kind, subject, actual, amounts, pods = [] } = refusal.finding;
   const { reasons } = refusal.status;
   const drawing = drawingOf(refusal, pod);
   const key = sentenceOf(refusal);
-  const holds = (p: PodRef): boolean =>
+  const holds = (p: ShownPod): boolean =>
     kind === 'port' || (kind === 'resources' && !isSystem(namespaceIn(p)));
   const [holder, ...others] = pods.filter(holds);
   return (

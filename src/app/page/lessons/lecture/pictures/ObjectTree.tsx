@@ -96,7 +96,6 @@ function Chain({ top, isAlone, ...props }: ChainProps) {
           <PodCard
             key={pod.uid}
             pod={pod}
-            objects={objects}
             tag={marked.includes(pod.uid) ? t(isBefore ? 'pod.leaving' : 'pod.new') : undefined}
           />
         ))}

@@ -3,28 +3,25 @@ import type { PodRow } from '../../../../../protocol/rows.ts';
 import { podMark } from '../../../../base/graph/podMark.ts';
 import { Mark } from '../../../../base/kit/Mark.tsx';
 import { WorkloadChip } from '../../../../base/kit/WorkloadChip.tsx';
-import type { ClusterView } from '../../../../base/stores/clusterStore.ts';
-import { workloadName, workloadNamed } from '../../../../base/stores/workloads.ts';
+import { workloadNamed } from '../../../../base/stores/workloads.ts';
 
 interface Props {
   readonly pod: PodRow;
-  readonly objects: ClusterView['objects'];
   /** The word with which it is marked. */
   readonly tag?: string | undefined;
   readonly address?: string;
 }
 
 /** A Pod at the size of a lecture. */
-export function PodCard({ pod, objects, tag, address }: Props) {
-  const workload = workloadName(pod, objects);
-  const { letter, hue } = workloadNamed(pod.namespace, workload);
+export function PodCard({ pod, tag, address }: Props) {
+  const { letter, hue } = workloadNamed(pod.namespace, pod.workload);
   return (
     <div
       className={`slide-pod ${pod.class} ${tag ? 'marked' : ''}`}
       data-id={`Pod/${pod.namespace}/${pod.name}`}
     >
       <WorkloadChip letter={letter} hue={hue} />
-      <b className="cut">{shortPodName(pod.name, workload)}</b>
+      <b className="cut">{shortPodName(pod.name, pod.workload)}</b>
       {tag && <small>{tag}</small>}
       {address && <span className="dim">{address}</span>}
       <Mark name={podMark(pod)} size={24} />

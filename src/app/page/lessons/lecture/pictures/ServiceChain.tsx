@@ -33,9 +33,7 @@ export function ServiceChain({ entrance, cluster }: { entrance: Entrance; cluste
         <div className="pods">
           {endpoints.slice(0, PODS_MAX).map(({ uid, address }) => {
             const pod = cluster.pods.get(uid);
-            return (
-              pod && <PodCard key={uid} pod={pod} objects={cluster.objects} address={address} />
-            );
+            return pod && <PodCard key={uid} pod={pod} address={address} />;
           })}
           {endpoints.length > PODS_MAX && <b>+{endpoints.length - PODS_MAX}</b>}
         </div>
