@@ -54,7 +54,7 @@ test('the plain terminal keeps 5,000 lines, and dropped bytes survive a reload',
 const mapOf = (name: string, value: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  key: ${value}\n`;
 
-test('files are opened and applied with one Undo, and a saved run brings them back without .env', async ({
+test('files are opened and applied with one Undo, and a saved run opens beside them', async ({
   page,
   editor,
 }) => {
@@ -95,6 +95,6 @@ test('files are opened and applied with one Undo, and a saved run brings them ba
 
   await dropFiles(page.getByRole('main'), [['run.kubarium', run]]);
   await expect(page.getByText('This is exactly the shared moment')).toBeVisible();
-  await expect(tabs).toHaveText(['nginx.yaml', 'ubuntu.yaml', ...Object.keys(files).slice(0, 3)]);
+  await expect(tabs).toHaveText([...Object.keys(files), 'nginx.yaml', 'ubuntu.yaml']);
   expect(await maps()).toContain('configmap/dev-a\nconfigmap/dev-c\n');
 });

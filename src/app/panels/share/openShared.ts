@@ -58,7 +58,7 @@ function broken(problem: ShareProblem | 'scenario', detail: string): void {
 }
 
 /**
- * Opens a share code in place of the current run and files. If it is unreadable, shows the reason, changes
+ * Opens a share code in place of the current run. If it is unreadable, shows the reason, changes
  * nothing and returns false.
  */
 export async function openShared(code: string): Promise<boolean> {

@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { fromBytes } from '../../../engine/shell/text/bytes.ts';
 import { bootDriver } from '../../../library/bootDriver.ts';
 import { createShell } from '../../../library/createShell.ts';
@@ -8,8 +8,8 @@ import { cp949 } from '../../../testing/savedForms.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
 import { decodeShare, encodeShare } from '../../base/link/shareCode.ts';
-import { activeFile, FIRST_FILES, useEditor } from '../../base/stores/editorStore.ts';
-import { allContents } from '../editor/fileContents.ts';
+import { activeFile, FIRST_FILES, restoreFiles, useEditor } from '../../base/stores/editorStore.ts';
+import { allContents, writeContent } from '../editor/fileContents.ts';
 import { fileStep } from './fileStep.ts';
 import { hasSecret, writesSecret } from './secrets.ts';
 import { isEnvFile, packFiles, showRunFiles } from './sharedFiles.ts';
@@ -32,7 +32,9 @@ const RUN: SharedRun = {
 const EXAMPLES = FIRST_FILES.map(({ name, text }) => [name, text] as const);
 const FRONT = { id: 1, name: 'app/a.yaml', text: '# 한' };
 
-it('a run brings back all files with their bytes, in place of the others', async () => {
+beforeEach(() => restoreFiles({ files: FIRST_FILES, active: 1, binaries: new Map() }));
+
+it('a run brings back all files with their bytes, in place of the examples', async () => {
   const contents = new Map([
     ...EXAMPLES.slice(1),
     [FRONT.name, fromBytes(cp949(FRONT.text))],
@@ -55,9 +57,21 @@ it('a run holds neither the text of an example nor a file that is left out, even
   });
 });
 
-it('an older run has its one file, and a run without files an empty editor', () => {
+it('an older run has its one file, which is not added twice', () => {
+  showRunFiles(RUN);
   showRunFiles(RUN);
   expect([...allContents()]).toEqual([['old.yml', 'a: b']]);
+});
+
+it("a run opens in a folder of its own if it would overwrite one of the user's files", () => {
+  const own = { 'old.yml': 'mine', 'run/old.yml': 'mine too', 'ks.jks': '\udcfe\udced\0\u0001' };
+  for (const [name, content] of Object.entries(own)) writeContent(name, content);
+  showRunFiles(RUN);
+  expect(Object.fromEntries(allContents())).toEqual({ ...own, 'run-2/old.yml': 'a: b' });
+  expect(activeFile(useEditor.getState()).name).toBe('run-2/old.yml');
+});
+
+it('a run without files leaves a first visit with an empty editor', () => {
   showRunFiles(packFiles(new Map(), FRONT));
   expect([...allContents()]).toEqual([['new.yaml', '']]);
 });

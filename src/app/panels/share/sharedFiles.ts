@@ -10,7 +10,7 @@ import {
   restoreFiles,
   useEditor,
 } from '../../base/stores/editorStore.ts';
-import { editorText, isUneditedExample } from '../editor/fileContents.ts';
+import { allContents, editorText, isUneditedExample } from '../editor/fileContents.ts';
 import { closeFilesNotes } from '../editor/files/filesNotes.ts';
 
 type RunFiles = Pick<SharedRun, 'file' | 'files'>;
@@ -53,27 +53,44 @@ function unpackFiles({ file, files }: RunFiles): ReadonlyMap<string, string> {
   return contents;
 }
 
-/** Replaces the editor's files with those of a run. */
+/** Returns the folder, or '', in which a run's files overwrite none of the user's. */
+function freeFolder(
+  contents: ReadonlyMap<string, string>,
+  own: ReadonlyMap<string, string>,
+): string {
+  for (let count = 0; ; count++) {
+    const folder = ['', 'run/'][count] ?? `run-${count}/`;
+    // They move together, because a Compose file or a kustomization finds the others by name.
+    const fits = [...contents].every(
+      ([name, content]) => (own.get(folder + name) ?? content) === content,
+    );
+    if (fits) return folder;
+  }
+}
+
+/** Opens the files of a run beside the user's own. They replace only unedited examples. */
 export function showRunFiles(run: RunFiles): void {
   const before = useEditor.getState();
+  const own = new Map([...allContents()].filter((file) => !isUneditedExample(...file)));
+  const contents = unpackFiles(run);
+  const folder = freeFolder(contents, own);
   let id = nextId(before);
-  const files: EditorFile[] = [];
-  const binaries = new Map<string, string>();
-  for (const [name, content] of unpackFiles(run)) {
+  const files = before.files.filter(({ name }) => own.has(name));
+  const binaries = new Map(before.binaries);
+  for (const [path, content] of contents) {
+    const name = folder + path;
+    if (own.has(name) || (folder !== '' && isUneditedExample(path, content))) continue;
     const decoded = editorText(name, content);
     if ('refused' in decoded) {
       binaries.set(name, content);
       continue;
     }
-    const same = before.files.find(
-      (file) => file.name === name && (file.content ?? file.text) === content,
-    );
     const { text } = decoded;
-    files.push(same ?? { id: id++, name, text, content: text === content ? undefined : content });
+    files.push({ id: id++, name, text, content: text === content ? undefined : content });
   }
   if (files.length === 0) files.push({ id, name: 'new.yaml', text: '' });
-  const { id: active } = files.find(({ name }) => name === run.file.name) ?? files[0]!;
+  const { id: active } = files.find(({ name }) => name === folder + run.file.name) ?? files[0]!;
   closeFilesNotes();
   dropVerdicts();
-  restoreFiles({ files, active, binaries, closed: undefined });
+  restoreFiles({ files, active, binaries });
 }
