@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { readContent } from '../editor/fileContents.ts';
+import { editorText, readContent } from '../editor/fileContents.ts';
 import { hasSecret } from './secrets.ts';
-import { isEnvFile } from './sharedFiles.ts';
+import { isPrivateFile } from './sharedFiles.ts';
 
 interface Props {
   readonly names: readonly string[];
@@ -13,8 +13,10 @@ interface Props {
 export function FileChoice({ names, chosen, onToggle }: Props) {
   const { t } = useTranslation('share');
   const warning = (name: string): string | undefined => {
-    if (isEnvFile(name)) return t('files.env');
-    return hasSecret(readContent(name) ?? '') ? t('files.secret') : undefined;
+    const content = readContent(name) ?? '';
+    if (isPrivateFile(name, content)) return t('files.env');
+    const decoded = editorText(name, content);
+    return 'text' in decoded && hasSecret(decoded.text) ? t('files.secret') : undefined;
   };
   return (
     <fieldset className="share-files" data-id="share/files">

@@ -11,6 +11,7 @@ import { LinkForm } from './LinkForm.tsx';
 import type { Moment, Share } from './makeShare.ts';
 import { LINK_MAX, pageAddress } from './makeShare.ts';
 import { writesSecret } from './secrets.ts';
+import { hasConvertedVariables } from './sharedFiles.ts';
 import { useSharing } from './useSharing.ts';
 import '../../base/kit/dialog.css';
 import './share.css';
@@ -92,6 +93,7 @@ export function ShareDialog({
   const contents = (
     <>
       <FileChoice names={names} chosen={chosen} onToggle={toggle} />
+      {hasConvertedVariables() && <p className="share-warning">{t('secrets.converted')}</p>}
       {moment && writesSecret(moment.commands) && <p className="share-warning">{t('secrets')}</p>}
       {error !== undefined && <Failure error={error} />}
     </>

@@ -2,7 +2,9 @@ import type { SharedRun } from '../../base/link/shareCode.ts';
 
 /** Returns whether a text has a manifest of a Secret, or a command that creates one. */
 export function hasSecret(text: string): boolean {
-  return /(?:^|[{,])[ \t]*["']?kind["']?: *["']?Secret\b|\bcreate secret /m.test(text);
+  return /(?:^|[{,])[ \t-]*["']?kind["']?: *["']?Secret\b|\bcreate secret |^secretGenerator:/m.test(
+    text,
+  );
 }
 
 /** Returns whether one of the recorded commands writes a Secret, whose values anyone with the run can read. */

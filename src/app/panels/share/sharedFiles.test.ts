@@ -8,11 +8,23 @@ import { cp949 } from '../../../testing/savedForms.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
 import { decodeShare, encodeShare } from '../../base/link/shareCode.ts';
-import { activeFile, FIRST_FILES, restoreFiles, useEditor } from '../../base/stores/editorStore.ts';
+import {
+  activeFile,
+  FIRST_FILES,
+  markConverted,
+  restoreFiles,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
 import { allContents, writeContent } from '../editor/fileContents.ts';
 import { fileStep } from './fileStep.ts';
 import { hasSecret, writesSecret } from './secrets.ts';
-import { isEnvFile, packFiles, showRunFiles } from './sharedFiles.ts';
+import {
+  hasConvertedVariables,
+  isEnvFile,
+  isPrivateFile,
+  packFiles,
+  showRunFiles,
+} from './sharedFiles.ts';
 
 vi.stubGlobal('window', {});
 pageClock.inject(new HandClock());
@@ -103,9 +115,23 @@ it('knows env files by their names', () => {
     '.env-prod',
     '.envrc',
     'env',
+    'env (1)',
+    'env-2.bak',
   ];
   const others = ['envoy.yaml', 'env.yaml', 'a.env/b.yaml', 'environment', 'a.envoy'];
   expect([...names, ...others].filter(isEnvFile)).toEqual(names);
+});
+
+it('leaves out a private key, but not a certificate', () => {
+  expect(isPrivateFile('tls.key', '-----BEGIN RSA PRIVATE KEY-----')).toBe(true);
+  expect(isPrivateFile('tls.crt', '-----BEGIN CERTIFICATE-----')).toBe(false);
+});
+
+it('warns about converted manifests only beside an env file', () => {
+  markConverted(1, { from: 'compose.yaml', text: '' });
+  expect(hasConvertedVariables()).toBe(false);
+  writeContent('.env', 'PASSWORD=a');
+  expect(hasConvertedVariables()).toBe(true);
 });
 
 it('finds Secrets in commands that write them, and in texts', () => {
@@ -115,7 +141,13 @@ it('finds Secrets in commands that write them, and in texts', () => {
     ]);
   expect([writes('POST', 'secrets'), writes('PATCH', 'secrets/b')]).toEqual([true, true]);
   expect([writes('GET', 'secrets/b'), writes('POST', 'configmaps')]).toEqual([false, false]);
-  const texts = ['a: b\nkind: Secret', '{"kind":"Secret"}', 'k create secret generic a'];
+  const texts = [
+    'a: b\nkind: Secret',
+    '{"kind":"Secret"}',
+    'k create secret generic a',
+    '- kind: Secret',
+    'secretGenerator:',
+  ];
   expect([...texts, 'kind: SecretStore'].filter(hasSecret)).toEqual(texts);
 });
 

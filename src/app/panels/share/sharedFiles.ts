@@ -21,9 +21,20 @@ type RunFiles = Pick<SharedRun, 'file' | 'files'>;
  */
 export function isEnvFile(name: string): boolean {
   return (
-    /(?:^|\.)env(?:rc)?(?:$|\.)|\.env[-_]/i.test(baseName(name)) &&
+    /(?:^|\.)env(?:rc)?(?:-\d+| \(\d+\))?(?:$|\.)|\.env[-_]/i.test(baseName(name)) &&
     !/^env\.(?:ya?ml|json)$/i.test(baseName(name))
   );
+}
+
+/** Returns whether a file is shared only if the user ticks it: an env file, or one with a private key. */
+export function isPrivateFile(name: string, content = ''): boolean {
+  return isEnvFile(name) || content.includes('PRIVATE KEY-----');
+}
+
+/** Returns whether the values of an env file may have been copied into converted manifests. */
+export function hasConvertedVariables(): boolean {
+  const { files } = useEditor.getState();
+  return files.some(({ converted }) => converted) && files.some(({ name }) => isEnvFile(name));
 }
 
 /** Returns the fields of a run for these contents. `front` is the file that the editor shows. */
@@ -79,7 +90,7 @@ export function showRunFiles(run: RunFiles): void {
   const binaries = new Map(before.binaries);
   for (const [path, content] of contents) {
     const name = folder + path;
-    if (own.has(name) || (folder !== '' && isUneditedExample(path, content))) continue;
+    if (own.has(name)) continue;
     const decoded = editorText(name, content);
     if ('refused' in decoded) {
       binaries.set(name, content);

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
-import { fileNames } from '../editor/fileContents.ts';
+import { fileNames, readContent } from '../editor/fileContents.ts';
 import type { Moment, Share } from './makeShare.ts';
 import { makeShare, recordMoment } from './makeShare.ts';
-import { isEnvFile } from './sharedFiles.ts';
+import { isPrivateFile } from './sharedFiles.ts';
 
 interface Sharing {
   readonly moment: Moment | undefined;
@@ -18,7 +18,7 @@ interface Sharing {
 export function useSharing(): Sharing {
   const [names] = useState(fileNames);
   const [chosen, setChosen] = useState<readonly string[]>(() =>
-    names.filter((name) => !isEnvFile(name)),
+    names.filter((name) => !isPrivateFile(name, readContent(name))),
   );
   const [moment, setMoment] = useState<Moment>();
   const [made, setMade] = useState<{ of?: readonly string[]; share?: Share; error?: unknown }>({});
