@@ -22,6 +22,7 @@ import { beginComparing } from '../../../base/stores/panelPlaces.ts';
 import { setJob, showView, useView } from '../../../base/stores/viewStore.ts';
 import { applyActive } from '../applying.ts';
 import { readContent } from '../fileContents.ts';
+import { folderPrefix } from '../isManifest.ts';
 import type { Earlier } from './earlierEdits.ts';
 import { earlierEdits } from './earlierEdits.ts';
 import { withVariables } from './withVariables.ts';
@@ -97,11 +98,9 @@ function notesOf({ notes }: Conversion, name: string, earlier: Earlier | undefin
   return lines.map((line) => `# ${line.replace(/\s+/g, ' ').trimEnd()}\n`).join('');
 }
 
-const folderOf = ({ name }: EditorFile): string => name.slice(0, name.lastIndexOf('/') + 1);
-
 /** Opens the `.env` beside a Compose file, with a line for each variable and the caret at the first value. */
 export function editVariables(beside: EditorFile, names: readonly string[]): void {
-  const name = `${folderOf(beside)}.env`;
+  const name = `${folderPrefix(beside.name)}.env`;
   const old = useEditor.getState().files.find((file) => file.name === name);
   const { text, line, column } = withVariables(old?.text ?? '', names);
   activateFile(writeFile(name, text));
@@ -113,7 +112,7 @@ export function editVariables(beside: EditorFile, names: readonly string[]): voi
 export function convertActive(): void {
   const state = useEditor.getState();
   const file = activeFile(state);
-  const folder = folderOf(file);
+  const folder = folderPrefix(file.name);
   const result = convertCompose(file.text, {
     read: (path) => readContent(folder + path),
     name: file.name.slice(folder.length),

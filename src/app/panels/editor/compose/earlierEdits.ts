@@ -47,7 +47,7 @@ export function earlierEdits(
   }
   // A file that was shared, or saved by an earlier release, does not say which of its lines are edits.
   for (const file of files.toReversed()) {
-    if (!/^manifests(?:-\d+)?\.yaml$/.test(file.name) || file.text === file.converted?.text)
+    if (!/(?:^|\/)manifests(?:-\d+)?\.yaml$/.test(file.name) || file.text === file.converted?.text)
       continue;
     const lost = differingObjects(file.text, conversion.manifests);
     if (lost.length > 0) return { file, ...unchanged, lost, stays: 'unknown' };
