@@ -30,7 +30,7 @@ function isInEditor(target: EventTarget | null): boolean {
 /** Returns whether the target is a field with text. Escape clears a search, and must not discard other text. */
 function isInFilledField(target: EventTarget | null): boolean {
   const { type, value } = target as HTMLInputElement;
-  return (type === 'search' || type === 'text') && value !== '';
+  return ['search', 'text', 'number'].includes(type) && value !== '';
 }
 
 /** Keeps the Escape that cancels a composition from Radix, which would close the field's dialog. */

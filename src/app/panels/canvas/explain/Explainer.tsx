@@ -13,9 +13,9 @@ function isInspected(button: HTMLElement): boolean {
 }
 
 /** Returns the button of the part that was last clicked, until the next press of any other kind. */
-function useClickedPart(map: HTMLElement): HTMLElement | undefined {
+function useClickedPart(map: HTMLElement, covered: boolean): HTMLElement | undefined {
   const [clicked, setClicked] = useState<HTMLElement>();
-  useEscape(clicked && (() => setClicked(undefined)));
+  useEscape(!covered && clicked && (() => setClicked(undefined)));
   useEffect(() => {
     const open = (e: MouseEvent): void => {
       const button = (e.target as Element).closest<HTMLElement>('[data-part]');
@@ -35,8 +35,8 @@ function useClickedPart(map: HTMLElement): HTMLElement | undefined {
 
 /** Says in one sentence, beside the part that was clicked, what it does, unless the inspector does. */
 export function Explainer({ map, l }: { map: HTMLElement; l: Layout }) {
-  const button = useClickedPart(map);
   const covered = useScene((s) => s.scene !== undefined && !s.scene.OnMap);
+  const button = useClickedPart(map, covered);
   return (
     <div aria-live="polite">
       {button && !covered && <Callout button={button} map={map} l={l} />}
