@@ -40,10 +40,9 @@ export const configKeyMissing: Rule<'workload'> = {
         // The kubelet reads `binaryData` for files, but not for variables.
         const present = Object.keys({ ...data, ...(!field.includes('valueFrom') && binaryData) });
         if (isHidden ? !isReported(key) : present.includes(key)) return [];
-        const meant = similarName(key, present);
-        const says = Object.hasOwn(binaryData, key)
-          ? onlyBinary(name, key)
-          : noKey(name, key, meant);
+        const isBinary = Object.hasOwn(binaryData, key);
+        const meant = isBinary ? undefined : similarName(key, present);
+        const says = isBinary ? onlyBinary(name, key) : noKey(name, key, meant);
         const action = w.replacesPods ? useValue(w.key, [field], meant) : undefined;
         return {
           field,
