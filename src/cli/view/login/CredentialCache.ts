@@ -53,7 +53,12 @@ export class CredentialCache {
       return credential;
     } catch (error) {
       this.#expiresAt = Date.now() + RETRY_MS;
-      const text = `login: ${(error as Error).message.trim()}`;
+      // The message of JSON.parse quotes the output, which may be a token.
+      const reason =
+        error instanceof SyntaxError
+          ? 'its command printed no credential'
+          : (error as Error).message;
+      const text = `login: ${reason.trim()}`;
       if (text !== this.#warned && !this.#stop.signal.aborted) this.#warn(text);
       this.#warned = text;
       throw new Error('the login failed; the terminal says why', { cause: error });

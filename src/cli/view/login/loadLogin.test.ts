@@ -125,6 +125,12 @@ describe('the cluster', () => {
     },
   );
 
+  it('gets no credential without a scheme, even with insecure-skip-tls-verify', async () => {
+    const server = api.plainUrl.replace('http://', '');
+    const kubeconfig = api.kubeconfig({ server, 'insecure-skip-tls-verify': true });
+    expect((await requestWith(kubeconfig)).headers.authorization).toBeUndefined();
+  });
+
   it('gets the credential over plain HTTP with insecure-skip-tls-verify', async () => {
     const cluster = { server: api.plainUrl, 'insecure-skip-tls-verify': true };
     expect(await requestWith(api.kubeconfig(cluster))).toMatchObject(GOOD);

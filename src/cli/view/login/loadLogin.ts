@@ -74,8 +74,10 @@ export function loadLogin(file: string | undefined, chosen: string | undefined):
   const cluster = find('cluster', context.cluster);
   if (!cluster) throw new Error(`the context "${name}" names no cluster of the kubeconfig`);
   const route = routeTo(context.cluster, cluster);
-  // kubectl sends no credentials over plain HTTP. Here, insecure-skip-tls-verify allows it.
-  const mayLogIn = route.server.protocol === 'https:' || cluster['insecure-skip-tls-verify'];
+  // kubectl sends no credentials over plain HTTP. Here, insecure-skip-tls-verify allows it,
+  // unless the URL has no scheme: the user may have meant HTTPS.
+  const allowsPlain = cluster['insecure-skip-tls-verify'] && cluster.server.startsWith('http://');
+  const mayLogIn = route.server.protocol === 'https:' || allowsPlain;
   const only = files.length === 1 ? resolve(files[0]!) : '';
   return {
     ...route,
