@@ -26,7 +26,7 @@ it('describes every key under which the page stores something', () => {
   expect(keys.filter((key) => !formats.includes(`\`${key}\``))).toEqual([]);
 });
 
-it("begins the changes with the package's version", () => {
+it("begins the released changes with the package's version", () => {
   const { version } = JSON.parse(read('package.json')) as { version: string };
-  expect(/^## (.*)/m.exec(read('src/docs/changes.md'))?.[1]).toBe(version);
+  expect(/^## (\d.*)/m.exec(read('src/docs/changes.md'))?.[1]).toBe(version);
 });

@@ -6,6 +6,7 @@ import { loopbackOnly } from '../../../testing/loopbackOnly.ts';
 import { MockApi } from '../../../testing/MockApi.ts';
 import { MockProxy } from '../../../testing/MockProxy.ts';
 import { cp949 } from '../../../testing/savedForms.ts';
+import { skipUnless } from '../../../testing/skipUnless.ts';
 import { ReadClient } from '../ReadClient.ts';
 import { loadLogin } from './loadLogin.ts';
 
@@ -273,8 +274,9 @@ describe('the user', () => {
   });
 
   // Windows allows symbolic links only with special rights.
-  it.skipIf(process.platform === 'win32')(
+  it(
     "finds a plugin relative to the kubeconfig's folder",
+    skipUnless(process.platform !== 'win32', 'Windows cannot run a plugin through a symbolic link'),
     async () => {
       const name = basename(process.execPath);
       symlinkSync(process.execPath, join(api.folder, name));
