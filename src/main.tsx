@@ -12,6 +12,7 @@ import { Guard } from './app/base/kit/Guard.tsx';
 import { pageClock } from './app/base/kit/pageClock.ts';
 import { linkSteps } from './app/base/link/address.ts';
 import { readSettings } from './app/base/link/readSettings.ts';
+import { codeInAddress } from './app/base/link/shareAddress.ts';
 import { App } from './app/page/frame/App.tsx';
 import { handInParts } from './app/page/frame/handInParts.ts';
 import { installAutomation } from './app/page/frame/installAutomation.ts';
@@ -25,7 +26,8 @@ const settings = readSettings(window.location.search);
 document.documentElement.dataset['theme'] = settings.theme;
 handInParts(settings.embed !== '');
 if (settings.real === '') installAutomation();
-if (settings.embed !== '' || linkSteps(window.location).length > 0) ignoreSavedFiles();
+const isLink = linkSteps(window.location).length > 0 || codeInAddress(window.location.hash);
+if (settings.embed !== '' || isLink) ignoreSavedFiles();
 startLook(settings.embed !== '');
 listenForEscape(window);
 

@@ -39,7 +39,7 @@ import { beginTerminalTask, beginTraffic, trafficError } from './operations/traf
 import { beginLoad, endlessLoads, loadError } from './operations/endlessLoad.ts';
 import { outsideIP } from './operations/outsideHosts.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
-import { NETWORK_PATH } from './network/client/TerminalTask.ts';
+import { NETWORK_PATH } from './api/networkPath.ts';
 import { proxyModeError, switchProxyMode } from './operations/switchProxyMode.ts';
 import { bringsEtcd, fileError, writeFile } from './operations/machineFiles.ts';
 import { runUntilBooted } from './operations/runUntilBooted.ts';

@@ -24,7 +24,17 @@ export type KeepOrder =
   | { readonly ask: 'arrive' }
   /** Stores everything up to now. Completes once the next visit would find it. */
   | { readonly ask: 'keep' }
-  /** Completes when storing fails for the first time. */
+  /**
+   * Copies a profile's cluster, as it is now, into a new visit. If the browser has no room, the
+   * order fails and the worker holds the copy until a later `keep` can store it.
+   */
+  | {
+      readonly ask: 'copy';
+      readonly profile: string;
+      readonly visit: string;
+      readonly engine: string;
+    }
+  /** Completes with the next failure to store something, or with one that was not reported yet. */
   | { readonly ask: 'unkept' }
   /** Deletes the stored data of visits. */
   | { readonly ask: 'forget'; readonly visits: readonly string[] };
@@ -45,6 +55,7 @@ export interface KeepResults {
   readonly resume: Resumed | undefined;
   readonly arrive: undefined;
   readonly keep: undefined;
+  readonly copy: undefined;
   /** Name of the browser's error, or `damaged` when the stored data is unreadable. */
   readonly unkept: string;
   readonly forget: undefined;
@@ -54,6 +65,7 @@ const ORDERS: ReadonlySet<string> = new Set<KeepOrder['ask']>([
   'resume',
   'arrive',
   'keep',
+  'copy',
   'unkept',
   'forget',
 ]);

@@ -2,6 +2,7 @@ import type { FileNode, Mount } from '../engine/shell/FileSystem.ts';
 import { childPath, dirName, isWithin } from '../engine/shell/paths.ts';
 import { MemoryFiles } from '../engine/shell/system/MemoryFiles.ts';
 import { FileError } from '../engine/shell/ToolError.ts';
+import type { Storable } from './Storable.ts';
 import type { TerminalFiles } from './Workstation.ts';
 
 /** A file of the host that can be listed, but neither read nor replaced. */
@@ -29,6 +30,13 @@ export interface ShellFiles {
   readonly remove?: (name: string) => void;
 }
 
+/** The paths that the user has written or removed. Of the host's files, it has no content. */
+export type SavedFiles = readonly {
+  readonly path: string;
+  readonly node: FileNode | undefined;
+  readonly isPrivate: boolean;
+}[];
+
 /** The home directory of the terminal's user. */
 export const HOME = '/root';
 
@@ -36,12 +44,14 @@ export const HOME = '/root';
 const SYSTEM = /^\/(?:(?:usr\/(?:local\/)?)?s?bin|dev|proc|sys)(?:\/|$)/;
 
 /** The host's files within a file system in memory, which also keeps modes and empty directories. */
-export class HomeFiles implements TerminalFiles {
+export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
+  onChange: (() => void) | undefined;
   readonly directory: string;
   readonly #host: ShellFiles | undefined;
   readonly #memory: MemoryFiles;
   /** Paths whose content is in memory, or that were removed there. */
   readonly #private = new Set<string>();
+  readonly #changed = new Set<string>();
   readonly #plain: FileNode;
   /** The real file that the last write emptied, with what it held. */
   #emptied: { readonly path: string; readonly text: string } | undefined;
@@ -92,6 +102,7 @@ export class HomeFiles implements TerminalFiles {
       this.#share(this.#host, path, node.text);
     } else if (node.kind !== 'directory') this.remove(path, true);
     this.#memory.put(path, node);
+    this.#noteChange(path);
   }
 
   spare(path: string, inputs: readonly string[]): void {
@@ -106,6 +117,24 @@ export class HomeFiles implements TerminalFiles {
     if (!this.#private.delete(path)) this.#host?.remove?.(this.#nameOf(path));
     this.#memory.remove(path);
     if (hide) this.#private.add(path);
+    this.#noteChange(path);
+  }
+
+  save(): SavedFiles {
+    return [...this.#changed].map((path) => {
+      const [node, isPrivate] = [this.#memory.get(path), this.#private.has(path)];
+      return { path, node: node && !isPrivate ? { ...node, text: '' } : node, isPrivate };
+    });
+  }
+
+  load(saved: SavedFiles): void {
+    for (const { path, node, isPrivate } of saved) {
+      this.#changed.add(path);
+      if (isPrivate) this.#private.add(path);
+      if (node) this.#keepParents(path);
+      if (node) this.#memory.put(path, node);
+      else this.#memory.remove(path);
+    }
   }
 
   mounts(): readonly Mount[] {
@@ -120,6 +149,11 @@ export class HomeFiles implements TerminalFiles {
 
   discover(path: string): void {
     if (!this.get(dirName(path)) && this.get(path)) this.#keepParents(path);
+  }
+
+  #noteChange(path: string): void {
+    this.#changed.add(path);
+    this.onChange?.();
   }
 
   #isShared(host: ShellFiles, path: string, node: FileNode): boolean {

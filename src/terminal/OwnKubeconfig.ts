@@ -5,9 +5,17 @@ import type { KubeConfig } from '../kubectl/cli/Command.ts';
 import type { ConfigFile } from '../kubectl/cli/ConfigFile.ts';
 import { configText, profileConfig, readConfig, SECTIONS } from '../kubectl/cli/ConfigFile.ts';
 import { textAt } from '../kubectl/print/read.ts';
+import type { Storable } from './Storable.ts';
 
 /** The names in kubeadm's kubeconfig, which documentation and exercises assume. */
 export const KUBEADM_NAMES = { context: 'kubernetes-admin@kubernetes', cluster: 'kubernetes' };
+
+/** The file, and what it was last brought in line with. */
+export interface SavedKubeconfig {
+  readonly node: FileNode | undefined;
+  readonly seen: Pick<KubeConfig, 'context' | 'namespace'>;
+  readonly profiles: readonly string[];
+}
 
 const files = new WeakMap<KubeConfig, OwnKubeconfig>();
 
@@ -25,7 +33,8 @@ const inUse = (file: ConfigFile | undefined, field: string): string =>
  * The terminal's `~/.kube/config`. The user may write anything to it. It is edited as minikube would
  * when a profile is opened or a namespace chosen elsewhere, and passes its own choices back.
  */
-export class OwnKubeconfig {
+export class OwnKubeconfig implements Storable<SavedKubeconfig> {
+  onChange: (() => void) | undefined;
   readonly #config: KubeConfig;
   #node: FileNode | undefined;
   /** The profile and namespace that the file was last brought in line with. */
@@ -56,6 +65,17 @@ export class OwnKubeconfig {
     const namespace = textAt(context, 'namespace') || 'default';
     if (context && namespace !== this.#config.namespace) this.#config.namespace = namespace;
     this.#seen = { ...this.#seen, namespace: this.#config.namespace };
+    this.onChange?.();
+  }
+
+  save(): SavedKubeconfig {
+    return { node: this.#node, seen: this.#seen, profiles: this.#profiles };
+  }
+
+  load({ node, seen, profiles }: SavedKubeconfig): void {
+    this.#node = node;
+    this.#seen = seen;
+    this.#profiles = profiles;
   }
 
   /** The namespace of the context in use. */
@@ -71,6 +91,7 @@ export class OwnKubeconfig {
     this.#add(file, this.#config.context);
     file.current = this.#config.context;
     this.#store(file);
+    this.onChange?.();
   }
 
   /** Adds kubeadm's cluster, or its context too, for the open profile. Returns whether the file lacked it. */

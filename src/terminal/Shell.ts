@@ -9,6 +9,7 @@ import type { Clusters, SendOrder } from './Clusters.ts';
 import { completeLine } from './completeLine.ts';
 import type { Completions } from './completions.ts';
 import type { ShellFiles } from './HomeFiles.ts';
+import { HomeFiles } from './HomeFiles.ts';
 import { ownKubeconfig } from './OwnKubeconfig.ts';
 import { pageConfig } from './pageConfig.ts';
 import type { LoginShell, ShellIo, Workstation } from './Workstation.ts';
@@ -19,6 +20,8 @@ interface Surroundings {
   readonly config?: KubeConfig;
   /** Without them, files exist only in the shell's memory. */
   readonly files?: ShellFiles;
+  /** Gets the terminal's file system, in order to store it. */
+  readonly keepFiles?: (files: HomeFiles) => void;
   readonly clusters?: Clusters;
   /** Reaches the cluster's machines, for a shell without `clusters`. */
   readonly order?: SendOrder;
@@ -88,6 +91,8 @@ export class Shell {
     };
     for (const [name, text] of shared && !shared.node ? [] : Object.entries(ETC))
       this.#workstation.files.provide(`/etc/${name}`, text);
+    const { files } = this.#workstation;
+    if (!shared && files instanceof HomeFiles) around.keepFiles?.(files);
     this.#bash = new Bash(this.#workstation, {
       output: (stream, text) => this.#output(stream, text),
       live: around.live === true,

@@ -15,7 +15,7 @@ import {
   serverNameOf,
 } from '../engine/network/tls/handshake.ts';
 import type { TerminalTask } from '../engine/network/client/TerminalTask.ts';
-import { NETWORK_PATH } from '../engine/network/client/TerminalTask.ts';
+import { NETWORK_PATH } from '../engine/api/networkPath.ts';
 import { NET_TOOLS } from '../engine/network/client/tools/netTools.ts';
 import type { Tool, ToolContext } from '../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../engine/shell/ToolError.ts';

@@ -97,6 +97,11 @@ export class Host {
     return { run, profiles: this.#profiles, running: this.#running, pace: this.#pacer.pace };
   }
 
+  /** Returns the run of a profile, open or not. */
+  runOf(profile: string): Run | undefined {
+    return profile === this.#profiles.open ? this.#run : this.#profiles.aside.get(profile);
+  }
+
   /** Resumes stored clusters. */
   resume({ run, profiles, running, pace }: Present): void {
     this.#profiles = profiles;

@@ -17,6 +17,9 @@ export interface Present {
 /** Interval at which the keeper checks for changes to store, ms. */
 const LOOK_MS = 1000;
 
+/** The same after a new command, so that closing the tab at once does not lose it, ms. */
+const COMMAND_MS = 100;
+
 /** Steps after which new rows are written. A reload replays the steps after the rows. */
 const STEPS = 40_000;
 
@@ -79,7 +82,7 @@ function recordOf(p: Present, knows: Parameters<Run['record']>[0]): ClusterRecor
 
 /**
  * Stores the running clusters for the next visit. Writes new rows periodically, in small slices,
- * and later commands and the current moment every second.
+ * later commands as they come, and the current moment every second.
  */
 export class Keeper {
   readonly #store: Store;
@@ -91,7 +94,9 @@ export class Keeper {
   #writing: Writing | undefined;
   #storing = false;
   #moment = '';
-  #nextLook = 0;
+  #lookedAt = -Infinity;
+  /** The number of commands at that time. */
+  #commands = 0;
   #restUntil = 0;
   #pausedUntil = 0;
   /** Callbacks to call once everything up to now is stored. */
@@ -111,6 +116,11 @@ export class Keeper {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
+  /** Ends the pause after a failure, because there may be room now. */
+  endPause(): void {
+    this.#pausedUntil = 0;
+  }
+
   /** Does a little of the work, between two slices of the host. */
   turn(p: Present): void {
     const now = this.#clock();
@@ -118,8 +128,11 @@ export class Keeper {
     if (now < this.#pausedUntil) return this.#answer(false);
     if (this.#writing) return this.#work(p, this.#writing, now);
     const asked = this.#waiting.length > 0;
-    if (now < this.#nextLook && !asked) return;
-    this.#nextLook = now + LOOK_MS;
+    const { commands } = p.run.moment();
+    const interval = commands === this.#commands ? LOOK_MS : COMMAND_MS;
+    if (now < this.#lookedAt + interval && !asked) return;
+    this.#lookedAt = now;
+    this.#commands = commands;
     if (this.#due(p, now)) return this.#begin(p, now);
     const moment = JSON.stringify([p.run.moment(), p.running, p.pace]);
     if (moment === this.#moment) return;

@@ -3,6 +3,7 @@ import type { ToPage, ToWorker } from '../../protocol/messages.ts';
 import { isFast } from '../../protocol/Pace.ts';
 import type { Moment } from '../run/past/RunRecord.ts';
 import { Run } from '../run/Run.ts';
+import { Copies } from './Copies.ts';
 import type { Present } from './Keeper.ts';
 import { Keeper } from './Keeper.ts';
 import type { Store } from './Store.ts';
@@ -26,6 +27,8 @@ const NOT_KEPT = 'the browser does not store the clusters';
 interface Clusters {
   /** Undefined while there is nothing that should be stored. */
   readonly present: Present | undefined;
+  /** Returns the run of a profile, open or not. */
+  runOf(profile: string): Run | undefined;
   /** Switches to other clusters. */
   resume(p: Present): void;
   receive(m: ToWorker): void;
@@ -47,6 +50,7 @@ export class Visits {
   readonly #post: (m: ToPage) => void;
   readonly #clock: () => number;
   readonly #open: () => Promise<Store>;
+  readonly #copies = new Copies();
   #store: Promise<Store> | undefined;
   #keeper: Keeper | undefined;
   #way: Way | undefined;
@@ -55,7 +59,7 @@ export class Visits {
   #arrivals: number[] = [];
   /** Commands that wait for it too, because they would begin a branch in the middle of the replay. */
   #held: ToWorker[] = [];
-  /** The first storage failure, and the orders that wait for one. */
+  /** A storage failure that the page does not know yet, and the orders that wait for one. */
   #failure = '';
   #unkept: number[] = [];
 
@@ -80,15 +84,15 @@ export class Visits {
         this.#arrivals.push(id);
         return this.#arrive();
       case 'keep':
-        await this.#store?.catch(() => undefined);
-        if (await this.#keeper?.now()) return this.#done(id, undefined);
-        return this.#post({ type: 'failed', id, code: 'NotKept', message: NOT_KEPT });
+        return this.#confirm(id, (await this.#writeCopies()) && (await this.#keeper?.now()));
+      case 'copy':
+        return this.#confirm(id, this.#copy(o) && (await this.#writeCopies()));
       case 'forget':
         await this.#forget(o.visits).catch((error: unknown) => this.#fail(error));
         return this.#done(id, undefined);
       case 'unkept':
         this.#unkept.push(id);
-        if (this.#failure !== '') this.#fail(undefined);
+        this.#report();
     }
   }
 
@@ -195,16 +199,51 @@ export class Visits {
     for (const m of this.#held.splice(0)) this.#clusters.receive(m);
   }
 
+  /** Returns false if the cluster cannot be encoded. A profile that is gone has nothing to copy. */
+  #copy(o: Extract<KeepOrder, { ask: 'copy' }>): boolean {
+    const run = this.#clusters.runOf(o.profile);
+    const { running = true, pace = 'story' } = this.#clusters.present ?? {};
+    try {
+      if (run) this.#copies.add(o, run, { running, pace });
+      return true;
+    } catch (error) {
+      this.#fail(error);
+      return false;
+    }
+  }
+
+  /** Returns whether all copies are stored. */
+  async #writeCopies(): Promise<boolean> {
+    try {
+      if (this.#store) await this.#copies.write(await this.#store);
+      return this.#store !== undefined;
+    } catch (error) {
+      this.#fail(error);
+      return false;
+    }
+  }
+
   async #forget(visits: readonly string[]): Promise<void> {
+    for (const visit of visits) this.#copies.remove(visit);
     this.#store ??= this.#open();
     await (await this.#store).write({ remove: visits.map((v) => [v]), put: [] });
+    this.#keeper?.endPause();
   }
 
   #fail(error: unknown): void {
-    if (this.#failure === '') {
-      this.#failure = error instanceof DOMException ? error.name : 'damaged';
-    }
+    this.#failure ||= error instanceof DOMException ? error.name : 'damaged';
+    this.#report();
+  }
+
+  #report(): void {
+    if (this.#failure === '' || this.#unkept.length === 0) return;
     for (const id of this.#unkept.splice(0)) this.#done(id, this.#failure);
+    this.#failure = '';
+  }
+
+  #confirm(id: number, isStored: boolean | undefined): void {
+    if (isStored) this.#done(id, undefined);
+    else this.#post({ type: 'failed', id, code: 'NotKept', message: NOT_KEPT });
   }
 
   #done(id: number, value: KeepResults[KeepOrder['ask']]): void {

@@ -1,7 +1,8 @@
 import type { ClusterCommand, RecordedCommand } from '../../engine/api/ClusterCommand.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { LastAction } from '../../protocol/lastAction.ts';
-import { isChange, lastChange } from './lastChange.ts';
+import { isChange } from '../../protocol/isChange.ts';
+import { lastChange } from './lastChange.ts';
 
 type Named = Omit<LastAction, 'more'>;
 

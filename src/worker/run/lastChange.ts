@@ -1,17 +1,7 @@
-import type { ClusterCommand, RecordedCommand } from '../../engine/api/ClusterCommand.ts';
+import type { RecordedCommand } from '../../engine/api/ClusterCommand.ts';
 import { ETCD_PATH } from '../../engine/api/EtcdCall.ts';
 import { KUBEADM_PATH } from '../../engine/api/KubeadmCall.ts';
-
-const READS = new Set(['GET', 'HEAD', 'OPTIONS']);
-
-/** Returns whether a command may have changed something. The calls of one `docker` command count once. */
-export function isChange(c: ClusterCommand): boolean {
-  if (c.do === 'request')
-    return !READS.has(c.method) && !c.query?.['continues'] && c.query?.['dryRun'] === undefined;
-  if (c.do === 'kubeadm') return c.step === 'begin';
-  if (c.do === 'break') return c.step === 'begin' || c.step === 'puzzle';
-  return c.do !== 'open' && c.do !== 'cancel';
-}
+import { isChange } from '../../protocol/isChange.ts';
 
 /** Returns the beginning of the run of kubeadm that has sent the n-th command. */
 function kubeadmRun(commands: readonly RecordedCommand[], n: number): RecordedCommand | undefined {

@@ -2,8 +2,8 @@ import { useTranslation } from 'react-i18next';
 import './storageNotice.css';
 import { dismissStorageProblems, useStorageProblems } from './storage.ts';
 
-/** Shows a one-time notice that browser storage is unavailable, with the consequences. */
-export function StorageNotice() {
+/** Shows a one-time notice that browser storage is unavailable or full, with the consequences. */
+export function StorageNotice({ onMakeRoom }: { onMakeRoom: () => void }) {
   const { t } = useTranslation('faults');
   const problems = useStorageProblems();
   if (problems.length === 0) return null;
@@ -13,6 +13,11 @@ export function StorageNotice() {
         {problems.map((p) => (
           <p key={p}>{t(`storage.${p}`)}</p>
         ))}
+        {problems.includes('full') && (
+          <button type="button" className="primary" onClick={onMakeRoom}>
+            {t('storage.makeRoom')}
+          </button>
+        )}
       </div>
       <button type="button" onClick={dismissStorageProblems}>
         {t('close')}

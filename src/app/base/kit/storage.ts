@@ -18,6 +18,12 @@ export function reportStorage(problem: StorageProblem): void {
   useStorageProblems.setState((shown) => [...shown, problem], true);
 }
 
+/** Takes back a notice whose cause is gone. It is shown again if the problem returns. */
+export function withdrawStorageProblem(problem: StorageProblem): void {
+  reported.delete(problem);
+  useStorageProblems.setState((shown) => shown.filter((other) => other !== problem), true);
+}
+
 /** Returns the problem behind an error that `localStorage` or IndexedDB threw. */
 export function storageProblemOf(error: unknown): StorageProblem {
   const name = error instanceof Error ? error.name : '';

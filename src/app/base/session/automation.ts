@@ -43,20 +43,21 @@ async function apply(yaml: string, options: { readonly wait?: boolean } = {}) {
 }
 
 async function kubectl(line: string) {
-  const [{ runLine }, { Shell }, { clusters, kubeconfig }, { pageDownloads }] = await fetchLate(
-    () =>
+  const [{ runLine }, { Shell }, { clusters }, { keptKubeconfig }, { pageDownloads }] =
+    await fetchLate(() =>
       Promise.all([
         import('../../../terminal/runLine.ts'),
         import('../../../terminal/Shell.ts'),
         import('./clusters.ts'),
+        import('./keptKubeconfig.ts'),
         import('../download/pageDownloads.ts'),
       ]),
-  );
+    );
   session.separate();
   return runLine(
     line,
     new Shell(sessionTransport({ run: true }), {
-      config: kubeconfig,
+      config: keptKubeconfig(),
       clusters,
       downloads: pageDownloads(),
     }),

@@ -1,4 +1,5 @@
 import type { KubeConfig } from '../../../kubectl/cli/Command.ts';
+import type { Order } from '../../../protocol/orders.ts';
 import type { Clusters } from '../../../terminal/Clusters.ts';
 import { pageConfig } from '../../../terminal/pageConfig.ts';
 import { profileClusters } from '../../../terminal/profileClusters.ts';
@@ -10,17 +11,26 @@ import {
   useContextOf,
 } from '../stores/contextStore.ts';
 import { select } from '../stores/viewStore.ts';
+import { forgetWorkIn, noteClusterWork } from '../stores/workStore.ts';
 import { session } from './session.ts';
 
 /** The page's profiles: the worker keeps a cluster for each. */
 export const clusters: Clusters = profileClusters({
-  order: (order) => session.order(order),
+  async order(order) {
+    const given: Order = order;
+    const result = await session.order(order);
+    if (given.ask === 'startProfile') noteClusterWork(given.name, given.name);
+    return result;
+  },
   hasMachine: (name) => useCluster.getState().machines.includes(name),
   onOpen(profile) {
     setOpenProfile(profile);
     select('');
   },
-  onRemove: (name) => chooseNamespace('default', name),
+  onRemove(name) {
+    chooseNamespace('default', name);
+    forgetWorkIn(name);
+  },
 });
 
 /** The page user's kubeconfig, with one context per profile. */

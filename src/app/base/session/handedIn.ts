@@ -15,8 +15,8 @@ interface HandedIn {
   readonly loadOpenFiles: () => Promise<(files: readonly [name: string, text: string][]) => void>;
   /** Loads the two functions that put a saved cluster in place of the current one. */
   readonly loadOpenShared: () => Promise<{
-    readonly openShared: (code: string) => Promise<boolean>;
-    readonly openSnapshot: (bytes: Uint8Array) => Promise<void>;
+    readonly openShared: (code: string, file: string) => Promise<boolean>;
+    readonly openSnapshot: (bytes: Uint8Array, file: string) => Promise<void>;
   }>;
   /** A block has no tabs that lead back from another view. */
   readonly isBlock: boolean;

@@ -11,6 +11,7 @@ import { reportFailure } from '../stores/failureStore.ts';
 import { setNoRoom, showOpening, showProgress, usePlayback } from '../stores/playback.ts';
 import { haltClock } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
+import { noteCommand } from '../stores/workStore.ts';
 import { Pictures } from './Pictures.ts';
 import { Silence } from './Silence.ts';
 
@@ -170,7 +171,11 @@ class Session {
     order: Extract<Order, { ask: A }>,
     leads = ANEW.has(order.ask) || isKeepOrder(order),
   ): Promise<Results[A]> {
-    if (order.ask === 'command') director.action();
+    const given: Order = order;
+    if (given.ask === 'command') {
+      director.action();
+      noteCommand(given.command);
+    }
     const begins = order.ask === 'start' || order.ask === 'arrive';
     const answer = this.#ask<Results[A]>((id) => {
       if (begins) this.#starting = id;
@@ -220,6 +225,7 @@ class Session {
       this.#wrote = false;
       director.action();
     }
+    noteCommand({ do: 'request', ...request });
     this.#wrote ||= request.method !== 'GET';
     // Reads before an action's first write have no hops, and do not wait for those of another story.
     const hurry = request.hurry === true || (!this.#wrote && useView.getState().pace === 'story');

@@ -6,6 +6,7 @@ import type {
   Transport,
 } from '../../../kubectl/client/Transport.ts';
 import { useTime } from '../stores/timeStore.ts';
+import { scripted } from '../stores/workStore.ts';
 import { session } from './session.ts';
 
 /** How a transport handles a paused clock, and the callback for its commands. */
@@ -14,6 +15,8 @@ interface TransportOptions {
   readonly run: boolean;
   /** Runs the clock at full speed to each response, so that bulk requests are not animated. */
   readonly hurry?: boolean;
+  /** Its requests are those of a lesson or a lecture, and so no work of the user's. */
+  readonly isScripted?: boolean;
   /** No story shows its requests. */
   readonly background?: boolean;
   /**
@@ -75,7 +78,8 @@ export function sessionTransport(options: TransportOptions): Transport {
   return {
     async request(r: KubeRequest): Promise<KubeResponse> {
       const hurry = options.hurry === true || r.query?.['continue'] !== undefined;
-      const { code, body, headers, root } = await session.call({ ...r, run, hurry, background });
+      const call = () => session.call({ ...r, run, hurry, background });
+      const { code, body, headers, root } = await (options.isScripted ? scripted(call) : call());
       onRoot?.(root);
       return { code, body, ...(headers ? { headers } : {}) };
     },

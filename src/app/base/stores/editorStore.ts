@@ -108,6 +108,9 @@ function restore(): Pick<EditorState, 'files' | 'active' | 'broken'> {
 
 const restored = restore();
 
+/** The files with which a new visit begins. The first release stored files nowhere else. */
+export const SAVED_FILES: Pick<EditorState, 'files' | 'active'> = restored;
+
 export const useEditor = create<EditorState>(() => ({
   ...restored,
   binaries: new Map(),
@@ -143,6 +146,12 @@ let savesFiles = true;
 export function ignoreSavedFiles(): void {
   savesFiles = false;
   useEditor.setState({ files: [UBUNTU_FILE], active: UBUNTU_FILE.id, broken: '' });
+}
+
+/** Removes the files with which new visits begin, so that deleted work does not come back. */
+export function forgetSavedFiles(): void {
+  timer.clear();
+  storage.remove(FILES_KEY);
 }
 
 /** Writes the files to the browser's storage. */

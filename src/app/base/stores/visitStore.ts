@@ -1,15 +1,29 @@
 import { create } from 'zustand';
 
-/** The state of the note about the previous visit. */
+/** A stored visit with work of the user's, as menus and lists show it. */
+export interface SavedWork {
+  readonly id: string;
+  /** When the user last changed or chose it, ms since the Unix epoch. */
+  readonly at: number;
+  /** The user's name for it, else what is in it. It is '' if neither is known. */
+  readonly name: string;
+  /** It was made in a lesson or a lecture. */
+  readonly isFromLesson: boolean;
+}
+
+/** This tab's visit, and the others that the browser has stored. */
 interface Visit {
   /** When the restored clusters were last written, ms; 0 for new clusters. */
   readonly restored: number;
   /** Clusters of another visit that can be gone back to, and when they were written last. */
   readonly other: { readonly id: string; readonly at: number } | undefined;
-  /** The visitor has read it. */
+  /** The visitor has read the note about these. */
   readonly closed: boolean;
-  /** Stores the page's own things at once. */
-  readonly save: () => Promise<void>;
+  /** The work in visits that no tab has open, newest first. Undefined where nothing is stored. */
+  readonly saved: readonly SavedWork[] | undefined;
+  readonly isListOpen: boolean;
+  /** Stores the page's own things at once. Resolves to whether the browser took them. */
+  readonly save: () => Promise<boolean>;
   /** Gives a new worker the stored clusters, paused. Undefined where nothing is stored. */
   readonly resume: (() => Promise<void>) | undefined;
 }
@@ -18,7 +32,9 @@ export const useVisit = create<Visit>(() => ({
   restored: 0,
   other: undefined,
   closed: false,
-  save: () => Promise.resolve(),
+  saved: undefined,
+  isListOpen: false,
+  save: () => Promise.resolve(false),
   resume: undefined,
 }));
 
@@ -29,12 +45,22 @@ export function markRestored(restored: number): void {
 
 /** Offers the way back to another visit's clusters. */
 export function offerOtherVisit(other: Visit['other']): void {
-  useVisit.setState({ other });
+  useVisit.setState({ other, closed: false });
 }
 
 /** Closes the note. */
 export function closeVisitNote(): void {
   useVisit.setState({ closed: true });
+}
+
+/** Sets the saved work that the menus offer. */
+export function showSavedWork(saved: readonly SavedWork[]): void {
+  useVisit.setState({ saved });
+}
+
+/** Opens or closes the list of saved work. */
+export function setWorkListOpen(isListOpen: boolean): void {
+  useVisit.setState({ isListOpen });
 }
 
 /** Sets how the page's own things are stored. */

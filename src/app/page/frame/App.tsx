@@ -23,7 +23,7 @@ import { useShare } from '../../panels/share/shareStore.ts';
 import { useDownloadQuestion } from '../../base/stores/downloadStore.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { setPresenting, useView } from '../../base/stores/viewStore.ts';
-import { useVisit } from '../../base/stores/visitStore.ts';
+import { setWorkListOpen, useVisit } from '../../base/stores/visitStore.ts';
 import { Desktop } from './Desktop.tsx';
 import { EngineNotes } from './EngineNotes.tsx';
 import { fetchRest } from './fetchRest.ts';
@@ -99,6 +99,12 @@ const ShareNote = late(
 const KeepNote = late(
   withTexts(['keep'], async () => (await import('../../panels/keep/KeepNote.tsx')).KeepNote),
 );
+const SavedWorkDialog = late(
+  withTexts(
+    ['keep'],
+    async () => (await import('../../panels/keep/SavedWorkDialog.tsx')).SavedWorkDialog,
+  ),
+);
 const Block = late(async () => (await import('./block/BlockOrFigure.tsx')).BlockOrFigure);
 const LinkNote = late(
   withTexts(['link'], async () => (await import('../../base/link/LinkNote.tsx')).LinkNote),
@@ -129,6 +135,11 @@ function LinkOverlays() {
 function Keys() {
   const open = useKeysOpen();
   return open && <KeysDialog onClose={() => setKeysOpen(false)} />;
+}
+
+function SavedWork() {
+  const open = useVisit((v) => v.isListOpen);
+  return open && <SavedWorkDialog onClose={() => setWorkListOpen(false)} />;
 }
 
 /** Renders the layout: all panels, one panel at a time, or the presentation. */
@@ -172,9 +183,10 @@ export function App({ settings }: { settings: Settings }) {
       {shared && <ShareNote />}
       <LinkOverlays />
       <Keys />
+      <SavedWork />
       <Download />
       <LateNotice />
-      {!embed && <StorageNotice />}
+      {!embed && <StorageNotice onMakeRoom={() => setWorkListOpen(true)} />}
     </>
   );
 }

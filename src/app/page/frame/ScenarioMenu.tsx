@@ -2,11 +2,16 @@ import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Scenario } from '../../../scenarios/scenarios.ts';
 import { KUBEADM_SCENARIOS, PRESETS, SCENARIOS, scenarioOf } from '../../../scenarios/scenarios.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { readSettings } from '../../base/link/readSettings.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { startScenario } from './startScenario.ts';
+import { useSavedWorkEntries } from './useSavedWorkEntries.ts';
+
+async function startScenario(id: string): Promise<void> {
+  await (await fetchClicked(() => import('./startScenario.ts')))?.startScenario(id);
+}
 
 function sizeOf({ controlPlanes, workers, preset, prepared = [] }: Scenario) {
   return {
@@ -26,10 +31,11 @@ function useSize(): { controlPlanes: number; workers: number } {
   return sizeOf(scenarioOf(readSettings(window.location.search).scenario));
 }
 
-/** Returns the open cluster's size, and the sizes to choose from; each begins the open profile anew. */
+/** Returns the open cluster's size, and what can take its place: saved work, or a new cluster. */
 export function useScenarios(): { title: string; entries: () => readonly MenuEntry[] } {
   const { t } = useTranslation('frame');
   const title = t('scenarioNodes', useSize());
+  const saved = useSavedWorkEntries();
   const sizes = (): readonly MenuEntry[] =>
     [...SCENARIOS, ...PRESETS].map((s) => {
       const label = t('scenarioNodes', sizeOf(s));
@@ -40,7 +46,7 @@ export function useScenarios(): { title: string; entries: () => readonly MenuEnt
         heading: s === SCENARIOS[0] ? t('scenario.heading') : undefined,
         checked: label === title,
         act,
-        apart: s === PRESETS[0],
+        apart: s === PRESETS[0] || (s === SCENARIOS[0] && saved.length > 0),
       };
     });
   const forKubeadm = (): readonly MenuEntry[] =>
@@ -51,7 +57,7 @@ export function useScenarios(): { title: string; entries: () => readonly MenuEnt
       act: () => void startScenario(id),
       apart: i === 0,
     }));
-  return { title, entries: () => [...sizes(), ...forKubeadm()] };
+  return { title, entries: () => [...saved, ...sizes(), ...forKubeadm()] };
 }
 
 /** The menu of cluster sizes. */

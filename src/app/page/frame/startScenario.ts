@@ -1,4 +1,5 @@
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { setClusterAside } from '../../panels/keep/setAside.ts';
 import { followLink } from '../../panels/keep/tab.ts';
 import { readSettings } from '../../base/link/readSettings.ts';
 import { reportNoRoom } from '../../base/session/reportNoRoom.ts';
@@ -8,8 +9,10 @@ import { usePlayback } from '../../base/stores/playback.ts';
 import { select } from '../../base/stores/viewStore.ts';
 import { keepLookInAddress } from './startLook.ts';
 
-/** Begins the open profile anew with another scenario's cluster; the address then names it. */
+/** Replaces the open cluster with another scenario's, which the URL then names. The old one is kept. */
 export async function startScenario(id: string): Promise<void> {
+  const undo = setClusterAside();
+  if (!undo) return;
   const { href } = window.location;
   const url = new URL(href);
   url.searchParams.set('scenario', id);
@@ -24,6 +27,7 @@ export async function startScenario(id: string): Promise<void> {
     await session.order({ ask: 'start', config: scenarioConfig(id, seed), paused });
   } catch (error) {
     if (!reportNoRoom(error)) throw error;
+    undo();
     window.history.replaceState(null, '', href);
     followLink();
   }

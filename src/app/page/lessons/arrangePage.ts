@@ -22,6 +22,7 @@ import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping, openPanel } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
+import { scripted } from '../../base/stores/workStore.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
 
@@ -98,8 +99,10 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (inside) openPod(fill(inside, vars));
   else if (tasks[index]!.view || attempt.records.length === 1) closePod();
   if (open && isInFolder(open)) activateFileNamed(open);
-  else if (open) openFile(open, await attempt.manifest(open));
-  else if (attempt.records.length === 1) openFile('scratch', '');
+  else if (open) {
+    const text = await attempt.manifest(open);
+    scripted(() => openFile(open, text));
+  } else if (attempt.records.length === 1) openFile('scratch', '');
   if (attempt.records.length === 1) dropBlankFile();
   if (line) activateFile(fileOf(attempt.lesson, index));
   if (line || (open && useView.getState().view === 'traffic')) showEditor();

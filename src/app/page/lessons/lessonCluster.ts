@@ -7,20 +7,21 @@ import { sessionTransport } from '../../base/session/transport.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
+import { scripted } from '../../base/stores/workStore.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
 import { rememberHome, usePlayer } from './playerStore.ts';
 import { leaveProfile, startInProfile } from './spareProfile.ts';
 
-/** The page's connection to the cluster of a lesson. */
+/** The page's connection to the cluster of a lesson. Nothing that goes through it is the user's work. */
 export const PORT: LessonPort = {
-  order: (order) => session.order(order),
-  transport: sessionTransport({ run: false }),
+  order: (order) => scripted(() => session.order(order)),
+  transport: sessionTransport({ run: false, isScripted: true }),
   hurried: {
-    ...sessionTransport({ run: true, hurry: true }),
+    ...sessionTransport({ run: true, hurry: true, isScripted: true }),
     sleep: async (us) => void (await session.order({ ask: 'advance', us })),
   },
   template: templateText,
-  files: EDITOR_FILES,
+  files: { ...EDITOR_FILES, write: (name, text) => scripted(() => EDITOR_FILES.write(name, text)) },
   downloads: pageDownloads(),
 };
 

@@ -6,6 +6,8 @@ import {
   restoreFiles,
   useEditor,
 } from '../../base/stores/editorStore.ts';
+import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
+import { noteOwnFiles, workIn } from '../../base/stores/workStore.ts';
 
 /** The editor always has a file. This one is what it has after its last one is closed. */
 const BLANK = { name: 'new.yaml', text: '' };
@@ -35,6 +37,7 @@ export function takeOwnFilesBack(): void {
   for (const f of left) if (!isBlank(f)) files.push({ ...f, name: freeName(files, f.name) });
   const shown = files.find((f) => f.id === active) ?? files[0]!;
   restoreFiles({ files, active: shown.id, aside: undefined });
+  if (files.length > aside.length && workIn(LESSON_PROFILE)) noteOwnFiles();
 }
 
 /** Adds a file to the visitor's own, also while those are aside. Returns its name. */
@@ -43,5 +46,6 @@ export function addOwnFile(wanted: string, text: string): string {
   const name = freeName(aside ?? files, wanted);
   const own = [...(aside ?? files), { id: nextId({ files, aside, closed }), name, text }];
   restoreFiles(aside ? { files, active, aside: own } : { files: own, active, aside });
+  noteOwnFiles();
   return name;
 }

@@ -7,6 +7,7 @@ import type { Asking } from '../../base/session/repeatAsking.ts';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { outdateHop } from '../../base/stores/outdatedHop.ts';
+import { setLessonWorkAside } from '../../panels/keep/setAside.ts';
 import { followLink } from '../../panels/keep/tab.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
@@ -20,6 +21,7 @@ import { useTerminals } from '../../panels/terminal/pageShell.ts';
 import { arrangePage, chooseJob, closeLessonFiles, visitAfter } from './arrangePage.ts';
 import type { Entry } from './catalogue.ts';
 import { addressWith, DRAFT, parametersOf, taskKeys } from './catalogue.ts';
+import { plainTitle } from './class/plainTitle.ts';
 import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
 import { putOwnFilesAside, takeOwnFilesBack } from './ownFiles.ts';
 import {
@@ -143,9 +145,16 @@ function prepare(entry: Entry, task: number, pace: Pace | undefined): Promise<vo
   return switching;
 }
 
+/** Closes the files of the last lesson. What the user did in it is kept, with its cluster. */
+function putLessonAway(): void {
+  const title = usePlayer.getState().entry?.lesson.title;
+  setLessonWorkAside(LESSON_PROFILE, title && plainTitle(title));
+  closeLessonFiles('all');
+}
+
 /** Opens a lesson on a clean cluster, at its first task or at a later one. */
 export function openLesson(entry: Entry, task = 0, exam?: ExamResult): Promise<void> {
-  closeLessonFiles('all');
+  putLessonAway();
   chooseLesson(entry, exam);
   setDockOpen(false);
   setAddress(exam ? { exam: String(exam.seed) } : parametersOf(entry));
@@ -188,7 +197,7 @@ function close(): void {
 
 /** Ends the lesson and returns to the visitor's own cluster. */
 export function leaveLesson(): Promise<void> {
-  closeLessonFiles('all');
+  putLessonAway();
   close();
   save([]);
   const left = switching.then(leaveLessonCluster);

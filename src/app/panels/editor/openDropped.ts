@@ -37,8 +37,8 @@ async function openCluster(name: string, { kind, bytes, text }: Recognized): Pro
   const code = await fetchClicked(handedIn().loadOpenShared);
   showRefused([]);
   if (useView.getState().inPlace === 'lessons') returnToMap();
-  if (kind === 'run') return void (await code?.openShared(codeIn(text)));
-  await code?.openSnapshot(bytes).catch((error: unknown) => {
+  if (kind === 'run') return void (await code?.openShared(codeIn(text), name));
+  await code?.openSnapshot(bytes, name).catch((error: unknown) => {
     const why = error instanceof Error ? error.message : String(error);
     tell({ code: 'badSnapshot', params: { name, why } });
   });

@@ -1,4 +1,6 @@
 import type { EditorFile } from '../../base/stores/editorStore.ts';
+import type { TerminalFiles } from '../../base/stores/terminalFiles.ts';
+import type { Work } from '../../base/stores/workStore.ts';
 
 /** Version of the database's layout; see `src/worker/FORMATS.md`. */
 const VERSION = 1;
@@ -10,8 +12,16 @@ export interface VisitRow {
   readonly id: string;
   /** When it was written last, ms since the Unix epoch. */
   readonly at: number;
-  /** The user changed something, so this visit has priority over untouched ones. */
+  /** It holds work of the user's, so only the user can delete it. */
   readonly touched: boolean;
+  /** What that work is. Releases up to 1.0.0 did not record this. */
+  readonly work?: Work;
+  /** What is in it, to list it while it has no name. */
+  readonly summary?: string;
+  /** A link began it. */
+  readonly isLinked?: boolean;
+  /** It is a copy of a lesson's or a lecture's cluster that was not opened since. */
+  readonly isFromLesson?: boolean;
   /** Address of what is selected, or ''. */
   readonly selected: string;
   /** Lines typed in the terminal, oldest first. */
@@ -20,12 +30,13 @@ export interface VisitRow {
   readonly namespaces: Readonly<Record<string, string>>;
 }
 
-/** The editor's files. */
+/** The editor's files, and those of the terminal. */
 export interface FilesRow {
   readonly files: readonly EditorFile[];
   readonly active: number;
   readonly aside?: readonly EditorFile[] | undefined;
   readonly binaries?: ReadonlyMap<string, string>;
+  readonly terminal?: TerminalFiles;
 }
 
 function done<T>(request: IDBRequest<T>): Promise<T> {
@@ -63,11 +74,13 @@ export class PageStore {
     return done(this.#db.transaction('files').objectStore('files').get(visit));
   }
 
-  /** Writes a visit. Pass `files` only when they have changed, since they may be large. */
-  async write(visit: VisitRow, files?: FilesRow): Promise<void> {
+  /** Writes all of these visits or none. One without files keeps those that it has. */
+  async write(visits: readonly (readonly [VisitRow, (FilesRow | undefined)?])[]): Promise<void> {
     const t = this.#db.transaction(['visits', 'files'], 'readwrite');
-    t.objectStore('visits').put(visit);
-    if (files) t.objectStore('files').put(files, visit.id);
+    for (const [visit, files] of visits) {
+      t.objectStore('visits').put(visit);
+      if (files) t.objectStore('files').put(files, visit.id);
+    }
     return ended(t);
   }
 

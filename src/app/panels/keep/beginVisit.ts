@@ -1,71 +1,78 @@
 import revision from 'virtual:engine-revision';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { fetchLate } from '../../base/kit/fetchLate.ts';
+import type { StorageProblem } from '../../base/kit/storage.ts';
 import { reportStorage, storageProblemOf } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { forNewCluster } from '../../base/link/readSettings.ts';
 import { readSelection, writeSelection } from '../../base/link/selection.ts';
-import { claimFree, claimOwn, heldVisits } from '../../base/session/claim.ts';
+import { claimFree, heldVisits } from '../../base/session/claim.ts';
 import { session } from '../../base/session/session.ts';
 import { restoreNamespaces, setOpenProfile } from '../../base/stores/contextStore.ts';
-import { restoreFiles } from '../../base/stores/editorStore.ts';
+import {
+  filesAreKept,
+  isExample,
+  restoreFiles,
+  SAVED_FILES,
+} from '../../base/stores/editorStore.ts';
 import { setPlaying, showProgress } from '../../base/stores/playback.ts';
+import { restoreTerminalFiles } from '../../base/stores/terminalFiles.ts';
 import { terminalHistory } from '../../base/stores/terminalHistory.ts';
 import { showPace } from '../../base/stores/viewStore.ts';
 import {
   markRestored,
   offerOtherVisit,
   resumeVisitWith,
+  saveVisitWith,
+  showSavedWork,
   useVisit,
 } from '../../base/stores/visitStore.ts';
-import type { VisitRow } from './PageStore.ts';
+import { NO_WORK, setWork } from '../../base/stores/workStore.ts';
+import type { Choice } from './chooseVisit.ts';
+import { chooseVisit } from './chooseVisit.ts';
+import { OpenVisit, summaryOf } from './OpenVisit.ts';
+import type { FilesRow, VisitRow } from './PageStore.ts';
 import { PageStore } from './PageStore.ts';
-import { savePage } from './savePage.ts';
-import { isReload, linkOf, newId, readTab, writeTab } from './tab.ts';
+import type * as SavedWork from './savedWork.ts';
+import { linkOf, newId, readTab, writeTab } from './tab.ts';
+import { ownVisits, savedWorkOf, watchedVisits, workOf } from './visitRows.ts';
 
-/** Visits of closed tabs that are kept; the oldest go first. */
-const VISITS_MAX = 5;
-
-/** A visit, and the one whose clusters and files it resumes. */
-interface Choice {
-  readonly id: string;
-  readonly from: string | undefined;
-}
-
-/** Sorts visits newest first; those in which the visitor did nothing come last. */
-function byWorth(x: VisitRow, y: VisitRow): number {
-  return Number(y.touched) - Number(x.touched) || y.at - x.at;
-}
-
-/** Returns the tab's own visit, else the newest one that a closed tab left, else a new one. */
-async function choose(free: readonly VisitRow[], shared: boolean): Promise<Choice> {
-  const link = linkOf(window.location);
-  const tab = readTab();
-  if (!shared && tab?.link === link && (link === '' || isReload())) {
-    if (await claimOwn(tab.visit)) return { id: tab.visit, from: tab.visit };
-    return { id: newId(), from: tab.visit };
-  }
-  if (!shared && link === '') {
-    for (const { id } of free) if (await claimFree(id)) return { id, from: id };
-  }
-  return { id: newId(), from: undefined };
+/** Returns the stored visits. The files of the first release, which had none, become one. */
+async function readVisits(store: PageStore): Promise<readonly VisitRow[]> {
+  const rows = await store.visits();
+  if (rows.length > 0 || SAVED_FILES.files.every(isExample)) return rows;
+  const { files, active } = SAVED_FILES;
+  const summary = summaryOf(NO_WORK, { files, active });
+  const page = { selected: '', history: [], namespaces: {} };
+  const row = { id: newId(), at: Date.now(), touched: true, summary, ...page };
+  await store.write([[row, { files, active }]]);
+  return [row];
 }
 
 /** Restores the page's own state: files, terminal history, namespaces, selection. */
-async function restorePage(store: PageStore, row: VisitRow): Promise<void> {
-  const files = await store.files(row.id);
-  if (files) restoreFiles(files);
+function restorePage(row: VisitRow, stored: FilesRow | undefined): void {
+  if (stored) {
+    const { terminal: _, ...files } = stored;
+    restoreFiles(files);
+  }
   terminalHistory.push(...row.history);
   restoreNamespaces(row.namespaces);
   if (readSelection(window.location.hash) === '') writeSelection(row.selected);
 }
 
-/** Deletes the oldest visits of closed tabs. */
-async function prune(store: PageStore, free: readonly VisitRow[]): Promise<void> {
-  const visits = free.slice(VISITS_MAX).map((v) => v.id);
-  if (visits.length === 0) return;
-  await store.remove(visits);
-  await session.order({ ask: 'forget', visits });
+/** Takes over a visit's work. A copy has none of its own until the user changes it. */
+function restoreWork(row: VisitRow, isCopy: boolean, isChosen: boolean): void {
+  const work = workOf(row);
+  // An opened copy of a lesson is the user's own cluster from now on, and keeps the lesson's title.
+  const name = work.name || (row.isFromLesson ? (row.summary ?? '') : '');
+  setWork({ ...work, name, at: isCopy ? 0 : isChosen && row.touched ? Date.now() : work.at });
+}
+
+/** Older releases did not record where the work is, so every profile counts. */
+async function markAllProfiles(): Promise<void> {
+  const profiles = await session.order({ ask: 'profiles' });
+  setWork({ clusters: Object.fromEntries(profiles.map(({ name }) => [name, []])) });
 }
 
 /** Starts the cluster named in the URL, or resumes that of an earlier visit. */
@@ -96,57 +103,92 @@ async function start(settings: Settings, { id, from }: Choice, shared: boolean):
   markRestored(resumed.written);
 }
 
-/** Shows the worker's first failure to store its clusters. */
-function reportUnkept(): void {
-  // A stopped worker rejects with its fault, which the page shows elsewhere.
-  void session
-    .order({ ask: 'unkept' })
-    .then((name) =>
-      reportStorage(name === 'damaged' ? 'damaged' : /Quota/.test(name) ? 'full' : 'forbidden'),
-    )
-    .catch(() => undefined);
+/** Does something in the background with code that most visits never need. */
+function withSavedWork(
+  use: (code: typeof SavedWork) => Promise<unknown>,
+  onFailure = (): void => undefined,
+): void {
+  void fetchLate(() => import('./savedWork.ts'))
+    .then(use)
+    .catch(onFailure);
+}
+
+function failed(problem: StorageProblem): void {
+  const report = (): void => reportStorage(problem);
+  if (problem === 'full') withSavedWork(({ makeRoom }) => makeRoom(), report);
+  else report();
+}
+
+/** Follows the worker's failures to store its clusters. */
+function followFailures(): void {
+  void session.order({ ask: 'unkept' }).then(
+    (name) => {
+      failed(name === 'damaged' ? 'damaged' : /Quota/.test(name) ? 'full' : 'forbidden');
+      followFailures();
+    },
+    // A stopped worker rejects with its fault, which the page shows elsewhere.
+    () => undefined,
+  );
 }
 
 /**
- * Begins a visit, resuming this tab's data or that of a closed tab. A URL that names a cluster
- * takes precedence; the stored visit remains available. With `shared` no cluster starts, because a
- * shared run follows. Returns whether a cluster started.
+ * Begins a visit, resuming this tab's data or the user's last work. A URL that names a cluster takes
+ * precedence; the stored work remains available. With `shared` no cluster starts, because a shared
+ * run follows. Returns whether a cluster started.
  */
 export async function beginVisit(settings: Settings, shared: boolean): Promise<boolean> {
   const holding = heldVisits();
+  const tab = readTab();
   let store: PageStore;
   let rows: readonly VisitRow[];
   try {
     store = await PageStore.open();
-    rows = await store.visits();
+    rows = (await readVisits(store)).filter(({ id }) => id !== tab?.deleted);
   } catch (error) {
     reportStorage(storageProblemOf(error));
     return false;
   }
   const held = await holding;
-  const free = rows.filter((v) => !held.has(v.id)).sort(byWorth);
-  const tab = readTab();
-  const choice = await choose(free, shared);
+  const link = linkOf(window.location);
+  const choice = shared
+    ? { id: newId(), from: undefined }
+    : await chooseVisit({ rows, held, tab, link });
   const { id, from } = choice;
   // No other page knows a new id.
   if (from !== id) void claimFree(id);
   const row = rows.find((v) => v.id === from);
-  if (row) await restorePage(store, row);
-  writeTab({ visit: id, link: linkOf(window.location) });
-  await start(row ? settings : forNewCluster(settings), choice, shared);
-  const others = free.filter((v) => v.id !== id && v.id !== from);
-  if (useVisit.getState().restored === 0) {
-    // The page that left the other visit may still be unloading.
-    const left = rows.find((v) => v.id === tab?.other);
-    offerOtherVisit(left ?? others.find((v) => v.touched));
+  const files = row && (await store.files(row.id));
+  filesAreKept();
+  if (row) {
+    restorePage(row, files);
+    restoreWork(row, from !== id, tab?.isChosen === true);
   }
-  savePage(store, id, row?.touched ?? false);
-  reportUnkept();
-  const resume = async (): Promise<void> => {
+  writeTab({ visit: id, link });
+  const isLinked = row ? row.isLinked === true : shared || link !== '';
+  const visit = new OpenVisit(store, id, isLinked, (error) => failed(storageProblemOf(error)));
+  // Until the worker names the open profile, a kubeconfig would be brought in line with another.
+  const started = start(row ? settings : forNewCluster(settings), choice, shared);
+  visit.follow(started.then(() => restoreTerminalFiles(files?.terminal ?? {})));
+  await started;
+  if (row?.touched && !row.work) void markAllProfiles();
+  // The page that this tab had before may still be unloading.
+  const closed = rows.filter((v) => v.id !== id && (!held.has(v.id) || v.id === tab?.visit));
+  if (useVisit.getState().restored === 0) {
+    const left = rows.find((v) => v.id === tab?.other);
+    offerOtherVisit(left ?? ownVisits(closed).find((v) => v.touched));
+  }
+  showSavedWork(savedWorkOf(closed));
+  OpenVisit.current = visit;
+  saveVisitWith(() => visit.save());
+  // Other tabs may have opened, closed or deleted work meanwhile.
+  window.addEventListener('focus', () => withSavedWork(({ listWork }) => listWork()));
+  followFailures();
+  resumeVisitWith(async () => {
     await start({ ...settings, paused: true }, { id, from: id }, false);
-    reportUnkept();
-  };
-  resumeVisitWith(resume);
-  void prune(store, others).catch(() => undefined);
+    followFailures();
+  });
+  const others = closed.filter((v) => v.id !== from && v.id !== tab?.other);
+  const unwanted = [...watchedVisits(others), ...(tab?.deleted ? [tab.deleted] : [])];
+  if (unwanted.length > 0) withSavedWork(({ removeVisits }) => removeVisits(unwanted));
   return !shared;
 }

@@ -1,34 +1,45 @@
 import { STEP_NAMES } from '../../base/link/address.ts';
 import { automation } from '../../base/session/automation.ts';
+import { forgetSavedFiles } from '../../base/stores/editorStore.ts';
+import { NO_WORK, setWork } from '../../base/stores/workStore.ts';
 import { linkOf, newId, readTab, writeTab } from './tab.ts';
+
+/** URL parameters that belong to the visit that is left. */
+const OF_VISIT = [
+  ...['scenario', 'seed', 'lesson', 'course', 'exam', 'lecture', 'step'],
+  ...['paused', 'pace', 'panel', 'select', ...STEP_NAMES],
+];
+
+const keep = (): Promise<void> => automation.keep().catch(() => undefined);
+
+function plainUrl(): URL {
+  const url = new URL(window.location.href);
+  for (const name of OF_VISIT) url.searchParams.delete(name);
+  url.hash = '';
+  return url;
+}
 
 /** Leaves the clusters as they are and begins new ones; the page offers the way back. */
 export async function startAfresh(): Promise<void> {
-  await automation.keep().catch(() => undefined);
+  await keep();
   const other = readTab()?.visit;
-  const visit = newId();
-  writeTab({ visit, link: linkOf(window.location), ...(other ? { other } : {}) });
+  writeTab({ visit: newId(), link: linkOf(window.location), ...(other ? { other } : {}) });
   window.location.reload();
 }
 
 /** Goes back to the clusters of another visit; this one is kept as well. */
 export async function goBackTo(visit: string): Promise<void> {
-  await automation.keep().catch(() => undefined);
-  writeTab({ visit, link: '' });
-  const url = new URL(window.location.href);
-  for (const name of [
-    'scenario',
-    'seed',
-    'lesson',
-    'course',
-    'exam',
-    'paused',
-    'pace',
-    'panel',
-    'select',
-    ...STEP_NAMES,
-  ])
-    url.searchParams.delete(name);
-  url.hash = '';
-  window.location.assign(url);
+  await keep();
+  writeTab({ visit, link: '', isChosen: true });
+  window.location.assign(plainUrl());
+}
+
+/** Deletes this tab's visit and begins a new one. */
+export async function deleteOpenWork(deleted: string): Promise<void> {
+  // Copies of earlier clusters may still be on their way to the browser.
+  await keep();
+  forgetSavedFiles();
+  setWork(NO_WORK);
+  writeTab({ visit: newId(), link: '', deleted });
+  window.location.assign(plainUrl());
 }

@@ -11,6 +11,10 @@ export interface Tab {
   readonly link: string;
   /** A visit that it left and can go back to. */
   readonly other?: string;
+  /** The user has just chosen its visit. */
+  readonly isChosen?: boolean;
+  /** The visit that it had until the user deleted it. The next page removes it. */
+  readonly deleted?: string;
 }
 
 /** URL parameters that select a specific cluster. */

@@ -5,9 +5,13 @@ import type { SharedRun, ShareProblem } from '../../base/link/shareCode.ts';
 import { decodeShare, ShareError } from '../../base/link/shareCode.ts';
 import { reportNoRoom } from '../../base/session/reportNoRoom.ts';
 import { session } from '../../base/session/session.ts';
+import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { setPlaying } from '../../base/stores/playback.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
+import { noteClusterWork, scripted } from '../../base/stores/workStore.ts';
+import { OpenVisit } from '../keep/OpenVisit.ts';
+import { setClusterAside } from '../keep/setAside.ts';
 import { showRunFiles } from './sharedFiles.ts';
 import { setShareState } from './shareStore.ts';
 
@@ -57,11 +61,17 @@ function broken(problem: ShareProblem | 'scenario', detail: string): void {
   setShareState({ is: 'broken', problem, detail, stays: session.now > 0 });
 }
 
+/** A file that the user opens is their work. What a link opens is only watched. */
+function noteOpened(file: string | undefined): void {
+  if (file !== undefined) noteClusterWork(useContextOf.getState().profile, file);
+  else if (OpenVisit.current) OpenVisit.current.isLinked = true;
+}
+
 /**
- * Opens a share code in place of the current run. If it is unreadable, shows the reason, changes
- * nothing and returns false.
+ * Opens a share code, from a link or a `file`, in place of the current run, which is kept. If it is
+ * unreadable, shows the reason, changes nothing and returns false.
  */
-export async function openShared(code: string): Promise<boolean> {
+export async function openShared(code: string, file?: string): Promise<boolean> {
   let run: SharedRun;
   try {
     run = await decodeShare(code);
@@ -74,9 +84,13 @@ export async function openShared(code: string): Promise<boolean> {
     broken('scenario', run.scenario);
     return false;
   }
-  showRunFiles(run);
+  const undo = setClusterAside();
+  if (!undo) return false;
+  scripted(() => showRunFiles(run));
+  noteOpened(file);
   void repeat(run).catch((error: unknown) => {
     if (!reportNoRoom(error)) throw error;
+    undo();
     setShareState({ is: 'none' });
     setPlaying(useTime.getState().running);
   });
@@ -84,9 +98,15 @@ export async function openShared(code: string): Promise<boolean> {
   return true;
 }
 
-/** Opens a snapshot in place of the current cluster, paused. If it is unreadable, rejects and changes nothing. */
-export async function openSnapshot(bytes: Uint8Array): Promise<void> {
-  await session.order({ ask: 'restore', bytes });
+/** Opens a snapshot, paused, in place of the current cluster, which is kept. If it is unreadable, rejects and changes nothing. */
+export async function openSnapshot(bytes: Uint8Array, file: string): Promise<void> {
+  const undo = setClusterAside();
+  if (!undo) return;
+  await session.order({ ask: 'restore', bytes }).catch((error: unknown) => {
+    undo();
+    throw error;
+  });
+  noteOpened(file);
   setPlaying(false);
   writeSelection('');
   setShareState({ is: 'snapshot', at: (await session.order({ ask: 'now' })) * 1000 });

@@ -1,12 +1,14 @@
 import { create } from 'zustand';
 import type { Transport } from '../../../kubectl/client/Transport.ts';
 import { Shell } from '../../../terminal/Shell.ts';
-import { clusters, kubeconfig } from '../../base/session/clusters.ts';
+import { clusters } from '../../base/session/clusters.ts';
+import { keptKubeconfig } from '../../base/session/keptKubeconfig.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
+import { keepInVisit } from '../../base/stores/terminalFiles.ts';
 import { lineAdded, terminalHistory } from '../../base/stores/terminalHistory.ts';
 import { clearTerminalLines, useTerminalLines } from '../../base/stores/terminalLines.ts';
 import { EDITOR_FILES } from './editorFiles.ts';
@@ -30,8 +32,9 @@ const isTyped = (path: string): boolean =>
 
 const first = new TerminalSession(
   new Shell(transport, {
-    config: kubeconfig,
+    config: keptKubeconfig(),
     files: EDITOR_FILES,
+    keepFiles: (files) => keepInVisit('files', files),
     clusters,
     downloads: pageDownloads(isTyped),
     history: terminalHistory,

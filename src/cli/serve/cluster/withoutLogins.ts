@@ -1,5 +1,5 @@
 import type { RecordedCommand } from '../../../engine/api/ClusterCommand.ts';
-import { NETWORK_PATH } from '../../../engine/network/client/TerminalTask.ts';
+import { NETWORK_PATH } from '../../../engine/api/networkPath.ts';
 
 const LOGIN = /^(?:authorization|cookie)$/i;
 

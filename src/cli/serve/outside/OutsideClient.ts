@@ -1,7 +1,7 @@
 import type { TaskRequest } from '../../../engine/network/client/NetRequest.ts';
 import type { Finding, Outcome } from '../../../engine/network/client/NetTask.ts';
 import { proxyRequest } from '../../../engine/network/client/proxyRequest.ts';
-import { NETWORK_PATH } from '../../../engine/network/client/TerminalTask.ts';
+import { NETWORK_PATH } from '../../../engine/api/networkPath.ts';
 import type { HttpRequestLine, HttpResponse } from '../../../engine/network/sockets/PodServers.ts';
 import type { Handshake } from '../../../engine/network/tls/handshake.ts';
 import { outsideIP } from '../../../engine/operations/outsideHosts.ts';

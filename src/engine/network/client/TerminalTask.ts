@@ -1,11 +1,5 @@
 import type { TaskRequest } from './NetRequest.ts';
 
-/**
- * The path of a request command that goes into the network and not to the API server. Its body is
- * a `TerminalTask`, and that of its response a `Finding`. No HTTP client can send it: it has no slash.
- */
-export const NETWORK_PATH = 'network';
-
 /** A request of a client program in the terminal, such as curl. */
 export interface TerminalTask {
   readonly request: TaskRequest;

@@ -5,7 +5,7 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Puzzle } from '../../../protocol/problems.ts';
 import { ailmentsOf } from '../../simulated/ailments.ts';
 import { problemsIfCheap } from '../components/clusterProblems.ts';
-import { isChange } from '../../run/lastChange.ts';
+import { isChange } from '../../../protocol/isChange.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 import { statusOf } from '../../rows/nodeRow.ts';
 import type { Run } from '../../run/Run.ts';

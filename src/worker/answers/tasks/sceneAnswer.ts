@@ -1,6 +1,7 @@
 import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
 import type { SessionInput } from '../../../engine/api/Request.ts';
-import { NETWORK_PATH, type TerminalTask } from '../../../engine/network/client/TerminalTask.ts';
+import { NETWORK_PATH } from '../../../engine/api/networkPath.ts';
+import type { TerminalTask } from '../../../engine/network/client/TerminalTask.ts';
 import type { ComponentRow } from '../../../protocol/rows.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 import type { Typed } from '../preview/stored.ts';
@@ -8,7 +9,7 @@ import { controlPlaneRows, otherRows } from '../../simulated/componentRows.ts';
 import type { Run } from '../../run/Run.ts';
 import type { LoadErrors } from '../load/loadErrors.ts';
 import { loadErrors } from '../load/loadErrors.ts';
-import { isChange } from '../../run/lastChange.ts';
+import { isChange } from '../../../protocol/isChange.ts';
 
 /** The state of a cluster at one moment, as the checks of a lesson read it. */
 export interface Scene {

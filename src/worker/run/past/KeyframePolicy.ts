@@ -1,6 +1,6 @@
 import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
 import type { ClusterConfig, Preset } from '../../../engine/api/ClusterConfig.ts';
-import { isChange } from '../lastChange.ts';
+import { isChange } from '../../../protocol/isChange.ts';
 import type { Stamp } from '../../../engine/api/ClusterCommand.ts';
 import type { KeyframeAt } from './Branch.ts';
 import { before } from './Branch.ts';

@@ -19,6 +19,7 @@ import {
 } from '../../../base/stores/editorStore.ts';
 import { proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
+import { beginScript } from '../../../base/stores/workStore.ts';
 
 type Failure = Pick<LinkProblem, 'reason' | 'detail' | 'output'>;
 
@@ -77,6 +78,22 @@ async function runStep(
   return [];
 }
 
+/** Counts changes as the link's until the user types, pastes or drops something. Returns its end. */
+function beginLink(): () => void {
+  const end = beginScript();
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  const onInput = ({ type, target }: Event): void => {
+    const isField = target instanceof Element && target.matches('input, textarea, [role=textbox]');
+    if (isField || type !== 'keydown') end();
+  };
+  for (const type of ['keydown', 'paste', 'drop']) window.addEventListener(type, onInput, options);
+  return () => {
+    listening.abort();
+    end();
+  };
+}
+
 /**
  * Runs steps in order and returns those that failed. The clock is paused and moves only as far as
  * each step needs, so a link gives the same state on every machine.
@@ -89,6 +106,7 @@ export async function runSteps(steps: readonly LinkStep[]): Promise<readonly Lin
     stopped.abort();
     session.pause();
   };
+  const endLink = beginLink();
   for (const [i, step] of steps.entries()) {
     showLinkStep({ step, n: i + 1, of: steps.length, stop });
     const failures = await runStep(step, stopped.signal).catch((error: unknown): Failure[] => [
@@ -99,6 +117,7 @@ export async function runSteps(steps: readonly LinkStep[]): Promise<readonly Lin
   }
   // The link's files replace the editor's examples, unless the link used them.
   dropUnusedFiles(examples);
+  endLink();
   showLinkStep(undefined);
   return problems;
 }

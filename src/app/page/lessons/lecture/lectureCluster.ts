@@ -8,7 +8,9 @@ import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
 import { LECTURE_PROFILE } from '../../../base/stores/lectureMode.ts';
 import { readTime, useTime } from '../../../base/stores/timeStore.ts';
+import { setLessonWorkAside } from '../../../panels/keep/setAside.ts';
 import { PORT } from '../lessonCluster.ts';
+import { plainTitle } from '../class/plainTitle.ts';
 import type { Home } from '../spareProfile.ts';
 import { leaveProfile, startInProfile } from '../spareProfile.ts';
 import { Rehearsal } from './Rehearsal.ts';
@@ -24,6 +26,9 @@ const HOME_KEY = 'kubarium.lectureHome.1';
 /** The visitor's cluster, if the lecture began in this page. After a reload it is read from storage. */
 let home: Home | undefined;
 
+/** The title of the chapter that the lectures' profile has, if it began in this page. */
+let title = '';
+
 /** Starts a chapter's cluster in the lectures' profile and runs the chapter. */
 export async function rehearseChapter(
   lecture: Lecture,
@@ -34,6 +39,8 @@ export async function rehearseChapter(
   signal.throwIfAborted();
   const chapter = lecture.chapters[index]!;
   const config = scenarioConfig(chapter.start.cluster, chapter.start.seed);
+  setLessonWorkAside(LECTURE_PROFILE, title);
+  title = plainTitle(chapter.title);
   await startInProfile(LECTURE_PROFILE, config, (left) => {
     home = left;
     storage.write(HOME_KEY, JSON.stringify(left));
@@ -64,8 +71,9 @@ export async function seekTo(at: number, signal: AbortSignal, branches = false):
   return { cluster: readCluster(), profiles: await clusters.list() };
 }
 
-/** Deletes the lecture's cluster and returns to the visitor's. */
+/** Deletes the lecture's cluster and returns to the visitor's. What was done in live use is kept. */
 export async function leaveLectureCluster(): Promise<void> {
+  setLessonWorkAside(LECTURE_PROFILE, title);
   const stored = home ?? (storage.readJson(HOME_KEY) as Partial<Home> | null | undefined);
   const all = await clusters.list();
   const others = all.filter((p) => p.name !== LECTURE_PROFILE);

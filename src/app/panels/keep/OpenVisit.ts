@@ -1,0 +1,125 @@
+import { Timer } from '../../base/kit/Timer.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
+import { useContextOf } from '../../base/stores/contextStore.ts';
+import { isExample, useEditor } from '../../base/stores/editorStore.ts';
+import { keyOfSelection } from '../../base/stores/selectedKey.ts';
+import { useTerminalFiles } from '../../base/stores/terminalFiles.ts';
+import { terminalHistory, useHistoryVersion } from '../../base/stores/terminalHistory.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import type { Work } from '../../base/stores/workStore.ts';
+import { NAMES_MAX, noteFileWork, useWork } from '../../base/stores/workStore.ts';
+import type { FilesRow, PageStore, VisitRow } from './PageStore.ts';
+
+/** Changes that follow each other faster are written together, ms. */
+const PAUSE_MS = 300;
+
+/** Returns whether the editor has a text that it did not have before. Closing a file makes nothing. */
+function isWritten(now: FilesRow, before: FilesRow): boolean {
+  const known = new Map([...before.files, ...(before.aside ?? [])].map((f) => [f.id, f.text]));
+  return (
+    now.binaries !== before.binaries ||
+    now.files.some(({ id, text }) => text !== (known.get(id) ?? ''))
+  );
+}
+
+/** Returns the names of the objects that the user created, or else of the files. */
+export function summaryOf({ clusters }: Work, { files, aside }: FilesRow): string {
+  const objects = Object.values(clusters).flat();
+  const own = (aside ?? files).filter((file) => !isExample(file)).map(({ name }) => name);
+  return [...new Set(objects.length > 0 ? objects : own)].slice(0, NAMES_MAX).join(', ');
+}
+
+/** This tab's visit. Stores its files, selection, namespaces, terminal history and work. */
+export class OpenVisit {
+  /** Is undefined where nothing is stored: in embeds, and if the browser forbids it. */
+  static current: OpenVisit | undefined;
+  readonly store: PageStore;
+  readonly id: string;
+  /** See `VisitRow`. */
+  isLinked: boolean;
+  readonly #failed: (error: unknown) => void;
+  readonly #timer = new Timer(pageClock);
+  /** Copies of this visit that the browser has not stored yet. */
+  readonly #copies = new Map<string, readonly [VisitRow, FilesRow]>();
+  /** Files may be large, so they are written only after a change. */
+  #areFilesStored = false;
+
+  constructor(store: PageStore, id: string, isLinked: boolean, failed: (error: unknown) => void) {
+    this.store = store;
+    this.id = id;
+    this.isLinked = isLinked;
+    this.#failed = failed;
+  }
+
+  /**
+   * Begins to record the user's changes, and to store them shortly after each. Nothing is stored
+   * before the visit is `restored`, since that would overwrite what is still missing.
+   */
+  follow(restored: Promise<void>): void {
+    const saveRestored = (): void => void restored.then(() => this.save());
+    const soon = (): void => this.#timer.set(saveRestored, PAUSE_MS);
+    const filesChanged = (): void => {
+      this.#areFilesStored = false;
+      soon();
+    };
+    useEditor.subscribe((s, old) => {
+      if (s.files === old.files && s.binaries === old.binaries) {
+        if (s.active !== old.active || s.aside !== old.aside) filesChanged();
+        return;
+      }
+      if (isWritten(s, old)) noteFileWork();
+      filesChanged();
+    });
+    useTerminalFiles.subscribe(filesChanged);
+    useView.subscribe((v, old) => v.selected !== old.selected && soon());
+    for (const store of [useContextOf, useHistoryVersion, useWork]) store.subscribe(soon);
+    // The last chance before the page unloads.
+    document.addEventListener('visibilitychange', () => document.hidden && saveRestored());
+    soon();
+  }
+
+  /** Returns the page's files as they are now. */
+  files(): FilesRow {
+    const { files, active, binaries, aside } = useEditor.getState();
+    return { files, active, binaries, aside, terminal: useTerminalFiles.getState() };
+  }
+
+  /** Returns the visit as it is now. */
+  row(): VisitRow {
+    const work = useWork.getState();
+    return {
+      id: this.id,
+      at: Date.now(),
+      touched: work.at > 0,
+      work,
+      summary: summaryOf(work, this.files()),
+      isLinked: this.isLinked,
+      selected: keyOfSelection(useView.getState().selected),
+      history: [...terminalHistory],
+      namespaces: useContextOf.getState().namespaces,
+    };
+  }
+
+  /** Adds another visit to what `save` stores. */
+  addCopy(row: VisitRow, files: FilesRow): void {
+    this.#copies.set(row.id, [row, files]);
+  }
+
+  /** Stores everything now. Resolves to whether the browser took it. */
+  async save(): Promise<boolean> {
+    this.#timer.clear();
+    const copies = [...this.#copies.values()];
+    const own = [this.row(), this.#areFilesStored ? undefined : this.files()] as const;
+    this.#areFilesStored = true;
+    try {
+      // One transaction: this visit may count as watched only once the copy has its work.
+      await this.store.write([...copies, own]);
+      for (const [{ id }] of copies) this.#copies.delete(id);
+      return true;
+    } catch (error) {
+      this.#areFilesStored = false;
+      this.#failed(error);
+      return false;
+    }
+  }
+}

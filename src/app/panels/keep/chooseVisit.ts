@@ -1,0 +1,44 @@
+import { claimFree, claimOwn } from '../../base/session/claim.ts';
+import type { VisitRow } from './PageStore.ts';
+import type { Tab } from './tab.ts';
+import { isReload, newId } from './tab.ts';
+import { ownVisits } from './visitRows.ts';
+
+/** A visit, and the one whose clusters and files it resumes. They differ in a copy. */
+export interface Choice {
+  readonly id: string;
+  readonly from: string | undefined;
+}
+
+/** What a page finds when it loads. */
+interface Arrival {
+  readonly rows: readonly VisitRow[];
+  /** The visits of open tabs. This tab's last page may still be among them. */
+  readonly held: ReadonlySet<string>;
+  readonly tab: Tab | undefined;
+  /** The part of the URL that names a cluster, or ''. */
+  readonly link: string;
+}
+
+/** Returns whether a tab goes on with the visit that it had before this page. */
+function continues(tab: Tab, { rows, link }: Arrival): boolean {
+  if (tab.link !== link) return false;
+  if (isReload() || tab.isChosen) return true;
+  // A shared run is no part of `link`, and the plain URL leads away from one that was only watched.
+  const row = rows.find(({ id }) => id === tab.visit);
+  return link === '' && !(row?.isLinked && !row.touched);
+}
+
+/** Claims the tab's own visit, else for the plain URL the user's last work, else a new visit. */
+export async function chooseVisit(arrival: Arrival): Promise<Choice> {
+  const { rows, held, tab, link } = arrival;
+  if (tab && continues(tab, arrival))
+    return { id: (await claimOwn(tab.visit)) ? tab.visit : newId(), from: tab.visit };
+  for (const { id, touched } of link === '' ? ownVisits(rows) : []) {
+    if (id === tab?.visit ? await claimOwn(id) : !held.has(id) && (await claimFree(id)))
+      return { id, from: id };
+    // Pages without HTTPS have no locks and cannot tell whether another tab writes to a visit.
+    if (touched && !('locks' in navigator)) return { id: newId(), from: id };
+  }
+  return { id: newId(), from: undefined };
+}

@@ -1,0 +1,99 @@
+import { reportStorage, withdrawStorageProblem } from '../../base/kit/storage.ts';
+import { heldVisits } from '../../base/session/claim.ts';
+import { session } from '../../base/session/session.ts';
+import { forgetSavedFiles } from '../../base/stores/editorStore.ts';
+import type { SavedWork } from '../../base/stores/visitStore.ts';
+import { offerOtherVisit, showSavedWork, useVisit } from '../../base/stores/visitStore.ts';
+import { setWork, useWork } from '../../base/stores/workStore.ts';
+import { OpenVisit } from './OpenVisit.ts';
+import type { VisitRow } from './PageStore.ts';
+import { savedWorkOf, watchedVisits, workOf } from './visitRows.ts';
+
+/** An entry of the list of saved work. Only the tab that has a visit open may write to it. */
+export interface ListedWork extends SavedWork {
+  readonly openIn: 'thisTab' | 'otherTab' | undefined;
+}
+
+/** Returns the stored visits other than this tab's, and those of them that no tab has open. */
+async function otherVisits(): Promise<Record<'all' | 'closed', readonly VisitRow[]>> {
+  const visit = OpenVisit.current;
+  const [rows = [], held] = await Promise.all([visit?.store.visits(), heldVisits()]);
+  const all = rows.filter(({ id }) => id !== visit?.id);
+  return { all, closed: all.filter(({ id }) => !held.has(id)) };
+}
+
+/** Returns this tab's visit and all other work, newest first. Also brings the menus up to date. */
+export async function listWork(): Promise<readonly ListedWork[]> {
+  const { all, closed } = await otherVisits();
+  const row = OpenVisit.current?.row();
+  if (!row) return [];
+  showSavedWork(savedWorkOf(closed));
+  const own = savedWorkOf([{ ...row, touched: true }]);
+  return [
+    ...own.map((work): ListedWork => ({ ...work, openIn: 'thisTab' })),
+    ...savedWorkOf(all).map((work): ListedWork => {
+      const isClosed = closed.some(({ id }) => id === work.id);
+      return { ...work, openIn: isClosed ? undefined : 'otherTab' };
+    }),
+  ];
+}
+
+/** Names this tab's visit or a closed one. A visit with a name is kept, even if it was only watched. */
+export async function renameWork(id: string, name: string): Promise<void> {
+  const visit = OpenVisit.current;
+  if (id === visit?.id) {
+    setWork({ name, at: useWork.getState().at || (name === '' ? 0 : Date.now()) });
+    return void (await visit.save());
+  }
+  const row = (await otherVisits()).closed.find((other) => other.id === id);
+  if (row) await visit?.store.write([[{ ...row, work: { ...workOf(row), name } }]]);
+}
+
+/** Removes visits with their clusters and files. */
+export async function removeVisits(visits: readonly string[]): Promise<void> {
+  // The clusters go first: without its row, nothing would lead to them again.
+  await session.order({ ask: 'forget', visits });
+  await OpenVisit.current?.store.remove(visits);
+}
+
+/** Asks before the page unloads with work that the browser has not stored. */
+function askBeforeLeaving(event: BeforeUnloadEvent): void {
+  if (useWork.getState().at > 0 || useVisit.getState().other) event.preventDefault();
+}
+
+/** Tries to store everything again. Takes the notice back if that works. */
+async function storeAgain(): Promise<boolean> {
+  const stored = await Promise.all([
+    OpenVisit.current?.save(),
+    session.order({ ask: 'keep' }).then(
+      () => true,
+      () => false,
+    ),
+  ]);
+  if (!stored.every(Boolean)) return false;
+  withdrawStorageProblem('full');
+  window.removeEventListener('beforeunload', askBeforeLeaving);
+  return true;
+}
+
+/** Deletes the work of a closed visit, because the user has asked for that. */
+export async function deleteWork(id: string): Promise<void> {
+  if (!(await otherVisits()).closed.some((row) => row.id === id)) return;
+  await removeVisits([id]);
+  forgetSavedFiles();
+  if (useVisit.getState().other?.id === id) offerOtherVisit(undefined);
+  await storeAgain();
+}
+
+let making: Promise<void> | undefined;
+
+/** Handles full storage: removes the visits that were only watched, and else asks the user. */
+export function makeRoom(): Promise<void> {
+  const make = async (): Promise<void> => {
+    window.addEventListener('beforeunload', askBeforeLeaving);
+    const watched = watchedVisits((await otherVisits()).closed, 0);
+    if (watched.length > 0) await removeVisits(watched);
+    if (watched.length === 0 || !(await storeAgain())) reportStorage('full');
+  };
+  return (making ??= make().finally(() => (making = undefined)));
+}

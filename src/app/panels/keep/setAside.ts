@@ -1,0 +1,96 @@
+import i18next from 'i18next';
+import revision from 'virtual:engine-revision';
+import { session } from '../../base/session/session.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
+import { useContextOf } from '../../base/stores/contextStore.ts';
+import { hasCommands } from '../../base/stores/hasCommands.ts';
+import { LECTURE_PROFILE } from '../../base/stores/lectureMode.ts';
+import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
+import { markRestored, offerOtherVisit } from '../../base/stores/visitStore.ts';
+import type { Work } from '../../base/stores/workStore.ts';
+import { forgetWorkIn, NO_WORK, setWork, useWork, workIn } from '../../base/stores/workStore.ts';
+import { OpenVisit, summaryOf } from './OpenVisit.ts';
+import type { VisitRow } from './PageStore.ts';
+import { listWork, removeVisits } from './savedWork.ts';
+import { newId } from './tab.ts';
+
+/**
+ * Stores a profile's cluster and the page's files as a visit of their own. Both are taken before
+ * this returns, so the caller may replace them at once.
+ */
+function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<VisitRow>): VisitRow {
+  const id = newId();
+  const { aside: _, ...files } = visit.files();
+  const own = visit.row();
+  const row: VisitRow = {
+    ...own,
+    id,
+    touched: work.at > 0,
+    work,
+    summary: summaryOf(work, files),
+    namespaces: { lab: own.namespaces[profile] ?? 'default' },
+    ...more,
+  };
+  visit.addCopy(row, files);
+  // The visit reports a failure to store.
+  void session.order({ ask: 'copy', profile, visit: id, engine: revision }).catch(() => undefined);
+  return row;
+}
+
+async function store(visit: OpenVisit): Promise<void> {
+  await visit.save();
+  await listWork().catch(() => undefined);
+}
+
+/** Keeps what the user did in a lesson's or a lecture's cluster, before that is replaced or deleted. */
+export function setLessonWorkAside(profile: string, title = ''): void {
+  const [visit, names] = [OpenVisit.current, workIn(profile)];
+  if (!visit || !names) return;
+  const work = { ...NO_WORK, at: Date.now(), files: true, clusters: { lab: names } };
+  copy(visit, profile, work, { isFromLesson: true, ...(title !== '' && { summary: title }) });
+  forgetWorkIn(profile);
+  void store(visit);
+}
+
+/** Takes back `setClusterAside`, if the cluster was not replaced after all. */
+type Undo = () => void;
+
+const nothing: Undo = () => undefined;
+
+/**
+ * Keeps the open cluster before another takes its place, and offers the way back. Where nothing can
+ * be stored, asks instead. Returns undefined if the cluster must not be replaced.
+ */
+export function setClusterAside(): Undo | undefined {
+  const { profile } = useContextOf.getState();
+  const [visit, names] = [OpenVisit.current, workIn(profile)];
+  if (!visit)
+    return !names || window.confirm(i18next.t('faults:storage.replace')) ? nothing : undefined;
+  if (profile === LESSON_PROFILE || profile === LECTURE_PROFILE) {
+    setLessonWorkAside(profile);
+    return nothing;
+  }
+  const before = useWork.getState();
+  const isWork = before.at > 0 && (names !== undefined || before.name !== '');
+  if (!isWork && !hasCommands(readCluster())) return nothing;
+  const work = { ...before, at: isWork ? Date.now() : 0, clusters: { lab: names ?? [] } };
+  // As with a link, the plain URL does not return to a cluster that was only watched.
+  const row = copy(visit, profile, work, { isLinked: true });
+  forgetWorkIn(profile);
+  if (isWork) {
+    // The copy has the name and the files. Only work in other profiles is nowhere else.
+    const isAllCopied = Object.keys(useWork.getState().clusters).length === 0;
+    setWork({ name: '', ...(isAllCopied && { at: 0 }) });
+  }
+  markRestored(0);
+  offerOtherVisit(row);
+  const stored = store(visit);
+  return () => {
+    setWork(before);
+    offerOtherVisit(undefined);
+    void stored
+      .then(() => visit.save())
+      .then((isStored) => (isStored ? removeVisits([row.id]).then(listWork) : undefined))
+      .catch(() => undefined);
+  };
+}

@@ -1,0 +1,45 @@
+import type { SavedWork } from '../../base/stores/visitStore.ts';
+import type { Work } from '../../base/stores/workStore.ts';
+import { NO_WORK } from '../../base/stores/workStore.ts';
+import type { VisitRow } from './PageStore.ts';
+
+/** Closed visits without work that are kept, so that a tab can be reopened. The oldest go first. */
+const WATCHED_MAX = 5;
+
+/** Returns a visit's work. Older releases stored only that something had changed. */
+export function workOf({ work, touched, at }: VisitRow): Work {
+  return work ?? (touched ? { ...NO_WORK, at, files: true } : NO_WORK);
+}
+
+/** Sorts the newest work first, and visits without work last. */
+export function byNewestWork(x: VisitRow, y: VisitRow): number {
+  return workOf(y).at - workOf(x).at || y.at - x.at;
+}
+
+/** Returns the visits that the plain URL may resume, the best first. */
+export function ownVisits(rows: readonly VisitRow[]): readonly VisitRow[] {
+  return rows
+    .filter(({ touched, isLinked, isFromLesson }) => !isFromLesson && (touched || !isLinked))
+    .sort(byNewestWork);
+}
+
+/** Returns the ids of the closed visits that may be deleted without asking, but for the newest. */
+export function watchedVisits(closed: readonly VisitRow[], spared = WATCHED_MAX): string[] {
+  return closed
+    .filter(({ touched }) => !touched)
+    .sort(byNewestWork)
+    .slice(spared)
+    .map(({ id }) => id);
+}
+
+/** Returns the visits with work, newest first. */
+export function savedWorkOf(rows: readonly VisitRow[]): readonly SavedWork[] {
+  return rows
+    .filter(({ touched }) => touched)
+    .sort(byNewestWork)
+    .map((row) => {
+      const { at, name } = workOf(row);
+      const { id, summary = '', isFromLesson = false } = row;
+      return { id, at, name: name || summary, isFromLesson };
+    });
+}

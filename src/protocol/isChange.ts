@@ -1,0 +1,12 @@
+import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
+
+const READS = new Set(['GET', 'HEAD', 'OPTIONS']);
+
+/** Returns whether a command may have changed something. The calls of one `docker` command count once. */
+export function isChange(c: ClusterCommand): boolean {
+  if (c.do === 'request')
+    return !READS.has(c.method) && !c.query?.['continues'] && c.query?.['dryRun'] === undefined;
+  if (c.do === 'kubeadm') return c.step === 'begin';
+  if (c.do === 'break') return c.step === 'begin' || c.step === 'puzzle';
+  return c.do !== 'open' && c.do !== 'cancel';
+}
