@@ -3,6 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import type { BrowserContext, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
+import { SavedWork } from './fixtures/SavedWork.ts';
 import { test } from './fixtures/test.ts';
 
 const POD = `apiVersion: v1
@@ -106,6 +107,92 @@ test('two tabs keep their own clusters; a closed one leaves its own to the next,
   await expect(linked.locator('[data-id="note/keep"]')).toContainText('is kept');
   const next = await another(context, '/?lang=en');
   expect(await hash(next)).toBe(first);
+});
+
+const kubectl = (page: Page, line: string): Promise<string> =>
+  page.evaluate(async (words) => (await window.kubarium.kubectl(words)).stdout, line);
+
+test('a watched link does not hide work, which the list opens, renames and deletes', async ({
+  page,
+  cluster,
+}) => {
+  const saved = new SavedWork(page);
+  await open(page, '/?lang=en&scenario=small');
+  const before = await work(page);
+  await open(page, '/?lang=en#template=deployment');
+  await expect.poll(() => kubectl(page, 'get deployments -o name')).toContain('deployment');
+  await page.evaluate(() => window.kubarium.keep());
+  await expect(page.locator('[data-id="note/keep"]')).toContainText('is kept');
+  await open(page, '/?lang=en');
+  expect(await hash(page)).toBe(before);
+
+  await saved.choose('scenario/default');
+  await expect(cluster.node('worker-3')).toBeVisible();
+  await expect(page.locator('[data-id="note/keep"]')).toContainText('is kept');
+  await saved.show();
+  await saved.dialog.getByRole('button', { name: 'Rename web' }).click();
+  await page.keyboard.type('Week <2>\n');
+  await expect(saved.entries).toHaveText([/Open in this tab/, /^Week <2>\d+:\d+/]);
+  await expect(saved.dialog.getByRole('button', { name: 'Rename Week <2>' })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'My cluster' }).click();
+  await saved.follow(page.getByRole('menuitem', { name: /^Week <2>/ }));
+  expect(await hash(page)).toBe(before);
+
+  await saved.show();
+  await saved.dialog.getByRole('button', { name: 'Delete Week <2>' }).click();
+  await saved.follow(saved.dialog.getByRole('button', { name: 'Delete', exact: true }));
+  expect(await kubectl(page, 'get pods -o name')).toBe('');
+  await saved.show();
+  await expect(saved.dialog).toContainText('Nothing else is saved yet');
+});
+
+test("a reload keeps the terminal's kubeconfig and its files outside of the editor", async ({
+  page,
+}) => {
+  await open(page, '/?lang=en&scenario=small&paused=1');
+  await type(
+    page,
+    'kubectl config set-context jane --cluster=lab --user=jane; mkdir /opt/a; echo kept > /opt/a/b; echo $((6*7))',
+  );
+  await expect(page.getByRole('log')).toContainText('42');
+  await page.evaluate(() => window.kubarium.keep());
+  await page.reload();
+  await type(page, 'kubectl config get-contexts -o name; cat /opt/a/b');
+  await expect(page.getByRole('log')).toContainText(/jane\s+lab\s+kept/);
+});
+
+test('when the storage is full the page asks, and stores again once work is deleted', async ({
+  page,
+}) => {
+  const saved = new SavedWork(page);
+  await open(page, '/?lang=en&scenario=small');
+  await work(page);
+  await open(page, '/?lang=en&scenario=small&seed=2&paused=1');
+  await page.evaluate(() => window.kubarium.keep());
+  // The browser caches its free space, so a lower quota would take effect at no certain time.
+  const worker = page.workers().findLast((w) => /\/worker-/.test(w.url()))!;
+  await worker.evaluate(() => {
+    const { put, delete: remove } = Object.getOwnPropertyDescriptors(IDBObjectStore.prototype);
+    IDBObjectStore.prototype.put = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+    IDBObjectStore.prototype.delete = function (range) {
+      const isWholeVisit = (range as IDBKeyRange).lower.length === 1;
+      if (isWholeVisit) Object.defineProperty(IDBObjectStore.prototype, 'put', put);
+      return remove.value!.call(this, range);
+    };
+  });
+  await kubectl(page, 'create configmap late');
+  await page.getByRole('button', { name: 'Choose what to delete…' }).click();
+  await expect(saved.dialog).toContainText('storage is full');
+  await expect(saved.entries).toHaveText([/^late/, /^web/]);
+  await saved.dialog.getByRole('button', { name: 'Delete web' }).click();
+  await saved.dialog.getByRole('button', { name: 'Delete', exact: true }).click();
+  await expect(page.locator('[data-id="notice/storage"]')).toHaveCount(0);
+  await page.reload();
+  await page.evaluate(() => window.kubarium.ready);
+  expect(await kubectl(page, 'get configmap late -o name')).toBe('configmap/late\n');
 });
 
 test('a manifest of 5 MB is kept', async ({ page, editor }) => {

@@ -1,99 +1,456 @@
-import { expect, it, vi } from 'vitest';
+import { IDBFactory } from 'fake-indexeddb';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Settings } from '../../base/link/readSettings.ts';
-import { beginVisit } from './beginVisit.ts';
+import type { Work } from '../../base/stores/workStore.ts';
 import type { VisitRow } from './PageStore.ts';
+import { PageStore } from './PageStore.ts';
 import type { Tab } from './tab.ts';
 
+type Order = Record<string, unknown>;
+
 const browser = vi.hoisted(() => ({
-  rows: [] as readonly VisitRow[],
   /** Visits of other open tabs. */
   held: [] as readonly string[],
-  orders: [] as Record<string, unknown>[],
-  removed: [] as readonly string[],
+  orders: [] as Order[],
+  /** The worker's responses, by the order's name. */
+  answers: {} as Record<string, () => unknown>,
+  /** Reports a failure of the worker's to store something. */
+  fail: (_name: string): void => undefined,
 }));
-vi.mock('./PageStore.ts', () => ({
-  PageStore: {
-    open: async () => ({
-      visits: async () => browser.rows,
-      files: async () => undefined,
-      remove: async (ids: string[]) => void (browser.removed = ids),
-    }),
-  },
-}));
-vi.mock('./savePage.ts', () => ({ savePage: () => undefined }));
 vi.mock('../../base/session/claim.ts', () => {
-  const claim = async (id: string) => !browser.held.includes(id);
-  return { claimFree: claim, claimOwn: claim, heldVisits: async () => new Set(browser.held) };
+  const isFree = (id: string) => !browser.held.includes(id);
+  return {
+    claimFree: async (id: string) => 'locks' in navigator && isFree(id),
+    claimOwn: async (id: string) => isFree(id),
+    heldVisits: async () => new Set(browser.held),
+  };
 });
 vi.mock('../../base/session/session.ts', () => ({
   session: {
-    order: (order: { ask: string }) => {
+    order: async (order: { ask: string }) => {
       browser.orders.push(order);
-      return order.ask === 'unkept' ? new Promise(() => undefined) : Promise.resolve();
+      if (order.ask === 'unkept') return new Promise((resolve) => (browser.fail = resolve));
+      return browser.answers[order.ask]?.();
     },
   },
 }));
+vi.mock('../../base/session/automation.ts', () => ({ automation: { keep: async () => undefined } }));
 
-const row = (id: string, at: number, touched = true): VisitRow => ({
-  id,
-  at,
-  touched,
-  selected: '',
-  history: [],
-  namespaces: {},
-});
+const PAGE = { selected: '', history: [], namespaces: {} };
+
+/** A visit whose work has this time, or without work. */
+function row(id: string, at: number, touched = true, more: Partial<VisitRow> = {}): VisitRow {
+  const work: Work = { at: touched ? at : 0, name: '', files: touched, clusters: {} };
+  return { id, at, touched, work, summary: id, ...PAGE, ...more };
+}
+
 const ROWS = [row('old', 1), row('newer', 2), row('untouched', 3, false)];
+const WATCHED = row('watched', 9, false, { isLinked: true });
 const NEW = expect.stringMatching(/^\d+-/);
 
 interface Load {
   readonly search?: string;
   readonly tab?: Tab;
   readonly held?: readonly string[];
+  /** Are added to what earlier pages have stored. */
   readonly rows?: readonly VisitRow[];
   readonly type?: 'navigate' | 'reload';
   readonly shared?: boolean;
+  readonly hasLocks?: boolean;
 }
 
-/** Loads the page and returns its visit, the visit that it resumes, and whether it starts a new cluster. */
-async function load({
-  search = '',
-  tab,
-  held = [],
-  rows = ROWS,
-  type = 'navigate',
-  shared = false,
-}: Load) {
-  Object.assign(browser, { rows, held, orders: [], removed: [] });
-  const sessionStorage = { getItem: () => JSON.stringify(tab), setItem: () => undefined };
-  vi.stubGlobal('window', { sessionStorage, location: { search, hash: '' } });
+let indexedDB: IDBFactory;
+let local: Map<string, string>;
+
+function storageOf(items: Map<string, string>) {
+  return {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string, text: string) => items.set(key, text),
+    removeItem: (key: string) => items.delete(key),
+  };
+}
+
+const ordered = (ask: string): readonly Order[] => browser.orders.filter((o) => o['ask'] === ask);
+
+/** Loads the page with new stores, as a tab does. */
+async function load(how: Load = {}) {
+  const { search = '', tab, held = [], rows = [], type = 'navigate', hasLocks = true } = how;
+  vi.clearAllTimers();
+  vi.resetModules();
+  Object.assign(browser, { held, orders: [] });
+  const href = `https://kubarium.test/${search}`;
+  const window = Object.assign(new EventTarget(), {
+    indexedDB,
+    localStorage: storageOf(local),
+    sessionStorage: storageOf(new Map(tab ? [['kubarium.visit', JSON.stringify(tab)]] : [])),
+    location: { search, hash: '', href, assign: vi.fn(), reload: vi.fn() },
+    confirm: vi.fn(() => false),
+  });
+  const document = Object.assign(new EventTarget(), { hidden: false });
+  vi.stubGlobal('window', window);
+  vi.stubGlobal('document', document);
+  vi.stubGlobal('navigator', hasLocks ? { locks: {} } : {});
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
-  await beginVisit({ scenario: 'small', seed: 1, paused: true, pace: 1 } as Settings, shared);
-  const { visit, from } = browser.orders[0]!;
-  return [visit, from, browser.orders.some((o) => o['ask'] === 'start')];
+  const store = await PageStore.open();
+  await store.write(rows.map((stored) => [stored]));
+  const code = {
+    ...(await import('../../base/kit/storage.ts')),
+    ...(await import('../../base/stores/contextStore.ts')),
+    ...(await import('../../base/stores/editorStore.ts')),
+    ...(await import('../../base/stores/terminalFiles.ts')),
+    ...(await import('../../base/stores/terminalHistory.ts')),
+    ...(await import('../../base/stores/visitStore.ts')),
+    ...(await import('../../base/stores/workStore.ts')),
+    ...(await import('./beginVisit.ts')),
+    ...(await import('./leave.ts')),
+    ...(await import('./savedWork.ts')),
+    ...(await import('./setAside.ts')),
+    ...(await import('./tab.ts')),
+  };
+  const settings = { scenario: 'small', seed: 1, paused: true, pace: 1 } as Settings;
+  const started = await code.beginVisit(settings, how.shared ?? false);
+  const { visit, from } = browser.orders[0] ?? {};
+  return {
+    ...code,
+    window,
+    document,
+    store,
+    started,
+    id: visit as string,
+    from,
+    /** Lets the page do what it does in the background, and returns the stored visits. */
+    async stored(): Promise<readonly VisitRow[]> {
+      await vi.dynamicImportSettled();
+      for (let step = 0; step < 5; step++) await store.visits();
+      return store.visits();
+    },
+    save: () => code.useVisit.getState().save(),
+    names: async () => (await code.listWork()).slice(1).map(({ name }) => name),
+    fileNames: () => code.useEditor.getState().files.map(({ name }) => name),
+    isAskingToLeave: () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true })),
+  };
 }
 
-const own = { visit: 'old', link: '' };
-const linked = { search: '?seed=5', tab: { visit: 'old', link: 'seed=5' } };
+const ids = (rows: readonly VisitRow[]): readonly string[] => rows.map(({ id }) => id).sort();
 
-it.each<[string, Load, unknown[]]>([
-  ['a new tab resumes the newest visit with changes', {}, ['newer', 'newer', false]],
-  ['a new tab leaves the visit of an open tab alone', { held: ['newer'] }, ['old', 'old', false]],
-  ['a tab resumes its own visit', { tab: own }, ['old', 'old', false]],
-  ['a duplicated tab copies the visit', { tab: own, held: ['old'] }, [NEW, 'old', false]],
-  [
-    'a link that names a cluster starts it',
-    { search: '?seed=5', tab: own },
-    [NEW, undefined, true],
-  ],
-  ['the same link starts it again', linked, [NEW, undefined, true]],
-  ['a reload of a link resumes', { ...linked, type: 'reload' }, ['old', 'old', false]],
-  ['a shared run neither resumes nor starts', { tab: own, shared: true }, [NEW, undefined, false]],
-])('%s', async (_, how, expected) => {
-  expect(await load(how)).toEqual(expected);
+beforeEach(() => {
+  indexedDB = new IDBFactory();
+  local = new Map();
+  browser.answers = { profiles: () => [] };
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: 1000 });
 });
 
-it('keeps five visits of closed tabs; untouched and old ones are deleted first', async () => {
-  const rows = [...ROWS, ...[4, 5, 6, 7, 8].map((at) => row(`v${at}`, at))];
-  await load({ search: '?seed=5', rows, held: ['v8'] });
-  expect(browser.removed).toEqual(['old', 'untouched']);
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+describe('the visit of a page', () => {
+  const own = { visit: 'old', link: '' };
+  const linked = { search: '?seed=5', tab: { visit: 'old', link: 'seed=5' } };
+  const watching = { rows: [...ROWS, WATCHED], tab: { visit: 'watched', link: '' } };
+
+  it.each<[string, Load, unknown[]]>([
+    ['a new tab resumes the newest work', {}, ['newer', 'newer']],
+    ['a new tab leaves the visit of an open tab alone', { held: ['newer'] }, ['old', 'old']],
+    ['without work it resumes a plain visit', { held: ['old', 'newer'] }, ['untouched', 'untouched']],
+    ['it never resumes a watched link', { rows: [WATCHED] }, [NEW, undefined]],
+    ['it resumes work on a link', { rows: [row('a', 1, true, { isLinked: true })] }, ['a', 'a']],
+    ['it does not resume a lesson', { rows: [row('a', 1, true, { isFromLesson: true })] }, [NEW, undefined]],
+    ['work counts from its last change', { rows: [row('a', 1, true, { at: 9 }), row('b', 2)] }, ['b', 'b']],
+    ['without locks it copies the work', { hasLocks: false }, [NEW, 'newer']],
+    ['a tab resumes its own visit', { tab: own }, ['old', 'old']],
+    ['a duplicated tab copies the visit', { tab: own, held: ['old'] }, [NEW, 'old']],
+    ['a link that names a cluster starts it', { search: '?seed=5', tab: own }, [NEW, undefined]],
+    ['the same link starts it again', linked, [NEW, undefined]],
+    ['a reload of a link resumes', { ...linked, type: 'reload' }, ['old', 'old']],
+    ['the plain URL leads away from a watched run', watching, ['newer', 'newer']],
+    ['a reload of a watched run resumes', { ...watching, type: 'reload' }, ['watched', 'watched']],
+    ['a watched run can be chosen', { ...watching, tab: { ...watching.tab, isChosen: true } }, ['watched', 'watched']],
+  ])('%s', async (_, how, expected) => {
+    const { id, from, started } = await load({ rows: ROWS, ...how });
+    expect([id, from]).toEqual(expected);
+    expect([started, ordered('start').length]).toEqual([true, from === undefined ? 1 : 0]);
+  });
+
+  it('a shared run neither resumes nor starts, and offers the way back', async () => {
+    const page = await load({ rows: ROWS, tab: own, shared: true });
+    expect([page.id, page.from, page.started]).toEqual([NEW, undefined, false]);
+    expect(ordered('start')).toEqual([]);
+    expect(page.useVisit.getState().other?.id).toBe('newer');
+  });
+
+  it('comes back with its files, terminal, namespaces and clock', async () => {
+    const first = await load();
+    first.writeFile('homework.yaml', 'A');
+    first.writeBinary('key', '\0');
+    first.terminalHistory.push('ls');
+    first.chooseNamespace('team');
+    const terminal = { files: [{ path: '/tmp/a', node: undefined, isPrivate: true }] };
+    first.restoreTerminalFiles(terminal);
+    await vi.advanceTimersByTimeAsync(300);
+    await first.stored();
+    local.clear();
+    browser.answers['resume'] = () => ({ written: 7, running: true, pace: 10, open: 'dev' });
+    const next = await load({ search: '?pace=1' });
+    expect(ordered('resume')).toMatchObject([{ from: first.id, paused: true, pace: 1 }]);
+    expect(next.fileNames()).toContain('homework.yaml');
+    expect(next.useEditor.getState().binaries.get('key')).toBe('\0');
+    expect(next.terminalHistory).toEqual(['ls']);
+    expect(next.useTerminalFiles.getState()).toEqual(terminal);
+    expect(next.useContextOf.getState()).toEqual({ profile: 'dev', namespaces: { lab: 'team' } });
+    expect(next.useVisit.getState()).toMatchObject({ restored: 7, other: undefined });
+  });
+
+  it('is stored at once when the tab is hidden, and its files only after a change', async () => {
+    const page = await load();
+    const hide = (hidden: boolean) =>
+      Object.assign(page.document, { hidden }).dispatchEvent(new Event('visibilitychange'));
+    hide(false);
+    expect(await page.stored()).toEqual([]);
+    hide(true);
+    expect(await page.stored()).toMatchObject([{ id: page.id, touched: false, isLinked: false }]);
+    const put = vi.spyOn((await import('./PageStore.ts')).PageStore.prototype, 'write');
+    expect(await page.save()).toBe(true);
+    page.activateFile(2);
+    await page.save();
+    expect(put.mock.calls.map(([visits]) => visits[0]![1]?.active)).toEqual([undefined, 2]);
+  });
+});
+
+describe('work', () => {
+  it('outlasts any number of links, of which five are kept', async () => {
+    const watched = [4, 5, 6, 7, 8, 9, 10].map((at) => row(`v${at}`, at, false));
+    const work = [11, 12, 13, 14, 15, 16].map((at) => row(`w${at}`, at));
+    const page = await load({ search: '?seed=5', rows: [...ROWS, ...watched, ...work], held: ['v4'] });
+    const kept = ['old', 'newer', 'v4', 'v6', 'v7', 'v8', 'v9', 'v10', ...ids(work)];
+    expect(ids(await page.stored())).toEqual(kept.sort());
+    expect(ordered('forget')).toMatchObject([{ visits: ['v5', 'untouched'] }]);
+  });
+
+  it.each<[string, (page: Awaited<ReturnType<typeof load>>) => unknown, boolean]>([
+    ['typing', (page) => page.setText(1, 'kind: Pod'), true],
+    ['a new file', (page) => page.writeFile('a', 'b'), true],
+    ['a binary file', (page) => page.writeBinary('a', '\0'), true],
+    ['an empty file', (page) => page.openFile('new', ''), false],
+    ['showing another file', (page) => page.activateFile(2), false],
+    ['closing a file', (page) => page.closeFile(2), false],
+    ["a link's file", (page) => page.scripted(() => page.openFile('a', 'b')), false],
+  ])('is made by %s: %s', async (_, act, touched) => {
+    const page = await load({ search: '?seed=5' });
+    act(page);
+    await page.save();
+    expect(await page.stored()).toMatchObject([{ touched, isLinked: true }]);
+  });
+
+  it('is listed by its name, else its objects, else its files', async () => {
+    const page = await load();
+    const own = async () => (await page.listWork())[0];
+    expect(await own()).toMatchObject({ name: '', at: 0, openIn: 'thisTab' });
+    for (const name of 'abcd') page.writeFile(name, name);
+    expect(await own()).toMatchObject({ name: 'a, b, c', at: 1000 });
+    page.noteClusterWork('lab', 'web');
+    expect((await own())?.name).toBe('web');
+    await page.renameWork(page.id, 'Week 2');
+    expect(await (await load({ search: '?seed=5' })).names()).toEqual(['Week 2']);
+  });
+
+  it('is made of a watched visit by naming it', async () => {
+    const page = await load({ search: '?seed=5' });
+    await page.renameWork(page.id, '');
+    expect(await page.stored()).toMatchObject([{ touched: false }]);
+    await page.renameWork(page.id, 'Demo');
+    expect(await page.stored()).toMatchObject([{ touched: true }]);
+  });
+
+  it('is renamed and deleted, unless another tab has it open', async () => {
+    const page = await load({ search: '?seed=5', rows: ROWS, held: ['newer'] });
+    for (const id of ['old', 'newer']) await page.renameWork(id, 'Mine');
+    expect((await page.listWork()).slice(1)).toEqual([
+      { id: 'newer', at: 2, name: 'newer', isFromLesson: false, openIn: 'otherTab' },
+      { id: 'old', at: 1, name: 'Mine', isFromLesson: false, openIn: undefined },
+    ]);
+    expect(page.useVisit.getState()).toMatchObject({ saved: [{ id: 'old' }], other: { id: 'old' } });
+    local.set('kubarium.files.1', '{}');
+    for (const id of ['old', 'newer']) await page.deleteWork(id);
+    expect(await page.names()).toEqual(['newer']);
+    expect(ordered('forget')).toMatchObject([{ visits: ['old'] }]);
+    expect([local.size, page.useVisit.getState().other]).toEqual([0, undefined]);
+  });
+
+  it('in this tab is deleted by the next page', async () => {
+    const page = await load({ search: '?lang=ko', rows: ROWS });
+    page.writeFile('gone.yaml', 'A');
+    await page.deleteOpenWork(page.id);
+    expect(String(page.window.location.assign.mock.calls[0])).toBe('https://kubarium.test/?lang=ko');
+    const next = await load({ tab: page.readTab()! });
+    expect(ids(await next.stored())).toEqual(['old', 'untouched']);
+    expect(next.fileNames()).not.toContain('gone.yaml');
+  });
+
+  it('that was chosen is the last work, and a lesson keeps its title', async () => {
+    const rows = [row('lesson', 1, true, { isFromLesson: true }), row('own', 2)];
+    const page = await load({ search: '?seed=5&template=pod&theme=dark', rows });
+    await page.goBackTo('lesson');
+    expect(String(page.window.location.assign.mock.calls[0])).toMatch(/\/\?theme=dark$/);
+    await (await load({ tab: page.readTab()! })).save();
+    const next = await load();
+    expect([next.id, next.useWork.getState().name]).toEqual(['lesson', 'lesson']);
+  });
+
+  it('stays when the user starts afresh', async () => {
+    const page = await load({ rows: ROWS, tab: { visit: 'old', link: '' } });
+    await page.startAfresh();
+    expect(page.window.location.reload).toHaveBeenCalledOnce();
+    const next = await load({ tab: page.readTab()!, type: 'reload' });
+    expect([next.id, next.useVisit.getState().other?.id]).toEqual([NEW, 'old']);
+  });
+
+  it('is listed once while a duplicated tab has not changed it', async () => {
+    const page = await load({ rows: ROWS, tab: { visit: 'old', link: '' }, held: ['old'] });
+    expect(page.useWork.getState()).toMatchObject({ at: 0, files: true });
+  });
+
+  it('of release 1.0.0 counts in every profile', async () => {
+    browser.answers['profiles'] = () => [{ name: 'lab' }, { name: 'dev' }];
+    const page = await load({ rows: [{ id: 'old', at: 5, touched: true, ...PAGE }] });
+    await page.stored();
+    const clusters = { lab: [], dev: [] };
+    expect(page.useWork.getState()).toEqual({ at: 5, name: '', files: true, clusters });
+  });
+
+  it('of the first release, which had only files, becomes a visit once', async () => {
+    const files = [{ id: 3, name: 'old.yaml', text: 'kind: Pod' }];
+    local.set('kubarium.files.1', JSON.stringify({ files, active: 3 }));
+    await load({ search: '?seed=5' });
+    expect(await (await load({ search: '?seed=5' })).names()).toEqual(['old.yaml']);
+    local.clear();
+    expect((await load()).fileNames()).toEqual(['old.yaml']);
+  });
+});
+
+describe('a cluster that is replaced', () => {
+  async function replacing() {
+    const page = await load();
+    page.writeFile('homework.yaml', 'A');
+    page.chooseNamespace('team');
+    page.noteClusterWork('lab', 'web');
+    return page;
+  }
+
+  it('is copied with its name and files, and the plain URL returns to it', async () => {
+    const page = await replacing();
+    page.setWork({ name: 'Week 2' });
+    page.setClusterAside();
+    const { other } = page.useVisit.getState();
+    expect(ordered('copy')).toMatchObject([{ profile: 'lab', visit: other!.id }]);
+    expect(page.useWork.getState()).toEqual({ at: 0, name: '', files: true, clusters: {} });
+    await page.stored();
+    expect(page.useVisit.getState().saved).toMatchObject([{ name: 'Week 2' }]);
+    local.clear();
+    const next = await load();
+    expect([next.id, next.useContextOf.getState().namespaces]).toEqual([other!.id, { lab: 'team' }]);
+    expect(next.fileNames()).toContain('homework.yaml');
+  });
+
+  it('leaves the work in other profiles with this visit', async () => {
+    const page = await replacing();
+    page.noteClusterWork('dev', 'db');
+    page.setClusterAside();
+    const summaries = (await page.stored()).filter((v) => v.touched).map((v) => v.summary);
+    expect(summaries.sort()).toEqual(['db', 'web']);
+  });
+
+  it('is not copied if nothing was done in it', async () => {
+    const page = await load();
+    page.writeFile('homework.yaml', 'A');
+    expect(page.setClusterAside()).toBeDefined();
+    page.setLessonWorkAside('lesson-lab', 'Pods');
+    expect([ordered('copy'), page.useWork.getState().at]).toEqual([[], 1000]);
+  });
+
+  it('is as before if the replacement fails', async () => {
+    const page = await replacing();
+    const before = page.useWork.getState();
+    page.setClusterAside()!();
+    await page.stored();
+    expect(await page.stored()).toMatchObject([{ id: page.id, work: before }]);
+    expect(page.useVisit.getState()).toMatchObject({ other: undefined });
+  });
+
+  it("of a lesson is listed by the lesson's title", async () => {
+    const page = await load();
+    page.noteClusterWork('lesson-lab', 'web');
+    page.setLessonWorkAside('lesson-lab', 'Pods');
+    page.setOpenProfile('lecture-lab');
+    vi.setSystemTime(2000);
+    page.noteClusterWork('lecture-lab', 'live');
+    page.setClusterAside();
+    await page.stored();
+    expect(ordered('copy').map((o) => o['profile'])).toEqual(['lesson-lab', 'lecture-lab']);
+    expect(await page.listWork()).toMatchObject([
+      { at: 0, isFromLesson: false },
+      { name: 'live', isFromLesson: true },
+      { name: 'Pods', isFromLesson: true },
+    ]);
+  });
+
+  it('needs a yes where nothing can be stored', async () => {
+    const page = await load();
+    (await import('./OpenVisit.ts')).OpenVisit.current = undefined;
+    expect(page.setClusterAside()).toBeDefined();
+    page.noteClusterWork('lab');
+    expect(page.setClusterAside()).toBeUndefined();
+    page.window.confirm.mockReturnValue(true);
+    expect(page.setClusterAside()).toBeDefined();
+  });
+});
+
+describe('when storing fails', () => {
+  it('watched visits make room without a question', async () => {
+    const page = await load({ rows: [...ROWS, WATCHED] });
+    browser.fail('QuotaExceededError');
+    await page.stored();
+    expect(ids(await page.stored())).toEqual(['newer', 'old']);
+    expect([page.useStorageProblems.getState(), page.isAskingToLeave()]).toEqual([[], false]);
+  });
+
+  it('work is never deleted: the page asks until the user has made room', async () => {
+    const page = await load({ rows: [...ROWS, row('third', 0.5)] });
+    browser.answers['keep'] = () => Promise.reject(new Error('full'));
+    browser.fail('QuotaExceededError');
+    await page.stored();
+    expect(await page.names()).toEqual(['old', 'third']);
+    await page.deleteWork('third');
+    expect([page.useStorageProblems.getState(), page.isAskingToLeave()]).toEqual([['full'], true]);
+    browser.answers = {};
+    await page.deleteWork('old');
+    expect([page.useStorageProblems.getState(), page.isAskingToLeave()]).toEqual([[], false]);
+  });
+
+  it('files and copies are written with the next attempt', async () => {
+    const page = await load();
+    const write = vi.spyOn((await import('./PageStore.ts')).PageStore.prototype, 'write');
+    write.mockRejectedValue(new DOMException('no room', 'QuotaExceededError'));
+    page.writeFile('homework.yaml', 'A');
+    page.noteClusterWork('lab', 'web');
+    page.setClusterAside();
+    expect(await page.save()).toBe(false);
+    await page.stored();
+    expect([page.useStorageProblems.getState(), page.isAskingToLeave()]).toEqual([['full'], true]);
+    write.mockRestore();
+    await page.save();
+    expect(await page.names()).toEqual(['web']);
+    expect((await page.store.files(page.id))?.files).toHaveLength(3);
+  });
+
+  it('other causes are named, each time', async () => {
+    const page = await load();
+    for (const name of ['damaged', 'SecurityError']) {
+      browser.fail(name);
+      await page.stored();
+    }
+    expect(page.useStorageProblems.getState()).toEqual(['damaged', 'forbidden']);
+  });
 });

@@ -21,6 +21,8 @@ vi.mock('../../base/session/session.ts', () => ({
 }));
 vi.mock('../../base/session/reportNoRoom.ts', () => ({ reportNoRoom: () => false }));
 vi.mock('../../base/stores/Director.ts', () => ({ director: {} }));
+vi.mock('../keep/setAside.ts', () => ({ setClusterAside: () => () => undefined }));
+vi.mock('../keep/OpenVisit.ts', () => ({ OpenVisit: {} }));
 vi.mock('./sharedFiles.ts', () => ({ showRunFiles: () => undefined }));
 vi.mock('../../base/link/selection.ts', () => ({ writeSelection: () => undefined }));
 

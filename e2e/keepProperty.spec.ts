@@ -1,0 +1,200 @@
+import { readFileSync } from 'node:fs';
+import type { BrowserContext, Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import fc from 'fast-check';
+import { dropFiles } from './fixtures/dropFiles.ts';
+import { SavedWork } from './fixtures/SavedWork.ts';
+import { TaskStrip } from './fixtures/TaskStrip.ts';
+import { test } from './fixtures/test.ts';
+
+const { link: RUN } = JSON.parse(
+  readFileSync(new URL('released/14ba4a1.json', import.meta.url), 'utf8'),
+) as { link: string };
+
+const PLAIN = '/?lang=en';
+
+const ready = (page: Page): Promise<void> => page.evaluate(() => window.kubarium.ready);
+const keep = (page: Page): Promise<void> => page.evaluate(() => window.kubarium.keep());
+
+/** Someone who makes things with numbered names, in one or more tabs. */
+class Visitor {
+  readonly made: string[] = [];
+  readonly #context: BrowserContext;
+  page: Page;
+  #lines = 0;
+
+  constructor(page: Page) {
+    this.#context = page.context();
+    this.page = page;
+  }
+
+  name(): string {
+    this.made.push(`made-${this.made.length}-here`);
+    return this.made.at(-1)!;
+  }
+
+  /** Runs a line in the terminal, and returns all that the terminal shows. */
+  async type(line: string): Promise<string> {
+    const { page } = this;
+    const field = page.getByRole('textbox', { name: 'Command line' });
+    if (!(await field.isVisible())) await page.getByRole('tab', { name: 'Terminal' }).click();
+    await field.fill(`${line}; echo end-$((${++this.#lines}))`);
+    await field.press('Enter');
+    await expect(page.getByRole('log')).toContainText(`end-${this.#lines}`);
+    return page.getByRole('log').innerText();
+  }
+
+  /** Waits until the page has carried out its URL, and has its lesson if the visit is in one. */
+  async settle(): Promise<void> {
+    const { page } = this;
+    await ready(page);
+    await expect(page.locator('[data-id="note/link-step"]')).toHaveCount(0);
+    const { stdout } = await page.evaluate(() => window.kubarium.kubectl('config current-context'));
+    if (stdout.trim() === 'lesson-lab') await new TaskStrip(page).expectPhase('open');
+    await page.evaluate(() => window.kubarium.pause());
+  }
+
+  async go(url: string): Promise<void> {
+    await this.page.goto('about:blank');
+    await this.page.goto(url);
+    await this.settle();
+  }
+
+  async leaveLesson(): Promise<void> {
+    const back = this.page.locator('[data-id="button/my-cluster"]');
+    if (!(await back.isVisible())) return;
+    await back.click();
+    await expect
+      .poll(async () => this.page.evaluate(() => window.kubarium.kubectl('config get-contexts')))
+      .not.toMatchObject({ stdout: expect.stringContaining('lesson-lab') });
+    await this.settle();
+  }
+
+  async openTab(url: string): Promise<void> {
+    this.page = await this.#context.newPage();
+    await this.go(url);
+  }
+
+  /** Returns the names in the files and objects that this tab reaches. */
+  async look(): Promise<readonly string[]> {
+    const shown = await this.type('clear; cat *.yaml */*.yaml /tmp/*; kubectl get cm -o name');
+    return shown.match(/made-\d+-here/g) ?? [];
+  }
+}
+
+const replaced = async ({ page }: Visitor): Promise<void> => {
+  await page.evaluate(() => window.kubarium.shown().then(window.kubarium.pause));
+};
+
+const STEPS = {
+  async edit(visitor) {
+    await visitor.type(`echo '# ${visitor.name()}' >> homework.yaml`);
+  },
+  async drop(visitor) {
+    const name = visitor.name();
+    await dropFiles(visitor.page.locator('body'), [[`${name}.yaml`, `# ${name}`]]);
+    await visitor.page.getByText(`${name}.yaml`).first().waitFor({ state: 'attached' });
+  },
+  async note(visitor) {
+    await visitor.type(`echo ${visitor.name()} >> /tmp/notes`);
+  },
+  async create(visitor) {
+    await visitor.type(`kubectl create configmap ${visitor.name()}`);
+  },
+  link: (visitor) => visitor.go(`${PLAIN}&scenario=small#template=deployment`),
+  sharedLink: (visitor) => visitor.go(PLAIN + RUN),
+  plainUrl: (visitor) => visitor.go(PLAIN),
+  async lesson({ page }) {
+    const id = page.url().includes('first-pod') ? 'first-deployment' : 'first-pod';
+    await page.evaluate((hash) => void (window.location.hash = hash), `lesson=${id}`);
+    await page.locator(`[data-id^="task/${id}."][aria-current="true"]`).waitFor();
+    await new TaskStrip(page).expectPhase('open');
+    await page.evaluate(() => window.kubarium.pause());
+  },
+  leaveLesson: (visitor) => visitor.leaveLesson(),
+  async open(visitor) {
+    await visitor.leaveLesson();
+    const web = () => visitor.page.evaluate(() => window.kubarium.kubectl('get deploy,cm -o name'));
+    await dropFiles(visitor.page.locator('body'), [['run.kubarium', RUN.slice('#run='.length)]]);
+    await expect.poll(async () => (await web()).stdout).toMatch(/^(?![^]*made-)[^]*apps\/web/);
+    await replaced(visitor);
+  },
+  async resize(visitor) {
+    await visitor.leaveLesson();
+    await new SavedWork(visitor.page).choose('scenario/small');
+    await expect(visitor.page).toHaveURL(/scenario=small/);
+    await replaced(visitor);
+  },
+  async reload(visitor) {
+    await visitor.page.reload();
+    await visitor.settle();
+  },
+  secondTab: (visitor) => visitor.openTab(PLAIN),
+  async closeTab(visitor) {
+    await visitor.page.close();
+    await visitor.openTab(PLAIN);
+  },
+} satisfies Record<string, (visitor: Visitor) => Promise<void>>;
+
+type Step = keyof typeof STEPS;
+
+const MAKING: readonly Step[] = ['edit', 'drop', 'note', 'create', 'create'];
+const MOVING = (Object.keys(STEPS) as Step[]).filter((step) => !MAKING.includes(step));
+
+/** Something is made, and then one to three things happen that could lose it. */
+const round = fc
+  .tuple(
+    fc.constantFrom(...MAKING),
+    fc.array(fc.constantFrom(...MOVING), { minLength: 1, maxLength: 3 }),
+  )
+  .map(([making, moving]) => [making, ...moving]);
+
+/** `KUBARIUM_SEED` and `KUBARIUM_SEQUENCES` draw others. */
+const SEQUENCES = fc.sample(fc.array(round, { minLength: 5, maxLength: 5 }), {
+  seed: Number(process.env['KUBARIUM_SEED'] ?? 1),
+  numRuns: Number(process.env['KUBARIUM_SEQUENCES'] ?? 3),
+  unbiased: true,
+});
+
+/** Opens every entry of the saved work, and returns the names in them. */
+async function lookEverywhere(visitor: Visitor): Promise<ReadonlySet<string>> {
+  const found = new Set<string>();
+  const seen = new Set<string>();
+  const list = new SavedWork(visitor.page);
+  for (;;) {
+    if (await new TaskStrip(visitor.page).region.isVisible()) await visitor.leaveLesson();
+    for (const name of await visitor.look()) found.add(name);
+    await keep(visitor.page);
+    await list.show();
+    const [open, ...others] = await list.entries.evaluateAll((entries) =>
+      entries.map((entry) => entry.getAttribute('data-id')!),
+    );
+    seen.add(open!);
+    const next = others.find((id) => !seen.has(id));
+    if (!next) return found;
+    await list.follow(list.dialog.locator(`[data-id="${next}"]`).getByText('Open', { exact: true }));
+    await visitor.settle();
+  }
+}
+
+for (const [index, rounds] of SEQUENCES.entries()) {
+  const steps = rounds.flat();
+  test(`all that was made can be reached after sequence ${index + 1}: ${steps.join(', ')}`, async ({
+    page,
+    context,
+  }) => {
+    test.slow();
+    await context.addInitScript(() => {
+      if (window.location.protocol !== 'about:') localStorage.setItem('kubarium.terminal.plain', '1');
+    });
+    const visitor = new Visitor(page);
+    await visitor.go(`${PLAIN}&scenario=small`);
+    for (const step of steps) {
+      await test.step(step, () => STEPS[step](visitor));
+      await keep(visitor.page);
+    }
+    for (const tab of context.pages()) await tab.close();
+    await visitor.openTab(PLAIN);
+    expect([...(await lookEverywhere(visitor))].sort()).toEqual([...visitor.made].sort());
+  });
+}
