@@ -80,8 +80,6 @@ test('files are opened and applied with one Undo, and a saved run opens beside t
   const summary = page.locator('[data-id="files/applied"]');
   await expect(summary).toContainText('1 object refused · 2 created');
   await page.evaluate(() => window.kubarium.pause());
-  // At this pace a pause can fall between two events of one instant, and a replay runs both.
-  await page.evaluate(() => window.kubarium.advance('1s'));
   await summary.getByRole('button', { name: 'b.yaml, line 6' }).click();
   await expect(editor.region).toContainText('kubectl apply -f b.yaml');
 

@@ -6,6 +6,8 @@ export interface Goal {
   readonly id: number;
   /** Virtual time to reach; Infinity: until `left` is 0. */
   readonly until: number;
+  /** The last step to take at the time `until`, for a moment between two events of that instant. */
+  readonly lastStep?: number | undefined;
   /** Remaining steps: queue entries, or hops of users' chains. */
   left: number;
   readonly of: 'event' | 'hop' | 'time';

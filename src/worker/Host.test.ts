@@ -128,6 +128,37 @@ describe('Host', () => {
     expect(() => third.order({ ask: 'restore', bytes: new Uint8Array(9) })).toThrow('BadSnapshot');
   });
 
+  describe('[WO6] a run that is shared between two events of one instant', () => {
+    /** Returns a page that has paused at such a moment. */
+    function pausedWithinInstant(): HostPage {
+      const page = new HostPage('small');
+      page.call('POST', PODS, POD);
+      const { sim } = page.host.present!.run.cluster;
+      while (sim.queue.peekAt() > sim.now) page.order({ ask: 'step', n: 1 });
+      return page;
+    }
+
+    it.each([
+      ['no command', []],
+      ['commands', [faultOf('stop', 'worker-1'), faultOf('start', 'worker-1')]],
+    ])('is replayed to its step, with %s at that step', (_, orders) => {
+      const page = pausedWithinInstant();
+      for (const order of orders) page.order(order);
+      const { input, hash } = page.order({ ask: 'sharedMoment' });
+      page.order({ ask: 'start', config: input.config, input });
+      expect(page.order({ ask: 'sharedMoment' })).toEqual({ input, hash });
+    });
+
+    it.each([true, false])('with other step numbers reaches its time (byTime: %s)', (byTime) => {
+      const page = pausedWithinInstant();
+      const { config, commands, until } = page.order({ ask: 'input' });
+      const input = { config, commands, until: { ...until, step: 1 } };
+      page.order({ ask: 'start', config, input, byTime });
+      const reached = page.order({ ask: 'input' }).until;
+      expect([reached.at, reached.step > until.step]).toEqual([until.at, byTime]);
+    });
+  });
+
   it('[WO8] at story pace each hop of a chain waits until it was shown', () => {
     const page = new HostPage('default', false);
     page.send({ type: 'pace', pace: 'story' });

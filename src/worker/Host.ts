@@ -317,7 +317,9 @@ export class Host {
     if (!o.input) return { divergedAt: -1 };
     run.repeat(o.input.commands, o.input.until, o.byTime);
     const answer = (): unknown => ({ divergedAt: run.divergedAt });
-    return this.#goal({ id, until: o.input.until.at, left: 1, of: 'time', answer, way: 'repeat' });
+    const { at: until, step } = o.input.until;
+    const lastStep = o.byTime ? undefined : step;
+    return this.#goal({ id, until, lastStep, left: 1, of: 'time', answer, way: 'repeat' });
   }
 
   #profile(run: Run, o: ProfileOrder): unknown {
@@ -391,7 +393,7 @@ export class Host {
     while (this.#hurried) {
       const goal = this.#goals.first;
       const rows = sim.trace.marks().caused;
-      const stepped = run.step(goal?.until ?? Infinity);
+      const stepped = run.step(goal?.until ?? Infinity, goal?.lastStep);
       const byStory = goal?.of === 'hop' && this.#pacer.pace === 'story';
       const made = byStory ? this.#pacer.look(started, sim) : sim.trace.marks().caused > rows;
       const hop = made || (this.#ended(run) && !(byStory && this.#pacer.awaitsFault(sim)));

@@ -5,6 +5,10 @@ import { checkSize, runHash } from './run/presetLimits.ts';
 import type { Run } from './run/Run.ts';
 import { encodeSnapshot } from './run/snapshot.ts';
 
+function inputOf(run: Run): RunInput {
+  return { config: run.cluster.config, commands: run.commands, until: run.stamp() };
+}
+
 /** The questions about the run itself. They need no reader, so a cluster can always be saved. */
 export const RUN_QUESTIONS = {
   /** State hash: 16 hexadecimal digits. */
@@ -21,10 +25,8 @@ export const RUN_QUESTIONS = {
     checkSize(cluster, 'snapshot');
     return encodeSnapshot({ config: cluster.config, commands, cluster: cluster.save() });
   },
-  /** Configuration, commands and moment of this run: the content of a share code. */
-  input: (run: Run): RunInput => ({
-    config: run.cluster.config,
-    commands: run.commands,
-    until: run.stamp(),
-  }),
+  /** Configuration, commands and moment of this run. */
+  input: inputOf,
+  /** The content of a share code. It is one question, because the clock may move between two. */
+  sharedMoment: (run: Run) => ({ input: inputOf(run), hash: runHash(run.cluster) }),
 };

@@ -177,11 +177,13 @@ export class Run {
 
   /**
    * Runs the next step up to a time, including recorded commands that are due. Returns false when
-   * there is none; the clock then stays at the last step.
+   * there is none; the clock then stays at the last step. Of the events at exactly that time, it
+   * runs none after `lastStep`.
    */
-  step(until: number): boolean {
+  step(until: number, lastStep = Infinity): boolean {
     const { sim } = this.cluster;
     if (this.#next < this.#branch.commands.length && !this.#repeat(until)) return false;
+    if (sim.steps >= lastStep && sim.queue.peekAt() >= until) return false;
     if (!sim.step(until)) return false;
     this.#keepIfDue();
     return true;

@@ -42,10 +42,7 @@ export type Moment = Omit<SharedRun, 'file' | 'files'>;
 
 /** Records exactly this moment. */
 export async function recordMoment(): Promise<Moment> {
-  const [input, hash] = await Promise.all([
-    session.order({ ask: 'input' }),
-    session.order({ ask: 'hash' }),
-  ]);
+  const { input, hash } = await session.order({ ask: 'sharedMoment' });
   const { story } = usePlayback.getState();
   const hop = captionHop(usePlayback.getState());
   const { config, commands, until } = input;
