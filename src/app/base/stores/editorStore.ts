@@ -211,12 +211,14 @@ export function markAsOpened(names: ReadonlySet<string>): void {
   }));
 }
 
-/** Records that a file has the latest manifests of a Compose file. */
-export function markConverted(id: number, converted: NonNullable<EditorFile['converted']>): void {
+/** Records that a file has the latest manifests of a Compose file, or of none. */
+export function markConverted(id: number, converted: EditorFile['converted']): void {
   useEditor.setState(({ files }) => ({
     files: files.map((file) => {
       if (file.id === id) return { ...file, converted };
-      return file.converted?.from === converted.from ? { ...file, converted: undefined } : file;
+      return converted && file.converted?.from === converted.from
+        ? { ...file, converted: undefined }
+        : file;
     }),
   }));
 }

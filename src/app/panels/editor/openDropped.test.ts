@@ -13,6 +13,7 @@ import { handIn } from '../../base/session/handedIn.ts';
 import {
   activeFile,
   FIRST_FILES,
+  markConverted,
   restoreFiles,
   setText,
   useEditor,
@@ -123,6 +124,17 @@ describe('a file whose name exists', () => {
     expect(await drop('.env', cp949('PW=한'))).toMatchObject([{ code: 'encoding' }]);
     expect(await drop('.env', 'PW=한')).toEqual([]);
     expect([...allContents()].slice(2)).toEqual([['.env', 'PW=한']]);
+  });
+
+  it.each([MAP, Uint8Array.of(0, 1)])('is no conversion until Undo, case %#', async (bytes) => {
+    const converted = { from: 'compose.yaml', text: 'a: b' };
+    const conversions = () => useEditor.getState().files.flatMap((file) => file.converted ?? []);
+    await drop('manifests.yaml', converted.text);
+    markConverted(shown().id, converted);
+    await drop('manifests.yaml', bytes);
+    expect(conversions()).toEqual([]);
+    opened()!.undo!();
+    expect(conversions()).toEqual([converted]);
   });
 
   it('has no note if it is the same', async () => {

@@ -1,3 +1,4 @@
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import {
   activateFile,
   activateFileNamed,
@@ -6,6 +7,7 @@ import {
   freeName,
   isExample,
   markAsOpened,
+  markConverted,
   removeBinary,
   useEditor,
   writeBinary,
@@ -21,6 +23,7 @@ interface Change {
   readonly before: string | undefined;
   readonly after: string;
   readonly wasAsOpened: boolean;
+  readonly converted: EditorFile['converted'];
   readonly backup: string | undefined;
 }
 
@@ -42,24 +45,27 @@ function backUp(name: string, incoming: readonly string[] = []): string | undefi
   return backup;
 }
 
-/** Writes or removes a file. The results of its last Apply are about another text. */
-function replace(name: string, content: string | undefined): void {
+/** Writes or removes a file. Its last Apply and its conversion are about another text. */
+function replace(name: string, content: string | undefined, converted?: Change['converted']): void {
   const id = named(name)?.id;
   dropVerdicts((other) => other !== id);
-  if (content !== undefined) return void writeContent(name, content);
-  if (id !== undefined) discardFile(id);
-  removeBinary(name);
+  if (content === undefined) {
+    if (id !== undefined) discardFile(id);
+    return removeBinary(name);
+  }
+  const written = writeContent(name, content);
+  if (written !== undefined) markConverted(written, converted);
 }
 
 /** Takes back a drop. What the user has typed since then is kept too. */
 function undo(changes: readonly Change[], active: number): void {
   const backups: string[] = [];
-  for (const { name, before, after, backup } of changes) {
+  for (const { name, before, after, converted, backup } of changes) {
     const isChanged = readContent(name) !== after;
     if (isChanged && before === undefined) continue;
     const later = isChanged ? backUp(name) : undefined;
     if (later !== undefined) backups.push(later);
-    replace(name, before);
+    replace(name, before, converted);
     if (backup !== undefined && readContent(backup) === before) replace(backup, undefined);
   }
   markAsOpened(new Set(changes.filter((change) => change.wasAsOpened).map(({ name }) => name)));
@@ -90,8 +96,8 @@ export function putFiles(contents: ReadonlyMap<string, string>): Opened | undefi
   for (const [name, after] of contents) {
     const before = readContent(name);
     if (before === after) continue;
-    const wasAsOpened = named(name)?.isAsOpened === true;
-    changes.push({ name, before, after, wasAsOpened, backup: backUp(name, names) });
+    const { isAsOpened: wasAsOpened = false, converted } = named(name) ?? {};
+    changes.push({ name, before, after, wasAsOpened, converted, backup: backUp(name, names) });
     replace(name, after);
   }
   markAsOpened(new Set(names));
