@@ -166,6 +166,7 @@ export class ScenePlayer {
     if (story.root !== this.#root) {
       this.#opened.clear();
       this.#next = undefined;
+      this.#leaveStackIfClosed();
       this.#root = story.root;
     }
     const hop = story.hops[n - 1];
@@ -234,15 +235,19 @@ export class ScenePlayer {
   #remove(): void {
     this.#timer.clear();
     this.#open = undefined;
-    this.#leaveStack?.();
+    this.#leaveStackIfClosed();
     this.#release?.();
   }
 
-  /** Lets Escape close the scene that is shown, or the one that the user is waiting for. */
+  #leaveStackIfClosed(): void {
+    if (!this.#scene && this.#next?.hop !== 0) this.#leaveStack?.();
+  }
+
+  /** Lets Escape close the scene, also while it is hidden or the user is waiting for it. */
   #joinStack(): void {
     this.#leaveStack?.();
     this.#leaveStack = closeOnEscape(() => {
-      this.#open?.scene.onEscape?.();
+      (this.#open ?? this.#hidden)?.scene.onEscape?.();
       this.close();
     }, 'view');
   }
