@@ -59,3 +59,15 @@ it.each([
   const proxy = chosen(`https://${host}`, { HTTPS_PROXY: 'proxy:1', NO_PROXY: excluded });
   expect(proxy === undefined ? 'direct' : 'proxy').toBe(way);
 });
+
+it.each(['12/ab', '12#ab', '12?ab', 'a\\b', '/a', 'a@b/c', 'a://b', 'a b:c', '비밀#'])(
+  'takes %s as a password, although it is not escaped',
+  (password) => {
+    for (const scheme of ['', 'http://', 'SOCKS5://']) {
+      const HTTPS_PROXY = `${scheme}corp\\jane:${password}@proxy:3128/`;
+      const proxy = proxyFromEnvironment(new URL('https://api.test'), { HTTPS_PROXY })!;
+      const parts = [proxy.username, proxy.password, proxy.host].map(decodeURIComponent);
+      expect(parts).toEqual(['corp\\jane', password, 'proxy:3128']);
+    }
+  },
+);

@@ -2,6 +2,7 @@ import { domainToASCII } from 'node:url';
 import ipaddr from 'ipaddr.js';
 import { isIP } from '../../go/ip.ts';
 import { endpointOf } from './endpointOf.ts';
+import { parseProxyUrl } from './parseProxyUrl.ts';
 
 function variable(environment: NodeJS.ProcessEnv, name: string): string {
   return environment[name] || environment[name.toLowerCase()] || '';
@@ -45,6 +46,5 @@ export function proxyFromEnvironment(url: URL, environment = process.env): URL |
   if (setting === '' || isLoopback(endpointOf(url).host)) return undefined;
   const entries = variable(environment, 'NO_PROXY').toLowerCase().split(',');
   if (entries.some((entry) => excludes(entry.trim(), url))) return undefined;
-  const withScheme = setting.includes('://') ? setting : `http://${setting}`;
-  return URL.canParse(withScheme) ? new URL(withScheme) : undefined;
+  return parseProxyUrl(/^\s*[a-z\d]+:\/\//i.test(setting) ? setting : `http://${setting}`);
 }

@@ -188,6 +188,12 @@ describe('a proxy', () => {
     expect(api.requests).toEqual([]);
   });
 
+  it('of proxy-url may have a password that is not escaped', () => {
+    const config = api.kubeconfig({ 'proxy-url': 'http://jane:12/a#b@127.0.0.1:3128' });
+    const { proxy } = loadLogin(api.write('unescaped', config), undefined);
+    expect(proxy?.href).toBe('http://jane:12%2Fa%23b@127.0.0.1:3128/');
+  });
+
   it('is named when it refuses or is down', async () => {
     const { proxy, url } = await startProxy('http');
     const config = api.kubeconfig({ 'proxy-url': url.replace('//', '//jane:secret@') });

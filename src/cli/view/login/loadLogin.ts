@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
+import { parseProxyUrl } from '../../network/parseProxyUrl.ts';
 import { proxyFromEnvironment } from '../../network/proxyFromEnvironment.ts';
 import type { Entry } from './Kubeconfig.ts';
 import { Kubeconfig } from './Kubeconfig.ts';
@@ -32,20 +33,21 @@ function configFiles(given: string | undefined): readonly string[] {
   throw new Error(`there is no kubeconfig at ${wanted.join(', ')}; name one with --kubeconfig`);
 }
 
-function parseUrl(text: string, protocols: RegExp): URL | undefined {
-  const url = URL.canParse(text) ? new URL(text) : undefined;
-  return url && url.host !== '' && protocols.test(url.protocol) ? url : undefined;
+function isUrlOf(protocols: RegExp, url: URL | undefined): url is URL {
+  return url !== undefined && url.host !== '' && protocols.test(url.protocol);
 }
 
 /** Returns the URLs of a cluster's server and proxy. The errors do not quote them, as they may contain passwords. */
 function routeTo(name: string, cluster: Entry<'cluster'>): Pick<Login, 'server' | 'proxy'> {
   const { server: given, 'proxy-url': proxyUrl } = cluster;
   if (given === '') throw new Error(`the cluster "${name}" has no server`);
-  const server = parseUrl(given.includes('://') ? given : `http://${given}`, /^https?:$/);
-  if (!server) throw new Error(`the server of the cluster "${name}" is not an http or https URL`);
+  const address = given.includes('://') ? given : `http://${given}`;
+  const server = URL.canParse(address) ? new URL(address) : undefined;
+  if (!isUrlOf(/^https?:$/, server))
+    throw new Error(`the server of the cluster "${name}" is not an http or https URL`);
   if (proxyUrl === '') return { server, proxy: proxyFromEnvironment(server) };
-  const proxy = parseUrl(proxyUrl, /^(?:https?|socks(?:4a?|5h?)?):$/);
-  if (proxy) return { server, proxy };
+  const proxy = parseProxyUrl(proxyUrl);
+  if (isUrlOf(/^(?:https?|socks(?:4a?|5h?)?):$/, proxy)) return { server, proxy };
   throw new Error(`the proxy-url of the cluster "${name}" is not an http, https or socks5 URL`);
 }
 
