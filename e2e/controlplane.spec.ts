@@ -9,9 +9,11 @@ function advance(page: Page, time: string): Promise<number> {
   return page.evaluate((t) => window.kubarium.advance(t), time);
 }
 
-/** The machine whose member leads. */
-async function leading(page: Page): Promise<string> {
-  const id = await page.locator('.member.leader').getAttribute('data-id');
+/** Waits until one healthy member leads that is not the `former` leader, and returns its machine. */
+async function leading(page: Page, former = ''): Promise<string> {
+  const leader = page.locator(`.member.leader:not(.bad, [data-id="member/${former}"])`);
+  await expect(leader).toHaveCount(1);
+  const id = await leader.getAttribute('data-id');
   return id!.slice('member/'.length);
 }
 
@@ -40,9 +42,8 @@ test(
     await expect(page.locator('[data-id="led/change"]')).toHaveText(
       /no leader for \d+(\.\d+)? m?s/,
     );
+    const second = await leading(page, first);
     await expect(page.locator('.member.leader')).toHaveCount(1);
-    const second = await leading(page);
-    expect(second).not.toBe(first);
     await page.locator(`[data-id="cut/${second}"]`).click();
     await advance(page, '4s');
     await expect(page.locator('[data-id="region/quorum"]')).toContainText(LOST);

@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { director } from '../../base/stores/Director.ts';
 import type { Beat } from '../../base/stores/Scene.ts';
 import { useCaptionLink } from './captionLink.ts';
@@ -9,7 +9,7 @@ export function useCaption(
   beat: Beat | undefined,
   onNext: () => void,
 ): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!beat) return undefined;
     const scene = { kind, beats: [beat], onNext, ...useCaptionLink.getState() };
     return director.captions.claim(kind, scene);

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import { useEffect, useMemo } from 'react';
+import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PathBackend } from '../../../../protocol/requestPath.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
@@ -77,7 +77,8 @@ function SmallHead({ isBlock }: { isBlock: boolean }) {
 export function PathTab({ size, isBlock }: { size: PathSize; isBlock: boolean }) {
   const { services, own } = useServices();
   const { large, width, height } = PLANS[size];
-  useEffect(() => {
+  // As soon as the picture is on the screen, a key must reach its caption and not the story.
+  useLayoutEffect(() => {
     player.setVisible(true);
     return () => player.setVisible(false);
   }, []);
