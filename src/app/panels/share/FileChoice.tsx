@@ -1,22 +1,21 @@
 import { useTranslation } from 'react-i18next';
 import { editorText, readContent } from '../editor/fileContents.ts';
 import { hasSecret } from './secrets.ts';
-import { isPrivateFile } from './sharedFiles.ts';
 
 interface Props {
   readonly names: readonly string[];
+  readonly privateNames: ReadonlySet<string>;
   readonly chosen: readonly string[];
   readonly onToggle: (name: string) => void;
 }
 
 /** Lists the editor's files, each with a checkbox that includes it in what is shared. */
-export function FileChoice({ names, chosen, onToggle }: Props) {
+export function FileChoice({ names, privateNames, chosen, onToggle }: Props) {
   const { t } = useTranslation('share');
   const warning = (name: string): string | undefined => {
-    const content = readContent(name) ?? '';
-    if (isPrivateFile(name, content)) return t('files.env');
-    const decoded = editorText(name, content);
-    return 'text' in decoded && hasSecret(decoded.text) ? t('files.secret') : undefined;
+    const decoded = editorText(name, readContent(name) ?? '');
+    if ('text' in decoded && hasSecret(decoded.text)) return t('files.secret');
+    return privateNames.has(name) ? t('files.env') : undefined;
   };
   return (
     <fieldset className="share-files" data-id="share/files">

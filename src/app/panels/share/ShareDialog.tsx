@@ -10,8 +10,8 @@ import { FileChoice } from './FileChoice.tsx';
 import { LinkForm } from './LinkForm.tsx';
 import type { Moment, Share } from './makeShare.ts';
 import { LINK_MAX, pageAddress } from './makeShare.ts';
+import { hasConvertedVariables } from './privateFiles.ts';
 import { writesSecret } from './secrets.ts';
-import { hasConvertedVariables } from './sharedFiles.ts';
 import { useSharing } from './useSharing.ts';
 import '../../base/kit/dialog.css';
 import './share.css';
@@ -89,10 +89,10 @@ export function ShareDialog({
   onClose: () => void;
 }) {
   const { t } = useTranslation('share');
-  const { moment, names, chosen, toggle, share, error } = useSharing();
+  const { moment, names, privateNames, chosen, toggle, share, error } = useSharing();
   const contents = (
     <>
-      <FileChoice names={names} chosen={chosen} onToggle={toggle} />
+      <FileChoice names={names} privateNames={privateNames} chosen={chosen} onToggle={toggle} />
       {hasConvertedVariables() && <p className="share-warning">{t('secrets.converted')}</p>}
       {moment && writesSecret(moment.commands) && <p className="share-warning">{t('secrets')}</p>}
       {error !== undefined && <Failure error={error} />}

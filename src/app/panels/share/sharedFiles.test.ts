@@ -17,14 +17,9 @@ import {
 } from '../../base/stores/editorStore.ts';
 import { allContents, writeContent } from '../editor/fileContents.ts';
 import { fileStep } from './fileStep.ts';
+import { hasConvertedVariables } from './privateFiles.ts';
 import { hasSecret, writesSecret } from './secrets.ts';
-import {
-  hasConvertedVariables,
-  isEnvFile,
-  isPrivateFile,
-  packFiles,
-  showRunFiles,
-} from './sharedFiles.ts';
+import { packFiles, showRunFiles } from './sharedFiles.ts';
 
 vi.stubGlobal('window', {});
 pageClock.inject(new HandClock());
@@ -102,29 +97,6 @@ it.each([
 it('a run that could not be opened is not written', async () => {
   const files = [{ name: 'a', text: 'a'.repeat(20_000_000) }];
   await expect(encodeShare({ ...RUN, files })).rejects.toMatchObject({ problem: 'size' });
-});
-
-it('knows env files by their names', () => {
-  const names = [
-    '.env',
-    '.env.local',
-    'app.env',
-    'a/b/.env',
-    'APP.ENV',
-    '.env.bak',
-    '.env-prod',
-    '.envrc',
-    'env',
-    'env (1)',
-    'env-2.bak',
-  ];
-  const others = ['envoy.yaml', 'env.yaml', 'a.env/b.yaml', 'environment', 'a.envoy'];
-  expect([...names, ...others].filter(isEnvFile)).toEqual(names);
-});
-
-it('leaves out a private key, but not a certificate', () => {
-  expect(isPrivateFile('tls.key', '-----BEGIN RSA PRIVATE KEY-----')).toBe(true);
-  expect(isPrivateFile('tls.crt', '-----BEGIN CERTIFICATE-----')).toBe(false);
 });
 
 it('warns about converted manifests only beside an env file', () => {

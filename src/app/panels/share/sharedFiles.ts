@@ -1,4 +1,3 @@
-import { baseName } from '../../../engine/shell/paths.ts';
 import { fromBytes, isUtf8, toBytes } from '../../../engine/shell/text/bytes.ts';
 import type { SharedFile, SharedRun } from '../../base/link/shareCode.ts';
 import { fromBase64Url, toBase64Url } from '../../base/link/shareCode.ts';
@@ -14,28 +13,6 @@ import { allContents, editorText, isUneditedExample } from '../editor/fileConten
 import { closeFilesNotes } from '../editor/files/filesNotes.ts';
 
 type RunFiles = Pick<SharedRun, 'file' | 'files'>;
-
-/**
- * Returns whether a file is named like one with environment variables, which are often passwords:
- * `.env`, `.env.local`, `app.env`, `.envrc`, and `env`, as browsers save `.env`.
- */
-export function isEnvFile(name: string): boolean {
-  return (
-    /(?:^|\.)env(?:rc)?(?:-\d+| \(\d+\))?(?:$|\.)|\.env[-_]/i.test(baseName(name)) &&
-    !/^env\.(?:ya?ml|json)$/i.test(baseName(name))
-  );
-}
-
-/** Returns whether a file is shared only if the user ticks it: an env file, or one with a private key. */
-export function isPrivateFile(name: string, content = ''): boolean {
-  return isEnvFile(name) || content.includes('PRIVATE KEY-----');
-}
-
-/** Returns whether the values of an env file may have been copied into converted manifests. */
-export function hasConvertedVariables(): boolean {
-  const { files } = useEditor.getState();
-  return files.some(({ converted }) => converted) && files.some(({ name }) => isEnvFile(name));
-}
 
 /** Returns the fields of a run for these contents. `front` is the file that the editor shows. */
 export function packFiles(contents: ReadonlyMap<string, string>, front: EditorFile): RunFiles {

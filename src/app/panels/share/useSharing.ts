@@ -1,12 +1,14 @@
 import { useEffect, useState } from 'react';
-import { fileNames, readContent } from '../editor/fileContents.ts';
+import { allContents, fileNames } from '../editor/fileContents.ts';
 import type { Moment, Share } from './makeShare.ts';
 import { makeShare, recordMoment } from './makeShare.ts';
-import { isPrivateFile } from './sharedFiles.ts';
+import { privateFiles } from './privateFiles.ts';
 
 interface Sharing {
   readonly moment: Moment | undefined;
   readonly names: readonly string[];
+  /** The files that are not ticked at first. */
+  readonly privateNames: ReadonlySet<string>;
   readonly chosen: readonly string[];
   readonly toggle: (name: string) => void;
   /** Is undefined until it has exactly the chosen files. */
@@ -17,8 +19,9 @@ interface Sharing {
 /** Records the moment at which the dialog opens, and shares it with the files that the user ticks. */
 export function useSharing(): Sharing {
   const [names] = useState(fileNames);
+  const [privateNames] = useState(() => privateFiles(allContents()));
   const [chosen, setChosen] = useState<readonly string[]>(() =>
-    names.filter((name) => !isPrivateFile(name, readContent(name))),
+    names.filter((name) => !privateNames.has(name)),
   );
   const [moment, setMoment] = useState<Moment>();
   const [made, setMade] = useState<{ of?: readonly string[]; share?: Share; error?: unknown }>({});
@@ -39,5 +42,5 @@ export function useSharing(): Sharing {
   const toggle = (name: string): void =>
     setChosen(chosen.includes(name) ? chosen.filter((other) => other !== name) : [...chosen, name]);
   const share = made.of === chosen ? made.share : undefined;
-  return { moment, names, chosen, toggle, share, error: made.error };
+  return { moment, names, privateNames, chosen, toggle, share, error: made.error };
 }
