@@ -11,9 +11,11 @@ import { LinkProblems } from '../../base/link/LinkProblems.tsx';
 import { CHOICES, parseLink } from '../../base/link/parseLink.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { allContents } from '../editor/fileContents.ts';
 import { FileChoice } from './FileChoice.tsx';
 import { fileStep } from './fileStep.ts';
 import './linkForm.css';
+import { privateFiles } from './privateFiles.ts';
 import { hasSecret } from './secrets.ts';
 import { LINK_MAX, pageAddress } from './makeShare.ts';
 import type { LinkDraft } from './snippets.ts';
@@ -166,6 +168,7 @@ function Result({ draft, panels }: { draft: LinkDraft; panels: string | undefine
 function FilesInSteps({ steps }: Pick<LinkDraft, 'steps'>) {
   const { t } = useTranslation('share');
   const files = useEditor((state) => state.files).filter(({ text }) => text !== '');
+  const [privateNames] = useState(() => privateFiles(allContents()));
   const carries = (step: LinkDraft['steps'][number], file: (typeof files)[number]): boolean =>
     step.value === fileStep(file).value;
   const toggle = (name: string): void => {
@@ -179,6 +182,7 @@ function FilesInSteps({ steps }: Pick<LinkDraft, 'steps'>) {
       {files.length > 0 && (
         <FileChoice
           names={files.map(({ name }) => name)}
+          privateNames={privateNames}
           chosen={chosen.map(({ name }) => name)}
           onToggle={toggle}
         />
