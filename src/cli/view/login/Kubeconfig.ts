@@ -2,6 +2,7 @@ import { dirname, resolve, sep } from 'node:path';
 import * as v from 'valibot';
 import { decodeBytes } from '../../../engine/shell/text/decodeBytes.ts';
 import { parseGoYaml } from '../../../go/yaml/parseGoYaml.ts';
+import { copyHints } from '../../../kubectl/manifest/copyHints.ts';
 import { readLoginFile } from './readLoginFile.ts';
 
 // As in Go, a field that is missing or null has its zero value.
@@ -95,9 +96,12 @@ export class Kubeconfig {
     if ('refused' in decoded && decoded.refused === 'binary')
       throw this.#invalid(`line ${decoded.line} is not text in UTF-8 or UTF-16`);
     // Comments in another encoding, such as CP949, do not matter.
-    const parsed = parseGoYaml('text' in decoded ? decoded.text : String(bytes));
-    if ('error' in parsed)
-      throw this.#invalid(`invalid YAML${parsed.line ? ` at line ${parsed.line}` : ''}`);
+    const source = 'text' in decoded ? decoded.text : String(bytes);
+    const parsed = parseGoYaml(source);
+    if ('error' in parsed) {
+      const place = parsed.line ? ` at line ${parsed.line}` : '';
+      throw this.#invalid(`invalid YAML${place}\n${copyHints(source, file).join('')}`.trimEnd());
+    }
     this.#content = this.#check(FILE, parsed.value ?? {}, 'the file');
   }
 
