@@ -78,6 +78,7 @@ describe('the file', () => {
     [() => 'users: secret', /kubeconfig: users in the file has the wrong type$/],
     [() => 'secret', /kubeconfig: the file is not a mapping$/],
     [() => 'a: b\ntoken: secret: c\n', /kubeconfig: invalid YAML at line 2$/],
+    [() => 'a:\n\ttoken: secret', /at line 2\nhint: .*config, line 2: .* replace the tabs$/],
     [() => 'password: *secret', /kubeconfig: invalid YAML$/],
     [() => '', /has no current context/],
   ])('is refused without being quoted, case %#', async (content, message) => {
@@ -186,6 +187,12 @@ describe('a proxy', () => {
     const config = api.kubeconfig({ server: 'https://other.test', 'proxy-url': url });
     await expect(requestWith(config)).rejects.toThrow(/other\.test/);
     expect(api.requests).toEqual([]);
+  });
+
+  it('of proxy-url may have a password that is not escaped', () => {
+    const config = api.kubeconfig({ 'proxy-url': 'http://jane:12/a#b@127.0.0.1:3128' });
+    const { proxy } = loadLogin(api.write('unescaped', config), undefined);
+    expect(proxy?.href).toBe('http://jane:12%2Fa%23b@127.0.0.1:3128/');
   });
 
   it('is named when it refuses or is down', async () => {
