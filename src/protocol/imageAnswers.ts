@@ -10,6 +10,8 @@ export interface ImageNote {
 export interface ContainerView {
   /** `80`, `127.0.0.1:9000` */
   readonly listening: readonly string[];
+  /** Its stand-in is assumed to listen on the port that is called. */
+  readonly anyPort?: true;
   /** Ports that its spec declares and on which no process listens. */
   readonly closed: readonly number[];
 }

@@ -20,6 +20,7 @@ export type StopCode =
   | `gate.${'in' | 'out' | 'dropsIn' | 'dropsOut' | 'dropsDns'}`
   | `pod.${'passes' | 'answers' | 'accepts' | 'refuses' | 'loopback' | 'gone' | 'silent'}`
   | `pod.${'resolves' | 'calls' | 'closes' | 'notHttp' | 'late'}`
+  | `pod.${'answers' | 'accepts'}Assumed`
   | `answer.${'back' | 'error' | 'redirect'}`;
 
 /** A listener or a rule that did not take a request. */

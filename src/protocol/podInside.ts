@@ -30,6 +30,8 @@ export interface InsideContainer extends Pick<PodRow, 'status' | 'class' | 'rest
   /** The failed probes after which the kubelet ended the previous container. */
   readonly endedBy: { readonly type: InsideProbe['type']; readonly failures: number } | undefined;
   readonly sockets: readonly AppSocket[];
+  /** Its stand-in is assumed to listen on the port that is called. */
+  readonly anyPort?: true;
   readonly probes: readonly InsideProbe[];
   readonly lastLine: string;
   /** Files in its writable layer, and those that ended with the previous container. */

@@ -122,7 +122,7 @@ export class Listeners implements PodServers {
   }
 
   listener(uid: string, { dst, dport }: HttpArrived['packet']): string | undefined {
-    return this.#programs.findAt(uid, targetSocket(dport, dst.startsWith('127.')))?.container;
+    return this.#programs.accepting(uid, targetSocket(dport, dst.startsWith('127.')))?.container;
   }
 
   hasUdpPort(uid: string, port: number): boolean {
@@ -154,7 +154,7 @@ export class Listeners implements PodServers {
 
   http(container: string, arrived: HttpArrived): ReturnType<PodServers['http']> {
     const { path, headers, method, body, packet, keep } = arrived;
-    const bound = this.#programs.findIn(container, packet.dport)!;
+    const bound = this.#programs.serving(container, packet.dport)!;
     const { server } = bound;
     if (isRaw(arrived) && !body && !modelNamed(server.model)?.speaksFirst?.(server))
       return { delayUs: 0, response: { ...CLOSED, staysOpen: true } };
@@ -239,7 +239,7 @@ export class Listeners implements PodServers {
   /** Handles a request again, with what its server has waited for. */
   resume(waiting: Waiting, result: Partial<ServerRequest>): void {
     const { container, request, client } = waiting;
-    const bound = this.#programs.findIn(container, request.port);
+    const bound = this.#programs.serving(container, request.port);
     const reply = bound
       ? this.#serve(bound, { ...waiting, request: { ...request, ...result } })
       : {};
@@ -285,7 +285,7 @@ export class Listeners implements PodServers {
     const { id = '', podUid = '' } = this.#runtime.container(call.id) ?? {};
     const target = targetSocket(port, Boolean(call.host));
     const own = this.#programs.findIn(id, port);
-    return own && overlaps(own.socket, target) ? own : this.#programs.findAt(podUid, target);
+    return own && overlaps(own.socket, target) ? own : this.#programs.accepting(podUid, target);
   }
 
   #probeRequest({ id, port, path = '/', headers }: Connect): ServerRequest {

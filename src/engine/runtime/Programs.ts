@@ -13,6 +13,7 @@ import { imageOf } from './images/imageOf.ts';
 import { SYSTEM_CATALOGUE } from './images/systemImages.ts';
 import type { Command, Launch, ProgramHost, Server, Start } from './programs/Program.ts';
 import { argvOf } from './argvOf.ts';
+import { isAssumedOpen } from './assumedPort.ts';
 import { beginRequest } from './beginRequest.ts';
 import type { NewContainer } from './Cri.ts';
 import { fakeOf } from './fakes.ts';
@@ -137,7 +138,7 @@ export class Programs {
   onContainerStart(container: string, spec: NewContainer): void {
     const { annotations, name, attempt, env } = spec;
     if (imageOf(spec.image).base === 'unknown') {
-      this.#runtime.write(container, { notModelled: standInNote(spec) });
+      this.#runtime.write(container, { notModelled: standInNote(this.hostOf(container)) });
     }
     for (const { image } of spec.mounts ?? []) {
       if (!image || image.files) continue;
@@ -219,6 +220,34 @@ export class Programs {
     return this.#sharingNetwork(podUid)
       .flatMap((pod) => pod.containers.flatMap(({ id }) => this.findIn(id, target.port) ?? []))
       .find(({ socket }) => overlaps(socket, target));
+  }
+
+  /** Returns the server that accepts a connection: the one that has bound the address, or else one that is assumed to. */
+  accepting(podUid: string, target: Socket): Bound | undefined {
+    if (this.find(podUid, target.port)) return this.findAt(podUid, target);
+    for (const pod of this.#sharingNetwork(podUid)) {
+      for (const { id, name } of pod.containers.toReversed()) {
+        const bound = this.serving(id, target.port);
+        if (!bound) continue;
+        const containers = pod.containers.flatMap((c) =>
+          c.name === name ? [] : (this.#runtime.state.specs.get(c.id) ?? []),
+        );
+        if (isAssumedOpen(bound.server, target, { containers, isOnHost: isOnHost(pod) }))
+          return bound;
+      }
+    }
+    return undefined;
+  }
+
+  /** Returns the server in a container that has accepted a connection to a port. */
+  serving(container: string, port: number): Bound | undefined {
+    const server = this.serversOf(container).find((s) => s.anyPort);
+    const assumed: Bound | undefined = server && {
+      container,
+      server,
+      socket: { port, isAssumed: true },
+    };
+    return this.findIn(container, port) ?? assumed;
   }
 
   /** Returns the server on a UDP port in a Pod's network namespace. */

@@ -239,7 +239,8 @@ export class StoryReader {
     if (this.#growing.some(({ hop }) => hop.code.startsWith('standIn'))) return;
     const [, kind, played = ''] = /(image|container) "([^"]*)"/.exec(request.note) ?? [];
     const [, ports] = /on port (\d+(?:, \d+)*)/.exec(request.note) ?? [];
-    const does = ports ? '.answers' : request.note.includes('is assumed') ? '.ends' : '';
+    const guess = request.note.includes('whichever port') ? '.anyPort' : '.ends';
+    const does = ports ? '.answers' : request.note.includes('is assumed') ? guess : '';
     this.#addRow(request, `standIn.${kind}${does}`, { played, ports: ports ?? '' });
   }
 

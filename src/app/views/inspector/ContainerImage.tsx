@@ -40,12 +40,17 @@ async function annotate(pod: PodRow, key: string, value: string): Promise<string
 function Ports({ id }: { id: string }) {
   const { t } = useTranslation('images');
   const second = useTime((s) => Math.floor(s.now / 1e6));
-  const { listening = [], closed = [] } = useAsked({ ask: 'container', id }, second).value ?? {};
+  const {
+    listening = [],
+    closed = [],
+    anyPort,
+  } = useAsked({ ask: 'container', id }, second).value ?? {};
   return (
     <>
       {listening.length > 0 && (
         <p className="dim">{t('listening', { ports: listening.join(', ') })}</p>
       )}
+      {anyPort && <p className="dim">{t('anyPort')}</p>}
       {closed.length > 0 && (
         <p className="image-note">{t('closed', { ports: closed.join(', ') })}</p>
       )}

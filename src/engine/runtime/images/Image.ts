@@ -9,6 +9,8 @@ export interface Socket {
   readonly address?: string;
   /** Is bound to the Pod's address, so that 127.0.0.1 does not reach it. */
   readonly ownAddress?: boolean;
+  /** Is not known to be open; see `Server.anyPort`. */
+  readonly isAssumed?: true;
 }
 
 /** The facts of an image. */

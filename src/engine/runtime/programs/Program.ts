@@ -17,6 +17,8 @@ export interface Server<Config = unknown> {
   /** Its TCP ports. */
   readonly sockets: readonly Socket[];
   readonly udpPorts?: readonly number[];
+  /** Nothing says where it listens, so it is assumed to listen on the port that is called. */
+  readonly anyPort?: true;
   readonly startedAt: number;
   /** Its settings and data. */
   readonly config?: Config;
@@ -75,7 +77,7 @@ export interface Launch extends Written {
 /** The start of a program, with its effects on the container's servers. */
 export interface Start extends Launch {
   /** With `exit` and without `afterUs`, the server has detached itself. */
-  readonly server?: Pick<Server, 'model' | 'sockets' | 'udpPorts' | 'config'>;
+  readonly server?: Pick<Server, 'model' | 'sockets' | 'udpPorts' | 'anyPort' | 'config'>;
   /** A running server that `server` replaces. Without `server` it is stopped. */
   readonly replaces?: Server;
   /** Names that the server resolves at once, each with the error that ends it. */

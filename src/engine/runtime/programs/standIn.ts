@@ -1,6 +1,7 @@
 import { codeSocket } from '../../api/core/pod/codeSocket.ts';
 import type { StandIn } from '../../api/core/pod/standIn.ts';
 import {
+  ANY_PORT,
   ASSUMED,
   parseStandIn,
   STAND_IN_ANNOTATION,
@@ -11,7 +12,7 @@ import { SECOND } from '../../sim/time.ts';
 import type { NewContainer } from '../Cri.ts';
 import { imageOf } from '../images/imageOf.ts';
 import { bind, failure, GRACEFUL, headerOf, requestLine, socketOf } from './common.ts';
-import type { Command, Model, ServerRequest, Start } from './Program.ts';
+import type { Command, Model, ProgramHost, ServerRequest, Start } from './Program.ts';
 import type { CallSettings } from './standInCalls.ts';
 import { nextCall, readCalls } from './standInCalls.ts';
 
@@ -28,7 +29,11 @@ interface Plan extends Required<Omit<StandIn, 'calls'>> {
   readonly isAssumed: boolean;
   /** The port that its command line binds to 127.0.0.1. */
   readonly loopback: number | undefined;
+  /** Nothing says where it listens. */
+  readonly anyPort: boolean;
 }
+
+type Played = Pick<ProgramHost, 'spec' | 'ip'>;
 
 const isUnknown = ({ image }: NewContainer): boolean => imageOf(image).base === 'unknown';
 
@@ -45,7 +50,13 @@ function portsOf(spec: NewContainer, named: number | undefined): readonly number
   return socket ? [socket.port] : [];
 }
 
-function planOf(spec: NewContainer): Plan | string {
+/** A DaemonSet's Pod on the host network would otherwise answer on every port of every node. */
+function isNodeAgent({ spec, ip }: Played): boolean {
+  return ip === '' && spec.labels?.['pod-template-generation'] !== undefined;
+}
+
+function planOf(played: Played): Plan | string {
+  const { spec } = played;
   const given = parseStandIn(standInText(spec.annotations, spec.name) ?? '');
   if ('invalid' in given) {
     return `annotation ${STAND_IN_ANNOTATION}: invalid "${given.invalid}"; example: "listen=8080 after=20s exit=3 needs=DB_URL"`;
@@ -56,13 +67,15 @@ function planOf(spec: NewContainer): Plan | string {
   const usual = spec.isTask && listen.length === 0 ? TASK_SECONDS : Infinity;
   const after = given.exit === undefined ? usual : 0;
   const isAssumed = usual < Infinity && (given.exit ?? given.after) === undefined;
-  return { listen, after, exit: 0, needs: [], isAssumed, loopback, ...given };
+  const anyPort = !given.listen && listen.length === 0 && !spec.isTask && !isNodeAgent(played);
+  return { listen, after, exit: 0, needs: [], isAssumed, loopback, anyPort, ...given };
 }
 
-function describe({ listen, after, exit, needs, isAssumed, loopback }: Plan): string {
+function describe({ listen, after, exit, needs, isAssumed, loopback, anyPort }: Plan): string {
   const ports = listen.map((port) => (port === loopback ? `${port} of 127.0.0.1` : port));
+  const unlisted = anyPort ? ANY_PORT : 'listens on no port';
   const text = [
-    listen.length === 0 ? 'listens on no port' : `answers HTTP on port ${ports.join(', ')}`,
+    listen.length === 0 ? unlisted : `answers HTTP on port ${ports.join(', ')}`,
     ...(needs.length > 0 ? [`needs ${needs.join(', ')}`] : []),
     ...(after < Infinity ? [`exits with ${exit} after ${after}s`] : []),
   ].join(' and ');
@@ -70,8 +83,9 @@ function describe({ listen, after, exit, needs, isAssumed, loopback }: Plan): st
 }
 
 /** Returns the text of the event for a container whose image is not in the catalogue, or has own code. */
-export function standInNote(spec: NewContainer): string {
-  const plan = planOf(spec);
+export function standInNote(played: Played): string {
+  const { spec } = played;
+  const plan = planOf(played);
   const start = isUnknown(spec)
     ? `image "${spec.image}" is not in the catalogue. Its own program is a stand-in`
     : `the code of container "${spec.name}". Its program is a stand-in`;
@@ -99,11 +113,11 @@ function isProbe(request: ServerRequest): boolean {
 /** Replaces a program of which nothing is known but what the Pod declares. */
 export const standIn: Model<CallSettings> = {
   start({ env }, host) {
-    const plan = planOf(host.spec);
+    const plan = planOf(host);
     if (typeof plan === 'string') return failure(`stand-in: ${plan}`, 2);
     const missing = plan.needs.find((name) => !Object.hasOwn(env, name) || env[name] === '');
     if (missing) return failure(`stand-in: the variable ${missing} is not set`);
-    const config = plan.listen.length > 0 ? readCalls(host) : undefined;
+    const config = plan.listen.length > 0 || plan.anyPort ? readCalls(host) : undefined;
     return bind(host, {
       stdout: `stand-in for ${host.spec.image}: ${describe(plan)}\n`,
       onTerm: GRACEFUL,
@@ -113,17 +127,21 @@ export const standIn: Model<CallSettings> = {
           port,
           ...(port === plan.loopback && { loopback: true }),
         })),
+        ...(plan.anyPort && { anyPort: true }),
         ...(config && { config }),
       },
       ...(plan.after < Infinity && { exit: plan.exit, afterUs: plan.after * SECOND }),
     });
   },
-  respond(request, { config }, host) {
+  respond(request, { config, anyPort }, host) {
     const called = config && !isProbe(request) ? nextCall(request, config, host) : undefined;
     if (called && !('lines' in called)) return called;
     const { lines = [], hasFailed = false, headers } = called ?? {};
     const status = hasFailed ? 502 : 200;
-    const body = `Stand-in for ${host.spec.image} in Pod ${host.hostname}\n${lines.join('')}`;
+    const assumed = anyPort
+      ? `Port ${request.port} is assumed: nothing says where the real program listens.\n`
+      : '';
+    const body = `Stand-in for ${host.spec.image} in Pod ${host.hostname}\n${assumed}${lines.join('')}`;
     return {
       response: { status, server: '', body, ...(headers && { headers }) },
       stdout: `${request.from} "${requestLine(request)}" ${status}\n`,

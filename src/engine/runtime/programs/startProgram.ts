@@ -93,8 +93,8 @@ function playCode(command: Command, host: ProgramHost): Start | undefined {
   if (by === 'kubelet') return skipCode(command, spec, true);
   if (isStep(argv, spec)) return skipCode(command, spec, !hasMainCode(spec));
   if (servers.some((server) => server.model === 'stand-in')) return {};
-  const own = { ...spec, ports: spec.ports.filter((port) => !isServed(port)) };
-  return { ...standIn.start(command, { ...host, spec: own }), notModelled: standInNote(own) };
+  const own = { ...host, spec: { ...spec, ports: spec.ports.filter((port) => !isServed(port)) } };
+  return { ...standIn.start(command, own), notModelled: standInNote(own) };
 }
 
 function start(command: Command, host: ProgramHost): Start {

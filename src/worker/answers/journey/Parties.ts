@@ -32,6 +32,8 @@ export interface Server extends Party {
   readonly loopback?: boolean;
   readonly speaksHttp?: boolean;
   readonly isStandIn?: boolean;
+  /** Its stand-in is only assumed to listen on the port. */
+  readonly isAssumed?: boolean;
   /** The rules in force, if it is an Ingress controller. */
   readonly ingresses?: readonly Ingress[];
   /** The key of the Gateway whose Pod it is. */
@@ -82,7 +84,8 @@ export class Parties {
     const { containerd } = this.cluster.runtimes.find((r) => r.machine === end.machine) ?? {};
     const uid = end.end === 'pod' ? end.uid : 'host';
     const target = targetSocket(port, dst.startsWith('127.'));
-    const bound = containerd?.programs.findAt(uid, target) ?? containerd?.programs.find(uid, port);
+    const bound =
+      containerd?.programs.accepting(uid, target) ?? containerd?.programs.find(uid, port);
     const owner = (bound && containerd?.container(bound.container)?.podUid) ?? uid;
     const pod = this.directory.pod(containerd?.pod(owner).key ?? '')?.party;
     const isController = bound && containerd?.programs.modelOf(bound.container) === CONTROLLER;
@@ -92,6 +95,7 @@ export class Parties {
       port,
       loopback: bound?.socket.loopback === true,
       isStandIn: bound?.server.model === 'stand-in',
+      isAssumed: bound?.socket.isAssumed === true,
       speaksHttp: bound?.socket.protocol !== 'tcp',
       ...(actor && { ingresses: (actor as IngressControllerActor).ingress.state.configured }),
     };

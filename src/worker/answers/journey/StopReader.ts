@@ -264,11 +264,12 @@ export class StopReader {
     }
     const response = replyOn(c)?.response;
     const waits = this.#calls.some((call) => call.connection === c && call.waits);
-    if (!isHttp(c)) this.stops.push({ ...stop, code: 'pod.accepts' });
+    const assumed = server.isAssumed ? 'Assumed' : '';
+    if (!isHttp(c)) this.stops.push({ ...stop, code: `pod.accepts${assumed}` });
     else if (response?.status)
       this.stops.push({
         ...stop,
-        code: 'pod.answers',
+        code: `pod.answers${assumed}`,
         params: { ...stop.params, status: response.status },
       });
     else if (response || !server.speaksHttp) this.stops.push({ ...stop, code: 'pod.notHttp' });

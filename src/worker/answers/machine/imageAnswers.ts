@@ -23,6 +23,7 @@ export function containerView(cluster: Cluster, id: string): ContainerView | und
   const sockets = programs.serversOf(id).flatMap((server) => server.sockets);
   return {
     listening: [...new Set(sockets.map((s) => `${s.loopback ? '127.0.0.1:' : ''}${s.port}`))],
+    ...(programs.serversOf(id).some((server) => server.anyPort) && { anyPort: true }),
     closed: ports.filter((port) => !programs.find(podUid, port)),
   };
 }

@@ -97,7 +97,8 @@ function insideContainer(spec: Container, role: Role, from: Sources): InsideCont
   const dead = runs.find((c) => c.state === 'exited');
   const files = ownFiles(runtime, live);
   const kept = new Set(files.map((f) => f.path));
-  const sockets = live ? runtime!.programs.serversOf(live.id).flatMap((s) => s.sockets) : [];
+  const servers = live ? runtime!.programs.serversOf(live.id) : [];
+  const sockets = servers.flatMap((s) => s.sockets);
   const logged = live ?? dead;
   return {
     name,
@@ -113,6 +114,7 @@ function insideContainer(spec: Container, role: Role, from: Sources): InsideCont
     sockets: [...new Map(sockets.map((s) => [s.port, s.loopback === true]))].map(
       ([port, loopback]) => ({ port, loopback }),
     ),
+    ...(servers.some((s) => s.anyPort) && { anyPort: true }),
     probes: PROBE_TYPES.flatMap((type) => {
       const probe = probeOf(spec, type);
       const results = history.results(name, type).map((r) => r.success);

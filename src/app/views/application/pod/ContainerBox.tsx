@@ -77,7 +77,9 @@ function Contents({ container: c }: Pick<Props, 'container'>) {
         <p className="dim inside-lacks">{t('own.none')}</p>
       )}
       {c.running && c.probes.length === 0 && c.role !== 'init' && (
-        <p className="dim inside-lacks">{t(c.sockets.length > 0 ? 'noProbe' : 'noPortNoProbe')}</p>
+        <p className="dim inside-lacks">
+          {t(c.sockets.length > 0 || c.anyPort ? 'noProbe' : 'noPortNoProbe')}
+        </p>
       )}
     </>
   );

@@ -74,3 +74,6 @@ export const STAND_IN_NOTE = /program is a stand-in/;
 
 /** What the log and the event of a stand-in say about a success that is not described. */
 export const ASSUMED = 'the code did not run, and exit 0 is assumed';
+
+/** What they say about a stand-in whose ports are neither declared nor described. */
+export const ANY_PORT = 'is assumed to answer HTTP on whichever port is called';
