@@ -144,6 +144,14 @@ describe('kubarium run', () => {
     expect(reportText(report)).toContain('api: REDIS_URL names cache, which is no Service');
   });
 
+  it('reports a probe on a file of the real image as assumed, and as no problem', async () => {
+    const readinessProbe = { exec: { command: ['cat', '/var/run/nginx.pid'] } };
+    const text = ownApp({ web: { image: 'nginx', port: 80, more: { readinessProbe } } });
+    const report = await check([{ name: 'app', text }]);
+    expect(report).toMatchObject({ ok: true, problems: [] });
+    expect(reportText(report)).toMatch(/web .*\(assumed: a probe passes\)/);
+  });
+
   it('advises the Ingress add-on only for a class that it serves', async () => {
     const spec =
       'ingressClassName: traefik, defaultBackend: {service: {name: kubernetes, port: {number: 443}}}';

@@ -1,5 +1,5 @@
 import { isCompose } from '../../compose/isCompose.ts';
-import { ASSUMED } from '../../engine/api/core/pod/standIn.ts';
+import { ASSUMED, ASSUMED_PROBE } from '../../engine/api/core/pod/standIn.ts';
 import type { Json } from '../../kubectl/print/read.ts';
 import { listAt, textAt } from '../../kubectl/print/read.ts';
 import type { ApplyResult, Cluster } from '../../library/api.ts';
@@ -39,6 +39,8 @@ export interface WorkloadReport extends Availability {
   readonly warnings: readonly string[];
   /** Is set when a stand-in ended with 0 in place of its code. */
   readonly isAssumed?: true;
+  /** Is set when a probe passes only because what it checks is not modelled. */
+  readonly isProbeAssumed?: true;
   /** The last lines of a container that has failed. */
   readonly log?: readonly string[];
   /** Both are only for a workload that is not available and has no red problem. */
@@ -85,9 +87,8 @@ function workloadReport(workload: Json, state: EndState, stableSince: number): W
   const owned = ownedBy(workload, state.objects);
   const uids = new Set([workload, ...owned].map(uidOf));
   const events = state.events.filter((e) => uids.has(textAt(e, 'involvedObject.uid')));
-  const isAssumed = events.some(
-    (e) => e['reason'] === 'NotModelled' && textAt(e, 'message').includes(ASSUMED),
-  );
+  const isNoted = (text: string): boolean =>
+    events.some((e) => e['reason'] === 'NotModelled' && textAt(e, 'message').includes(text));
   const warnings = events
     .filter(
       (e) =>
@@ -106,7 +107,8 @@ function workloadReport(workload: Json, state: EndState, stableSince: number): W
     ...availability(workload, owned, stableSince),
     pods,
     warnings: [...new Set(warnings)],
-    ...(isAssumed && { isAssumed }),
+    ...(isNoted(ASSUMED) && { isAssumed: true }),
+    ...(isNoted(ASSUMED_PROBE) && { isProbeAssumed: true }),
   };
 }
 

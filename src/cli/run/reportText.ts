@@ -14,7 +14,8 @@ function shortened(lines: readonly string[]): readonly string[] {
 
 function workloadLines(w: WorkloadReport, width: number): readonly string[] {
   const head = `${w.available ? 'ok  ' : 'FAIL'}  ${w.key.padEnd(width)}  ${w.status}`;
-  if (w.available) return [w.isAssumed ? `${head} (assumed: code did not run)` : head];
+  const assumed = w.isAssumed ? 'code did not run' : w.isProbeAssumed && 'a probe passes';
+  if (w.available) return [assumed ? `${head} (assumed: ${assumed})` : head];
   const pods = w.pods
     .toSorted((a, b) => parseInt(a.ready) - parseInt(b.ready))
     .map((p) => `pod/${p.name}  ${p.ready}  ${p.status}  restarts: ${p.restarts}`);

@@ -1,7 +1,7 @@
 import type { Node } from '../api/core/node/fields.ts';
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import { STAND_IN_NOTE } from '../api/core/pod/standIn.ts';
+import { isAssumption } from '../api/core/pod/standIn.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
 import { allocatableOf } from './allocatable.ts';
@@ -286,7 +286,7 @@ export class Kubelet implements Part {
     const pod = this.podOf(podUid);
     if (pod)
       this.#reporter.record(pod, {
-        type: STAND_IN_NOTE.test(feature) ? 'Normal' : 'Warning',
+        type: isAssumption(feature) ? 'Normal' : 'Warning',
         reason: 'NotModelled',
         message: `not modelled: ${feature}`,
         container: name,

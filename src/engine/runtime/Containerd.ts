@@ -11,6 +11,7 @@ import type {
   Projection,
   SandboxCall,
 } from './Cri.ts';
+import { assumeProbe } from './assumedProbes.ts';
 import { optionsOf } from './fakes.ts';
 import type { CommandResult } from './programs/Program.ts';
 import type { Waiting } from './Waiting.ts';
@@ -299,10 +300,8 @@ export class Containerd implements Part {
   begin(a: CriAsked): void {
     const r = a.request;
     if (r.call === 'stopContainer' && r.graceUs > 0) this.programs.onContainerStop(r.id);
-    // Only probes have a time limit. What they check in a stand-in is unknown, so they pass.
-    if (r.call === 'exec' && r.timeoutUs > 0 && this.programs.modelOf(r.id) === 'stand-in') {
-      this.answer(a, { exitCode: 0, output: '' });
-    } else if (r.call === 'exec') this.processes.exec(a, r);
+    if (r.call === 'exec' && assumeProbe(this, r)) this.answer(a, { exitCode: 0, output: '' });
+    else if (r.call === 'exec') this.processes.exec(a, r);
     else if (r.call === 'connect') this.listeners.connect(a, r);
     else if (r.call === 'stopContainer') this.processes.stop(a, r);
     else {

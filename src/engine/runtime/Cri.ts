@@ -32,6 +32,8 @@ export interface NewContainer {
   readonly readOnlyRoot?: boolean;
   /** It is expected to exit: an init container, a container of a Job, or own code that is not restarted. */
   readonly isTask?: boolean;
+  /** Is set by the runtime when it has reported that a probe's success is assumed. */
+  readonly hasAssumedProbe?: true;
   /** The TCP ports that its spec and probes declare. They open nothing. */
   readonly ports: readonly number[];
   /** Standard input stays open, so reading it blocks. */

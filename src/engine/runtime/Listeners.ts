@@ -159,10 +159,13 @@ export class Listeners implements PodServers {
     if (isRaw(arrived) && !body && !modelNamed(server.model)?.speaksFirst?.(server))
       return { delayUs: 0, response: { ...CLOSED, staysOpen: true } };
     const refusal = server.model === 'nginx' ? NGINX_PLAIN_HTTP : PLAIN_HTTP;
-    if ((bound.socket.protocol === 'tls') !== (arrived.tls === true))
+    const isOtherScheme = (bound.socket.protocol === 'tls') !== (arrived.tls === true);
+    if (isOtherScheme && !this.#speaksBoth(bound))
       return { delayUs: 0, response: arrived.tls ? NO_HANDSHAKE : refusal };
     if (isClientHello(arrived)) {
-      const pem = modelNamed(server.model)?.certificate?.(server, packet.dport, arrived.serverName);
+      const host = this.#programs.hostOf(container);
+      const model = modelNamed(server.model);
+      const pem = model?.certificate?.(server, packet.dport, arrived.serverName, host);
       return { delayUs: 0, response: serverHello(pem ? { pem } : UNKNOWN_CERTIFICATE) };
     }
     const line = { path, headers, ...(method && { method }), ...(body && { body }) };
@@ -250,6 +253,12 @@ export class Listeners implements PodServers {
       sim.schedule(sim.find(`${machine}/kernel`)!, now, 'sockets.respond', { ...client, response });
     } else if (result.upstream === 'timeout') this.#runtime.answer(client, { error: 'timeout' });
     else this.#answer(client, reachedBy(reply, 0));
+  }
+
+  /** Nothing says whether a port uses TLS if only the Pod's spec tells of it. */
+  #speaksBoth({ container, server: { model } }: Bound): boolean {
+    if (model !== 'server') return model === 'stand-in';
+    return this.#programs.hostOf(container).image.sockets === 'declared';
   }
 
   /** A gRPC client repeats its handshake with any other server until the timeout. */

@@ -1,7 +1,7 @@
 import type { Received } from '../network/client/tools/NetAccess.ts';
 import type { Counted } from '../sim/ChangeCount.ts';
 import type { PMap } from '../sim/PMap.ts';
-import type { Server, Written } from './programs/Program.ts';
+import type { ProgramHost, Server, Written } from './programs/Program.ts';
 import type { ProbeLogs } from './ProbeLogs.ts';
 import type { ProgramFailures } from './ProgramFailures.ts';
 import type { CriAnswer, CriAsked, NewContainer } from './Cri.ts';
@@ -27,6 +27,7 @@ export interface RuntimeView {
   /** Makes the kubelet check its eviction thresholds. */
   usageChanged(): void;
   readonly programs: {
+    hostOf(container: string): ProgramHost;
     serversOf(container: string): readonly Server[];
     replace(container: string, old: Server, next: Server): void;
   };

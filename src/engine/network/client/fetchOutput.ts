@@ -9,6 +9,7 @@ import {
   curlTlsError,
   endsInHandshake,
   opensslError,
+  placeholderNote,
   verifyErrors,
 } from './tlsOutput.ts';
 import type { Finding } from './NetTask.ts';
@@ -115,7 +116,7 @@ export function curlOutput(r: HttpRequest, f: Finding): ClientOutput {
     return {
       stdout: after,
       stderr:
-        talk(text) + (r.quiet ? '' : `curl: (${exit}) ${text}\n${exit === 60 ? CURL_ADVICE : ''}`),
+        talk(text) + (r.quiet ? '' : `curl: (${exit}) ${text}\n${exit === 60 ? CURL_ADVICE + placeholderNote(f, '-k') : ''}`),
       exit,
     };
   }
@@ -180,7 +181,7 @@ export function wgetOutput(r: HttpRequest, f: Finding): ClientOutput {
   const connecting = wgetProgress(r, f);
   if (endsInHandshake(r, f)) {
     const refused = 'error:0A000086:SSL routines::certificate verify failed';
-    const stderr = `${connecting}${f.handshake?.served ? refused : opensslError(f)}\nssl_client: SSL_connect\nwget: error getting response: Connection reset by peer\n`;
+    const stderr = `${connecting}${f.handshake?.served ? refused : opensslError(f)}\nssl_client: SSL_connect\nwget: error getting response: Connection reset by peer\n${placeholderNote(f, '--no-check-certificate')}`;
     return { stdout: '', stderr, exit: 1 };
   }
   if (!response) return { stdout: '', stderr: `${connecting}wget: ${wgetError(r, f)}\n`, exit: 1 };

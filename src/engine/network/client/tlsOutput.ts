@@ -3,6 +3,7 @@ import type { CertificateProblem } from '../../api/certificates/verify.ts';
 import { coversName } from '../../api/certificates/verify.ts';
 import { formatTime } from '../../shell/text/formatTime.ts';
 import type { Handshake } from '../tls/handshake.ts';
+import { UNKNOWN_CERTIFICATE } from '../tls/handshake.ts';
 import type { HttpRequest } from './NetRequest.ts';
 import type { Finding } from './NetTask.ts';
 import { urlHost } from './urlHost.ts';
@@ -45,6 +46,12 @@ export const nameText = (name: string, separator = ', '): string =>
 export function endsInHandshake(r: HttpRequest, f: Finding): boolean {
   if (f.handshake) return f.handshake.failure !== undefined;
   return r.handshake !== undefined && /^(?:closed|reset)$/.test(f.outcome);
+}
+
+/** Returns the line that follows a client's refusal of a certificate which is only a placeholder. */
+export function placeholderNote({ handshake }: Finding, option: string): string {
+  const isRefused = handshake?.failure && handshake.served?.pem === UNKNOWN_CERTIFICATE.pem;
+  return isRefused ? `not modelled: the certificate of this server; ${option} skips the check\n` : '';
 }
 
 /** Returns OpenSSL's error for a handshake that has brought no certificate. */
@@ -140,5 +147,6 @@ export function wgetTlsLog(r: HttpRequest, f: Finding): string {
     if (problem === 'wrongName') return `The certificate's owner does not match hostname ${host}\n`;
     return `${about} doesn't have a known issuer.\n`;
   });
-  return (verifyErrors(problems).length > 0 ? `${about} is not trusted.\n` : '') + lines.join('');
+  const head = verifyErrors(problems).length > 0 ? `${about} is not trusted.\n` : '';
+  return head + lines.join('') + placeholderNote(f, '--no-check-certificate');
 }

@@ -1,22 +1,16 @@
 import type { Tool } from '../../shell/Tool.ts';
 import type { Image } from '../images/Image.ts';
-import { modelNamed } from '../programs/models.ts';
-import { plainServer } from '../programs/plainServer.ts';
+import { hasOnlyPorts, NOT_OF_IMAGES } from '../unknownFiles.ts';
 
 const READS_FILES = /^(?:cat|ls|head|tail|less|more|stat|wc|du|find|grep|cp|rm)$/;
 const FINDS_PROCESSES = /^(?:pkill|pgrep|pidof|killall)$/;
-
-/** Folders whose files come from the user or the kubelet, and not from an image. */
-const NOT_OF_IMAGES = /^\/(?:tmp|dev|proc|sys|mnt|(?:var\/)?run\/secrets)\b/;
 
 /**
  * In an image of which only the ports are modelled, says so when a tool misses a file or a process
  * that the real one may have.
  */
 export function withServerNote(image: Image, name: string, tool: Tool): Tool {
-  const isPlain =
-    image.sockets && (modelNamed(image.model ?? image.main) ?? plainServer) === plainServer;
-  if (!isPlain && image.base !== 'unknown') return tool;
+  if (!hasOnlyPorts(image) && image.base !== 'unknown') return tool;
   if (FINDS_PROCESSES.test(name)) {
     return (c) => {
       const result = tool(c);

@@ -142,7 +142,12 @@ export interface Model<Config = unknown> {
   start(command: Command, host: ProgramHost): Start;
   respond?(request: ServerRequest, server: Server<Config>, host: ProgramHost): Reply;
   /** Returns the PEM of the certificate that it presents on a port with TLS. */
-  certificate?(server: Server<Config>, port: number, serverName?: string): string | undefined;
+  certificate?(
+    server: Server<Config>,
+    port: number,
+    serverName: string | undefined,
+    host: ProgramHost,
+  ): string | undefined;
   /** Returns whether it sends to a client that has only connected. Other servers are not asked then. */
   speaksFirst?(server: Server<Config>): boolean;
   /** Is called when a client closes a connection that it has kept. */

@@ -138,9 +138,9 @@ export const standIn: Model<CallSettings> = {
     if (called && !('lines' in called)) return called;
     const { lines = [], hasFailed = false, headers } = called ?? {};
     const status = hasFailed ? 502 : 200;
-    const assumed = anyPort
-      ? `Port ${request.port} is assumed: nothing says where the real program listens.\n`
-      : '';
+    const assumed =
+      (anyPort ? `Port ${request.port} is assumed: nothing says where the real program listens.\n` : '') +
+      (request.tls ? 'HTTPS is assumed: nothing says whether the real program uses TLS.\n' : '');
     const body = `Stand-in for ${host.spec.image} in Pod ${host.hostname}\n${assumed}${lines.join('')}`;
     return {
       response: { status, server: '', body, ...(headers && { headers }) },
@@ -149,5 +149,10 @@ export const standIn: Model<CallSettings> = {
       cacheable: !called,
     };
   },
+  // A mounted TLS Secret is most likely what the real program presents.
+  certificate: (_server, _port, _name, { spec }) =>
+    (spec.mounts ?? [])
+      .map(({ files }) => files?.['tls.crt']?.content)
+      .find((content) => typeof content === 'string'),
   grpcHealth: () => 'SERVING',
 };

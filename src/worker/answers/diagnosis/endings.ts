@@ -1,6 +1,6 @@
 import type { Probe } from '../../../engine/api/core/pod/containerFields.ts';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
-import { STAND_IN_NOTE } from '../../../engine/api/core/pod/standIn.ts';
+import { isAssumption } from '../../../engine/api/core/pod/standIn.ts';
 import { isSidecar, shouldRestart } from '../../../engine/kubelet/podSpec.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Evidence } from './Evidence.ts';
@@ -37,7 +37,7 @@ const GRACE_S = 45;
 export function lacksModel(evidence: Evidence, pod: Pod): boolean {
   return evidence
     .events(pod, 'NotModelled')
-    .some((e) => e.involvedObject?.fieldPath && !STAND_IN_NOTE.test(e.message ?? ''));
+    .some((e) => e.involvedObject?.fieldPath && !isAssumption(e.message ?? ''));
 }
 
 /** Returns the seconds after a container's start before a probe can have failed for good. */

@@ -77,3 +77,11 @@ export const ASSUMED = 'the code did not run, and exit 0 is assumed';
 
 /** What they say about a stand-in whose ports are neither declared nor described. */
 export const ANY_PORT = 'is assumed to answer HTTP on whichever port is called';
+
+/** Ends the Event about a probe whose result depends on a program that is not modelled. */
+export const ASSUMED_PROBE = 'the probe is assumed to pass';
+
+/** Returns whether a note tells of an assumption, and not of a feature whose absence makes something fail. */
+export function isAssumption(note: string): boolean {
+  return STAND_IN_NOTE.test(note) || note.includes(ASSUMED_PROBE);
+}

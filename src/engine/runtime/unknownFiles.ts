@@ -1,0 +1,74 @@
+import type { Container } from '../api/core/pod/containerFields.ts';
+import type { Pod } from '../api/core/pod/fields.ts';
+import { ownCodeOf } from '../api/core/pod/ownCode.ts';
+import type { PodTemplate } from '../api/helpers/podTemplate.ts';
+import { templateOf } from '../api/helpers/podTemplate.ts';
+import { baseName, isWithin } from '../shell/paths.ts';
+import { standardTool } from '../shell/tools/standardTools.ts';
+import { containersOf } from './calls/podSources.ts';
+import type { ContainerMount } from './files/ContainerMount.ts';
+import type { Image } from './images/Image.ts';
+import { imageOf } from './images/imageOf.ts';
+import { isPlayed } from './isPlayed.ts';
+import { modelNamed } from './programs/models.ts';
+import { plainServer } from './programs/plainServer.ts';
+import type { ProgramHost } from './programs/Program.ts';
+
+/** Folders whose files come from the user or the kubelet, and not from an image. */
+export const NOT_OF_IMAGES = /^\/(?:tmp|dev|proc|sys|mnt|(?:var\/)?run\/secrets)\b/;
+
+/** Marks a script that writes its files itself, or only waits. */
+const OWN_WORK = />|\b(?:cp|mv|touch|tee|wget|curl|sleep|tail|chown|chmod)\b/;
+
+/** Returns whether only the ports of an image's server are modelled. */
+export function hasOnlyPorts({ sockets, model, main }: Image): boolean {
+  return sockets !== undefined && (modelNamed(model ?? main) ?? plainServer) === plainServer;
+}
+
+/** Returns the innermost volume that contains a path. */
+export function mountAt({ spec }: ProgramHost, path: string): ContainerMount | undefined {
+  return spec.mounts
+    ?.filter((mount) => isWithin(path, mount.path))
+    .toSorted((a, b) => b.path.length - a.path.length)[0];
+}
+
+function hasUnknownWork(container: Container, template: PodTemplate): boolean {
+  const line = [...(container.command ?? []), ...(container.args ?? [])];
+  const isScript = standardTool(baseName(line[0] ?? '')) && OWN_WORK.test(line.join(' '));
+  if (isScript && !ownCodeOf(container)) return false;
+  return isPlayed(container, template) || hasOnlyPorts(imageOf(container.image ?? ''));
+}
+
+function writerOf(template: PodTemplate, volume: string | undefined, but?: string) {
+  return containersOf(template.spec ?? {}).find(
+    ({ container }) =>
+      container.name !== but &&
+      container.volumeMounts?.some(({ name, readOnly }) => name === volume && !readOnly) &&
+      hasUnknownWork(container, template),
+  )?.container;
+}
+
+/**
+ * Names the files that may be missing at a path, because a program that is not modelled shares its
+ * volume: in the same Pod, or through a claim.
+ */
+export function unwrittenFiles(host: ProgramHost, path: string): string | undefined {
+  const mount = mountAt(host, path);
+  const objects = mount?.source ? host.objects?.() : undefined;
+  const pod = objects?.get(`Pod/${host.podKey}`) as Pod | undefined;
+  if (!mount || !objects || !pod) return undefined;
+  const own = pod.spec?.volumes?.find(({ name }) => name === mount.volume);
+  const claim = own?.persistentVolumeClaim?.claimName;
+  const others = claim ? objects.workloads(pod.metadata?.namespace ?? '') : [];
+  const writer =
+    writerOf(pod, mount.volume, host.spec.name) ??
+    others
+      .flatMap((workload) => templateOf(workload) ?? [])
+      .flatMap((template) => {
+        const { volumes = [] } = template.spec ?? {};
+        const shared = volumes.find((v) => v.persistentVolumeClaim?.claimName === claim);
+        return writerOf(template, shared?.name) ?? [];
+      })
+      .find(({ image }) => image !== host.spec.image);
+  return writer && `the files that ${writer.image} would write to the volume "${mount.volume}"`;
+}
