@@ -1,6 +1,12 @@
 import { MYSQL_X_PORT } from '../calls/protocols.ts';
 import type { Socket } from '../images/Image.ts';
 import { bind, failure, filesOf, flagOf, GRACEFUL, socketOf, text, versionOf } from './common.ts';
+import {
+  initdbFailure,
+  initializeFailure,
+  optionFailure,
+  versionFailure,
+} from './databaseChecks.ts';
 import { parseJson, parseStrings } from './parseJson.ts';
 import type { Command, Model, ProgramHost, ServerRequest } from './Program.ts';
 import { NEWEST } from '../images/imageEnv.ts';
@@ -27,15 +33,14 @@ function secretOf({ env }: Pick<Command, 'env'>, host: ProgramHost, name: string
   return env[name] || (path ? filesOf(host).read(path).trimEnd() : '');
 }
 
-/** Returns the accounts in a data directory. An empty one is initialized with `fresh`. */
-function openData(host: ProgramHost, directory: string, fresh: Accounts | undefined) {
-  const files = filesOf(host);
-  const stored = parseStrings(files.find(`${directory}/${ACCOUNTS_FILE}`)?.text);
-  if (stored.length === 4) return { accounts: stored as Accounts, isNew: false };
-  if (!fresh) return undefined;
-  files.makeDirectories(directory);
-  files.write(`${directory}/${ACCOUNTS_FILE}`, JSON.stringify(fresh));
-  return { accounts: fresh, isNew: true };
+/** Returns the accounts in a data directory; undefined before the first start. */
+function storedAccounts(host: ProgramHost, directory: string): Accounts | undefined {
+  const stored = parseStrings(filesOf(host).find(`${directory}/${ACCOUNTS_FILE}`)?.text);
+  return stored.length === 4 ? (stored as Accounts) : undefined;
+}
+
+function storeAccounts(host: ProgramHost, directory: string, accounts: Accounts): void {
+  filesOf(host).write(`${directory}/${ACCOUNTS_FILE}`, JSON.stringify(accounts));
 }
 
 function initScripts(host: ProgramHost): { readonly notModelled?: string } {
@@ -66,21 +71,31 @@ export const postgres: Model<Accounts> = {
     if (argv.includes('--version') || argv.includes('-V'))
       return { stdout: `postgres (PostgreSQL) ${version}\n`, exit: 0 };
     const directory = env['PGDATA'] ?? '/var/lib/postgresql/data';
-    const data = openData(host, directory, postgresAccounts(command, host));
-    if (!data) {
+    const stored = storedAccounts(host, directory);
+    const accounts = stored ?? postgresAccounts(command, host);
+    if (!accounts) {
       return failure(
         'Error: Database is uninitialized and superuser password is not specified.\n       You must specify POSTGRES_PASSWORD to a non-empty value for the superuser.',
       );
     }
+    const files = filesOf(host);
+    const refusal = stored
+      ? versionFailure(files.find(`${directory}/PG_VERSION`)?.text, version)
+      : initdbFailure(host, directory);
+    if (refusal) return refusal;
+    if (!stored) {
+      storeAccounts(host, directory, accounts);
+      files.write(`${directory}/PG_VERSION`, `${Number.parseInt(version)}\n`);
+    }
     const setting = argv.find((arg) => arg.startsWith('port='))?.slice('port='.length);
     const sockets = tcp(flagOf(argv, 'p', 'port') ?? setting ?? env['PGPORT'], 5432, command, host);
     const start = {
-      stdout: data.isNew
+      stdout: !stored
         ? 'PostgreSQL init process complete; ready for start up.\n'
         : 'PostgreSQL Database directory appears to contain a database; Skipping initialization\n',
       stderr: `LOG:  listening on IPv4 address "${sockets[0]!.loopback ? '127.0.0.1' : '0.0.0.0'}", port ${sockets[0]!.port}\nLOG:  database system is ready to accept connections\n`,
       onTerm: GRACEFUL,
-      server: { model: 'postgres', sockets, config: data.accounts },
+      server: { model: 'postgres', sockets, config: accounts },
       ...initScripts(host),
     };
     const error = 'LOG:  could not bind IPv4 address "0.0.0.0": Address already in use';
@@ -133,20 +148,23 @@ export const mysqld: Model<Accounts> = {
     const version = mysqlVersion(host);
     if (argv.includes('--version') || argv.includes('-V'))
       return { stdout: `mysqld  Ver ${version}\n`, exit: 0 };
-    if (flagOf(argv, 'ignore-db-dir') !== undefined && !/^5\.|MariaDB/.test(version)) {
-      return failure("[ERROR] [MY-000068] [Server] unknown option '--ignore-db-dir'.");
-    }
-    const fresh = mysqlAccounts(command, host);
-    const data = openData(host, flagOf(argv, 'datadir') ?? '/var/lib/mysql', fresh);
-    if (!data) {
+    const wrongOption = optionFailure(command, host, version);
+    if (wrongOption) return wrongOption;
+    const directory = flagOf(argv, 'datadir') ?? '/var/lib/mysql';
+    const stored = storedAccounts(host, directory);
+    const accounts = stored ?? mysqlAccounts(command, host);
+    if (!accounts) {
       const names = host.image.needs?.map((name) => `\n    - ${name}`).join('');
       return failure(
         `[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n    You need to specify one of the following as an environment variable:${names}`,
       );
     }
+    const [root, user] = accounts;
+    const refusal = !stored && initializeFailure(command, host, { directory, version, user });
+    if (refusal) return refusal;
+    if (!stored) storeAccounts(host, directory, accounts);
     const sockets = tcp(flagOf(argv, 'port', 'P') ?? env['MYSQL_TCP_PORT'], 3306, command, host);
-    const [root] = data.accounts;
-    const isGenerated = data.isNew && root === host.spec.podUid;
+    const isGenerated = !stored && root === host.spec.podUid;
     const start = {
       stdout: isGenerated ? `[Note] [Entrypoint]: GENERATED ROOT PASSWORD: ${root}\n` : '',
       stderr: `[System] [MY-010931] [Server] ${argv[0]}: ready for connections. Version: '${version}'  port: ${sockets[0]!.port}\n`,
@@ -154,7 +172,7 @@ export const mysqld: Model<Accounts> = {
       server: {
         model: 'mysqld',
         sockets: [...sockets, ...xSockets(command, host, sockets[0]!.port)],
-        config: data.accounts,
+        config: accounts,
       },
       ...initScripts(host),
     };

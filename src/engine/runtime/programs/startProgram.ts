@@ -7,6 +7,7 @@ import type { Image } from '../images/Image.ts';
 import { APPLICATION } from '../images/imageFiles.ts';
 import { hasMainCode, isLaunched, isStep } from './codeScripts.ts';
 import { failure, filesOf, unmodelled } from './common.ts';
+import { mongoFailure } from './databaseChecks.ts';
 import { CODE_FOR, printVersion } from './interpreters.ts';
 import { modelNamed } from './models.ts';
 import { plainServer } from './plainServer.ts';
@@ -119,7 +120,8 @@ function start(command: Command, host: ProgramHost): Start {
     return answer.server ? unmodelled(`${name} ${first}`) : answer;
   }
   const checksVariables = name === image.main && (model === plainServer || image.model);
-  const started = (checksVariables && missingVariable(command, host)) || model.start(command, host);
+  const refusal = checksVariables && (missingVariable(command, host) ?? mongoFailure(command, host));
+  const started = refusal || model.start(command, host);
   return (started.notModelled?.startsWith(CODE_FOR) && playCode(command, host)) || started;
 }
 

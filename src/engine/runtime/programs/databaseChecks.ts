@@ -1,0 +1,119 @@
+import { FileError } from '../../shell/ToolError.ts';
+import { parseImageName } from '../images/imageName.ts';
+import { failure, filesOf, flagOf } from './common.ts';
+import type { Command, ProgramHost, Start } from './Program.ts';
+
+// What the official images of databases check before their server starts. Model-written.
+
+/** Options of MySQL, each with the first version that has it and the first that no longer does. */
+const MYSQL_OPTIONS: readonly (readonly [name: RegExp, from: number, until: number])[] = [
+  [/^(?:ignore-db-dir|query-cache-(?:size|type|limit)|innodb-(?:file-format|large-prefix))$/, 0, 8],
+  [/^skip-host-cache$/, 0, 8.3],
+  [/^default-authentication-plugin$/, 0, 8.4],
+  [/^mysql-native-password$/, 8.4, 9],
+];
+
+/** Creates a data directory, and returns why the container's user cannot write to it. */
+function writeError(host: ProgramHost, directory: string): string | undefined {
+  const files = filesOf(host);
+  try {
+    files.makeDirectories(directory);
+    files.write(`${directory}/is_writable`, '');
+    files.remove(`${directory}/is_writable`);
+    return undefined;
+  } catch (error) {
+    if (error instanceof FileError) return error.reason;
+    throw error;
+  }
+}
+
+/** Returns the failure of PostgreSQL's `initdb` in a directory without a database. */
+export function initdbFailure(host: ProgramHost, directory: string): Start | undefined {
+  const files = filesOf(host);
+  const reason = writeError(host, directory);
+  const node = files.find(directory);
+  if (!node) return failure(`mkdir: cannot create directory '${directory}': ${reason}`);
+  const names = reason && !files.allows(node, 4) ? [] : files.list(directory);
+  if (names.length > 0 && !names.includes('PG_VERSION')) {
+    const hint = names.includes('lost+found')
+      ? '\ninitdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.'
+      : '';
+    return failure(`initdb: error: directory "${directory}" exists but is not empty${hint}`);
+  }
+  // As root the entry point takes the directory over, and the image's own belongs to its user.
+  const uid = host.image.user ? 0 : (host.spec.user?.uid ?? 0);
+  const isForeign = uid !== 0 && node.uid !== uid && files.mountOf(directory)?.path !== '/';
+  const why = isForeign ? 'Operation not permitted' : reason;
+  return why === undefined
+    ? undefined
+    : failure(`initdb: error: could not change permissions of directory "${directory}": ${why}`);
+}
+
+/** Returns the failure of PostgreSQL on the data of another major version. */
+export function versionFailure(stored: string | undefined, version: string): Start | undefined {
+  if (!stored || Number.parseInt(stored) === Number.parseInt(version)) return undefined;
+  return failure(
+    `FATAL:  database files are incompatible with server\nDETAIL:  The data directory was initialized by PostgreSQL version ${stored.trim()}, which is not compatible with this version ${version}.`,
+  );
+}
+
+/** Returns the release series of MySQL, such as 8.4, which the tag `8` means; 0 for MariaDB. */
+function seriesOf({ spec }: ProgramHost, version: string): number {
+  if (version.includes('MariaDB')) return 0;
+  const { tag } = parseImageName(spec.image);
+  return { 5: 5.7, 8: 8.4 }[Number(/^\d+(?![.\d])/.exec(tag)?.[0])] ?? Number.parseFloat(version);
+}
+
+/** Returns the failure of MySQL for an option that its version does not have. */
+export function optionFailure({ argv }: Command, host: ProgramHost, version: string) {
+  const series = seriesOf(host, version);
+  const wrong = argv.find((word) => {
+    const name = /^--([\w-]+)/.exec(word)?.[1]?.replaceAll('_', '-') ?? '';
+    return MYSQL_OPTIONS.some(([n, from, until]) => n.test(name) && (series < from || series >= until));
+  });
+  if (series === 0 || wrong === undefined) return undefined;
+  const error = wrong.includes('=')
+    ? `[MY-000067] [Server] unknown variable '${wrong.slice(2)}'`
+    : `[MY-000068] [Server] unknown option '${wrong}'`;
+  return failure(`[ERROR] ${error}.\n[ERROR] [MY-010119] [Server] Aborting`);
+}
+
+/** Returns the failure of the first start of MySQL or MariaDB. */
+export function initializeFailure(
+  { argv }: Command,
+  host: ProgramHost,
+  { directory, version, user }: Readonly<Record<'directory' | 'version' | 'user', string>>,
+): Start | undefined {
+  const series = seriesOf(host, version);
+  if (user === 'root' && series > 0 && !host.image.user) {
+    return failure(
+      '[ERROR] [Entrypoint]: MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user',
+    );
+  }
+  const reason = writeError(host, directory);
+  if (reason)
+    return failure(`${argv[0]}: Can't create/write to file '${directory}/is_writable' (${reason})`);
+  const ignored = series >= 8 ? 'lost+found' : flagOf(argv, 'ignore-db-dir', 'ignore_db_dir');
+  const names = filesOf(host)
+    .list(directory)
+    .filter((name) => !name.startsWith('.') && name !== ignored);
+  if (series < 5.7 || names.length === 0 || names.includes('mysql')) return undefined;
+  return failure('[ERROR] --initialize specified but the data directory has files in it. Aborting.');
+}
+
+/** Returns the failure of the official image of MongoDB. */
+export function mongoFailure({ argv, env }: Command, host: ProgramHost): Start | undefined {
+  if (host.image.main !== 'mongod' || /^(?:--?)(?:version|help|h)$/.test(argv[1] ?? ''))
+    return undefined;
+  const names = ['MONGO_INITDB_ROOT_USERNAME', 'MONGO_INITDB_ROOT_PASSWORD'];
+  const given = names.filter((name) => env[name] || env[`${name}_FILE`]);
+  if (given.length === 1 && host.spec.command.length === 0) {
+    return failure(
+      `error: missing '${names.join("' or '")}'\n       both must be specified for a user to be created`,
+    );
+  }
+  const directory = flagOf(argv, 'dbpath') ?? '/data/db';
+  if (flagOf(argv, 'config', 'f') !== undefined || !writeError(host, directory)) return undefined;
+  const error = `Attempted to create a lock file on a read-only directory: ${directory}`;
+  return failure(`DBException in initAndListen, terminating: IllegalOperation: ${error}`, 100);
+}
