@@ -41,6 +41,8 @@ export interface Image {
   readonly workingDir?: string;
   /** Variables of which `main` needs one. */
   readonly needs?: readonly string[];
+  /** It cannot work without the backends that its configuration names. */
+  readonly callsHosts?: true;
   /** Tags and ranges of versions; see `hasTag`. */
   readonly tags: readonly string[];
 }

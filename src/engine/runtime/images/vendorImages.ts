@@ -56,7 +56,7 @@ quay.io/prometheus-operator/prometheus-operator|19|busybox|/bin/operator||8080|v
 quay.io/brancz/kube-rbac-proxy|30|scratch|/usr/local/bin/kube-rbac-proxy||*|v0..0|user=65532
 quay.io/brancz/prometheus-example-app|8|scratch|/bin/prometheus-example-app||8080|v0..0
 quay.io/thanos/thanos|45|busybox|/bin/thanos||10901t 10902|v0..0|user=1001
-quay.io/keycloak/keycloak,keycloak/keycloak|250|rhel|/opt/keycloak/bin/kc.sh||8080 9000|any|user=1000
+quay.io/keycloak/keycloak,keycloak/keycloak|250|rhel|/opt/keycloak/bin/kc.sh||8080 9000|any|user=1000 calls=hosts
 quay.io/oauth2-proxy/oauth2-proxy|16|scratch|/bin/oauth2-proxy||4180|v5..7|user=65532
 quay.io/minio/minio,minio/minio|60|rhel mc|/usr/bin/docker-entrypoint.sh|minio|9000 9001|any
 quay.io/centos/centos|60|rhel||/bin/bash||any
@@ -78,7 +78,7 @@ fluent/fluentd-kubernetes-daemonset|150|debian|/fluentd/entrypoint.sh||*|any
 docker.elastic.co/beats/filebeat|160|rhel|/usr/local/bin/docker-entrypoint|filebeat|-|5..9 -latest|user=1000
 opensearchproject/opensearch|950|rhel|./opensearch-docker-entrypoint.sh|opensearch|9200 9300t|1..3|user=1000
 jenkins/jenkins|280|buildpack java|/usr/local/bin/jenkins.sh||8080 50000t|any|user=jenkins:1000
-gitea/gitea|70|alpine bash curl|/usr/bin/entrypoint|/usr/bin/s6-svscan /etc/s6|3000 22t|1..1
+gitea/gitea|70|alpine bash curl|/usr/bin/entrypoint|/usr/bin/s6-svscan /etc/s6|3000 22t|1..1|calls=hosts
 gitlab/gitlab-ce|1700|ubuntu curl||/assets/init-container|80 22t|any
 gitlab/gitlab-runner|110|ubuntu curl|/entrypoint||*|any
 sonatype/nexus3|450|rhel||/opt/sonatype/nexus/bin/nexus run|8081|3..3|user=nexus:200
@@ -106,7 +106,7 @@ localstack/localstack|470|debian curl|~||4566|any
 mailhog/mailhog|145|alpine|MailHog||8025 1025t|any|user=mailhog:1000
 ollama/ollama|1900|ubuntu|/bin/ollama|serve|11434|any
 qdrant/qdrant|70|debian||./entrypoint.sh|6333 6334t|any
-n8nio/n8n|220|alpine|/docker-entrypoint.sh||5678|any|user=node:1000
+n8nio/n8n|220|alpine|/docker-entrypoint.sh||5678|any|user=node:1000 calls=hosts
 louislam/uptime-kuma|150|debian curl||node server/server.js|3001|any|as=server
 ghcr.io/dexidp/dex|42|alpine|/usr/local/bin/docker-entrypoint|dex serve|5556 5558|v2..2|user=1001
 ghcr.io/fluxcd/source-controller|32|alpine|source-controller||8080 9090 9440|v0..1|user=65534

@@ -3,6 +3,8 @@ import type { Socket } from '../images/Image.ts';
 import { bind, failure, GRACEFUL, text, unmodelled } from './common.ts';
 import type { Command, Model, ProgramHost } from './Program.ts';
 import { atListenAddresses } from './listenAddresses.ts';
+import type { CallSettings } from './standInCalls.ts';
+import { readCalls, replyAfterCalls } from './standInCalls.ts';
 import { unreadBinding } from './unreadBinding.ts';
 
 /** Variables that the kubelet sets for Services. */
@@ -43,24 +45,25 @@ export function socketsOf(command: Command, host: ProgramHost): readonly Socket[
 }
 
 /** A server of the catalogue of which only the ports are modelled. */
-export const plainServer: Model = {
+export const plainServer: Model<CallSettings> = {
   start(command, host) {
     const { argv } = command;
     const isQuery = /^(--?)?(v|version|h|help)$/i.test(argv[1] ?? '') && argv.length === 2;
     if (isQuery || host.servers.length > 0) return unmodelled(argv.slice(0, 2).join(' '));
     const sockets = socketsOf(command, host);
     const ports = sockets.map((s) => s.port).join(', ');
+    const config = host.image.callsHosts && readCalls(host);
     return bind(host, {
       stdout: `${host.spec.image} is running${ports && ` on port ${ports}`}. Its work and its log are not modelled.\n`,
       onTerm: GRACEFUL,
-      server: { model: 'server', sockets },
+      server: { model: 'server', sockets, ...(config && { config }) },
       ...unreadBinding(sockets, settingsOf(command, host)),
     });
   },
-  respond({ port }, { sockets }, { spec, hostname }) {
-    if (sockets.find((s) => s.port === port)?.protocol === 'tcp') return text('', 0);
-    const body = `${spec.image} in Pod ${hostname}. Its pages are not modelled.\n`;
-    return { ...text(body), cacheable: true };
+  respond(request, { sockets, config }, host) {
+    if (sockets.find((s) => s.port === request.port)?.protocol === 'tcp') return text('', 0);
+    const page = `${host.spec.image} in Pod ${host.hostname}. Its pages are not modelled.\n`;
+    return replyAfterCalls(request, config, host, page);
   },
   grpcHealth: () => 'SERVING',
 };

@@ -11,18 +11,16 @@ import { baseName } from '../../shell/paths.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { NewContainer } from '../Cri.ts';
 import { imageOf } from '../images/imageOf.ts';
-import { bind, failure, GRACEFUL, headerOf, requestLine, socketOf } from './common.ts';
-import type { Command, Model, ProgramHost, ServerRequest, Start } from './Program.ts';
+import { bind, failure, GRACEFUL, requestLine, socketOf } from './common.ts';
+import type { Command, Model, ProgramHost, Start } from './Program.ts';
 import type { CallSettings } from './standInCalls.ts';
-import { nextCall, readCalls } from './standInCalls.ts';
+import { readCalls, replyAfterCalls } from './standInCalls.ts';
 
 /** A stand-in without ports in an init container or a Job exits after this many seconds. */
 const TASK_SECONDS = 5;
 
 /** A port in a command line: `--port 8000`, `-b 0.0.0.0:8000`, `listen(3000)`. */
 const PORT_IN_LINE = /(?:(?:^|\s)--port[= ]|\.listen\(|0\.0\.0\.0:|\s:)(\d{2,5})\b/;
-
-const HEALTH_PATH = /\/_?(?:healthz?|healthcheck|readyz?|readiness|livez?|liveness|ping)\/?$/;
 
 interface Plan extends Required<Omit<StandIn, 'calls'>> {
   /** Its exit is not described. */
@@ -104,12 +102,6 @@ export function skipCode({ argv }: Command, spec: NewContainer, isReported: bool
   };
 }
 
-/** The kubelet's own requests arrive at no address. A script that waits for a server asks for its health. */
-function isProbe(request: ServerRequest): boolean {
-  if (request.to === undefined || HEALTH_PATH.test(request.path)) return true;
-  return (headerOf(request, 'user-agent') ?? '').startsWith('kube-probe');
-}
-
 /** Replaces a program of which nothing is known but what the Pod declares. */
 export const standIn: Model<CallSettings> = {
   start({ env }, host) {
@@ -134,20 +126,15 @@ export const standIn: Model<CallSettings> = {
     });
   },
   respond(request, { config, anyPort }, host) {
-    const called = config && !isProbe(request) ? nextCall(request, config, host) : undefined;
-    if (called && !('lines' in called)) return called;
-    const { lines = [], hasFailed = false, headers } = called ?? {};
-    const status = hasFailed ? 502 : 200;
     const assumed =
       (anyPort ? `Port ${request.port} is assumed: nothing says where the real program listens.\n` : '') +
       (request.tls ? 'HTTPS is assumed: nothing says whether the real program uses TLS.\n' : '');
-    const body = `Stand-in for ${host.spec.image} in Pod ${host.hostname}\n${assumed}${lines.join('')}`;
-    return {
-      response: { status, server: '', body, ...(headers && { headers }) },
-      stdout: `${request.from} "${requestLine(request)}" ${status}\n`,
-      ...(hasFailed && { stderr: `stand-in: ${lines.at(-1)}` }),
-      cacheable: !called,
-    };
+    const page = `Stand-in for ${host.spec.image} in Pod ${host.hostname}\n${assumed}`;
+    const reply = replyAfterCalls(request, config, host, page);
+    const { response, stderr } = reply;
+    if (!response) return reply;
+    const stdout = `${request.from} "${requestLine(request)}" ${response.status}\n`;
+    return { ...reply, stdout, ...(stderr && { stderr: `stand-in: ${stderr}` }) };
   },
   // A mounted TLS Secret is most likely what the real program presents.
   certificate: (_server, _port, _name, { spec }) =>

@@ -22,6 +22,8 @@ export interface CallSettings {
 const VISITED = 'Stand-Ins';
 const VISITED_KEY = VISITED.toLowerCase();
 
+const HEALTH_PATH = /\/_?(?:healthz?|healthcheck|readyz?|readiness|livez?|liveness|ping)\/?$/;
+
 const MENTIONS_MAX = 64;
 const CONNECT_US = 3 * SECOND;
 const ANSWER_US = 30 * SECOND;
@@ -121,7 +123,7 @@ interface Called {
 }
 
 /** Returns a stand-in's next call for a request, or the result of its calls. They end at the first failure. */
-export function nextCall(
+function nextCall(
   request: ServerRequest,
   settings: CallSettings,
   host: ProgramHost,
@@ -152,4 +154,28 @@ export function nextCall(
   }
   const hasFailed = failure !== undefined;
   return { lines, hasFailed, ...(before !== undefined && { headers: { [VISITED]: visited } }) };
+}
+
+/** The kubelet's own requests arrive at no address. A script that waits for a server asks for its health. */
+function isProbe(request: ServerRequest): boolean {
+  if (request.to === undefined || HEALTH_PATH.test(request.path)) return true;
+  return (headerOf(request, 'user-agent') ?? '').startsWith('kube-probe');
+}
+
+/** Returns the next call for a request, or else a page with a line for each call; 502 if one has failed. */
+export function replyAfterCalls(
+  request: ServerRequest,
+  settings: CallSettings | undefined,
+  host: ProgramHost,
+  page: string,
+): Reply {
+  const called = settings && !isProbe(request) ? nextCall(request, settings, host) : undefined;
+  if (called && !('lines' in called)) return called;
+  const { lines = [], hasFailed = false, headers } = called ?? {};
+  const body = page + lines.join('');
+  return {
+    response: { status: hasFailed ? 502 : 200, server: '', body, ...(headers && { headers }) },
+    ...(hasFailed && { stderr: lines.at(-1)! }),
+    cacheable: !called,
+  };
 }

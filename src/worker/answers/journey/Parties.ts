@@ -31,6 +31,7 @@ export interface Server extends Party {
   /** Its process listens on the port, but only on 127.0.0.1. */
   readonly loopback?: boolean;
   readonly speaksHttp?: boolean;
+  /** It is a stand-in, or calls its hosts as one does. */
   readonly isStandIn?: boolean;
   /** Its stand-in is only assumed to listen on the port. */
   readonly isAssumed?: boolean;
@@ -90,11 +91,12 @@ export class Parties {
     const pod = this.directory.pod(containerd?.pod(owner).key ?? '')?.party;
     const isController = bound && containerd?.programs.modelOf(bound.container) === CONTROLLER;
     const actor = isController ? this.cluster.sim.find(`${end.machine}/${CONTROLLER}`) : undefined;
+    const { model, config } = bound?.server ?? {};
     return {
       ...(pod ? partyOf(pod) : this.at(dst)),
       port,
       loopback: bound?.socket.loopback === true,
-      isStandIn: bound?.server.model === 'stand-in',
+      isStandIn: model === 'stand-in' || (model === 'server' && config !== undefined),
       isAssumed: bound?.socket.isAssumed === true,
       speaksHttp: bound?.socket.protocol !== 'tcp',
       ...(actor && { ingresses: (actor as IngressControllerActor).ingress.state.configured }),
