@@ -22,6 +22,7 @@ import type { Counted } from '../sim/ChangeCount.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import { modelNamed } from './programs/models.ts';
 import type { Model, ProgramHost, Reply, ServerRequest, Upstream } from './programs/Program.ts';
+import { reportAssumedProbe } from './assumedProbes.ts';
 import { beginRequest } from './beginRequest.ts';
 import { writtenLines } from './containerLog.ts';
 import type { CriAnswer, CriAsked, CriCall } from './Cri.ts';
@@ -31,6 +32,7 @@ import type { Periodic } from './ProbeLogs.ts';
 import type { Bound, Programs } from './Programs.ts';
 import { isSystemImage } from './Programs.ts';
 import type { RuntimeView } from './RuntimeView.ts';
+import { unwrittenFiles } from './unknownFiles.ts';
 import type { Waiting } from './Waiting.ts';
 import { connectToHost } from './hostConnection.ts';
 import { httpAnswer } from './httpAnswer.ts';
@@ -343,10 +345,24 @@ export class Listeners implements PodServers {
     const model = modelOf(server.model, host);
     const page = !model && daemonPage(this.#actor, server.model, request);
     if (page) return { response: page };
-    const reply = model?.respond?.(request, server, host) ?? { response: OK, cacheable: true };
+    const own = model?.respond?.(request, server, host) ?? { response: OK, cacheable: true };
+    const unwritten = own.missing && unwrittenFiles(host, own.missing);
+    const reply = unwritten ? this.#withoutFiles(container, request, own, unwritten) : own;
     const { annotations, name, attempt } = host.spec;
     const schedule = fakeOf(annotations, 'http', name, attempt);
     return schedule === undefined ? reply : scheduled(reply, schedule, host.now - server.startedAt);
+  }
+
+  /** Names the cause of a missing file. The kubelet's requests, which arrive at no address, pass. */
+  #withoutFiles(container: string, { to }: ServerRequest, reply: Reply, files: string): Reply {
+    const { response = OK, stderr = '' } = reply;
+    if (to === undefined && response.status >= 400) {
+      reportAssumedProbe(this.#runtime, container, files);
+      return { response: OK };
+    }
+    const note = `not modelled: ${files}\n`;
+    const logged = stderr && { stderr: stderr + note };
+    return { ...reply, ...logged, response: { ...response, body: response.body + note } };
   }
 
   #apply({ container, server }: Bound, reply: Reply): void {

@@ -22,7 +22,7 @@ import { sysctl } from './sysctl.ts';
 import { addGroup, addUser } from './accountTools.ts';
 import { free } from './machineSize.ts';
 import { kubectlTool } from './kubectl/kubectlTool.ts';
-import { withServerNote } from './withServerNote.ts';
+import { withServerNote, withVolumeNote } from './withServerNote.ts';
 
 type ToolFactory = (container: Container) => Tool;
 
@@ -136,7 +136,8 @@ export function containerTool(container: Container, word: string): Tool | undefi
   if (container.hasProgram(word))
     return /^agnhost(-2)?$/.test(baseName(word)) ? agnhost(container) : programTool(container);
   const plain = standardTool(name) ?? FACTORIES.get(name)?.(container);
-  const checked = plain && withCapabilityCheck(spec, name, withServerNote(image, name, plain));
+  const noted = plain && withVolumeNote(container.facts, name, withServerNote(image, name, plain));
+  const checked = noted && withCapabilityCheck(spec, name, noted);
   const tool = checked && NET_TOOLS.has(name) ? withInternetNote(container, checked) : checked;
   if (image.base !== 'unknown') {
     if (!tool) return hasUnmodelledProgram(image, name) ? unmodelled : undefined;

@@ -1,6 +1,8 @@
+import { absolutePath } from '../../shell/paths.ts';
 import type { Tool } from '../../shell/Tool.ts';
 import type { Image } from '../images/Image.ts';
-import { hasOnlyPorts, NOT_OF_IMAGES } from '../unknownFiles.ts';
+import type { ProgramHost } from '../programs/Program.ts';
+import { hasOnlyPorts, NOT_OF_IMAGES, unwrittenFiles } from '../unknownFiles.ts';
 
 const READS_FILES = /^(?:cat|ls|head|tail|less|more|stat|wc|du|find|grep|cp|rm)$/;
 const FINDS_PROCESSES = /^(?:pkill|pgrep|pidof|killall)$/;
@@ -29,6 +31,27 @@ export function withServerNote(image: Image, name: string, tool: Tool): Tool {
       c.err(
         `${name}: not modelled: the files that this image has, and those that its program writes\n`,
       );
+    return tool(c);
+  };
+}
+
+/** Says so when a tool misses a file, or lists nothing, in a volume whose writer is not modelled. */
+export function withVolumeNote(host: ProgramHost, name: string, tool: Tool): Tool {
+  if (!READS_FILES.test(name) || name === 'rm' || !host.spec.mounts?.some((m) => m.source))
+    return tool;
+  return (c) => {
+    const words = c.state === undefined ? c.args.filter((word) => !word.startsWith('-')) : [];
+    const read = name === 'cp' ? words.slice(0, -1) : words;
+    const isLacking = (path: string): boolean => {
+      const node = c.files.find(path);
+      return !node || (name === 'ls' && node.kind === 'directory' && host.fs.list(path).length === 0);
+    };
+    const unwritten = read
+      .filter((word) => word.includes('/') || /^(?:cat|ls)$/.test(name))
+      .map((word) => absolutePath(c.cwd, word))
+      .map((path) => isLacking(path) && unwrittenFiles(host, path))
+      .find(Boolean);
+    if (unwritten) c.err(`${name}: not modelled: ${unwritten}\n`);
     return tool(c);
   };
 }

@@ -131,6 +131,8 @@ export interface Reply extends Written {
   readonly exit?: number;
   /** What the server's process reads from the socket. */
   readonly received?: Received;
+  /** A file that it has missed, or a directory in which it has. */
+  readonly missing?: string;
   /** The same request gets the same reply until a file or the server changes. */
   readonly cacheable?: boolean;
 }

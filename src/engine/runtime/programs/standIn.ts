@@ -88,7 +88,9 @@ export function standInNote(played: Played): string {
     ? `image "${spec.image}" is not in the catalogue. Its own program is a stand-in`
     : `the code of container "${spec.name}". Its program is a stand-in`;
   if (typeof plan === 'string') return `${start}; ${plan}`;
-  return `${start} that ${describe(plan)}; the Pod annotation ${STAND_IN_ANNOTATION} changes this`;
+  const volumes = new Set(spec.mounts?.filter((m) => !m.readOnly).map((m) => m.volume));
+  const files = volumes.size > 0 ? `. It writes no files to ${[...volumes].join(', ')}` : '';
+  return `${start} that ${describe(plan)}; the Pod annotation ${STAND_IN_ANNOTATION} changes this${files}`;
 }
 
 /** Returns the start of code that ends at once: a step of a script, a probe or a hook. */

@@ -54,7 +54,7 @@ function lookedUp(w: WorkloadSubject): readonly NamedHost[] {
 }
 
 /** The success of a Job that a stand-in has played is only assumed, and does not show that its hosts are right. */
-function isAssumedDone(w: WorkloadSubject): boolean {
+export function isAssumedDone(w: WorkloadSubject): boolean {
   if (!w.isJob || w.evidence.isReal || w.allPods.length === 0) return false;
   return w.spec.containers?.some((c) => isPlayed(c, templateOf(w.object) ?? {})) ?? false;
 }

@@ -21,6 +21,8 @@ export interface Outcome {
   readonly headers?: Readonly<Record<string, string>>;
   /** The file that was sent. */
   readonly file?: string;
+  /** A file that was not found, or a directory without an index or without files. */
+  readonly missing?: string;
   /** A line for the error log. */
   readonly error?: string;
   readonly upstream?: Upstream;
@@ -253,7 +255,7 @@ export class WebRequest {
         return this.#files.find(this.#pathOf(uri))?.kind === kind;
       });
       if (at >= 0) this.#uri = uris[at]!.replace(/(?<=.)\/$/, '');
-      else if (fallback.startsWith('=')) return { status: Number(fallback.slice(1)) || 500 };
+      else if (fallback.startsWith('=')) return { status: Number(fallback.slice(1)) || 500, missing: this.#pathOf(this.#uri) };
       else return this.#goTo(fallback);
     }
     const [proxy] = this.setting('proxy_pass');
@@ -286,7 +288,8 @@ export class WebRequest {
       if (!(error instanceof FileError)) throw error;
       const isForbidden = error.reason === 'Permission denied';
       const reason = isForbidden ? `13: ${error.reason}` : `2: ${NO_SUCH_FILE}`;
-      return { status: isForbidden ? 403 : 404, error: `open() "${path}" failed (${reason})` };
+      const line = `open() "${path}" failed (${reason})`;
+      return isForbidden ? { status: 403, error: line } : { status: 404, error: line, missing: path };
     }
   }
 
@@ -301,7 +304,7 @@ export class WebRequest {
     const { flavor } = this.#config;
     if (this.setting('autoindex').at(-1)?.args[0] !== 'on') {
       const error = `directory index of "${path}" is forbidden`;
-      return { status: flavor === 'busybox' ? 404 : 403, error };
+      return { status: flavor === 'busybox' ? 404 : 403, error, missing: path };
     }
     const items = this.#files
       .list(path)
@@ -312,7 +315,7 @@ export class WebRequest {
       .map((name) => `<li><a href="${name}">${name}</a></li>\n`);
     const title = `${flavor === 'python' ? 'Directory listing for' : 'Index of'} ${uri}`;
     const body = `<html>\n<body>\n<h1>${title}</h1>\n<ul>\n${items.join('')}</ul>\n</body>\n</html>\n`;
-    return { status: 200, body, file: 'index.html' };
+    return { status: 200, body, file: 'index.html', ...(items.length === 0 && { missing: path }) };
   }
 
   #proxy(template: string): Outcome {

@@ -111,13 +111,14 @@ function serve(request: ServerRequest, config: WebConfig, host: ProgramHost): Re
   const { flavor } = config;
   const web = new WebRequest(request, config, host);
   const outcome = web.run();
-  const { status, upstream, error, notModelled } = outcome;
+  const { status, upstream, error, notModelled, missing } = outcome;
   if (upstream) return { upstream, config: { ...config, proxied: (config.proxied ?? 0) + 1 } };
   const body = bodyOf(outcome, flavor);
   const server = serverName(flavor, host);
   const reply = {
     response: { status, server, body, headers: headersOf(outcome, web) },
     ...(notModelled !== undefined && { notModelled }),
+    ...(missing !== undefined && { missing }),
   };
   if (flavor === 'busybox') return { ...reply, cacheable: true };
   const log = (name: string, path: string, line: string): string =>

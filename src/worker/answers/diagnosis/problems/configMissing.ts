@@ -1,4 +1,6 @@
+import type { Worded } from '../../../../protocol/problems.ts';
 import { useValue } from '../actions.ts';
+import { isAssumedDone } from '../calls.ts';
 import { requiredReferences, waitingMessages } from '../references.ts';
 import type { Rule } from '../Rule.ts';
 import { similarName } from '../similarName.ts';
@@ -15,6 +17,25 @@ function isBeingMade({ evidence, namespace, key }: WorkloadSubject, name: string
     .some((job) =>
       job.containers.some((c) => c.container.args?.some((arg) => arg.endsWith(`=${name}`))),
     );
+}
+
+/** Names a Job that could have created an object: it has its own account, but a stand-in has played it. */
+function unmadeBy({ evidence, namespace, key }: WorkloadSubject): Worded | undefined {
+  const maker = evidence
+    .list<WorkloadObject>('Job', namespace)
+    .map((job) => new WorkloadSubject(evidence, job))
+    .find(
+      (job) =>
+        job.key !== key &&
+        (job.spec.serviceAccountName ?? 'default') !== 'default' &&
+        isAssumedDone(job),
+    );
+  return (
+    maker && {
+      en: ` The Job ${maker.name} ran as a stand-in, which creates nothing.`,
+      ko: ` Job ${maker.name}[은/는] 대체 프로그램으로 실행되어 아무것도 만들지 않습니다.`,
+    }
+  );
 }
 
 export const configMissing: Rule<'workload'> = {
@@ -36,14 +57,15 @@ export const configMissing: Rule<'workload'> = {
       };
       const meant = isHidden ? undefined : similarName(name, w.namesOf(kind).filter(hasKeys));
       const { en, ko } = butThereIs(meant);
+      const job = meant === undefined ? unmadeBy(w) : undefined;
       return {
         field,
         other,
         identity: meant === undefined ? other : `${w.key} ${other}`,
         pods: w.pods,
         says: {
-          en: `**There is no ${kind} ${code(name)}${en}`,
-          ko: `**${kind} ${code(name)}[이/가] 없습니다.**${ko}`,
+          en: `**There is no ${kind} ${code(name)}${en}${job?.en ?? ''}`,
+          ko: `**${kind} ${code(name)}[이/가] 없습니다.**${ko}${job?.ko ?? ''}`,
         },
         action: w.replacesPods
           ? useValue(

@@ -98,6 +98,15 @@ describeRule('config-missing', {
       { ...SIMILAR, object: 'StatefulSet/web', identity: 'StatefulSet/web ConfigMap/settings' },
     ],
     'a name that a running Job does not have': [[reading(), job('--name=settings-2')]],
+    'a Job with its own account that a stand-in has played': [
+      [
+        reading(),
+        job('', { container: { image: 'acme/setup' }, spec: { serviceAccountName: 'setup' } }),
+      ],
+      {
+        says: 'There is no ConfigMap settings. The Job setup ran as a stand-in, which creates nothing.',
+      },
+    ],
     'a name of a Job without Pods': [[reading(), job('--name=settings', { pods: [] })]],
     'a Job that needs what it names': [
       job('', { name: 'web', container: { env: [variable()], args: ['--name=settings'] } }),
