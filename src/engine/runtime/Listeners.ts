@@ -230,7 +230,8 @@ export class Listeners implements PodServers {
 
   /** Completes a request with the result of the one that its server sent. */
   onUpstream({ data, finding }: Finished<Waiting>): void {
-    const upstream = finding.response ?? (finding.outcome === 'timeout' ? 'timeout' : 'failed');
+    const failure = finding.outcome === 'not found' ? 'unresolved' : 'failed';
+    const upstream = finding.response ?? (finding.outcome === 'timeout' ? 'timeout' : failure);
     this.resume(data, { upstream });
   }
 

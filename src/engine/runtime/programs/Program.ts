@@ -113,7 +113,7 @@ export interface ServerRequest extends HttpRequestLine {
   /** The result of `Reply.run`, likewise. */
   readonly ran?: CommandResult;
   /** The result of `Reply.upstream`: the same request is handled again with it. */
-  readonly upstream?: HttpResponse | 'timeout' | 'failed';
+  readonly upstream?: HttpResponse | 'timeout' | 'unresolved' | 'failed';
 }
 
 /** A server's reaction to a request. It has one of `response`, `upstream`, `dial` and `run`. */

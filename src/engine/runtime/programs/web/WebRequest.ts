@@ -11,7 +11,7 @@ import type { ProgramHost, ServerRequest, Upstream } from '../Program.ts';
 import type { Captures } from './routing.ts';
 import { capturesOf, findLocations, findSite, isDenied, locationParts } from './routing.ts';
 import type { Directive, WebConfig } from './WebConfig.ts';
-import { named } from './WebConfig.ts';
+import { descendants, named } from './WebConfig.ts';
 import { minutesEast } from '../localTime.ts';
 
 /** The result of a request. Without `body` the server sends its own page for the status. */
@@ -318,6 +318,24 @@ export class WebRequest {
     return { status: 200, body, file: 'index.html', ...(items.length === 0 && { missing: path }) };
   }
 
+  /**
+   * Returns the name to look up for a `proxy_pass` with variables. nginx asks its `resolver`, without
+   * search domains or /etc/hosts, unless another `proxy_pass` has made it resolve the name at its start.
+   */
+  #lookedUp(name: string): string | Outcome {
+    const { flavor, http } = this.#config;
+    const isKnown = named(descendants(http), 'proxy_pass').some(
+      ({ args: [url = ''] }) => !url.includes('$') && url.split(/[/:]+/)[1] === name,
+    );
+    if (flavor !== 'nginx' || isKnown || /^[\d.]+$/.test(name)) return name;
+    const resolver = this.setting('resolver')[0]?.args[0];
+    if (!resolver) return { status: 502, error: `no resolver defined to resolve ${name}` };
+    // Docker's resolver and those of the internet cannot be reached.
+    if (/^(?!10\.)\d+\.\d/.test(resolver))
+      return { status: 502, error: `${name} could not be resolved (110: Operation timed out)` };
+    return name.replace(/\.?$/, '.');
+  }
+
   #proxy(template: string): Outcome {
     const { upstream: result, method, body } = this.#request;
     if (typeof result === 'object')
@@ -325,6 +343,8 @@ export class WebRequest {
     const url = this.expand(template);
     const context = `while connecting to upstream "${url}"`;
     if (result === 'timeout') return { status: 504, error: `upstream timed out ${context}` };
+    if (result === 'unresolved' && url !== template)
+      return { status: 502, error: `${url.split(/[/:]+/)[1]} could not be resolved (3: Host not found)` };
     if (result) {
       const status = this.#config.flavor === 'apache' ? 503 : 502;
       return { status, error: `connect() failed ${context}` };
@@ -336,7 +356,9 @@ export class WebRequest {
       ({ args }) => !args.includes('backup') && !args.includes('down'),
     );
     const member = members[(this.#config.proxied ?? 0) % members.length]?.args[0];
-    const [host = '', port] = (member ?? authority).split(':');
+    const [name = '', port] = (member ?? authority).split(':');
+    const host = group || url === template ? name : this.#lookedUp(name);
+    if (typeof host !== 'string') return host;
     const replaced =
       own === '' || this.#isRewritten ? this.#uri : own + this.#afterPrefix(this.#uri);
     const path = own !== '' && url !== template ? own : this.#withQuery(replaced);

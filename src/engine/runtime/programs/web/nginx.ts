@@ -45,7 +45,10 @@ function createFiles(main: readonly Directive[], host: ProgramHost): void {
     const given = named(all, name).map((d) => d.args[0] ?? usual);
     return given.length > 0 ? given : [usual];
   };
-  for (const path of paths('client_body_temp_path', '/var/cache/nginx/client_temp')) {
+  const others = all.filter((d) => /^(?:proxy|fastcgi|uwsgi|scgi)_(?:cache|temp)_path$/.test(d.name));
+  const temporary = paths('client_body_temp_path', '/var/cache/nginx/client_temp');
+  // nginx creates a directory, but not its parents.
+  for (const path of [...temporary, ...others.flatMap((d) => d.args[0] ?? [])]) {
     if (!files.find(path)) systemCall('mkdir', path, () => files.makeDirectory(path));
   }
   const logs = [...paths('access_log', ACCESS_LOG), ...paths('error_log', 'stderr')];
