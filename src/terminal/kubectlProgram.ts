@@ -4,6 +4,7 @@ import { absolutePath, dirName } from '../engine/shell/paths.ts';
 import type { ToolContext } from '../engine/shell/Tool.ts';
 import type { Env } from '../kubectl/cli/Command.ts';
 import { kubectl } from '../kubectl/kubectl.ts';
+import { notNeededHint } from '../kubectl/client/notNeeded.ts';
 import { copyHints } from '../kubectl/manifest/copyHints.ts';
 import type { AsyncProgram } from './AsyncPrograms.ts';
 import { downloadFile, downloadHints } from './downloadFile.ts';
@@ -97,6 +98,8 @@ async function withHints(
         : copyHints(text, source).join(''),
     );
   env.err(missingKubeconfigHint(w, env, lastError, isAttended));
+  // The kinds of these products exist only after their installation.
+  env.err(notNeededHint(/no matches for kind .* in version "(.*)"/.exec(lastError)?.[1] ?? ''));
   const advice = ADVICE.find(([error]) => error.test(lastError));
   if (isAttended && advice) env.err(`hint: ${advice[1]}\n`);
   if (words.some((word) => /^[–—]|(?:^|=)[“”‘’]/.test(word))) {
@@ -141,7 +144,11 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
     }
     if (name === 'helm')
       return import('./helm/helm.ts').then(
-        ({ helm }) => withKubeconfig(w, args, env, (own) => helm(args, own)),
+        async ({ helm }) => {
+          const code = await withKubeconfig(w, args, env, (own) => helm(args, own));
+          if (code !== 0) env.err(notNeededHint(args.join(' ')));
+          return code;
+        },
         unloaded,
       );
     const binary = w.node && env.readFile?.('/usr/bin/kubectl');

@@ -4,6 +4,7 @@ import type { Env } from '../kubectl/cli/Command.ts';
 import type { ParsedLine } from '../kubectl/cli/flags.ts';
 import { Client } from '../kubectl/client/Client.ts';
 import { KubectlError } from '../kubectl/client/errors.ts';
+import { notNeededHint } from '../kubectl/client/notNeeded.ts';
 import { listAt, textAt } from '../kubectl/print/read.ts';
 
 /** What the verbs need that use the API of the open profile. */
@@ -64,6 +65,10 @@ const addons: Verb = async ({ args: [, action = 'list', name = ''] }, env) => {
     for (const addon of ADDON_NAMES)
       rows.push([addon, (await all.isEnabled(addon)) ? 'enabled' : 'disabled']);
     env.out(boxed(rows));
+    return 0;
+  }
+  if (name === 'metallb') {
+    env.err(notNeededHint(name));
     return 0;
   }
   if (!ADDON_NAMES.includes(name) || (action !== 'enable' && action !== 'disable')) {

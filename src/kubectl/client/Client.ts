@@ -3,6 +3,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { ConnectionError, StatusError } from './errors.ts';
 import type { StatusBody } from './errors.ts';
 import { apiPath } from '../../engine/api/apiPath.ts';
+import { notNeededWarnings } from './notNeeded.ts';
 import { withoutEffect } from './withoutEffect.ts';
 import { onAbort } from './onAbort.ts';
 import type { KubeRequest, KubeResponse, KubeWatchEvent, Transport } from './Transport.ts';
@@ -63,6 +64,7 @@ export class Client {
     for (const w of [
       ...warningsOf(answer).filter((text) => text !== ignored),
       ...(isWrite ? withoutEffect(r.body, answer.body) : []),
+      ...(answer.code === 201 ? notNeededWarnings(answer.body) : []),
     ]) {
       if (!this.#warned.has(w)) this.#warn(w);
       this.#warned.add(w);

@@ -3,23 +3,22 @@ import { DownloadError } from '../../download/DownloadError.ts';
 import { POD_NETWORK_FILE } from '../../engine/api/nodePaths.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
+import { notNeededHint, POD_NETWORKS } from '../client/notNeeded.ts';
 import { builtInManifest } from './builtInManifest.ts';
-
-/** These would run as stand-ins, and give the nodes no network. */
-const POD_NETWORKS = /flannel|calico|tigera|weave|cilium|antrea|kube-?router/;
 
 async function download({ env }: Invocation, url: string): Promise<string> {
   const refusal = (why: string) => new KubectlError(`unable to read URL ${quoted(url)}: ${why}`);
   if (POD_NETWORKS.test(pathOnHost(url) ? fileNameIn(url) : url))
     throw refusal(
-      `not modelled: this Pod network.\nA prepared machine has a Pod network in ${POD_NETWORK_FILE}`,
+      `not modelled: this Pod network.\n${notNeededHint(url)}After your own kubeadm init, apply ${POD_NETWORK_FILE} instead`,
     );
   try {
     if (!env.download) throw new DownloadError({ reason: 'absent' });
     return await env.download.file(url);
   } catch (error) {
     if (!(error instanceof DownloadError)) throw error;
-    throw refusal(`${error.message}\n${env.download?.hints(url, error.failure) ?? ''}`.trimEnd());
+    const hints = notNeededHint(fileNameIn(url)) || env.download?.hints(url, error.failure);
+    throw refusal(`${error.message}\n${hints ?? ''}`.trimEnd());
   }
 }
 

@@ -1,0 +1,34 @@
+import { templateOf } from '../../engine/api/helpers/podTemplate.ts';
+import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+
+/** These would run as stand-ins, and give the nodes no network. */
+export const POD_NETWORKS = /flannel|calico|tigera|weave|cilium|antrea|kube-?router/;
+
+const HINTS: readonly (readonly [name: RegExp, hint: string])[] = [
+  [
+    /metallb/,
+    'hint: MetalLB is not needed here. Skip it and its address pools; a LoadBalancer Service gets an EXTERNAL-IP without it',
+  ],
+  [
+    POD_NETWORKS,
+    'hint: this Pod network is not needed here. Skip it; the built-in one connects Pods and enforces NetworkPolicies',
+  ],
+];
+
+/** The images of these products' own agents. Their makers also publish demo applications. */
+const AGENTS =
+  /(?:^|\/)(?:metallb\/(?:controller|speaker)|calico\/node|tigera\/operator|flannel|weave-kube|cilium\/cilium|antrea-agent[\w-]*|kube-router)(?:[:@]|$)/;
+
+/** Returns a line of advice if a text names a product whose work the cluster already does; otherwise ''. */
+export function notNeededHint(text: string): string {
+  const hint = HINTS.find(([name]) => name.test(text))?.[1];
+  return hint ? `${hint}\n` : '';
+}
+
+/** Returns the same advice as warnings about a workload that installs such a product. */
+export function notNeededWarnings(created: unknown): readonly string[] {
+  const containers = templateOf((created ?? {}) as KubeObject)?.spec?.containers ?? [];
+  return containers
+    .filter(({ image = '' }) => AGENTS.test(image))
+    .map(({ image = '' }) => notNeededHint(image).slice('hint: '.length, -1));
+}
