@@ -98,13 +98,22 @@ describe('the files of real programs', () => {
     const output = await run(
       `echo y | ssh-keygen -f ~/.ssh/id_rsa; docker login -u a -p b; helm repo add r https://example.com
       cat .ssh/id_rsa .docker/config.json .config/helm/* | tee seen`,
-      { ...folderFiles(folder, [folder]), directory: '/root' },
+      { ...folderFiles(folder, folder), directory: '/root' },
     );
     expect(output).toMatch(/OPENSSH.*"auths".*example\.com/s);
     expect(text('seen')).toContain('OPENSSH');
     expect(Object.keys(real).map(text)).toEqual(Object.values(real));
     expect(fs.readdirSync(at('.ssh'))).toEqual(['id_rsa']);
   });
+});
+
+it("shows the user's home as ~, without hidden files, and writes nothing to it", async () => {
+  create({ '../home/app.yaml': 'mine\n', '../home/.bashrc': 'echo real\n' });
+  const line = `cat ~/app.yaml; ls -A ~; echo 'echo own' >> ~/.bashrc; source ~/.bashrc; echo x > ~/app.yaml`;
+  expect(await run(line, folderFiles(folder, at('../home')))).toMatch(
+    /^mine\n\.kube\s+app\.yaml\nown\n$/,
+  );
+  expect([text('../home/app.yaml'), text('../home/.bashrc')]).toEqual(['mine\n', 'echo real\n']);
 });
 
 describe('bytes', () => {

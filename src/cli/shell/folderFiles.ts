@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
-import { basename, dirname, join, parse, resolve, sep } from 'node:path';
+import { basename, dirname, join, parse, relative, resolve, sep } from 'node:path';
 import { NO_SUCH_FILE } from '../../engine/shell/Files.ts';
 import { fromBytes, toBytes } from '../../engine/shell/text/bytes.ts';
 import type { ShellFiles, UnreadableFile } from '../../terminal/HomeFiles.ts';
@@ -56,18 +56,40 @@ function readFile(path: string): string | UnreadableFile | undefined {
   return isUtf8(bytes) ? bytes.toString() : fromBytes(bytes);
 }
 
+/** Returns the part of a path below a folder; undefined for a path outside of it. */
+function partBelow(path: string, folder: string): string | undefined {
+  return join(path, sep).startsWith(join(folder, sep)) ? relative(folder, path) : undefined;
+}
+
 /**
  * Gives a shell the real files, byte for byte. It never deletes, and writes only what really lies
- * below `folder` and is not a program's file in one of the `homes`.
+ * below `folder` and is not a program's file in a home folder. The shell's `~` shows the user's
+ * `home` without its hidden files, so that a course's `>> ~/.bashrc` meets no real one.
  */
-export function folderFiles(folder: string, homes = [HOME, homedir()]): ShellFiles {
-  const kept = homes.flatMap((home) => PROGRAM_FOLDERS.map((name) => resolve(home, name)));
+export function folderFiles(folder: string, home = homedir()): ShellFiles {
+  const kept = [HOME, home].flatMap((one) => PROGRAM_FOLDERS.map((name) => resolve(one, name)));
+  const root = resolve(HOME);
+  const isReal = resolve(home) === root;
+  const inHome = (name: string): string | undefined => {
+    const path = resolve(folder, name);
+    const isInFolder = partBelow(folder, root) !== undefined && partBelow(path, folder) !== undefined;
+    return isReal || isInFolder ? undefined : partBelow(path, root);
+  };
+  const onHost = <T>(name: string, use: (path: string) => T): T | undefined => {
+    const part = inHome(name);
+    if (part?.startsWith('.')) return undefined;
+    return use(part === undefined ? resolve(folder, name) : join(home, part));
+  };
   return {
     directory: `/${folder.slice(parse(folder).root.length).replaceAll(sep, '/')}`,
     names: () => readdirSync(folder),
-    list: (name) => orUndefined(() => readdirSync(resolve(folder, name))),
-    read: (name) => readFile(resolve(folder, name)),
+    list: (name) =>
+      onHost(name, (path) => orUndefined(() => readdirSync(path)))?.filter(
+        (entry) => inHome(name) !== '' || !entry.startsWith('.'),
+      ),
+    read: (name) => onHost(name, readFile),
     stores(name) {
+      if (inHome(name) !== undefined) return false;
       const path = realTarget(resolve(folder, name));
       return path !== undefined && isBelow(path, folder) && !kept.some((k) => isBelow(path, k));
     },
