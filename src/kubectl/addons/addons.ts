@@ -1,20 +1,16 @@
-import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { NGINX_WEBHOOK } from '../../engine/api/networking/ingress/nginxAnnotations.ts';
-import { mergePatch } from '../../engine/api/patch/mergePatch.ts';
 import { MS, SECOND } from '../../engine/sim/time.ts';
 import GATEWAY from '../../scenarios/gateway/controller.yaml?raw';
 import { gatewayDefinitions } from '../../scenarios/gateway/definitions.ts';
-import INGRESS from '../../scenarios/templates/ingress.yaml?raw';
-import METRICS_SERVER from '../../scenarios/templates/metrics-server.yaml?raw';
 import { APPLY_DEFAULTS, applyObject } from '../apply/applyObject.ts';
 import { Client } from '../client/Client.ts';
 import { hasReason, KubectlError } from '../client/errors.ts';
 import type { Transport } from '../client/Transport.ts';
 import type { Info } from '../manifest/manifestObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
-import { readManifest } from '../manifest/readManifest.ts';
 import { listAt, mapAt, textAt } from '../print/read.ts';
 import { learnKinds } from '../resources/customKinds.ts';
+import { ingressObjects, manifestOf, metricsServerObjects } from './published.ts';
 
 interface Addon {
   /** Its Deployment, below `namespaces/`. */
@@ -74,10 +70,7 @@ async function ingressManifest(client: Client): Promise<string> {
     },
     Service: { spec: { type: 'NodePort', externalIPs: [await nodeAddress(client)] } },
   };
-  const all = readManifest(INGRESS).map((d) => d.value as KubeObject);
-  const controller = all.slice(all.findIndex((o) => o.kind === 'Namespace'));
-  const own = controller.map((o) => mergePatch(o, patches[o.kind!] ?? {}));
-  return [...own, INGRESS_ADMISSION].map((o) => JSON.stringify(o)).join('\n');
+  return manifestOf(ingressObjects('minikube', patches, [INGRESS_ADMISSION]));
 }
 
 const ADDONS = new Map<string, Addon>([
@@ -95,7 +88,7 @@ const ADDONS = new Map<string, Addon>([
   ],
   [
     'metrics-server',
-    { deployment: 'kube-system/deployments/metrics-server', manifest: () => METRICS_SERVER },
+    { deployment: 'kube-system/deployments/metrics-server', manifest: () => manifestOf(metricsServerObjects('minikube')) },
   ],
 ]);
 

@@ -1,19 +1,12 @@
 import { gatewayDefinitions } from '../../scenarios/gateway/definitions.ts';
 import AUTOSCALING from '../../scenarios/templates/autoscaling.yaml?raw';
-import INGRESS from '../../scenarios/templates/ingress.yaml?raw';
-import METRICS_SERVER from '../../scenarios/templates/metrics-server.yaml?raw';
+import { ingressObjects, manifestOf, metricsServerObjects } from '../addons/published.ts';
 import type { Env } from '../cli/Command.ts';
 
-const MANIFESTS = new Map([
-  [
-    'https://k8s.io/examples/application/php-apache.yaml',
-    AUTOSCALING.split('---\n', 2).join('---\n'),
-  ],
-  [
-    'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
-    METRICS_SERVER,
-  ],
-]);
+const PHP_APACHE = 'https://k8s.io/examples/application/php-apache.yaml';
+
+const METRICS_SERVER =
+  'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 
 const INGRESS_NGINX =
   /^https:\/\/raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/.*\/provider\/(cloud|baremetal)\/deploy\.yaml$/;
@@ -28,15 +21,11 @@ const GATEWAY_API_FOLDER =
 /** Returns the gallery's equivalent of a manifest that courses download. */
 export function builtInManifest(url: string): string | undefined {
   if (GATEWAY_API.test(url) || GATEWAY_API_FOLDER.test(url)) return gatewayDefinitions();
+  if (url === PHP_APACHE) return AUTOSCALING.split('---\n', 2).join('---\n');
+  if (url === METRICS_SERVER) return manifestOf(metricsServerObjects('project'));
   const provider = INGRESS_NGINX.exec(url)?.[1];
-  if (!provider) return MANIFESTS.get(url);
-  const controller = INGRESS.slice(INGRESS.indexOf('apiVersion: v1\nkind: Namespace')).replace(
-    '      labels:\n',
-    '$&        app.kubernetes.io/component: controller\n',
-  );
-  return provider === 'cloud'
-    ? controller
-    : controller.replace('type: LoadBalancer', 'type: NodePort');
+  const patches = provider === 'cloud' ? {} : { Service: { spec: { type: 'NodePort' } } };
+  return provider && manifestOf(ingressObjects('project', patches));
 }
 
 /** Like `builtInManifest`, and warns when there is one. */

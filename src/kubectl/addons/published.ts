@@ -1,0 +1,75 @@
+import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import { mergePatch } from '../../engine/api/patch/mergePatch.ts';
+import INGRESS from '../../scenarios/templates/ingress.yaml?raw';
+import METRICS_SERVER from '../../scenarios/templates/metrics-server.yaml?raw';
+import { readManifest } from '../manifest/readManifest.ts';
+
+// The gallery's add-ons with the names and labels of the published ones, since guides select by them.
+// Selectors stay as they are, so that these objects can be applied over the gallery's.
+
+/** Who publishes an add-on: its own project, or minikube. */
+type Publisher = 'project' | 'minikube';
+
+type Labels = Readonly<Record<string, string>>;
+
+const objectsIn = (text: string) => readManifest(text).map((d) => d.value as KubeObject);
+
+function labelled(object: KubeObject, labels: Labels, ofPods = labels): KubeObject {
+  const template = { metadata: { labels: ofPods } };
+  const patch = { metadata: { labels }, ...(object.kind === 'Deployment' && { spec: { template } }) };
+  return mergePatch(object, patch) as KubeObject;
+}
+
+function ingressLabels({ kind = '' }: KubeObject, publisher: Publisher): Labels {
+  const isProject = publisher === 'project' && kind !== 'Namespace';
+  const component = kind.includes('Webhook') ? 'admission-webhook' : 'controller';
+  const labels = {
+    name: 'ingress-nginx',
+    instance: 'ingress-nginx',
+    ...(!/^(?:Namespace|ClusterRole)/.test(kind) && { component }),
+    ...(isProject && { 'part-of': 'ingress-nginx', version: /controller:v(\S+)/.exec(INGRESS)![1]! }),
+  };
+  return Object.fromEntries(
+    Object.entries(labels).map(([key, value]) => [`app.kubernetes.io/${key}`, value]),
+  );
+}
+
+/** Returns the objects of ingress-nginx, with `more` of them. `patches` changes those of a kind. */
+export function ingressObjects(
+  publisher: Publisher,
+  patches: Readonly<Record<string, object>>,
+  more: readonly KubeObject[] = [],
+): readonly KubeObject[] {
+  const all = objectsIn(INGRESS);
+  const names = publisher === 'minikube' ? ['tcp-services', 'udp-services'] : [];
+  const configMaps = ['ingress-nginx-controller', ...names].map((name) => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name, namespace: 'ingress-nginx' },
+  }));
+  return [...all.slice(all.findIndex((o) => o.kind === 'Namespace')), ...configMaps, ...more].map(
+    (o) => labelled(mergePatch(o, patches[o.kind!] ?? {}) as KubeObject, ingressLabels(o, publisher)),
+  );
+}
+
+/** Returns the objects of metrics-server. */
+export function metricsServerObjects(publisher: Publisher): readonly KubeObject[] {
+  const app = { 'k8s-app': 'metrics-server' };
+  const addon = {
+    'addonmanager.kubernetes.io/mode': 'Reconcile',
+    'kubernetes.io/minikube-addons': 'metrics-server',
+  };
+  const service = {
+    'kubernetes.io/name': 'Metrics-server',
+    'kubernetes.io/minikube-addons-endpoint': 'metrics-server',
+  };
+  return objectsIn(METRICS_SERVER).map((o) => {
+    const own = { ...addon, ...(o.kind === 'Service' ? service : app) };
+    return labelled(o, publisher === 'minikube' ? own : app, app);
+  });
+}
+
+/** Returns objects as the text of a manifest. */
+export function manifestOf(objects: readonly KubeObject[]): string {
+  return objects.map((o) => `---\n${JSON.stringify(o)}\n`).join('');
+}
