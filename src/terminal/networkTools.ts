@@ -153,6 +153,12 @@ async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding>
   throw new ToolError(String(answer.body));
 }
 
+/** Calls `localhost` on a node: a port that a command has opened there, or one of the node's own. */
+async function fetchOnNode(w: Workstation, task: TerminalTask, request: Addressed) {
+  await w.ports.started();
+  return w.ports.serverAt(request.port) ? fetchLocal(w, request) : fetchRemote(w, task);
+}
+
 /** Sends an HTTPS request to the API server; without a token it is anonymous. */
 function apiServer({ transport }: Workstation): LocalServer {
   return apiServerAt((request) => {
@@ -283,6 +289,9 @@ function send(
   if (isApi && request.kind === 'echo' && !LOOPBACK.test(address))
     return Promise.resolve({ ...NO_TIMES, ip: address, outcome: 'ok' });
   if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
+  if (LOOPBACK.test(address)) return fetchOnNode(w, { request, node, hosts }, request);
+  const opened = w.ports.serverOn(address, request.port);
+  if (opened) return fetchLocal(w, request, opened.server).then((f) => ({ ...f, ip: opened.ip }));
   if (!NODE_NAME.test(address) && !isNumericHost(address))
     return fetchNamed(w, request, address, signal);
   if (node === '' && c.isTerminal(2) && INTERNAL.test(address)) c.err(outsideHint(request));

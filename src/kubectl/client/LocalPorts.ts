@@ -25,18 +25,54 @@ export const SOCKS_SERVER: LocalServer = () => Promise.reject(new Error('not a S
 
 const FIRST_FREE = 40_000;
 
-/** The simulated `localhost` of the terminal, where `port-forward` and `proxy` listen. */
+/** A node on which a shell runs. */
+interface Machine {
+  readonly name: string;
+  readonly ip: string;
+}
+
+interface Listener {
+  /** Is undefined for the terminal's own machine. */
+  readonly machine: Machine | undefined;
+  readonly port: number;
+  readonly addresses: readonly string[];
+  readonly server: LocalServer;
+}
+
+const isLoopback = (address: string): boolean => /^(?:localhost$|127\.|\[?::1\]?$)/.test(address);
+const isAny = (address: string): boolean => /^(?:0\.0\.0\.0|\[?::\]?|)$/.test(address);
+
+/** The ports that commands such as `port-forward` and `proxy` have opened, as one machine sees them. */
 export class LocalPorts {
-  readonly #servers = new Map<number, LocalServer>();
-  readonly #starting = new Set<Promise<unknown>>();
+  readonly #machine: Machine | undefined;
+  readonly #listeners: Set<Listener>;
+  readonly #starting: Set<Promise<unknown>>;
+
+  /** With arguments, it is the view of a node; all views share their listeners. */
+  constructor(outside?: LocalPorts, machine?: Machine) {
+    this.#machine = machine;
+    this.#listeners = outside ? outside.#listeners : new Set();
+    this.#starting = outside ? outside.#starting : new Set();
+  }
+
+  /** Returns whether a program on this machine can listen on an address. */
+  hasAddress(address: string): boolean {
+    return isLoopback(address) || isAny(address) || address === this.#machine?.ip;
+  }
 
   /** Listens until the signal; port 0 is any free one. Returns the port, or undefined when it is in use. */
-  listen(wanted: number, server: LocalServer, signal: AbortSignal): number | undefined {
-    if (this.#servers.has(wanted)) return undefined;
+  listen(
+    wanted: number,
+    server: LocalServer,
+    signal: AbortSignal,
+    addresses: readonly string[] = ['localhost'],
+  ): number | undefined {
+    if (this.#own(wanted)) return undefined;
     let port = wanted || FIRST_FREE;
-    while (this.#servers.has(port)) port++;
-    this.#servers.set(port, server);
-    onAbort(signal, () => this.#servers.delete(port));
+    while (this.#own(port)) port++;
+    const listener = { machine: this.#machine, port, addresses, server };
+    this.#listeners.add(listener);
+    onAbort(signal, () => this.#listeners.delete(listener));
     return port;
   }
 
@@ -52,7 +88,25 @@ export class LocalPorts {
     await Promise.allSettled(this.#starting);
   }
 
+  /** Returns the server on a port of this machine's loopback address. */
   serverAt(port: number): LocalServer | undefined {
-    return this.#servers.get(port);
+    const listener = this.#own(port);
+    return listener?.addresses.some((a) => isLoopback(a) || isAny(a)) ? listener.server : undefined;
+  }
+
+  /** Returns the server that other machines reach at a node's name or address, with that address. */
+  serverOn(host: string, port: number) {
+    const found = [...this.#listeners].find(
+      ({ machine, addresses, port: open }) =>
+        open === port &&
+        (machine?.name === host || machine?.ip === host) &&
+        !addresses.every(isLoopback),
+    );
+    return found && { server: found.server, ip: found.machine!.ip };
+  }
+
+  #own(port: number): Listener | undefined {
+    const name = this.#machine?.name;
+    return [...this.#listeners].find((l) => l.port === port && l.machine?.name === name);
   }
 }

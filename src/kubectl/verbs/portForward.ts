@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import { compileRegex } from '../../engine/shell/text/Regex.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { KubectlError, usageError } from '../client/errors.ts';
 import type { LocalPorts, LocalResponse, LocalServer } from '../client/LocalPorts.ts';
@@ -14,6 +15,8 @@ function portsOf(c: Invocation): LocalPorts {
   if (c.env.ports) return c.env.ports;
   throw new KubectlError(`not modelled: kubectl ${c.verb} outside of the terminal`);
 }
+
+const NO_ADDRESS = 'cannot assign requested address';
 
 /** Returns the port that a number or name means, as the object and as the Pod have it. */
 function resolvePort(
@@ -72,18 +75,19 @@ async function forward(c: Invocation, lost: AbortController): Promise<void> {
         throw error;
       }
     };
-    const local = portsOf(c).listen(wanted, server, c.env.signal);
+    const [ports, asked] = [portsOf(c), c.flags.list('address')];
+    const addresses = asked.filter((address) => ports.hasAddress(address));
+    const isForeign = addresses.length === 0;
+    const local = isForeign ? undefined : ports.listen(wanted, server, c.env.signal, addresses);
     if (local === undefined) {
-      c.env.err(
-        `Unable to listen on port ${wanted}: listen tcp4 127.0.0.1:${wanted}: bind: address already in use\n`,
-      );
+      const socket = `${asked[0]?.replace('localhost', '127.0.0.1')}:${wanted}`;
+      const reason = isForeign ? NO_ADDRESS : 'address already in use';
+      c.env.err(`Unable to listen on port ${wanted}: listen tcp4 ${socket}: bind: ${reason}\n`);
       throw new KubectlError(
         `unable to listen on any of the requested ports: [{${wanted} ${remote}}]`,
       );
     }
-    for (const address of c.flags
-      .list('address')
-      .flatMap((a) => (a === 'localhost' ? ['127.0.0.1', '[::1]'] : a))) {
+    for (const address of addresses.flatMap((a) => (a === 'localhost' ? ['127.0.0.1', '[::1]'] : a))) {
       c.env.out(`Forwarding from ${address}:${local} -> ${remote}\n`);
     }
   }
@@ -140,21 +144,32 @@ export function apiServerAt(send: Invocation['client']['send']): LocalServer {
   };
 }
 
+/** Returns the proxy's server, which refuses the hosts that `--accept-hosts` does not match. */
+function filteredApi(c: Invocation): LocalServer {
+  const api = apiServerAt((r) => c.client.send(r));
+  const patterns = c.flags.text('accept-hosts').split(',');
+  // Go repeats an anchor, so the widespread `^*$` matches every host.
+  const accepted = patterns.map((text) => compileRegex(text.replace(/^\^\*/, ''), 'perl'));
+  return (request) => {
+    const host = (request.headers['Host'] ?? '').replace(/:\d+$/, '');
+    return accepted.some((pattern) => pattern.test(host))
+      ? api(request)
+      : Promise.resolve({ status: 403, server: '', body: 'Forbidden\n' });
+  };
+}
+
 /** `kubectl proxy`. Models: kubectl pkg/cmd/proxy */
 export const PROXY: Command = {
   flags: {
     port: { type: 'int', short: 'p', initial: '8001' },
     address: { type: 'string', initial: '127.0.0.1' },
-    // Only localhost can reach the proxy, whatever is accepted besides.
-    'accept-hosts': { type: 'string' },
+    'accept-hosts': { type: 'string', initial: String.raw`^localhost$,^127\.0\.0\.1$,^\[::1\]$` },
   },
   async run(c) {
     const [address, wanted] = [c.flags.text('address'), c.flags.int('port')];
-    const port = portsOf(c).listen(
-      wanted,
-      apiServerAt((r) => c.client.send(r)),
-      c.env.signal,
-    );
+    if (!portsOf(c).hasAddress(address))
+      throw new KubectlError(`listen tcp ${address}:${wanted}: bind: ${NO_ADDRESS}`);
+    const port = portsOf(c).listen(wanted, filteredApi(c), c.env.signal, [address]);
     if (port === undefined)
       throw new KubectlError(`listen tcp ${address}:${wanted}: bind: address already in use`);
     c.env.out(`Starting to serve on ${address}:${port}\n`);

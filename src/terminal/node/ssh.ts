@@ -9,7 +9,7 @@ import { NodeFiles } from './NodeFiles.ts';
 import { connect } from './nodeTools.ts';
 import { printStartNotes } from './startNotes.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
-import { SOCKS_SERVER } from '../../kubectl/client/LocalPorts.ts';
+import { LocalPorts, SOCKS_SERVER } from '../../kubectl/client/LocalPorts.ts';
 import { onAbort } from '../../kubectl/client/onAbort.ts';
 
 const FAILED = 255;
@@ -96,7 +96,8 @@ export function ssh(w: Workstation, keyboard: Keyboard): AsyncProgram {
     return connect(w, target.replace(/.*@/, ''), true).then(async ({ order, machine }) => {
       const files = new NodeFiles(order, machine);
       const node = { name: machine.name, depth, outside: w.node?.outside ?? w.files };
-      const shell = keyboard.login({ ...w, files, node, history: [] });
+      const ports = new LocalPorts(w.ports, machine);
+      const shell = keyboard.login({ ...w, files, node, ports, history: [] });
       let finishedAt = w.transport.now();
       const finish = async (): Promise<void> => {
         const since = finishedAt;
