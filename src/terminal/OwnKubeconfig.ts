@@ -85,6 +85,17 @@ export class OwnKubeconfig {
     return true;
   }
 
+  /** Adds another context for the open profile. Returns whether the file lacked it. */
+  addContext(name: string): boolean {
+    this.#followProfile();
+    const file = this.#content();
+    const own = file?.context.get(this.#config.context);
+    if (!file || !own || file.context.has(name)) return false;
+    file.context.set(name, { ...own, namespace: 'default' });
+    this.#store(file);
+    return true;
+  }
+
   /** Adds the entries of new profiles, and removes those of deleted ones. */
   async listProfiles(): Promise<void> {
     const names = await this.#config.others?.names();

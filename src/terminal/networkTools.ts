@@ -29,6 +29,8 @@ import { call, ignoreRefusal } from './docker/DockerRun.ts';
 import { INSECURE_HEADER } from '../engine/api/certificates/goVerify.ts';
 import { API_PORT } from '../engine/api/kubeconfig/clusterEndpoint.ts';
 import { firstNode } from './node/firstNode.ts';
+import { shellWord } from '../engine/shell/text/escapes.ts';
+import { listAt, textAt } from '../kubectl/print/read.ts';
 import { isNumericHost } from '../go/ip.ts';
 
 /** Where Pod and Service addresses and names can be used. */
@@ -204,8 +206,25 @@ function addressOf(request: Addressed, hosts: string): string {
 /** A finding, and what the terminal says before the program reports it. */
 type Hinted = Finding & { readonly hint?: string };
 
-function outsideHint({ host, port }: Addressed): string {
-  return `hint: this terminal is outside of the cluster. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${host}:${port || 80}\n`;
+function outsideHint(request: Addressed): string {
+  const { host, port } = request;
+  const path = request.kind === 'http' && request.path !== '/' ? request.path : '';
+  return `hint: this terminal is outside of the cluster. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${shellWord(`${host}:${port || 80}${path}`)}\n`;
+}
+
+/** Adds the address of a LoadBalancer Service to a refusal at `localhost`, where Docker Desktop would publish it. */
+async function withBalancerHint(w: Workstation, port: number, finding: Finding): Promise<Hinted> {
+  if (finding.outcome !== 'refused') return finding;
+  const { body } = await w.transport.request({ method: 'GET', path: '/api/v1/services' });
+  const hints = listAt(body, 'items')
+    .filter((service) => listAt(service, 'spec.ports').some((p) => p['port'] === port))
+    .flatMap((service) =>
+      listAt(service, 'status.loadBalancer.ingress').map(
+        (ingress) =>
+          `hint: the LoadBalancer Service ${textAt(service, 'metadata.name')} answers at ${textAt(ingress, 'ip')}:${port}, not at localhost\n`,
+      ),
+    );
+  return { ...finding, hint: hints.join('') };
 }
 
 /** Answers curl or wget with a downloaded file. The clock is not used, so the result has no times. */
@@ -288,13 +307,19 @@ function send(
   // The API's load balancer is no machine of the network.
   if (isApi && request.kind === 'echo' && !LOOPBACK.test(address))
     return Promise.resolve({ ...NO_TIMES, ip: address, outcome: 'ok' });
-  if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
+  if (node === '' && LOOPBACK.test(address)) {
+    const local = fetchLocal(w, request);
+    return c.isTerminal(2) ? local.then((f) => withBalancerHint(w, request.port, f)) : local;
+  }
   if (LOOPBACK.test(address)) return fetchOnNode(w, { request, node, hosts }, request);
   const opened = w.ports.serverOn(address, request.port);
   if (opened) return fetchLocal(w, request, opened.server).then((f) => ({ ...f, ip: opened.ip }));
   if (!NODE_NAME.test(address) && !isNumericHost(address))
     return fetchNamed(w, request, address, signal);
-  if (node === '' && c.isTerminal(2) && INTERNAL.test(address)) c.err(outsideHint(request));
+  if (node === '' && c.isTerminal(2) && INTERNAL.test(address)) {
+    c.err(outsideHint(request));
+    c.err(`hint: or run "ssh ${firstNode(w)}" first; on a node, this command works unchanged\n`);
+  }
   return fetchRemote(w, { request, node, hosts });
 }
 

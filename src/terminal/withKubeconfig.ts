@@ -11,6 +11,11 @@ const OF_KUBEADM = /\/etc\/kubernetes\/[\w-]+\.conf/g;
 /** A command line with one of these words can name another profile. */
 const CHOOSES = /^(?:config$|--(?:kube-)?context|--cluster(?:=|$))/;
 
+/** The contexts of the local clusters that courses are written for. */
+const USUAL_CONTEXTS = ['minikube', 'docker-desktop'];
+
+const CONTEXT_FLAG = /^(?:use(?:-context)?|--(?:kube-)?context)$/;
+
 async function findMachine(w: Workstation, host: string): Promise<ServerMachine | undefined> {
   const node = /^(?:localhost$|127\.)/.test(host) ? w.node?.name : host;
   if (node === undefined) return { name: host, ip: '127.0.0.1' };
@@ -30,14 +35,17 @@ async function reader(w: Workstation, args: readonly string[], env: Env): Promis
   return (path) => env.readFile?.(path) ?? remote.get(path)?.text;
 }
 
-/** Makes one of kubeadm's names valid in the terminal's own file when a command chooses it. */
+/** Makes one of kubeadm's names, or a usual context, valid in the terminal's own file when a command chooses it. */
 function addChosenName(w: Workstation, args: readonly string[], env: Env): void {
   const words = args.flatMap((word) => word.split('='));
   const path = env.variables?.['KUBECONFIG'] || ROOT_KUBECONFIG;
   if (path !== ROOT_KUBECONFIG || words.includes('--kubeconfig')) return;
   const chooses = (flag: RegExp, name: string): boolean =>
     words.some((word, i) => flag.test(word) && words[i + 1] === name);
-  const section = chooses(/^(?:use(?:-context)?|--(?:kube-)?context)$/, KUBEADM_NAMES.context)
+  const usual = USUAL_CONTEXTS.find((name) => chooses(CONTEXT_FLAG, name));
+  if (usual && ownKubeconfig(w.config).addContext(usual))
+    env.err(`hint: ~/.kube/config now has the context ${usual} for ${w.config.cluster}\n`);
+  const section = chooses(CONTEXT_FLAG, KUBEADM_NAMES.context)
     ? 'context'
     : chooses(/^--cluster$/, KUBEADM_NAMES.cluster) && 'cluster';
   if (section && ownKubeconfig(w.config).addKubeadmName(section))

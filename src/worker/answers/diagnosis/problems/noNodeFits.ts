@@ -15,6 +15,8 @@ import { conditionOf } from '../WorkloadSubject.ts';
 /** Above this number of nodes their free room is not added up. */
 const NODES_MAX = 100;
 
+const NAMES_MAX = 6;
+
 /** The scheduler's reasons that the rules for claims report. */
 const OF_CLAIMS = /unbound immediate|persistentvolumeclaim "|volumes to bind/;
 
@@ -71,6 +73,13 @@ function noRoom(
   };
 }
 
+/** Lists the nodes for a selector by name, which often comes from another cluster. */
+function nodeNames(evidence: Evidence): Worded {
+  const all = evidence.nodes().map((node) => node.metadata?.name);
+  const names = [...all.slice(0, NAMES_MAX), ...(all.length > NAMES_MAX ? ['…'] : [])].join(', ');
+  return { en: ` The nodes are ${names}.`, ko: ` 이 클러스터의 노드: ${names}` };
+}
+
 function reasonOf(evidence: Evidence, pod: Pod, message: string): Reason {
   const [, resource] = /Insufficient (cpu|memory)/.exec(message) ?? [];
   const room = resource === undefined ? undefined : noRoom(evidence, pod, resource, message);
@@ -83,8 +92,9 @@ function reasonOf(evidence: Evidence, pod: Pod, message: string): Reason {
     !evidence.nodes().some((node) => matchesNode({ nodeSelector }, node));
   if (isUnmatched) {
     const labels = code(labelTexts(nodeSelector).join(','));
+    const { en = '', ko = '' } = nodeSelector['kubernetes.io/hostname'] ? nodeNames(evidence) : {};
     return {
-      says: { en: `**No node has ${labels}.**`, ko: `**${labels}인 노드가 없습니다.**` },
+      says: { en: `**No node has ${labels}.**${en}`, ko: `**${labels}인 노드가 없습니다.**${ko}` },
       at: ['nodeSelector'],
     };
   }
