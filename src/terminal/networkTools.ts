@@ -24,9 +24,8 @@ import { downloadFile, downloadHints } from './downloadFile.ts';
 import { openssl } from './openssl/openssl.ts';
 import type { Workstation } from './Workstation.ts';
 import type { LocalServer } from '../kubectl/client/LocalPorts.ts';
-import { apiServerAt } from '../kubectl/verbs/portForward.ts';
+import { apiForCurl } from './apiForCurl.ts';
 import { call, ignoreRefusal } from './docker/DockerRun.ts';
-import { INSECURE_HEADER } from '../engine/api/certificates/goVerify.ts';
 import { API_PORT } from '../engine/api/kubeconfig/clusterEndpoint.ts';
 import { firstNode } from './node/firstNode.ts';
 import { shellWord } from '../engine/shell/text/escapes.ts';
@@ -149,7 +148,10 @@ async function fetchPublished(w: Workstation, request: Addressed): Promise<Findi
   return fetchRemote(w, { request: { ...request, ...own }, node: firstNode(w), hosts: '' });
 }
 
-async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding> {
+async function fetchRemote(w: Workstation, task: TerminalTask): Promise<Finding> {
+  // The request is recorded, and a key must not be.
+  const { client: _, ...request } = task.request as HttpRequest;
+  const body = { ...task, request };
   const answer = await w.transport.request({ method: 'POST', path: NETWORK_PATH, body });
   if (answer.code === 200) return answer.body as Finding;
   throw new ToolError(String(answer.body));
@@ -159,20 +161,6 @@ async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding>
 async function fetchOnNode(w: Workstation, task: TerminalTask, request: Addressed) {
   await w.ports.started();
   return w.ports.serverAt(request.port) ? fetchLocal(w, request) : fetchRemote(w, task);
-}
-
-/** Sends an HTTPS request to the API server; without a token it is anonymous. */
-function apiServer({ transport }: Workstation): LocalServer {
-  return apiServerAt((request) => {
-    const { headers = {} } = request;
-    const plain = Object.entries(headers).filter(([name]) =>
-      /^(?:accept|content-type)$/.test(name),
-    );
-    const anonymous = { ...Object.fromEntries(plain), 'impersonate-user': 'system:anonymous' };
-    const hasToken = /^Bearer \S/.test(headers['authorization'] ?? '');
-    const own = { ...(hasToken ? headers : anonymous), [INSECURE_HEADER]: 'true' };
-    return transport.request({ ...request, headers: own });
-  });
 }
 
 /** Returns the certificate of the API server on a machine, if it answers. */
@@ -189,7 +177,7 @@ async function fetchApi(w: Workstation, request: HttpRequest, node: string): Pro
   for (const other of first ? first.otherControlPlanes : [])
     served ??= await servedBy(w, request, other);
   if (!served) return { ...NO_TIMES, ip: request.host, outcome: 'refused' };
-  const api = apiServer(w);
+  const api = await apiForCurl(w, request.client);
   return fetchLocal(w, request, (line) =>
     isClientHello(line) ? Promise.resolve(serverHello(served)) : api(line),
   );
@@ -304,6 +292,8 @@ function send(
     : `https://${address}:6443` === w.config.server;
   if (isApi && 'tls' in request && request.port === API_PORT)
     return fetchApi(w, request, LOOPBACK.test(address) ? node : '');
+  if ('client' in request && request.port === API_PORT && !LOOPBACK.test(address))
+    return fetchApi(w, request, address);
   // The API's load balancer is no machine of the network.
   if (isApi && request.kind === 'echo' && !LOOPBACK.test(address))
     return Promise.resolve({ ...NO_TIMES, ip: address, outcome: 'ok' });
@@ -337,6 +327,7 @@ export function networkTools(w: Workstation, programs: AsyncPrograms): Record<st
     if (c.result instanceof Error) throw c.result;
     if (c.isTerminal(2)) c.err((c.result as Hinted | undefined)?.hint ?? '');
     return (NET_TOOLS.get(c.name) ?? openssl)({
+      hasClientCertificates: true,
       send: (pid, request) =>
         programs.resumeWith(pid, (signal) =>
           send(c, w, request as Addressed | LookupRequest, signal),

@@ -29,6 +29,15 @@ import {
 } from '../../api/networking/ingress/nginxAnnotations.ts';
 import type { OwnContainer } from '../../startup/OwnContainer.ts';
 import { flagIn } from '../../startup/OwnContainer.ts';
+import { CLUSTER_DNS, CLUSTER_DOMAIN } from '../../api/kubeletDefaults.ts';
+
+/** Resolves the name of an ExternalName backend. */
+const RESOLVER = {
+  nameservers: [CLUSTER_DNS],
+  search: [`svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN],
+  ndots: 3,
+  hosts: {},
+};
 
 /** Least time between two configurations (sync-rate-limit 0.3 a second), and nginx's reload. */
 const SYNC_US = Math.round(SECOND / 0.3);
@@ -183,11 +192,6 @@ export class IngressController implements Part {
     }
     const service = `${route.namespace}/${route.backend.service?.name}`;
     for (const l of fabric.listeners) l.routed?.(a.client, { ingress: route.ingress, service });
-    if (this.#o.services.get(service)?.spec?.type === 'ExternalName')
-      return this.#respond(a, {
-        ...nginxPage(503),
-        body: 'not modelled: a backend of the type ExternalName\n',
-      });
     const upstreams = this.#inTurn(route);
     if (upstreams.length === 0) return this.#respond(a, nginxPage(503));
     const arrived = { ...a, path: route.rewritten ?? a.path };
@@ -233,7 +237,7 @@ export class IngressController implements Part {
     kernel.clients.begin({
       request: { ...proxyRequest(target, CONNECT_US, READ_US), relays: true },
       source,
-      resolver: { nameservers: [], search: [], ndots: 1, hosts: {} },
+      resolver: RESOLVER,
       then: { actor: id, what: 'ingress.upstream', data: p },
     });
   }
@@ -243,6 +247,7 @@ export class IngressController implements Part {
     const { arrived, rest } = data;
     const { outcome, response } = finding;
     if (response) this.#respond(arrived, response);
+    else if (outcome === 'not found') this.#respond(arrived, unresolvedPage(rest[0]!.ip));
     else if (rest.length > 1) this.#forward({ arrived, rest: rest.slice(1) });
     else this.#respond(arrived, nginxPage(outcome === 'timeout' ? 504 : 502));
   }
@@ -254,6 +259,12 @@ export class IngressController implements Part {
     const kernel = sim.find(`${machine}/kernel`);
     if (kernel) sim.schedule(kernel, sim.now, 'sockets.respond', { ...a, response });
   }
+}
+
+/** Returns the response for an ExternalName that does not resolve. */
+function unresolvedPage(name: string): HttpResponse {
+  if (/\.svc\b|^[^.]*$/.test(name)) return nginxPage(503);
+  return { ...nginxPage(503), body: `not modelled: the internet (${name})\n` };
 }
 
 function settingsOf({ metadata }: Ingress): string {

@@ -4,6 +4,7 @@ import type { IngressBackend } from '../../api/networking/ingress/fields.ts';
 
 /** An address that a request may be handed to. */
 export interface Upstream {
+  /** For an ExternalName Service, its name. */
   readonly ip: string;
   readonly port: number;
 }
@@ -21,6 +22,9 @@ export function upstreamsOf(
   const port = service?.spec?.ports?.find((p) =>
     wanted?.name ? p.name === wanted.name : p.port === wanted?.number,
   );
+  const { type, externalName = '' } = service?.spec ?? {};
+  const number = Number(port?.targetPort) || (port?.port ?? wanted?.number);
+  if (type === 'ExternalName') return number ? [{ ip: externalName, port: number }] : [];
   if (!port) return [];
   return slices.flatMap((s) => {
     const own = s.ports?.find((p) => (p.name ?? '') === (port.name ?? ''));

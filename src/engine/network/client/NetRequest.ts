@@ -19,6 +19,8 @@ export interface HttpRequest {
   /** The host and port of the URL, where `--connect-to` has replaced them. */
   readonly origin?: { readonly host: string; readonly port: number };
   readonly local?: LocalEnd;
+  /** PEM of `--cert` and `--key`. Only the terminal's curl has them, and they do not enter the network. */
+  readonly client?: { readonly certificate: string; readonly key: string } | undefined;
   /** The URL names the port 80, which wget then repeats. */
   readonly namesPort?: boolean;
   /** Skips the query for IPv6 addresses. */

@@ -30,7 +30,7 @@ const CURL_OPTIONS = `s|silent S|show-error v|verbose i|include I|head f|fail L|
   O|remote-name m|max-time= w|write-out= H|header= connect-timeout= resolve= connect-to= X|request= url= G|get
   d|data|data-ascii= data-binary= data-raw= data-urlencode= json= u|user= A|user-agent= b|cookie=
   e|referer= retry= retry-delay= retry-connrefused retry-all-errors k|insecure cacert= N|no-buffer
-  no-progress-meter no-keepalive http1.1 g|globoff q|disable interface= local-port=`;
+  no-progress-meter no-keepalive http1.1 g|globoff q|disable interface= local-port= E|cert= key=`;
 
 /** The options that both kinds of wget have. */
 export const WGET_OPTIONS = `q|quiet S|server-response spider O|output-document= P|directory-prefix= T|timeout=
@@ -122,6 +122,17 @@ function trustOf(
   }
 }
 
+function clientOf(o: Options, read: ReadFile): Pick<HttpRequest, 'client'> {
+  const file = o.value('E');
+  if (file === undefined) return {};
+  try {
+    return { client: { certificate: read(file), key: read(o.value('key') ?? file) } };
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    throw new ToolError(`(58) could not load PEM client certificate: ${error.message}`, 58);
+  }
+}
+
 const fileNameOf = ({ path }: Url): string => path.split('/').at(-1) || 'index.html';
 
 function curl(args: readonly string[], read: ReadFile): FetchCommand {
@@ -152,6 +163,7 @@ function curl(args: readonly string[], read: ReadFile): FetchCommand {
       ...url,
       ...detour(url, detours),
       ...secure,
+      ...clientOf(o, read),
       ...curlLocalEnd(o),
       ipv4Only: o.has('4'),
       method: o.value('X') ?? (o.has('I') ? 'HEAD' : body === undefined ? 'GET' : 'POST'),

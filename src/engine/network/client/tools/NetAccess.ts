@@ -30,6 +30,8 @@ export interface Received {
 
 /** The network of the host in which the tools run. */
 export interface NetAccess {
+  /** Its requests can have a client certificate. */
+  readonly hasClientCertificates?: true;
   /**
    * Starts a request in place of the one before. The host resumes the process with its `Finding`,
    * and closes what was dialled without `keep`.

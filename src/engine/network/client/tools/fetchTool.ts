@@ -1,5 +1,5 @@
 import type { Tool, ToolContext } from '../../../shell/Tool.ts';
-import { ToolError } from '../../../shell/ToolError.ts';
+import { NotModelled, ToolError } from '../../../shell/ToolError.ts';
 import { attempt, readOperand } from '../../../shell/tools/input.ts';
 import { SECOND } from '../../../sim/time.ts';
 import { clientOutput } from '../clientOutput.ts';
@@ -90,6 +90,7 @@ export function fetchTool(net: NetAccess): Tool<Fetching> {
     const request = requests[0]!;
     const finding = c.result as Finding | undefined;
     if (!finding) {
+      if (request.client && !net.hasClientCertificates) throw new NotModelled('--cert in a Pod');
       if (request.local?.ip && !canBind(net, request.local.ip)) {
         if (request.quiet) return 45;
         throw new ToolError('(45) bind failed with errno 99: Address not available', 45);
