@@ -4,7 +4,7 @@ import type { Command, Launch, ProgramHost, Server, Start } from '../programs/Pr
 
 /** What tools use of the container in which they run. */
 export interface Container extends NetAccess {
-  readonly facts: Pick<ProgramHost, 'spec' | 'image' | 'ip'>;
+  readonly facts: ProgramHost;
   /** Tools that a package manager has added. */
   readonly installed: readonly string[];
   install(tools: readonly string[]): void;
