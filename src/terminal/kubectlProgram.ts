@@ -143,14 +143,11 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       return import('./docker/docker.ts').then(({ docker }) => docker(run), unloaded);
     }
     if (name === 'helm')
-      return import('./helm/helm.ts').then(
-        async ({ helm }) => {
-          const code = await withKubeconfig(w, args, env, (own) => helm(args, own));
-          if (code !== 0) env.err(notNeededHint(args.join(' ')));
-          return code;
-        },
-        unloaded,
-      );
+      return import('./helm/helm.ts').then(async ({ helm }) => {
+        const code = await withKubeconfig(w, args, env, (own) => helm(args, own));
+        if (code !== 0) env.err(notNeededHint(args.join(' ')));
+        return code;
+      }, unloaded);
     const binary = w.node && env.readFile?.('/usr/bin/kubectl');
     if (w.node && binary === undefined) {
       env.err('bash: kubectl: command not found\n');

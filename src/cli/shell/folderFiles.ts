@@ -72,7 +72,8 @@ export function folderFiles(folder: string, home = homedir()): ShellFiles {
   const isReal = resolve(home) === root;
   const inHome = (name: string): string | undefined => {
     const path = resolve(folder, name);
-    const isInFolder = partBelow(folder, root) !== undefined && partBelow(path, folder) !== undefined;
+    const isInFolder =
+      partBelow(folder, root) !== undefined && partBelow(path, folder) !== undefined;
     return isReal || isInFolder ? undefined : partBelow(path, root);
   };
   const onHost = <T>(name: string, use: (path: string) => T): T | undefined => {

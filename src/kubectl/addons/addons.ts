@@ -88,7 +88,10 @@ const ADDONS = new Map<string, Addon>([
   ],
   [
     'metrics-server',
-    { deployment: 'kube-system/deployments/metrics-server', manifest: () => manifestOf(metricsServerObjects('minikube')) },
+    {
+      deployment: 'kube-system/deployments/metrics-server',
+      manifest: () => manifestOf(metricsServerObjects('minikube')),
+    },
   ],
 ]);
 

@@ -16,7 +16,10 @@ const objectsIn = (text: string) => readManifest(text).map((d) => d.value as Kub
 
 function labelled(object: KubeObject, labels: Labels, ofPods = labels): KubeObject {
   const template = { metadata: { labels: ofPods } };
-  const patch = { metadata: { labels }, ...(object.kind === 'Deployment' && { spec: { template } }) };
+  const patch = {
+    metadata: { labels },
+    ...(object.kind === 'Deployment' && { spec: { template } }),
+  };
   return mergePatch(object, patch) as KubeObject;
 }
 
@@ -27,7 +30,10 @@ function ingressLabels({ kind = '' }: KubeObject, publisher: Publisher): Labels 
     name: 'ingress-nginx',
     instance: 'ingress-nginx',
     ...(!/^(?:Namespace|ClusterRole)/.test(kind) && { component }),
-    ...(isProject && { 'part-of': 'ingress-nginx', version: /controller:v(\S+)/.exec(INGRESS)![1]! }),
+    ...(isProject && {
+      'part-of': 'ingress-nginx',
+      version: /controller:v(\S+)/.exec(INGRESS)![1]!,
+    }),
   };
   return Object.fromEntries(
     Object.entries(labels).map(([key, value]) => [`app.kubernetes.io/${key}`, value]),
@@ -48,7 +54,8 @@ export function ingressObjects(
     metadata: { name, namespace: 'ingress-nginx' },
   }));
   return [...all.slice(all.findIndex((o) => o.kind === 'Namespace')), ...configMaps, ...more].map(
-    (o) => labelled(mergePatch(o, patches[o.kind!] ?? {}) as KubeObject, ingressLabels(o, publisher)),
+    (o) =>
+      labelled(mergePatch(o, patches[o.kind!] ?? {}) as KubeObject, ingressLabels(o, publisher)),
   );
 }
 

@@ -24,8 +24,8 @@ export function builtInManifest(url: string): string | undefined {
   if (url === PHP_APACHE) return AUTOSCALING.split('---\n', 2).join('---\n');
   if (url === METRICS_SERVER) return manifestOf(metricsServerObjects('project'));
   const provider = INGRESS_NGINX.exec(url)?.[1];
-  const patches = provider === 'cloud' ? {} : { Service: { spec: { type: 'NodePort' } } };
-  return provider && manifestOf(ingressObjects('project', patches));
+  const type = provider === 'cloud' ? 'LoadBalancer' : 'NodePort';
+  return provider && manifestOf(ingressObjects('project', { Service: { spec: { type } } }));
 }
 
 /** Like `builtInManifest`, and warns when there is one. */

@@ -87,7 +87,9 @@ async function forward(c: Invocation, lost: AbortController): Promise<void> {
         `unable to listen on any of the requested ports: [{${wanted} ${remote}}]`,
       );
     }
-    for (const address of addresses.flatMap((a) => (a === 'localhost' ? ['127.0.0.1', '[::1]'] : a))) {
+    for (const address of addresses.flatMap((a) =>
+      a === 'localhost' ? ['127.0.0.1', '[::1]'] : a,
+    )) {
       c.env.out(`Forwarding from ${address}:${local} -> ${remote}\n`);
     }
   }

@@ -116,7 +116,10 @@ export function curlOutput(r: HttpRequest, f: Finding): ClientOutput {
     return {
       stdout: after,
       stderr:
-        talk(text) + (r.quiet ? '' : `curl: (${exit}) ${text}\n${exit === 60 ? CURL_ADVICE + placeholderNote(f, '-k') : ''}`),
+        talk(text) +
+        (r.quiet
+          ? ''
+          : `curl: (${exit}) ${text}\n${exit === 60 ? CURL_ADVICE + placeholderNote(f, '-k') : ''}`),
       exit,
     };
   }

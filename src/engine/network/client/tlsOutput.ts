@@ -51,7 +51,9 @@ export function endsInHandshake(r: HttpRequest, f: Finding): boolean {
 /** Returns the line that follows a client's refusal of a certificate which is only a placeholder. */
 export function placeholderNote({ handshake }: Finding, option: string): string {
   const isRefused = handshake?.failure && handshake.served?.pem === UNKNOWN_CERTIFICATE.pem;
-  return isRefused ? `not modelled: the certificate of this server; ${option} skips the check\n` : '';
+  return isRefused
+    ? `not modelled: the certificate of this server; ${option} skips the check\n`
+    : '';
 }
 
 /** Returns OpenSSL's error for a handshake that has brought no certificate. */

@@ -44,7 +44,9 @@ export function withVolumeNote(host: ProgramHost, name: string, tool: Tool): Too
     const read = name === 'cp' ? words.slice(0, -1) : words;
     const isLacking = (path: string): boolean => {
       const node = c.files.find(path);
-      return !node || (name === 'ls' && node.kind === 'directory' && host.fs.list(path).length === 0);
+      return (
+        !node || (name === 'ls' && node.kind === 'directory' && host.fs.list(path).length === 0)
+      );
     };
     const unwritten = read
       .filter((word) => word.includes('/') || /^(?:cat|ls)$/.test(name))

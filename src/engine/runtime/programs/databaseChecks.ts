@@ -69,7 +69,9 @@ export function optionFailure({ argv }: Command, host: ProgramHost, version: str
   const series = seriesOf(host, version);
   const wrong = argv.find((word) => {
     const name = /^--([\w-]+)/.exec(word)?.[1]?.replaceAll('_', '-') ?? '';
-    return MYSQL_OPTIONS.some(([n, from, until]) => n.test(name) && (series < from || series >= until));
+    return MYSQL_OPTIONS.some(
+      ([n, from, until]) => n.test(name) && (series < from || series >= until),
+    );
   });
   if (series === 0 || wrong === undefined) return undefined;
   const error = wrong.includes('=')
@@ -98,7 +100,9 @@ export function initializeFailure(
     .list(directory)
     .filter((name) => !name.startsWith('.') && name !== ignored);
   if (series < 5.7 || names.length === 0 || names.includes('mysql')) return undefined;
-  return failure('[ERROR] --initialize specified but the data directory has files in it. Aborting.');
+  return failure(
+    '[ERROR] --initialize specified but the data directory has files in it. Aborting.',
+  );
 }
 
 /** Returns the failure of the official image of MongoDB. */

@@ -129,7 +129,9 @@ export const standIn: Model<CallSettings> = {
   },
   respond(request, { config, anyPort }, host) {
     const assumed =
-      (anyPort ? `Port ${request.port} is assumed: nothing says where the real program listens.\n` : '') +
+      (anyPort
+        ? `Port ${request.port} is assumed: nothing says where the real program listens.\n`
+        : '') +
       (request.tls ? 'HTTPS is assumed: nothing says whether the real program uses TLS.\n' : '');
     const page = `Stand-in for ${host.spec.image} in Pod ${host.hostname}\n${assumed}`;
     const reply = replyAfterCalls(request, config, host, page);

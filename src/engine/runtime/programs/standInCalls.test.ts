@@ -65,7 +65,10 @@ describe('[KU93] a stand-in', () => {
 describe('[KU101] an application of the catalogue', () => {
   it('fails until the database that it is given answers', async () => {
     await lab.kubectl('create service clusterip posts --tcp 3306');
-    await lab.start('blog', '{ image: wordpress, env: [{ name: WORDPRESS_DB_HOST, value: posts }] }');
+    await lab.start(
+      'blog',
+      '{ image: wordpress, env: [{ name: WORDPRESS_DB_HOST, value: posts }] }',
+    );
     expect(await lab.get('blog')).toMatch(/^502 .*cannot call posts:3306 \(WORDPRESS_DB_HOST\)/s);
     await lab.start('posts', '{ image: mysql:8, env: [{ name: MYSQL_ROOT_PASSWORD, value: a }] }');
     expect(await lab.get('blog')).toMatch(/^200 .*called posts:3306/s);

@@ -120,7 +120,8 @@ function start(command: Command, host: ProgramHost): Start {
     return answer.server ? unmodelled(`${name} ${first}`) : answer;
   }
   const checksVariables = name === image.main && (model === plainServer || image.model);
-  const refusal = checksVariables && (missingVariable(command, host) ?? mongoFailure(command, host));
+  const refusal =
+    checksVariables && (missingVariable(command, host) ?? mongoFailure(command, host));
   const started = refusal || model.start(command, host);
   return (started.notModelled?.startsWith(CODE_FOR) && playCode(command, host)) || started;
 }

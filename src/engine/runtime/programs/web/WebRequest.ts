@@ -255,7 +255,8 @@ export class WebRequest {
         return this.#files.find(this.#pathOf(uri))?.kind === kind;
       });
       if (at >= 0) this.#uri = uris[at]!.replace(/(?<=.)\/$/, '');
-      else if (fallback.startsWith('=')) return { status: Number(fallback.slice(1)) || 500, missing: this.#pathOf(this.#uri) };
+      else if (fallback.startsWith('='))
+        return { status: Number(fallback.slice(1)) || 500, missing: this.#pathOf(this.#uri) };
       else return this.#goTo(fallback);
     }
     const [proxy] = this.setting('proxy_pass');
@@ -289,7 +290,9 @@ export class WebRequest {
       const isForbidden = error.reason === 'Permission denied';
       const reason = isForbidden ? `13: ${error.reason}` : `2: ${NO_SUCH_FILE}`;
       const line = `open() "${path}" failed (${reason})`;
-      return isForbidden ? { status: 403, error: line } : { status: 404, error: line, missing: path };
+      return isForbidden
+        ? { status: 403, error: line }
+        : { status: 404, error: line, missing: path };
     }
   }
 
@@ -344,7 +347,10 @@ export class WebRequest {
     const context = `while connecting to upstream "${url}"`;
     if (result === 'timeout') return { status: 504, error: `upstream timed out ${context}` };
     if (result === 'unresolved' && url !== template)
-      return { status: 502, error: `${url.split(/[/:]+/)[1]} could not be resolved (3: Host not found)` };
+      return {
+        status: 502,
+        error: `${url.split(/[/:]+/)[1]} could not be resolved (3: Host not found)`,
+      };
     if (result) {
       const status = this.#config.flavor === 'apache' ? 503 : 502;
       return { status, error: `connect() failed ${context}` };

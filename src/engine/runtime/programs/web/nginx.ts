@@ -45,7 +45,9 @@ function createFiles(main: readonly Directive[], host: ProgramHost): void {
     const given = named(all, name).map((d) => d.args[0] ?? usual);
     return given.length > 0 ? given : [usual];
   };
-  const others = all.filter((d) => /^(?:proxy|fastcgi|uwsgi|scgi)_(?:cache|temp)_path$/.test(d.name));
+  const others = all.filter((d) =>
+    /^(?:proxy|fastcgi|uwsgi|scgi)_(?:cache|temp)_path$/.test(d.name),
+  );
   const temporary = paths('client_body_temp_path', '/var/cache/nginx/client_temp');
   // nginx creates a directory, but not its parents.
   for (const path of [...temporary, ...others.flatMap((d) => d.args[0] ?? [])]) {

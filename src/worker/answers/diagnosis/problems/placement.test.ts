@@ -279,8 +279,14 @@ describeRule('no-node-fits', {
       { field: `${SPEC}.nodeSelector`, says: 'No node has disk=ssd,zone=a.' },
     ],
     'the nodes that exist, for a name that none has': [
-      [pending(SELECTOR, { spec: { nodeSelector: { 'kubernetes.io/hostname': 'x' } } }), node('a', '2')],
-      { field: `${SPEC}.nodeSelector`, says: 'No node has kubernetes.io/hostname=x. The nodes are a.' },
+      [
+        pending(SELECTOR, { spec: { nodeSelector: { 'kubernetes.io/hostname': 'x' } } }),
+        node('a', '2'),
+      ],
+      {
+        field: `${SPEC}.nodeSelector`,
+        says: 'No node has kubernetes.io/hostname=x. The nodes are a.',
+      },
     ],
     'the affinity if a node has the labels': [
       [pending(SELECTOR, { spec: { ...SSD, affinity: {} } }), node('ssd', '2', LABELLED), nodes(1)],
