@@ -7,11 +7,11 @@ export const POD_NETWORKS = /flannel|calico|tigera|weave|cilium|antrea|kube-?rou
 const HINTS: readonly (readonly [name: RegExp, hint: string])[] = [
   [
     /metallb/,
-    'hint: MetalLB is not needed here. Skip it and its address pools; a LoadBalancer Service gets an EXTERNAL-IP without it',
+    'hint: MetalLB is not needed here. Skip it and its address pools; a LoadBalancer Service gets an EXTERNAL-IP without it\n',
   ],
   [
     POD_NETWORKS,
-    'hint: this Pod network is not needed here. Skip it; the built-in one connects Pods and enforces NetworkPolicies',
+    'hint: this Pod network is not needed here. Skip it; the built-in one connects Pods and enforces NetworkPolicies\n',
   ],
 ];
 
@@ -21,8 +21,7 @@ const AGENTS =
 
 /** Returns a line of advice if a text names a product whose work the cluster already does; otherwise ''. */
 export function notNeededHint(text: string): string {
-  const hint = HINTS.find(([name]) => name.test(text))?.[1];
-  return hint ? `${hint}\n` : '';
+  return HINTS.find(([name]) => name.test(text))?.[1] ?? '';
 }
 
 /** Returns the same advice as warnings about a workload that installs such a product. */
