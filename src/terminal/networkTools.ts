@@ -24,11 +24,12 @@ import { downloadFile, downloadHints } from './downloadFile.ts';
 import { openssl } from './openssl/openssl.ts';
 import type { Workstation } from './Workstation.ts';
 import type { LocalServer } from '../kubectl/client/LocalPorts.ts';
-import { apiServerAt } from '../kubectl/verbs/portForward.ts';
+import { apiForCurl } from './apiForCurl.ts';
 import { call, ignoreRefusal } from './docker/DockerRun.ts';
-import { INSECURE_HEADER } from '../engine/api/certificates/goVerify.ts';
 import { API_PORT } from '../engine/api/kubeconfig/clusterEndpoint.ts';
 import { firstNode } from './node/firstNode.ts';
+import { shellWord } from '../engine/shell/text/escapes.ts';
+import { listAt, textAt } from '../kubectl/print/read.ts';
 import { isNumericHost } from '../go/ip.ts';
 
 /** Where Pod and Service addresses and names can be used. */
@@ -147,24 +148,19 @@ async function fetchPublished(w: Workstation, request: Addressed): Promise<Findi
   return fetchRemote(w, { request: { ...request, ...own }, node: firstNode(w), hosts: '' });
 }
 
-async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding> {
+async function fetchRemote(w: Workstation, task: TerminalTask): Promise<Finding> {
+  // The request is recorded, and a key must not be.
+  const { client: _, ...request } = task.request as HttpRequest;
+  const body = { ...task, request };
   const answer = await w.transport.request({ method: 'POST', path: NETWORK_PATH, body });
   if (answer.code === 200) return answer.body as Finding;
   throw new ToolError(String(answer.body));
 }
 
-/** Sends an HTTPS request to the API server; without a token it is anonymous. */
-function apiServer({ transport }: Workstation): LocalServer {
-  return apiServerAt((request) => {
-    const { headers = {} } = request;
-    const plain = Object.entries(headers).filter(([name]) =>
-      /^(?:accept|content-type)$/.test(name),
-    );
-    const anonymous = { ...Object.fromEntries(plain), 'impersonate-user': 'system:anonymous' };
-    const hasToken = /^Bearer \S/.test(headers['authorization'] ?? '');
-    const own = { ...(hasToken ? headers : anonymous), [INSECURE_HEADER]: 'true' };
-    return transport.request({ ...request, headers: own });
-  });
+/** Calls `localhost` on a node: a port that a command has opened there, or one of the node's own. */
+async function fetchOnNode(w: Workstation, task: TerminalTask, request: Addressed) {
+  await w.ports.started();
+  return w.ports.serverAt(request.port) ? fetchLocal(w, request) : fetchRemote(w, task);
 }
 
 /** Returns the certificate of the API server on a machine, if it answers. */
@@ -181,7 +177,7 @@ async function fetchApi(w: Workstation, request: HttpRequest, node: string): Pro
   for (const other of first ? first.otherControlPlanes : [])
     served ??= await servedBy(w, request, other);
   if (!served) return { ...NO_TIMES, ip: request.host, outcome: 'refused' };
-  const api = apiServer(w);
+  const api = await apiForCurl(w, request.client);
   return fetchLocal(w, request, (line) =>
     isClientHello(line) ? Promise.resolve(serverHello(served)) : api(line),
   );
@@ -198,8 +194,25 @@ function addressOf(request: Addressed, hosts: string): string {
 /** A finding, and what the terminal says before the program reports it. */
 type Hinted = Finding & { readonly hint?: string };
 
-function outsideHint({ host, port }: Addressed): string {
-  return `hint: this terminal is outside of the cluster. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${host}:${port || 80}\n`;
+function outsideHint(request: Addressed): string {
+  const { host, port } = request;
+  const path = request.kind === 'http' && request.path !== '/' ? request.path : '';
+  return `hint: this terminal is outside of the cluster. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${shellWord(`${host}:${port || 80}${path}`)}\n`;
+}
+
+/** Adds the address of a LoadBalancer Service to a refusal at `localhost`, where Docker Desktop would publish it. */
+async function withBalancerHint(w: Workstation, port: number, finding: Finding): Promise<Hinted> {
+  if (finding.outcome !== 'refused') return finding;
+  const { body } = await w.transport.request({ method: 'GET', path: '/api/v1/services' });
+  const hints = listAt(body, 'items')
+    .filter((service) => listAt(service, 'spec.ports').some((p) => p['port'] === port))
+    .flatMap((service) =>
+      listAt(service, 'status.loadBalancer.ingress').map(
+        (ingress) =>
+          `hint: the LoadBalancer Service ${textAt(service, 'metadata.name')} answers at ${textAt(ingress, 'ip')}:${port}, not at localhost\n`,
+      ),
+    );
+  return { ...finding, hint: hints.join('') };
 }
 
 /** Answers curl or wget with a downloaded file. The clock is not used, so the result has no times. */
@@ -279,13 +292,24 @@ function send(
     : `https://${address}:6443` === w.config.server;
   if (isApi && 'tls' in request && request.port === API_PORT)
     return fetchApi(w, request, LOOPBACK.test(address) ? node : '');
+  if ('client' in request && request.port === API_PORT && !LOOPBACK.test(address))
+    return fetchApi(w, request, address);
   // The API's load balancer is no machine of the network.
   if (isApi && request.kind === 'echo' && !LOOPBACK.test(address))
     return Promise.resolve({ ...NO_TIMES, ip: address, outcome: 'ok' });
-  if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
+  if (node === '' && LOOPBACK.test(address)) {
+    const local = fetchLocal(w, request);
+    return c.isTerminal(2) ? local.then((f) => withBalancerHint(w, request.port, f)) : local;
+  }
+  if (LOOPBACK.test(address)) return fetchOnNode(w, { request, node, hosts }, request);
+  const opened = w.ports.serverOn(address, request.port);
+  if (opened) return fetchLocal(w, request, opened.server).then((f) => ({ ...f, ip: opened.ip }));
   if (!NODE_NAME.test(address) && !isNumericHost(address))
     return fetchNamed(w, request, address, signal);
-  if (node === '' && c.isTerminal(2) && INTERNAL.test(address)) c.err(outsideHint(request));
+  if (node === '' && c.isTerminal(2) && INTERNAL.test(address)) {
+    c.err(outsideHint(request));
+    c.err(`hint: or run "ssh ${firstNode(w)}" first; on a node, this command works unchanged\n`);
+  }
   return fetchRemote(w, { request, node, hosts });
 }
 
@@ -303,6 +327,7 @@ export function networkTools(w: Workstation, programs: AsyncPrograms): Record<st
     if (c.result instanceof Error) throw c.result;
     if (c.isTerminal(2)) c.err((c.result as Hinted | undefined)?.hint ?? '');
     return (NET_TOOLS.get(c.name) ?? openssl)({
+      hasClientCertificates: true,
       send: (pid, request) =>
         programs.resumeWith(pid, (signal) =>
           send(c, w, request as Addressed | LookupRequest, signal),

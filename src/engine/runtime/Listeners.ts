@@ -22,6 +22,7 @@ import type { Counted } from '../sim/ChangeCount.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import { modelNamed } from './programs/models.ts';
 import type { Model, ProgramHost, Reply, ServerRequest, Upstream } from './programs/Program.ts';
+import { reportAssumedProbe } from './assumedProbes.ts';
 import { beginRequest } from './beginRequest.ts';
 import { writtenLines } from './containerLog.ts';
 import type { CriAnswer, CriAsked, CriCall } from './Cri.ts';
@@ -31,6 +32,7 @@ import type { Periodic } from './ProbeLogs.ts';
 import type { Bound, Programs } from './Programs.ts';
 import { isSystemImage } from './Programs.ts';
 import type { RuntimeView } from './RuntimeView.ts';
+import { unwrittenFiles } from './unknownFiles.ts';
 import type { Waiting } from './Waiting.ts';
 import { connectToHost } from './hostConnection.ts';
 import { httpAnswer } from './httpAnswer.ts';
@@ -122,7 +124,7 @@ export class Listeners implements PodServers {
   }
 
   listener(uid: string, { dst, dport }: HttpArrived['packet']): string | undefined {
-    return this.#programs.findAt(uid, targetSocket(dport, dst.startsWith('127.')))?.container;
+    return this.#programs.accepting(uid, targetSocket(dport, dst.startsWith('127.')))?.container;
   }
 
   hasUdpPort(uid: string, port: number): boolean {
@@ -154,15 +156,18 @@ export class Listeners implements PodServers {
 
   http(container: string, arrived: HttpArrived): ReturnType<PodServers['http']> {
     const { path, headers, method, body, packet, keep } = arrived;
-    const bound = this.#programs.findIn(container, packet.dport)!;
+    const bound = this.#programs.serving(container, packet.dport)!;
     const { server } = bound;
     if (isRaw(arrived) && !body && !modelNamed(server.model)?.speaksFirst?.(server))
       return { delayUs: 0, response: { ...CLOSED, staysOpen: true } };
     const refusal = server.model === 'nginx' ? NGINX_PLAIN_HTTP : PLAIN_HTTP;
-    if ((bound.socket.protocol === 'tls') !== (arrived.tls === true))
+    const isOtherScheme = (bound.socket.protocol === 'tls') !== (arrived.tls === true);
+    if (isOtherScheme && !this.#speaksBoth(bound))
       return { delayUs: 0, response: arrived.tls ? NO_HANDSHAKE : refusal };
     if (isClientHello(arrived)) {
-      const pem = modelNamed(server.model)?.certificate?.(server, packet.dport, arrived.serverName);
+      const host = this.#programs.hostOf(container);
+      const model = modelNamed(server.model);
+      const pem = model?.certificate?.(server, packet.dport, arrived.serverName, host);
       return { delayUs: 0, response: serverHello(pem ? { pem } : UNKNOWN_CERTIFICATE) };
     }
     const line = { path, headers, ...(method && { method }), ...(body && { body }) };
@@ -225,7 +230,8 @@ export class Listeners implements PodServers {
 
   /** Completes a request with the result of the one that its server sent. */
   onUpstream({ data, finding }: Finished<Waiting>): void {
-    const upstream = finding.response ?? (finding.outcome === 'timeout' ? 'timeout' : 'failed');
+    const failure = finding.outcome === 'not found' ? 'unresolved' : 'failed';
+    const upstream = finding.response ?? (finding.outcome === 'timeout' ? 'timeout' : failure);
     this.resume(data, { upstream });
   }
 
@@ -239,7 +245,7 @@ export class Listeners implements PodServers {
   /** Handles a request again, with what its server has waited for. */
   resume(waiting: Waiting, result: Partial<ServerRequest>): void {
     const { container, request, client } = waiting;
-    const bound = this.#programs.findIn(container, request.port);
+    const bound = this.#programs.serving(container, request.port);
     const reply = bound
       ? this.#serve(bound, { ...waiting, request: { ...request, ...result } })
       : {};
@@ -250,6 +256,12 @@ export class Listeners implements PodServers {
       sim.schedule(sim.find(`${machine}/kernel`)!, now, 'sockets.respond', { ...client, response });
     } else if (result.upstream === 'timeout') this.#runtime.answer(client, { error: 'timeout' });
     else this.#answer(client, reachedBy(reply, 0));
+  }
+
+  /** Nothing says whether a port uses TLS if only the Pod's spec tells of it. */
+  #speaksBoth({ container, server: { model } }: Bound): boolean {
+    if (model !== 'server') return model === 'stand-in';
+    return this.#programs.hostOf(container).image.sockets === 'declared';
   }
 
   /** A gRPC client repeats its handshake with any other server until the timeout. */
@@ -285,7 +297,7 @@ export class Listeners implements PodServers {
     const { id = '', podUid = '' } = this.#runtime.container(call.id) ?? {};
     const target = targetSocket(port, Boolean(call.host));
     const own = this.#programs.findIn(id, port);
-    return own && overlaps(own.socket, target) ? own : this.#programs.findAt(podUid, target);
+    return own && overlaps(own.socket, target) ? own : this.#programs.accepting(podUid, target);
   }
 
   #probeRequest({ id, port, path = '/', headers }: Connect): ServerRequest {
@@ -334,10 +346,24 @@ export class Listeners implements PodServers {
     const model = modelOf(server.model, host);
     const page = !model && daemonPage(this.#actor, server.model, request);
     if (page) return { response: page };
-    const reply = model?.respond?.(request, server, host) ?? { response: OK, cacheable: true };
+    const own = model?.respond?.(request, server, host) ?? { response: OK, cacheable: true };
+    const unwritten = own.missing && unwrittenFiles(host, own.missing);
+    const reply = unwritten ? this.#withoutFiles(container, request, own, unwritten) : own;
     const { annotations, name, attempt } = host.spec;
     const schedule = fakeOf(annotations, 'http', name, attempt);
     return schedule === undefined ? reply : scheduled(reply, schedule, host.now - server.startedAt);
+  }
+
+  /** Names the cause of a missing file. The kubelet's requests, which arrive at no address, pass. */
+  #withoutFiles(container: string, { to }: ServerRequest, reply: Reply, files: string): Reply {
+    const { response = OK, stderr = '' } = reply;
+    if (to === undefined && response.status >= 400) {
+      reportAssumedProbe(this.#runtime, container, files);
+      return { response: OK };
+    }
+    const note = `not modelled: ${files}\n`;
+    const logged = stderr && { stderr: stderr + note };
+    return { ...reply, ...logged, response: { ...response, body: response.body + note } };
   }
 
   #apply({ container, server }: Bound, reply: Reply): void {

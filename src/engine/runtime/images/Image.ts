@@ -9,6 +9,8 @@ export interface Socket {
   readonly address?: string;
   /** Is bound to the Pod's address, so that 127.0.0.1 does not reach it. */
   readonly ownAddress?: boolean;
+  /** Is not known to be open; see `Server.anyPort`. */
+  readonly isAssumed?: true;
 }
 
 /** The facts of an image. */
@@ -39,6 +41,8 @@ export interface Image {
   readonly workingDir?: string;
   /** Variables of which `main` needs one. */
   readonly needs?: readonly string[];
+  /** It cannot work without the backends that its configuration names. */
+  readonly callsHosts?: true;
   /** Tags and ranges of versions; see `hasTag`. */
   readonly tags: readonly string[];
 }

@@ -1,22 +1,18 @@
+import { absolutePath } from '../../shell/paths.ts';
 import type { Tool } from '../../shell/Tool.ts';
 import type { Image } from '../images/Image.ts';
-import { modelNamed } from '../programs/models.ts';
-import { plainServer } from '../programs/plainServer.ts';
+import type { ProgramHost } from '../programs/Program.ts';
+import { hasOnlyPorts, NOT_OF_IMAGES, unwrittenFiles } from '../unknownFiles.ts';
 
 const READS_FILES = /^(?:cat|ls|head|tail|less|more|stat|wc|du|find|grep|cp|rm)$/;
 const FINDS_PROCESSES = /^(?:pkill|pgrep|pidof|killall)$/;
-
-/** Folders whose files come from the user or the kubelet, and not from an image. */
-const NOT_OF_IMAGES = /^\/(?:tmp|dev|proc|sys|mnt|(?:var\/)?run\/secrets)\b/;
 
 /**
  * In an image of which only the ports are modelled, says so when a tool misses a file or a process
  * that the real one may have.
  */
 export function withServerNote(image: Image, name: string, tool: Tool): Tool {
-  const isPlain =
-    image.sockets && (modelNamed(image.model ?? image.main) ?? plainServer) === plainServer;
-  if (!isPlain && image.base !== 'unknown') return tool;
+  if (!hasOnlyPorts(image) && image.base !== 'unknown') return tool;
   if (FINDS_PROCESSES.test(name)) {
     return (c) => {
       const result = tool(c);
@@ -35,6 +31,29 @@ export function withServerNote(image: Image, name: string, tool: Tool): Tool {
       c.err(
         `${name}: not modelled: the files that this image has, and those that its program writes\n`,
       );
+    return tool(c);
+  };
+}
+
+/** Says so when a tool misses a file, or lists nothing, in a volume whose writer is not modelled. */
+export function withVolumeNote(host: ProgramHost, name: string, tool: Tool): Tool {
+  if (!READS_FILES.test(name) || name === 'rm' || !host.spec.mounts?.some((m) => m.source))
+    return tool;
+  return (c) => {
+    const words = c.state === undefined ? c.args.filter((word) => !word.startsWith('-')) : [];
+    const read = name === 'cp' ? words.slice(0, -1) : words;
+    const isLacking = (path: string): boolean => {
+      const node = c.files.find(path);
+      return (
+        !node || (name === 'ls' && node.kind === 'directory' && host.fs.list(path).length === 0)
+      );
+    };
+    const unwritten = read
+      .filter((word) => word.includes('/') || /^(?:cat|ls)$/.test(name))
+      .map((word) => absolutePath(c.cwd, word))
+      .map((path) => isLacking(path) && unwrittenFiles(host, path))
+      .find(Boolean);
+    if (unwritten) c.err(`${name}: not modelled: ${unwritten}\n`);
     return tool(c);
   };
 }

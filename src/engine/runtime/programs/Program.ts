@@ -17,6 +17,8 @@ export interface Server<Config = unknown> {
   /** Its TCP ports. */
   readonly sockets: readonly Socket[];
   readonly udpPorts?: readonly number[];
+  /** Nothing says where it listens, so it is assumed to listen on the port that is called. */
+  readonly anyPort?: true;
   readonly startedAt: number;
   /** Its settings and data. */
   readonly config?: Config;
@@ -75,7 +77,7 @@ export interface Launch extends Written {
 /** The start of a program, with its effects on the container's servers. */
 export interface Start extends Launch {
   /** With `exit` and without `afterUs`, the server has detached itself. */
-  readonly server?: Pick<Server, 'model' | 'sockets' | 'udpPorts' | 'config'>;
+  readonly server?: Pick<Server, 'model' | 'sockets' | 'udpPorts' | 'anyPort' | 'config'>;
   /** A running server that `server` replaces. Without `server` it is stopped. */
   readonly replaces?: Server;
   /** Names that the server resolves at once, each with the error that ends it. */
@@ -111,7 +113,7 @@ export interface ServerRequest extends HttpRequestLine {
   /** The result of `Reply.run`, likewise. */
   readonly ran?: CommandResult;
   /** The result of `Reply.upstream`: the same request is handled again with it. */
-  readonly upstream?: HttpResponse | 'timeout' | 'failed';
+  readonly upstream?: HttpResponse | 'timeout' | 'unresolved' | 'failed';
 }
 
 /** A server's reaction to a request. It has one of `response`, `upstream`, `dial` and `run`. */
@@ -129,6 +131,8 @@ export interface Reply extends Written {
   readonly exit?: number;
   /** What the server's process reads from the socket. */
   readonly received?: Received;
+  /** A file that it has missed, or a directory in which it has. */
+  readonly missing?: string;
   /** The same request gets the same reply until a file or the server changes. */
   readonly cacheable?: boolean;
 }
@@ -140,7 +144,12 @@ export interface Model<Config = unknown> {
   start(command: Command, host: ProgramHost): Start;
   respond?(request: ServerRequest, server: Server<Config>, host: ProgramHost): Reply;
   /** Returns the PEM of the certificate that it presents on a port with TLS. */
-  certificate?(server: Server<Config>, port: number, serverName?: string): string | undefined;
+  certificate?(
+    server: Server<Config>,
+    port: number,
+    serverName: string | undefined,
+    host: ProgramHost,
+  ): string | undefined;
   /** Returns whether it sends to a client that has only connected. Other servers are not asked then. */
   speaksFirst?(server: Server<Config>): boolean;
   /** Is called when a client closes a connection that it has kept. */

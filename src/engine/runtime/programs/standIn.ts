@@ -1,6 +1,7 @@
 import { codeSocket } from '../../api/core/pod/codeSocket.ts';
 import type { StandIn } from '../../api/core/pod/standIn.ts';
 import {
+  ANY_PORT,
   ASSUMED,
   parseStandIn,
   STAND_IN_ANNOTATION,
@@ -10,10 +11,10 @@ import { baseName } from '../../shell/paths.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { NewContainer } from '../Cri.ts';
 import { imageOf } from '../images/imageOf.ts';
-import { bind, failure, GRACEFUL, headerOf, requestLine, socketOf } from './common.ts';
-import type { Command, Model, ServerRequest, Start } from './Program.ts';
+import { bind, failure, GRACEFUL, requestLine, socketOf } from './common.ts';
+import type { Command, Model, ProgramHost, Start } from './Program.ts';
 import type { CallSettings } from './standInCalls.ts';
-import { nextCall, readCalls } from './standInCalls.ts';
+import { readCalls, replyAfterCalls } from './standInCalls.ts';
 
 /** A stand-in without ports in an init container or a Job exits after this many seconds. */
 const TASK_SECONDS = 5;
@@ -21,14 +22,16 @@ const TASK_SECONDS = 5;
 /** A port in a command line: `--port 8000`, `-b 0.0.0.0:8000`, `listen(3000)`. */
 const PORT_IN_LINE = /(?:(?:^|\s)--port[= ]|\.listen\(|0\.0\.0\.0:|\s:)(\d{2,5})\b/;
 
-const HEALTH_PATH = /\/_?(?:healthz?|healthcheck|readyz?|readiness|livez?|liveness|ping)\/?$/;
-
 interface Plan extends Required<Omit<StandIn, 'calls'>> {
   /** Its exit is not described. */
   readonly isAssumed: boolean;
   /** The port that its command line binds to 127.0.0.1. */
   readonly loopback: number | undefined;
+  /** Nothing says where it listens. */
+  readonly anyPort: boolean;
 }
+
+type Played = Pick<ProgramHost, 'spec' | 'ip'>;
 
 const isUnknown = ({ image }: NewContainer): boolean => imageOf(image).base === 'unknown';
 
@@ -45,7 +48,13 @@ function portsOf(spec: NewContainer, named: number | undefined): readonly number
   return socket ? [socket.port] : [];
 }
 
-function planOf(spec: NewContainer): Plan | string {
+/** A DaemonSet's Pod on the host network would otherwise answer on every port of every node. */
+function isNodeAgent({ spec, ip }: Played): boolean {
+  return ip === '' && spec.labels?.['pod-template-generation'] !== undefined;
+}
+
+function planOf(played: Played): Plan | string {
+  const { spec } = played;
   const given = parseStandIn(standInText(spec.annotations, spec.name) ?? '');
   if ('invalid' in given) {
     return `annotation ${STAND_IN_ANNOTATION}: invalid "${given.invalid}"; example: "listen=8080 after=20s exit=3 needs=DB_URL"`;
@@ -56,13 +65,15 @@ function planOf(spec: NewContainer): Plan | string {
   const usual = spec.isTask && listen.length === 0 ? TASK_SECONDS : Infinity;
   const after = given.exit === undefined ? usual : 0;
   const isAssumed = usual < Infinity && (given.exit ?? given.after) === undefined;
-  return { listen, after, exit: 0, needs: [], isAssumed, loopback, ...given };
+  const anyPort = !given.listen && listen.length === 0 && !spec.isTask && !isNodeAgent(played);
+  return { listen, after, exit: 0, needs: [], isAssumed, loopback, anyPort, ...given };
 }
 
-function describe({ listen, after, exit, needs, isAssumed, loopback }: Plan): string {
+function describe({ listen, after, exit, needs, isAssumed, loopback, anyPort }: Plan): string {
   const ports = listen.map((port) => (port === loopback ? `${port} of 127.0.0.1` : port));
+  const unlisted = anyPort ? ANY_PORT : 'listens on no port';
   const text = [
-    listen.length === 0 ? 'listens on no port' : `answers HTTP on port ${ports.join(', ')}`,
+    listen.length === 0 ? unlisted : `answers HTTP on port ${ports.join(', ')}`,
     ...(needs.length > 0 ? [`needs ${needs.join(', ')}`] : []),
     ...(after < Infinity ? [`exits with ${exit} after ${after}s`] : []),
   ].join(' and ');
@@ -70,13 +81,16 @@ function describe({ listen, after, exit, needs, isAssumed, loopback }: Plan): st
 }
 
 /** Returns the text of the event for a container whose image is not in the catalogue, or has own code. */
-export function standInNote(spec: NewContainer): string {
-  const plan = planOf(spec);
+export function standInNote(played: Played): string {
+  const { spec } = played;
+  const plan = planOf(played);
   const start = isUnknown(spec)
     ? `image "${spec.image}" is not in the catalogue. Its own program is a stand-in`
     : `the code of container "${spec.name}". Its program is a stand-in`;
   if (typeof plan === 'string') return `${start}; ${plan}`;
-  return `${start} that ${describe(plan)}; the Pod annotation ${STAND_IN_ANNOTATION} changes this`;
+  const volumes = new Set(spec.mounts?.filter((m) => !m.readOnly).map((m) => m.volume));
+  const files = volumes.size > 0 ? `. It writes no files to ${[...volumes].join(', ')}` : '';
+  return `${start} that ${describe(plan)}; the Pod annotation ${STAND_IN_ANNOTATION} changes this${files}`;
 }
 
 /** Returns the start of code that ends at once: a step of a script, a probe or a hook. */
@@ -90,20 +104,14 @@ export function skipCode({ argv }: Command, spec: NewContainer, isReported: bool
   };
 }
 
-/** The kubelet's own requests arrive at no address. A script that waits for a server asks for its health. */
-function isProbe(request: ServerRequest): boolean {
-  if (request.to === undefined || HEALTH_PATH.test(request.path)) return true;
-  return (headerOf(request, 'user-agent') ?? '').startsWith('kube-probe');
-}
-
 /** Replaces a program of which nothing is known but what the Pod declares. */
 export const standIn: Model<CallSettings> = {
   start({ env }, host) {
-    const plan = planOf(host.spec);
+    const plan = planOf(host);
     if (typeof plan === 'string') return failure(`stand-in: ${plan}`, 2);
     const missing = plan.needs.find((name) => !Object.hasOwn(env, name) || env[name] === '');
     if (missing) return failure(`stand-in: the variable ${missing} is not set`);
-    const config = plan.listen.length > 0 ? readCalls(host) : undefined;
+    const config = plan.listen.length > 0 || plan.anyPort ? readCalls(host) : undefined;
     return bind(host, {
       stdout: `stand-in for ${host.spec.image}: ${describe(plan)}\n`,
       onTerm: GRACEFUL,
@@ -113,23 +121,29 @@ export const standIn: Model<CallSettings> = {
           port,
           ...(port === plan.loopback && { loopback: true }),
         })),
+        ...(plan.anyPort && { anyPort: true }),
         ...(config && { config }),
       },
       ...(plan.after < Infinity && { exit: plan.exit, afterUs: plan.after * SECOND }),
     });
   },
-  respond(request, { config }, host) {
-    const called = config && !isProbe(request) ? nextCall(request, config, host) : undefined;
-    if (called && !('lines' in called)) return called;
-    const { lines = [], hasFailed = false, headers } = called ?? {};
-    const status = hasFailed ? 502 : 200;
-    const body = `Stand-in for ${host.spec.image} in Pod ${host.hostname}\n${lines.join('')}`;
-    return {
-      response: { status, server: '', body, ...(headers && { headers }) },
-      stdout: `${request.from} "${requestLine(request)}" ${status}\n`,
-      ...(hasFailed && { stderr: `stand-in: ${lines.at(-1)}` }),
-      cacheable: !called,
-    };
+  respond(request, { config, anyPort }, host) {
+    const assumed =
+      (anyPort
+        ? `Port ${request.port} is assumed: nothing says where the real program listens.\n`
+        : '') +
+      (request.tls ? 'HTTPS is assumed: nothing says whether the real program uses TLS.\n' : '');
+    const page = `Stand-in for ${host.spec.image} in Pod ${host.hostname}\n${assumed}`;
+    const reply = replyAfterCalls(request, config, host, page);
+    const { response, stderr } = reply;
+    if (!response) return reply;
+    const stdout = `${request.from} "${requestLine(request)}" ${response.status}\n`;
+    return { ...reply, stdout, ...(stderr && { stderr: `stand-in: ${stderr}` }) };
   },
+  // A mounted TLS Secret is most likely what the real program presents.
+  certificate: (_server, _port, _name, { spec }) =>
+    (spec.mounts ?? [])
+      .map(({ files }) => files?.['tls.crt']?.content)
+      .find((content) => typeof content === 'string'),
   grpcHealth: () => 'SERVING',
 };

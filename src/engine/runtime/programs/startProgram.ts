@@ -7,6 +7,7 @@ import type { Image } from '../images/Image.ts';
 import { APPLICATION } from '../images/imageFiles.ts';
 import { hasMainCode, isLaunched, isStep } from './codeScripts.ts';
 import { failure, filesOf, unmodelled } from './common.ts';
+import { mongoFailure } from './databaseChecks.ts';
 import { CODE_FOR, printVersion } from './interpreters.ts';
 import { modelNamed } from './models.ts';
 import { plainServer } from './plainServer.ts';
@@ -93,8 +94,8 @@ function playCode(command: Command, host: ProgramHost): Start | undefined {
   if (by === 'kubelet') return skipCode(command, spec, true);
   if (isStep(argv, spec)) return skipCode(command, spec, !hasMainCode(spec));
   if (servers.some((server) => server.model === 'stand-in')) return {};
-  const own = { ...spec, ports: spec.ports.filter((port) => !isServed(port)) };
-  return { ...standIn.start(command, { ...host, spec: own }), notModelled: standInNote(own) };
+  const own = { ...host, spec: { ...spec, ports: spec.ports.filter((port) => !isServed(port)) } };
+  return { ...standIn.start(command, own), notModelled: standInNote(own) };
 }
 
 function start(command: Command, host: ProgramHost): Start {
@@ -119,7 +120,9 @@ function start(command: Command, host: ProgramHost): Start {
     return answer.server ? unmodelled(`${name} ${first}`) : answer;
   }
   const checksVariables = name === image.main && (model === plainServer || image.model);
-  const started = (checksVariables && missingVariable(command, host)) || model.start(command, host);
+  const refusal =
+    checksVariables && (missingVariable(command, host) ?? mongoFailure(command, host));
+  const started = refusal || model.start(command, host);
   return (started.notModelled?.startsWith(CODE_FOR) && playCode(command, host)) || started;
 }
 

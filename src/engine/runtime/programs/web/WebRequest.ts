@@ -11,7 +11,7 @@ import type { ProgramHost, ServerRequest, Upstream } from '../Program.ts';
 import type { Captures } from './routing.ts';
 import { capturesOf, findLocations, findSite, isDenied, locationParts } from './routing.ts';
 import type { Directive, WebConfig } from './WebConfig.ts';
-import { named } from './WebConfig.ts';
+import { descendants, named } from './WebConfig.ts';
 import { minutesEast } from '../localTime.ts';
 
 /** The result of a request. Without `body` the server sends its own page for the status. */
@@ -21,6 +21,8 @@ export interface Outcome {
   readonly headers?: Readonly<Record<string, string>>;
   /** The file that was sent. */
   readonly file?: string;
+  /** A file that was not found, or a directory without an index or without files. */
+  readonly missing?: string;
   /** A line for the error log. */
   readonly error?: string;
   readonly upstream?: Upstream;
@@ -253,7 +255,8 @@ export class WebRequest {
         return this.#files.find(this.#pathOf(uri))?.kind === kind;
       });
       if (at >= 0) this.#uri = uris[at]!.replace(/(?<=.)\/$/, '');
-      else if (fallback.startsWith('=')) return { status: Number(fallback.slice(1)) || 500 };
+      else if (fallback.startsWith('='))
+        return { status: Number(fallback.slice(1)) || 500, missing: this.#pathOf(this.#uri) };
       else return this.#goTo(fallback);
     }
     const [proxy] = this.setting('proxy_pass');
@@ -286,7 +289,10 @@ export class WebRequest {
       if (!(error instanceof FileError)) throw error;
       const isForbidden = error.reason === 'Permission denied';
       const reason = isForbidden ? `13: ${error.reason}` : `2: ${NO_SUCH_FILE}`;
-      return { status: isForbidden ? 403 : 404, error: `open() "${path}" failed (${reason})` };
+      const line = `open() "${path}" failed (${reason})`;
+      return isForbidden
+        ? { status: 403, error: line }
+        : { status: 404, error: line, missing: path };
     }
   }
 
@@ -301,7 +307,7 @@ export class WebRequest {
     const { flavor } = this.#config;
     if (this.setting('autoindex').at(-1)?.args[0] !== 'on') {
       const error = `directory index of "${path}" is forbidden`;
-      return { status: flavor === 'busybox' ? 404 : 403, error };
+      return { status: flavor === 'busybox' ? 404 : 403, error, missing: path };
     }
     const items = this.#files
       .list(path)
@@ -312,7 +318,25 @@ export class WebRequest {
       .map((name) => `<li><a href="${name}">${name}</a></li>\n`);
     const title = `${flavor === 'python' ? 'Directory listing for' : 'Index of'} ${uri}`;
     const body = `<html>\n<body>\n<h1>${title}</h1>\n<ul>\n${items.join('')}</ul>\n</body>\n</html>\n`;
-    return { status: 200, body, file: 'index.html' };
+    return { status: 200, body, file: 'index.html', ...(items.length === 0 && { missing: path }) };
+  }
+
+  /**
+   * Returns the name to look up for a `proxy_pass` with variables. nginx asks its `resolver`, without
+   * search domains or /etc/hosts, unless another `proxy_pass` has made it resolve the name at its start.
+   */
+  #lookedUp(name: string): string | Outcome {
+    const { flavor, http } = this.#config;
+    const isKnown = named(descendants(http), 'proxy_pass').some(
+      ({ args: [url = ''] }) => !url.includes('$') && url.split(/[/:]+/)[1] === name,
+    );
+    if (flavor !== 'nginx' || isKnown || /^[\d.]+$/.test(name)) return name;
+    const resolver = this.setting('resolver')[0]?.args[0];
+    if (!resolver) return { status: 502, error: `no resolver defined to resolve ${name}` };
+    // Docker's resolver and those of the internet cannot be reached.
+    if (/^(?!10\.)\d+\.\d/.test(resolver))
+      return { status: 502, error: `${name} could not be resolved (110: Operation timed out)` };
+    return name.replace(/\.?$/, '.');
   }
 
   #proxy(template: string): Outcome {
@@ -322,6 +346,11 @@ export class WebRequest {
     const url = this.expand(template);
     const context = `while connecting to upstream "${url}"`;
     if (result === 'timeout') return { status: 504, error: `upstream timed out ${context}` };
+    if (result === 'unresolved' && url !== template)
+      return {
+        status: 502,
+        error: `${url.split(/[/:]+/)[1]} could not be resolved (3: Host not found)`,
+      };
     if (result) {
       const status = this.#config.flavor === 'apache' ? 503 : 502;
       return { status, error: `connect() failed ${context}` };
@@ -333,7 +362,9 @@ export class WebRequest {
       ({ args }) => !args.includes('backup') && !args.includes('down'),
     );
     const member = members[(this.#config.proxied ?? 0) % members.length]?.args[0];
-    const [host = '', port] = (member ?? authority).split(':');
+    const [name = '', port] = (member ?? authority).split(':');
+    const host = group || url === template ? name : this.#lookedUp(name);
+    if (typeof host !== 'string') return host;
     const replaced =
       own === '' || this.#isRewritten ? this.#uri : own + this.#afterPrefix(this.#uri);
     const path = own !== '' && url !== template ? own : this.#withQuery(replaced);
