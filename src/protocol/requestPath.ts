@@ -52,6 +52,8 @@ export interface PathBackend extends PathParty {
   /** `IP:port` */
   readonly address: string;
   readonly node: PathNode;
+  /** An EndpointSlice lists it as ready. A rule that is out of date can lead to one that is not. */
+  readonly ready: boolean;
   /** False when the node's rules leave it out, as a traffic policy does. */
   readonly eligible: boolean;
   /** The rule or real server that leads to it. */

@@ -7,7 +7,7 @@ import en from '../app/views/traffic/path/path.en.json' with { type: 'json' };
 import ko from '../app/views/traffic/path/path.ko.json' with { type: 'json' };
 import { PathPicture } from '../app/views/traffic/path/PathPicture.tsx';
 import type { PathProps } from '../app/views/traffic/path/PathProps.ts';
-import { textWidth } from '../app/views/traffic/path/textWidth.ts';
+import { textWidth } from '../app/base/draw/textWidth.ts';
 
 /** An element of the picture once its animations have ended. */
 export interface Shape {
@@ -57,7 +57,10 @@ export function find(shape: Shape, name: string): readonly Shape[] {
 
 /** Returns the texts within each of the elements that `find` returns. */
 export function textsOf(shape: Shape, name: string): readonly string[] {
-  const within = (s: Shape): readonly string[] => [s.text, ...s.children.flatMap(within)];
+  const within = (s: Shape): readonly string[] => {
+    const parts = [s.text, ...s.children.flatMap(within)];
+    return s.tag === 'text' ? [parts.join('')] : parts;
+  };
   return find(shape, name).map((s) => within(s).filter(Boolean).join(' '));
 }
 
@@ -83,12 +86,15 @@ function labelsOf(
   if (s.tag !== 'text') {
     return s.children.flatMap((c) => labelsOf(c, [dx + Number(moveX), dy + Number(moveY)], onFlag));
   }
+  const text = s.text + s.children.map((span) => span.text).join('');
+  const font = (['mono', 'sans'] as const).find((name) => hasClass(s, `draw-${name}`));
+  const anchor = s.attributes['text-anchor'];
   const size = Number(s.attributes['font-size']);
-  const width = textWidth(s.text, size, hasClass(s, 'code'));
-  const left = dx + Number(x) - width * (hasClass(s, 'end') ? 1 : hasClass(s, 'centre') ? 0.5 : 0);
+  const width = textWidth(text, size, font);
+  const left = dx + Number(x) - width * (anchor === 'end' ? 1 : anchor === 'middle' ? 0.5 : 0);
   const top = dy + Number(y) - size * 0.42;
   const box = { left, right: left + width, top, bottom: top + size * 0.84 };
-  return s.text === '' ? [] : [{ text: s.text, ...box, onFlag }];
+  return text === '' ? [] : [{ text, ...box, onFlag }];
 }
 
 /** Returns the labels that overlap, leave the picture or lack their text. */

@@ -377,8 +377,8 @@ chapters:
         takes: 75s
         beats: [filter, score, choose, bind]
         text:
-          en: How the scheduler chose
-          ko: 스케줄러가 노드를 고른 과정
+          en: 'A moment before: how the scheduler chose'
+          ko: '조금 전: 스케줄러가 노드를 고른 과정'
         notes:
           en: First it rules nodes out, then it ranks the rest. A taint keeps ordinary Pods off the control plane, worker-1 is too full, and of the other two the emptier one wins. It counts what Pods have requested, not what they use.
           ko: 먼저 조건에 맞지 않는 노드를 거르고, 남은 노드에 점수를 매깁니다. 컨트롤 플레인은 taint 때문에, worker-1은 자리가 없어서 제외되고, 나머지 둘 중 더 한가한 노드가 뽑힙니다. 실제 사용량이 아니라 Pod의 요청량으로 계산합니다.
@@ -532,8 +532,8 @@ chapters:
         beats: [delete, replace]
         takes: 30s
         text:
-          en: How the ReplicaSet noticed
-          ko: ReplicaSet이 알아차린 과정
+          en: 'A moment before: how the ReplicaSet noticed'
+          ko: '조금 전: ReplicaSet이 알아차린 과정'
         notes:
           en: It is the same loop as before. The controller does not ask why a Pod is missing.
           ko: 앞에서 본 것과 같은 과정입니다. 컨트롤러는 Pod가 왜 없어졌는지 따지지 않습니다.

@@ -1,4 +1,4 @@
-import type { Box } from './layout.ts';
+import type { Rect } from '../draw/geometry.ts';
 
 const BEND = 12;
 /** A button further from the map than this is not beside it. */
@@ -8,7 +8,7 @@ const REACH = 80;
  * Returns the path from the Apply button to kubectl, in the window's pixels: it turns in the map's
  * left margin. Is '' unless the button is just left of the map and kubectl is within it.
  */
-export function applyPath(button: Box, map: Box, kubectl: Box): string {
+export function applyPath(button: Rect, map: Rect, kubectl: Rect): string {
   const [x0, y0] = [button.x + button.w, button.y + button.h / 2];
   const [x1, y1] = [kubectl.x, kubectl.y + kubectl.h / 2];
   const beside = button.w > 0 && x0 <= map.x && map.x - x0 <= REACH;

@@ -1,5 +1,7 @@
+import type { Rect } from '../draw/geometry.ts';
+import { textWidth } from '../draw/textWidth.ts';
 import { namePlates } from './labels.ts';
-import type { Box, Layout } from './layout.ts';
+import type { Layout } from './layout.ts';
 import { queueOf } from './queue.ts';
 import type { Route } from './route.ts';
 import { along } from './route.ts';
@@ -7,9 +9,8 @@ import { interiorOf } from './stations.ts';
 
 const HEIGHT = 20;
 const GAP = 4;
-/** Widths of a capital or digit and of any other character in a flag, and of its padding. */
-const CAPITAL_W = 8.4;
-const CHARACTER_W = 6.2;
+/** The font size of a flag, and its padding. */
+const FONT_SIZE = 12;
 const PADDING = 14;
 /** The room that a machine's name takes, and that its address takes, in the head of its card. */
 const NAME_W = 84;
@@ -22,11 +23,6 @@ interface Flagged {
   readonly waiting: number;
 }
 
-function widthOf(text: string): number {
-  const capitals = text.replaceAll(/[^A-Z\d]/g, '').length;
-  return Math.ceil(capitals * CAPITAL_W + (text.length - capitals) * CHARACTER_W + PADDING);
-}
-
 /** Returns the height of the trunk that a route takes, if it takes one. */
 export function trunkOf(l: Layout, r: Route): number | undefined {
   const trunks = [l, ...l.rows].map((row) => (r.kind === 'data' ? row.dataY : row.apiY));
@@ -37,8 +33,8 @@ export function trunkOf(l: Layout, r: Route): number | undefined {
  * Places the flag of a hop where no name is: on the trunk that its route takes, after the waiting
  * Pods. Where the route takes none, it is beside the name of the machine, if there is room.
  */
-export function flagPlace(l: Layout, r: Route, { text, machine, waiting }: Flagged): Box {
-  const w = widthOf(text);
+export function flagPlace(l: Layout, r: Route, { text, machine, waiting }: Flagged): Rect {
+  const w = Math.ceil(textWidth(text, FONT_SIZE) + PADDING);
   const trunk = trunkOf(l, r);
   const p = l.places.get(machine);
   const head = p && interiorOf(p, l).head;

@@ -1,4 +1,5 @@
-import type { Box, Layout } from './layout.ts';
+import type { Rect } from '../draw/geometry.ts';
+import type { Layout } from './layout.ts';
 import { isFolded, stationOf, stationsOf } from './stations.ts';
 
 /** Widths of the lines' names, enough for every language. */
@@ -33,9 +34,9 @@ function dataNameX(l: Layout): number {
 }
 
 /** Returns the boxes of the lines' names. A single member of etcd has no Raft line. */
-export function namePlates(l: Layout): { raft?: Box; api: Box; data: Box } {
+export function namePlates(l: Layout): { raft?: Rect; api: Rect; data: Rect } {
   const h = l.narrow ? 20 : 22;
-  const plate = (kind: keyof typeof NAME_W, x: number, y: number): Box => {
+  const plate = (kind: keyof typeof NAME_W, x: number, y: number): Rect => {
     return { x: Math.round(x), y: y - h / 2, w: NAME_W[kind], h };
   };
   const [raft] = raftPieces(l);
@@ -47,7 +48,7 @@ export function namePlates(l: Layout): { raft?: Box; api: Box; data: Box } {
 }
 
 /** Returns the boxes with text that lie on the lines. Moving marks pass beneath them. */
-export function labelBoxes(l: Layout): readonly Box[] {
+export function labelBoxes(l: Layout): readonly Rect[] {
   const cards = [...l.places.values()].filter((p) => p.controlPlane || l.level === 'card');
   const stations = cards.flatMap((p) =>
     // The line of a narrow card runs beside the text of its stops.

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import type { Rect } from '../draw/geometry.ts';
 import { applyPath } from './applyPath.ts';
 import { flagPlace } from './flagPlace.ts';
 import { fitted } from './focus.ts';
 import { namePlates } from './labels.ts';
-import type { Box, Layout, Level, MachineInput } from './layout.ts';
+import type { Layout, Level, MachineInput } from './layout.ts';
 import { layout } from './layout.ts';
 import { wires } from './lines.ts';
 import { queueOf } from './queue.ts';
@@ -46,15 +47,15 @@ const CLUSTERS: readonly (readonly [masters: number, workers: number, level: Lev
   [3, 300, 'tile'],
 ];
 
-function meet(a: Box, b: Box): boolean {
+function meet(a: Rect, b: Rect): boolean {
   return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }
 
-function holds(outer: Box, { x, y, w, h }: Box): boolean {
+function holds(outer: Rect, { x, y, w, h }: Rect): boolean {
   return x >= outer.x && y >= outer.y && x + w <= outer.x + outer.w && y + h <= outer.y + outer.h;
 }
 
-function overlaps(boxes: Readonly<Record<string, Box>>): string[] {
+function overlaps(boxes: Readonly<Record<string, Rect>>): string[] {
   const all = Object.entries(boxes).filter(([, box]) => box.w > 0 && box.h > 0);
   return all.flatMap(([a, box], i) =>
     all.slice(i + 1).flatMap(([b, other]) => (meet(box, other) ? `${a} over ${b}` : [])),

@@ -1,3 +1,4 @@
+import type { Rect } from '../draw/geometry.ts';
 import type { Grid } from './grid.ts';
 import {
   BETWEEN_ROWS,
@@ -20,16 +21,11 @@ export interface MachineInput {
 /** How much of a machine is drawn: a rack with rows, a small rack of marks, or only a dot field. */
 export type Level = 'card' | 'tile' | 'dot';
 
-/** A rectangle in the diagram's own pixels. */
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly w: number;
-  readonly h: number;
-}
+/** The name of `Rect` in the Application view. */
+export type Box = Rect;
 
 /** A machine's position. `row` is the row of its workers, -1 for the control plane. */
-export interface Place extends Box, MachineInput {
+export interface Place extends Rect, MachineInput {
   /** A narrow card: its components are stops of one line. */
   readonly narrow: boolean;
   /** A low or narrow card, without room for secondary text. */
@@ -70,7 +66,7 @@ export interface Layout {
   readonly height: number;
   readonly places: ReadonlyMap<string, Place>;
   /** The grounds of the two kinds of machines. Without workers, theirs has no height. */
-  readonly bands: { readonly controlPlane: Box; readonly workers: Box };
+  readonly bands: { readonly controlPlane: Rect; readonly workers: Rect };
   /** Width of the bands' left part, which has no cards. */
   readonly gutter: number;
   /** Ends of the API line. */
@@ -81,8 +77,8 @@ export interface Layout {
   readonly rows: readonly Row[];
   /** The diagram has several rows of workers: branches hang on risers at the left edge. */
   readonly risers: { readonly api: number; readonly data: number } | undefined;
-  readonly kubectl: Box;
-  readonly browser: Box;
+  readonly kubectl: Rect;
+  readonly browser: Rect;
 }
 
 const CARD_MAX_W = 300;
@@ -142,7 +138,7 @@ function guestsHeight(g: Grid, guests: boolean): number {
 }
 
 /** Ends the ground of a single row of workers before the machines that have not joined. */
-function besideOthers(band: Box, workers: readonly Place[], g: Grid): Box {
+function besideOthers(band: Rect, workers: readonly Place[], g: Grid): Rect {
   const first = workers.find((p) => p.aside);
   if (!first || g.rows > 1 || g.narrow) return band;
   const end = first === workers[0] ? band.x + g.across.gutter : first.x;
@@ -150,7 +146,7 @@ function besideOthers(band: Box, workers: readonly Place[], g: Grid): Box {
 }
 
 /** Returns a client's box on a line: at the left end, or in the narrow form after the first stop. */
-function clientOn(g: Grid, y: number, narrowX: number, most: number): Box {
+function clientOn(g: Grid, y: number, narrowX: number, most: number): Rect {
   const h = g.narrow ? 22 : Math.min(most, 2 * g.down.toApi - 10);
   const x = g.narrow ? narrowX + indentOf(g) : g.across.left + (g.across.gutter > 120 ? 8 : 0);
   return { x, y: y - h / 2, w: g.narrow ? 80 : 100, h };
@@ -171,7 +167,7 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
   const g = gridFor({ ...room, ...counts, tiles: level !== 'card', guests, folded });
   const { across, down } = g;
   const masters = placeMasters(ms, g, guestsHeight(g, guests));
-  const band = (y: number, h: number): Box => {
+  const band = (y: number, h: number): Rect => {
     return { x: across.left, y, w: g.width - across.left - across.right, h };
   };
   const masterH = masters[0]?.h ?? (room.apiOnly ? NO_MASTER_H : down.master);

@@ -1,8 +1,9 @@
-import type { Box, Layout } from './layout.ts';
+import type { Rect } from '../draw/geometry.ts';
+import type { Layout } from './layout.ts';
 import { stationOf } from './stations.ts';
 
 /** The Pods without a node, which wait on the API line after kubectl. */
-export interface Queue extends Box {
+export interface Queue extends Rect {
   /** How many are drawn, and the width of each. */
   readonly shown: number;
   readonly podWidth: number;

@@ -1,10 +1,11 @@
-import type { Box, Layout } from './layout.ts';
+import type { Point } from '../draw/geometry.ts';
+import { distance, lineThrough } from '../draw/geometry.ts';
+import type { Layout } from './layout.ts';
 import type { LineKind } from './lines.ts';
 import type { Station } from './stations.ts';
 import { stationOf } from './stations.ts';
 
-/** A point in the diagram's pixels. */
-export type Point = readonly [x: number, y: number];
+export type { Point };
 
 /** The path of a message over the lines of the picture. */
 export interface Route {
@@ -18,10 +19,7 @@ export interface Route {
 /** Returns the route along some points. */
 export function routeThrough(kind: LineKind, points: readonly Point[]): Route {
   let length = 0;
-  const reached = points.map(([x, y], i) => {
-    const [px, py] = points[i - 1] ?? [x, y];
-    return (length += Math.hypot(x - px, y - py));
-  });
+  const reached = points.map((point, i) => (length += distance(points[i - 1] ?? point, point)));
   return { kind, points, reached, length };
 }
 
@@ -121,29 +119,6 @@ export function along(r: Route, share: number): readonly [x: number, y: number, 
 }
 
 /** A route as an SVG path with the corners rounded as the lines are. */
-export function routePathData(r: Route): string {
-  const p = r.points;
-  if (p.length === 0) return '';
-  let d = `M${p[0]![0]} ${p[0]![1]}`;
-  for (let i = 1; i < p.length; i++) {
-    const [x, y] = p[i]!;
-    const next = p[i + 1];
-    if (!next) {
-      d += `L${x} ${y}`;
-      continue;
-    }
-    const [px, py] = p[i - 1]!;
-    const into = Math.hypot(x - px, y - py);
-    const out = Math.hypot(next[0] - x, next[1] - y);
-    const k = Math.min(10, into / 2, out / 2);
-    const at = (qx: number, qy: number, len: number): string =>
-      len === 0 ? `${x} ${y}` : `${x + ((qx - x) / len) * k} ${y + ((qy - y) / len) * k}`;
-    d += `L${at(px, py, into)}Q${x} ${y} ${at(next[0], next[1], out)}`;
-  }
-  return d;
-}
-
-/** Returns the smallest box that contains two points. */
-export function boxAround([x, y]: Point, [u, v]: Point): Box {
-  return { x: Math.min(x, u), y: Math.min(y, v), w: Math.abs(x - u), h: Math.abs(y - v) };
+export function routePathData({ points }: Route): string {
+  return lineThrough(points, 10);
 }

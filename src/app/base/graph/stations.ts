@@ -1,8 +1,9 @@
+import type { Rect } from '../draw/geometry.ts';
 import { graded } from './graded.ts';
-import type { Box, Layout, Place } from './layout.ts';
+import type { Layout, Place } from './layout.ts';
 
 /** A component's position in the picture. */
-export interface Station extends Box {
+export interface Station extends Rect {
   /** `cp-1/etcd`, `client/kubectl` */
   readonly id: string;
   readonly machine: string;
@@ -13,12 +14,12 @@ export interface Station extends Box {
 
 /** The parts of a card, relative to its corner. */
 export interface Interior {
-  readonly head: Box;
+  readonly head: Rect;
   /** Where its Pods are. */
-  readonly water: Box;
-  readonly meters?: Box;
+  readonly water: Rect;
+  readonly meters?: Rect;
   /** By binary. */
-  readonly stations: Readonly<Record<string, Box>>;
+  readonly stations: Readonly<Record<string, Rect>>;
 }
 
 /** Distances of a narrow card's lines from its left edge. That of the API server ends beside a worker's, not on it. */
@@ -33,7 +34,7 @@ const METERS_H = 26;
 /** A lower worker has no bar for its container runtime. */
 const RUNTIME_FROM_H = 110;
 
-function around(x: number, y: number, w: number, h: number): Box {
+function around(x: number, y: number, w: number, h: number): Rect {
   return { x: Math.round(x - w / 2), y: Math.round(y - h / 2), w, h };
 }
 
@@ -72,7 +73,7 @@ function master(p: Place, details: boolean): Interior {
 }
 
 function narrowMaster(p: Place): Interior {
-  const row = (y: number, h: number): Box => ({ x: 4, y: p.guests + y, w: p.w - 8, h });
+  const row = (y: number, h: number): Rect => ({ x: 4, y: p.guests + y, w: p.w - 8, h });
   return {
     head: { x: 7, y: 3, w: p.w - 14, h: 22 },
     water: { x: 4, y: 26, w: p.w - 8, h: Math.max(0, p.guests - 2) },
@@ -149,7 +150,7 @@ export function interiorOf(p: Place, l: Layout): Interior {
  * Returns a machine's water in the diagram's pixels. For a control-plane card without water, it is
  * the area below the name.
  */
-export function bodyOf(p: Place, l: Layout): Box {
+export function bodyOf(p: Place, l: Layout): Rect {
   const { x, y, w, h } = interiorOf(p, l).water;
   return { x: p.x + x, y: p.y + y, w, h: h > 0 ? h : p.h - y - x };
 }

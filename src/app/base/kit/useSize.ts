@@ -1,10 +1,8 @@
 import { useEffect, useState } from 'react';
+import type { Size } from '../draw/geometry.ts';
 
 /** Width and height of an element, live. */
-export function useSize(el: HTMLElement | null): {
-  readonly width: number;
-  readonly height: number;
-} {
+export function useSize(el: HTMLElement | null): Size {
   const [size, setSize] = useState({ width: 0, height: 0 });
   useEffect(() => {
     if (!el) return;

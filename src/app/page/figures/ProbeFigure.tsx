@@ -1,7 +1,8 @@
 import { Check, X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Mark } from '../../base/kit/Mark.tsx';
+import { PodCard, ServiceCard } from '../../base/draw/cards.tsx';
+import { NOT_READY, READY } from '../../base/draw/things.ts';
 import { automation } from '../../base/session/automation.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
@@ -63,21 +64,26 @@ function Wires({ pods }: { pods: readonly ProbedPod[] }) {
   );
 }
 
-function PodCard({ pod: { name, ready, probes, traffic } }: { pod: ProbedPod }) {
+function Probed({ pod: { name, ready, probes, traffic } }: { pod: ProbedPod }) {
   const { t } = useTranslation('figures');
+  const results = probes.slice(-PROBES_SHOWN).map((passed, i) => {
+    const Icon = passed ? Check : X;
+    const label = t(passed ? 'probe.passed' : 'probe.failed');
+    return <Icon key={i} size={14} className={String(passed)} aria-label={label} />;
+  });
   return (
-    <li className={`${ready ? '' : 'unready'} ${traffic}`} data-id={`figure/${name}`}>
-      <Mark name={ready ? 'ready' : 'notready'} />
-      <b>{name}</b>
-      <span>{t(ready ? 'probe.ready' : 'probe.unready')}</span>
-      <p>
-        {t('probe.probes')}
-        {probes.slice(-PROBES_SHOWN).map((passed, i) => {
-          const Icon = passed ? Check : X;
-          const label = t(passed ? 'probe.passed' : 'probe.failed');
-          return <Icon key={i} size={14} className={String(passed)} aria-label={label} />;
-        })}
-      </p>
+    <li className={traffic} data-id={`figure/${name}`}>
+      <PodCard
+        pod={{ namespace: 'default', name, workload: name, condition: ready ? READY : NOT_READY }}
+        note={
+          <>
+            {t(ready ? 'probe.ready' : 'probe.unready')}
+            <span>
+              {t('probe.probes')} {results}
+            </span>
+          </>
+        }
+      />
     </li>
   );
 }
@@ -132,15 +138,11 @@ export function ProbeFigure() {
   return (
     <Figure name="probe" view="application" {...{ caption, error, control }}>
       <div className="probe-way">
-        <div className="probe-service">
-          <small>Service</small>
-          <b>web</b>
-          <small>{t('probe.rate', { n: PER_SECOND })}</small>
-        </div>
+        <ServiceCard service={{ name: 'web', detail: t('probe.rate', { n: PER_SECOND }) }} />
         <Wires pods={pods} />
         <ul>
           {pods.map((pod) => (
-            <PodCard key={pod.name} pod={pod} />
+            <Probed key={pod.name} pod={pod} />
           ))}
         </ul>
       </div>

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DecisionView } from '../../../protocol/scheduling.ts';
+import { NodeCard } from '../../base/draw/cards.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { amountText } from '../../views/scenes/schedule/amountText.ts';
 import { RoomTray } from '../../views/scenes/schedule/RoomTray.tsx';
@@ -57,16 +58,20 @@ export function RoomFigure() {
         {workers.map(({ name, room, refusal }) => {
           const amounts = refusal?.finding.amounts ?? room;
           return (
-            <li key={name} className={name === winner ? 'chosen' : ''} data-id={`figure/${name}`}>
-              <header>
-                <b>{name}</b>
-                {name === winner && (
-                  <span>
-                    <Mark name="ready" /> {t('room.here')}
-                  </span>
-                )}
-              </header>
-              {amounts && <RoomTray resource="cpu" amounts={amounts} scale={SCALE} />}
+            <li key={name} data-id={`figure/${name}`}>
+              <NodeCard
+                node={{ name }}
+                className={name === winner ? 'chosen' : ''}
+                aside={
+                  name === winner && (
+                    <span>
+                      <Mark name="ready" /> {t('room.here')}
+                    </span>
+                  )
+                }
+              >
+                {amounts && <RoomTray resource="cpu" amounts={amounts} scale={SCALE} />}
+              </NodeCard>
             </li>
           );
         })}

@@ -4,9 +4,9 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import type { Rect } from '../../base/draw/geometry.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { AFTER_APPLY } from '../../panels/editor/Outcome.tsx';
-import type { Box } from '../../base/graph/layout.ts';
 import { overlaps } from '../../views/application/problems/placeCallouts.ts';
 import './offers.css';
 import { placeBubble } from './placeBubble.ts';
@@ -14,13 +14,13 @@ import { placeBubble } from './placeBubble.ts';
 /** Interval at which the bubble follows a map that was moved or resized, ms. */
 const FOLLOW_MS = 200;
 
-function boxOf(element: Element): Box {
+function boxOf(element: Element): Rect {
   const { x, y, width: w, height: h } = element.getBoundingClientRect();
   return { x, y, w, h };
 }
 
 /** Returns the room between a phone's file tabs and Apply. */
-function spareBox(): Box | undefined {
+function spareBox(): Rect | undefined {
   const [text, apply] = ['.editor-text', '.apply-row'].map((part) =>
     document.querySelector(`.narrow ${part}`),
   );
@@ -37,7 +37,7 @@ function place(bubble: HTMLElement, pods: readonly PodRow[]): void {
   const mayDock = (bubble.closest<HTMLElement>('.app .editor')?.offsetWidth ?? 0) >= EDITOR_LEAST;
   if (mayDock && bubble.dataset['side'] === 'docked') return;
   const map = document.querySelector('[data-id="region/cluster"]') ?? document.body;
-  const boxesOf = (id: (pod: PodRow) => string): readonly Box[] =>
+  const boxesOf = (id: (pod: PodRow) => string): readonly Rect[] =>
     pods.flatMap((pod) => map.querySelector(`[data-id="${id(pod)}"]`) ?? []).map(boxOf);
   const cards = boxesOf((pod) => `Pod/${pod.namespace}/${pod.name}`);
   const ceiling = Math.min(...boxesOf((pod) => `Node/${pod.node}`).map((node) => node.y));

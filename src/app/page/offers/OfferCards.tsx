@@ -2,6 +2,7 @@ import { MoveRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { lookOf } from '../../base/draw/things.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { startFirstSteps } from '../lessons/startFirstSteps.ts';
 import { Bubble } from './Bubble.tsx';
@@ -9,7 +10,7 @@ import type { Offer } from './offers.ts';
 
 function PodTile({ mark = 'ready' }: { mark?: 'ready' | 'error' }) {
   return (
-    <span className="offer-pod" data-mark={mark}>
+    <span {...lookOf('pod', mark === 'ready' ? 'good' : 'failed', 'offer-pod')}>
       <Mark name={mark} />
     </span>
   );

@@ -1,4 +1,4 @@
-import type { Box } from '../../base/graph/layout.ts';
+import type { Rect } from '../../base/draw/geometry.ts';
 
 /** Where a bubble is in the window, on which side of its Pod, and where along its edge the tip is. */
 export interface BubblePlace {
@@ -21,10 +21,10 @@ function within(value: number, least: number, most: number): number {
  * a box outside the map, or above `ceiling`, the top of the Pods' nodes.
  */
 export function placeBubble(
-  { w, h }: Pick<Box, 'w' | 'h'>,
-  pods: readonly Box[],
-  map: Box,
-  { ceiling = Infinity, spare }: { ceiling?: number; spare?: Box | undefined } = {},
+  { w, h }: Pick<Rect, 'w' | 'h'>,
+  pods: readonly Rect[],
+  map: Rect,
+  { ceiling = Infinity, spare }: { ceiling?: number; spare?: Rect | undefined } = {},
 ): BubblePlace {
   const [left, right] = [map.x + MARGIN, map.x + map.w - MARGIN - w];
   const [top, bottom] = [map.y + MARGIN, map.y + map.h - MARGIN - h];

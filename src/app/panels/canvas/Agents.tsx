@@ -1,5 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import type { Box, Layout, Place } from '../../base/graph/layout.ts';
+import type { Rect } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/draw/geometry.ts';
+import type { Layout, Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
 import { isFolded } from '../../base/graph/stations.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -8,7 +10,6 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { proxyModes } from '../../base/stores/proxyModes.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
-import { boxStyle } from './boxStyle.ts';
 import { isAgentDrawn } from './isAgentDrawn.ts';
 
 const BINARIES = ['kubelet', 'kube-proxy', 'containerd'];
@@ -19,7 +20,7 @@ interface AgentProps {
   readonly place: Place;
   readonly l: Layout;
   readonly binary: string;
-  readonly box: Box;
+  readonly box: Rect;
 }
 
 function Agent({ place, l, binary, box }: AgentProps) {
@@ -45,7 +46,7 @@ function Agent({ place, l, binary, box }: AgentProps) {
   return (
     <li
       className={`${classes.join(' ')} ${selected ? 'sel' : ''} ${symptom ? 'stuck' : ''}`}
-      style={boxStyle(box)}
+      style={rectStyle(box)}
       data-id={id}
       data-actor={id}
       aria-label={state ? t('componentItem', { binary, machine, state: said }) : binary}

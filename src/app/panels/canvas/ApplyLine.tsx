@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
+import type { Rect } from '../../base/draw/geometry.ts';
 import { applyPath } from '../../base/graph/applyPath.ts';
-import type { Box, Layout } from '../../base/graph/layout.ts';
+import type { Layout } from '../../base/graph/layout.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
 import { watchPlace } from './watchPlace.ts';
@@ -9,7 +10,7 @@ import { watchPlace } from './watchPlace.ts';
 const APPLY = '[data-id="button/apply"]';
 const KUBECTL = '[data-id="client/kubectl"]';
 
-function boxOf(el: Element): Box {
+function boxOf(el: Element): Rect {
   const { x, y, width, height } = el.getBoundingClientRect();
   return { x, y, w: width, h: height };
 }

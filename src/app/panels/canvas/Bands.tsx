@@ -2,12 +2,12 @@ import { ChevronRight } from 'lucide-react';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { rectStyle } from '../../base/draw/geometry.ts';
 import { quorumOf } from '../../base/graph/componentMark.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { hasLowBand } from '../../base/graph/layout.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { openTab } from '../../base/stores/viewStore.ts';
-import { boxStyle } from './boxStyle.ts';
 
 /** A slimmer gutter has smaller titles. */
 const ROOMY_GUTTER = 128;
@@ -52,7 +52,7 @@ function Band({ l, name }: { l: Layout; name: keyof Layout['bands'] }) {
     l.apiOnly && name === 'controlPlane' && ![...l.places.values()].some((p) => p.controlPlane);
   const form = l.narrow ? 'above' : isSlim ? 'slim' : '';
   return (
-    <div className={`band ${name} ${form}`} style={boxStyle(box)}>
+    <div className={`band ${name} ${form}`} style={rectStyle(box)}>
       <div
         className="band-title"
         style={l.narrow ? {} : { width: l.gutter }}

@@ -1,10 +1,10 @@
 import { useEffect, useEffectEvent } from 'react';
+import { rectStyle } from '../../base/draw/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { routePathData } from '../../base/graph/route.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { traffic } from '../../base/stores/traffic.ts';
 import { openMessage } from '../../base/stores/viewStore.ts';
-import { boxStyle } from './boxStyle.ts';
 import { useEndedProcess } from './useEndedProcess.ts';
 import { useLitEnds } from './useLitEnds.ts';
 import { useLitWays } from './useLitWays.ts';
@@ -39,7 +39,7 @@ export function LitHop({ l }: { l: Layout }) {
           type="button"
           tabIndex={-1}
           className={`flag nopan ${hue}`}
-          style={boxStyle(flag.box)}
+          style={rectStyle(flag.box)}
           aria-hidden="true"
           onClick={() => openMessage(undefined)}
         >

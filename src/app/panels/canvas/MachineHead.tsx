@@ -1,11 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import type { NodeRow } from '../../../protocol/rows.ts';
-import type { Box } from '../../base/graph/layout.ts';
+import type { Rect } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/draw/geometry.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
-import { boxStyle } from './boxStyle.ts';
 import { nodeMark } from './nodeStatus.ts';
 import { Version } from './Version.tsx';
 import { useTime } from '../../base/stores/timeStore.ts';
@@ -34,7 +34,7 @@ function Note({ node }: { node: NodeRow }) {
 }
 
 /** Name and state of a machine. Choosing it opens the Node in the inspector. */
-export function MachineHead({ name, box, part }: { name: string; box: Box; part: string }) {
+export function MachineHead({ name, box, part }: { name: string; box: Rect; part: string }) {
   const { t } = useTranslation('canvas');
   const node = useCluster((s) => s.nodes[name]);
   const present = node && node.status !== 'Absent' && !node.prepared;
@@ -42,7 +42,7 @@ export function MachineHead({ name, box, part }: { name: string; box: Box; part:
     <button
       type="button"
       className="hh nopan"
-      style={boxStyle(box)}
+      style={rectStyle(box)}
       data-part={part}
       tabIndex={-1}
       title={can('change') ? t('menu.hint') : name}

@@ -1,14 +1,16 @@
 import { memo, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Rect } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/draw/geometry.ts';
+import { lookOf } from '../../base/draw/things.ts';
 import { isUnfinished } from '../../base/graph/joining.ts';
-import type { Box, Layout, Place } from '../../base/graph/layout.ts';
+import type { Layout, Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
 import { interiorOf, isCompact } from '../../base/graph/stations.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { Agents } from './Agents.tsx';
-import { boxStyle } from './boxStyle.ts';
 import { isFaultOn } from './faultSubject.ts';
 import { MachineHead } from './MachineHead.tsx';
 import { Meters } from './Meters.tsx';
@@ -46,11 +48,11 @@ function Components({ place, l, stations }: MachineData & Pick<Interior, 'statio
   );
 }
 
-function Cni({ node, box }: { node: string; box: Box }) {
+function Cni({ node, box }: { node: string; box: Rect }) {
   const cidr = useCluster((s) => s.nodes[node]?.podCIDR ?? '');
   const id = `${node}/cni`;
   return (
-    <span className="port b-cni" style={boxStyle(box)} data-id={id} data-actor={id}>
+    <span className="port b-cni" style={rectStyle(box)} data-id={id} data-actor={id}>
       <button type="button" className="nopan" data-part="cni" tabIndex={-1}>
         CNI {cidr}
       </button>
@@ -91,6 +93,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   const isSubject = usePlayback((p) => isFaultOn(p, name));
   const present = node !== undefined && node.status !== 'Absent';
   const status = node?.isUnseen ? t('unseen') : present ? nodeStatus(node) : t('booting');
+  const isLost = node?.powered === false || (present && !place.aside && node.status !== 'Ready');
   const classes = [
     'host',
     l.level,
@@ -108,7 +111,11 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   ];
   return (
     <li
-      className={classes.join(' ')}
+      {...lookOf(
+        'node',
+        isLost ? 'notReady' : present && !node.schedulable ? 'cordoned' : undefined,
+        classes.join(' '),
+      )}
       data-id={`Node/${name}`}
       aria-label={t('nodeItem', { name, status: place.aside ? t('aside') : status })}
     >

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Box } from '../../base/graph/layout.ts';
+import type { Rect } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/draw/geometry.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { can } from '../../base/stores/realStore.ts';
-import { boxStyle } from './boxStyle.ts';
 import { percentRequested } from './nodeStatus.ts';
 import { usePods } from './usePods.ts';
 
@@ -54,7 +54,7 @@ function Meter({ label, title, used, own, all }: MeterProps) {
 const SPELT_FROM = 270;
 
 /** Renders a node's requested against allocatable CPU and memory, as the scheduler counts. */
-export function Meters({ node, box }: { node: string; box: Box }) {
+export function Meters({ node, box }: { node: string; box: Rect }) {
   const { t } = useTranslation('canvas');
   const r = useRequests(node);
   const mib = (n: number): string => `${Math.round(n / MIB)}Mi`;
@@ -62,7 +62,7 @@ export function Meters({ node, box }: { node: string; box: Box }) {
   const isSpelt = !can('seeInside') && box.w >= SPELT_FROM;
   const labelOf = (what: string): string => (isSpelt ? t('requestedOf', { what }) : what);
   return (
-    <div className="meters" style={boxStyle(box)} data-usage={node}>
+    <div className="meters" style={rectStyle(box)} data-usage={node}>
       <Meter
         label={labelOf('CPU')}
         title={t('requested', { used: `${r.cpu}m`, all: `${r.milliCPU}m` })}

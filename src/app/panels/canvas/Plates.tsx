@@ -1,10 +1,10 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { rectStyle } from '../../base/draw/geometry.ts';
 import { unwired } from '../../base/graph/joining.ts';
 import { namePlates } from '../../base/graph/labels.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { boxStyle } from './boxStyle.ts';
 
 /** Renders the names of the three lines. */
 export const Plates = memo(function Plates({ l }: { l: Layout }) {
@@ -24,7 +24,12 @@ export const Plates = memo(function Plates({ l }: { l: Layout }) {
   return (
     <div className="plates">
       {plates.map(([line, box]) => (
-        <span key={line} className={`plate ${line}`} style={boxStyle(box)} data-id={`part/${line}`}>
+        <span
+          key={line}
+          className={`plate ${line}`}
+          style={rectStyle(box)}
+          data-id={`part/${line}`}
+        >
           <button type="button" className="nopan" data-part={line} tabIndex={-1}>
             {names[line]}
           </button>

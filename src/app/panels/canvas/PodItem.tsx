@@ -2,6 +2,7 @@ import type { TFunction } from 'i18next';
 import { memo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { podLook } from '../../base/draw/things.ts';
 import type { PodSlot } from '../../base/graph/arrangePods.ts';
 import { podLabel } from '../../base/graph/podLabel.ts';
 import { podMark } from '../../base/graph/podMark.ts';
@@ -147,7 +148,7 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
   return (
     <li
       ref={item}
-      className={classes.join(' ')}
+      {...podLook(lost ? { class: 'unknown', status: '' } : pod, classes.join(' '))}
       style={{ width: w, height: h }}
       data-id={`Pod/${namespace}/${name}`}
       data-uid={uid}

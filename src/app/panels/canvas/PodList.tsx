@@ -1,14 +1,15 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import type { Rect } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/draw/geometry.ts';
+import { lookOf } from '../../base/draw/things.ts';
 import type { Arrangement, Tank } from '../../base/graph/arrangePods.ts';
 import { arrangePods } from '../../base/graph/arrangePods.ts';
-import type { Box } from '../../base/graph/layout.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { unfoldSystem, useView } from '../../base/stores/viewStore.ts';
-import { boxStyle } from './boxStyle.ts';
 import { PodItem } from './PodItem.tsx';
 import { isAlwaysShown, isGuest } from './shownPods.ts';
 import { useGone } from './useGone.ts';
@@ -37,7 +38,7 @@ function withSystemPods(pods: readonly PodRow[], tank: Tank) {
 
 interface Props {
   readonly node: string;
-  readonly water: Box;
+  readonly water: Rect;
   /** Leaves out the cluster's own Pods with Details too. */
   readonly guestsOnly: boolean;
   readonly details: boolean;
@@ -69,7 +70,7 @@ export function PodList({ node, water, guestsOnly, details }: Props) {
   return (
     <ul
       className={single ? 'pods single' : 'pods'}
-      style={{ ...boxStyle(water), padding: margin, paddingTop: waves + margin }}
+      style={{ ...rectStyle(water), padding: margin, paddingTop: waves + margin }}
       aria-label={t('podsOf', { node })}
     >
       {slots.map((slot) => (
@@ -91,7 +92,7 @@ export function PodList({ node, water, guestsOnly, details }: Props) {
       {gone.map((slot) => (
         <li
           key={`gone ${slot.uid}`}
-          className="pod leaving gone"
+          {...lookOf('pod', 'leaving', 'pod gone')}
           style={{ width: slot.w, height: slot.h }}
           aria-hidden="true"
         />

@@ -3,7 +3,9 @@ import { memo, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { ObjectRow } from '../../../protocol/rows.ts';
-import type { Box, Layout } from '../../base/graph/layout.ts';
+import type { Rect } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/draw/geometry.ts';
+import type { Layout } from '../../base/graph/layout.ts';
 import { hasLowBand } from '../../base/graph/layout.ts';
 import type { ShelfRow } from '../../base/graph/shelf.ts';
 import { shelf, steadyRows } from '../../base/graph/shelf.ts';
@@ -23,7 +25,6 @@ import {
   unfoldSystem,
   useView,
 } from '../../base/stores/viewStore.ts';
-import { boxStyle } from './boxStyle.ts';
 
 /** Objects on the shelf and in its menu at most; kubectl has the rest. */
 const SHOWN_MAX = 40;
@@ -166,7 +167,7 @@ function useRows(held: readonly ShelfRow[] | undefined): readonly ShelfRow[] {
 }
 
 /** Returns the shelf's place: in the workers' gutter, or without a gutter beside their title. */
-function placeIn(l: Layout): Box {
+function placeIn(l: Layout): Rect {
   const band = l.bands.workers.h > 0 ? l.bands.workers : l.bands.controlPlane;
   if (l.narrow) return { x: band.w - 186, y: band.y + 2, w: 180, h: LINK_PX };
   const top = hasLowBand(l) ? BAND_TITLE_PX - 16 : BAND_TITLE_PX;
@@ -216,7 +217,7 @@ export const Shelf = memo(function Shelf({ l }: { l: Layout }) {
   const entries = (): readonly MenuEntry[] =>
     rows.slice(0, LISTED_MAX).map((r) => entryOf(readCluster().objects[r.uid]!));
   return (
-    <div className={slim ? 'shelf slim' : 'shelf'} style={boxStyle(box)}>
+    <div className={slim ? 'shelf slim' : 'shelf'} style={rectStyle(box)}>
       {titled && <Title />}
       {named && <p className="title">{t('objects')}</p>}
       {fit > 0 && (

@@ -3,8 +3,9 @@ import { ReactFlow, ViewportPortal } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import type { MouseEvent } from 'react';
 import { memo, useMemo } from 'react';
+import type { Rect } from '../../base/draw/geometry.ts';
 import { isUnfinished, newestOfMixed } from '../../base/graph/joining.ts';
-import type { Box, Layout } from '../../base/graph/layout.ts';
+import type { Layout } from '../../base/graph/layout.ts';
 import { isShelved } from '../../base/graph/shelf.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
@@ -44,7 +45,7 @@ const FIXED = {
   domAttributes: { 'aria-roledescription': undefined, 'aria-describedby': undefined } as object,
 };
 
-function placed(id: string, type: string, b: Box, data: Record<string, unknown>): Node {
+function placed(id: string, type: string, b: Rect, data: Record<string, unknown>): Node {
   const { x, y, w, h } = b;
   return {
     id,

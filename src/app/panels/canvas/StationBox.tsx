@@ -1,18 +1,18 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Rect } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/draw/geometry.ts';
 import { componentMark, withoutQuorum } from '../../base/graph/componentMark.ts';
-import type { Box } from '../../base/graph/layout.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
-import { boxStyle } from './boxStyle.ts';
 import { Detail } from './Detail.tsx';
 
 interface Props {
   readonly machine: string;
   readonly binary: string;
-  readonly box: Box;
+  readonly box: Rect;
   /** Its role and counters are written out. */
   readonly counters: boolean;
 }
@@ -44,7 +44,7 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
   return (
     <li
       className={classes.join(' ')}
-      style={boxStyle(box)}
+      style={rectStyle(box)}
       data-id={id}
       data-actor={id}
       aria-label={name}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
+import { rectStyle } from '../../base/draw/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { Bands } from './Bands.tsx';
-import { boxStyle } from './boxStyle.ts';
 import './canvas.css';
 import { ClientNode } from './ClientNode.tsx';
 import { MachineNode } from './MachineNode.tsx';
@@ -18,11 +18,11 @@ export function StillMap({ l, children }: { l: Layout; children: ReactNode }) {
       <Bands l={l} />
       <WireLayer l={l} />
       {[...l.places.values()].map((place, n) => (
-        <ul key={place.name} style={boxStyle(place)}>
+        <ul key={place.name} style={rectStyle(place)}>
           <MachineNode data={{ place, l, n, vacant: false }} />
         </ul>
       ))}
-      <ul style={boxStyle(l.kubectl)}>
+      <ul style={rectStyle(l.kubectl)}>
         <ClientNode data={KUBECTL} />
       </ul>
       <Plates l={l} />

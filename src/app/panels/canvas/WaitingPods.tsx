@@ -1,8 +1,8 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
+import { rectStyle } from '../../base/draw/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { queueOf } from '../../base/graph/queue.ts';
-import { boxStyle } from './boxStyle.ts';
 import { PodItem } from './PodItem.tsx';
 import { usePods } from './usePods.ts';
 
@@ -15,7 +15,7 @@ export function WaitingPods({ l }: { l: Layout }) {
   const { shown, podWidth, h } = queue;
   const size = h > 40 ? 'card' : 'slim';
   const more = pods.length - shown;
-  const style = { ...boxStyle(queue), '--gap': `${queue.gap}px` } as CSSProperties;
+  const style = { ...rectStyle(queue), '--gap': `${queue.gap}px` } as CSSProperties;
   return (
     <ul className="unplaced" style={style} aria-label={t('waitingPods')}>
       {pods.slice(0, shown).map(({ uid }) => (

@@ -1,7 +1,7 @@
 import { Box as Cube } from 'lucide-react';
 import { memo } from 'react';
-import type { Box } from '../../base/graph/layout.ts';
-import { boxStyle } from './boxStyle.ts';
+import type { Rect } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/draw/geometry.ts';
 
 /** Bubbles of neighbouring tanks: their places as shares of width and height, and their radii. */
 const BUBBLES = [
@@ -24,20 +24,20 @@ const WAVES_FROM_H = 90;
 const WAVES_H = 14;
 
 /** Returns the height that the waves take at the top of a tank. */
-export function wavesIn(water: Box): number {
+export function wavesIn(water: Rect): number {
   return water.h >= WAVES_FROM_H ? WAVES_H : 0;
 }
 
-function wave({ w, h }: Box, top: number, swing: number): string {
+function wave({ w, h }: Rect, top: number, swing: number): string {
   const q = w / 4;
   return `M0 ${h}V${top}q${q / 2} ${swing} ${q} 0t${q} 0t${q} 0t${q} 0V${h}z`;
 }
 
 /** Renders the static, decorative background of a node's Pods. `n` varies the bubbles. */
-export const Water = memo(function Water({ box, n }: { box: Box; n: number }) {
-  if (wavesIn(box) === 0) return <div className="water flat" style={boxStyle(box)} />;
+export const Water = memo(function Water({ box, n }: { box: Rect; n: number }) {
+  if (wavesIn(box) === 0) return <div className="water flat" style={rectStyle(box)} />;
   return (
-    <svg className="water" style={boxStyle(box)} aria-hidden="true">
+    <svg className="water" style={rectStyle(box)} aria-hidden="true">
       <path className="far" d={wave(box, 9, 10)} />
       <path d={wave(box, WAVES_H, -12)} />
       {BUBBLES[n % BUBBLES.length]!.map(([x, y, r]) => (
@@ -48,9 +48,9 @@ export const Water = memo(function Water({ box, n }: { box: Box; n: number }) {
 });
 
 /** The outline of the first Pod, on each node that it could go to. */
-export function Vacancy({ box }: { box: Box }) {
+export function Vacancy({ box }: { box: Rect }) {
   return (
-    <div className="vacancy" style={{ ...boxStyle(box), paddingTop: wavesIn(box) }} aria-hidden>
+    <div className="vacancy" style={{ ...rectStyle(box), paddingTop: wavesIn(box) }} aria-hidden>
       <span>
         <Cube size={20} strokeWidth={1.7} />
         nginx?

@@ -1,13 +1,10 @@
 import type { NodeRow } from '../../../protocol/rows.ts';
+import { NODE_MARKS, nodeStateOf } from '../../base/draw/things.ts';
 import type { MarkName } from '../../base/kit/marks.ts';
 
 /** The mark of a node's state. */
 export function nodeMark(n: NodeRow): MarkName {
-  if (n.isUnseen) return 'unknown';
-  if (n.status === 'NotReady' || n.status === 'Unknown') return 'n-notready';
-  // The API still reports Ready, but that is no longer known.
-  if (!n.powered) return 'unknown';
-  return n.schedulable ? 'n-ready' : 'n-cordon';
+  return NODE_MARKS[nodeStateOf(n)];
 }
 
 /** Returns the percentage of a node's allocatable that its Pods request, as in `CPU 26 %`. */

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
+import type { Rect } from '../../base/draw/geometry.ts';
 import { flagPlace, trunkOf } from '../../base/graph/flagPlace.ts';
-import type { Box, Layout } from '../../base/graph/layout.ts';
+import type { Layout } from '../../base/graph/layout.ts';
 import { messageLook } from '../../base/graph/messageMark.ts';
 import type { Route } from '../../base/graph/route.ts';
 import { route } from '../../base/graph/route.ts';
@@ -17,7 +18,7 @@ interface LitWays {
   /** Its senders and receivers that have a station. */
   readonly pairs: Hop['pairs'];
   readonly routes: readonly Route[];
-  readonly flag: { readonly text: string; readonly box: Box } | undefined;
+  readonly flag: { readonly text: string; readonly box: Rect } | undefined;
 }
 
 /** More waiting Pods than these take no more room on the API line. */

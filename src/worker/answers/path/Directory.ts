@@ -72,7 +72,9 @@ export class Directory {
         const node = this.node(nodeName ?? '');
         found.set(
           address,
-          party ? { ...party, address, node, eligible: false } : this.backendAt(address),
+          party
+            ? { ...party, address, node, ready: true, eligible: false }
+            : this.backendAt(address),
         );
       }
     }
@@ -84,6 +86,12 @@ export class Directory {
     const ip = address.slice(0, address.lastIndexOf(':'));
     const { fabric } = this.#cluster;
     const node = (fabric.byNodeIP(ip) ?? fabric.byPodIP(ip))?.name ?? '';
-    return { ...this.partyAt(node, ip), address, node: this.node(node), eligible: false };
+    return {
+      ...this.partyAt(node, ip),
+      address,
+      node: this.node(node),
+      ready: false,
+      eligible: false,
+    };
   }
 }

@@ -31,7 +31,9 @@ async function requestScene(requests: readonly RequestPath[]): Promise<Scene | u
     Large: function RequestSlide({ beat }) {
       const { own } = useServices();
       const count = { services: own, own };
-      return <PathPicture setting={request.setting} {...{ request, tally, beat, count }} />;
+      return (
+        <PathPicture size="slide" setting={request.setting} {...{ request, tally, beat, count }} />
+      );
     },
   };
 }

@@ -1,7 +1,7 @@
+import type { Rect } from '../../../base/draw/geometry.ts';
 import type { Course } from '../../../base/graph/course.ts';
 import type { Traffic } from '../../../base/stores/traffic.ts';
 import type { MessageKind } from '../../../base/stores/viewStore.ts';
-import type { Box } from '../../../base/graph/layout.ts';
 import type { Route } from '../../../base/graph/route.ts';
 import type { MarkName } from '../../../base/kit/marks.ts';
 
@@ -35,7 +35,7 @@ export type ToPainter =
   /** Clears everything after a layout change. */
   | { readonly say: 'clear' }
   /** The boxes that marks pass beneath. */
-  | { readonly say: 'labels'; readonly labels: readonly Box[] }
+  | { readonly say: 'labels'; readonly labels: readonly Rect[] }
   | {
       readonly say: 'change';
       readonly clock: Traffic['clock'];

@@ -1,5 +1,5 @@
+import type { Rect } from '../../../base/draw/geometry.ts';
 import { courseProgress } from '../../../base/graph/course.ts';
-import type { Box } from '../../../base/graph/layout.ts';
 import type { Route } from '../../../base/graph/route.ts';
 import { along, routePathData } from '../../../base/graph/route.ts';
 import { MarkSprites } from '../../../base/kit/MarkSprites.ts';
@@ -30,7 +30,7 @@ export class TrafficPainter {
   #sight: Sight | undefined;
   #clock: Traffic['clock'] = { zero: 0, stands: 0 };
   #ways: Route[] = [];
-  #labels: readonly Box[] = [];
+  #labels: readonly Rect[] = [];
   readonly #courses = new Map<number, NumberedCourse>();
   /** Messages a second by route, decaying. */
   readonly #flow = new Map<number, number>();

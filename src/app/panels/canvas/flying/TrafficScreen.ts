@@ -1,5 +1,6 @@
+import type { Rect } from '../../../base/draw/geometry.ts';
 import { isNear, courseProgress } from '../../../base/graph/course.ts';
-import type { Box, Layout } from '../../../base/graph/layout.ts';
+import type { Layout } from '../../../base/graph/layout.ts';
 import type { MessageLook } from '../../../base/graph/messageMark.ts';
 import type { Route } from '../../../base/graph/route.ts';
 import { route } from '../../../base/graph/route.ts';
@@ -56,7 +57,7 @@ export class TrafficScreen {
   }
 
   /** Sets the boxes that marks pass beneath. */
-  spare(labels: readonly Box[]): void {
+  spare(labels: readonly Rect[]): void {
     this.#post({ say: 'labels', labels });
   }
 

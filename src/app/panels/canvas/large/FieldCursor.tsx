@@ -19,12 +19,12 @@ interface Props extends Pick<Scene, 'field' | 'names' | 'grid'> {
 const TIP_PX = 30;
 
 function boxOf(grid: ZoneGrid, node: number): CSSProperties {
-  const { x, y } = grid.place(node);
+  const [x, y] = grid.place(node);
   return { left: x - 1, top: y - 1, width: grid.size + 2, height: grid.size + 2 };
 }
 
 function scrollToNode(scroller: HTMLElement, grid: ZoneGrid, node: number): void {
-  const { y } = grid.place(node);
+  const [, y] = grid.place(node);
   const { scrollTop, clientHeight } = scroller;
   if (y < scrollTop || y + grid.pitch > scrollTop + clientHeight)
     scroller.scrollTo({ top: y - (clientHeight - grid.pitch) / 2 });
@@ -43,7 +43,7 @@ export function FieldCursor({ field, names, grid, scroller, width }: Props) {
   useEffect(() => {
     if (chosen >= 0) scrollToNode(scroller, grid, chosen);
   }, [scroller, grid, chosen]);
-  const under = ({ nativeEvent: e }: MouseEvent) => grid.at({ x: e.offsetX, y: e.offsetY });
+  const under = ({ nativeEvent: e }: MouseEvent) => grid.at([e.offsetX, e.offsetY]);
   const onClick = (e: MouseEvent): void => {
     const node = e.type === 'click' && e.detail === 0 ? cursor : under(e);
     e.preventDefault();
@@ -59,7 +59,7 @@ export function FieldCursor({ field, names, grid, scroller, width }: Props) {
     move(next);
     scrollToNode(scroller, grid, next);
   };
-  const { x, y } = grid.place(cursor);
+  const [x, y] = grid.place(cursor);
   const name = names[cursor];
   const status = t(`state.${stateAt(field, cursor)}`);
   return (

@@ -7,7 +7,7 @@ it.each([0, 1, 2, 3])('finds each of 5,000 nodes at its place at zoom %i', (zoom
   const grid = new ZoneGrid(COUNTS, 780, 480, zoom);
   const nodes = Array.from({ length: 5000 }, (_, i) => i);
   expect(nodes.map((i) => grid.at(grid.place(i)))).toEqual(nodes);
-  expect(Math.max(...nodes.map((i) => grid.place(i).x)) + grid.pitch).toBeLessThanOrEqual(780);
+  expect(Math.max(...nodes.map((i) => grid.place(i)[0])) + grid.pitch).toBeLessThanOrEqual(780);
   expect(grid.height <= 480).toBe(zoom === 0);
 });
 

@@ -1,14 +1,11 @@
+import type { Point } from '../../../base/draw/geometry.ts';
+
 /** Space between two zones, px. */
 export const ZONE_GAP = 16;
 
 /** Edges of a node's square with its gap when zoomed in, px. */
 const PITCHES = [18, 44, 92];
 const PITCH_MIN = 6;
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
 
 /** Places nodes, numbered zone by zone, in one block of rows for each zone. */
 export class ZoneGrid {
@@ -49,11 +46,11 @@ export class ZoneGrid {
   /** Returns the top left corner of a node. */
   place(node: number): Point {
     const { zone, column, row } = this.#locate(node);
-    return { x: zone * this.#stride + column * this.pitch, y: row * this.pitch };
+    return [zone * this.#stride + column * this.pitch, row * this.pitch];
   }
 
   /** Returns the node at a point, if there is one. */
-  at({ x, y }: Point): number | undefined {
+  at([x, y]: Point): number | undefined {
     const column = Math.floor((x % this.#stride) / this.pitch);
     return this.#node(Math.floor(x / this.#stride), column, Math.floor(y / this.pitch));
   }

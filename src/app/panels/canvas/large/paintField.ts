@@ -145,7 +145,7 @@ export function paintField(
   if (pitch >= NAMED_PITCH) g.font = '600 12px "Kubarium Sans", sans-serif';
   for (let node = 0; node < names.length; node++) {
     if (isPartial && isUnchanged(before.field.cells, field.cells, node)) continue;
-    const { x, y } = grid.place(node);
+    const [x, y] = grid.place(node);
     if (y + pitch < top || y > top + height) continue;
     const at = { x, y: y - top, size };
     if (isPartial) g.clearRect(x, at.y, pitch, pitch);

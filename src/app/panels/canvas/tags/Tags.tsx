@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { ComponentRow, NodeRow } from '../../../../protocol/rows.ts';
+import { rectStyle } from '../../../base/draw/geometry.ts';
 import { isAside } from '../../../base/graph/joining.ts';
 import type { Layout, Place } from '../../../base/graph/layout.ts';
 import { bodyOf, interiorOf, stationOf } from '../../../base/graph/stations.ts';
@@ -8,7 +9,6 @@ import { RichText } from '../../../base/kit/RichText.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { useLogin } from '../../../base/stores/login.ts';
-import { boxStyle } from '../boxStyle.ts';
 import { Version } from '../Version.tsx';
 import { SymptomText } from './SymptomText.tsx';
 import './tags.css';
@@ -77,7 +77,7 @@ function Aside({ node, place, l }: { node: NodeRow; place: Place; l: Layout }) {
   const isRoomy = box.h >= STEPS_FROM_H;
   const word = kubeadm?.state === 'running' ? `kubeadm ${kubeadm.action.split('-')[0]}` : '';
   return (
-    <div className="aside-body" style={boxStyle(box)} data-id={`aside/${node.name}`}>
+    <div className="aside-body" style={rectStyle(box)} data-id={`aside/${node.name}`}>
       <b>{word || t(isJoining ? 'failed' : 'aside')}</b>
       {isJoining && <JoinSteps {...kubeadm!} isWhole={isRoomy} />}
       {!isJoining && isRoomy && <p>{t('aside.has')}</p>}
@@ -114,7 +114,7 @@ function NoControlPlane({ l }: { l: Layout }) {
   return (
     <div
       className="aside-body vacant"
-      style={boxStyle({ x: left, y: y + top, w: width, h: h - top - 10 })}
+      style={rectStyle({ x: left, y: y + top, w: width, h: h - top - 10 })}
     >
       <b>{t('vacant')}</b>
       <p>

@@ -1,9 +1,15 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Election, MemberState } from '../../../../protocol/failover.ts';
+import { TimerArc } from '../../../base/draw/TimerArc.tsx';
+import type { Point, Rect } from '../../../base/draw/geometry.ts';
+import { rectAt } from '../../../base/draw/geometry.ts';
+import { At, Box, Disc, Line, Text } from '../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../base/draw/textWidth.ts';
+import { SideCard } from './SideCard.tsx';
+import { TOP_OF_THREE } from './ringLayout.ts';
 import { Flashback } from '../stage/Flashback.tsx';
 import type { Room } from '../stage/room.ts';
-import { TimerArc } from '../stage/TimerArc.tsx';
 import { useSteps } from '../stage/useSteps.ts';
 import type { ElectionBeat, Timer } from './electionBeats.ts';
 import { leaderOf, statesOf } from './electionBeats.ts';
@@ -24,7 +30,9 @@ const TICK_MS = 180;
 const EXCHANGE_MS = 2000;
 
 /** The space of the tally or the timers: beside the ring, or below it. */
-const SIDE = { width: 372, height: 124 };
+const SIDE = { width: 372, height: 124, most: 470 };
+
+const GROUND = 'raft 7 canvas';
 
 /** A timer at one step of its beat, µs. */
 interface Countdown {
@@ -33,65 +41,111 @@ interface Countdown {
   readonly left: number;
 }
 
-function Timers({ timers, beat }: { timers: readonly Countdown[]; beat: ElectionBeat }) {
+/** Returns the colours of a timer's bar and of its digits. */
+function tonesOf(left: number): readonly [fill: string, text: string] {
+  return left < SOON_US ? ['wait-fill', 'wait'] : ['raft', 'raft'];
+}
+
+function Timers({
+  timers,
+  beat,
+  rect,
+}: {
+  timers: readonly Countdown[];
+  beat: ElectionBeat;
+  rect: Rect;
+}) {
   const { t } = useTranslation('election');
   const term = Math.max(...beat.members.map((m) => m.term));
   const longest = Math.max(...timers.map((timer) => timer.length));
+  const isStrip = rect.w > rect.h;
+  const text = t(timers.length > 0 ? 'timers.first' : 'timers.none');
+  // A strip has a column for each timer, and a card a row.
+  const pitch = isStrip
+    ? (rect.w - 32) / timers.length
+    : Math.min(110, (rect.h - 160) / timers.length);
+  const width = isStrip ? pitch - 16 : rect.w - 48;
+  const isStacked = isStrip && timers.length > 2;
+  const size = isStacked ? 22 : Math.max(22, Math.min(isStrip ? 34 : 44, pitch * 0.42));
+  const bar = isStrip ? 12 : pitch * 0.2;
   return (
-    <div className={`stage-card election-side timers ${timers.length > 2 ? 'many' : ''}`}>
-      <header>
-        <b>{t('timers')}</b>
-        <span>{t('term', { term })}</span>
-      </header>
-      <div className="all">
-        {timers.map(({ member, length, left }) => (
-          <div key={member} className={`timer ${left < SOON_US ? 'soon' : ''}`}>
-            <b>{beat.members[member]!.machine}</b>
-            <strong data-id="scene/timer">{t('seconds', { seconds: tenths(left) })}</strong>
-            <div className="rest" style={{ width: `${(100 * length) / longest}%` }}>
-              <i style={{ scale: `${left / length} 1` }} />
-            </div>
-          </div>
-        ))}
-      </div>
-      <p className="conclusion">{t(timers.length > 0 ? 'timers.first' : 'timers.none')}</p>
-    </div>
+    <SideCard
+      {...{ rect, term }}
+      title={t('timers')}
+      conclusion={isStrip && timers.length > 0 ? undefined : { text }}
+    >
+      {timers.map(({ member, length, left }, n) => {
+        const [fill, tone] = tonesOf(left);
+        const track = rectAt(0, size * 0.62, (width * length) / longest, bar);
+        return (
+          <At key={member} at={isStrip ? [n * pitch, 80] : [0, 70 + (n + 0.4) * pitch]}>
+            <Text
+              at={[0, isStacked ? -26 : 0]}
+              size={Math.min(28, size)}
+              max={isStacked ? width : width / 2}
+            >
+              {beat.members[member]!.machine}
+            </Text>
+            <Text
+              at={[isStacked ? 0 : width, 0]}
+              align={isStacked ? 'start' : 'end'}
+              {...{ size, tone }}
+            >
+              {t('seconds', { seconds: tenths(left) })}
+            </Text>
+            <Box rect={track} round={bar / 3} fill="line-1" />
+            <g className="rest" style={{ scale: `${left / length} 1` }}>
+              <Box rect={track} round={bar / 3} fill={fill} />
+            </g>
+          </At>
+        );
+      })}
+    </SideCard>
   );
 }
+
+const STATE_TONES: Readonly<Record<string, string>> = {
+  follower: 'ink-1',
+  learner: 'ink-1',
+  leader: 'raft',
+  candidate: 'raft',
+  preCandidate: 'raft',
+  unstarted: 'wait',
+};
 
 /** Draws a member's role and its trouble, outside of the ring. */
 function RoleLabel({
   member,
-  index,
+  at: [x, y],
   layout,
 }: {
   member: MemberState;
-  index: number;
+  at: Point;
   layout: RingLayout;
 }) {
   const { t } = useTranslation('election');
-  const { places, centre, outer, labelsBelow } = layout;
-  const { x, y } = places[index]!;
-  const isBelow = labelsBelow && y >= centre.y - 1;
-  const isTop = !isBelow && Math.abs(x - centre.x) < 1 && y < centre.y;
-  const side = x < centre.x - 1 ? -1 : 1;
-  const words = statesOf(member);
-  const inLine = isBelow || isTop;
-  const raised = isTop ? outer / 2 : 13 * (words.length - 1);
-  const at = isBelow ? { x, y: y + outer + 20 } : { x: x + side * (outer + 8), y: y - raised };
-  return (
-    <text {...at} className="role" textAnchor={isBelow ? 'middle' : side < 0 ? 'end' : 'start'}>
-      {words.map((word, i) => (
-        <tspan
-          key={word}
-          className={`is-${word}`}
-          {...(i > 0 && (inLine ? { dx: 10 } : { x: at.x, dy: 26 }))}
-        >
-          {t(`is.${word}`)}
-        </tspan>
-      ))}
-    </text>
-  );
+  const { centre, outer, labelsBelow } = layout;
+  const isBelow = labelsBelow && y >= centre[1] - 1;
+  const side = x < centre[0] - 1 ? -1 : 1;
+  const states = statesOf(member);
+  const words = states.map((state) => t(`is.${state}`));
+  const raised = Math.abs(x - centre[0]) < 1 && y < centre[1] ? outer / 2 : 13 * (words.length - 1);
+  // Below a member, the words stand side by side.
+  const middleAt = (n: number): number =>
+    words.length === 1 ? 0 : (n - 0.5) * (textWidth(words[1 - n]!, 22) + 10);
+  return states.map((state, n) => (
+    <Text
+      key={state}
+      at={
+        isBelow ? [x + middleAt(n), y + outer + 20] : [x + side * (outer + 8), y - raised + 26 * n]
+      }
+      align={isBelow ? 'middle' : side < 0 ? 'end' : 'start'}
+      size={22}
+      tone={STATE_TONES[state] ?? 'fail'}
+    >
+      {words[n]!}
+    </Text>
+  ));
 }
 
 interface Props {
@@ -117,72 +171,67 @@ export function ElectionPicture({ election, beat, room }: Props) {
   const box = room.upright
     ? { width: room.width, height: room.height - SIDE.height - 8 }
     : { width: room.width - SIDE.width - 8, height: room.height };
-  const first = Math.max(0, leaderOf(election.before));
+  const first = members.length === 3 ? TOP_OF_THREE : Math.max(0, leaderOf(election.before));
+  const height = Math.min(room.height - 2, SIDE.most);
+  const side = room.upright
+    ? rectAt(1, box.height + 7, room.width - 2, SIDE.height)
+    : rectAt(box.width + 7, (room.height - height) / 2, SIDE.width, height);
   const labelled = !room.upright || members.length <= 3;
   const around = labelled ? 'timer and label' : 'timer';
   const layout = ringLayout(members.length, box, { first, around });
   const { places, radius, outer, centre } = layout;
   const isCrowded = members.length > 3 && ballots.length > 1;
-  const style = {
-    '--step': `${TICK_MS}ms`,
-    '--flight': `${EXCHANGE_MS / 2}ms`,
-    '--side': `${room.upright ? SIDE.height : SIDE.width}px`,
-  } as CSSProperties;
+  const style = { '--step': `${TICK_MS}ms`, '--flight': `${EXCHANGE_MS / 2}ms` } as CSSProperties;
   return (
-    <div
-      className={`election ${isVoting ? 'voting' : ''} ${isCrowded ? 'crowded' : ''}`}
+    <svg
+      className={isCrowded ? 'election crowded' : 'election'}
       style={style}
-      data-step={beat.step}
+      width={room.width}
+      height={room.height}
     >
-      <svg {...box}>
-        {members.length > 2 && (
-          <polygon
-            className="ground"
-            strokeWidth={radius}
-            points={places.map((p) => `${p.x},${p.y}`).join(' ')}
-          />
-        )}
-        <MemberRingLinks members={members} layout={layout} thin={!layout.labelsBelow} />
-        {members.length === 3 && !isVoting && (
-          <text {...centre} className="name">
-            etcd
-          </text>
-        )}
-        {timers.map(({ member, left }) => (
-          <g key={member} className={`timer ${left < SOON_US ? 'soon' : ''}`}>
-            <circle className="backing" cx={places[member]!.x} cy={places[member]!.y} r={outer} />
-            <TimerArc
-              at={places[member]!}
-              radius={radius * 1.22}
-              width={radius * 0.19}
-              share={left / CIRCLE_US}
-            />
-          </g>
-        ))}
-        <MemberRing
-          members={members}
-          layout={layout}
-          quorum={isVoting || ballots.length === 0 ? 0 : quorum}
-        />
-        {labelled &&
-          members.map((m, i) => <RoleLabel key={m.machine} member={m} index={i} layout={layout} />)}
-        {isVoting ? (
-          ballots.map((b) => <MessagesOfBallot key={b.candidate} ballot={b} layout={layout} />)
-        ) : (
-          <Heartbeats members={members} layout={layout} />
-        )}
-      </svg>
-      {beat.step === 'heartbeats' && <Flashback text={t('before')} />}
-      {ballots.length === 0 ? (
-        <Timers timers={timers} beat={beat} />
-      ) : (
-        <Tally
-          ballots={ballots}
-          quorum={quorum}
-          answered={!isVoting || step > 0}
-          compact={room.upright || ballots.length > 1}
-        />
+      {members.length > 2 && (
+        <Line path={`M${places.join('L')}z`} fill={GROUND} tone={GROUND} width={radius} />
       )}
-    </div>
+      <g opacity={isVoting && !layout.labelsBelow ? 0.15 : 1}>
+        <MemberRingLinks members={members} layout={layout} thin={!layout.labelsBelow} />
+      </g>
+      {members.length === 3 && !isVoting && (
+        <Text at={centre} align="middle" size={34} tone="raft">
+          etcd
+        </Text>
+      )}
+      {timers.map(({ member, left }) => (
+        <At key={member} at={places[member]!}>
+          <Disc at={[0, 0]} radius={outer} fill="canvas" />
+          <TimerArc
+            at={[0, 0]}
+            radius={radius * 1.22}
+            width={radius * 0.19}
+            tone={tonesOf(left)[0]}
+            share={left / CIRCLE_US}
+          />
+        </At>
+      ))}
+      <MemberRing
+        members={members}
+        layout={layout}
+        quorum={isVoting || ballots.length === 0 ? 0 : quorum}
+      />
+      {labelled &&
+        members.map((m, i) => (
+          <RoleLabel key={m.machine} member={m} at={places[i]!} layout={layout} />
+        ))}
+      {isVoting ? (
+        ballots.map((b) => <MessagesOfBallot key={b.candidate} ballot={b} layout={layout} />)
+      ) : (
+        <Heartbeats members={members} layout={layout} />
+      )}
+      {beat.step === 'heartbeats' && <Flashback at={[0, 20]} text={t('before')} />}
+      {ballots.length === 0 ? (
+        <Timers timers={timers} beat={beat} rect={side} />
+      ) : (
+        <Tally {...{ ballots, quorum }} answered={!isVoting || step > 0} rect={side} />
+      )}
+    </svg>
   );
 }

@@ -1,9 +1,9 @@
 import type { MemberState } from '../../../../protocol/failover.ts';
+import type { Painted } from '../../../base/draw/shapes.tsx';
+import { At, Disc, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
 import type { MarkName } from '../../../base/kit/marks.ts';
-import { MarkAt } from '../stage/MarkAt.tsx';
 import { isRunning } from './electionBeats.ts';
 import type { RingLayout } from './ringLayout.ts';
-import './memberRing.css';
 
 interface Props {
   readonly members: readonly MemberState[];
@@ -17,7 +17,17 @@ const ROLE_MARKS = {
   candidate: 'e-cand',
 } as const;
 
-/** Draws a line between each two members; it is dotted where no message passes. */
+/** The disc of a member, where its mark is not that of a follower. */
+const DISCS: Partial<Record<MarkName, Painted>> = {
+  'e-lead': { fill: 'raft 20', width: 5 },
+  'e-cand': { dashed: true },
+  'e-noq': { tone: 'fail' },
+  'e-learn': { width: 1.5 },
+  'e-new': { fill: 'canvas', tone: 'wait', dashed: true },
+  'c-down': { fill: 'canvas', tone: 'line-3', dashed: true },
+};
+
+/** Draws a line between each two members; it is dashed where no message passes. */
 export function MemberRingLinks({
   members,
   layout: { places },
@@ -25,18 +35,20 @@ export function MemberRingLinks({
 }: Props & { readonly thin?: boolean }) {
   const pairs = places.flatMap((a, i) =>
     places.slice(0, i).map((b, j) => ({
-      d: `M${a.x} ${a.y}L${b.x} ${b.y}`,
+      d: `M${a.join()}L${b.join()}`,
       works: members[i]!.reaches.includes(j) || members[j]!.reaches.includes(i),
     })),
   );
   const path = (works: boolean): string =>
     pairs.flatMap((p) => (p.works === works ? p.d : [])).join('');
+  // Raft's double line needs more room than many members leave.
+  const isDouble = members.length <= 4 && !thin;
   return (
-    <g className={`member-links ${members.length > 4 || thin ? 'many' : ''}`}>
-      <path className="broken" d={path(false)} />
-      <path className="working" d={path(true)} />
-      <path className="core" d={path(true)} />
-    </g>
+    <>
+      <Line path={path(false)} tone="line-3" width={2} dashed />
+      <Line path={path(true)} tone="raft" width={isDouble ? 9 : 2} />
+      {isDouble && <Line path={path(true)} tone="panel" width={3.4} />}
+    </>
   );
 }
 
@@ -49,20 +61,22 @@ export function MemberRing({ members, layout, quorum = 0 }: Props & { readonly q
     return m.role !== 'leader' && m.reaches.length < quorum ? 'e-noq' : ROLE_MARKS[m.role];
   };
   return members.map((m, i) => {
-    const { x, y } = places[i]!;
     const mark = markOf(m);
     return (
-      <g key={m.machine} className={`ring-member ${mark}`} data-id={`scene-member/${m.machine}`}>
-        <circle cx={x} cy={y} r={radius} />
-        <MarkAt name={mark} at={{ x, y: y - radius * 0.36 }} size={radius * 0.62} />
-        <text
-          x={x}
-          y={y + radius * 0.32}
-          fontSize={Math.max(21, radius * 0.44) * Math.min(1, 6 / m.machine.length)}
+      <At key={m.machine} at={places[i]!}>
+        <Disc at={[0, 0]} radius={radius} fill="panel" tone="raft" width={3} {...DISCS[mark]} />
+        <Sign name={mark} at={[0, -radius * 0.36]} size={radius * 0.62} />
+        <Text
+          at={[0, radius * 0.32]}
+          align="middle"
+          size={Math.max(21, radius * 0.44)}
+          tone={mark === 'c-down' ? 'ink-3' : 'ink-1'}
+          max={radius * 1.7}
+          whole
         >
           {m.machine}
-        </text>
-      </g>
+        </Text>
+      </At>
     );
   });
 }

@@ -1,45 +1,33 @@
-import type { CSSProperties, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Ballot, MemberState } from '../../../../protocol/failover.ts';
-import { MarkAt } from '../stage/MarkAt.tsx';
-import type { Point } from '../stage/room.ts';
+import type { Ballot, MemberState, Reply } from '../../../../protocol/failover.ts';
+import type { Point } from '../../../base/draw/geometry.ts';
+import { between, distance } from '../../../base/draw/geometry.ts';
+import { Line, Sign, Text, Travel } from '../../../base/draw/shapes.tsx';
+import type { MarkName } from '../../../base/kit/marks.ts';
 import type { RingLayout } from './ringLayout.ts';
 
 /** Returns the point at a share of the free way from one member to another, moved sideways. */
 type Way = (share: number, aside?: number) => Point;
 
 function wayOf({ places, outer }: RingLayout, from: number, to: number): Way {
-  const [a, b] = [places[from]!, places[to]!];
-  const length = Math.hypot(b.x - a.x, b.y - a.y);
-  const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
+  const [start, end] = [places[from]!, places[to]!];
+  const length = distance(start, end);
+  const [dx, dy] = [(end[0] - start[0]) / length, (end[1] - start[1]) / length];
   // Positive distances are always above the way.
   const side = dx < 0 ? -1 : 1;
-  const gap = outer + 6;
+  const gap = (outer + 6) / length;
   return (share, aside = 0) => {
-    const along = gap + share * (length - 2 * gap);
-    return { x: a.x + dx * along + dy * side * aside, y: a.y + dy * along - dx * side * aside };
+    const [x, y] = between(start, end, gap + share * (1 - 2 * gap));
+    return [x + dy * side * aside, y - dx * side * aside];
   };
 }
 
-interface MovingProps {
-  readonly from: Point;
-  readonly to: Point;
-  readonly className: string;
-  readonly children: ReactNode;
-}
-
-/** Moves its children, which are drawn at `to`, there from `from`. */
-function Moving({ from, to, className, children }: MovingProps) {
-  const style = { '--dx': `${from.x - to.x}px`, '--dy': `${from.y - to.y}px` } as CSSProperties;
-  return (
-    <g className={className} style={style}>
-      {children}
-    </g>
-  );
-}
+const TRAIL = { tone: 'raft 50 canvas', width: 4 };
+const FAILURES: Partial<Record<Reply, MarkName>> = { no: 'e-noq', dropped: 'm-lost' };
+const ORIGIN: Point = [0, 0];
 
 function Trail({ from, to }: { readonly from: Point; readonly to: Point }) {
-  return <path className="trail" pathLength={1} d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />;
+  return <path className="trail" pathLength={1} d={`M${from.join()}L${to.join()}`} />;
 }
 
 interface ExchangeProps {
@@ -60,46 +48,53 @@ function Exchange({ ballot, voter, layout }: ExchangeProps) {
   const mark = kind === 'pre' ? 'm-resp' : 'm-vote';
   const [start, end] = reply === 'lost' ? [way(0), way(0.55)] : [way(0, lane), way(1, lane)];
   const [back, home] = [way(1, -lane), way(reply === 'dropped' ? 0.5 : roomy ? 0.06 : 0.4, -lane)];
-  const isLevel = roomy && Math.abs(start.y - end.y) < 1;
-  const angle = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
+  const isLevel = roomy && Math.abs(start[1] - end[1]) < 1;
+  const angle = (Math.atan2(end[1] - start[1], end[0] - start[0]) * 180) / Math.PI;
+  const answer = reply === 'yes' ? mark : FAILURES[reply];
+  const tone = { yes: 'raft', no: 'fail' }[reply as string] ?? 'ink-2';
   return (
-    <g data-id={`scene-reply/${candidate}-${voter}`} data-reply={reply}>
-      <g className="request">
+    <>
+      <g className={`request ${reply}`}>
         <Trail from={start} to={end} />
-        <Moving className="flying passing" from={start} to={end}>
-          <MarkAt name={mark} at={end} size={size} />
-        </Moving>
-        <g className="landed">
+        <Travel className="flying passing" from={start} to={end}>
+          <Sign name={mark} at={ORIGIN} size={size} />
+        </Travel>
+        <g className="landed" transform={`translate(${end.join(' ')})`}>
           {reply === 'lost' ? (
-            <MarkAt name="m-lost" at={end} size={size * 0.9} />
+            <Sign name="m-lost" at={ORIGIN} size={size * 0.9} />
           ) : (
-            <path
-              d="M-11 -9L0 0L-11 9"
-              transform={`translate(${end.x} ${end.y}) rotate(${angle})`}
-            />
+            <g transform={`rotate(${angle})`}>
+              <Line path="M-11 -9L0 0L-11 9" {...TRAIL} />
+            </g>
           )}
         </g>
-        {isLevel && <text {...way(0.5, lane + 28)}>{t(`ask.${kind}`)}</text>}
+        {isLevel && (
+          <Text at={way(0.5, lane + 28)} align="middle" size={22} tone="ink-2">
+            {t(`ask.${kind}`)}
+          </Text>
+        )}
       </g>
-      <g className={`response ${reply}`}>
-        {reply !== 'lost' && reply !== 'ignored' && (
+      <g className="response">
+        {answer && (
           <>
             <Trail from={back} to={home} />
-            <Moving className="flying" from={back} to={home}>
-              <circle cx={home.x} cy={home.y} r={size * 0.66} />
-              {reply === 'yes' && <MarkAt name={mark} at={home} size={size} />}
-              {reply === 'no' && <MarkAt name="e-noq" at={home} size={size} />}
-              {reply === 'dropped' && <MarkAt name="m-lost" at={home} size={size * 0.9} />}
-            </Moving>
+            <Travel className="flying" from={back} to={home}>
+              <Sign
+                name={answer}
+                at={ORIGIN}
+                size={size}
+                ground={reply === 'yes' ? 'raft 22 canvas' : 'fail 14 canvas'}
+              />
+            </Travel>
           </>
         )}
         {isLevel && reply !== 'lost' && (
-          <text {...way(0.5, -lane - 30)}>
+          <Text at={way(0.5, -lane - 30)} align="middle" size={22} tone={tone}>
             {t(reply === 'yes' ? `yes.${kind}` : `reply.${reply}`)}
-          </text>
+          </Text>
         )}
       </g>
-    </g>
+    </>
   );
 }
 
@@ -124,11 +119,11 @@ export function Heartbeats({ members, layout }: HeartbeatsProps) {
   return members.map(({ machine, lead, reaches }, i) => {
     if (lead === i || members[lead]?.role !== 'leader' || !reaches.includes(lead)) return null;
     const way = wayOf(layout, lead, i);
-    const middle = way(0.5);
+
     return (
-      <Moving key={machine} className="heartbeat" from={way(0)} to={middle}>
-        <MarkAt name="m-app" at={middle} size={layout.labelsBelow ? 34 : 24} />
-      </Moving>
+      <Travel key={machine} className="heartbeat" from={way(0)} to={way(0.5)}>
+        <Sign name="m-app" at={ORIGIN} size={layout.labelsBelow ? 34 : 24} />
+      </Travel>
     );
   });
 }

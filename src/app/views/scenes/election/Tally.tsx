@@ -1,79 +1,93 @@
 import { useTranslation } from 'react-i18next';
 import type { Ballot, Reply } from '../../../../protocol/failover.ts';
-import { Mark } from '../../../base/kit/Mark.tsx';
+import type { Rect } from '../../../base/draw/geometry.ts';
+import { At, Text } from '../../../base/draw/shapes.tsx';
+import type { Vote } from '../stage/Votes.tsx';
+import { Votes } from '../stage/Votes.tsx';
 import { votersOf, votesOf } from './electionBeats.ts';
+import { SideCard } from './SideCard.tsx';
 
 interface Props {
   readonly ballots: readonly Ballot[];
   readonly quorum: number;
   /** The responses have arrived; until then a candidate has only its own vote. */
   readonly answered: boolean;
-  /** A line for each candidate, without the voters' names. */
-  readonly compact: boolean;
+  readonly rect: Rect;
 }
 
 const ORDER: readonly Reply[] = ['own', 'yes', 'no', 'ignored', 'dropped', 'lost'];
 
-/** Renders a box for each member's vote; a line marks those that make a majority. */
-function Votes({ ballot, quorum, answered, compact }: Omit<Props, 'ballots'> & { ballot: Ballot }) {
-  const { t } = useTranslation('election');
-  const boxes = ballot.replies
-    .map((reply, i) => ({ reply, machine: ballot.after[i]!.machine }))
-    .filter(({ reply }) => reply !== 'none')
-    .toSorted((a, b) => ORDER.indexOf(a.reply) - ORDER.indexOf(b.reply))
-    .map(({ reply, machine }) => {
-      const isYes = reply === 'own' || (answered && reply === 'yes');
-      const isNo = answered && reply === 'no';
-      return (
-        <div key={machine} className={`vote ${isYes ? 'yes' : ''}`}>
-          <i>
-            {isYes && <Mark name={ballot.kind === 'pre' ? 'm-resp' : 'm-vote'} />}
-            {isNo && <Mark name="e-noq" />}
-            {answered && !isYes && !isNo && !compact && t('silent')}
-          </i>
-          {!compact && machine}
-        </div>
-      );
+/** Returns a seat for each member that has a vote. With `silent`, seats have names, and that word for no reply. */
+function seatsOf({ kind, replies, after }: Ballot, answered: boolean, silent?: string): Vote[] {
+  return [...replies.entries()]
+    .filter(([, reply]) => reply !== 'none')
+    .sort(([, a], [, b]) => ORDER.indexOf(a) - ORDER.indexOf(b))
+    .map(([member, reply]) => {
+      const counts = reply === 'own' || (answered && reply === 'yes');
+      const yes = kind === 'pre' ? 'm-resp' : 'm-vote';
+      const mark = counts ? yes : answered && reply === 'no' ? 'e-noq' : undefined;
+      const word = answered && !mark && replies.length <= 4 ? silent : undefined;
+      return { counts, mark, word, name: silent && after[member]!.machine };
     });
-  const reached = answered && votesOf(ballot) >= quorum;
-  return (
-    <div className="votes">
-      <div className={`needed ${reached ? 'enough' : ''}`}>{boxes.slice(0, quorum)}</div>
-      <div>{boxes.slice(quorum)}</div>
-    </div>
-  );
 }
 
-/** Renders the votes of each candidate against the majority. */
-export function Tally({ ballots, ...props }: Props) {
+/** Draws the votes of each candidate against the majority. */
+export function Tally({ ballots, quorum, answered, rect }: Props) {
   const { t } = useTranslation('election');
-  const { quorum, answered, compact } = props;
   const { kind, term, after, candidate } = ballots[0]!;
-  const reached = answered && ballots.some((b) => votesOf(b) >= quorum);
-  const title = ballots.length > 1 ? `tally.${kind}.all` : `tally.${kind}`;
-  const size = compact ? 'compact' : after.length > 4 ? 'many' : '';
+  const hasWon = (ballot: Ballot): boolean => answered && votesOf(ballot) >= quorum;
+  const [isStrip, isSplit] = [rect.w > rect.h, ballots.length > 1];
+  const isLarge = !isStrip && !isSplit;
+  const width = (rect.w - 48) / (isStrip ? ballots.length : 1);
+  const row = Math.min(80, (rect.h - 130) / ballots.length);
+  const reached = ballots.some(hasWon);
+  const [mark, tone] = reached ? (['ready', 'ok'] as const) : (['error', 'fail'] as const);
   return (
-    <div className={`stage-card election-side tally ${size}`} data-members={after.length}>
-      <header>
-        <b>{t(title, { candidate: after[candidate]!.machine })}</b>
-        <span>{t('term', { term })}</span>
-      </header>
-      {ballots.map((b) => (
-        <div key={b.candidate} className="candidate">
-          {ballots.length > 1 && <b>{after[b.candidate]!.machine}</b>}
-          <strong data-id="scene/tally">
-            {t(ballots.length > 1 ? 'tally.short' : 'tally', {
-              votes: answered ? votesOf(b) : 1,
-              all: votersOf(after),
-            })}
-          </strong>
-          <Votes ballot={b} {...props} />
-        </div>
-      ))}
-      <p className={`conclusion ${reached ? 'enough' : answered ? 'missed' : ''}`}>
-        {answered && <Mark name={reached ? 'ready' : 'error'} size={26} />}
-        {t('majority', { quorum })}
-      </p>
-    </div>
+    <SideCard
+      {...{ rect, term }}
+      title={t(isSplit ? `tally.${kind}.all` : `tally.${kind}`, {
+        candidate: after[candidate]!.machine,
+      })}
+      conclusion={{ text: t('majority', { quorum }), ...(answered && { mark, tone }) }}
+    >
+      {ballots.map((ballot, n) => {
+        const votes = seatsOf(ballot, answered, isLarge ? t('silent') : undefined);
+        const count = { votes: answered ? votesOf(ballot) : 1, all: votersOf(after) };
+        const indent = isSplit ? 64 : 0;
+        const pitch = Math.min(
+          isLarge ? 102 : 38,
+          (isLarge ? width - 8 : width - 136) / votes.length,
+        );
+        return (
+          <At
+            key={ballot.candidate}
+            at={isStrip ? [n * width, 60] : [0, isLarge ? rect.h * 0.3 : 100 + n * row]}
+          >
+            {isSplit && (
+              <Text at={[0, 0]} size={22} max={60}>
+                {after[ballot.candidate]!.machine}
+              </Text>
+            )}
+            <g data-id="scene/tally">
+              <Text
+                {...(isLarge
+                  ? { at: [0, 0], size: 60 }
+                  : { at: [width - 8, 0], size: 28, align: 'end' })}
+                tone="raft"
+                max={width - indent}
+                whole
+              >
+                {t(isSplit ? 'tally.short' : 'tally', count)}
+              </Text>
+            </g>
+            {!(isStrip && isSplit) && (
+              <At at={[indent, isLarge ? 48 + pitch : pitch * 0.4]}>
+                <Votes {...{ votes, quorum, pitch }} tone={hasWon(ballot) ? 'ok' : 'ink-2'} />
+              </At>
+            )}
+          </At>
+        );
+      })}
+    </SideCard>
   );
 }

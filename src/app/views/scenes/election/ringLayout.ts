@@ -1,4 +1,4 @@
-import type { Point, Size } from '../stage/room.ts';
+import type { Point, Size } from '../../../base/draw/geometry.ts';
 
 /** The places of etcd's members around a centre. */
 export interface RingLayout {
@@ -19,6 +19,9 @@ interface Options {
   readonly around: 'nothing' | 'timer' | 'timer and label';
 }
 
+/** Of three members the second is on top, so that they read from left to right. */
+export const TOP_OF_THREE = 1;
+
 const LABEL: Size = { width: 132, height: 36 };
 const RADIUS = { min: 33, max: 62 };
 /** How much wider than high the ring may become. */
@@ -30,9 +33,9 @@ const HEIGHT_RADII = 9;
 export function ringLayout(count: number, box: Size, { first, around }: Options): RingLayout {
   const inRows = count % 2 === 0 && (count < 6 || around === 'nothing');
   const start = -Math.PI / 2 - (inRows ? Math.PI / count : 0);
-  const units = Array.from({ length: count }, (_, i) => {
+  const units = Array.from({ length: count }, (_, i): Point => {
     const angle = start + (2 * Math.PI * ((i - first + count) % count)) / count;
-    return count === 1 ? { x: 0, y: 0 } : { x: Math.cos(angle), y: Math.sin(angle) };
+    return count === 1 ? [0, 0] : [Math.cos(angle), Math.sin(angle)];
   });
   const hasTimer = around !== 'nothing';
   const labelled = around === 'timer and label';
@@ -41,7 +44,7 @@ export function ringLayout(count: number, box: Size, { first, around }: Options)
   const fitting = Math.min(box.height, box.width) * share;
   const radius = Math.max(RADIUS.min, Math.min(RADIUS.max, fitting));
   const outer = hasTimer ? radius * 1.32 : radius + 2;
-  const [xs, ys] = [units.map((u) => u.x), units.map((u) => u.y)];
+  const [xs, ys] = [units.map(([x]) => x), units.map(([, y]) => y)];
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)];
   const below = labelled && labelsBelow ? LABEL.height : 0;
   const beside = labelled ? (labelsBelow ? LABEL.width / 3 : LABEL.width) : 0;
@@ -50,7 +53,7 @@ export function ringLayout(count: number, box: Size, { first, around }: Options)
   const wide = (box.width / 2 - outer - beside) / Math.max(...xs, 0.5);
   const rx = Math.min(wide, (labelled || count <= 4 ? STRETCH : 2) * ry);
   const ryFit = Math.min(ry, STRETCH * rx);
-  const centre = { x: box.width / 2, y: (box.height - below - (top + bottom) * ryFit) / 2 };
-  const places = units.map((u) => ({ x: centre.x + u.x * rx, y: centre.y + u.y * ryFit }));
+  const centre: Point = [box.width / 2, (box.height - below - (top + bottom) * ryFit) / 2];
+  const places = units.map(([x, y]): Point => [centre[0] + x * rx, centre[1] + y * ryFit]);
   return { centre, places, radius, outer, labelsBelow };
 }

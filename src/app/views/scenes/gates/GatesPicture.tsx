@@ -1,26 +1,25 @@
 import { useTranslation } from 'react-i18next';
 import type { Passage } from '../../../../protocol/scenes.ts';
 import { GATES } from '../../../../protocol/scenes.ts';
-import { workloadNamed } from '../../../base/stores/workloads.ts';
-import { clientName } from '../stage/clientName.ts';
-import type { XY } from '../stage/shapes.tsx';
+import type { Point } from '../../../base/draw/geometry.ts';
+import { rectAt } from '../../../base/draw/geometry.ts';
 import {
   Appear,
   Arrow,
   At,
   Box,
-  Card,
   Chip,
-  Client,
   Disc,
-  IDLE,
   Line,
+  Panel,
   Plate,
-  SERVER,
   Sign,
   Text,
   Travel,
-} from '../stage/shapes.tsx';
+} from '../../../base/draw/shapes.tsx';
+import { Client, IDLE, SERVER } from '../stage/Client.tsx';
+import { workloadNamed } from '../../../base/stores/workloads.ts';
+import { clientName } from '../stage/clientName.ts';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import type { GatesBeat, GateState } from './gatesBeats.ts';
 import { Proof } from './Proof.tsx';
@@ -59,12 +58,12 @@ function Arch({ beat, upright, n }: Props & { readonly n: number }) {
   const isDim = state === 'shut' || state === 'skipped';
   return (
     <At at={[x + n * pitch, y]}>
-      {fill && <Line d={`${d}z`} fill={fill} />}
+      {fill && <Line path={`${d}z`} fill={fill} />}
       {(state === 'shut' || state === 'refused') && (
-        <Line d={`${bars.join('')}M${-half} 40H${half}`} tone={tone} width={isHere ? 5 : 3} />
+        <Line path={`${bars.join('')}M${-half} 40H${half}`} tone={tone} width={isHere ? 5 : 3} />
       )}
       <Line
-        d={d}
+        path={d}
         tone={tone}
         width={isHere ? 8 : state === 'skipped' ? 3 : 5}
         dashed={state === 'skipped'}
@@ -104,11 +103,11 @@ function Token({ facts: { kind, verb }, beat }: Props) {
   const hasGrown = beat.added.length > 0;
   return (
     <>
-      <Box rect={[-33, -31, 66, 62]} round={12} fill="panel" tone="ink-1" width={2.5} />
+      <Box rect={rectAt(-33, -31, 66, 62)} round={12} fill="panel" tone="ink-1" width={2.5} />
       <Text at={[0, hasGrown ? -9 : 0]} align="middle" size={22} max={60}>
         {name}
       </Text>
-      {hasGrown && <Line d="M-17 11h34m-34 9h22" tone="ok" width={4.5} />}
+      {hasGrown && <Line path="M-17 11h34m-34 9h22" tone="ok" width={4.5} />}
     </>
   );
 }
@@ -122,7 +121,7 @@ function Store({ facts, beat, upright }: Props) {
     return (
       <>
         <Box
-          rect={[x - 56, y - 25, 112, 50]}
+          rect={rectAt(x - 56, y - 25, 112, 50)}
           round={25}
           fill={isLit ? 'raft' : 'panel'}
           tone="raft"
@@ -138,7 +137,7 @@ function Store({ facts, beat, upright }: Props) {
     <>
       <Disc
         at={[x, y]}
-        r={52}
+        radius={52}
         fill={isLit ? 'raft 20' : 'panel'}
         tone="raft"
         width={isLit ? 5 : 3}
@@ -170,7 +169,7 @@ function Answer({ facts: { code, reason }, beat, upright }: Props) {
         <Arrow from={[300, 152]} to={[142, 152]} tone={tone} />
       ) : (
         <>
-          <Line d={`M${from}V${y + 68}H${client[0]}`} tone={tone} width={5} />
+          <Line path={`M${from}V${y + 68}H${client[0]}`} tone={tone} width={5} />
           <Arrow from={[client[0], y + 68]} to={[client[0], y + 32]} tone={tone} width={5} />
         </>
       )}
@@ -191,14 +190,14 @@ function ObjectCard({ facts: { kind, namespace, name, workload, resource }, beat
   const isLit = step === 'fill' && added.length > 0;
   return (
     <>
-      <Card size={[576, height]} tone={isLit ? 'api' : undefined} />
+      <Panel size={[576, height]} tone={isLit ? 'api' : undefined} />
       {hasChip && <Chip at={[36, 30]} of={workloadNamed(namespace, workload)} />}
       <Text at={[hasChip ? 62 : 22, 30]} max={494}>{`${kind || resource} ${name}`}</Text>
       {written.map((field, i) => {
         const isWrong = field.path === beat.wrong;
         return (
           <At key={field.path} at={[0, 64 + i * 27]}>
-            {isWrong && <Box rect={[2, -14, 572, 29]} round={0} fill="fail 14" />}
+            {isWrong && <Box rect={rectAt(2, -14, 572, 29)} round={0} fill="fail 14" />}
             {isWrong && <Sign name="error" at={[24, 0]} size={24} />}
             <Text
               at={[46, 0]}
@@ -221,7 +220,7 @@ function ObjectCard({ facts: { kind, namespace, name, workload, resource }, beat
       <Appear when={isLit}>
         {added.length > 0 && (
           <Box
-            rect={[10, top, 556, added.length * 27 + 5]}
+            rect={rectAt(10, top, 556, added.length * 27 + 5)}
             round={8}
             fill={isLit ? 'ok 16' : 'ok 7'}
           />
@@ -259,11 +258,11 @@ export function GatesPicture(props: Props) {
   const behind = isStored ? etcd[0] : 1084;
   const now =
     beat.place < GATES.length ? x + beat.place * pitch - (isRefused && !upright ? 88 : 0) : behind;
-  const from: XY = [Math.max(now - pitch, client[0]), y];
+  const from: Point = [Math.max(now - pitch, client[0]), y];
   return (
     <>
       <Box
-        rect={upright ? [12, 206, 576, 200] : [196, 130, 904, 256]}
+        rect={upright ? rectAt(12, 206, 576, 200) : rectAt(196, 130, 904, 256)}
         round={18}
         fill={SERVER}
         tone="api"
@@ -272,16 +271,16 @@ export function GatesPicture(props: Props) {
         {t('server')}
       </Plate>
       <Line
-        d={upright ? `M20 ${y}H580` : `M${client.join()}L${etcd.join()}`}
+        path={upright ? `M20 ${y}H580` : `M${client.join()}L${etcd.join()}`}
         tone={IDLE}
         width={5}
       />
       <Line
-        d={upright ? `M76 177V206M20 ${y}H${Math.min(now, 580)}` : `M${client.join()}H${now}`}
+        path={upright ? `M76 177V206M20 ${y}H${Math.min(now, 580)}` : `M${client.join()}H${now}`}
         tone="api"
         width={8}
       />
-      {upright && <Line d="M524 177V206" tone={isStored ? 'api' : IDLE} width={7} />}
+      {upright && <Line path="M524 177V206" tone={isStored ? 'api' : IDLE} width={7} />}
       <Client at={client} width={112}>
         {clientName(facts.client, t)}
       </Client>
@@ -299,7 +298,7 @@ export function GatesPicture(props: Props) {
         <ObjectCard {...props} />
       </At>
       <At at={upright ? [12, 422] : [656, 398]}>
-        <Card size={[576, 232]} tone={isRefused ? 'fail' : hasEnded ? 'ok' : 'api'} />
+        <Panel size={[576, 232]} tone={isRefused ? 'fail' : hasEnded ? 'ok' : 'api'} />
         <Appear>
           <Proof {...props} />
         </Appear>

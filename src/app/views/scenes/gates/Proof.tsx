@@ -2,8 +2,10 @@ import { User } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Passage, QuotaUse } from '../../../../protocol/scenes.ts';
-import { messageLines, textWidth } from '../stage/fitText.ts';
-import { Box, Line, Sign, Text } from '../stage/shapes.tsx';
+import { messageLines } from '../../../base/draw/fitText.ts';
+import { rectAt } from '../../../base/draw/geometry.ts';
+import { Box, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../base/draw/textWidth.ts';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import type { GatesBeat } from './gatesBeats.ts';
 
@@ -92,7 +94,7 @@ function Tray({
     return (
       <g key={x}>
         <Box
-          rect={[x, 74, width, 64]}
+          rect={rectAt(x, 74, width, 64)}
           fill={own ? `${own} 14` : 'sunken'}
           tone={own ?? 'line-3'}
           width={own ? 3.5 : 2}
@@ -110,7 +112,7 @@ function Tray({
       {milli.used > 0 &&
         used.map((amount, i) => block(38 + i * amount * unit, amount, isCount ? kind : resource))}
       {block(start, milli.asked, name, tone)}
-      <Line d={`M28 64V148H${wall}V64`} tone="ink-1" width={4} />
+      <Line path={`M28 64V148H${wall}V64`} tone="ink-1" width={4} />
       <Sign
         name={fits ? 'ready' : 'error'}
         at={[Math.max(wall, start + milli.asked * unit) + 44, 106]}

@@ -1,8 +1,12 @@
 import { useTranslation } from 'react-i18next';
 import type { Membership, Probing } from '../../../../protocol/scenes.ts';
-import { textWidth } from '../stage/fitText.ts';
-import type { XY } from '../stage/shapes.tsx';
-import { Appear, Arrow, At, Box, IDLE, Line, SERVER, Sign, Text } from '../stage/shapes.tsx';
+import type { Point } from '../../../base/draw/geometry.ts';
+import { rectAround, rectAt } from '../../../base/draw/geometry.ts';
+import { Appear, Arrow, At, Box, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../base/draw/textWidth.ts';
+import { PodShape, PodTitle, ServiceShape } from '../../../base/draw/thingShapes.tsx';
+import { READY } from '../../../base/draw/things.ts';
+import { IDLE, SERVER } from '../stage/Client.tsx';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import type { ProbeBeat } from './probeBeats.ts';
 import { ProbedNode } from './ProbedNode.tsx';
@@ -59,7 +63,12 @@ function Columns({ facts, beat, upright }: Props) {
       {columns.map(({ name, value, tone, isLit, x, width }, i) => (
         <At key={name} at={upright ? [x, 204] : [70, 258 + i * 98]}>
           {isLit && (
-            <Box rect={[-10, -22, upright ? width : 238, 94]} fill="panel" tone={tone} width={3} />
+            <Box
+              rect={rectAt(-10, -22, upright ? width : 238, 94)}
+              fill="panel"
+              tone={tone}
+              width={3}
+            />
           )}
           <Text at={[2, 0]} size={22} tone="ink-2">
             {name}
@@ -81,7 +90,7 @@ function Reported(props: Props) {
   return (
     <>
       <Box
-        rect={upright ? [12, 130, 576, 156] : [48, 130, 262, 500]}
+        rect={upright ? rectAt(12, 130, 576, 156) : rectAt(48, 130, 262, 500)}
         round={18}
         fill={SERVER}
         tone="api"
@@ -96,7 +105,7 @@ function Reported(props: Props) {
       >
         {t(isUnreported(beat) ? 'unreported' : 'asReported')}
       </Text>
-      {!upright && <Line d="M50 224H308" tone={IDLE} />}
+      {!upright && <Line path="M50 224H308" tone={IDLE} />}
       <Columns {...props} />
       {beat.recorded > 0 && !upright && (
         <Text at={[72, 562]} size={22} tone="ink-2">
@@ -122,7 +131,7 @@ function Reported(props: Props) {
 
 function Report({ beat: { sends }, upright }: Props) {
   const { t } = useTranslation('probe');
-  const [from, to]: readonly [XY, XY] = upright
+  const [from, to]: readonly [Point, Point] = upright
     ? [
         [146, 404],
         [146, 294],
@@ -132,7 +141,9 @@ function Report({ beat: { sends }, upright }: Props) {
         [318, 332],
       ];
   if (!sends)
-    return <Line d={`M${from.join()}L${upright ? '146 288' : '312 332'}`} tone={IDLE} width={5} />;
+    return (
+      <Line path={`M${from.join()}L${upright ? '146 288' : '312 332'}`} tone={IDLE} width={5} />
+    );
   return (
     <>
       <Arrow {...{ from, to }} tone="api" mark="m-write" share={upright ? 0.66 : 0.42} />
@@ -146,16 +157,16 @@ function Report({ beat: { sends }, upright }: Props) {
 /** The Service and the other Pods, and the lines to them and to this Pod, with their heads and packets. */
 const ROUTES = {
   wide: {
-    service: [1162, 352],
-    others: [1162, 594],
-    own: { d: 'M1162 330V230H1034', head: 'M1042 216l-16 14l16 14', packet: [1104, 230] },
-    other: { d: 'M1162 380V548', head: 'M1148 540l14 16l14 -16', packet: [1162, 470] },
+    service: [1146, 352],
+    others: [1146, 594],
+    own: { d: 'M1146 330V230H1034', head: 'M1042 216l-16 14l16 14', packet: [1096, 230] },
+    other: { d: 'M1146 380V548', head: 'M1132 540l14 16l14 -16', packet: [1146, 470] },
   },
   upright: {
-    service: [518, 860],
-    others: [82, 860],
+    service: [498, 860],
+    others: [102, 860],
     own: { d: 'M540 830V664', head: 'M526 672l14 -16l14 16', packet: [540, 740] },
-    other: { d: 'M450 860H168', head: 'M176 846l-16 14l16 14', packet: [290, 860] },
+    other: { d: 'M450 860H206', head: 'M214 846l-16 14l16 14', packet: [310, 860] },
   },
 } as const;
 
@@ -166,33 +177,35 @@ function Route({
 }: {
   readonly d: string;
   readonly head: string;
-  readonly packet: XY;
+  readonly packet: Point;
 }) {
   return (
     <>
-      <Line d={d + head} tone="data" width={8} />
+      <Line path={d + head} tone="data" width={8} />
       <Sign name="p-ipt" at={packet} size={38} ground="canvas" />
     </>
   );
 }
 
 function Requests({
-  membership: { isIn, others },
+  membership: { service, isIn, others },
+  facts,
   upright,
 }: {
   readonly membership: Membership;
+  readonly facts: Probing;
   readonly upright: boolean;
 }) {
   const { t } = useTranslation('probe');
   const routes = ROUTES[upright ? 'upright' : 'wide'];
-  const rect = [-70, -34, 140, 68] as const;
+  const other = { ...facts, name: t('others'), condition: READY };
   return (
     <>
       {isIn ? (
         <Route {...routes.own} />
       ) : (
         <Appear>
-          <Line d={routes.own.d} tone="line-3" width={3} dashed />
+          <Line path={routes.own.d} tone="line-3" width={3} dashed />
           <Sign
             name="m-lost"
             at={routes.own.packet}
@@ -210,20 +223,17 @@ function Requests({
         <>
           <Route {...routes.other} />
           <At at={routes.others}>
-            <Box rect={rect} round={12} fill="sea 15" tone="ink-2" />
-            <Sign name="ready" at={[-46, 0]} size={28} />
-            <Text at={[-26, 0]} size={23} max={90}>
-              {t('others')}
-            </Text>
+            <PodShape pod={other} rect={rectAround([0, 0], 184, 64)} size={22}>
+              <PodTitle pod={other} at={[-82, 0]} width={168} size={20} />
+            </PodShape>
           </At>
         </>
       )}
-      <At at={routes.service}>
-        <Box rect={rect} round={14} fill="data 10" tone="data" width={3} />
-        <Text at={[0, 0]} align="middle" size={28} tone="data">
-          Service
-        </Text>
-      </At>
+      <ServiceShape
+        service={{ name: service }}
+        rect={rectAround(routes.service, 184, 68)}
+        size={24}
+      />
     </>
   );
 }
@@ -239,7 +249,9 @@ export function ProbePicture(props: Props) {
         <ProbedNode {...props} width={upright || isServed ? 640 : 832} />
       </g>
       <Report {...props} />
-      {isServed && beat.membership && <Requests membership={beat.membership} upright={upright} />}
+      {isServed && beat.membership && (
+        <Requests facts={facts} membership={beat.membership} upright={upright} />
+      )}
     </>
   );
 }

@@ -1,31 +1,35 @@
-import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
-import { podNameEnd, shortPodName } from '../../../../protocol/podName.ts';
 import type { Probing } from '../../../../protocol/scenes.ts';
-import { workloadNamed } from '../../../base/stores/workloads.ts';
-import { fitText, textWidth } from '../stage/fitText.ts';
+import { TimerArc } from '../../../base/draw/TimerArc.tsx';
+import { rectAround, rectAt } from '../../../base/draw/geometry.ts';
 import {
   Appear,
   Arrow,
   At,
   Box,
-  Card,
-  Chip,
   Disc,
   Line,
   Plate,
   Sign,
   Text,
-} from '../stage/shapes.tsx';
+} from '../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../base/draw/textWidth.ts';
+import {
+  ContainerShape,
+  NodeShape,
+  NodeTitle,
+  PodShape,
+  PodTitle,
+} from '../../../base/draw/thingShapes.tsx';
+import { NOT_READY, READY } from '../../../base/draw/things.ts';
 import type { SketchProps } from '../stage/sketchScene.tsx';
-import { TimerArc } from '../stage/TimerArc.tsx';
 import type { ContainerRun, ProbeBeat } from './probeBeats.ts';
 
 /** `width` is that of the node. */
 type Props = SketchProps<Probing, ProbeBeat> & { readonly width: number };
 
 /** The middle of the two containers, and of a single one whose Pod never gets a second. */
-const ROWS = [176, 278] as const;
+const ROWS = [172, 270] as const;
 const ONLY_ROW = 222;
 /** More failures than these are only counted. */
 const FAILURES_MAX = 10;
@@ -41,47 +45,30 @@ function rowOf({ type }: Probing, n: number): number {
   return type === 'readiness' ? ONLY_ROW : ROWS[n]!;
 }
 
-function Container({
-  facts,
-  beat,
-  width,
-  run,
-  n,
-}: Props & { readonly run: ContainerRun; readonly n: number }) {
+const CONDITIONS = {
+  killed: { class: 'failed', status: 'Error' },
+  ended: { class: 'failed', status: 'Error' },
+  unready: NOT_READY,
+} as const;
+
+function Container({ facts, beat, width, run, n }: Props & { run: ContainerRun; n: number }) {
   const { t } = useTranslation('probe');
   const { pod, podX } = planOf(width);
   const isAlone = facts.type === 'readiness';
-  const height = isAlone ? 150 : 90;
-  const isDead = run.is === 'killed' || run.is === 'ended';
-  const isPast = isDead && n < beat.containers.length - 1;
-  const tone = isPast ? 'ink-3' : isDead ? 'fail' : run.is === 'unready' ? 'wait' : 'ok';
+  const condition = CONDITIONS[run.is as keyof typeof CONDITIONS] ?? READY;
   const name = isAlone ? t('container') : `${t('container')} #${run.n}`;
+  const rect = rectAround([podX + pod / 2, rowOf(facts, n)], pod - 44, isAlone ? 150 : 88);
   return (
-    <At at={[podX, rowOf(facts, n)]}>
+    <g opacity={n < beat.containers.length - 1 ? 0.5 : 1}>
       <Appear when={run.is === 'new'}>
-        <Box
-          rect={[14, -height / 2, pod - 28, height]}
-          dashed={isDead}
-          {...(isPast
-            ? { tone: 'line-3' }
-            : { fill: isDead ? 'fail 10' : 'panel', tone, width: 3 })}
+        <ContainerShape
+          container={{ name, condition }}
+          note={t(`is.${run.is}`)}
+          rect={rect}
+          size={26}
         />
-        <g opacity={isPast ? 0.5 : 1}>
-          <Sign
-            name={isDead ? 'error' : run.is === 'unready' ? 'notready' : 'ready'}
-            at={[52, 0]}
-            size={46}
-          />
-        </g>
-        <Text at={[88, -17]} size={26} tone={isDead ? 'ink-3' : 'ink-1'}>
-          {name}
-        </Text>
-        {isDead && <Line d={`M88 -16h${textWidth(name, 26)}`} tone="ink-3" />}
-        <Text at={[88, 18]} size={22} tone={tone} max={pod - 110}>
-          {t(`is.${run.is}`)}
-        </Text>
       </Appear>
-    </At>
+    </g>
   );
 }
 
@@ -90,20 +77,20 @@ function Action({ facts, beat, width }: Props) {
   const { t } = useTranslation('probe');
   const { podX, kubelet } = planOf(width);
   const { step, knock, containers, waitUs } = beat;
-  const [left, right, x] = [kubelet + 8, podX + 6, (kubelet + podX) / 2];
+  const [left, right, x] = [kubelet + 8, podX + 18, (kubelet + podX) / 2];
   const y = rowOf(facts, containers.length - 1);
   const max = podX - kubelet - 12;
   if (step === 'backoff') {
     return (
-      <g style={{ '--arc': 'var(--fail)' } as CSSProperties}>
-        <TimerArc at={{ x, y: 202 }} radius={58} width={12} share={0.97} />
+      <>
+        <TimerArc at={[x, 202]} tone="fail" radius={58} width={12} share={0.97} />
         <Text at={[x, 202]} align="middle" size={34} tone="fail" max={92}>
           {t('seconds', { n: waitUs / 1e6 })}
         </Text>
         <Text at={[x, 290]} align="middle" tone="fail">
           {t('waiting')}
         </Text>
-      </g>
+      </>
     );
   }
   if (step === 'kill' || step === 'restart') {
@@ -155,7 +142,7 @@ function Waits({ facts: { backOffs }, beat, width }: Props) {
         return (
           <At key={us} at={[20 + i * pitch, 456]}>
             <Box
-              rect={[4, -height, pitch - 8, height]}
+              rect={rectAt(4, -height, pitch - 8, height)}
               round={3}
               fill={isLit ? 'fail' : us > 0 ? 'fail 28' : 'line-3'}
             />
@@ -208,14 +195,14 @@ function Results({
       <g opacity={isRestarted ? 0.4 : 1}>
         {[...marks.entries()].map(([i, passed]) =>
           passed === undefined ? (
-            <Disc key={i} at={[xOf(i), 420]} r={size / 2 - 3} tone="line-3" dashed />
+            <Disc key={i} at={[xOf(i), 420]} radius={size / 2 - 3} tone="line-3" dashed />
           ) : (
             <Sign key={i} name={passed ? 'ready' : 'error'} at={[xOf(i), 420]} size={size} />
           ),
         )}
         {isCounted && (
           <>
-            <Line d={`M${from - size / 2} 454v7H${until + size / 2}v-7`} tone="fail" width={3} />
+            <Line path={`M${from - size / 2} 454v7H${until + size / 2}v-7`} tone="fail" width={3} />
             <Text at={[Math.max(110, (from + until) / 2), 481]} align="middle" tone="fail">
               {t(failures > threshold ? 'failures.more' : 'failures', { failures, threshold })}
             </Text>
@@ -224,7 +211,7 @@ function Results({
       </g>
       {isRestarted && (
         <>
-          <Line d={`M${cut} 384V460`} tone="ink-1" width={3} />
+          <Line path={`M${cut} 384V460`} tone="ink-1" width={3} />
           <Text at={[cut - (threshold < 3 ? 0 : 30), 481]} size={22}>
             {t('restarted')}
           </Text>
@@ -243,47 +230,34 @@ function Results({
   );
 }
 
-/** A longer name leaves no room for the word Pod. */
-const TITLED_MAX = 9;
-
-/** Truncates the workload's part of a Pod's short name to the width `max`, and keeps the random suffix. */
-function fittedName({ pod, workload }: Probing, max: number): string {
-  const [name, end] = [shortPodName(pod, workload), podNameEnd(pod, workload)];
-  if (!end || fitText(name, 28, 'bold', max)[0] === name) return name;
-  const [stem] = fitText(workload, 28, 'bold', max - textWidth(end, 28));
-  return stem.replace(/…$/, '') + end;
-}
-
 /** Draws the node from its own corner: the kubelet, the Pod, and the results of the probe. */
 export function ProbedNode(props: Props) {
   const { t } = useTranslation('probe');
   const { facts, beat, width, upright } = props;
   const { pod, podX, kubelet } = planOf(width);
   const hasAddress = pod > 300;
-  const nameMax = hasAddress ? 200 : 220;
-  const name = fittedName(facts, nameMax);
+  const probed = { ...facts, name: facts.pod };
+  const nameX = upright ? width - 20 - Math.min(170, textWidth(facts.node, 26)) : 20;
   return (
-    <>
-      <Card size={[width, 500]} />
-      <Text
-        at={[upright ? width - 20 : 20, 32]}
-        align={upright ? 'end' : 'start'}
+    <NodeShape
+      state={undefined}
+      rect={rectAt(0, 0, width, 500)}
+      water={rectAt(podX - 4, 58, pod + 12, 286)}
+    >
+      <NodeTitle
+        node={{ name: facts.node }}
+        at={[nameX, 32]}
+        width={upright ? 171 : 400}
         size={26}
-        max={upright ? 150 : 300}
-      >
-        {facts.node}
-      </Text>
-      <Box rect={[20, 66, kubelet - 20, 272]} round={14} fill="api 10" tone="api" width={3} />
+      />
+      <Box rect={rectAt(20, 66, kubelet - 20, 272)} round={14} fill="api 10" tone="api" width={3} />
       <Text at={[10 + kubelet / 2, 202]} align="middle" size={30}>
         kubelet
       </Text>
-      <Box rect={[podX, 66, pod, 272]} round={14} fill="sea 15" tone="ink-2" width={2.5} />
-      <Chip at={[podX + 32, 98]} of={workloadNamed(facts.namespace, facts.workload)} />
-      <Text at={[podX + 58, 98]} size={28} max={nameMax}>
-        {name.length > TITLED_MAX ? name : `Pod ${name}`}
-      </Text>
+      <PodShape pod={probed} rect={rectAt(podX + 8, 70, pod - 12, 262)} size={26} />
+      <PodTitle pod={probed} at={[podX + 22, 100]} width={hasAddress ? 236 : 250} size={26} />
       {hasAddress && (
-        <Text at={[podX + pod - 16, 98]} align="end" size={22} font="mono" tone="ink-2" max={124}>
+        <Text at={[podX + pod - 16, 100]} align="end" size={22} font="mono" tone="ink-2" max={124}>
           {facts.ip}
         </Text>
       )}
@@ -297,6 +271,6 @@ export function ProbedNode(props: Props) {
       ))}
       <Action {...props} />
       {beat.step === 'backoff' ? <Waits {...props} /> : <Results {...props} />}
-    </>
+    </NodeShape>
   );
 }

@@ -1,10 +1,9 @@
 import { useTranslation } from 'react-i18next';
-import { podNameEnd } from '../../../../protocol/podName.ts';
-import type { KeptPod, Reconciliation } from '../../../../protocol/scenes.ts';
+import type { Reconciliation } from '../../../../protocol/scenes.ts';
+import { rectAt } from '../../../base/draw/geometry.ts';
+import { Appear, At, Box, Line, Plate, Sign, Text } from '../../../base/draw/shapes.tsx';
+import { PodShape, PodTitle } from '../../../base/draw/thingShapes.tsx';
 import { podMark } from '../../../base/graph/podMark.ts';
-import { workloadNamed } from '../../../base/stores/workloads.ts';
-import { fitText, textWidth } from '../stage/fitText.ts';
-import { Appear, At, Box, Chip, Line, Plate, Sign, Text } from '../stage/shapes.tsx';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import type { PodLine, ReconcileBeat } from './reconcileBeats.ts';
 
@@ -12,41 +11,12 @@ type Props = SketchProps<Reconciliation, ReconcileBeat>;
 
 /** The distance between two lines. */
 export const LINE_PITCH = 65;
-const NAME_MAX = 176;
-
-const TONES: Readonly<Record<KeptPod['class'], string>> = {
-  good: 'ok',
-  waiting: 'wait',
-  progress: 'api',
-  finished: 'done',
-  failed: 'fail',
-  leaving: 'ink-3',
-  unknown: 'ink-3',
-};
-
-/** A Pod's short name, with its random end in bold. */
-function Name({ facts: { namespace, workload }, pod }: Props & { readonly pod: KeptPod }) {
-  const end = podNameEnd(pod.name, workload).slice(1) || /\d+$/.exec(pod.name)?.[0] || '';
-  const stem = end.length === 5 ? `${workload}…` : pod.name.slice(0, pod.name.length - end.length);
-  const [start, size] = fitText(stem, 28, 'sans', NAME_MAX - textWidth(end, 28));
-  return (
-    <>
-      <Chip at={[28, 0]} of={workloadNamed(namespace, workload)} />
-      <Text at={[54, 0]} size={size} font="sans" tone="ink-3">
-        {start}
-      </Text>
-      <Text at={[56 + textWidth(start, size, 'sans'), 0]} size={28}>
-        {end}
-      </Text>
-    </>
-  );
-}
 
 function Row({ line, ...props }: Props & { readonly line: PodLine }) {
   const { t } = useTranslation('reconcile');
-  const { beat, upright } = props;
+  const { facts, beat, upright } = props;
   const width = upright ? 544 : 576;
-  const rect = [0, -28, width, 56] as const;
+  const rect = rectAt(0, -28, width, 56);
   const x = upright ? 250 : 262;
   if (line.is === 'missing' || line.is === 'more') {
     return (
@@ -64,14 +34,14 @@ function Row({ line, ...props }: Props & { readonly line: PodLine }) {
     );
   }
   const { pod } = line;
+  const drawn = { namespace: facts.namespace, workload: facts.workload, name: pod.name };
+  const title = <PodTitle pod={drawn} at={[12, 0]} width={x - 34} size={26} />;
   if (line.is === 'gone') {
     return (
       <>
         <Box rect={rect} tone="line-2" dashed />
-        <g opacity={0.55}>
-          <Name {...props} pod={pod} />
-        </g>
-        <Line d="M8 0H230" tone="fail" width={4} />
+        <g opacity={0.55}>{title}</g>
+        <Line path="M8 0H230" tone="fail" width={4} />
         <Sign name="m-lost" at={[x, 0]} size={28} />
         <Text at={[x + 22, 0]} tone="fail">
           {t(`gone.${line.how}`)}
@@ -88,19 +58,15 @@ function Row({ line, ...props }: Props & { readonly line: PodLine }) {
   const isBound = line.is === 'new' && beat.step === 'run';
   return (
     <Appear when={line.is === 'new' && beat.step !== 'run'}>
+      <PodShape pod={{ ...drawn, condition: pod }} rect={rect} size={22}>
+        {title}
+        <Sign name={podMark(pod)} at={[x, 0]} size={30} />
+        <Text at={[x + 22, 0]} tone="hue" max={width - x - 176}>
+          {pod.status}
+        </Text>
+      </PodShape>
       <Box
-        rect={rect}
-        {...(waits
-          ? { fill: 'wait-fill 16', tone: 'wait', width: 3, dashed: true }
-          : { fill: 'panel', tone: 'line-3', width: 1.5 })}
-      />
-      <Name {...props} pod={pod} />
-      <Sign name={podMark(pod)} at={[x, 0]} size={30} />
-      <Text at={[x + 22, 0]} tone={TONES[pod.class]} max={width - x - 176}>
-        {pod.status}
-      </Text>
-      <Box
-        rect={[width - 150, -19, 138, 38]}
+        rect={rectAt(width - 150, -19, 138, 38)}
         round={8}
         {...(waits
           ? { fill: 'panel', tone: 'wait', dashed: true }

@@ -2,10 +2,12 @@ import { RefreshCw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Reconciliation } from '../../../../protocol/scenes.ts';
+import type { Point } from '../../../base/draw/geometry.ts';
+import { rectAt } from '../../../base/draw/geometry.ts';
+import { Appear, Arrow, At, Box, Chip, Line, Text } from '../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../base/draw/textWidth.ts';
+import { IDLE, SERVER } from '../stage/Client.tsx';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
-import { textWidth } from '../stage/fitText.ts';
-import type { XY } from '../stage/shapes.tsx';
-import { Appear, Arrow, At, Box, Chip, IDLE, Line, SERVER, Text } from '../stage/shapes.tsx';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import { LINE_PITCH, PodLines } from './PodLines.tsx';
 import type { ReconcileBeat } from './reconcileBeats.ts';
@@ -43,7 +45,7 @@ function Owner({
   value,
   isLit,
 }: Props & {
-  readonly at: XY;
+  readonly at: Point;
   readonly width: number;
   readonly kind: string;
   readonly value: string;
@@ -52,7 +54,7 @@ function Owner({
   return (
     <At at={at}>
       <Box
-        rect={[0, 0, width, 108]}
+        rect={rectAt(0, 0, width, 108)}
         round={12}
         fill="panel"
         tone={isLit ? 'api' : 'line-3'}
@@ -80,14 +82,16 @@ function Objects(props: Props) {
     line.is === 'gone' ? [] : `M${right} ${y}H604V${pods[1] + i * LINE_PITCH}H${pods[0]}`,
   );
   const server = t('server', { ns: 'sketch' });
-  const title: XY = [deployment[0], upright ? 158 : 164];
+  const title: Point = [deployment[0], upright ? 158 : 164];
   const own = facts.deployment
     ? { at: keeper, width }
     : { at: deployment, width: right - deployment[0] };
   return (
     <>
       <Box
-        rect={upright ? [12, 130, 576, plan.floor - 130] : [48, 130, 1184, plan.floor - 130]}
+        rect={
+          upright ? rectAt(12, 130, 576, plan.floor - 130) : rectAt(48, 130, 1184, plan.floor - 130)
+        }
         round={18}
         fill={SERVER}
         tone="api"
@@ -103,10 +107,10 @@ function Objects(props: Props) {
       >
         {t('keeps')}
       </Text>
-      <Line d={`M${deployment[0] + width} ${y}H${keeper[0]}`} tone="line-3" />
+      <Line path={`M${deployment[0] + width} ${y}H${keeper[0]}`} tone="line-3" />
       {owned.length > 0 && (
         <Line
-          d={upright ? `M${keeper[0] + 125} ${y}V${pods[1] - 28}` : owned.join('')}
+          path={upright ? `M${keeper[0] + 125} ${y}V${pods[1] - 28}` : owned.join('')}
           tone="line-3"
         />
       )}
@@ -152,7 +156,7 @@ function Program({ span: [x, width], name, isLit, isLoop, children }: ProgramPro
   return (
     <At at={[x, 0]}>
       <Box
-        rect={[0, 0, width, 126]}
+        rect={rectAt(0, 0, width, 126)}
         round={14}
         fill="panel"
         tone={isLit ? 'api' : 'line-2'}
@@ -194,7 +198,7 @@ function Count({ facts: { wanted }, beat: { actual }, right }: Props & { readonl
       {Array.from({ length: seats > SEATS_MAX ? 0 : seats }, (_, i) => (
         <Box
           key={i}
-          rect={[18 + i * pitch, 62, pitch * 0.82, 48]}
+          rect={rectAt(18 + i * pitch, 62, pitch * 0.82, 48)}
           round={pitch / 6.5}
           width={2.5}
           {...(i >= actual
@@ -207,7 +211,7 @@ function Count({ facts: { wanted }, beat: { actual }, right }: Props & { readonl
           {text}
         </Text>
       ))}
-      {actual !== wanted && <Line d={`M${startOf(2) + 18} 75l-11 26`} tone={tone} width={4} />}
+      {actual !== wanted && <Line path={`M${startOf(2) + 18} 75l-11 26`} tone={tone} width={4} />}
     </>
   );
 }
@@ -222,7 +226,7 @@ function Programs(props: Props) {
     : facts.deployment
       ? ([414, 424] as const)
       : ([48, 790] as const);
-  const spanOf = (half: number, x: number, width: number): XY =>
+  const spanOf = (half: number, x: number, width: number): Point =>
     upright ? [half, 276] : [x, width];
   const others = [
     {
@@ -241,7 +245,7 @@ function Programs(props: Props) {
           isLit={isOwner}
           isLoop
         >
-          <Box rect={[18, 62, 44, 48]} round={8} fill="api" />
+          <Box rect={rectAt(18, 62, 44, 48)} round={8} fill="api" />
           <Text at={[78, 86]} size={26}>
             {t('oneSet')}
           </Text>
@@ -313,14 +317,14 @@ function Wires({ facts, beat: { step, says, lines, params }, upright }: Props) {
     <>
       {!upright && (
         <Line
-          d={idle.map((x) => `M${x} ${floor + 2}V${programs}`).join('')}
+          path={idle.map((x) => `M${x} ${floor + 2}V${programs}`).join('')}
           tone={IDLE}
           width={5}
         />
       )}
       {wires[step]().map((wire) => {
         const x = wire.x[Number(upright)]!;
-        const top: XY = [x, upright ? y - (lines.length === 0 ? 18 : 0) : wire.y];
+        const top: Point = [x, upright ? y - (lines.length === 0 ? 18 : 0) : wire.y];
         const length = programs - 7 - top[1];
         const tone = wire.isRefused ? 'fail' : 'api';
         const isLeft = wire.isWrite || wire.x[0] === 770;

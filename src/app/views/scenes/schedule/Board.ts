@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { Box } from '../../../base/graph/layout.ts';
+import type { Point, Rect } from '../../../base/draw/geometry.ts';
 
 /** From this number of nodes on, they are grouped by reason. */
 export const GROUPED_NODES_MIN = 10;
@@ -9,23 +9,17 @@ export const BEST = 3;
 /** The tray's width and padding, and the width of the slot at its right end, em. */
 export const TRAY_EM = { width: 32, padding: 0.5, slot: 11.6 };
 
-/** A position in the board's pixels. */
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
 /** A node's card. */
 export interface Card {
-  readonly box: Box;
+  readonly box: Rect;
   /** The area for pictures and bars. The verdict or total is written above its right end. */
-  readonly body: Box;
+  readonly body: Rect;
   /** Where a single Pod lands. */
   readonly berth: Point;
   /** Where the API line enters the node. */
   readonly kubelet: Point;
   /** The stations on its upper edge, which an outline leaves free. */
-  readonly ports: readonly Box[];
+  readonly ports: readonly Rect[];
 }
 
 /** The geometry on which the scene is drawn: that of the map, or its own in a presentation. */
@@ -38,16 +32,6 @@ export interface Board {
   readonly junction: Point;
   /** SVG path from the scheduler to the junction. */
   readonly way: string;
-}
-
-/** Returns the style that puts an element on a box. */
-export function onBox({ x, y, w, h }: Box): CSSProperties {
-  return { left: x, top: y, width: w, height: h };
-}
-
-/** Returns the middle of a box. */
-export function middleOf({ x, y, w, h }: Box): Point {
-  return { x: x + w / 2, y: y + h / 2 };
 }
 
 /** Returns custom properties as a style. */

@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react';
 import type { Assignment } from '../../../../protocol/scheduling.ts';
-import type { Box } from '../../../base/graph/layout.ts';
-import type { Board, Card, Point } from './Board.ts';
+import { PodChip } from '../../../base/draw/cards.tsx';
+import type { Point, Rect } from '../../../base/draw/geometry.ts';
+import { PendingPod } from './PendingPod.tsx';
+import { drawnPod } from './podName.ts';
+import type { Board, Card } from './Board.ts';
 import { variables } from './Board.ts';
-import { PodCard, PodChip } from './PodTag.tsx';
 import type { ShowProps } from './Show.ts';
 
 /** The distance between two chips that have landed, em. */
@@ -22,17 +24,17 @@ interface FlightProps {
 
 /** Moves a Pod along the API line and through the kubelet. */
 function Flight({ from, card: { kubelet }, to, delay, children }: FlightProps) {
-  const offset = (x: number, y: number): string => `${x - to.x}px ${y - to.y}px`;
+  const offset = ([x, y]: Point): string => `${x - to[0]}px ${y - to[1]}px`;
   const route = variables({
-    start: offset(from.x, from.y),
-    turn: offset(kubelet.x, from.y),
-    port: offset(kubelet.x, kubelet.y),
+    start: offset(from),
+    turn: offset([kubelet[0], from[1]]),
+    port: offset(kubelet),
     delay: `${delay ?? 0}ms`,
   });
   return (
     <span
       className={delay === undefined ? 'sched-flight landed' : 'sched-flight'}
-      style={{ left: Math.round(to.x), top: Math.round(to.y), ...route }}
+      style={{ left: Math.round(to[0]), top: Math.round(to[1]), ...route }}
     >
       {children}
     </span>
@@ -40,15 +42,13 @@ function Flight({ from, card: { kubelet }, to, delay, children }: FlightProps) {
 }
 
 /** Returns where the n-th chip lands: in rows from the bottom, and on the last place once they are full. */
-function landing(body: Box, n: number, em: number): Point {
+function landing(body: Rect, n: number, em: number): Point {
   const pitch = PITCH * em;
   const columns = Math.max(1, Math.floor(body.w / pitch));
   const at = Math.min(n, columns * Math.max(1, Math.floor(body.h / pitch)) - 1);
   const left = body.x + (body.w - columns * pitch) / 2;
-  return {
-    x: left + ((at % columns) + 0.5) * pitch,
-    y: body.y + body.h - (Math.floor(at / columns) + 0.5) * pitch,
-  };
+  const row = Math.floor(at / columns);
+  return [left + ((at % columns) + 0.5) * pitch, body.y + body.h - (row + 0.5) * pitch];
 }
 
 /** Returns the Pods that a step shows on their nodes; the first `landed` of them do not move. */
@@ -68,8 +68,8 @@ export function Flights(p: ShowProps & { board: Board; from: Point }) {
   const { all, landed } = arrivals(p);
   const moving = all.slice(landed);
   const ways = [...new Set(moving.map((a) => a.node))].map((node) => {
-    const { x, y } = board.cards.get(node)?.kubelet ?? from;
-    return `M${from.x} ${from.y}H${x}V${y - Math.sign(y - from.y) * 0.6 * board.em}`;
+    const [x, y] = board.cards.get(node)?.kubelet ?? from;
+    return `M${from.join()}H${x}V${y - Math.sign(y - from[1]) * 0.6 * board.em}`;
   });
   const alone = new Set(all.map((a) => a.node)).size === all.length;
   return (
@@ -86,7 +86,7 @@ export function Flights(p: ShowProps & { board: Board; from: Point }) {
         const delay = i < landed ? undefined : ((i - landed) * DEPARTURES_MS) / moving.length;
         return (
           <Flight key={pod.key} {...{ from, card, to, delay }}>
-            {alone ? <PodCard pod={pod} /> : <PodChip pod={pod} />}
+            {alone ? <PendingPod pod={pod} /> : <PodChip pod={drawnPod(pod)} />}
           </Flight>
         );
       })}

@@ -1,5 +1,8 @@
 import { Check, Equal, EyeOff } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { NodeCard, PodChip } from '../../../base/draw/cards.tsx';
+import { PendingPod } from './PendingPod.tsx';
+import { drawnPod } from './podName.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { BEST, variables } from './Board.ts';
 import { FixButton } from './FixButton.tsx';
@@ -8,7 +11,6 @@ import { NodeBody, NodeFacts, NodeRings, NodeScore, nodeState } from './NodeBody
 import { needsBody } from './OnBoard.tsx';
 import type { NodeGroup, NodeResult } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
-import { PodCard, PodChip } from './PodTag.tsx';
 import type { ShowProps } from './Show.ts';
 import { isFiltering, pictureAt } from './Show.ts';
 import { Stamp } from './Stamp.tsx';
@@ -42,9 +44,9 @@ function Tiles({ nodes, open }: { nodes: readonly NodeResult[]; open: boolean })
   const named = nodes.length <= NAMED_MAX[open ? 'open' : 'closed'];
   return (
     <div className={named ? 'sched-tiles named' : 'sched-tiles'} aria-hidden="true">
-      {nodes.slice(0, TILES_MAX).map(({ name }) => (
-        <i key={name}>{named && name}</i>
-      ))}
+      {nodes
+        .slice(0, TILES_MAX)
+        .map(({ name }) => (named ? <NodeCard key={name} node={{ name }} /> : <i key={name} />))}
       {nodes.length > TILES_MAX && '…'}
     </div>
   );
@@ -96,12 +98,15 @@ function Best(p: ShowProps) {
   return (
     <div className="sched-best">
       {best.map((node, i) => (
-        <div key={node.name} className="sched-node" {...nodeState({ ...p, node })}>
+        <NodeCard
+          key={node.name}
+          node={{ name: node.name }}
+          aside={<NodeScore {...p} node={node} />}
+          className="sched-node"
+          {...nodeState({ ...p, node })}
+        >
           <NodeRings {...p} node={node} among={among} />
-          <header aria-hidden="true">
-            <b>{node.name}</b>
-            <NodeScore {...p} node={node} />
-          </header>
+
           <div className="sched-body">
             <NodeBody {...p} node={node} labels="words" />
           </div>
@@ -112,10 +117,10 @@ function Best(p: ShowProps) {
           )}
           {p.step === 'bind' && node === winner && (
             <span className="sched-drop" aria-hidden="true">
-              <PodCard pod={pod} />
+              <PendingPod pod={pod} />
             </span>
           )}
-        </div>
+        </NodeCard>
       ))}
     </div>
   );
@@ -132,15 +137,14 @@ function Targets(p: ShowProps) {
       {names.slice(0, TARGETS_MAX).map((name) => {
         const own = all.filter((a) => a.node === name);
         return (
-          <div key={name} data-node={name} data-count={own.length}>
-            <b>{name}</b>
+          <NodeCard key={name} node={{ name }} data-node={name} data-count={own.length}>
             {own.slice(0, CHIPS_MAX).map((a) => (
               <span key={a.pod.key} style={variables({ part: all.indexOf(a) / all.length })}>
-                <PodChip pod={a.pod} />
+                <PodChip pod={drawnPod(a.pod)} />
               </span>
             ))}
             {own.length > CHIPS_MAX && `× ${own.length}`}
-          </div>
+          </NodeCard>
         );
       })}
       {names.length > TARGETS_MAX && <p>{t('more', { count: names.length - TARGETS_MAX })}</p>}

@@ -1,9 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { NodeCard } from '../../../base/draw/cards.tsx';
+import { rectStyle } from '../../../base/draw/geometry.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import type { Board } from './Board.ts';
-import { onBox } from './Board.ts';
 import { arrivals } from './Flights.tsx';
 import { Grouped } from './Grouped.tsx';
 import { emFor, JUNCTION_SHARE, largeBoard } from './largeBoard.ts';
@@ -19,22 +20,24 @@ function Machines({ board, ...p }: ShowProps & { board: Board }) {
   const targets = new Set(arrivals(p).all.map((a) => a.node));
   const spurs = nodes.map(({ name, controlPlane }) => {
     const { box, kubelet } = cards.get(name)!;
-    const [x, y] = controlPlane
-      ? [box.x + box.w * JUNCTION_SHARE, box.y + box.h]
-      : [kubelet.x, kubelet.y];
-    return `M${x} ${y}V${junction.y}`;
+    const [x, y] = controlPlane ? [box.x + box.w * JUNCTION_SHARE, box.y + box.h] : kubelet;
+    return `M${x} ${y}V${junction[1]}`;
   });
   return (
     <div aria-hidden="true">
       <svg className="sched-way quiet">
-        <path d={`M${em / 4} ${junction.y}H${width - em}${spurs.join('')}`} />
+        <path d={`M${em / 4} ${junction[1]}H${width - em}${spurs.join('')}`} />
       </svg>
-      <b className="sched-plate" style={{ top: junction.y }}>
+      <b className="sched-plate" style={{ top: junction[1] }}>
         API
       </b>
       {nodes.map(({ name, controlPlane }) => (
-        <div key={name} className="sched-machine" style={onBox(cards.get(name)!.box)}>
-          <b>{name}</b>
+        <NodeCard
+          key={name}
+          node={{ name }}
+          className="sched-machine"
+          style={rectStyle(cards.get(name)!.box)}
+        >
           {controlPlane ? (
             <p className={name === scheduler ? 'lit' : undefined}>
               <span className="scheduler">
@@ -47,7 +50,7 @@ function Machines({ board, ...p }: ShowProps & { board: Board }) {
           ) : (
             <span className={targets.has(name) ? 'kubelet lit' : 'kubelet'}>kubelet</span>
           )}
-        </div>
+        </NodeCard>
       ))}
     </div>
   );

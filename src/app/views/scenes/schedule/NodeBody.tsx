@@ -1,10 +1,11 @@
 import { Check, Dice3, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { PodCard } from '../../../base/draw/cards.tsx';
+import { drawnPod } from './podName.ts';
 import { Bars } from './Bars.tsx';
 import { variables } from './Board.ts';
 import { FixButton } from './FixButton.tsx';
 import type { NodeResult } from './Picture.ts';
-import { PodTag } from './PodTag.tsx';
 import { RefusalPicture } from './RefusalPicture.tsx';
 import { RoomTray } from './RoomTray.tsx';
 import type { ShowProps } from './Show.ts';
@@ -79,10 +80,14 @@ function Victims({ node: { victims } }: NodeProps) {
     <>
       <b className="sched-heading">{t('victims', { count: victims.length })}</b>
       {listed.map((pod, i) => (
-        <p key={pod.key} className="sched-victim" style={variables({ i })}>
-          <PodTag pod={pod} />
+        <PodCard
+          key={pod.key}
+          pod={drawnPod(pod)}
+          className="sched-victim"
+          style={variables({ i })}
+        >
           <X />
-        </p>
+        </PodCard>
       ))}
       {listed.length < victims.length && (
         <p className="sched-line">{t('more', { count: victims.length - listed.length })}</p>

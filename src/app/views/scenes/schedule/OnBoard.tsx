@@ -1,6 +1,8 @@
 import { Equal } from 'lucide-react';
+import type { Point } from '../../../base/draw/geometry.ts';
+import { rectStyle } from '../../../base/draw/geometry.ts';
 import type { Board, Card } from './Board.ts';
-import { onBox, TRAY_EM, variables } from './Board.ts';
+import { TRAY_EM, variables } from './Board.ts';
 import { Flights } from './Flights.tsx';
 import type { NodeProps } from './NodeBody.tsx';
 import { NodeBody, NodeRings, NodeScore, nodeState } from './NodeBody.tsx';
@@ -40,7 +42,7 @@ function NodeOnBoard({ card, order, labels, ...p }: NodeOnBoardProps) {
   return (
     <div
       className="sched-node"
-      style={{ ...onBox(box), ...variables({ order }) }}
+      style={{ ...rectStyle(box), ...variables({ order }) }}
       {...nodeState(p)}
     >
       {needsBody(node, show) ? (
@@ -48,10 +50,10 @@ function NodeOnBoard({ card, order, labels, ...p }: NodeOnBoardProps) {
           <div className="sched-rings" style={{ clipPath: aroundPorts(card) }}>
             <NodeRings {...p} among={pictureAt(p).tied} />
           </div>
-          <div className="sched-score" style={onBox({ ...inner, y: 0, h: inner.y })}>
+          <div className="sched-score" style={rectStyle({ ...inner, y: 0, h: inner.y })}>
             <NodeScore {...p} />
           </div>
-          <div className="sched-body" style={onBox(inner)}>
+          <div className="sched-body" style={rectStyle(inner)}>
             <NodeBody {...p} labels={labels} />
           </div>
         </>
@@ -84,8 +86,8 @@ function Ties({ board, ...p }: ShowProps & { board: Board }) {
 export function OnBoard({ board, tray, ...p }: ShowProps & { board: Board; tray: boolean }) {
   const { em, junction, cards, width } = board;
   const { nodes } = pictureAt(p);
-  const left = Math.max(em, Math.min(junction.x - SLOT_EM * em, width - TRAY_EM.width * em));
-  const from = tray ? { x: left + SLOT_EM * em, y: junction.y } : junction;
+  const left = Math.max(em, Math.min(junction[0] - SLOT_EM * em, width - TRAY_EM.width * em));
+  const from: Point = tray ? [left + SLOT_EM * em, junction[1]] : junction;
   const labelsOf = ({ body }: Card) => (tray && body.w > PLUGIN_NAMES_EM * em ? 'both' : 'words');
   return (
     <>
@@ -99,9 +101,9 @@ export function OnBoard({ board, tray, ...p }: ShowProps & { board: Board; tray:
       {(p.step === 'choose' || p.step === 'bind') && <Ties board={board} {...p} />}
       <Flights {...p} board={board} from={from} />
       {tray ? (
-        <Tray {...p} closable style={{ left, top: junction.y }} />
+        <Tray {...p} closable style={{ left, top: junction[1] }} />
       ) : (
-        <div className="sched-at" style={{ left: from.x, top: from.y }}>
+        <div className="sched-at" style={{ left: from[0], top: from[1] }}>
           <Slot {...p} />
         </div>
       )}

@@ -4,12 +4,13 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Amounts } from '../../../../engine/scheduler/why/Finding.ts';
 import type { ShownPod } from '../../../../protocol/scheduling.ts';
+import { PodCard, PodChip } from '../../../base/draw/cards.tsx';
+import { drawnPod } from './podName.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import { namespaceIn } from './podName.ts';
-import { PodChip, PodTag } from './PodTag.tsx';
 import { RoomTray } from './RoomTray.tsx';
 import type { Refusal } from './Stamp.tsx';
-import { shortTaint } from './Stamp.tsx';
+import { withoutDomain } from './Stamp.tsx';
 
 const SQUARES_MAX = 7;
 /** The sentences for the volume filters, by words of their reasons. */
@@ -50,22 +51,22 @@ function drawingOf({ finding }: Refusal, pod: ShownPod): ReactNode {
   const { kind, subject, amounts, pods: [other] = [] } = finding;
   switch (kind) {
     case 'taint':
-      return <Token icon={Hand} text={shortTaint(subject)} />;
+      return <Token icon={Hand} text={withoutDomain(subject)} />;
     case 'cordon':
       return <i className="sched-barrier" />;
     case 'selector':
     case 'nodeAffinity':
     case 'spreadLabel':
-      return <Token icon={Tag} text={subject} missing />;
+      return <Token icon={Tag} text={withoutDomain(subject)} missing />;
     case 'podAffinity':
     case 'antiAffinity':
     case 'repelled':
       return (
         <>
-          <PodChip pod={pod} />
+          <PodChip pod={drawnPod(pod)} />
           {kind === 'podAffinity' ? <Link /> : <Unlink />}
           {other ? (
-            <PodTag pod={other} />
+            <PodCard pod={drawnPod(other)} />
           ) : (
             <Token icon={Tag} text={subject} missing={kind === 'podAffinity'} />
           )}
@@ -110,18 +111,22 @@ export function RefusalPicture({ refusal, pod }: { refusal: Refusal; pod: ShownP
     <>
       {drawing && <div className="sched-drawing">{drawing}</div>}
       {kind === 'resources' && amounts && <RoomTray resource={subject} amounts={amounts} />}
-      {key && <p className="sched-line">{t(key, { actual, most: amounts?.has })}</p>}
+      {key && (
+        <p className="sched-line">
+          {t(key, { actual: actual && withoutDomain(actual), most: amounts?.has })}
+        </p>
+      )}
       {!key && kind !== 'resources' && <code className="sched-reason">{reasons.join(', ')}</code>}
       {kind === 'resources' && reasons.length > 1 && (
         <code className="sched-reason">+ {reasons.slice(1).join(', ')}</code>
       )}
       {holder && (
         <p className="sched-line extra">
-          {t('takenBy')} <PodTag pod={holder} />
+          {t('takenBy')} <PodCard pod={drawnPod(holder)} />
           {others
             .filter((p) => p.owner === '' || p.owner !== holder.owner)
             .map((p) => (
-              <PodChip key={p.key} pod={p} />
+              <PodChip key={p.key} pod={drawnPod(p)} />
             ))}
         </p>
       )}

@@ -30,9 +30,9 @@ function stampTitle({ status, finding }: Refusal): string {
   return TITLES[finding.kind] ?? status.plugin;
 }
 
-/** Returns a taint without the domain of its key. */
-export function shortTaint(taint: string): string {
-  return taint.slice(taint.indexOf('/') + 1);
+/** Returns a taint or label without the domain of its key, which would take the room of its value. */
+export function withoutDomain(text: string): string {
+  return text.replace(/^[\w.-]+\//, '');
 }
 
 /** A refusal as a stamp. `detailed` adds its subject. The control plane's taint is no error. */
@@ -50,7 +50,7 @@ export function Stamp({ refusal, detailed = false }: { refusal: Refusal; detaile
       </span>
     );
   }
-  const detail = detailed && kind === 'taint' && shortTaint(subject);
+  const detail = detailed && kind === 'taint' && withoutDomain(subject);
   return (
     <span className={detail ? 'sched-stamp detailed' : 'sched-stamp'}>
       <b>

@@ -2,10 +2,10 @@ import { ChevronRight, X } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
+import { PendingPod } from './PendingPod.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { select } from '../../../base/stores/viewStore.ts';
-import { PodCard } from './PodTag.tsx';
 import type { ShowProps, Step } from './Show.ts';
 import { pictureAt } from './Show.ts';
 
@@ -41,7 +41,7 @@ export function Slot(p: ShowProps) {
     <span className="sched-slot" aria-hidden="true">
       {!left && (
         <button type="button" className="nopan" tabIndex={-1} onClick={() => select(uid)}>
-          <PodCard pod={pod} count={p.show.waiting} />
+          <PendingPod pod={pod} count={p.show.waiting} />
         </button>
       )}
     </span>

@@ -1,5 +1,7 @@
+import type { Point } from '../../../base/draw/geometry.ts';
+import { middleOf } from '../../../base/draw/geometry.ts';
 import type { Board, Card } from './Board.ts';
-import { GROUPED_NODES_MIN, middleOf } from './Board.ts';
+import { GROUPED_NODES_MIN } from './Board.ts';
 import { needsBody } from './OnBoard.tsx';
 import type { NodeResult } from './Picture.ts';
 import type { Show } from './Show.ts';
@@ -10,16 +12,20 @@ const TOP = 0.5;
 const CONTROL_PLANE_H = 4.5;
 const TO_LINE = 2.2;
 const HEAD_H = 3;
-const PADDING = 0.6;
+const PADDING = 0.75;
 const PORT_W = 4.4;
 const CARD_W = { least: 10.5, most: 22 };
-const HEIGHT_MIN = 20;
+/** The least height leaves a worker's card room for a stamp, a tray and two lines. A higher card would be mostly empty. */
+const HEIGHT = { least: 22, most: 27 };
+/** The width of a wide box, and of an upright one, which has just room for three cards. */
+const WIDTH = { wide: 53, upright: 38 };
 /** Where a control-plane card joins the API line, as a share of its width. */
 export const JUNCTION_SHARE = 0.74;
 
 /** Returns the font size for a box: 22 px in a presentation at 1280 × 720. */
 export function emFor(width: number, height: number): number {
-  return Math.max(12, Math.min(Math.floor(width / 53), Math.floor(height / HEIGHT_MIN), 34));
+  const across = width < height ? WIDTH.upright : WIDTH.wide;
+  return Math.max(12, Math.floor(Math.min(width / across, height / HEIGHT.least)));
 }
 
 /** Places control-plane nodes above the API line and workers below. Undefined if their cards would be too small. */
@@ -32,8 +38,9 @@ export function largeBoard(show: Show, width: number, height: number): Board | u
     Math.min((width + GAP * em) / row.length, (CARD_W.most + GAP) * em);
   const narrow = [upper, lower].some((row) => pitchOf(row) < (CARD_W.least + GAP) * em);
   const crowded = nodes.length >= GROUPED_NODES_MIN || upper.some((n) => needsBody(n, show));
-  if (narrow || crowded || height < HEIGHT_MIN * em) return undefined;
-  const apiY = (TOP + CONTROL_PLANE_H + TO_LINE) * em;
+  if (narrow || crowded || height < HEIGHT.least * em) return undefined;
+  const margin = Math.max(0, height - HEIGHT.most * em) / 2;
+  const apiY = margin + (TOP + CONTROL_PLANE_H + TO_LINE) * em;
   const cards = new Map<string, Card>();
   const place = (row: readonly NodeResult[], y: number, h: number): void => {
     const pitch = pitchOf(row);
@@ -47,16 +54,16 @@ export function largeBoard(show: Show, width: number, height: number): Board | u
         box: { x, y, w, h },
         body,
         berth: middleOf(body),
-        kubelet: { x: x + w / 2, y },
+        kubelet: [x + w / 2, y],
         ports,
       });
     });
   };
-  place(upper, TOP * em, CONTROL_PLANE_H * em);
+  place(upper, margin + TOP * em, CONTROL_PLANE_H * em);
   const lowerY = apiY + (TO_LINE + 0.4) * em;
-  place(lower, lowerY, height - lowerY - 2);
+  place(lower, lowerY, height - margin - lowerY - 2);
   const own = cards.get(scheduler)?.box;
   if (!own) return undefined;
-  const junction = { x: own.x + own.w * JUNCTION_SHARE, y: apiY };
-  return { width, em, cards, junction, way: `M${junction.x} ${own.y + own.h - em / 2}V${apiY}` };
+  const junction: Point = [own.x + own.w * JUNCTION_SHARE, apiY];
+  return { width, em, cards, junction, way: `M${junction[0]} ${own.y + own.h - em / 2}V${apiY}` };
 }

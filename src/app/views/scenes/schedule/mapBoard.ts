@@ -1,9 +1,10 @@
+import type { Point } from '../../../base/draw/geometry.ts';
+import { middleOf } from '../../../base/draw/geometry.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { bodyOf, interiorOf, stationOf } from '../../../base/graph/stations.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { Board, Card } from './Board.ts';
-import { middleOf } from './Board.ts';
 import { needsBody } from './OnBoard.tsx';
 import type { Show } from './Show.ts';
 
@@ -36,7 +37,9 @@ export function mapBoard(show: Show, l: Layout): Board | undefined {
     const body = { ...bodyOf(box, l), y, h: box.y + box.h - ABOVE_EDGE - y };
     const ports = ['kubelet', 'kube-proxy'].map((binary) => stationOf(l, `${name}/${binary}`)!);
     const water = middleOf(bodyOf(box, l));
-    const berth = isOccupied(name, show) ? { ...water, y: body.y + body.h - ABOVE_BOTTOM } : water;
+    const berth: Point = isOccupied(name, show)
+      ? [water[0], body.y + body.h - ABOVE_BOTTOM]
+      : water;
     cards.set(name, {
       box,
       body,
@@ -50,8 +53,8 @@ export function mapBoard(show: Show, l: Layout): Board | undefined {
     bodies.every((b) => b.w >= BODY_MIN.w * px && b.h >= BODY_MIN.h * px),
   );
   if (em === undefined) return undefined;
-  const junction = { x: server.lineX, y: l.apiY };
+  const junction: Point = [server.lineX, l.apiY];
   const toServer = server.y > own.y ? `M${own.lineX} ${own.y + own.h}V${server.y}` : '';
-  const way = `${toServer}M${junction.x} ${server.y + server.h}V${junction.y}`;
+  const way = `${toServer}M${server.lineX} ${server.y + server.h}V${l.apiY}`;
   return { width: l.width, em, cards, junction, way };
 }

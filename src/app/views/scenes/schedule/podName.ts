@@ -1,5 +1,6 @@
 import { shortPodName } from '../../../../protocol/podName.ts';
 import type { ShownPod } from '../../../../protocol/scheduling.ts';
+import type { DrawnPod } from '../../../base/draw/things.ts';
 import { shortName } from '../../../base/kit/shortName.ts';
 
 /** Returns a Pod's name without its namespace. */
@@ -15,4 +16,9 @@ export function shownName(pod: ShownPod, most: number): string {
 /** Returns a Pod's namespace. */
 export function namespaceIn({ key }: ShownPod): string {
   return key.slice(0, key.indexOf('/'));
+}
+
+/** Returns a Pod as it is drawn. A decision does not record the states of other Pods. */
+export function drawnPod(pod: ShownPod): DrawnPod {
+  return { namespace: namespaceIn(pod), name: podName(pod), workload: pod.workload };
 }

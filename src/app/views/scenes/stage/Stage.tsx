@@ -21,7 +21,7 @@ export function Stage({ label, facts: [head = [], ...rows], children }: Props) {
     <fieldset className="scene-stage" ref={setElement} aria-label={label}>
       {room && (
         <div
-          className={`stage-picture ${room.upright ? 'upright' : ''}`}
+          className="stage-picture"
           style={{ width: room.width, height: room.height, scale: String(room.scale) }}
           aria-hidden="true"
         >

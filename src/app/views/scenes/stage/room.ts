@@ -1,14 +1,4 @@
-/** A position in a picture. */
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-/** A width and a height. */
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Size } from '../../../base/draw/geometry.ts';
 
 /** The space of a picture in its own units, of which one is `scale` px. */
 export interface Room extends Size {

@@ -4,7 +4,6 @@ import { useTranslation } from 'react-i18next';
 import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
 import type { SketchBeat } from './SketchBeat.ts';
 import { Stage } from './Stage.tsx';
-import './sketch.css';
 
 /** What the picture of a sketch gets. */
 export interface SketchProps<Facts, B> {

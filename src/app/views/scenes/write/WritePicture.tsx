@@ -1,23 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import type { Replication } from '../../../../protocol/scenes.ts';
+import type { Point } from '../../../base/draw/geometry.ts';
+import { between, rectAt } from '../../../base/draw/geometry.ts';
+import { Appear, Arrow, At, Box, Line, Plate, Sign, Text } from '../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../base/draw/textWidth.ts';
+import { Client, IDLE } from '../stage/Client.tsx';
 import { isRunning } from '../election/electionBeats.ts';
 import { MemberRing, MemberRingLinks } from '../election/MemberRing.tsx';
 import { clientName } from '../stage/clientName.ts';
-import { textWidth } from '../stage/fitText.ts';
-import type { XY } from '../stage/shapes.tsx';
-import {
-  Appear,
-  Arrow,
-  At,
-  between,
-  Box,
-  Client,
-  IDLE,
-  Line,
-  Plate,
-  Sign,
-  Text,
-} from '../stage/shapes.tsx';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import type { Seat } from './seats.ts';
 import { CELL, seatsOf } from './seats.ts';
@@ -48,12 +38,12 @@ function Log({ facts, beat, seat: { log, cell, side }, member }: SeatProps) {
       <g opacity={isUp ? 1 : 0.35}>
         {(isWhole ? [0, 42] : []).map((left) => (
           <g key={left}>
-            <Box rect={[left, -26, 37, 52]} round={7} fill="raft 30" />
-            <Line d={`M${left + 10} 0l6 6l11 -12`} tone="raft" width={3} />
+            <Box rect={rectAt(left, -26, 37, 52)} round={7} fill="raft 30" />
+            <Line path={`M${left + 10} 0l6 6l11 -12`} tone="raft" width={3} />
           </g>
         ))}
         <Box
-          rect={[x, -26, cell, 52]}
+          rect={rectAt(x, -26, cell, 52)}
           round={8}
           {...(state === 'empty'
             ? { tone: 'line-3', dashed: true }
@@ -69,7 +59,7 @@ function Log({ facts, beat, seat: { log, cell, side }, member }: SeatProps) {
             {facts.name}
           </Text>
         )}
-        {check > 0 && <Line d={`M${x + 12} 0l7 7l12 -14`} tone="on-fill" width={4} />}
+        {check > 0 && <Line path={`M${x + 12} 0l7 7l12 -14`} tone="on-fill" width={4} />}
       </g>
       {(isWhole || label !== 'follower') && (
         <Text
@@ -86,7 +76,7 @@ function Log({ facts, beat, seat: { log, cell, side }, member }: SeatProps) {
 }
 
 /** Returns the ends of the line from a client to its API server. */
-function wayOf({ side, client, server }: Seat): readonly [XY, XY] {
+function wayOf({ side, client, server }: Seat): readonly [Point, Point] {
   const [[x, y], [sx, sy]] = [client!, server!];
   return side === 'top'
     ? [
@@ -100,12 +90,13 @@ function wayOf({ side, client, server }: Seat): readonly [XY, XY] {
 }
 
 /** The client of the write, with its request or its answer. */
-function Writer({ facts, beat, seat }: SeatProps) {
+function Writer({ facts, beat, seat, upright }: SeatProps) {
   const { t } = useTranslation(['write', 'sketch']);
   const { answer, method, name } = facts;
   const [near, far] = wayOf(seat);
   const [x, y] = seat.client!;
   const isTop = seat.side === 'top';
+  const message = isTop || !upright ? (answer?.message.replace('etcdserver: ', '') ?? '') : '';
   const isAnswered = beat.client === 'answered' && answer !== undefined;
   const tone = answer && answer.code < 400 ? 'ok' : 'fail';
   const code =
@@ -114,6 +105,9 @@ function Writer({ facts, beat, seat }: SeatProps) {
       : tone === 'ok'
         ? `${answer?.code} OK`
         : t('error', { code: answer?.code });
+  // Labels stand below a client on top, above the others, and grow towards the middle.
+  const inward = seat.side === 'right' ? -1 : 1;
+  const edge = { align: inward < 0 ? 'end' : 'start', max: 210 } as const;
   const verb = { POST: 'create', DELETE: 'delete' }[method] ?? 'change';
   return (
     <>
@@ -121,30 +115,37 @@ function Writer({ facts, beat, seat }: SeatProps) {
         <Arrow from={near} to={far} tone="api" share={0.42} mark={isTop ? undefined : 'm-write'} />
       )}
       {beat.client !== 'sends' && !(isAnswered && beat.step === 'answer') && (
-        <Line d={`M${near.join()}L${far.join()}`} tone={IDLE} width={5} />
+        <Line path={`M${near.join()}L${far.join()}`} tone={IDLE} width={5} />
       )}
       {isAnswered && beat.step === 'answer' && <Arrow from={far} to={near} tone={tone} />}
       <Client at={[x, y]}>{clientName(facts.client, t)}</Client>
       {isAnswered ? (
         <Appear when={beat.step === 'answer'}>
           <Plate
-            at={[x - 44 + textWidth(code, 24) / 2, y + (isTop ? 58 : -58)]}
+            at={[
+              x + inward * (textWidth(code, 24) / 2 - 44),
+              y + (isTop ? 58 : message === '' ? -58 : -90),
+            ]}
             tone={tone}
             size={24}
           >
             {code}
           </Plate>
-          {isTop && (
-            <Text at={[x - 62, y + 102]} font="mono" size={22} tone="fail" max={200}>
-              {answer.message.replace('etcdserver: ', '')}
-            </Text>
-          )}
+          <Text
+            at={[x - inward * 62, y + (isTop ? 102 : -48)]}
+            font="mono"
+            size={22}
+            tone="fail"
+            {...edge}
+          >
+            {message}
+          </Text>
         </Appear>
       ) : (
         <Text
-          at={[x - 62, y + (isTop ? 52 : -48)]}
+          at={[x - inward * 62, y + (isTop ? 52 : -48)]}
           tone={beat.client === 'sends' ? 'api' : 'wait'}
-          max={210}
+          {...edge}
         >
           {beat.client === 'sends' ? t(`asks.${verb}`, { name }) : t('waits')}
         </Text>
@@ -169,12 +170,12 @@ function Server(props: SeatProps) {
   return (
     <>
       <Line
-        d={`M${x} ${y}L${seat.member.join()}`}
+        path={`M${x} ${y}L${seat.member.join()}`}
         tone={isLit ? 'api' : isActive ? IDLE : 'line-2'}
         width={isLit ? 8 : 5}
       />
       <Box
-        rect={[x - 68, y - 27, 136, 54]}
+        rect={rectAt(x - 68, y - 27, 136, 54)}
         round={27}
         width={2.5}
         {...(isActive
@@ -216,14 +217,14 @@ function Message({
   const { is, share } = message;
   const [from, to] = [0.25, 0.75].map((p) =>
     between(seats[message.from]!.member, seats[message.to]!.member, p),
-  ) as [XY, XY];
+  ) as [Point, Point];
   const isMany = seats.length > SERVERS_MAX;
   const half = upright ? 44 : 62;
   const entry = isMany ? (
     <Sign name="m-app" at={[0, 0]} size={36} ground={GROUND} />
   ) : (
     <>
-      <Box rect={[-half, -22, 2 * half, 44]} round={8} fill="panel" tone="raft" width={3} />
+      <Box rect={rectAt(-half, -22, 2 * half, 44)} round={8} fill="panel" tone="raft" width={3} />
       {!upright && <Sign name="m-app" at={[-41, 0]} size={24} />}
       <Text at={[upright ? 0 : 13, 0]} align="middle" size={22} tone="raft" max={80}>
         {facts.name}
@@ -234,7 +235,7 @@ function Message({
     const end = between(from, to, 0.9);
     return (
       <>
-        <Line d={`M${from.join()}L${end.join()}`} tone="raft" width={6} />
+        <Line path={`M${from.join()}L${end.join()}`} tone="raft" width={6} />
         <At at={between(from, to, 0.3)}>{entry}</At>
         <Appear>
           <Sign name="m-lost" at={end} size={42} ground="canvas" />
@@ -244,7 +245,7 @@ function Message({
   }
   return (
     <>
-      <Line d={`M${from.join()}L${to.join()}`} tone={GROUND} width={14} />
+      <Line path={`M${from.join()}L${to.join()}`} tone={GROUND} width={14} />
       <Arrow {...{ from, to, share }} tone="raft" width={7}>
         {is === 'confirm' || is === 'commit' ? (
           <Sign
@@ -261,7 +262,7 @@ function Message({
   );
 }
 
-/** Names the messages: beside the outer edges, or upright the first one inside the triangle. */
+/** Names the messages: outside of the triangle's edges, or upright the first one inside the triangle. */
 function Words({ beat, upright, seats }: Props & { readonly seats: readonly Seat[] }) {
   const { t } = useTranslation('write');
   const top = seats.find((s) => s.side === 'top')!;
@@ -278,16 +279,19 @@ function Words({ beat, upright, seats }: Props & { readonly seats: readonly Seat
     );
   }
   return named.map(({ from, to, is }) => {
-    const seat = seats[from] === top ? seats[to]! : seats[from]!;
-    const isLeft = seat.side === 'left';
-    if (!isLeft && seat.member[0] !== right) return null;
-    const [x, y] = between(top.member, seat.member, 0.52);
+    const [start, end] = [seats[from]!, seats[to]!];
+    const seat = start === top ? end : start;
+    const isLevel = start !== top && end !== top;
+    if (isLevel ? seats.length > SERVERS_MAX : seat.side !== 'left' && seat.member[0] !== right)
+      return null;
+    const [x, y] = between(start.member, end.member, 0.5);
+    const outward = seat.side === 'left' ? -1 : 1;
     const gap = is === 'confirm' || is === 'commit' ? 48 : 78;
     return (
       <Text
         key={`${from} ${to}`}
-        at={[isLeft ? x - gap : x + gap, y]}
-        align={isLeft ? 'end' : 'start'}
+        at={isLevel ? [x, y + 46] : [x + outward * gap, y - 18]}
+        align={isLevel ? 'middle' : outward < 0 ? 'end' : 'start'}
         tone={is === 'slow' ? 'wait' : 'raft'}
       >
         {t(`message.${is}`)}
@@ -300,7 +304,7 @@ function Words({ beat, upright, seats }: Props & { readonly seats: readonly Seat
 export function WritePicture(props: Props) {
   const { facts, beat, upright } = props;
   const seats = seatsOf(facts, upright);
-  const places = seats.map(({ member: [x, y] }) => ({ x, y }));
+  const places = seats.map((seat) => seat.member);
   const radius = seats.length > 5 ? 40 : seats.length > SERVERS_MAX ? 46 : 56;
   const layout = { places, radius, outer: radius, centre: places[0]!, labelsBelow: true };
   const [x, y] = seats.find((s) => s.side === 'top')!.member;
@@ -312,7 +316,7 @@ export function WritePicture(props: Props) {
   return (
     <>
       <At at={[0, seats.length === 1 ? 160 : 0]}>
-        <Line d={`M${[[x, y], ...lower].join('L')}z`} fill={GROUND} />
+        <Line path={`M${[[x, y], ...lower].join('L')}z`} fill={GROUND} />
         <MemberRingLinks members={beat.members} layout={layout} thin={seats.length > SERVERS_MAX} />
         <Text
           at={seats.length === 3 ? [x, y + (upright ? 242 : 226)] : [x + 170, y + 66]}

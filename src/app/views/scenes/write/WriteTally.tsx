@@ -1,7 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { Replication } from '../../../../protocol/scenes.ts';
+import { At, Line, Panel, Sign, Text } from '../../../base/draw/shapes.tsx';
+import type { Vote } from '../stage/Votes.tsx';
+import { Votes } from '../stage/Votes.tsx';
 import { isRunning } from '../election/electionBeats.ts';
-import { At, Box, Card, Line, Sign, Text } from '../stage/shapes.tsx';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import type { WriteBeat } from './writeBeats.ts';
 
@@ -23,41 +25,17 @@ function Voters({ facts: { copies, quorum }, beat: { members, confirmed, verdict
     .sort((a, b) => rank(a) - rank(b));
   const voters = [...new Set([...confirmed, ...others])];
   const pitch = Math.min(92, ROW / voters.length);
-  const size = pitch * 0.89;
   const tone = verdict === 'committed' ? 'ok' : 'ink-2';
+  const votes = voters.map((member): Vote => {
+    const counts = confirmed.includes(member);
+    const mark = counts ? 'm-app' : isRunning(members[member]!) ? undefined : 'c-down';
+    return { counts, mark, name: members[member]!.machine };
+  });
   return (
     <>
-      {voters.map((member, n) => {
-        const has = confirmed.includes(member);
-        const { machine } = members[member]!;
-        const x = n * pitch + (n < quorum ? 0 : 12);
-        const middle = [x + size / 2, 82 - size / 2] as const;
-        return (
-          <g key={machine}>
-            <Box
-              rect={[x, 82 - size, size, size]}
-              round={size / 7}
-              {...(has
-                ? { fill: 'raft 16', tone: 'raft', width: 3 }
-                : { tone: 'line-3', dashed: true })}
-            />
-            {has && <Sign name="m-app" at={middle} size={size * 0.63} />}
-            {!has && !isRunning(members[member]!) && (
-              <Sign name="c-down" at={middle} size={size / 2} />
-            )}
-            <Text
-              at={[middle[0], 104]}
-              align="middle"
-              size={Math.min(22, pitch * 0.38)}
-              max={pitch - 6}
-              tone={has ? 'ink-1' : 'ink-3'}
-            >
-              {machine}
-            </Text>
-          </g>
-        );
-      })}
-      <Line d={`M0 126v10h${(quorum - 1) * pitch + size}v-10`} tone={tone} width={3} />
+      <At at={[0, 82]}>
+        <Votes {...{ votes, quorum, pitch, tone }} />
+      </At>
       <Text at={[Math.max(62, (quorum * pitch) / 2 - 5), 160]} align="middle" tone={tone}>
         {t('quorum', { quorum })}
       </Text>
@@ -72,7 +50,7 @@ export function WriteTally(props: Props) {
   const [mark, tone] = VERDICTS[beat.verdict];
   return (
     <At at={upright ? [12, 740] : [902, 130]}>
-      <Card size={upright ? [576, 212] : [330, 500]} />
+      <Panel size={upright ? [576, 212] : [330, 500]} />
       <Text at={[24, 40]} tone="ink-2" max={250}>
         {t('confirmed')}
       </Text>
@@ -87,7 +65,7 @@ export function WriteTally(props: Props) {
       <At at={upright ? [282, 24] : [24, 186]}>
         <Voters {...props} />
       </At>
-      {!upright && <Line d="M24 392H306" tone="line-1" />}
+      {!upright && <Line path="M24 392H306" tone="line-1" />}
       <At at={[24, upright ? 168 : 446]}>
         <Sign name={mark} at={[20, 0]} size={40} />
         <Text at={[50, 0]} size={upright ? 32 : 38} tone={tone}>

@@ -1,10 +1,10 @@
 import { Popover } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Rect } from '../../../base/draw/geometry.ts';
+import { rectAround } from '../../../base/draw/geometry.ts';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import type { Drawing } from './drawing.ts';
-import type { Box } from './geometry.ts';
-import { boxAround } from './geometry.ts';
 import { isStack } from './layout.ts';
 import { memoByValue } from './memoByValue.ts';
 import type { PathProps } from './PathProps.ts';
@@ -16,13 +16,13 @@ import { termSpots } from './termSpots.ts';
 const percent = (part: number, whole: number): string => `${((100 * part) / whole).toFixed(2)}%`;
 
 /** Lays a control over a part of the picture. */
-function Over({ box, children }: { box: Box; children: ReactNode }) {
+function Over({ box, children }: { box: Rect; children: ReactNode }) {
   const { width, height } = PLANS.large;
   const style = {
     left: percent(box.x, width),
     top: percent(box.y, height),
-    width: percent(box.width, width),
-    height: percent(box.height, height),
+    width: percent(box.w, width),
+    height: percent(box.h, height),
   };
   return (
     <span className="path-over" style={style}>
@@ -31,7 +31,7 @@ function Over({ box, children }: { box: Box; children: ReactNode }) {
   );
 }
 
-function TermSpot({ id, box }: { id: string; box: Box }) {
+function TermSpot({ id, box }: { id: string; box: Rect }) {
   const { t } = useTranslation('path');
   const label = t('open.term', { name: t(`term.${id}`) });
   return (
@@ -63,7 +63,7 @@ function TermSpot({ id, box }: { id: string; box: Box }) {
 
 interface SpotProps {
   readonly id: string;
-  readonly box: Box;
+  readonly box: Rect;
   readonly label: string;
   readonly isOpen?: boolean;
   readonly onClick: () => void;
@@ -89,7 +89,7 @@ function Menus({ d, menus }: { d: Drawing; menus: PathProps['menus'] }) {
   const { t } = useTranslation('path');
   const { client, service, scheduler } = d.setting;
   const [x, y] = d.plan.dial.hub;
-  const dial = scheduler === '' ? undefined : boxAround([x - 4, y + 54], 120, 56);
+  const dial = scheduler === '' ? undefined : rectAround([x - 4, y + 54], 120, 56);
   const caller = client.at === 'outside' ? t('browser') : client.name;
   const all = [
     { id: 'client', box: d.plan.client, name: caller },

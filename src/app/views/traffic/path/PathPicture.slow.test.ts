@@ -20,7 +20,7 @@ import type { StepKind } from './steps.ts';
 import { stepsOf } from './steps.ts';
 import { NO_TALLY, tallied } from './tally.ts';
 
-const SIZES = ['large', 'wide', 'upright'] as const;
+const SIZES = ['large', 'slide', 'wide', 'upright'] as const;
 const CLIENT: TrafficFrom = { at: 'pod', name: 'default/client' };
 const OUTSIDE: TrafficFrom = { at: 'outside' };
 const LONG = 'payment-gateway-with-a-very-long-name-for-a-service';
@@ -127,7 +127,7 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
     const { node } = request.setting.backends[1]!;
     expect(find(picture, 'hop')).toHaveLength(Number(node.name !== 'worker-1'));
     expect(textsOf(picture, 'plate')).toEqual([
-      `W Service web ClusterIP ${request.setting.service.address}`,
+      `Service web ClusterIP ${request.setting.service.address}`,
     ]);
     const { dst, dport } = w().flights(request.root, 'SYN')[0]!.packet;
     const reply = `from ${dst}:${dport} ${request.setting.service.address}`;
@@ -501,7 +501,7 @@ it('[WO50] rules that an earlier mode left behind are drawn as that mode, and re
   w.mode('userspace');
   const request = w.curl(OUTSIDE, `http://${w.cluster.machines[1]!.ip}:30080`);
   expect(request.setting).toMatchObject({ mode: 'iptables', leftover: true });
-  expect(textsOf(drawn(request, 'find'), 'tspan')).toContain('rules left behind');
+  expect(textsOf(drawn(request, 'find'), 'text')).toContain('rules left behind');
   w.mode('nftables');
   expect(requestPaths(w.cluster, request.root)).toEqual([]);
 });

@@ -23,6 +23,7 @@ import { Drawing } from './drawing.ts';
 import { Facts } from './Facts.tsx';
 import { memoByValue } from './memoByValue.ts';
 import type { PathProps } from './PathProps.ts';
+import { PLANS } from './plans.ts';
 import { beatsOf } from './steps.ts';
 import './path.css';
 import './pathMotion.css';
@@ -113,7 +114,9 @@ export function PathPicture(props: PathProps) {
             </Layer>
           </Fragment>
         </div>
-        {large && !dimmed && <Controls {...{ d, menus, onBackend, onRule, openRule }} />}
+        {d.plan === PLANS.large && !dimmed && (
+          <Controls {...{ d, menus, onBackend, onRule, openRule }} />
+        )}
       </div>
       {!dimmed && <Facts d={d} captions={captions} />}
     </figure>

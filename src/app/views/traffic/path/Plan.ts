@@ -1,5 +1,5 @@
 import type { KernelMode } from '../../../../engine/api/ProxyMode.ts';
-import type { Box, Point } from './geometry.ts';
+import type { Point, Rect } from '../../../base/draw/geometry.ts';
 
 type Three<T> = readonly [T, T, T];
 
@@ -14,7 +14,7 @@ export interface Plan {
   readonly width: number;
   readonly height: number;
   readonly upright: boolean;
-  /** Only the large picture has menus, conntrack and counters. */
+  /** Only a large picture has menus, conntrack and counters. */
   readonly large: boolean;
   /** Font sizes. */
   readonly type: Readonly<Record<'title' | 'name' | 'text' | 'note', number>>;
@@ -23,26 +23,30 @@ export interface Plan {
   readonly spine: number;
   readonly border: number;
   readonly lane: number;
-  readonly client: Box;
-  readonly plate: Box;
+  readonly client: Rect;
+  readonly plate: Rect;
+  /** The table of connections in a large picture. Beside kube-proxy's connections it has only its name. */
+  readonly conntrack: Readonly<Record<'named' | 'withEntry', Rect>>;
   /** kube-proxy beside the path, and the tip of its arrow. */
-  readonly writer: Box;
+  readonly writer: Rect;
   readonly writes: Point;
   /** The titles of the lookup and of the pick, and the label "1 lookup". */
   readonly findTitle: Point;
   readonly pickTitle: Readonly<Record<KernelMode, Point>>;
   readonly lookup: Point;
   /** The first rung, the distance to the next, and the most rungs and thin rungs. */
-  readonly ladder: Readonly<{ first: Box; step: number; rungs: number; thin: number }>;
+  readonly ladder: Readonly<{ first: Rect; step: number; rungs: number; thin: number }>;
   /** Returns the corners from the rung at a height to the first die. */
   readonly fromRung: (y: number, across: number) => readonly Point[];
-  readonly map: Box;
+  readonly map: Rect;
   /** The corners from the map to its die. */
   readonly fromMap: readonly Point[];
   readonly dial: Readonly<{ hub: Point; radius: number; degrees: Three<number>; contact: number }>;
   /** userspace: kube-proxy, the x of its two connections, and the middle of its last turn. */
-  readonly arch: Readonly<{ box: Box; up: number; down: number; turn: Point; radius: number }>;
+  readonly arch: Readonly<{ box: Rect; up: number; down: number; turn: Point; radius: number }>;
   readonly connections: readonly [Point, Point];
+  /** The height from which a flag hangs on the second connection. */
+  readonly dialFlag: number;
   /** Returns the corners from kube-proxy's second connection to an exit. */
   readonly fromProxy: (across: number) => readonly Point[];
   /** Along: the dice, and the stretch in which wires cross before the gate. */

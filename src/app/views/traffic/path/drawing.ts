@@ -2,9 +2,10 @@ import type { CSSProperties } from 'react';
 import type { ModeTraits } from '../../../../engine/api/ProxyMode.ts';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import type { Point } from '../../../base/draw/geometry.ts';
 import type { ServiceCount } from './assumed.ts';
 import { assumed } from './assumed.ts';
-import type { Point } from './geometry.ts';
+
 import type { Card, Exit } from './layout.ts';
 import { cardsOf, exitsOf } from './layout.ts';
 import type { PathProps } from './PathProps.ts';

@@ -1,5 +1,5 @@
+import type { Point } from '../../../base/draw/geometry.ts';
 import type { Drawing } from './drawing.ts';
-import type { Point } from './geometry.ts';
 import type { Step } from './steps.ts';
 import { ipOf } from './steps.ts';
 
@@ -21,6 +21,8 @@ export interface Flag {
   readonly stays?: Point;
   /** Its type shrinks so that it is no wider than this. */
   readonly room?: number;
+  /** It ends before this x. The default is the end of the opened node. */
+  readonly right?: number;
 }
 
 /** From the middle of a die to the end of its odds, with the gaps beside a flag. */
@@ -30,10 +32,11 @@ function changed(key: FlagRow['key'], old: string, value: string): FlagRow {
   return old === value ? { key, value } : { key, value, old };
 }
 
-/** Returns the place of a flag on kube-proxy's second connection. */
-function atDial({ plan }: Drawing): Pick<Flag, 'side' | 'stays'> {
-  const y = plan.connections[1][1] + (plan.upright ? 56 : 62);
-  return { side: 'left', stays: [plan.arch.down + 14, y] };
+/** Returns the place of a flag on kube-proxy's second connection. If it touched the first, it would seem to join them. */
+function atDial({ plan: { arch, bends, dialFlag, upright } }: Drawing): Omit<Flag, 'rows'> {
+  if (upright) return { side: 'left', stays: [arch.down + 14, dialFlag] };
+  const right = bends[0] - 8;
+  return { side: 'below', stays: [arch.down, dialFlag], right, room: right - arch.up - 14 };
 }
 
 function ofReply(d: Drawing, { attempt }: Step): readonly Flag[] {

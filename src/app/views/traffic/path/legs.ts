@@ -1,7 +1,7 @@
 import type { PathAttempt } from '../../../../protocol/requestPath.ts';
+import type { Point } from '../../../base/draw/geometry.ts';
+import { lineThrough, middleOf } from '../../../base/draw/geometry.ts';
 import type { Drawing } from './drawing.ts';
-import type { Point } from './geometry.ts';
-import { lineThrough, middleOf } from './geometry.ts';
 import type { Card } from './layout.ts';
 import { contactAt, keyBox, ladderEnd } from './places.ts';
 import type { Step } from './steps.ts';
@@ -24,9 +24,9 @@ function leg(points: readonly Point[], motion?: Leg['motion']): Leg {
 /** Returns the points that all ways share. */
 function stationsOf(d: Drawing) {
   const { spine, border, lane, client, arch } = d.plan;
-  const socket = arch.box.y + arch.box.height;
+  const socket = arch.box.y + arch.box.h;
   return {
-    client: [spine, client.y + client.height],
+    client: [spine, client.y + client.h],
     door: [spine, border],
     plate: [spine, lane],
     corner: [spine + 30, ladderEnd(d)],

@@ -1,45 +1,50 @@
+import type { Point, Rect } from '../../../base/draw/geometry.ts';
+import { middleOf, rectAt, rectBetween } from '../../../base/draw/geometry.ts';
+import { textWidth } from '../../../base/draw/textWidth.ts';
 import type { Drawing } from './drawing.ts';
-import type { Box, Point } from './geometry.ts';
-import { box, boxBetween, middleOf } from './geometry.ts';
 import type { Card } from './layout.ts';
 import { pointAt } from './Plan.ts';
-import { textWidth } from './textWidth.ts';
 
 /** Returns the plate of the Service and of the address that the client calls. A large one grows to the left. */
-export function plateBox({ plan: { plate, large }, setting: { service } }: Drawing): Box {
+export function plateBox({ plan: { plate, large, type }, setting: { service } }: Drawing): Rect {
   if (!large) return plate;
-  const title = textWidth(`Service ${service.name}`) + 72;
-  const address = textWidth(service.by, 14) + textWidth(service.address, 16, true) + 34;
-  const width = Math.min(292, Math.max(plate.width, title, address));
-  return { ...plate, x: plate.x + plate.width - width, width };
+  const title = textWidth(`Service ${service.name}`, type.name);
+  const address = textWidth(`${service.by} ${service.address}`, type.text, 'mono');
+  const right = plate.x + plate.w;
+  const w = Math.min(right - 12, Math.max(plate.w, Math.max(title, address) + 1.4 * plate.h));
+  return { ...plate, x: right - w, w };
 }
 
 /** Returns the left edge of the user space; a client from outside is to the left of it. */
 export function nodeLeft({ plan: { client }, setting }: Drawing): number {
-  return setting.client.at === 'outside' ? client.x + client.width + 6 : 1;
+  return setting.client.at === 'outside' ? client.x + client.w + 6 : 1;
 }
 
 /** Returns the switch of externalTrafficPolicy, which only a client from outside has. */
-export function policyBox({ plan, setting: { client, service }, cards }: Drawing): Box | undefined {
+export function policyBox({
+  plan,
+  setting: { client, service },
+  cards,
+}: Drawing): Rect | undefined {
   if (!plan.large || client.at !== 'outside' || service.by === 'ClusterIP') return undefined;
-  return box((cards[0]?.local ? plan.width - 4 : plan.kernel) - 152, 6, 144, 26);
+  return rectAt((cards[0]?.local ? plan.width - 4 : plan.kernel) - 152, 6, 144, 26);
 }
 
 /** Returns kube-proxy of the userspace mode. Beside a client from outside, the node's name is above it. */
-export function archBox({ plan: { arch }, setting }: Drawing): Box {
+export function archBox({ plan: { arch }, setting }: Drawing): Rect {
   const lower = setting.client.at === 'outside' ? 12 : 0;
-  return { ...arch.box, y: arch.box.y + lower, height: arch.box.height - lower };
+  return { ...arch.box, y: arch.box.y + lower, h: arch.box.h - lower };
 }
 
 /** Returns the table of connections. */
-export function conntrackBox({ plan: { lane }, traits }: Drawing): Box {
-  return traits.relays ? box(322, lane - 16, 98, 32) : box(408, lane - 24, 246, 48);
+export function conntrackBox({ plan: { conntrack }, traits }: Drawing): Rect {
+  return traits.relays ? conntrack.named : conntrack.withEntry;
 }
 
-export function cardBox({ plan }: Drawing, { place }: Pick<Card, 'place'>): Box {
+export function cardBox({ plan }: Drawing, { place }: Pick<Card, 'place'>): Rect {
   const [along, across] = plan.cardSize;
   const middle = plan.cards[place]!;
-  return boxBetween(
+  return rectBetween(
     pointAt(plan, plan.card, middle - across / 2),
     pointAt(plan, plan.card + along, middle + across / 2),
   );
@@ -59,8 +64,8 @@ export function contactAt({ plan: { dial } }: Drawing, place: number): Point {
 export function ladderEnd({ plan, rungs, setting, traits }: Drawing): number {
   const match = rungs.find((r) => r.thin === 0 && r.entry.index === setting.own);
   if (match) return middleOf(match.box)[1];
-  const last = rungs.at(-1)?.box ?? { ...plan.ladder.first, height: 0 };
-  return last.y + last.height + (traits.relays ? 30 : 6);
+  const last = rungs.at(-1)?.box ?? { ...plan.ladder.first, h: 0 };
+  return last.y + last.h + (traits.relays ? 30 : 6);
 }
 
 /** Returns the label REDIRECT of the userspace mode. */
@@ -69,17 +74,17 @@ export function redirectAt(d: Drawing): Point {
 }
 
 /** Returns the map's middle row, which the key that is asked for has to itself. */
-export function keyBox({ plan: { map } }: Drawing): Box {
-  const height = (map.height - 32) / 3;
-  return box(map.x - 6, map.y + 16 + height, map.width + 12, height);
+export function keyBox({ plan: { map } }: Drawing): Rect {
+  const height = (map.h - 32) / 3;
+  return rectAt(map.x - 6, map.y + 16 + height, map.w + 12, height);
 }
 
 /** Returns the cell of one of the map's four other keys. */
-export function cellBox(d: Drawing, nth: number): Box {
+export function cellBox(d: Drawing, nth: number): Rect {
   const { map } = d.plan;
-  const [width, { height }] = [(map.width - 22) / 2, keyBox(d)];
+  const [width, { h: height }] = [(map.w - 22) / 2, keyBox(d)];
   const row = nth < 2 ? 0 : 2;
-  return box(map.x + 8 + (width + 6) * (nth % 2), map.y + 8 + row * (height + 8), width, height);
+  return rectAt(map.x + 8 + (width + 6) * (nth % 2), map.y + 8 + row * (height + 8), width, height);
 }
 
 /** Returns the verdict of the rule that stops a packet, beside the point where it ends. */

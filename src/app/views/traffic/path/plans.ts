@@ -1,5 +1,5 @@
-import type { Point } from './geometry.ts';
-import { box } from './geometry.ts';
+import type { Point } from '../../../base/draw/geometry.ts';
+import { rectAt } from '../../../base/draw/geometry.ts';
 import type { Plan } from './Plan.ts';
 
 const everyMode = (at: Point) => ({ iptables: at, ipvs: at, nftables: at });
@@ -14,26 +14,28 @@ const LARGE: Plan = {
   spine: 128,
   border: 160,
   lane: 214,
-  client: box(72, 44, 256, 80),
-  plate: box(72, 188, 232, 52),
-  writer: box(346, 44, 160, 60),
+  client: rectAt(72, 44, 256, 80),
+  plate: rectAt(72, 188, 232, 52),
+  conntrack: { named: rectAt(322, 198, 98, 32), withEntry: rectAt(408, 190, 246, 48) },
+  writer: rectAt(346, 44, 160, 60),
   writes: [384, 288],
   findTitle: [152, 270],
   pickTitle: everyMode([448, 270]),
   lookup: [48, 428],
-  ladder: { first: box(152, 291, 250, 28), step: 34, rungs: 6, thin: 17 },
+  ladder: { first: rectAt(152, 291, 250, 28), step: 34, rungs: 6, thin: 17 },
   fromRung: (y, across) => [
     [426, y],
     [426, across],
   ],
-  map: box(176, 306, 246, 172),
+  map: rectAt(176, 306, 246, 172),
   fromMap: [],
   dial: { hub: [330, 392], radius: 102, degrees: [-43.3, 0, 43.3], contact: 17 },
-  arch: { box: box(384, 28, 264, 106), up: 440, down: 590, turn: [614, 96], radius: 16 },
+  arch: { box: rectAt(384, 28, 264, 106), up: 440, down: 590, turn: [614, 96], radius: 16 },
   connections: [
     [440, 256],
     [590, 256],
   ],
+  dialFlag: 150,
   fromProxy: (across) => [[590, across]],
   dice: 472,
   die: 42,
@@ -54,6 +56,47 @@ const LARGE: Plan = {
   margins: [92, 65],
 };
 
+/** The large picture in the shape of a slide. Its width goes to larger type. */
+const SLIDE: Plan = {
+  ...LARGE,
+  width: 1260,
+  type: { title: 24, name: 22, text: 20, note: 17 },
+  spine: 160,
+  client: rectAt(110, 44, 300, 80),
+  plate: rectAt(80, 188, 316, 58),
+  conntrack: { named: rectAt(410, 198, 116, 32), withEntry: rectAt(540, 186, 320, 56) },
+  writer: rectAt(440, 44, 200, 64),
+  writes: [500, 288],
+  findTitle: [186, 270],
+  pickTitle: everyMode([590, 270]),
+  ladder: { ...LARGE.ladder, first: rectAt(186, 291, 340, 28) },
+  fromRung: (y, across) => [
+    [556, y],
+    [556, across],
+  ],
+  map: rectAt(210, 306, 330, 172),
+  dial: { ...LARGE.dial, hub: [440, 392] },
+  arch: { box: rectAt(480, 28, 340, 106), up: 546, down: 750, turn: [784, 96], radius: 17 },
+  connections: [
+    [546, 268],
+    [750, 268],
+  ],
+  fromProxy: (across) => [[750, across]],
+  dice: 620,
+  crossing: [704, 750],
+  gate: [796, [796, 504]],
+  gates: [
+    [782, [756, 504]],
+    [812, [838, 504]],
+  ],
+  translated: 846,
+  bends: [878, 904, 891],
+  kernel: 928,
+  card: 1010,
+  others: 956,
+  cardSize: [236, 94],
+};
+
 const WIDE: Plan = {
   width: 646,
   height: 360,
@@ -64,26 +107,28 @@ const WIDE: Plan = {
   spine: 40,
   border: 112,
   lane: 153,
-  client: box(12, 32, 150, 52),
-  plate: box(12, 138, 200, 30),
-  writer: box(180, 32, 124, 52),
+  client: rectAt(12, 32, 150, 52),
+  plate: rectAt(12, 134, 200, 40),
+  conntrack: LARGE.conntrack,
+  writer: rectAt(180, 32, 124, 52),
   writes: [236, 190],
   findTitle: [62, 188],
   pickTitle: everyMode([306, 172]),
   lookup: [20, 296],
-  ladder: { first: box(62, 204, 210, 27), step: 33, rungs: 4, thin: 9 },
+  ladder: { first: rectAt(62, 204, 210, 27), step: 33, rungs: 4, thin: 9 },
   fromRung: (y, across) => [
     [290, y],
     [290, across],
   ],
-  map: box(72, 201, 222, 126),
+  map: rectAt(72, 201, 222, 126),
   fromMap: [],
   dial: { hub: [212, 264], radius: 75, degrees: [-43.9, 0, 43.9], contact: 14 },
-  arch: { box: box(196, 18, 238, 74), up: 270, down: 390, turn: [410, 50], radius: 13 },
+  arch: { box: rectAt(196, 18, 238, 74), up: 270, down: 390, turn: [410, 50], radius: 13 },
   connections: [
     [270, 146],
     [390, 146],
   ],
+  dialFlag: 142,
   fromProxy: (across) => [[390, across]],
   dice: 328,
   die: 34,
@@ -110,27 +155,27 @@ const UPRIGHT: Plan = {
   height: 560,
   upright: true,
   spine: 30,
-  client: box(12, 32, 130, 52),
-  plate: box(12, 138, 192, 30),
-  writer: box(198, 32, 124, 52),
+  client: rectAt(12, 32, 130, 52),
+  plate: rectAt(12, 134, 192, 40),
+  writer: rectAt(198, 32, 124, 52),
   writes: [240, 198],
   findTitle: [52, 188],
   pickTitle: { iptables: [222, 337], ipvs: [250, 264], nftables: [14, 342] },
   lookup: [12, 296],
-  ladder: { first: box(52, 204, 240, 27), step: 33, rungs: 3, thin: 5 },
+  ladder: { first: rectAt(52, 204, 240, 27), step: 33, rungs: 3, thin: 5 },
   fromRung: (y, across) => [
     [312, y],
     [312, 320],
     [across, 320],
   ],
-  map: box(64, 201, 236, 118),
+  map: rectAt(64, 201, 236, 118),
   fromMap: [
     [322, 260],
     [322, 336],
     [167, 336],
   ],
   dial: { hub: [167, 270], radius: 76, degrees: [138, 90, 42], contact: 14 },
-  arch: { box: box(150, 14, 174, 78), up: 222, down: 306, turn: [304, 66], radius: 12 },
+  arch: { box: rectAt(150, 14, 174, 78), up: 222, down: 306, turn: [304, 66], radius: 12 },
   connections: [
     [246, 226],
     [274, 340],
@@ -139,6 +184,7 @@ const UPRIGHT: Plan = {
     [306, 384],
     [across, 384],
   ],
+  dialFlag: 396,
   dice: 360,
   crossing: [382, 402],
   gate: [416, [110, 416]],
@@ -157,7 +203,7 @@ const UPRIGHT: Plan = {
   margins: [53, 53],
 };
 
-/** The sizes of the picture: for a window, a blog's column and a phone. */
-export const PLANS = { large: LARGE, wide: WIDE, upright: UPRIGHT } as const;
+/** The sizes of the picture: for a window, a slide, a blog's column and a phone. */
+export const PLANS = { large: LARGE, slide: SLIDE, wide: WIDE, upright: UPRIGHT } as const;
 
 export type PathSize = keyof typeof PLANS;

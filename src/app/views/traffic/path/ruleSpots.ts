@@ -1,7 +1,7 @@
 import type { PathRule } from '../../../../protocol/requestPath.ts';
+import type { Rect } from '../../../base/draw/geometry.ts';
+import { rectAround } from '../../../base/draw/geometry.ts';
 import type { Drawing } from './drawing.ts';
-import type { Box } from './geometry.ts';
-import { boxAround } from './geometry.ts';
 import { isStack } from './layout.ts';
 import { cellBox, contactAt, keyBox, redirectAt, verdictAt } from './places.ts';
 
@@ -9,7 +9,7 @@ import { cellBox, contactAt, keyBox, redirectAt, verdictAt } from './places.ts';
 export interface RuleSpot {
   readonly kind: 'rung' | 'exit' | 'server' | 'cell' | 'die' | 'stop';
   readonly name: string;
-  readonly box: Box;
+  readonly box: Rect;
   readonly rule: PathRule;
 }
 
@@ -17,7 +17,7 @@ type Candidate = Omit<RuleSpot, 'rule'> & { readonly rule: PathRule | undefined 
 
 function ofLookup(d: Drawing): readonly Candidate[] {
   const { mode, entries, own, picker, service } = d.setting;
-  const rung = ({ index, address, rule }: (typeof entries)[number], box: Box): Candidate => {
+  const rung = ({ index, address, rule }: (typeof entries)[number], box: Rect): Candidate => {
     return { kind: 'rung', name: `${index + 1}: ${address || 'NodePorts'}`, box, rule };
   };
   const found = entries.filter((e) => e.index === own);
@@ -25,10 +25,10 @@ function ofLookup(d: Drawing): readonly Candidate[] {
     case 'iptables':
       return d.rungs.map(({ entry, box }) => rung(entry, box));
     case 'userspace':
-      return found.map((entry) => rung(entry, boxAround(redirectAt(d), 116, 32)));
+      return found.map((entry) => rung(entry, rectAround(redirectAt(d), 116, 32)));
     case 'ipvs': {
       const [x, y] = d.plan.dial.hub;
-      const box = boxAround([x - 8, y - 32], 130, 104);
+      const box = rectAround([x - 8, y - 32], 130, 104);
       return [{ kind: 'server', name: service.address, box, rule: picker }];
     }
     case 'nftables':
@@ -37,7 +37,7 @@ function ofLookup(d: Drawing): readonly Candidate[] {
           const box = i < found.length ? keyBox(d) : cellBox(d, i - found.length);
           return { kind: 'cell', name, box, rule };
         }),
-        { kind: 'die', name: '', box: boxAround(d.onExit(d.plan.dice), 52), rule: picker },
+        { kind: 'die', name: '', box: rectAround(d.onExit(d.plan.dice), 52), rule: picker },
       ];
   }
 }
@@ -49,9 +49,9 @@ export function ruleSpots(d: Drawing): readonly RuleSpot[] {
       ? contactAt(d, card.slot)
       : d.onExit(d.plan.dice, card.slot);
     const rule = isStack(card) ? undefined : d.setting.backends[card.members[0]!]!.rule;
-    return { kind: 'exit', name: card.number, box: boxAround(at, 44), rule };
+    return { kind: 'exit', name: card.number, box: rectAround(at, 44), rule };
   });
-  const box = boxAround(verdictAt(d), 92, 32);
+  const box = rectAround(verdictAt(d), 92, 32);
   const rule = d.steps[d.indexOf('stop')]?.attempt.rule;
   const all = [...ofLookup(d), ...exits, { kind: 'stop', name: '', box, rule } as const];
   return all.filter((s): s is RuleSpot => s.rule !== undefined);

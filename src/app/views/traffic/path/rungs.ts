@@ -1,13 +1,13 @@
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { PathEntry, PathSetting } from '../../../../protocol/requestPath.ts';
+import type { Rect } from '../../../base/draw/geometry.ts';
 import { leftOut } from './assumed.ts';
-import type { Box } from './geometry.ts';
 import type { Plan } from './Plan.ts';
 
 /** A rule of the list, or `thin` rungs for a run of rules, not to scale. */
 export interface Rung {
   readonly entry: PathEntry;
-  readonly box: Box;
+  readonly box: Rect;
   readonly thin: number;
 }
 
@@ -42,10 +42,10 @@ export function rungsOf(setting: PathSetting, { ladder }: Plan): readonly Rung[]
     const share = Math.min(1, 0.2 + (0.8 * entry.count) / THIN_FULL);
     const most = own >= 0 && entry.index > own ? 2 : Math.max(4, Math.round(ladder.thin * share));
     const thin = entry.rule ? 0 : Math.min(entry.count, most);
-    const height = thin > 0 ? thin * THIN_STEP - 2 : first.height;
-    const width = relays ? Math.round(first.width * 0.6) : first.width;
-    const box = { ...first, y, width, height };
-    y += height + step - first.height;
+    const height = thin > 0 ? thin * THIN_STEP - 2 : first.h;
+    const width = relays ? Math.round(first.w * 0.6) : first.w;
+    const box = { ...first, y, w: width, h: height };
+    y += height + step - first.h;
     return { entry, box, thin };
   });
 }

@@ -1,19 +1,19 @@
+import type { Rect } from '../../../base/draw/geometry.ts';
+import { rectAt } from '../../../base/draw/geometry.ts';
 import type { Drawing } from './drawing.ts';
-import type { Box } from './geometry.ts';
-import { box } from './geometry.ts';
 import { archBox, conntrackBox } from './places.ts';
 
 /** A part of the picture that opens a sentence on what it is. */
 interface TermSpot {
   /** Its texts are `term.<id>` in `path.json`. */
   readonly id: 'writer' | 'proxy' | 'conntrack' | 'table' | 'dnat' | 'snat';
-  readonly box: Box;
+  readonly box: Rect;
 }
 
 function gateSpots(d: Drawing): readonly TermSpot[] {
   if (d.exits.length === 0 || d.indexOf('stop') >= 0) return [];
   const { gate, gates, exits } = d.plan;
-  const around = (x: number): Box => box(x - 32, exits[0] - 22, 64, exits[2] - exits[0] + 76);
+  const around = (x: number): Rect => rectAt(x - 32, exits[0] - 22, 64, exits[2] - exits[0] + 76);
   if (!d.masquerades) return [{ id: 'dnat', box: around(gate[0]) }];
   return [
     { id: 'dnat', box: around(gates[0][1][0]) },

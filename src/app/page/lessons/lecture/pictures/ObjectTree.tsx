@@ -1,13 +1,13 @@
 import { MoveRight } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { PodCard } from '../../../../base/draw/cards.tsx';
+import { SlidePod } from './SlidePod.tsx';
 import { DRAWN_KINDS } from '../../../../../lessons/lecture/Lecture.ts';
-import { shortPodName } from '../../../../../protocol/podName.ts';
 import type { ObjectRow } from '../../../../../protocol/rows.ts';
 import { KindIcon } from '../../../../base/kit/KindIcon.tsx';
 import type { ClusterView } from '../../../../base/stores/clusterStore.ts';
 import { isSystem } from '../../../../base/stores/isSystem.ts';
 import type { Slide } from '../Slide.ts';
-import { PodCard } from './PodCard.tsx';
 import type { Remarks } from './Remarks.ts';
 
 const KINDS: readonly string[] = DRAWN_KINDS;
@@ -87,13 +87,16 @@ function Chain({ top, isAlone, ...props }: ChainProps) {
       )}
       <div className={light.includes('Pod') ? 'pods lit' : 'pods'}>
         {gone.map(({ name }) => (
-          <div key={name} className="slide-pod gone">
-            <s className="cut">{shortPodName(name, top?.name ?? name)}</s>
-            <small>{t('pod.deleted')}</small>
-          </div>
+          <PodCard
+            key={name}
+            pod={{ name, namespace: top?.namespace ?? '', workload: top?.name ?? name }}
+            className="deleted"
+          >
+            <b className="tag">{t('pod.deleted')}</b>
+          </PodCard>
         ))}
         {shown.map((pod) => (
-          <PodCard
+          <SlidePod
             key={pod.uid}
             pod={pod}
             tag={marked.includes(pod.uid) ? t(isBefore ? 'pod.leaving' : 'pod.new') : undefined}

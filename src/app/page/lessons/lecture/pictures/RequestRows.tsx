@@ -1,7 +1,8 @@
 import { RotateCw } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { shortPodName } from '../../../../../protocol/podName.ts';
 import type { RequestPath } from '../../../../../protocol/requestPath.ts';
+import { PodCard, ServiceCard } from '../../../../base/draw/cards.tsx';
+import { READY } from '../../../../base/draw/things.ts';
 import { Mark } from '../../../../base/kit/Mark.tsx';
 import { SLOTS } from '../../../../views/traffic/path/tally.ts';
 
@@ -35,13 +36,11 @@ function Backends({ requests }: Pick<Props, 'requests'>) {
   const { service, backends = [] } = requests[0]?.setting ?? {};
   return (
     <p className="backends">
-      {service && <b>Service {service.name} →</b>}
-      {backends.slice(0, BACKENDS_MAX).map(({ name, workload }) => (
-        <span key={name} className={refusing.includes(name) ? 'failed' : undefined}>
-          <Mark name={refusing.includes(name) ? 'error' : 'ready'} size={26} />
-          {shortPodName(name, workload)}
-          {refusing.includes(name) && <b>{t('backend.refuses')}</b>}
-        </span>
+      {service && <ServiceCard service={service} />}→
+      {backends.slice(0, BACKENDS_MAX).map((pod) => (
+        <PodCard key={pod.name} pod={{ ...pod, condition: pod.ready ? READY : undefined }}>
+          {refusing.includes(pod.name) && <b className="failed">{t('backend.refuses')}</b>}
+        </PodCard>
       ))}
       {backends.length > BACKENDS_MAX && `+${backends.length - BACKENDS_MAX}`}
     </p>

@@ -1,10 +1,10 @@
+import { rectStyle } from '../../../../base/draw/geometry.ts';
 import { flagPlace } from '../../../../base/graph/flagPlace.ts';
 import type { Layout } from '../../../../base/graph/layout.ts';
 import type { Route } from '../../../../base/graph/route.ts';
 import { along, routePathData } from '../../../../base/graph/route.ts';
 import { machineOf } from '../../../../base/story/actors.ts';
 import type { Hop } from '../../../../base/story/Hop.ts';
-import { boxStyle } from '../../../../panels/canvas/boxStyle.ts';
 import { hopFlag } from '../../../../panels/canvas/hopFlag.ts';
 import { useWaitingCount, waysOf } from '../../../../panels/canvas/useLitWays.ts';
 
@@ -55,7 +55,7 @@ export function SlideHop({ l, hop }: { l: Layout; hop: Hop }) {
         ))}
       </svg>
       {text !== '' && (
-        <b className={`flag ${hue}`} style={boxStyle({ ...flag, x })}>
+        <b className={`flag ${hue}`} style={rectStyle({ ...flag, x })}>
           {text}
         </b>
       )}

@@ -47,13 +47,15 @@ function ClusterPicture({ step, chapter, slide, height, remarks }: Props & { rem
   const { file, hop, isBefore = false } = slide;
   const commands = commandsOf(step, slide);
   const hasRoom = file === undefined || (remarks.size === 0 && leavesRoom(file, step.lines));
+  // If the wrong answers of a question were pale, the map would give the right one away.
+  const choices = step.kind === 'question' ? step.options.map((option) => option.value) : [];
   const showsFile = file !== undefined && !(hop && !hasRoom);
   return (
     <>
       {showsFile && <FileCard name={step.file!} text={file} lit={step.lines} remarks={remarks} />}
       {(hasRoom || !showsFile) && (
         <SlideMap
-          parts={step.parts ?? chapter.parts}
+          parts={[...(step.parts ?? chapter.parts), ...choices]}
           light={step.light}
           remarks={file === undefined ? remarks : new Map()}
           hop={hop}

@@ -1,6 +1,6 @@
 import { objectOfRow } from '../../../../../protocol/gateways.ts';
 import type { Box } from '../../../../base/graph/layout.ts';
-import { boxAround, type Point } from '../../../../base/graph/route.ts';
+import { type Point, rectBetween } from '../../../../base/draw/geometry.ts';
 import { BROWSER, type Places } from '../../Places.ts';
 import type { Sign, Wire } from './Drawing.ts';
 import { namespaceInKey } from './keys.ts';
@@ -148,7 +148,7 @@ function wayByService(sheet: Sheet, from: string, pod: string): Point[] | undefi
 function inkOf({ wires, signs }: Sheet): Box[] {
   const segments = wires
     .filter((wire) => wire.look !== 'tether')
-    .flatMap(({ points }) => points.slice(1).map((end, i) => boxAround(points[i]!, end)));
+    .flatMap(({ points }) => points.slice(1).map((end, i) => rectBetween(points[i]!, end)));
   return [...segments, ...signs.map(({ at: [x, y] }) => ({ x: x - 12, y: y - 12, w: 24, h: 24 }))];
 }
 

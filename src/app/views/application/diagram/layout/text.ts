@@ -1,4 +1,4 @@
-import { letterWidth } from '../../../../base/kit/letterWidth.ts';
+import { textWidth } from '../../../../base/draw/textWidth.ts';
 
 /** Font size, line height, padding and font of each style. The padding is the room beside the letters. */
 const STYLES = {
@@ -71,8 +71,7 @@ export function widthOf(...spans: readonly Span[]): number {
   let width = 0;
   for (const { text, style } of spans) {
     const [size, , padding, font] = STYLES[style];
-    for (const letter of text) width += (letterWidth(letter, font) * size) / 100;
-    width += padding;
+    width += textWidth(text, size, font) + padding;
   }
   return Math.ceil(width);
 }

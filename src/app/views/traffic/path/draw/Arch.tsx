@@ -1,14 +1,15 @@
 import { useTranslation } from 'react-i18next';
 import { growingRules } from '../../../../../engine/network/latency/responseTime.ts';
+import { middleOf } from '../../../../base/draw/geometry.ts';
+import { Box, Disc, Plate, Text } from '../../../../base/draw/shapes.tsx';
+import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
 import { timeText } from '../../timeText.ts';
 import type { Drawing, Moment } from '../drawing.ts';
-import { middleOf } from '../geometry.ts';
 import type { Card } from '../layout.ts';
 import { archBox, redirectAt } from '../places.ts';
 import { requestTime } from '../requestTime.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Label, Pill } from './marks.tsx';
 import { Rungs } from './Rungs.tsx';
 import { FindTitle } from './titles.tsx';
 
@@ -26,23 +27,29 @@ export function Redirects({ d }: Drawn) {
       {run &&
         d.plan.large &&
         ['both.1', 'both.2'].map((key, i) => (
-          <Label
+          <Text
             key={key}
-            at={[run.x + run.width + 10, middleOf(run)[1] - 9 + 18 * i]}
-            look="soft"
+            at={[run.x + run.w + 10, middleOf(run)[1] - 9 + 18 * i]}
+            font="sans"
+            tone="ink-2"
             size={14}
           >
             {t(key)}
-          </Label>
+          </Text>
         ))}
       {target && (
-        <At when={d.moment('find')}>
+        <When when={d.moment('find')}>
           {(found) => (
-            <Pill at={redirectAt(d)} tone={found ? 'lit' : ''} size={d.plan.type.text}>
+            <Plate
+              hollow
+              at={redirectAt(d)}
+              tone={found ? 'data' : 'ink-3'}
+              size={d.plan.type.text}
+            >
               {target}
-            </Pill>
+            </Plate>
           )}
-        </At>
+        </When>
       )}
     </g>
   );
@@ -61,7 +68,7 @@ function Turns({ d }: Drawn) {
   const { turn, radius } = d.plan.arch;
   const xOf = (nth: number): number => turn[0] - 2.4 * radius * (d.exits.length - 1 - nth);
   return (
-    <At when={when}>
+    <When when={when}>
       {(done) =>
         d.exits.map((card, nth) => (
           <g
@@ -70,18 +77,19 @@ function Turns({ d }: Drawn) {
             data-part="turn"
           >
             <circle cx={xOf(nth)} cy={turn[1]} r={radius} />
-            <Label
+            <Text
               at={[xOf(nth), turn[1]]}
-              look="centre heavy"
+              align="middle"
               size={radius + 2}
               max={2 * radius - 5}
+              whole
             >
               {card.number}
-            </Label>
+            </Text>
           </g>
         ))
       }
-    </At>
+    </When>
   );
 }
 
@@ -104,34 +112,36 @@ export function Arch({ d }: Drawn) {
     large && proxied && d.request?.ok && requestTime(d.request, d.count.services, d.later).proxy;
   return (
     <g className={proxied && proxyRuns ? undefined : 'unused'} data-part="arch">
-      <rect className="solid" {...box} rx={13} />
-      <Label at={[left, top]} look="heavy inverse" size={large ? 24 : 19}>
+      <Box rect={box} round={13} fill="ink-1" />
+      <Text at={[left, top]} tone="panel" size={type.title + 4}>
         kube-proxy
-      </Label>
+      </Text>
       {cost && (
-        <Label at={[box.x + box.width - 16, top + 1]} look="end heavy inverse" size={20} max={90}>
+        <Text at={[box.x + box.w - 16, top + 1]} align="end" tone="panel" size={20} max={90} whole>
           {`+${timeText(cost).join(' ')}`}
-        </Label>
+        </Text>
       )}
-      <Label
+      <Text
         at={[left, large || upright ? arch.turn[1] : top + 26]}
-        look="inverse"
+        font="sans"
+        tone="panel"
         size={type.text}
         max={arch.turn[0] - 6 * arch.radius - left}
+        whole
       >
         {t(proxyRuns ? how : 'down')}
-      </Label>
+      </Text>
       <Turns d={d} />
       {legs.map(({ x, opened }, i) => (
         <g key={x}>
-          <circle className="listener" cx={x} cy={box.y + box.height} r={7} />
-          <At when={opened}>
+          <Disc at={[x, box.y + box.h]} radius={7} fill="panel" tone="data" width={4} />
+          <When when={opened}>
             {(open) => (
-              <Pill at={connections[i]!} tone={open ? 'lit' : ''} size={large ? 16 : 13}>
+              <Plate hollow at={connections[i]!} tone={open ? 'data' : 'ink-3'} size={type.text}>
                 {t('connection', { number: i + 1 })}
-              </Pill>
+              </Plate>
             )}
-          </At>
+          </When>
         </g>
       ))}
     </g>

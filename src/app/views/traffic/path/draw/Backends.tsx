@@ -1,69 +1,79 @@
 import { useTranslation } from 'react-i18next';
 import type { PathAttempt } from '../../../../../protocol/requestPath.ts';
+import { fitName } from '../../../../base/draw/fitText.ts';
+import type { Point } from '../../../../base/draw/geometry.ts';
+import { middleOf } from '../../../../base/draw/geometry.ts';
+import { Box, Disc, Text } from '../../../../base/draw/shapes.tsx';
+import type { Font } from '../../../../base/draw/textWidth.ts';
+import { PodShape, PodTitle } from '../../../../base/draw/thingShapes.tsx';
+import type { DrawnPod } from '../../../../base/draw/things.ts';
+import { READY } from '../../../../base/draw/things.ts';
+import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
-import type { Point } from '../geometry.ts';
-import { middleOf } from '../geometry.ts';
 import type { Card } from '../layout.ts';
 import { isStack } from '../layout.ts';
 import { memoByValue } from '../memoByValue.ts';
 import { cardBox } from '../places.ts';
 import { ipOf, QUICK_TRAVEL_MS } from '../steps.ts';
-import { fitName } from '../textWidth.ts';
 import { Counter } from './Counter.tsx';
 import type { Drawn } from './marks.tsx';
-import { At, Chip, Label, Wall } from './marks.tsx';
+import { Wall } from './marks.tsx';
 
 interface CardProps extends Drawn {
   readonly card: Card;
 }
 
-/** Returns where a card's title (0) or second line (1) begins, its width and its anchor. */
-function lineOf({ d, card }: CardProps, nth: number): { at: Point; max: number; look: string } {
-  const { x, y, width } = cardBox(d, card);
-  if (d.plan.upright)
-    return { at: [x + width / 2, y + 25 + 19 * nth], max: width - 8, look: 'centre' };
-  const [indent, down] = d.plan.large ? [nth ? 20 : 40, 22 + 27 * nth] : [18, 19 + 23 * nth];
-  return { at: [x + indent, y + down], max: width - indent - 6, look: '' };
+/** Returns where a card's title (0) or second line (1) begins, and its width. */
+function lineOf({ d, card }: CardProps, nth: number): { at: Point; max: number } {
+  const { x, y, w } = cardBox(d, card);
+  // The socket lies on the upper edge of an upright card, and else on its left edge.
+  if (d.plan.upright) return { at: [x + 6, y + 25 + 19 * nth], max: w - 10 };
+  const [indent, down] = d.plan.large
+    ? [nth ? 20 : 10, 22 + 27 * nth]
+    : [nth ? 18 : 10, 16 + 25 * nth];
+  return { at: [x + indent, y + down], max: w - indent - 8 };
 }
 
 /** A card's second line: its address, or what has happened there. */
 function Note({ d, card, reached }: CardProps & { reached: PathAttempt | undefined }) {
   const { t } = useTranslation('path');
-  const { at, max, look } = lineOf({ d, card }, 1);
   const { backends, client } = d.setting;
-  const says = (): readonly [text: string, look: string] => {
-    if (reached?.end === 'refused') return [t('refuses'), 'heavy bad'];
-    if (reached?.end === 'ingress') return ['NetworkPolicy', 'heavy bad'];
-    if (isStack(card)) return [t('ofPods', { pods: formatNumber(backends.length) }), 'soft'];
+  const says = (): readonly [text: string, tone: string, font: Font] => {
+    if (reached?.end === 'refused') return [t('refuses'), 'fail', 'bold'];
+    if (reached?.end === 'ingress') return ['NetworkPolicy', 'fail', 'bold'];
+    if (isStack(card))
+      return [t('ofPods', { pods: formatNumber(backends.length) }), 'ink-2', 'sans'];
     if (reached?.end === 'accepted' && client.at === 'outside' && d.plan.large)
-      return [`${t('sees')} ${ipOf(reached.translated.from)}`, 'heavy data'];
-    return [backends[card.members[0]!]!.ip, 'code soft'];
+      return [`${t('sees')} ${ipOf(reached.translated.from)}`, 'data', 'bold'];
+    return [backends[card.members[0]!]!.ip, 'ink-2', 'mono'];
   };
-  const [text, tone] = says();
+  const [text, tone, font] = says();
   return (
-    <Label {...{ at, max }} look={`${look} ${tone}`} size={d.plan.type.text}>
+    <Text {...lineOf({ d, card }, 1)} {...{ tone, font }} size={d.plan.type.text} whole>
       {text}
-    </Label>
+    </Text>
   );
+}
+
+/** Returns the Pod of a card. A stack is named by its number of Pods. */
+function usePodOf({ d, card }: CardProps): DrawnPod {
+  const { t } = useTranslation('path');
+  const backend = d.setting.backends[card.members[0]!]!;
+  if (!isStack(card)) return { ...backend, condition: backend.ready ? READY : undefined };
+  return { ...backend, name: t('more', { more: formatNumber(card.members.length) }) };
 }
 
 const Title = memoByValue(
   function Title({ d, card }: CardProps) {
-    const { t } = useTranslation('path');
+    const { at, max } = lineOf({ d, card }, 0);
     const { large, type } = d.plan;
-    const { namespace, name, workload } = d.setting.backends[card.members[0]!]!;
-    const { at, max, look } = lineOf({ d, card }, 0);
-    const more = t('more', { more: formatNumber(card.members.length) });
-    const own = fitName(name, max, large ? type.name : 13);
     return (
-      <>
-        {large && workload !== '' && (
-          <Chip at={[at[0] - 17, at[1]]} namespace={namespace} name={workload} />
-        )}
-        <Label {...{ at, max }} look={`bold ${look}`} size={type.name}>
-          {isStack(card) ? more : own}
-        </Label>
-      </>
+      <PodTitle
+        pod={usePodOf({ d, card })}
+        at={at}
+        width={max}
+        size={large ? type.name : type.text}
+      />
     );
   },
   ({ d, card }) => [card, d.setting.backends[card.members[0]!], d.plan.cardSize],
@@ -82,29 +92,30 @@ function BackendCard({ d, card }: CardProps) {
     .map((s) => s.attempt)
     .find((a) => a.end === 'ingress' && d.cardOf(a) === card);
   const box = cardBox(d, card);
+  const frame = { pod: usePodOf({ d, card }), size: plan.type.name };
   const socket = d.onCard(plan.card, card);
   return (
     <g className={card.exit === undefined ? 'unused' : undefined} data-part="backend">
-      {isStack(card) && <rect className="card" {...box} x={box.x + 4} y={box.y + 4} rx={8} />}
-      <rect className="card" {...box} rx={8} />
-      <At key={d.request?.id} when={when}>
-        {(done) => done && <rect className={`card ${state}`} {...box} rx={8} />}
-      </At>
+      {isStack(card) && <PodShape {...frame} rect={{ ...box, x: box.x + 4, y: box.y + 4 }} />}
+      <PodShape {...frame} rect={box} />
+      <When key={d.request?.id} when={when}>
+        {(done) => done && state !== '' && <Box className={state} rect={box} round={8} />}
+      </When>
       <Title d={d} card={card} />
-      <At when={changesNote && when}>
+      <When when={changesNote && when}>
         {(done) => <Note d={d} card={card} reached={done ? reached : undefined} />}
-      </At>
+      </When>
       {plan.large && <Counter d={d} card={card} />}
       {walled && <Wall d={d} at={d.onCard(plan.card - 18, card)} height={plan.cardSize[1] - 8} />}
       {walled && plan.large && (
-        <Label at={[box.x - 24, box.y + box.height + 9]} look="bold bad" size={13}>
-          {`NetworkPolicy ${fitName(walled.policies.join(', '), 104, 13)}`}
-        </Label>
+        <Text at={[box.x - 24, box.y + box.h + 9]} tone="fail" size={13}>
+          {`NetworkPolicy ${fitName(walled.policies.join(', '), 13, 104)}`}
+        </Text>
       )}
-      <circle className="socket" cx={socket[0]} cy={socket[1]} r={12} />
-      <Label at={socket} look="centre heavy soft" size={14} max={21}>
+      <Disc at={socket} radius={12} fill="raised" tone="line-3" />
+      <Text at={socket} align="middle" tone="ink-2" size={14} max={21} whole>
         {card.number}
-      </Label>
+      </Text>
     </g>
   );
 }
@@ -119,9 +130,9 @@ function EgressPolicies({ d }: Drawn) {
     <>
       {!d.bypasses && <Wall d={d} at={at} height={exits[2] - exits[0] + 36} />}
       {large && (
-        <Label at={[kernel - 8, 250]} look="end bold bad" size={16}>
-          {fitName(attempt.policies.join(', '), 180, 16)}
-        </Label>
+        <Text at={[kernel - 8, 250]} align="end" tone="fail" size={16}>
+          {fitName(attempt.policies.join(', '), 16, 180)}
+        </Text>
       )}
     </>
   );
@@ -134,10 +145,10 @@ export function Backends({ d }: Drawn) {
     const box = cardBox(d, { place: 1 });
     return (
       <>
-        <rect className="card vacant" {...box} rx={8} />
-        <Label at={middleOf(box)} look="centre bold soft" max={box.width - 8}>
+        <Box rect={box} round={8} tone="line-3" dashed />
+        <Text at={middleOf(box)} align="middle" tone="ink-2" max={box.w - 8} size={18} whole>
           {t('noEndpoints')}
-        </Label>
+        </Text>
       </>
     );
   }

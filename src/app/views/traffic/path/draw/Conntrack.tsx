@@ -1,9 +1,10 @@
 import { useTranslation } from 'react-i18next';
+import { middleOf } from '../../../../base/draw/geometry.ts';
+import { Box, Text } from '../../../../base/draw/shapes.tsx';
+import { When } from './marks.tsx';
 import type { Drawing, Moment } from '../drawing.ts';
-import { middleOf } from '../geometry.ts';
 import { conntrackBox } from '../places.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Label } from './marks.tsx';
 
 /** Returns the moment at which a packet takes the lane of tracked connections. */
 function laneUsedAt(d: Drawing, part: number): Moment {
@@ -14,7 +15,7 @@ function laneUsedAt(d: Drawing, part: number): Moment {
 
 function Entry({ d, used }: Drawn & { used: boolean }) {
   const { t } = useTranslation('path');
-  const { x, y, width } = conntrackBox(d);
+  const box = conntrackBox(d);
   const first = d.request?.first;
   const isRewritten = first !== undefined && first.sent.to !== first.translated.to;
   const entry = isRewritten ? `${first.sent.to} → ${first.translated.to}` : t('unchanged');
@@ -23,18 +24,22 @@ function Entry({ d, used }: Drawn & { used: boolean }) {
   const isKept = first?.end !== 'egress' && !isLocalDrop;
   const written = d.setting.service.by === 'Headless' ? d.moment('track', 0.5) : d.bypasses;
   return (
-    <At when={isKept && (written || d.moment('dnat', 0.45))}>
+    <When when={isKept && (written || d.moment('dnat', 0.45))}>
       {(known) => (
-        <Label
-          at={[x + width / 2, y + 35]}
-          look={`centre ${known ? `${isRewritten ? 'code' : ''} ${used ? 'heavy' : 'soft'}` : 'faint'}`}
-          size={14}
-          max={width - 14}
+        <Text
+          at={[middleOf(box)[0], box.y + box.h * 0.73]}
+          align="middle"
+          font={known && isRewritten ? 'mono' : 'sans'}
+          heavy={used}
+          tone={known ? 'ink-1' : 'ink-3'}
+          size={d.plan.type.note}
+          max={box.w - 14}
+          whole
         >
           {known ? entry : t('noEntry')}
-        </Label>
+        </Text>
       )}
-    </At>
+    </When>
   );
 }
 
@@ -44,20 +49,21 @@ export function Conntrack({ d }: Drawn) {
   const { relays, hasVirtualServers } = d.traits;
   const box = conntrackBox(d);
   return (
-    <At when={laneUsedAt(d, relays ? 0.7 : 0.3)}>
+    <When when={laneUsedAt(d, relays ? 0.7 : 0.3)}>
       {(used) => (
         <g data-part="conntrack">
-          <rect className={`entry ${used ? 'lit' : ''}`} {...box} rx={8} />
-          <Label
+          <Box className={`entry ${used ? 'lit' : ''}`} rect={box} round={8} />
+          <Text
             at={[middleOf(box)[0], box.y + 16]}
-            look={`centre bold ${used ? 'data' : 'soft'}`}
-            size={16}
+            align="middle"
+            tone={used ? 'data' : 'ink-2'}
+            size={d.plan.type.text}
           >
             {hasVirtualServers ? t('table') : 'conntrack'}
-          </Label>
+          </Text>
           {!relays && <Entry d={d} used={used} />}
         </g>
       )}
-    </At>
+    </When>
   );
 }

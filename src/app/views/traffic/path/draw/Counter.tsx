@@ -1,3 +1,5 @@
+import { Text } from '../../../../base/draw/shapes.tsx';
+import { When } from './marks.tsx';
 import type { Drawing, Moment } from '../drawing.ts';
 import type { Card } from '../layout.ts';
 import { cardBox } from '../places.ts';
@@ -5,7 +7,6 @@ import { QUICK_TRAVEL_MS } from '../steps.ts';
 import type { Slot, Tally } from '../tally.ts';
 import { SLOTS } from '../tally.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Label } from './marks.tsx';
 
 const SLOT_STEP = 9;
 
@@ -22,7 +23,7 @@ function countedAt(d: Drawing): Moment {
 export function Counter({ d, card }: Drawn & { card: Card }) {
   const own = new Set(card.members.map((i) => d.setting.backends[i]!.address));
   const box = cardBox(d, card);
-  const [left, y] = [box.x + 15, box.y + box.height - 16];
+  const [left, y] = [box.x + 15, box.y + box.h - 16];
   const { slots } = d.after;
   const newest = slots.find((s) => s.id === d.request?.id);
   const fails = (slot: Slot): boolean => slot.failed.some((address) => own.has(address));
@@ -34,10 +35,10 @@ export function Counter({ d, card }: Drawn & { card: Card }) {
     const cross = `M${x + 0.5},${y - 3}l6,6m0,-6l-6,6`;
     return fails(slot) && <path key={slot.id} className="slot-failed" d={cross} />;
   };
-  const count = (tally: Tally, look = '') => (
-    <Label at={[box.x + box.width - 9, y - 6]} look={`end heavy ${look}`} size={28} max={38}>
+  const count = (tally: Tally, tone?: string) => (
+    <Text at={[box.x + box.w - 9, y - 6]} align="end" tone={tone} size={28} max={38} whole>
       {String([...own].reduce((sum, address) => sum + (tally.counts[address] ?? 0), 0))}
-    </Label>
+    </Text>
   );
   const served = newest !== undefined && own.has(newest.served);
   return (
@@ -45,14 +46,14 @@ export function Counter({ d, card }: Drawn & { card: Card }) {
       <path className="slot-empty" d={`M${left + 3.5},${y}h${SLOT_STEP * (SLOTS - 1) + 1}`} />
       {slots.filter((s) => s !== newest).map(mark)}
       {newest && (served || fails(newest)) ? (
-        <At key={newest.id} when={countedAt(d)}>
+        <When key={newest.id} when={countedAt(d)}>
           {(done) => (
             <>
               {done && mark(newest)}
-              {count(done ? d.after : d.before, done && served ? 'data' : '')}
+              {count(done ? d.after : d.before, done && served ? 'data' : undefined)}
             </>
           )}
-        </At>
+        </When>
       ) : (
         count(d.after)
       )}

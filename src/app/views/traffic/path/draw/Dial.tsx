@@ -1,11 +1,13 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Disc, Text } from '../../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { When } from './marks.tsx';
 import type { Card } from '../layout.ts';
 import { contactAt } from '../places.ts';
 import { eligibleCount } from '../steps.ts';
-import { textWidth } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Chevron, Label } from './marks.tsx';
+import { Chevron } from './marks.tsx';
 import { FindTitle, PickTitle } from './titles.tsx';
 
 /** Ticks that are closer together than these cannot be seen apart. */
@@ -26,34 +28,38 @@ export function DialFace({ d, hasMenu }: Drawn & { hasMenu: boolean }) {
   const { dial, large, upright, type } = d.plan;
   const [x, y] = dial.hub;
   const ticks = Math.min(eligibleCount(d.setting), TICKS_MAX);
-  const circle = { cx: x, cy: y };
+
   const below = large ? 68 : upright ? -38 : 38;
   return (
     <g className={own < 0 || d.bypasses ? 'unused' : undefined}>
-      <circle className="dial" {...circle} r={dial.radius} />
+      <Disc at={dial.hub} radius={dial.radius} fill="pale" tone="mode" width={6} />
       {ticks > 3 && (
         <circle
           className="ticks"
-          {...circle}
+          cx={x}
+          cy={y}
           r={dial.radius - 8}
           pathLength={ticks}
           strokeDasharray={`${ticks / 260} ${1 - ticks / 260}`}
         />
       )}
       {large && (
-        <Label at={[x - 8, y + 42]} look="centre heavy" size={28}>
+        <Text at={[x - 8, y + 42]} align="middle" size={28}>
           {scheduler}
-        </Label>
+        </Text>
       )}
       {hasMenu && <Chevron at={[x + 4 + textWidth(scheduler, 28) / 2, y + 45]} />}
-      <Label
+      <Text
         at={[upright ? x : x - 6, y + below]}
-        look="centre soft"
+        align="middle"
+        font="sans"
+        tone="ink-2"
         size={type.text}
         max={dial.radius + 14}
+        whole
       >
         {t(`scheduler.${scheduler}`, { defaultValue: '' })}
-      </Label>
+      </Text>
     </g>
   );
 }
@@ -77,22 +83,22 @@ export function Dial({ d }: Drawn) {
     <>
       {large && <FindTitle d={d}>{t('server')}</FindTitle>}
       <PickTitle d={d} mode="ipvs" how={titleOf(d.setting.scheduler)} />
-      <Label at={lookup} look="heavy hue" size={type.title}>
+      <Text at={lookup} tone="mode" size={type.title}>
         {t('lookup')}
-      </Label>
+      </Text>
       {d.exits.map((card) => {
         const at = contactAt(d, card.slot);
         return (
-          <At key={card.place} when={card === d.picked && d.moment('pick', 0.4)}>
+          <When key={card.place} when={card === d.picked && d.moment('pick', 0.4)}>
             {(hit) => (
               <g className={`path-contact ${hit ? 'hit' : ''}`} data-part="contact">
                 <circle cx={at[0]} cy={at[1]} r={dial.contact} />
-                <Label at={at} look="centre heavy" size={type.name} max={2 * dial.contact - 6}>
+                <Text at={at} align="middle" size={type.name} max={2 * dial.contact - 6} whole>
                   {card.number}
-                </Label>
+                </Text>
               </g>
             )}
-          </At>
+          </When>
         );
       })}
       <g transform={`translate(${dial.hub.join(' ')}) scale(${scale})`}>
@@ -101,7 +107,7 @@ export function Dial({ d }: Drawn) {
           style={style}
           d={`M0,-13L66,-7V-16L${POINTER},0 66,16V7L0,13z`}
         />
-        <circle className="hub" r={16} />
+        <Disc at={[0, 0]} radius={16} fill="panel" tone="mode" width={16} />
       </g>
     </>
   );

@@ -1,9 +1,10 @@
-import { boxBetween } from '../geometry.ts';
+import { rectBetween } from '../../../../base/draw/geometry.ts';
+import { Box, Disc, Plate, Text } from '../../../../base/draw/shapes.tsx';
+import { When } from './marks.tsx';
 import { verdictAt } from '../places.ts';
 import type { Plan } from '../Plan.ts';
 import { pointAt } from '../Plan.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Label, Pill } from './marks.tsx';
 
 interface GateProps extends Drawn {
   readonly name: string;
@@ -17,37 +18,40 @@ interface GateProps extends Drawn {
 function Gate({ d, name, place: [along, label], part, shares }: GateProps) {
   const { plan } = d;
   const [half, pad] = plan.large ? [11, 20] : [10, 16];
-  const bar = boxBetween(
+  const bar = rectBetween(
     pointAt(plan, along - half, plan.exits[0] - pad),
     pointAt(plan, along + half, plan.exits[2] + pad),
   );
   return (
-    <At when={d.moment('dnat', part)}>
+    <When when={d.moment('dnat', part)}>
       {(passed) => (
-        <g className={`path-gate ${passed ? 'crossed' : ''}`} data-part={name}>
-          {!shares && <rect {...bar} rx={half} />}
+        <g data-part={name}>
+          {!shares && (
+            <Box rect={bar} round={half} fill="panel" tone={passed ? 'ink-1' : 'ink-3'} width={3} />
+          )}
           {d.exits.map((card) => {
             const lit = passed && card === d.picked;
-            const [cx, cy] = d.onExit(along, card.exit);
+            const at = d.onExit(along, card.exit);
             return (
-              <circle
+              <Disc
                 key={card.place}
-                className={lit ? 'lit' : undefined}
-                {...{ cx, cy }}
-                r={lit ? 7 : 3.5}
+                at={at}
+                radius={lit ? 7 : 3.5}
+                fill={lit ? 'data' : 'line-3'}
               />
             );
           })}
-          <Label
+          <Text
             at={label}
-            look={`centre heavy ${passed ? '' : 'faint'}`}
-            size={plan.large ? 20 : 14}
+            align="middle"
+            tone={passed ? 'ink-1' : 'ink-3'}
+            size={plan.large ? plan.type.title : 14}
           >
             {name}
-          </Label>
+          </Text>
         </g>
       )}
-    </At>
+    </When>
   );
 }
 
@@ -57,13 +61,13 @@ export function Gates({ d }: Drawn) {
   const end = d.steps[d.indexOf('stop')]?.attempt.end;
   if (end === 'rejected' || end === 'dropped') {
     return (
-      <At when={d.moment('stop')}>
+      <When when={d.moment('stop')}>
         {(done) => (
-          <Pill at={verdictAt(d)} tone={done ? 'failed' : ''} size={type.text}>
+          <Plate hollow at={verdictAt(d)} tone={done ? 'fail' : 'ink-3'} size={type.text}>
             {end === 'rejected' ? 'REJECT' : 'DROP'}
-          </Pill>
+          </Plate>
         )}
-      </At>
+      </When>
     );
   }
   if (d.exits.length === 0) return null;

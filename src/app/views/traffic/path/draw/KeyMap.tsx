@@ -1,13 +1,16 @@
 import { useTranslation } from 'react-i18next';
 import type { PathEntry } from '../../../../../protocol/requestPath.ts';
+import { fitName } from '../../../../base/draw/fitText.ts';
+import { middleOf } from '../../../../base/draw/geometry.ts';
+import { Box, Text } from '../../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
-import { middleOf } from '../geometry.ts';
 import { isStack } from '../layout.ts';
 import { memoByValue } from '../memoByValue.ts';
 import { cellBox, keyBox } from '../places.ts';
-import { fitName, textWidth } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Die, Label } from './marks.tsx';
+import { Die } from './marks.tsx';
 import { ExitLabel, FindTitle, PickTitle } from './titles.tsx';
 
 /** A sheet behind the map is drawn for so many more keys. */
@@ -17,17 +20,25 @@ const SHEETS_MAX = 3;
 function OtherKey({ d, entry, nth }: Drawn & { entry: PathEntry; nth: number }) {
   const box = cellBox(d, nth);
   const [x, y] = middleOf(box);
-  const size = d.plan.large ? 14 : 12;
-  const max = box.width - 6;
+  const size = d.plan.large ? d.plan.type.note : 12;
+  const max = box.w - 6;
   return (
     <g data-part="other-key">
-      <rect className="cell" {...box} rx={6} />
-      <Label at={[x, y - size * 0.6]} look="centre code soft" size={size} max={max}>
+      <Box rect={box} round={6} fill="panel" tone="half" width={1.5} />
+      <Text
+        at={[x, y - size * 0.6]}
+        align="middle"
+        font="mono"
+        tone="ink-2"
+        size={size}
+        max={max}
+        whole
+      >
         {entry.address}
-      </Label>
-      <Label at={[x, y + size * 0.62]} look="centre faint" size={size}>
-        {fitName(entry.name, max, size)}
-      </Label>
+      </Text>
+      <Text at={[x, y + size * 0.62]} align="middle" font="sans" tone="ink-3" size={size}>
+        {fitName(entry.name, size, max)}
+      </Text>
     </g>
   );
 }
@@ -39,18 +50,18 @@ function AskedKey({ d, found }: Drawn & { found: boolean }) {
   const box = keyBox(d);
   const [, y] = middleOf(box);
   const size = service.address.length > 16 ? text - 2 : text;
-  const room = box.width - 68 - textWidth(service.address, size, true);
+  const room = box.w - 68 - textWidth(service.address, size, 'mono');
   const state = own < 0 ? 'vacant' : found ? 'found' : '';
   return (
     <g className={`path-key ${state}`} data-part="key">
-      <rect {...box} rx={7} />
+      <Box rect={box} round={7} />
       <path d={`M${box.x + 22},${y}a5,5 0 1 0 -10,0a5,5 0 1 0 10,0h12v6m-6,-6v5`} />
-      <Label at={[box.x + 42, y]} look="code heavy" size={size}>
+      <Text at={[box.x + 42, y]} font="mono" heavy size={size}>
         {service.address}
-      </Label>
-      <Label at={[box.x + box.width - 8, y]} look="end heavy" size={text} max={room + 16}>
-        {own < 0 ? '?' : `→ ${fitName(service.name, room, text - 2)}`}
-      </Label>
+      </Text>
+      <Text at={[box.x + box.w - 8, y]} align="end" size={text} max={room + 16} whole>
+        {own < 0 ? '?' : `→ ${fitName(service.name, text - 2, room)}`}
+      </Text>
     </g>
   );
 }
@@ -65,7 +76,13 @@ const Keys = memoByValue(
     return (
       <>
         {offsets.map((by) => (
-          <rect key={by} className="sheet-of-keys" {...map} x={map.x + by} y={map.y + by} rx={12} />
+          <Box
+            key={by}
+            rect={{ ...map, x: map.x + by, y: map.y + by }}
+            round={12}
+            fill="pale"
+            tone="mode"
+          />
         ))}
         {entries
           .filter((e) => e.rule && e.index !== own)
@@ -73,7 +90,7 @@ const Keys = memoByValue(
             <OtherKey key={entry.index} d={d} entry={entry} nth={nth} />
           ))}
         {service.by !== 'Headless' && (
-          <At when={d.moment('find')}>{(found) => <AskedKey d={d} found={found} />}</At>
+          <When when={d.moment('find')}>{(found) => <AskedKey d={d} found={found} />}</When>
         )}
       </>
     );
@@ -87,7 +104,7 @@ export function MapDie({ d }: Drawn) {
   const face = (d.request?.first.backend ?? -1) + 1;
   return (
     <g className={d.request?.sticky ? 'unused' : undefined}>
-      <At when={isRolled && d.moment('pick', 0.4)}>
+      <When when={isRolled && d.moment('pick', 0.4)}>
         {(rolled) => (
           <Die
             at={d.onExit(d.plan.dice)}
@@ -97,7 +114,7 @@ export function MapDie({ d }: Drawn) {
             rolls={isRolled && !rolled ? d.timing('pick', 0, 0.4) : undefined}
           />
         )}
-      </At>
+      </When>
     </g>
   );
 }
@@ -112,9 +129,9 @@ export function KeyMap({ d }: Drawn) {
       <FindTitle d={d}>{large ? map : t('map.lookup')}</FindTitle>
       <PickTitle d={d} mode="nftables" how="random" />
       {large && (
-        <Label at={lookup} look="heavy hue" size={type.title}>
+        <Text at={lookup} tone="mode" size={type.title}>
           {t('lookup')}
-        </Label>
+        </Text>
       )}
       <Keys d={d} />
       {d.exits.length > 0 && !d.isAt('pick') && <MapDie d={d} />}

@@ -1,10 +1,11 @@
 import { useTranslation } from 'react-i18next';
+import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
 import type { Exit } from '../layout.ts';
 import { firstRule, isStack } from '../layout.ts';
 import { eligibleCount } from '../steps.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Die } from './marks.tsx';
+import { Die } from './marks.tsx';
 import { Rungs } from './Rungs.tsx';
 import { ExitLabel, FindTitle, PickTitle } from './titles.tsx';
 
@@ -21,7 +22,7 @@ function Odds({ d, card, nth }: Drawn & { card: Exit; nth: number }) {
     <>
       {!isLast && (
         <g className={d.request?.sticky ? 'unused' : undefined}>
-          <At when={isRolled && d.moment('pick', 0.45 + 0.15 * nth)}>
+          <When when={isRolled && d.moment('pick', 0.45 + 0.15 * nth)}>
             {(rolled) => (
               <g
                 transform={rolled && card !== d.picked ? `rotate(-12 ${at.join(' ')})` : undefined}
@@ -35,7 +36,7 @@ function Odds({ d, card, nth }: Drawn & { card: Exit; nth: number }) {
                 />
               </g>
             )}
-          </At>
+          </When>
         </g>
       )}
       <ExitLabel d={d} card={card} hasDie={!isLast}>

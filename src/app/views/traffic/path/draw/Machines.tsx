@@ -1,17 +1,19 @@
 import { useTranslation } from 'react-i18next';
 import type { PathNode } from '../../../../../protocol/requestPath.ts';
+import type { Point } from '../../../../base/draw/geometry.ts';
+import { lineThrough, rectBetween } from '../../../../base/draw/geometry.ts';
+import { Box, Line, Text } from '../../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { NodeShape, NodeTitle } from '../../../../base/draw/thingShapes.tsx';
+import { lookOf } from '../../../../base/draw/things.ts';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
 import type { Drawing } from '../drawing.ts';
-import type { Point } from '../geometry.ts';
-import { boxBetween, lineThrough } from '../geometry.ts';
 import type { Card } from '../layout.ts';
 import { nodeLeft } from '../places.ts';
 import type { Plan } from '../Plan.ts';
 import { pointAt } from '../Plan.ts';
 import { hopUs } from '../requestTime.ts';
-import { fitName } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
-import { Label, Sign } from './marks.tsx';
 
 /** Returns the picture's far edges, along and across the flow. */
 function extentOf({ upright, width, height }: Plan): readonly [number, number] {
@@ -40,26 +42,15 @@ function outlineOf(d: Drawing): string {
   const left = nodeLeft(d);
   const start: Point = [left + 40, 1];
   const home: readonly Point[] = [[1, border], [left, border], [left, 1], start];
-  return lineThrough([start, ...(upright ? corners.toReversed() : corners), ...home], 10);
+  return lineThrough([start, ...(upright ? corners.toReversed() : corners), ...home], 12);
 }
 
-function NodeName({
-  d,
-  node,
-  at: [x, y],
-  width,
-}: Drawn & { node: PathNode; at: Point; width: number }) {
-  const { large, type } = d.plan;
-  const hasSign = large || !node.ready;
-  const indent = hasSign ? 25 : 0;
-  const size = large ? type.name : type.text;
+function NodeName({ d, node, at, width }: Drawn & { node: PathNode; at: Point; width: number }) {
+  const { large, upright, type } = d.plan;
+  // An upright picture has room only for the mark of trouble.
+  const state = node.ready ? (upright ? undefined : 'ready') : 'notReady';
   return (
-    <>
-      {hasSign && <Sign name={node.ready ? 'n-ready' : 'n-notready'} at={[x + 9, y]} />}
-      <Label at={[x + indent, y]} look="bold" size={size}>
-        {fitName(node.name, width - indent, size)}
-      </Label>
-    </>
+    <NodeTitle node={{ ...node, state }} {...{ at, width }} size={large ? type.name : type.text} />
   );
 }
 
@@ -93,27 +84,42 @@ function OtherNodes({ d }: Drawn) {
   const { plan } = d;
   const { large, upright, type } = plan;
   return framesOf(d).map(({ nodes, from, to }) => {
-    const box = boxBetween(pointAt(plan, plan.others, from), pointAt(plan, extentOf(plan)[0], to));
-    const down = upright ? box.height - 14 : (large ? 24 : 17) - (from === 1 ? 4 : 0);
+    const box = rectBetween(pointAt(plan, plan.others, from), pointAt(plan, extentOf(plan)[0], to));
+    const down = upright ? box.h - 14 : (large ? 24 : 17) - (from === 1 ? 4 : 0);
     const at: Point = [box.x + 12, box.y + down];
-    const width = large ? 116 : box.width - 20;
+    const width = large ? box.w - 6.4 * type.text : box.w - 20;
+    // The water begins above the first card, and ends below the last.
+    const [left, top] = upright
+      ? [box.x + 3, box.y + 14]
+      : [box.x + 5, Math.max(at[1] + 10, from + plan.margins[0] - plan.cardSize[1] / 2 - 8)];
+    const water = rectBetween([left, top], [box.x + box.w - 4, box.y + box.h - (upright ? 24 : 5)]);
     const [node] = nodes as readonly [PathNode];
     return (
-      <g key={from}>
-        <rect className="machine" {...box} rx={10} />
+      <NodeShape
+        key={from}
+        state={nodes.some((n) => n.ready || n.name === '') ? 'ready' : 'notReady'}
+        rect={box}
+        water={water}
+      >
         {nodes.length === 1 && node.name !== '' ? (
           <NodeName {...{ d, node, at, width }} />
         ) : (
-          <Label at={at} look="bold soft" size={type.text} max={width}>
+          <Text at={at} tone="ink-2" size={type.text} max={width} whole>
             {nodes.length > 1 ? t('nodes', { nodes: formatNumber(nodes.length) }) : t('outside')}
-          </Label>
+          </Text>
         )}
         {large && (
-          <Label at={[box.x + box.width - 11, at[1]]} look="end faint" size={type.text}>
+          <Text
+            at={[box.x + box.w - 11, at[1]]}
+            align="end"
+            font="sans"
+            tone="ink-3"
+            size={type.text}
+          >
             {`+${formatNumber(hopUs(d.later))} µs`}
-          </Label>
+          </Text>
         )}
-      </g>
+      </NodeShape>
     );
   });
 }
@@ -123,22 +129,22 @@ function Spaces({ d: { plan, setting, traits } }: Drawn) {
   const { t } = useTranslation('path');
   const { border, large, upright, width, arch } = plan;
   const end = upright && !traits.relays ? width - 8 : arch.down - 8;
-  const [x, gap, size] = large ? [16, 14, 16] : [end, 10, 13];
-  const look = `bold faint ${large ? '' : 'end'}`;
+  const [x, gap, size] = large ? [16, 14, plan.type.text] : [end, 10, 13];
+  const look = { size, tone: 'ink-3', align: large ? 'start' : 'end' } as const;
   return (
     <>
       {setting.client.at === 'outside' ? (
-        <Label at={[12, large ? 22 : 16]} look="bold faint" size={size}>
+        <Text at={[12, large ? 22 : 16]} tone="ink-3" size={size}>
           {t('outside')}
-        </Label>
+        </Text>
       ) : (
-        <Label at={[x, border - gap]} {...{ look, size }}>
+        <Text at={[x, border - gap]} {...look}>
           {t('userSpace')}
-        </Label>
+        </Text>
       )}
-      <Label at={[x, border + gap]} {...{ look, size }}>
+      <Text at={[x, border + gap]} {...look}>
         {t('kernel')}
-      </Label>
+      </Text>
     </>
   );
 }
@@ -151,32 +157,34 @@ export function Machines({ d }: Drawn) {
   const { border, large, type, ladder } = plan;
   const outside = client.at === 'outside';
   const outline = outlineOf(d);
-  const kernel = boxBetween([1, border], pointAt(plan, plan.kernel, extentOf(plan)[1]));
+  const kernel = rectBetween([1, border], pointAt(plan, plan.kernel, extentOf(plan)[1]));
   const left = nodeLeft(d);
   const top = large ? 22 : 16;
   // A packet that passes the whole list ends beside the mode's name.
-  const noteAt =
-    d.traits.listsRules && !d.traits.relays && own < 0 ? { x: ladder.first.x } : { dx: 8 };
+  const noteX =
+    d.traits.listsRules && !d.traits.relays && own < 0
+      ? ladder.first.x
+      : 24 + textWidth(mode, type.title);
   return (
-    <>
-      <path className="machine" d={outline} />
-      <rect className="kernel" {...kernel} height={20} />
-      <rect className="kernel" {...kernel} rx={10} />
-      <path className="edge" d={outline} />
-      <path className="edge dashed" d={`M${left},${border}H${kernel.width}`} />
+    <g {...lookOf('node', node.ready ? 'ready' : 'notReady')}>
+      <path className="thing-frame" d={outline} />
+      <Box rect={{ ...kernel, h: 20 }} round={0} fill="kernel" />
+      <Box rect={kernel} round={12} fill="kernel" />
+      <Line path={outline} tone="edge" width={1.5} />
+      <Line path={`M${left},${border}H${kernel.w}`} tone="line-3" width={1.5} dashed />
       <NodeName d={d} node={node} at={[left + 13, top]} width={outside || !large ? 130 : 340} />
       <Spaces d={d} />
       {large && (
-        <text x={16} y={510}>
-          <tspan className="heavy hue" fontSize={type.title}>
+        <>
+          <Text at={[16, 510]} tone="mode" size={type.title}>
             {mode}
-          </tspan>
-          <tspan className="soft" {...noteAt} fontSize={type.note}>
+          </Text>
+          <Text at={[noteX, 510]} font="sans" tone="ink-2" size={type.note}>
             {t(leftover ? 'leftover' : `since.${mode}`)}
-          </tspan>
-        </text>
+          </Text>
+        </>
       )}
       <OtherNodes d={d} />
-    </>
+    </g>
   );
 }

@@ -1,13 +1,14 @@
 import type { CSSProperties, ReactNode } from 'react';
+import type { Point } from '../../../../base/draw/geometry.ts';
+import { rectAround } from '../../../../base/draw/geometry.ts';
+import { Box, Sign } from '../../../../base/draw/shapes.tsx';
+import { When } from './marks.tsx';
 import { MODE_LOOKS } from '../../../../base/kit/modeLooks.ts';
 import { flaggedStep, flagsOf } from '../flags.ts';
-import type { Point } from '../geometry.ts';
-import { boxAround } from '../geometry.ts';
 import { QUICK_TRAVEL_MS } from '../steps.ts';
 import type { Travel } from '../travel.ts';
 import { timingOf, toneOf, travelled, wayOut } from '../travel.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Sign } from './marks.tsx';
 import { Pennant } from './Pennant.tsx';
 
 const ORIGIN: Point = [0, 0];
@@ -37,10 +38,10 @@ function Flags({ d, travel }: Drawn & { travel: Travel }) {
     // A reply carries its flag above itself until it has passed the connection's entry.
     const turnsAt = step.kind === 'reply' && !stays ? 0.75 : showsAt;
     const pennant = (
-      <At when={after(turnsAt)}>
+      <When when={after(turnsAt)}>
         {(isPast) =>
           (isPast || !stays) && (
-            <At when={after(changesAt)}>
+            <When when={after(changesAt)}>
               {(changed) => (
                 <Pennant
                   {...{ d, changed }}
@@ -49,10 +50,10 @@ function Flags({ d, travel }: Drawn & { travel: Travel }) {
                   tone={toneOf(step)}
                 />
               )}
-            </At>
+            </When>
           )
         }
-      </At>
+      </When>
     );
     return stays ? (
       <g key={side} transform={`translate(${stays.join(' ')})`}>
@@ -71,7 +72,7 @@ function Crosses({ d, when }: Drawn & { when: (travel: Travel) => number | boole
   return travelled(d)
     .filter(isDeadEnd)
     .map((travel) => (
-      <At key={travel.i} when={when(travel)}>
+      <When key={travel.i} when={when(travel)}>
         {(done) =>
           done && (
             <g data-part="cross">
@@ -85,14 +86,14 @@ function Crosses({ d, when }: Drawn & { when: (travel: Travel) => number | boole
             </g>
           )
         }
-      </At>
+      </When>
     ));
 }
 
 function Parcel({ d, look, style }: Drawn & { look: string; style?: CSSProperties | undefined }) {
   return (
     <g className={`path-packet ${look}`} style={style} data-part="packet">
-      <rect {...boxAround(ORIGIN, d.plan.packet)} rx={7} />
+      <Box rect={rectAround(ORIGIN, d.plan.packet)} round={7} />
       <Sign name={MODE_LOOKS[d.setting.mode].mark} at={ORIGIN} size={d.plan.packet + 2} />
     </g>
   );
@@ -108,7 +109,7 @@ export function Packet({ d }: Drawn) {
       <Crosses d={d} when={({ i }) => d.moment(i)} />
       {flagged && <Flags key={`flags ${flagged.i}`} d={d} travel={flagged} />}
       {last && (
-        <At key={last.i} when={isDeadEnd(last) && d.moment(last.i)}>
+        <When key={last.i} when={isDeadEnd(last) && d.moment(last.i)}>
           {(ended) =>
             !ended && (
               <Carried d={d} travel={last}>
@@ -120,7 +121,7 @@ export function Packet({ d }: Drawn) {
               </Carried>
             )
           }
-        </At>
+        </When>
       )}
     </>
   );

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
+import type { Point } from '../../../../base/draw/geometry.ts';
+import { Text } from '../../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../../base/draw/textWidth.ts';
 import type { Flag, FlagRow } from '../flags.ts';
-import type { Point } from '../geometry.ts';
-import { textWidth } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
-import { Label } from './marks.tsx';
 
 const PAD = 10;
 
@@ -36,7 +36,7 @@ export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
   const { name, text, note } = plan.type;
   const lines = flag.rows.flatMap((row) => linesOf(row, row.key && t(row.key), changed));
   const indent = Math.max(...lines.map((l) => (l.key ? textWidth(l.key, note) + 8 : 0)));
-  const widthAt = (size: number) => Math.max(...lines.map((l) => textWidth(l.value, size, true)));
+  const widthAt = (size: number) => Math.max(...lines.map((l) => textWidth(l.value, size, 'mono')));
   const fitting = Math.floor(((flag.room ?? Infinity) - indent - 2 * PAD) / widthAt(1));
   const size = Math.min(plan.upright ? text : name, Math.max(note, fitting));
   const [gap, line] = [plan.packet / 2 + 9, size + 4];
@@ -48,7 +48,7 @@ export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
     above: [-width / 2, -gap - height, 0, -gap] as const,
     below: [-width / 2, gap, 0, gap] as const,
   }[flag.side];
-  const right = plan.upright ? plan.width - 4 : plan.others - 4;
+  const right = flag.right ?? (plan.upright ? plan.width - 4 : plan.others - 4);
   const x = end ? Math.max(4 - end[0], Math.min(wanted, right - width - end[0])) : wanted;
   return (
     <g className={`path-flag ${tone}`} data-part="flag">
@@ -58,16 +58,16 @@ export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
         const [left, middle] = [x + PAD + indent, y + 5 + line * (i + 0.5)];
         return (
           <g key={i}>
-            <Label at={[x + PAD, middle]} look="bold" size={note}>
+            <Text at={[x + PAD, middle]} size={note}>
               {key}
-            </Label>
-            <Label at={[left, middle]} look={old ? 'code old' : 'code heavy'} size={size}>
+            </Text>
+            <Text at={[left, middle]} font="mono" heavy={!old} size={size}>
               {value}
-            </Label>
+            </Text>
             {old && (
               <path
                 className="strike"
-                d={`M${left - 2},${middle}h${textWidth(value, size, true) + 4}`}
+                d={`M${left - 2},${middle}h${textWidth(value, size, 'mono') + 4}`}
               />
             )}
           </g>

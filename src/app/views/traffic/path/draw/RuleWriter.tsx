@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Box, Sign, Text } from '../../../../base/draw/shapes.tsx';
 import type { Drawn } from './marks.tsx';
-import { Label, Sign } from './marks.tsx';
 
 /** kube-proxy beside the path. Its dots run down to the rules once when `syncedAt` changes. */
 export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
@@ -11,32 +11,36 @@ export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
   if (d.traits.relays) return null;
   const { writer, writes, type, large, upright, border } = d.plan;
   const [x, tip] = writes;
-  const line = (nth: number): number => writer.y + writer.height * (0.31 + 0.41 * nth);
+  const line = (nth: number): number => writer.y + writer.h * (0.31 + 0.41 * nth);
   const below = upright ? 41 : 16;
   const runs = syncedAt !== firstSync;
   return (
     <g data-part="writer">
-      <rect className="machine" {...writer} rx={8} />
+      <Box rect={writer} round={8} fill="panel" tone="line-3" width={1.5} />
       <Sign name={proxyRuns ? 'c-up' : 'c-down'} at={[writer.x + 16, line(0)]} size={type.name} />
-      <Label at={[writer.x + 28, line(0)]} look="bold soft" size={type.name}>
+      <Text at={[writer.x + 19 + type.name / 2, line(0)]} tone="ink-2" size={type.name}>
         kube-proxy
-      </Label>
-      <Label at={[writer.x + 12, line(1)]} look={proxyRuns ? 'faint' : 'bold bad'} size={type.text}>
+      </Text>
+      <Text
+        at={[writer.x + 12, line(1)]}
+        {...(proxyRuns ? { font: 'sans', tone: 'ink-3' } : { tone: 'fail' })}
+        size={type.text}
+      >
         {t(proxyRuns ? 'offPath' : 'down')}
-      </Label>
+      </Text>
       <g
         key={syncedAt}
         className={`path-writes ${runs ? 'runs' : ''} ${proxyRuns ? '' : 'unused'}`}
       >
-        <path className="dots" d={`M${x},${writer.y + writer.height + 6}V${tip - 4}`} />
+        <path className="dots" d={`M${x},${writer.y + writer.h + 6}V${tip - 4}`} />
         <path d={`M${x - 6},${tip - 7}l6,7 6,-7`} />
-        <Label
+        <Text
           at={[x + 10, large ? border - 26 : border + below]}
-          look="bold"
-          size={large ? 16 : 13}
+
+          size={large ? type.text : 13}
         >
           {t('writes')}
-        </Label>
+        </Text>
       </g>
     </g>
   );

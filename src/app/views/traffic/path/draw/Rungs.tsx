@@ -1,13 +1,15 @@
+import { nameLines } from '../../../../base/draw/fitText.ts';
+import { middleOf, rectAround } from '../../../../base/draw/geometry.ts';
+import { Box, Text } from '../../../../base/draw/shapes.tsx';
+import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { When } from './marks.tsx';
 import type { Drawing } from '../drawing.ts';
-import { boxAround, middleOf } from '../geometry.ts';
 import { memoByValue } from '../memoByValue.ts';
 import { ladderEnd } from '../places.ts';
 import { settingTime } from '../requestTime.ts';
 import type { Rung } from '../rungs.ts';
 import { THIN_STEP } from '../rungs.ts';
-import { nameLines, textWidth } from '../textWidth.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Label } from './marks.tsx';
 
 interface RungProps {
   readonly rung: Rung;
@@ -19,31 +21,33 @@ interface RungProps {
 
 const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, state }: RungProps) {
   const [, y] = middleOf(box);
-  const { x, width } = box;
+  const { x, w: width } = box;
   const text = entry.address || 'NodePorts';
-  const room = width - 40 - textWidth(text, size, true);
-  const lines = entry.name === '' ? [] : nameLines(entry.name, room, 11);
+  const room = width - 40 - textWidth(text, size, 'mono');
+  const lines = entry.name === '' ? [] : nameLines(entry.name, 11, room);
   return (
     <g className={`path-rung ${state}`} data-part="rung">
       <path className="tie" d={`M${spine},${y}H${x}`} />
-      <rect {...box} rx={5} />
+      <Box rect={box} round={5} />
       {state === 'matched' && <path className="verdict" d={`M${x + 7},${y}l5,5 9,-10`} />}
       {state === 'passed' && (
         <path className="verdict" d={`M${x + 9},${y - 5}l10,10m0,-10l-10,10`} />
       )}
-      <Label at={[x + 28, y]} look="code" size={size}>
+      <Text at={[x + 28, y]} font="mono" heavy={state === 'matched'} size={size}>
         {text}
-      </Label>
+      </Text>
       {[...lines.entries()].map(([i, line]) => (
-        <Label
+        <Text
           key={i}
           at={[x + width - 7, y + 12 * i - 6 * (lines.length - 1)]}
-          look="end"
-          size={lines.length > 1 ? 12 : 13}
+          align="end"
+          font="sans"
+          size={lines.length > 1 ? 12 : Math.max(13, size - 3)}
           max={room}
+          whole
         >
           {line}
-        </Label>
+        </Text>
       ))}
     </g>
   );
@@ -61,11 +65,11 @@ function ThinRungs({ d, rung: { entry, box, thin } }: Drawn & { rung: Rung }) {
     <g className="path-thin" data-part="thin" data-rules={entry.count}>
       <path d={heights.map((y) => `M${d.plan.spine},${y + 2}H${box.x}`).join('')} />
       {heights.map((y) => (
-        <At key={y} when={reached(d, y)}>
+        <When key={y} when={reached(d, y)}>
           {(read) => (
-            <rect className={read ? 'read' : undefined} {...box} y={y} height={4.5} rx={2} />
+            <Box className={read ? 'read' : undefined} rect={{ ...box, y, h: 4.5 }} round={2} />
           )}
-        </At>
+        </When>
       ))}
     </g>
   );
@@ -80,10 +84,10 @@ function Cost({ d }: Drawn) {
   const x = d.plan.large ? d.plan.spine / 2 - 2 : middle;
   return (
     <g className="path-cost" data-part="cost">
-      <rect {...boxAround([x, y], 100, d.plan.type.title + 12)} rx={4} />
-      <Label at={[x, y]} look="centre heavy" size={d.plan.type.title}>
+      <Box rect={rectAround([x, y], 100, d.plan.type.title + 12)} round={4} />
+      <Text at={[x, y]} align="middle" size={d.plan.type.title}>
         {`+${us} µs`}
-      </Label>
+      </Text>
     </g>
   );
 }
@@ -97,9 +101,9 @@ function AllRungs({ d }: Drawn) {
         if (rung.thin > 0) return <ThinRungs key={index} d={d} rung={rung} />;
         const verdict = index === d.setting.own ? 'matched' : 'passed';
         return (
-          <At key={index} when={reached(d, middleOf(rung.box)[1])}>
+          <When key={index} when={reached(d, middleOf(rung.box)[1])}>
             {(read) => <Rule {...{ rung, spine }} size={type.text} state={read ? verdict : ''} />}
-          </At>
+          </When>
         );
       })}
       <Cost d={d} />

@@ -1,5 +1,5 @@
+import { lineThrough, middleOf } from '../../../../base/draw/geometry.ts';
 import type { Drawing } from '../drawing.ts';
-import { lineThrough, middleOf } from '../geometry.ts';
 import { climbPoints, findLeg, fromProxy, laneTo, toGate, wireTo } from '../legs.ts';
 import type { Drawn } from './marks.tsx';
 
@@ -10,7 +10,7 @@ function entranceOf(d: Drawing): string {
   const last = d.rungs.at(-1);
   const bottom = last && !relays ? middleOf(last.box)[1] : border;
   const climb = relays ? lineThrough(climbPoints(d), 12) : '';
-  return `M${spine},${client.y + client.height}V${bottom}${findLeg(d).d}${climb}`;
+  return `M${spine},${client.y + client.h}V${bottom}${findLeg(d).d}${climb}`;
 }
 
 /** Returns the lane that replies and later packets take. */

@@ -1,17 +1,18 @@
 import { useTranslation } from 'react-i18next';
 import type { KernelMode } from '../../../../../engine/api/ProxyMode.ts';
+import { Text } from '../../../../base/draw/shapes.tsx';
+import { When } from './marks.tsx';
 import type { Exit } from '../layout.ts';
 import type { Drawn } from './marks.tsx';
-import { At, Label } from './marks.tsx';
 
 /** Says how a mode finds the Service. */
 export function FindTitle({ d: { plan, traits }, children }: Drawn & { children: string }) {
   const [x] = plan.findTitle;
   const end = traits.relays ? plan.connections[0][0] - 50 : plan.writes[0] - 10;
   return (
-    <Label at={plan.findTitle} look="heavy hue" size={plan.type.title} max={end - x}>
+    <Text at={plan.findTitle} tone="mode" size={plan.type.title} max={end - x} whole>
       {children}
-    </Label>
+    </Text>
   );
 }
 
@@ -23,9 +24,9 @@ export function PickTitle({ d, mode, how }: Drawn & { mode: KernelMode; how: str
   const max = upright ? Math.min(134, width - 10 - at[0]) : bends[0] - 8 - at[0];
   if (d.exits.length < 2) return null;
   return (
-    <Label at={at} look="heavy hue" size={type.title} max={max}>
+    <Text at={at} tone="mode" size={type.title} max={max} whole>
       {t(d.request?.sticky ? 'affinity' : how)}
-    </Label>
+    </Text>
   );
 }
 
@@ -41,17 +42,20 @@ export function ExitLabel({ d, card, hasDie = true, children }: ExitProps) {
   const [x, y] = d.onExit(dice, card.slot);
   const aside = hasDie ? die / 2 + 6 : 10;
   return (
-    <At when={card === d.picked && d.moment('pick', 0.6)}>
-      {(done) => (
-        <Label
-          at={[x + aside, upright ? y + 17 : y - type.name]}
-          look={`heavy odds ${done ? 'hue' : 'soft'}`}
-          size={upright ? type.text : type.name}
-          max={upright ? Math.min(60, width - 2 - x - aside) : crossing[1] - x - aside}
-        >
-          {children}
-        </Label>
-      )}
-    </At>
+    <g data-part="odds">
+      <When when={card === d.picked && d.moment('pick', 0.6)}>
+        {(done) => (
+          <Text
+            at={[x + aside, upright ? y + 17 : y - type.name]}
+            tone={done ? 'mode' : 'ink-2'}
+            size={upright ? type.text : type.name}
+            max={upright ? Math.min(60, width - 2 - x - aside) : crossing[1] - x - aside}
+            whole
+          >
+            {children}
+          </Text>
+        )}
+      </When>
+    </g>
   );
 }

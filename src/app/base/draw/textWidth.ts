@@ -12,8 +12,20 @@ function numbers(list: string): number[] {
   return list.split(/\s+/).map(Number);
 }
 
-/** Returns the width of a letter in hundredths of an em. It comes from a table, and needs no DOM. */
-export function letterWidth(letter: string, font: 'sans' | 'bold' | 'mono'): number {
+export type Font = 'sans' | 'bold' | 'mono';
+
+/** The first letter of the tables. */
+const SPACE = 32;
+
+function letterWidth(letter: string, font: Font): number {
+  // Hangul takes two cells of the monospaced font, and is about as wide as an M in the others.
   if (font === 'mono') return letter > '\u3000' ? 100 : 50;
-  return WIDTHS[font][letter.codePointAt(0)! - 32] ?? ('·’'.includes(letter) ? 28 : 88);
+  return WIDTHS[font][letter.codePointAt(0)! - SPACE] ?? ('·’'.includes(letter) ? 28 : 88);
+}
+
+/** Returns the width of a text in the units of its size. It comes from a table, so layouts need no DOM. */
+export function textWidth(text: string, size: number, font: Font = 'bold'): number {
+  let width = 0;
+  for (const letter of text) width += letterWidth(letter, font);
+  return (width * size) / 100;
 }

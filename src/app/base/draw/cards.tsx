@@ -1,0 +1,81 @@
+import { Split } from 'lucide-react';
+import type { HTMLAttributes, ReactNode } from 'react';
+import { podLabel } from '../graph/podLabel.ts';
+import { podMark } from '../graph/podMark.ts';
+import { Mark } from '../kit/Mark.tsx';
+import { WorkloadChip } from '../kit/WorkloadChip.tsx';
+import { workloadNamed } from '../stores/workloads.ts';
+import type { DrawnNode, DrawnPod, DrawnService } from './things.ts';
+import { lookOf, NODE_MARKS, podLook } from './things.ts';
+
+// A Pod, a node and a Service in HTML. Their size follows the font size.
+
+/** The longest name that stays whole if its Pod has no workload's part. */
+const NAME_MAX = 24;
+
+/** The chip of a Pod's workload. */
+export function PodChip({ pod }: { pod: DrawnPod }) {
+  return <WorkloadChip {...workloadNamed(pod.namespace, pod.workload)} />;
+}
+
+interface PodProps extends HTMLAttributes<HTMLElement> {
+  readonly pod: DrawnPod;
+  /** A second line, in the colour of its state. */
+  readonly note?: ReactNode;
+  /** Leaves out its name, where many stand in a row. */
+  readonly nameless?: boolean;
+}
+
+/** A Pod: its workload's chip, its short name, its children and the mark of its state. */
+export function PodCard({ pod, note, nameless, className = '', children, ...rest }: PodProps) {
+  const [stem, end] = podLabel(pod.name, pod.workload, NAME_MAX);
+  return (
+    <span {...podLook(pod.condition, `pod-card ${className}`)} {...rest}>
+      <PodChip pod={pod} />
+      {!nameless && (
+        <span className="pod-lines">
+          <span className="fitting">
+            <b className="cut">{stem}</b>
+            <span className="end">{end}</span>
+          </span>
+          {note && <small>{note}</small>}
+        </span>
+      )}
+      {children}
+      {pod.condition && <Mark name={podMark(pod.condition)} />}
+    </span>
+  );
+}
+
+interface NodeProps extends HTMLAttributes<HTMLElement> {
+  readonly node: DrawnNode;
+  /** What stands at the end of its title. */
+  readonly aside?: ReactNode;
+}
+
+/** A node: the mark of its state and its name, above its children. */
+export function NodeCard({ node, aside, className, children, ...rest }: NodeProps) {
+  return (
+    <div {...lookOf('node', node.state, className)} {...rest}>
+      <div className="node-title">
+        {node.state && <Mark name={NODE_MARKS[node.state]} />}
+        <b className="cut grow">{node.name}</b>
+        {aside}
+      </div>
+      {children}
+    </div>
+  );
+}
+
+/** A Service: its name, and below it its address. */
+export function ServiceCard({ service: { name, detail } }: { service: DrawnService }) {
+  return (
+    <span {...lookOf('service', undefined, 'service-card')}>
+      <Split aria-hidden />
+      <span className="cut">
+        <span className="dim">Service</span> <b>{name}</b>
+        <code>{detail}</code>
+      </span>
+    </span>
+  );
+}

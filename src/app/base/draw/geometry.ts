@@ -1,0 +1,65 @@
+import type { CSSProperties } from 'react';
+
+/** A position in a picture's own units, from its upper left corner. */
+export type Point = readonly [x: number, y: number];
+
+/** A rectangle: its upper left corner, its width and its height. */
+export interface Rect {
+  readonly x: number;
+  readonly y: number;
+  readonly w: number;
+  readonly h: number;
+}
+
+/** The measured size of an element, or the room of a picture. */
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+export function rectAt(x: number, y: number, width: number, height: number): Rect {
+  return { x, y, w: width, h: height };
+}
+
+/** Returns the rectangle that has a point as its middle. */
+export function rectAround([x, y]: Point, width: number, height = width): Rect {
+  return rectAt(x - width / 2, y - height / 2, width, height);
+}
+
+/** Returns the rectangle that has two points as opposite corners. */
+export function rectBetween([x1, y1]: Point, [x2, y2]: Point): Rect {
+  return rectAt(Math.min(x1, x2), Math.min(y1, y2), Math.abs(x2 - x1), Math.abs(y2 - y1));
+}
+
+export function middleOf({ x, y, w, h }: Rect): Point {
+  return [x + w / 2, y + h / 2];
+}
+
+/** Returns the style that puts an absolutely positioned element on a rectangle. */
+export function rectStyle({ x, y, w, h }: Rect): CSSProperties {
+  return { left: x, top: y, width: w, height: h };
+}
+
+export function distance(from: Point, to: Point): number {
+  return Math.hypot(to[0] - from[0], to[1] - from[1]);
+}
+
+/** Returns the point at a share of the way from one point to another. */
+export function between(from: Point, to: Point, share: number): Point {
+  return [from[0] + (to[0] - from[0]) * share, from[1] + (to[1] - from[1]) * share];
+}
+
+/** Returns the path data of a line through points, with round corners. */
+export function lineThrough(points: readonly Point[], radius: number): string {
+  // A repeated point has no direction in which its corner could bend.
+  const distinct = points.filter((point, i) => i === 0 || distance(point, points[i - 1]!) > 0);
+  const parts = distinct.map((point, i) => {
+    const [before, after] = [distinct[i - 1], distinct[i + 1]];
+    if (!before || !after) return `${before ? 'L' : 'M'}${point.join()}`;
+    // A bend takes at most half of a stretch, and leaves the rest to the next one.
+    const bend = Math.min(radius, distance(point, before) / 2, distance(point, after) / 2);
+    const toward = (end: Point): string => between(point, end, bend / distance(point, end)).join();
+    return `L${toward(before)}Q${point.join()} ${toward(after)}`;
+  });
+  return parts.join('');
+}
