@@ -16,6 +16,10 @@ spec:
           cpu: 5
 `;
 
+/** Runs in the page. Returns how much of each element's content is hidden, px. */
+const cutOff = (all: Element[]) =>
+  all.map((e) => Math.max(e.scrollHeight - e.clientHeight, e.scrollWidth - e.clientWidth));
+
 const sceneOf = (page: Page, pod: string) =>
   page.getByRole('group', { name: `Scheduling of ${pod}` });
 
@@ -111,6 +115,13 @@ test('a presentation shows each beat of scheduling with one key press, in large 
     await page.evaluate(() => window.kubarium.shown());
   }
   await expect(caption).toContainText('The scheduler rules out 3 of 6 nodes.');
+  for (const [width, height] of [
+    [1536, 730],
+    [1280, 720],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(() => scene.locator('.sched-facts').evaluateAll(cutOff)).toEqual([0, 0, 0]);
+  }
   for (const text of ['It scores the 3 nodes', 'A draw at 450.', 'picked at random']) {
     await page.keyboard.press('PageDown');
     await expect(caption).toContainText(text);
@@ -123,4 +134,25 @@ test('a presentation shows each beat of scheduling with one key press, in large 
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(20);
   await page.keyboard.press('PageUp');
   await expect(caption).toContainText('A draw at 450.');
+});
+
+test('a node that a long affinity rules out shows the whole value of its label', async ({
+  page,
+  editor,
+}) => {
+  await page.addInitScript(() => localStorage.setItem('kubarium.reading', '{"speed":"none"}'));
+  await page.goto('/?lang=en&seed=1&details=0');
+  const zones =
+    '{key: topology.kubernetes.io/zone, operator: In, values: [ap-northeast-2a, ap-northeast-2c]}';
+  await editor.paste(`${SEARCH.replace('cpu: 5', 'cpu: 1')}  affinity:
+    nodeAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        nodeSelectorTerms:
+          - matchExpressions:
+              - ${zones}
+`);
+  await editor.apply.click();
+  const facts = sceneOf(page, 'search').locator('.sched-facts');
+  await expect(facts.first()).toContainText('the node has zone=zone-a', { timeout: 20_000 });
+  expect(new Set(await facts.evaluateAll(cutOff))).toEqual(new Set([0]));
 });

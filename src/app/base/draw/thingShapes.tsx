@@ -124,8 +124,9 @@ export function ServiceShape({ service, rect, size }: ShapeProps & { service: Dr
   const { name, detail } = service;
   const half = rect.h / 2;
   const [left, max] = [half, rect.w - half * 2.6];
-  const line = detail ? half * 0.4 : 0;
-  const kind = textWidth('Service ', size, 'sans');
+  const line = half * 0.4;
+  // Without an address, the name has the second line to itself.
+  const kind = detail ? textWidth('Service ', size) : 0;
   return (
     <g {...lookOf('service')}>
       <Box className="thing-frame" rect={rect} round={half} />
@@ -137,7 +138,7 @@ export function ServiceShape({ service, rect, size }: ShapeProps & { service: Dr
         <Text at={[left, -line]} size={size} font="sans" tone="ink-2">
           Service
         </Text>
-        <Text at={[left + kind, -line]} size={size}>
+        <Text at={[left + kind, detail ? -line : line]} size={size}>
           {fitName(name, size, max - kind)}
         </Text>
         {detail && (

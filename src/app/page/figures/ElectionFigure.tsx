@@ -2,6 +2,7 @@ import { Power } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { loadElection } from '../../views/scenes/election/electionCue.ts';
 import { automation } from '../../base/session/automation.ts';
@@ -52,9 +53,7 @@ export function ElectionFigure() {
   }, [at, waitMs]);
   const action = beat === 0 ? 'off' : waitMs > 0 ? 'next' : 'on';
   const control = (
-    <button
-      type="button"
-      className="btn"
+    <Button
       data-id="figure/power"
       onClick={() => (action === 'on' ? setN(round!.n + 1) : setAt({ n, beat: beat + 1 }))}
     >
@@ -62,7 +61,7 @@ export function ElectionFigure() {
       {round
         ? t(action === 'next' ? action : `election.${action}`, { machine: round.lost })
         : t('election.label')}
-    </button>
+    </Button>
   );
   const params = beat === 0 ? { ...shown?.params, machine: round?.lost ?? '' } : shown!.params;
   const caption = shown && t(beat === 0 ? 'election.steady' : shown.caption, literals(params));

@@ -3,6 +3,7 @@ import type { KeyboardEvent } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { automation } from '../../base/session/automation.ts';
 import { session } from '../../base/session/session.ts';
 import { Figure } from './Figure.tsx';
@@ -51,9 +52,7 @@ export function SceneFigure({ name }: { readonly name: SceneFigureName }) {
   );
   const steps = (
     <fieldset className="figure-control figure-steps" disabled={!result}>
-      <button
-        type="button"
-        className="btn"
+      <Button
         data-id="figure/back"
         aria-label={t('back')}
         aria-disabled={n === 0}
@@ -61,18 +60,12 @@ export function SceneFigure({ name }: { readonly name: SceneFigureName }) {
         onKeyDown={onKeyDown}
       >
         <ChevronLeft size={16} aria-hidden />
-      </button>
+      </Button>
       <span data-id="figure/place">{result && `${n + 1}/${presses.length}`}</span>
-      <button
-        type="button"
-        className="btn"
-        data-id="figure/next"
-        onClick={() => go(isLast ? 0 : n + 1)}
-        onKeyDown={onKeyDown}
-      >
+      <Button data-id="figure/next" onClick={() => go(isLast ? 0 : n + 1)} onKeyDown={onKeyDown}>
         {t(isLast ? 'again' : 'next')}
         {isLast ? <RotateCcw size={14} aria-hidden /> : <ChevronRight size={16} aria-hidden />}
-      </button>
+      </Button>
     </fieldset>
   );
   const press = presses[n];

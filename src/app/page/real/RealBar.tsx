@@ -1,5 +1,6 @@
 import { ChevronDown, Lock, Presentation } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { LanguageMenu } from '../../base/i18n/LanguageMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { useReal } from '../../base/stores/realStore.ts';
@@ -47,9 +48,9 @@ function NamespaceMenu({ onChoose, onAsk }: Props) {
   const label = namespace === '' ? t('allNamespaces') : t('namespace', { namespace });
   if (namespaces.length === 0) {
     return (
-      <button type="button" className="btn bare" data-id="button/namespace" onClick={onAsk}>
+      <Button look="bare" data-id="button/namespace" onClick={onAsk}>
         <span className="cut">{label}</span>
-      </button>
+      </Button>
     );
   }
   const entries = () =>
@@ -89,10 +90,10 @@ export function RealBar(props: Props) {
       <span className="grow" />
       {context !== '' && <NamespaceMenu {...props} />}
       <div className="icons">
-        <button type="button" className="btn bare" data-id="button/present" onClick={present}>
+        <Button look="bare" data-id="button/present" onClick={present}>
           <Presentation size={16} strokeWidth={1.75} className="ic" aria-hidden />
           {t('frame:present')}
-        </button>
+        </Button>
         <LanguageMenu short={false} />
         <ThemeButton />
       </div>

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { LateNotice } from '../../base/kit/LateNotice.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
@@ -58,15 +59,9 @@ function RealPresent() {
         <Contact />
         <span className="grow" />
         {hasProblems && !isApplication && <LateProblemCount />}
-        <button
-          type="button"
-          className="btn bare"
-          aria-label={t('presentLeave')}
-          data-id="button/leave"
-          onClick={leave}
-        >
+        <Button look="bare" aria-label={t('presentLeave')} data-id="button/leave" onClick={leave}>
           <X size={18} aria-hidden="true" />
-        </button>
+        </Button>
       </footer>
     </main>
   );

@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../protocol/keys.ts';
 import { literals } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { readEvents, useCluster } from '../../base/stores/clusterStore.ts';
@@ -49,10 +50,10 @@ export function EventCaption() {
         {event && <span className="real-message">{event.message}</span>}
       </output>
       {event && (
-        <button type="button" className="link" onClick={() => selectWhenThere(event.about)}>
+        <Button look="link" onClick={() => selectWhenThere(event.about)}>
           Event <code>{event.reason}</code> ·{' '}
           {t('ago', { age: spanText(second - event.second, t) })}
-        </button>
+        </Button>
       )}
     </>
   );
@@ -87,16 +88,11 @@ export function EventHistory() {
   const [isOpen, setOpen] = useState(false);
   return (
     <section className="real-history" aria-label={t('history')}>
-      <button
-        type="button"
-        className="btn bare"
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
+      <Button look="bare" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         <History size={16} strokeWidth={1.75} className="ic" aria-hidden />
         {t('history')}
         {isOpen && <ChevronDown size={14} aria-hidden />}
-      </button>
+      </Button>
       {isOpen && <EventList />}
     </section>
   );

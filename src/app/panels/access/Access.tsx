@@ -192,7 +192,7 @@ export function Access() {
         </label>
       </header>
       {!kind && target.group === '' && <p className="unknown">{t('unknown')}</p>}
-      <table>
+      <table className="ruled">
         <thead>
           <tr>
             {['subject', 'binding', 'role', 'rule'].map((id) => (

@@ -3,6 +3,7 @@ import { Dialog, Tabs } from 'radix-ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import type { UsualFault } from '../../../scenarios/faults/UsualFault.ts';
 import '../../base/kit/dialog.css';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
@@ -143,9 +144,7 @@ export function BreakDialog({ machine, first, onClose }: Props) {
           {puzzle && isSecret(puzzle) && !isBusy ? (
             <div className="break-puzzle">
               <p>{t('puzzle.open')}</p>
-              <button type="button" className="btn" onClick={() => void reveal(puzzle)}>
-                {t('reveal')}
-              </button>
+              <Button onClick={() => void reveal(puzzle)}>{t('reveal')}</Button>
             </div>
           ) : (
             <Tabs.Root defaultValue={tabs.includes(first) ? first : 'kubelet'}>

@@ -2,6 +2,7 @@ import { Info } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { Button } from '../../base/kit/Button.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { typeInTerminal } from '../../base/stores/terminalLines.ts';
@@ -19,9 +20,9 @@ export function KubeadmNote() {
   if (!step || step.id === closed) return null;
   const { id, line, names } = step;
   const run = (
-    <button type="button" className="btn" disabled={isRunning} onClick={() => typeInTerminal(line)}>
+    <Button disabled={isRunning} onClick={() => typeInTerminal(line)}>
       {t('run')}
-    </button>
+    </Button>
   );
   return (
     <Note id={id} icon={<Info size={18} aria-hidden />} buttons={run} onClose={() => close(id)}>

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import './note.css';
 
 interface Props {
@@ -20,9 +21,9 @@ export function Note({ id, icon, buttons, onClose, children }: Props) {
       <div aria-live="polite">{children}</div>
       <span className="cluster-note-buttons">{buttons}</span>
       {onClose && (
-        <button type="button" className="btn bare" aria-label={t('close')} onClick={onClose}>
+        <Button look="bare" aria-label={t('close')} onClick={onClose}>
           <X size={16} aria-hidden />
-        </button>
+        </Button>
       )}
     </aside>
   );

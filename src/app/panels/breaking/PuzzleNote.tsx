@@ -2,6 +2,7 @@ import { Dices } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Puzzle } from '../../../protocol/problems.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { USUAL_FAULTS } from '../../../scenarios/faults/catalogue.ts';
 import { forNode } from '../../../scenarios/faults/UsualFault.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -32,12 +33,8 @@ export function PuzzleNote({ puzzle }: { puzzle: Puzzle }) {
   if (isSecret(puzzle)) {
     const buttons = (
       <>
-        <button type="button" className="btn" onClick={openTerminal}>
-          {t('terminal')}
-        </button>
-        <button type="button" className="btn" onClick={() => void reveal(puzzle)}>
-          {t('reveal')}
-        </button>
+        <Button onClick={openTerminal}>{t('terminal')}</Button>
+        <Button onClick={() => void reveal(puzzle)}>{t('reveal')}</Button>
       </>
     );
     return (
@@ -51,13 +48,9 @@ export function PuzzleNote({ puzzle }: { puzzle: Puzzle }) {
   if (!fault || closed === key) return null;
   const title = titleOf(fault);
   const mend = id === 'revealed' && (
-    <button
-      type="button"
-      className="btn"
-      onClick={() => typeInTerminal(forNode(fault.mends.join('\n'), machine))}
-    >
+    <Button onClick={() => typeInTerminal(forNode(fault.mends.join('\n'), machine))}>
       {t('mend')}
-    </button>
+    </Button>
   );
   const icon = mend ? dice : <Mark name="ready" size={18} />;
   return (

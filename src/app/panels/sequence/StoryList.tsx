@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { duration } from '../../base/kit/clock.ts';
 import { reveal } from '../../base/kit/reveal.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -14,13 +15,13 @@ function Row({ hop, lit, since }: { hop: Hop; lit: boolean; since: number }) {
       className={lit ? 'lit' : ''}
       aria-current={lit ? 'step' : undefined}
     >
-      <button type="button" onClick={() => director.look(hop.n)}>
+      <Button look="plain" onClick={() => director.look(hop.n)}>
         <span className={`hop ${lit ? '' : 'was'} ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>
         <span className="grow">
           <HopText hop={hop} />
         </span>
         <span className="dim nowrap">+{duration(Math.max(0, hop.at - since))}</span>
-      </button>
+      </Button>
     </li>
   );
 }

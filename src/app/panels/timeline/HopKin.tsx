@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { Hop } from '../../base/story/Hop.ts';
@@ -8,9 +9,9 @@ const SHOWN = 6;
 
 function HopLink({ n }: { n: number }) {
   return (
-    <button type="button" className="link" onClick={() => director.look(n)}>
+    <Button look="link" onClick={() => director.look(n)}>
       {n}
-    </button>
+    </Button>
   );
 }
 

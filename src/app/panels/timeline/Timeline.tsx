@@ -2,6 +2,7 @@ import { Minus, Plus } from 'lucide-react';
 import { memo, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
 import { afterPaint } from '../../base/session/afterPaint.ts';
@@ -178,24 +179,17 @@ function Zoom({ at, set }: { at: number; set: (i: number) => void }) {
   const { t } = useTranslation('timeline');
   return (
     <fieldset className="zoom" aria-label={t('zoom')}>
-      <button
-        type="button"
-        className="btn bare"
-        aria-label={t('zoomOut')}
-        disabled={at === 0}
-        onClick={() => set(at - 1)}
-      >
+      <Button look="bare" aria-label={t('zoomOut')} disabled={at === 0} onClick={() => set(at - 1)}>
         <Minus size={14} aria-hidden="true" />
-      </button>
-      <button
-        type="button"
-        className="btn bare"
+      </Button>
+      <Button
+        look="bare"
         aria-label={t('zoomIn')}
         disabled={at === ZOOMS.length - 1}
         onClick={() => set(at + 1)}
       >
         <Plus size={14} aria-hidden="true" />
-      </button>
+      </Button>
     </fieldset>
   );
 }

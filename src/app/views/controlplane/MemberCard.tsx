@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView, MemberView } from '../../../protocol/controlPlane.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { cutOff, heal, slow, start, stop } from '../../base/session/actions.ts';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -35,16 +36,15 @@ function Doings({ member, alone }: { readonly member: MemberView; readonly alone
   return (
     <div className="doings" data-no-picture>
       {all.map(({ id, act }) => (
-        <button
+        <Button
           key={id}
-          type="button"
-          className="btn"
+
           data-id={`${id}/${machine}`}
           aria-label={t('do.of', { what: t(`do.${id}`), machine })}
           onClick={act}
         >
           {t(`do.${id}`)}
-        </button>
+        </Button>
       ))}
     </div>
   );

@@ -1,6 +1,7 @@
 import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView } from '../../../protocol/controlPlane.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { loadElection } from '../scenes/election/electionCue.ts';
 import { evenFor, loadEven } from '../scenes/even/loadEven.ts';
 import { loadLease } from '../scenes/lease/leaseCue.ts';
@@ -23,15 +24,14 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
   return (
     <div className="scenes" data-no-picture>
       {scenes.map(({ id, load }) => (
-        <button
+        <Button
           key={id}
-          type="button"
-          className="btn"
+
           data-id={`button/scene-${id}`}
           onClick={() => director.scenes.open(load)}
         >
           <Play size={14} aria-hidden /> {t(`scene.${id}`, { odd: even - 1, even })}
-        </button>
+        </Button>
       ))}
     </div>
   );

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { isAside } from '../../base/graph/joining.ts';
 import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -51,9 +52,9 @@ export function Heading({ selected }: { selected: Selected }) {
           {machine !== '' && (
             <>
               {' · '}
-              <button type="button" className="link" onClick={() => select(`Node/${machine}`)}>
+              <Button look="link" onClick={() => select(`Node/${machine}`)}>
                 {machine}
-              </button>
+              </Button>
             </>
           )}
         </p>

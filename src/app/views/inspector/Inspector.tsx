@@ -1,5 +1,6 @@
 import { memo, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { can } from '../../base/stores/realStore.ts';
@@ -38,18 +39,11 @@ function Empty() {
       <h2>{t(`inspector.${state}.title`)}</h2>
       <p className="prose">{t(`inspector.${state}.text`)}</p>
       {details ? (
-        <button
-          type="button"
-          className="btn"
-          data-id="button/lessons"
-          onClick={() => openTab('lessons')}
-        >
+        <Button data-id="button/lessons" onClick={() => openTab('lessons')}>
           {t('lessons')}
-        </button>
+        </Button>
       ) : (
-        <button type="button" className="btn" onClick={() => select('')}>
-          {t('close')}
-        </button>
+        <Button onClick={() => select('')}>{t('close')}</Button>
       )}
     </div>
   );

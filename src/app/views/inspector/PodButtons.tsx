@@ -1,6 +1,7 @@
 import { PackageOpen, ScrollText, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { openPod } from '../application/pod/openPod.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { typeInTerminal } from '../../base/stores/terminalLines.ts';
@@ -17,20 +18,14 @@ export function PodButtons({ pod }: { pod: PodRow }) {
   ] as const;
   return (
     <>
-      <button
-        type="button"
-        className="btn"
-        data-id="action/pod/open"
-        onClick={() => openPod(keyOfRow('Pod', pod))}
-      >
+      <Button data-id="action/pod/open" onClick={() => openPod(keyOfRow('Pod', pod))}>
         <PackageOpen size={14} aria-hidden />
         {t('openPod')}
-      </button>
+      </Button>
       {buttons.map(([id, Icon, line, disabled]) => (
-        <button
+        <Button
           key={id}
-          type="button"
-          className="btn"
+
           data-id={`action/pod/${id}`}
           title={line}
           disabled={disabled}
@@ -38,7 +33,7 @@ export function PodButtons({ pod }: { pod: PodRow }) {
         >
           <Icon size={14} aria-hidden />
           {t(id)}
-        </button>
+        </Button>
       ))}
     </>
   );

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RelatedGroup } from '../../../protocol/answers.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
@@ -19,17 +20,17 @@ function Group({ relation, count, keys }: RelatedGroup) {
       <ul className="related">
         {shown.map((key) => (
           <li key={key}>
-            <button type="button" className="link" onClick={() => selectWhenThere(key)}>
+            <Button look="link" onClick={() => selectWhenThere(key)}>
               {key}
-            </button>
+            </Button>
           </li>
         ))}
       </ul>
       {more && isOpen && <p className="dim">{more}</p>}
       {more && !isOpen && (
-        <button type="button" className="btn bare" onClick={() => setOpen(true)}>
+        <Button look="bare" onClick={() => setOpen(true)}>
           {more}
-        </button>
+        </Button>
       )}
     </section>
   );

@@ -1,19 +1,15 @@
 import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { showScheduling } from '../../base/session/showScheduling.ts';
 
 /** Plays the scheduler's decision for a Pod on the map again. */
 export function WatchButton({ pod }: { pod: PodRow }) {
   const { t } = useTranslation('inspector');
   return (
-    <button
-      type="button"
-      className="btn"
-      data-id="button/watch-scheduling"
-      onClick={() => showScheduling(pod)}
-    >
+    <Button data-id="button/watch-scheduling" onClick={() => showScheduling(pod)}>
       <Play size={14} aria-hidden /> {t('why.watch')}
-    </button>
+    </Button>
   );
 }

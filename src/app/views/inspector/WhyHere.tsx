@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { openWhy } from '../../base/stores/whyStore.ts';
 import { Refusals } from './Refusals.tsx';
@@ -18,9 +19,9 @@ export function WhyHere({ pod }: { pod: PodRow }) {
     <section aria-label={title}>
       <h3 className="with-link">
         {title}
-        <button type="button" className="link" onClick={() => openWhy({ key }, key)}>
+        <Button look="link" onClick={() => openWhy({ key }, key)}>
           {t('why.table')}
-        </button>
+        </Button>
       </h3>
       {node === '' ? <Refusals d={d} /> : <WatchButton pod={pod} />}
     </section>

@@ -11,7 +11,7 @@ interface Props {
 /** A table of figures with its name as the caption. */
 export function FigureTable({ name, columns, children }: Props) {
   return (
-    <table className="figure-table">
+    <table className="ruled figure-table">
       <caption>{name}</caption>
       <thead>
         <tr>

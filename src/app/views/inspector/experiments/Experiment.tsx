@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { create } from 'zustand';
 import type { Reply } from '../../../../protocol/messages.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { runClock } from './experimentActions.ts';
 
@@ -44,19 +45,13 @@ export function Experiment({ id, action, act, shows, children }: Props) {
       {children}
       {error !== '' && <p role="alert">{error}</p>}
       <div className="experiment-buttons">
-        <button
-          type="button"
-          className="btn"
+        <Button
           data-id={`experiment/${id}`}
           onClick={() => void begin().catch(() => setError(t('noAnswer')))}
         >
           {action}
-        </button>
-        {shows !== undefined && (
-          <button type="button" className="btn" onClick={() => selectWhenThere(shows)}>
-            {t('show')}
-          </button>
-        )}
+        </Button>
+        {shows !== undefined && <Button onClick={() => selectWhenThere(shows)}>{t('show')}</Button>}
       </div>
     </details>
   );

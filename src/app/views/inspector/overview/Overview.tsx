@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { StatusCount } from '../../../../protocol/overview.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { podMark } from '../../../base/graph/podMark.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
@@ -22,10 +23,10 @@ function StatusRow({ row, all }: { row: StatusCount; all: number }) {
   return (
     <tr>
       <th scope="row">
-        <button type="button" onClick={() => showLargeView('pods', search)}>
+        <Button look="plain" onClick={() => showLargeView('pods', search)}>
           <Mark name={podMark(row)} />
           {status === 'Running' && row.class !== 'good' ? t(`totals.${row.class}`) : status}
-        </button>
+        </Button>
       </th>
       <td>
         <b>{formatNumber(count)}</b>

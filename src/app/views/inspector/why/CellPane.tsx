@@ -2,6 +2,7 @@ import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WhySubject } from '../../../../protocol/answers.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import {
   activeFile,
   revealLine,
@@ -52,19 +53,14 @@ function FactLine({ fact, node, line }: { fact: Fact; node: string; line: number
       <dt className={`fact of-${fact.of}`}>{fact.value}</dt>
       <dd>
         {line > 0 && (
-          <button type="button" className="link" onClick={() => revealLine(line)}>
+          <Button look="link" onClick={() => revealLine(line)}>
             {t('line', { line })}
-          </button>
+          </Button>
         )}
         {fact.of === 'node' && (
-          <button
-            type="button"
-            className="link"
-            title={t('onMap')}
-            onClick={() => showWhyAs('map')}
-          >
+          <Button look="link" title={t('onMap')} onClick={() => showWhyAs('map')}>
             {node}
-          </button>
+          </Button>
         )}{' '}
         {t(`fact.${fact.what}`, { name: fact.name })}
       </dd>

@@ -3,6 +3,7 @@ import type { KeyboardEvent } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WhyAnswer } from '../../../../protocol/answers.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { Walk, WalkRow } from '../../../base/graph/walk.ts';
 import { walkOf } from '../../../base/graph/walk.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
@@ -60,7 +61,7 @@ function Rows({ walk, row, onChoose }: RowsProps) {
         <li key={`${r.point} ${r.plugin}`}>
           <button
             type="button"
-            className={`walk-row ${r.point}${i < row ? ' walked' : ''}`}
+            className={`surface walk-row ${r.point}${i < row ? ' walked' : ''}`}
             aria-current={i === row ? 'step' : undefined}
             tabIndex={i === row ? 0 : -1}
             onClick={() => onChoose(i)}
@@ -105,22 +106,22 @@ function Bar({ walk }: { walk: Walk }) {
     <div className="walk" ref={bar} onKeyDown={onKeyDown}>
       <Rows walk={walk} row={row} onChoose={choose} />
       <div className="walk-now">
-        <button type="button" className="btn" aria-label={t('walk.back')} onClick={() => step(-1)}>
+        <Button aria-label={t('walk.back')} onClick={() => step(-1)}>
           <ChevronLeft size={16} aria-hidden />
-        </button>
-        <button type="button" className="btn" data-id="button/freeze" onClick={again}>
+        </Button>
+        <Button data-id="button/freeze" onClick={again}>
           {playing ? <Pause size={14} aria-hidden /> : <Play size={14} aria-hidden />}
           {t(playing ? 'walk.freeze' : 'walk.play')}
-        </button>
-        <button type="button" className="btn" aria-label={t('walk.next')} onClick={() => step(1)}>
+        </Button>
+        <Button aria-label={t('walk.next')} onClick={() => step(1)}>
           <ChevronRight size={16} aria-hidden />
-        </button>
+        </Button>
         <output aria-live="polite">
           <Sentence r={walk.rows[row]!} walk={walk} />
         </output>
-        <button type="button" className="btn" onClick={() => showWhyAs('table')}>
+        <Button onClick={() => showWhyAs('table')}>
           <Table2 size={14} aria-hidden /> {t('walk.table')}
-        </button>
+        </Button>
       </div>
     </div>
   );

@@ -2,6 +2,7 @@ import { Check, Minus } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { openWhyCell, useWhy } from '../../../base/stores/whyStore.ts';
 import type { FilterRow, Points, ScoreRow, Verdict, WhyColumn, WhyModel } from './whyModel.ts';
@@ -94,9 +95,9 @@ function Filters({ rows, columns }: { rows: readonly FilterRow[]; columns: WhyMo
         <tr>
           <th scope="row" className="mid">
             {t('otherFilters', { count: hidden })}{' '}
-            <button type="button" className="link" onClick={() => showAll(!all)}>
+            <Button look="link" onClick={() => showAll(!all)}>
               {t(all ? 'fold' : 'show')}
-            </button>
+            </Button>
           </th>
           <td className="dim">–</td>
           {columns.map((c) => (

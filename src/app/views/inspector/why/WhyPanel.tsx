@@ -3,6 +3,7 @@ import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WhyAnswer, WhySubject } from '../../../../protocol/answers.ts';
 import type { PodRow } from '../../../../protocol/rows.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { clockParts } from '../../../base/kit/clock.ts';
 import { download } from '../../../base/kit/download.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
@@ -59,9 +60,7 @@ function Tools({ m, answer }: { m: WhyModel; answer: WhyAnswer }) {
   const file = `why-${name.replace('/', '-')}`;
   return (
     <div className="why-tools">
-      <button
-        type="button"
-        className="btn"
+      <Button
         data-id="button/walk"
         onClick={() => {
           showWhyRow(0);
@@ -69,7 +68,7 @@ function Tools({ m, answer }: { m: WhyModel; answer: WhyAnswer }) {
         }}
       >
         <MapIcon size={14} aria-hidden /> {t('walk.map')}
-      </button>
+      </Button>
       {answer.decision && (
         <Choice name={t('time')} values={['then', 'now']} value={time} onChoose={chooseWhyTime} />
       )}
@@ -175,9 +174,9 @@ export function WhyPanel({ subject }: { subject: WhySubject }) {
     >
       <header>
         <Title answer={value} pod={pod} />
-        <button type="button" className="btn bare" aria-label={t('close')} onClick={closeWhy}>
+        <Button look="bare" aria-label={t('close')} onClick={closeWhy}>
           <X size={16} aria-hidden />
-        </button>
+        </Button>
       </header>
       {onMap ? (
         <WalkBar answer={value} />

@@ -4,6 +4,7 @@ import type { LossRun } from '../../../../protocol/failover.ts';
 import type { Point } from '../../../base/draw/geometry.ts';
 import { rectAt } from '../../../base/draw/geometry.ts';
 import { Appear, At, Box, Line, Panel, Sign, Text } from '../../../base/draw/shapes.tsx';
+import { TOP_OF_THREE } from '../election/ringLayout.ts';
 import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
 import { MemberRing, MemberRingLinks } from '../election/MemberRing.tsx';
 import { ringLayout } from '../election/ringLayout.ts';
@@ -96,7 +97,10 @@ function ClusterCard({ run, lost, room }: Props) {
   const table = height - run.steps.length * ROW - 10;
   const [x, y] = upright ? [10, HEADING.height + 10] : [HEADING.width, 10];
   const box = { width: width - x - 10, height: table - HEAD - y };
-  const layout = ringLayout(members.length, box, { first: 0, around: 'nothing' });
+  const layout = ringLayout(members.length, box, {
+    first: members.length === 3 ? TOP_OF_THREE : 0,
+    around: 'nothing',
+  });
   const verdict: Point = upright ? [16, 62] : [24, table - HEAD - 44];
   return (
     <At at={[0, (room.height - height) / 2]}>

@@ -2,6 +2,8 @@ import { ChevronRight, X } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Card } from '../../../base/kit/Card.tsx';
 import { PendingPod } from './PendingPod.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { director } from '../../../base/stores/Director.ts';
@@ -40,9 +42,9 @@ export function Slot(p: ShowProps) {
   return (
     <span className="sched-slot" aria-hidden="true">
       {!left && (
-        <button type="button" className="nopan" tabIndex={-1} onClick={() => select(uid)}>
+        <Button look="plain" className="nopan" tabIndex={-1} onClick={() => select(uid)}>
           <PendingPod pod={pod} count={p.show.waiting} />
-        </button>
+        </Button>
       )}
     </span>
   );
@@ -54,7 +56,7 @@ export function Tray(p: ShowProps & { closable: boolean; style?: CSSProperties }
   const results = useResults(p);
   const now = STAGE_OF[p.step];
   return (
-    <div className="sched-tray" style={p.style}>
+    <Card floating className="sched-tray" style={p.style}>
       {STAGES.map((stage, i) => (
         <Fragment key={stage}>
           {i > 0 && <ChevronRight />}
@@ -79,6 +81,6 @@ export function Tray(p: ShowProps & { closable: boolean; style?: CSSProperties }
           <X />
         </button>
       )}
-    </div>
+    </Card>
   );
 }

@@ -319,7 +319,7 @@ export function WritePicture(props: Props) {
         <Line path={`M${[[x, y], ...lower].join('L')}z`} fill={GROUND} />
         <MemberRingLinks members={beat.members} layout={layout} thin={seats.length > SERVERS_MAX} />
         <Text
-          at={seats.length === 3 ? [x, y + (upright ? 242 : 226)] : [x + 170, y + 66]}
+          at={seats.length === 3 ? [x, y + (upright ? 242 : 196)] : [x + 170, y + 66]}
           align={seats.length === 3 ? 'middle' : 'start'}
           size={38}
           tone="raft"

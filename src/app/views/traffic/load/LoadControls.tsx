@@ -1,6 +1,7 @@
 import { Square, Waves } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Parties, Target } from '../../../../protocol/parties.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { stopLoad } from '../../../base/session/actions.ts';
 import { Finder } from '../../../base/session/Finder.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -72,15 +73,9 @@ export function LoadControls({ parties, target, isFromPod, generator }: Props) {
       </label>
       <div>
         <BreakMenu service={target} />
-        <button
-          type="button"
-          className="btn primary"
-          data-id="button/load"
-          aria-disabled={doing !== ''}
-          onClick={press}
-        >
+        <Button look="primary" data-id="button/load" aria-disabled={doing !== ''} onClick={press}>
           <Icon size={14} aria-hidden /> {t(runs ? 'stop' : 'start')}
-        </button>
+        </Button>
       </div>
     </div>
   );

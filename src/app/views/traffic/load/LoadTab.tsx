@@ -2,6 +2,8 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
 import type { LoadCourse, LoadPeriod } from '../../../../protocol/load.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Card } from '../../../base/kit/Card.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -127,7 +129,7 @@ export function LoadTab() {
       data-id="region/traffic"
     >
       <Modes periods={periods} />
-      <div className="load-board">
+      <Card className="load-board">
         <div className="load-main">
           {parties && target && (
             <LoadControls {...{ parties, target, generator }} isFromPod={!isBrowser} />
@@ -147,14 +149,9 @@ export function LoadTab() {
               )}
               {isBrowser && <LoadResults load={load} />}
               {parties && !target && (
-                <button
-                  type="button"
-                  className="btn primary"
-                  disabled={isBusy}
-                  onClick={addExample}
-                >
+                <Button look="primary" disabled={isBusy} onClick={addExample}>
                   {t('addExample')}
-                </button>
+                </Button>
               )}
             </div>
           )}
@@ -170,7 +167,7 @@ export function LoadTab() {
           )}
         </div>
         {last && course && <LoadFigures course={course} service={service} />}
-      </div>
+      </Card>
     </section>
   );
 }

@@ -45,7 +45,7 @@ function TermSpot({ id, box }: { id: string; box: Rect }) {
         />
         <Popover.Portal>
           <Popover.Content
-            className="path-term"
+            className="surface floating path-term"
             aria-label={label}
             data-id="path/term"
             side="top"

@@ -15,6 +15,7 @@ import { requestPaths } from '../../../../worker/answers/path/requestPaths.ts';
 import { runHash } from '../../../../worker/run/presetLimits.ts';
 import { Drawing } from './drawing.ts';
 import type { PathSize } from './plans.ts';
+import { PLANS } from './plans.ts';
 import { ruleSpots } from './ruleSpots.ts';
 import type { StepKind } from './steps.ts';
 import { stepsOf } from './steps.ts';
@@ -134,6 +135,12 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
     const pod = request.setting.backends[1]!.address;
     expect(`${dst}:${dport}` === pod).toBe(!proxied);
     expect(textsOf(picture, 'flag')).toEqual(proxied ? [`from ${pod}`, reply] : [reply]);
+    // A flag that touched the first connection would seem to lead past kube-proxy.
+    for (const size of proxied ? (['large', 'slide', 'wide'] as const) : []) {
+      const dialling = drawPath({ setting: request.setting, request, beat: 4, size });
+      const { x } = find(find(dialling, 'flag')[0]!, 'rect')[0]!.attributes;
+      expect(PLANS[size].arch.down + Number(x)).toBeGreaterThan(PLANS[size].arch.up + 8);
+    }
     expect(find(picture, 'li')).toHaveLength(6);
     expect(find(picture, 'path-stage')[0]!.children[0]!.attributes['aria-label']).toBe(
       textsOf(picture, 'li')[5],

@@ -79,7 +79,7 @@ export function Race({ inView = false, faults }: Props) {
   const verdict = useVerdict(all, services, running, faults);
   useCaption('race', inView ? verdict : undefined, start);
   return (
-    <div ref={root} className="race" data-id="race" data-failing={faults?.service}>
+    <div ref={root} className="surface race" data-id="race" data-failing={faults?.service}>
       <div className="race-board" style={{ ...ROWS, '--own': ownUs / axisUs } as CSSProperties}>
         <div className="race-drive">
           <ServiceSlider onMove={finish} />

@@ -28,7 +28,7 @@ export function Connections({ table, search }: { table: Table; search: string })
       {rows.length === 0 && <p className="dim">{t('noConnections')}</p>}
       {rows.length > 0 && shown.length === 0 && <p className="dim">{t('noneFound')}</p>}
       {shown.length > 0 && (
-        <table className="connections">
+        <table className="ruled connections">
           <thead>
             <tr>
               <th scope="col">{t('protocol')}</th>

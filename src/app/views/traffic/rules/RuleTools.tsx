@@ -1,5 +1,6 @@
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
 import { TabList } from '../../../base/kit/TabList.tsx';
 import { Finder } from '../../../base/session/Finder.tsx';
@@ -71,9 +72,9 @@ export function RuleTools(p: Props) {
           {(copied) => t(copied ? 'copied' : 'copy')}
         </CopyButton>
         {p.onClose && (
-          <button type="button" className="btn bare" aria-label={t('close')} onClick={p.onClose}>
+          <Button look="bare" aria-label={t('close')} onClick={p.onClose}>
             <X size={20} strokeWidth={1.75} aria-hidden />
-          </button>
+          </Button>
         )}
       </div>
       <TabList

@@ -50,7 +50,7 @@ export function Syncs({ rules }: { rules: Rules }) {
     <>
       <p className="dim">{t('sync.about')}</p>
       <div className="syncs">
-        <table className="connections" data-id="table/syncs">
+        <table className="ruled connections" data-id="table/syncs">
           <thead>
             <tr>
               {(['when', 'kind', 'services', 'wrote', 'took'] as const).map((x) => (

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { setServices } from '../../../base/stores/trafficTab.ts';
@@ -42,16 +43,17 @@ export function ServiceSlider({ onMove }: { onMove?: () => void }) {
         />
         <div>
           {[own, ...STOPS.filter((n) => at(n) > START_ROOM)].map((n) => (
-            <button
+            <Button
+              look="plain"
               key={n}
-              type="button"
+
               tabIndex={-1}
               className={n === value ? 'on' : undefined}
               style={{ left: `${100 * at(n)}%` }}
               onClick={() => set(n)}
             >
               {n === own ? t('services.start') : formatNumber(n)}
-            </button>
+            </Button>
           ))}
         </div>
       </div>

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { Button } from '../../../base/kit/Button.tsx';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { memoByValue } from '../path/memoByValue.ts';
 import { requestTime } from '../path/requestTime.ts';
@@ -69,9 +70,9 @@ export function Comparison() {
       </div>
       <KeptTimes />
       <CaseNote />
-      <button type="button" className="link" data-id="button/race-all" onClick={showRace}>
+      <Button look="link" data-id="button/race-all" onClick={showRace}>
         {t('race')}
-      </button>
+      </Button>
     </div>
   );
 }

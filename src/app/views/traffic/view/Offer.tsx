@@ -1,4 +1,6 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Card } from '../../../base/kit/Card.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { openFile, showEditor } from '../../../base/stores/editorStore.ts';
 import { addMissing } from './actions.ts';
@@ -21,23 +23,22 @@ export function Offer({ missing }: { missing: 'service' | 'client' }) {
   const busy = useTraffic((s) => s.busy > 0);
   const service = useTraffic((s) => s.parties?.target?.name);
   return (
-    <div className="traffic-offer">
+    <Card floating className="traffic-offer">
       <h2>{t(`offer.${missing}.title`, { service })}</h2>
       <p>{t(`offer.${missing}.text`)}</p>
-      <button
-        type="button"
-        className="btn primary"
+      <Button
+        look="primary"
         data-id={missing === 'service' ? 'button/add-example' : 'button/add-client'}
         disabled={busy}
         onClick={() => void addMissing(missing).then(() => passFocus('button/send'))}
       >
         {t(`offer.${missing}.add`)}
-      </button>
+      </Button>
       {missing === 'service' && (
-        <button type="button" className="link" onClick={() => void showYaml()}>
+        <Button look="link" onClick={() => void showYaml()}>
           {t('offer.yaml')}
-        </button>
+        </Button>
       )}
-    </div>
+    </Card>
   );
 }

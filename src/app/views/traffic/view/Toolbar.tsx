@@ -1,5 +1,6 @@
 import { Send } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { SLOTS } from '../path/tally.ts';
 import { chooseCase, send, sendDozen } from './actions.ts';
 import { adds, CASES } from './cases.ts';
@@ -40,26 +41,18 @@ export function Toolbar({ hasCases, hasDozen }: { hasCases: boolean; hasDozen: b
   return (
     <div className="traffic-tools">
       {hasCases && <CaseChoice />}
-      <button
-        type="button"
-        className="btn primary"
-        data-id="button/send"
-        disabled={disabled}
-        onClick={() => void send()}
-      >
+      <Button look="primary" data-id="button/send" disabled={disabled} onClick={() => void send()}>
         <Send size={16} strokeWidth={1.75} aria-hidden /> {t('send')}
-      </button>
+      </Button>
       {hasDozen && (
-        <button
-          type="button"
-          className="btn"
+        <Button
           data-id="button/send-dozen"
           title={t('sendDozen', { count: SLOTS })}
           disabled={disabled}
           onClick={() => void sendDozen()}
         >
           × {SLOTS}
-        </button>
+        </Button>
       )}
     </div>
   );

@@ -1,3 +1,4 @@
+import { Card } from '../../../../base/kit/Card.tsx';
 import { lineParts } from '../../../../base/kit/lineParts.ts';
 import type { Remarks } from './Remarks.ts';
 
@@ -31,7 +32,7 @@ interface Props {
 export function FileCard({ name, text, lit, remarks }: Props) {
   const { first, lines, count } = linesInView(text, lit);
   return (
-    <figure className="slide-card slide-file">
+    <Card as="figure" className="slide-card slide-file">
       <figcaption>
         {name}.yaml
         {count > lines.length && (
@@ -52,6 +53,6 @@ export function FileCard({ name, text, lit, remarks }: Props) {
           </span>
         ))}
       </pre>
-    </figure>
+    </Card>
   );
 }

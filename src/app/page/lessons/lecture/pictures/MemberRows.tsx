@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { LossRun } from '../../../../../protocol/failover.ts';
+import { Card } from '../../../../base/kit/Card.tsx';
 import { survivedBy } from '../measures.ts';
 
 interface Props {
@@ -12,7 +13,7 @@ interface Props {
 export function MemberRows({ runs, isBefore }: Props) {
   const { t } = useTranslation('lecture');
   return (
-    <table className="slide-card slide-members" data-rows={runs.length}>
+    <Card as="table" className="slide-card slide-members" data-rows={runs.length}>
       <thead>
         <tr>
           <th colSpan={2}>{t('members.count')}</th>
@@ -46,6 +47,6 @@ export function MemberRows({ runs, isBefore }: Props) {
           );
         })}
       </tbody>
-    </table>
+    </Card>
   );
 }

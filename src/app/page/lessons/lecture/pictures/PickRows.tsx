@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { shortPodName } from '../../../../../protocol/podName.ts';
 import type { RequestPath } from '../../../../../protocol/requestPath.ts';
+import { Card } from '../../../../base/kit/Card.tsx';
 import { SLOTS } from '../../../../views/traffic/path/tally.ts';
 import type { Remarks } from './Remarks.ts';
 
@@ -35,7 +36,7 @@ export function PickRows({ requests, remarks, isBefore }: Props) {
     .sort((a, b) => a.ip.localeCompare(b.ip, 'en', { numeric: true }));
   const pods = [...new Set(backends.map((pod) => shortPodName(pod.name, pod.workload)))];
   return (
-    <div className="slide-card slide-requests picks">
+    <Card className="slide-card slide-requests picks">
       {[...new Set(requests.map(pickerOf))].map((picker) => (
         <div key={picker}>
           <b>
@@ -57,6 +58,6 @@ export function PickRows({ requests, remarks, isBefore }: Props) {
           </span>
         ))}
       </p>
-    </div>
+    </Card>
   );
 }

@@ -1,4 +1,5 @@
 import { useLayoutEffect } from 'react';
+import { Card } from '../../../../base/kit/Card.tsx';
 import { Race } from '../../../../views/traffic/race/Race.tsx';
 import { setServices, useTrafficTab } from '../../../../base/stores/trafficTab.ts';
 
@@ -10,8 +11,8 @@ export function RaceCard({ services }: { services: number | undefined }) {
     return () => setServices(own);
   }, [services]);
   return (
-    <div className="slide-card slide-race">
+    <Card className="slide-card slide-race">
       <Race key={services} />
-    </div>
+    </Card>
   );
 }

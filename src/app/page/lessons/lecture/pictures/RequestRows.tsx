@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { RequestPath } from '../../../../../protocol/requestPath.ts';
 import { PodCard, ServiceCard } from '../../../../base/draw/cards.tsx';
 import { READY } from '../../../../base/draw/things.ts';
+import { Card } from '../../../../base/kit/Card.tsx';
 import { Mark } from '../../../../base/kit/Mark.tsx';
 import { SLOTS } from '../../../../views/traffic/path/tally.ts';
 
@@ -58,7 +59,7 @@ export function RequestRows({ requests, isBefore }: Props) {
   const { t } = useTranslation('lecture');
   const modes = [...new Set(requests.map((r) => r.setting.mode))];
   return (
-    <div className="slide-card slide-requests">
+    <Card className="slide-card slide-requests">
       <Backends requests={requests} />
       {modes.map((mode) => {
         const own = requests.filter((r) => r.setting.mode === mode).slice(0, SLOTS);
@@ -86,6 +87,6 @@ export function RequestRows({ requests, isBefore }: Props) {
           </span>
         ))}
       </p>
-    </div>
+    </Card>
   );
 }

@@ -1,3 +1,5 @@
+import { Card } from '../../../../base/kit/Card.tsx';
+
 /** The card's inner size, and the greatest and least size of its type, px. */
 const ROOM = { width: 1130, height: 410 };
 const TYPE = { most: 30, least: 16 };
@@ -10,7 +12,11 @@ export function TerminalCard({ output, lit }: { output: string; lit: readonly nu
   const fitting = Math.min((2 * ROOM.width) / columns, ROOM.height / lines.length / LINE_HEIGHT);
   const fontSize = Math.floor(Math.max(TYPE.least, Math.min(TYPE.most, fitting)));
   return (
-    <pre className="slide-card slide-terminal" style={{ fontSize, lineHeight: LINE_HEIGHT }}>
+    <Card
+      as="pre"
+      className="slide-card slide-terminal"
+      style={{ fontSize, lineHeight: LINE_HEIGHT }}
+    >
       {[...lines.entries()].map(([i, line]) => (
         <span
           key={i}
@@ -20,6 +26,6 @@ export function TerminalCard({ output, lit }: { output: string; lit: readonly nu
           {'\n'}
         </span>
       ))}
-    </pre>
+    </Card>
   );
 }

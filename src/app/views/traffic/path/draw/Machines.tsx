@@ -87,7 +87,7 @@ function OtherNodes({ d }: Drawn) {
     const box = rectBetween(pointAt(plan, plan.others, from), pointAt(plan, extentOf(plan)[0], to));
     const down = upright ? box.h - 14 : (large ? 24 : 17) - (from === 1 ? 4 : 0);
     const at: Point = [box.x + 12, box.y + down];
-    const width = large ? box.w - 6.4 * type.text : box.w - 20;
+    const width = large ? box.w - 6.9 * type.text : box.w - 20;
     // The water begins above the first card, and ends below the last.
     const [left, top] = upright
       ? [box.x + 3, box.y + 14]

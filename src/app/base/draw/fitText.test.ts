@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import { fitName, fitPodName, fitText, nameLines, wrapText } from './fitText.ts';
+import { textWidth } from './textWidth.ts';
+
+it.each([
+  [100, 'abcdefghij', 20],
+  [90, 'abcdefghij', 18],
+  [80, 'abcdefghij', 16],
+  [79, 'abcdefgh…', 16],
+  [0, 'a…', 16],
+])('a text of 100 units in a width of %i is %s at size %i', (max, text, size) => {
+  expect(fitText('abcdefghij', 20, 'mono', max)).toEqual([text, size]);
+});
+
+it('Hangul takes two cells of the monospaced font', () => {
+  expect(textWidth('노드a', 10, 'mono')).toBe(25);
+});
+
+it('a name keeps its end as long as there is room, and always fits', () => {
+  const name = 'payment-gateway-worker-12';
+  expect(fitName(name, 10, textWidth(name, 10))).toBe(name);
+  expect(fitName(name, 10, 80)).toMatch(/^payment.*…12$/);
+  for (let max = 20; max < 140; max++)
+    expect(textWidth(fitName(name, 10, max), 10)).toBeLessThanOrEqual(max);
+});
+
+it.each([
+  ['web-7d4b9c-hfk9x', 'web', 200, ['web', '…hfk9x']],
+  ['db-0', 'db', 200, ['db', '-0']],
+  ['nginx', 'nginx', 200, ['nginx', '']],
+  ['payment-gateway-7d4b9c-hfk9x', 'payment-gateway', 80, ['payment', '…hfk9x']],
+])('the Pod %s of %s in a width of %i is %j', (name, workload, max, parts) => {
+  expect(fitPodName({ name, workload }, 10, max)).toEqual(parts);
+});
+
+it('names break at a hyphen, and sentences between words', () => {
+  expect(nameLines('metrics-server-web', 10, 70)).toEqual(['metrics-', 'server-web']);
+  expect(wrapText('one two three', 10, textWidth('one two', 10))).toEqual(['one two', 'three']);
+  expect(wrapText('', 10, 50)).toEqual([]);
+});
