@@ -7,7 +7,7 @@ import en from '../app/views/traffic/path/path.en.json' with { type: 'json' };
 import ko from '../app/views/traffic/path/path.ko.json' with { type: 'json' };
 import { PathPicture } from '../app/views/traffic/path/PathPicture.tsx';
 import type { PathProps } from '../app/views/traffic/path/PathProps.ts';
-import { textWidth } from '../app/base/draw/textWidth.ts';
+import { textWidth } from '../app/base/kit/textWidth.ts';
 
 /** An element of the picture once its animations have ended. */
 export interface Shape {

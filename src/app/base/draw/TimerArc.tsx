@@ -1,4 +1,4 @@
-import type { Point } from './geometry.ts';
+import type { Point } from '../kit/geometry.ts';
 import './shapes.css';
 
 interface Props {

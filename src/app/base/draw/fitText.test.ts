@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fitName, fitPodName, fitText, nameLines, wrapText } from './fitText.ts';
-import { textWidth } from './textWidth.ts';
+import { textWidth } from '../kit/textWidth.ts';
 
 it.each([
   [100, 'abcdefghij', 20],

@@ -1,7 +1,7 @@
 import { podNameEnd, shortPodName } from '../../../protocol/podName.ts';
 import { shortName } from '../kit/shortName.ts';
-import type { Font } from './textWidth.ts';
-import { textWidth } from './textWidth.ts';
+import type { Font } from '../kit/textWidth.ts';
+import { textWidth } from '../kit/textWidth.ts';
 
 /** A text shrinks to this share of its size before it is cut. Below it, it looks like another kind of label. */
 const SHRINK_MIN = 0.8;

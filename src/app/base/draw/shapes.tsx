@@ -2,10 +2,10 @@ import type { CSSProperties, ReactNode } from 'react';
 import type { MarkName } from '../kit/marks.ts';
 import type { Workload } from '../stores/workloads.ts';
 import { fitText } from './fitText.ts';
-import type { Point, Rect } from './geometry.ts';
-import { between, rectAround } from './geometry.ts';
-import type { Font } from './textWidth.ts';
-import { textWidth } from './textWidth.ts';
+import type { Point, Rect } from '../kit/geometry.ts';
+import { between, rectAround } from '../kit/geometry.ts';
+import type { Font } from '../kit/textWidth.ts';
+import { textWidth } from '../kit/textWidth.ts';
 import './shapes.css';
 
 // The shapes of pictures in SVG. A colour is a token, `raft`, or a tint of it: `raft 16` on a panel, `raft 8 canvas`.

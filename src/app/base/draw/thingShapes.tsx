@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { podMark } from '../graph/podMark.ts';
 import { workloadNamed } from '../stores/workloads.ts';
 import { fitName, fitPodName } from './fitText.ts';
-import type { Point, Rect } from './geometry.ts';
+import type { Point, Rect } from '../kit/geometry.ts';
 import { At, Box, Chip, Disc, Sign, Text } from './shapes.tsx';
-import { textWidth } from './textWidth.ts';
+import { textWidth } from '../kit/textWidth.ts';
 import type { DrawnContainer, DrawnNode, DrawnPod, DrawnService } from './things.ts';
 import { lookOf, NODE_MARKS, podLook } from './things.ts';
 
@@ -31,8 +31,9 @@ const NAME_ROOM = 5.6;
 /** The head of a Pod: its workload's chip, its short name and the mark of its state. */
 export function PodTitle({ pod, at: [x, y], width, size }: TitleProps & { pod: DrawnPod }) {
   const [chip, mark] = [size * 1.55, size * 1.2];
-  const indent = pod.workload !== '' && width >= NAME_ROOM * size + chip ? chip : 0;
-  const condition = width >= NAME_ROOM * size + chip + mark ? pod.condition : undefined;
+  const spare = width - Math.min(NAME_ROOM * size, textWidth(pod.name, size));
+  const indent = pod.workload !== '' && spare >= chip ? chip : 0;
+  const condition = spare >= chip + mark ? pod.condition : undefined;
   const [stem, end] = fitPodName(pod, size, width - indent - (condition ? mark : 0));
   const workload = indent > 0 && workloadNamed(pod.namespace, pod.workload);
   return (

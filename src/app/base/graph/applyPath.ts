@@ -1,4 +1,4 @@
-import type { Rect } from '../draw/geometry.ts';
+import type { Rect } from '../kit/geometry.ts';
 
 const BEND = 12;
 /** A button further from the map than this is not beside it. */

@@ -1,5 +1,5 @@
-import type { Rect } from '../draw/geometry.ts';
-import { textWidth } from '../draw/textWidth.ts';
+import type { Rect } from '../kit/geometry.ts';
+import { textWidth } from '../kit/textWidth.ts';
 import { namePlates } from './labels.ts';
 import type { Layout } from './layout.ts';
 import { queueOf } from './queue.ts';

@@ -1,4 +1,4 @@
-import type { Rect } from '../draw/geometry.ts';
+import type { Rect } from '../kit/geometry.ts';
 import type { Layout } from './layout.ts';
 import { isFolded, stationOf, stationsOf } from './stations.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Rect } from '../draw/geometry.ts';
+import type { Rect } from '../kit/geometry.ts';
 import { applyPath } from './applyPath.ts';
 import { flagPlace } from './flagPlace.ts';
 import { fitted } from './focus.ts';

@@ -1,4 +1,4 @@
-import type { Rect } from '../draw/geometry.ts';
+import type { Rect } from '../kit/geometry.ts';
 import type { Grid } from './grid.ts';
 import {
   BETWEEN_ROWS,

@@ -1,4 +1,4 @@
-import type { Rect } from '../draw/geometry.ts';
+import type { Rect } from '../kit/geometry.ts';
 import { graded } from './graded.ts';
 import type { Layout, Place } from './layout.ts';
 

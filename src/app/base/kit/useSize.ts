@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Size } from '../draw/geometry.ts';
+import type { Size } from './geometry.ts';
 
 /** Width and height of an element, live. */
 export function useSize(el: HTMLElement | null): Size {

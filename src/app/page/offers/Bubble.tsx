@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
-import type { Rect } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { AFTER_APPLY } from '../../panels/editor/Outcome.tsx';
 import { overlaps } from '../../views/application/problems/placeCallouts.ts';

@@ -1,4 +1,4 @@
-import type { Rect } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
 
 /** Where a bubble is in the window, on which side of its Pod, and where along its edge the tip is. */
 export interface BubblePlace {

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import type { Rect } from '../../base/draw/geometry.ts';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import type { Layout, Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
 import { isFolded } from '../../base/graph/stations.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { Rect } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
 import { applyPath } from '../../base/graph/applyPath.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';

@@ -2,7 +2,7 @@ import { ChevronRight } from 'lucide-react';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import { quorumOf } from '../../base/graph/componentMark.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { hasLowBand } from '../../base/graph/layout.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { routePathData } from '../../base/graph/route.ts';
 import { usePlayback } from '../../base/stores/playback.ts';

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { NodeRow } from '../../../protocol/rows.ts';
-import type { Rect } from '../../base/draw/geometry.ts';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/realStore.ts';

@@ -1,7 +1,7 @@
 import { memo, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Rect } from '../../base/draw/geometry.ts';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import { lookOf } from '../../base/draw/things.ts';
 import { isUnfinished } from '../../base/graph/joining.ts';
 import type { Layout, Place } from '../../base/graph/layout.ts';

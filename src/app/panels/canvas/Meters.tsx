@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Rect } from '../../base/draw/geometry.ts';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { can } from '../../base/stores/realStore.ts';

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import { unwired } from '../../base/graph/joining.ts';
 import { namePlates } from '../../base/graph/labels.ts';
 import type { Layout } from '../../base/graph/layout.ts';

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
-import type { Rect } from '../../base/draw/geometry.ts';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import { lookOf } from '../../base/draw/things.ts';
 import type { Arrangement, Tank } from '../../base/graph/arrangePods.ts';
 import { arrangePods } from '../../base/graph/arrangePods.ts';

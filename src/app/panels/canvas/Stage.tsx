@@ -3,7 +3,7 @@ import { ReactFlow, ViewportPortal } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import type { MouseEvent } from 'react';
 import { memo, useMemo } from 'react';
-import type { Rect } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
 import { isUnfinished, newestOfMixed } from '../../base/graph/joining.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { isShelved } from '../../base/graph/shelf.ts';

@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Rect } from '../../base/draw/geometry.ts';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import { componentMark, withoutQuorum } from '../../base/graph/componentMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';

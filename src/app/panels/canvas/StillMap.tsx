@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { Bands } from './Bands.tsx';
 import './canvas.css';

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { queueOf } from '../../base/graph/queue.ts';
 import { PodItem } from './PodItem.tsx';

@@ -1,7 +1,7 @@
 import { Box as Cube } from 'lucide-react';
 import { memo } from 'react';
-import type { Rect } from '../../base/draw/geometry.ts';
-import { rectStyle } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
 
 /** Bubbles of neighbouring tanks: their places as shares of width and height, and their radii. */
 const BUBBLES = [

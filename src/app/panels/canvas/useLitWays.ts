@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Rect } from '../../base/draw/geometry.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
 import { flagPlace, trunkOf } from '../../base/graph/flagPlace.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { messageLook } from '../../base/graph/messageMark.ts';

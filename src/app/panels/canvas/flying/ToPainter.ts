@@ -1,4 +1,4 @@
-import type { Rect } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
 import type { Course } from '../../../base/graph/course.ts';
 import type { Traffic } from '../../../base/stores/traffic.ts';
 import type { MessageKind } from '../../../base/stores/viewStore.ts';

@@ -1,4 +1,4 @@
-import type { Rect } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
 import { courseProgress } from '../../../base/graph/course.ts';
 import type { Route } from '../../../base/graph/route.ts';
 import { along, routePathData } from '../../../base/graph/route.ts';

@@ -1,4 +1,4 @@
-import type { Rect } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
 import { isNear, courseProgress } from '../../../base/graph/course.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
 import type { MessageLook } from '../../../base/graph/messageMark.ts';

@@ -1,4 +1,4 @@
-import type { Point } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
 
 /** Space between two zones, px. */
 export const ZONE_GAP = 16;

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { ComponentRow, NodeRow } from '../../../../protocol/rows.ts';
-import { rectStyle } from '../../../base/draw/geometry.ts';
+import { rectStyle } from '../../../base/kit/geometry.ts';
 import { isAside } from '../../../base/graph/joining.ts';
 import type { Layout, Place } from '../../../base/graph/layout.ts';
 import { bodyOf, interiorOf, stationOf } from '../../../base/graph/stations.ts';

@@ -2,10 +2,10 @@ import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Election, MemberState } from '../../../../protocol/failover.ts';
 import { TimerArc } from '../../../base/draw/TimerArc.tsx';
-import type { Point, Rect } from '../../../base/draw/geometry.ts';
-import { rectAt } from '../../../base/draw/geometry.ts';
+import type { Point, Rect } from '../../../base/kit/geometry.ts';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import { At, Box, Disc, Line, Text } from '../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import { SideCard } from './SideCard.tsx';
 import { TOP_OF_THREE } from './ringLayout.ts';
 import { Flashback } from '../stage/Flashback.tsx';
@@ -60,11 +60,12 @@ function Timers({
   const longest = Math.max(...timers.map((timer) => timer.length));
   const isStrip = rect.w > rect.h;
   const text = t(timers.length > 0 ? 'timers.first' : 'timers.none');
+  const gap = timers.length > 2 ? 12 : 36;
   // A strip has a column for each timer, and a card a row.
   const pitch = isStrip
-    ? (rect.w - 32) / timers.length
+    ? (rect.w - 48 + gap) / timers.length
     : Math.min(110, (rect.h - 160) / timers.length);
-  const width = isStrip ? pitch - 16 : rect.w - 48;
+  const width = isStrip ? pitch - gap : rect.w - 48;
   const isStacked = isStrip && timers.length > 2;
   const size = isStacked ? 22 : Math.max(22, Math.min(isStrip ? 34 : 44, pitch * 0.42));
   const bar = isStrip ? 12 : pitch * 0.2;

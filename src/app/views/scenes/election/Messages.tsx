@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Ballot, MemberState, Reply } from '../../../../protocol/failover.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { between, distance } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { between, distance } from '../../../base/kit/geometry.ts';
 import { Line, Sign, Text, Travel } from '../../../base/draw/shapes.tsx';
 import type { MarkName } from '../../../base/kit/marks.ts';
 import type { RingLayout } from './ringLayout.ts';

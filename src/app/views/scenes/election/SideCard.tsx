@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { wrapText } from '../../../base/draw/fitText.ts';
-import type { Rect } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
 import { At, Panel, Sign, Text } from '../../../base/draw/shapes.tsx';
 import type { MarkName } from '../../../base/kit/marks.ts';
 

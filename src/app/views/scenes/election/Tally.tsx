@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Ballot, Reply } from '../../../../protocol/failover.ts';
-import type { Rect } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
 import { At, Text } from '../../../base/draw/shapes.tsx';
 import type { Vote } from '../stage/Votes.tsx';
 import { Votes } from '../stage/Votes.tsx';

@@ -1,4 +1,4 @@
-import type { Point, Size } from '../../../base/draw/geometry.ts';
+import type { Point, Size } from '../../../base/kit/geometry.ts';
 
 /** The places of etcd's members around a centre. */
 export interface RingLayout {

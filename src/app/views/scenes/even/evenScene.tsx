@@ -1,8 +1,8 @@
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { LossRun } from '../../../../protocol/failover.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { rectAt } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import { Appear, At, Box, Line, Panel, Sign, Text } from '../../../base/draw/shapes.tsx';
 import { TOP_OF_THREE } from '../election/ringLayout.ts';
 import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';

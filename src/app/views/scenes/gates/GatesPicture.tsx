@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import type { Passage } from '../../../../protocol/scenes.ts';
 import { GATES } from '../../../../protocol/scenes.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { rectAt } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import {
   Appear,
   Arrow,

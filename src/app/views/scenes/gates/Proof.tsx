@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Passage, QuotaUse } from '../../../../protocol/scenes.ts';
 import { messageLines } from '../../../base/draw/fitText.ts';
-import { rectAt } from '../../../base/draw/geometry.ts';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import { Box, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import type { GatesBeat } from './gatesBeats.ts';
 

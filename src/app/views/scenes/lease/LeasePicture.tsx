@@ -3,8 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { Takeover, WaitingPod } from '../../../../protocol/failover.ts';
 import { TimerArc } from '../../../base/draw/TimerArc.tsx';
 import { wrapText } from '../../../base/draw/fitText.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { between, distance, middleOf, rectAround, rectAt } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { between, distance, middleOf, rectAround, rectAt } from '../../../base/kit/geometry.ts';
 import type { Painted } from '../../../base/draw/shapes.tsx';
 import {
   Appear,
@@ -18,7 +18,7 @@ import {
   Text,
   Travel,
 } from '../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import { PodShape } from '../../../base/draw/thingShapes.tsx';
 import { PENDING } from '../../../base/draw/things.ts';
 import { podMark } from '../../../base/graph/podMark.ts';

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { Membership, Probing } from '../../../../protocol/scenes.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { rectAround, rectAt } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { rectAround, rectAt } from '../../../base/kit/geometry.ts';
 import { Appear, Arrow, At, Box, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import { PodShape, PodTitle, ServiceShape } from '../../../base/draw/thingShapes.tsx';
 import { READY } from '../../../base/draw/things.ts';
 import { IDLE, SERVER } from '../stage/Client.tsx';

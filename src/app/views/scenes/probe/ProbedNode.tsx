@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Probing } from '../../../../protocol/scenes.ts';
 import { TimerArc } from '../../../base/draw/TimerArc.tsx';
-import { rectAround, rectAt } from '../../../base/draw/geometry.ts';
+import { rectAround, rectAt } from '../../../base/kit/geometry.ts';
 import {
   Appear,
   Arrow,
@@ -13,7 +13,7 @@ import {
   Sign,
   Text,
 } from '../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import {
   ContainerShape,
   NodeShape,

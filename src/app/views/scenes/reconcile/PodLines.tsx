@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Reconciliation } from '../../../../protocol/scenes.ts';
-import { rectAt } from '../../../base/draw/geometry.ts';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import { Appear, At, Box, Line, Plate, Sign, Text } from '../../../base/draw/shapes.tsx';
 import { PodShape, PodTitle } from '../../../base/draw/thingShapes.tsx';
 import { podMark } from '../../../base/graph/podMark.ts';

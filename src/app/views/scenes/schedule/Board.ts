@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { Point, Rect } from '../../../base/draw/geometry.ts';
+import type { Point, Rect } from '../../../base/kit/geometry.ts';
 
 /** From this number of nodes on, they are grouped by reason. */
 export const GROUPED_NODES_MIN = 10;

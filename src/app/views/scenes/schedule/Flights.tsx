@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Assignment } from '../../../../protocol/scheduling.ts';
 import { PodChip } from '../../../base/draw/cards.tsx';
-import type { Point, Rect } from '../../../base/draw/geometry.ts';
+import type { Point, Rect } from '../../../base/kit/geometry.ts';
 import { PendingPod } from './PendingPod.tsx';
 import { drawnPod } from './podName.ts';
 import type { Board, Card } from './Board.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NodeCard } from '../../../base/draw/cards.tsx';
-import { rectStyle } from '../../../base/draw/geometry.ts';
+import { rectStyle } from '../../../base/kit/geometry.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import type { Board } from './Board.ts';

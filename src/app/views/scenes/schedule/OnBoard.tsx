@@ -1,6 +1,6 @@
 import { Equal } from 'lucide-react';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { rectStyle } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { rectStyle } from '../../../base/kit/geometry.ts';
 import type { Board, Card } from './Board.ts';
 import { TRAY_EM, variables } from './Board.ts';
 import { Flights } from './Flights.tsx';

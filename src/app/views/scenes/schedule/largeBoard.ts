@@ -1,5 +1,5 @@
-import type { Point } from '../../../base/draw/geometry.ts';
-import { middleOf } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { middleOf } from '../../../base/kit/geometry.ts';
 import type { Board, Card } from './Board.ts';
 import { GROUPED_NODES_MIN } from './Board.ts';
 import { needsBody } from './OnBoard.tsx';
@@ -19,13 +19,15 @@ const CARD_W = { least: 10.5, most: 22 };
 const HEIGHT = { least: 22, most: 27 };
 /** The width of a wide box, and of an upright one, which has just room for three cards. */
 const WIDTH = { wide: 53, upright: 38 };
+/** The size of a presentation's caption, which the picture's type must not exceed, px. */
+const EM_MAX = 34;
 /** Where a control-plane card joins the API line, as a share of its width. */
 export const JUNCTION_SHARE = 0.74;
 
 /** Returns the font size for a box: 22 px in a presentation at 1280 × 720. */
 export function emFor(width: number, height: number): number {
   const across = width < height ? WIDTH.upright : WIDTH.wide;
-  return Math.max(12, Math.floor(Math.min(width / across, height / HEIGHT.least)));
+  return Math.max(12, Math.floor(Math.min(width / across, height / HEIGHT.least, EM_MAX)));
 }
 
 /** Places control-plane nodes above the API line and workers below. Undefined if their cards would be too small. */

@@ -1,5 +1,5 @@
-import type { Point } from '../../../base/draw/geometry.ts';
-import { middleOf } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { middleOf } from '../../../base/kit/geometry.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { bodyOf, interiorOf, stationOf } from '../../../base/graph/stations.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';

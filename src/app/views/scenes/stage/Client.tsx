@@ -1,5 +1,5 @@
-import type { Point } from '../../../base/draw/geometry.ts';
-import { rectAround } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { rectAround } from '../../../base/kit/geometry.ts';
 import { Box, Text } from '../../../base/draw/shapes.tsx';
 
 /** The colours of a line that carries nothing, and of the ground of the API server. */

@@ -1,8 +1,8 @@
 import { Rewind } from 'lucide-react';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { rectAt } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import { Box, Text } from '../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 
 /** Marks a picture that shows an earlier moment. `at` is its left edge, or with `atEnd` its right one. */
 export function Flashback({

@@ -1,4 +1,4 @@
-import { rectAround } from '../../../base/draw/geometry.ts';
+import { rectAround } from '../../../base/kit/geometry.ts';
 import { At, Box, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
 import type { MarkName } from '../../../base/kit/marks.ts';
 

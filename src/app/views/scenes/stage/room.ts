@@ -1,4 +1,4 @@
-import type { Size } from '../../../base/draw/geometry.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 
 /** The space of a picture in its own units, of which one is `scale` px. */
 export interface Room extends Size {

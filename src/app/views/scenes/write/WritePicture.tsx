@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { Replication } from '../../../../protocol/scenes.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { between, rectAt } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { between, rectAt } from '../../../base/kit/geometry.ts';
 import { Appear, Arrow, At, Box, Line, Plate, Sign, Text } from '../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import { Client, IDLE } from '../stage/Client.tsx';
 import { isRunning } from '../election/electionBeats.ts';
 import { MemberRing, MemberRingLinks } from '../election/MemberRing.tsx';

@@ -1,5 +1,5 @@
 import type { Replication } from '../../../../protocol/scenes.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
 import { TOP_OF_THREE } from '../election/ringLayout.ts';
 import { SERVERS_MAX } from './writeBeats.ts';
 

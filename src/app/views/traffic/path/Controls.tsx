@@ -1,8 +1,8 @@
 import { Popover } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Rect } from '../../../base/draw/geometry.ts';
-import { rectAround } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
+import { rectAround } from '../../../base/kit/geometry.ts';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import type { Drawing } from './drawing.ts';
 import { isStack } from './layout.ts';

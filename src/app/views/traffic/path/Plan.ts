@@ -1,5 +1,5 @@
 import type { KernelMode } from '../../../../engine/api/ProxyMode.ts';
-import type { Point, Rect } from '../../../base/draw/geometry.ts';
+import type { Point, Rect } from '../../../base/kit/geometry.ts';
 
 type Three<T> = readonly [T, T, T];
 

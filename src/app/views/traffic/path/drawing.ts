@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react';
 import type { ModeTraits } from '../../../../engine/api/ProxyMode.ts';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
 import type { ServiceCount } from './assumed.ts';
 import { assumed } from './assumed.ts';
 

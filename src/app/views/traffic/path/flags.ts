@@ -1,4 +1,4 @@
-import type { Point } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
 import type { Drawing } from './drawing.ts';
 import type { Step } from './steps.ts';
 import { ipOf } from './steps.ts';

@@ -1,6 +1,6 @@
 import type { PathAttempt } from '../../../../protocol/requestPath.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { lineThrough, middleOf } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { lineThrough, middleOf } from '../../../base/kit/geometry.ts';
 import type { Drawing } from './drawing.ts';
 import type { Card } from './layout.ts';
 import { contactAt, keyBox, ladderEnd } from './places.ts';

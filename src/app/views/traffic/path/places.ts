@@ -1,6 +1,6 @@
-import type { Point, Rect } from '../../../base/draw/geometry.ts';
-import { middleOf, rectAt, rectBetween } from '../../../base/draw/geometry.ts';
-import { textWidth } from '../../../base/draw/textWidth.ts';
+import type { Point, Rect } from '../../../base/kit/geometry.ts';
+import { middleOf, rectAt, rectBetween } from '../../../base/kit/geometry.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { Drawing } from './drawing.ts';
 import type { Card } from './layout.ts';
 import { pointAt } from './Plan.ts';

@@ -1,5 +1,5 @@
-import type { Point } from '../../../base/draw/geometry.ts';
-import { rectAt } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import type { Plan } from './Plan.ts';
 
 const everyMode = (at: Point) => ({ iptables: at, ipvs: at, nftables: at });

@@ -1,6 +1,6 @@
 import type { PathRule } from '../../../../protocol/requestPath.ts';
-import type { Rect } from '../../../base/draw/geometry.ts';
-import { rectAround } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
+import { rectAround } from '../../../base/kit/geometry.ts';
 import type { Drawing } from './drawing.ts';
 import { isStack } from './layout.ts';
 import { cellBox, contactAt, keyBox, redirectAt, verdictAt } from './places.ts';

@@ -1,6 +1,6 @@
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { PathEntry, PathSetting } from '../../../../protocol/requestPath.ts';
-import type { Rect } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
 import { leftOut } from './assumed.ts';
 import type { Plan } from './Plan.ts';
 

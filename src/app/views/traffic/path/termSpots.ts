@@ -1,5 +1,5 @@
-import type { Rect } from '../../../base/draw/geometry.ts';
-import { rectAt } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import type { Drawing } from './drawing.ts';
 import { archBox, conntrackBox } from './places.ts';
 

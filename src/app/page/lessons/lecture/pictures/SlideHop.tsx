@@ -1,4 +1,4 @@
-import { rectStyle } from '../../../../base/draw/geometry.ts';
+import { rectStyle } from '../../../../base/kit/geometry.ts';
 import { flagPlace } from '../../../../base/graph/flagPlace.ts';
 import type { Layout } from '../../../../base/graph/layout.ts';
 import type { Route } from '../../../../base/graph/route.ts';

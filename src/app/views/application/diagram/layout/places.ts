@@ -1,6 +1,6 @@
 import { objectOfRow } from '../../../../../protocol/gateways.ts';
 import type { Box } from '../../../../base/graph/layout.ts';
-import { type Point, rectBetween } from '../../../../base/draw/geometry.ts';
+import { type Point, rectBetween } from '../../../../base/kit/geometry.ts';
 import { BROWSER, type Places } from '../../Places.ts';
 import type { Sign, Wire } from './Drawing.ts';
 import { namespaceInKey } from './keys.ts';

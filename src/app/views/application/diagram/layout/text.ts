@@ -1,4 +1,4 @@
-import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../../base/kit/textWidth.ts';
 
 /** Font size, line height, padding and font of each style. The padding is the room beside the letters. */
 const STYLES = {

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { growingRules } from '../../../../../engine/network/latency/responseTime.ts';
-import { middleOf } from '../../../../base/draw/geometry.ts';
+import { middleOf } from '../../../../base/kit/geometry.ts';
 import { Box, Disc, Plate, Text } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';

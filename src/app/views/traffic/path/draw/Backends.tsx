@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { PathAttempt } from '../../../../../protocol/requestPath.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
-import type { Point } from '../../../../base/draw/geometry.ts';
-import { middleOf } from '../../../../base/draw/geometry.ts';
+import type { Point } from '../../../../base/kit/geometry.ts';
+import { middleOf } from '../../../../base/kit/geometry.ts';
 import { Box, Disc, Text } from '../../../../base/draw/shapes.tsx';
-import type { Font } from '../../../../base/draw/textWidth.ts';
+import type { Font } from '../../../../base/kit/textWidth.ts';
 import { PodShape, PodTitle } from '../../../../base/draw/thingShapes.tsx';
 import type { DrawnPod } from '../../../../base/draw/things.ts';
 import { READY } from '../../../../base/draw/things.ts';
@@ -66,13 +66,13 @@ function usePodOf({ d, card }: CardProps): DrawnPod {
 const Title = memoByValue(
   function Title({ d, card }: CardProps) {
     const { at, max } = lineOf({ d, card }, 0);
-    const { large, type } = d.plan;
+    const { large, upright, type } = d.plan;
     return (
       <PodTitle
         pod={usePodOf({ d, card })}
         at={at}
         width={max}
-        size={large ? type.name : type.text}
+        size={large ? type.name : upright ? type.note : type.text}
       />
     );
   },

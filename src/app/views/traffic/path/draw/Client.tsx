@@ -1,8 +1,8 @@
 import { Globe, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { RequestPath } from '../../../../../protocol/requestPath.ts';
-import type { Rect } from '../../../../base/draw/geometry.ts';
-import { rectAt } from '../../../../base/draw/geometry.ts';
+import type { Rect } from '../../../../base/kit/geometry.ts';
+import { rectAt } from '../../../../base/kit/geometry.ts';
 import { Box, Text } from '../../../../base/draw/shapes.tsx';
 import { PodShape, PodTitle, ServiceShape } from '../../../../base/draw/thingShapes.tsx';
 import { When } from './marks.tsx';

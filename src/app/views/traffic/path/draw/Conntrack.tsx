@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { middleOf } from '../../../../base/draw/geometry.ts';
+import { middleOf } from '../../../../base/kit/geometry.ts';
 import { Box, Text } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
 import type { Drawing, Moment } from '../drawing.ts';

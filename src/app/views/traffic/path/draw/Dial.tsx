@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Disc, Text } from '../../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { When } from './marks.tsx';
 import type { Card } from '../layout.ts';
 import { contactAt } from '../places.ts';

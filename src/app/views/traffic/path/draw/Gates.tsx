@@ -1,4 +1,4 @@
-import { rectBetween } from '../../../../base/draw/geometry.ts';
+import { rectBetween } from '../../../../base/kit/geometry.ts';
 import { Box, Disc, Plate, Text } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
 import { verdictAt } from '../places.ts';

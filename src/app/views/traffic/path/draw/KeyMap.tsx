@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { PathEntry } from '../../../../../protocol/requestPath.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
-import { middleOf } from '../../../../base/draw/geometry.ts';
+import { middleOf } from '../../../../base/kit/geometry.ts';
 import { Box, Text } from '../../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
 import { isStack } from '../layout.ts';

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { PathNode } from '../../../../../protocol/requestPath.ts';
-import type { Point } from '../../../../base/draw/geometry.ts';
-import { lineThrough, rectBetween } from '../../../../base/draw/geometry.ts';
+import type { Point } from '../../../../base/kit/geometry.ts';
+import { lineThrough, rectBetween } from '../../../../base/kit/geometry.ts';
 import { Box, Line, Text } from '../../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { NodeShape, NodeTitle } from '../../../../base/draw/thingShapes.tsx';
 import { lookOf } from '../../../../base/draw/things.ts';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
-import type { Point } from '../../../../base/draw/geometry.ts';
-import { rectAround } from '../../../../base/draw/geometry.ts';
+import type { Point } from '../../../../base/kit/geometry.ts';
+import { rectAround } from '../../../../base/kit/geometry.ts';
 import { Box, Sign } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
 import { MODE_LOOKS } from '../../../../base/kit/modeLooks.ts';

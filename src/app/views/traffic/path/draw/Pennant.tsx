@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import type { Point } from '../../../../base/draw/geometry.ts';
+import type { Point } from '../../../../base/kit/geometry.ts';
 import { Text } from '../../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../../base/kit/textWidth.ts';
 import type { Flag, FlagRow } from '../flags.ts';
 import type { Drawn } from './marks.tsx';
 

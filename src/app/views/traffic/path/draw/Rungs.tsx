@@ -1,7 +1,7 @@
 import { nameLines } from '../../../../base/draw/fitText.ts';
-import { middleOf, rectAround } from '../../../../base/draw/geometry.ts';
+import { middleOf, rectAround } from '../../../../base/kit/geometry.ts';
 import { Box, Text } from '../../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { When } from './marks.tsx';
 import type { Drawing } from '../drawing.ts';
 import { memoByValue } from '../memoByValue.ts';

@@ -1,4 +1,4 @@
-import { lineThrough, middleOf } from '../../../../base/draw/geometry.ts';
+import { lineThrough, middleOf } from '../../../../base/kit/geometry.ts';
 import type { Drawing } from '../drawing.ts';
 import { climbPoints, findLeg, fromProxy, laneTo, toGate, wireTo } from '../legs.ts';
 import type { Drawn } from './marks.tsx';
