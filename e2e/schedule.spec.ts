@@ -101,7 +101,8 @@ test('the scene of a waiting Pod closes with the view Cluster, and comes back in
 test('a presentation shows each beat of scheduling with one key press, in large print', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
+  // A low, wide screen leaves the cards the least room.
+  await page.setViewportSize({ width: 1536, height: 730 });
   await page.goto('/?lang=en&seed=1&details=0');
   await page.getByRole('button', { name: 'Present' }).press('Enter');
   const caption = page.locator('[data-id="caption"]');
@@ -115,13 +116,7 @@ test('a presentation shows each beat of scheduling with one key press, in large 
     await page.evaluate(() => window.kubarium.shown());
   }
   await expect(caption).toContainText('The scheduler rules out 3 of 6 nodes.');
-  for (const [width, height] of [
-    [1536, 730],
-    [1280, 720],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await expect.poll(() => scene.locator('.sched-facts').evaluateAll(cutOff)).toEqual([0, 0, 0]);
-  }
+  await expect.poll(() => scene.locator('.sched-facts').evaluateAll(cutOff)).toEqual([0, 0, 0]);
   for (const text of ['It scores the 3 nodes', 'A draw at 450.', 'picked at random']) {
     await page.keyboard.press('PageDown');
     await expect(caption).toContainText(text);

@@ -1,5 +1,6 @@
 import { Box as Cube, Split } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { shortPodName } from '../../../protocol/podName.ts';
 import { podMark } from '../graph/podMark.ts';
 import { workloadNamed } from '../stores/workloads.ts';
 import { fitName, fitPodName } from './fitText.ts';
@@ -34,12 +35,16 @@ export function PodTitle({ pod, at: [x, y], width, size }: TitleProps & { pod: D
   const spare = width - Math.min(NAME_ROOM * size, textWidth(pod.name, size));
   const indent = pod.workload !== '' && spare >= chip ? chip : 0;
   const condition = spare >= chip + mark ? pod.condition : undefined;
-  const [stem, end] = fitPodName(pod, size, width - indent - (condition ? mark : 0));
+  const max = width - indent - (condition ? mark : 0);
+  // A name of wide letters shrinks a little, so that the Pods of one workload are named alike.
+  const fitting = Math.floor(max / textWidth(shortPodName(pod.name, pod.workload), 1));
+  const fontSize = Math.min(size, Math.max(size * 0.85, fitting));
+  const [stem, end] = fitPodName(pod, fontSize, max);
   const workload = indent > 0 && workloadNamed(pod.namespace, pod.workload);
   return (
     <>
       {workload && <Chip at={[x + size * 0.625, y]} of={workload} size={size * 1.25} />}
-      <text className="draw-text" x={x + indent} y={y} fontSize={size}>
+      <text className="draw-text" x={x + indent} y={y} fontSize={fontSize}>
         {stem}
         {end !== '' && <tspan className="draw-sans">{end}</tspan>}
       </text>

@@ -7,18 +7,20 @@ import { isUnfinished } from '../../base/graph/joining.ts';
 import type { Layout, Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
 import { interiorOf, isCompact } from '../../base/graph/stations.ts';
+import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { Agents } from './Agents.tsx';
 import { isFaultOn } from './faultSubject.ts';
 import { MachineHead } from './MachineHead.tsx';
-import { Meters } from './Meters.tsx';
 import { nodeStatus } from './nodeStatus.ts';
 import { PodList } from './PodList.tsx';
 import { StationBox } from './StationBox.tsx';
 import { TileBody } from './TileBody.tsx';
 import { Vacancy, Water } from './Water.tsx';
+
+const Meters = late(async () => (await import('./Meters.tsx')).Meters);
 
 const COMPONENTS = ['etcd', 'kube-scheduler', 'kube-controller-manager', 'kube-apiserver'];
 

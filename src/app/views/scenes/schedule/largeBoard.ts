@@ -17,8 +17,7 @@ const PORT_W = 4.4;
 const CARD_W = { least: 10.5, most: 22 };
 /** The least height leaves a worker's card room for a stamp, a tray and two lines. A higher card would be mostly empty. */
 const HEIGHT = { least: 22, most: 27 };
-/** The width of a wide box, and of an upright one, which has just room for three cards. */
-const WIDTH = { wide: 53, upright: 38 };
+const WIDTH_MIN = 53;
 /** The size of a presentation's caption, which the picture's type must not exceed, px. */
 const EM_MAX = 34;
 /** Where a control-plane card joins the API line, as a share of its width. */
@@ -26,8 +25,8 @@ export const JUNCTION_SHARE = 0.74;
 
 /** Returns the font size for a box: 22 px in a presentation at 1280 × 720. */
 export function emFor(width: number, height: number): number {
-  const across = width < height ? WIDTH.upright : WIDTH.wide;
-  return Math.max(12, Math.floor(Math.min(width / across, height / HEIGHT.least, EM_MAX)));
+  
+  return Math.max(12, Math.floor(Math.min(width / WIDTH_MIN, height / HEIGHT.least, EM_MAX)));
 }
 
 /** Places control-plane nodes above the API line and workers below. Undefined if their cards would be too small. */
