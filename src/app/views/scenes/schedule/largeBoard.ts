@@ -25,7 +25,6 @@ export const JUNCTION_SHARE = 0.74;
 
 /** Returns the font size for a box: 22 px in a presentation at 1280 × 720. */
 export function emFor(width: number, height: number): number {
-  
   return Math.max(12, Math.floor(Math.min(width / WIDTH_MIN, height / HEIGHT.least, EM_MAX)));
 }
 
