@@ -15,12 +15,13 @@ import { requestPaths } from '../../../../worker/answers/path/requestPaths.ts';
 import { runHash } from '../../../../worker/run/presetLimits.ts';
 import { Drawing } from './drawing.ts';
 import type { PathSize } from './plans.ts';
+import { PLANS } from './plans.ts';
 import { ruleSpots } from './ruleSpots.ts';
 import type { StepKind } from './steps.ts';
 import { stepsOf } from './steps.ts';
 import { NO_TALLY, tallied } from './tally.ts';
 
-const SIZES = ['large', 'wide', 'upright'] as const;
+const SIZES = ['large', 'slide', 'wide', 'upright'] as const;
 const CLIENT: TrafficFrom = { at: 'pod', name: 'default/client' };
 const OUTSIDE: TrafficFrom = { at: 'outside' };
 const LONG = 'payment-gateway-with-a-very-long-name-for-a-service';
@@ -127,13 +128,19 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
     const { node } = request.setting.backends[1]!;
     expect(find(picture, 'hop')).toHaveLength(Number(node.name !== 'worker-1'));
     expect(textsOf(picture, 'plate')).toEqual([
-      `W Service web ClusterIP ${request.setting.service.address}`,
+      `Service web ClusterIP ${request.setting.service.address}`,
     ]);
     const { dst, dport } = w().flights(request.root, 'SYN')[0]!.packet;
     const reply = `from ${dst}:${dport} ${request.setting.service.address}`;
     const pod = request.setting.backends[1]!.address;
     expect(`${dst}:${dport}` === pod).toBe(!proxied);
     expect(textsOf(picture, 'flag')).toEqual(proxied ? [`from ${pod}`, reply] : [reply]);
+    // A flag that touched the first connection would seem to lead past kube-proxy.
+    for (const size of proxied ? (['large', 'slide', 'wide'] as const) : []) {
+      const dialling = drawPath({ setting: request.setting, request, beat: 4, size });
+      const { x } = find(find(dialling, 'flag')[0]!, 'rect')[0]!.attributes;
+      expect(PLANS[size].arch.down + Number(x)).toBeGreaterThan(PLANS[size].arch.up + 8);
+    }
     expect(find(picture, 'li')).toHaveLength(6);
     expect(find(picture, 'path-stage')[0]!.children[0]!.attributes['aria-label']).toBe(
       textsOf(picture, 'li')[5],
@@ -501,7 +508,7 @@ it('[WO50] rules that an earlier mode left behind are drawn as that mode, and re
   w.mode('userspace');
   const request = w.curl(OUTSIDE, `http://${w.cluster.machines[1]!.ip}:30080`);
   expect(request.setting).toMatchObject({ mode: 'iptables', leftover: true });
-  expect(textsOf(drawn(request, 'find'), 'tspan')).toContain('rules left behind');
+  expect(textsOf(drawn(request, 'find'), 'text')).toContain('rules left behind');
   w.mode('nftables');
   expect(requestPaths(w.cluster, request.root)).toEqual([]);
 });
