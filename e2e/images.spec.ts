@@ -21,7 +21,9 @@ test('a stand-in is explained and described in the editor and the inspector', as
   cluster,
 }) => {
   await page.goto('/?lang=en&seed=1&pace=10');
-  await editor.paste(POD);
+  await editor.paste(POD.replace('kind: Pod', 'kind: pod').replace('rPort', 'rport'));
+  await editor.region.getByRole('button', { name: 'Use Pod' }).click();
+  await editor.region.getByRole('button', { name: 'Use containerPort' }).click();
   await editor.region.getByRole('button', { name: 'Use nginx:1.27' }).click();
   await expect(editor.region).toContainText('image: nginx:1.27');
   await editor.region.getByText('A stand-in plays your image shop').click();

@@ -7,6 +7,8 @@ const RANKS = {
   scene: 'scene',
   /** A panel that hides the view, whose captions would describe something out of sight. */
   panel: 'story',
+  /** An Apply that has sent nothing. */
+  refusal: 'note',
   /** A request in the view Application. */
   request: 'beats',
   /** The two pictures of the view Traffic. */

@@ -6,6 +6,8 @@ import type { AppliedObject, ApplyTextOptions } from '../../../kubectl/apply/app
 import { applyText } from '../../../kubectl/apply/applyText.ts';
 import { sessionTransport, transport } from '../../base/session/transport.ts';
 import type { Verdict } from '../../base/stores/editorStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { captionRefusal } from './captionRefusal.ts';
 import { subjectOf } from './subjectOf.ts';
 
 function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
@@ -97,8 +99,10 @@ export async function applyManifest(
     shownAt = pageClock.now();
     onProgress({ verdicts: [...verdicts], done, documents });
   };
-  const results = await sendManifest(text, documents, { only, onResult, signal });
-  return appliedOf(results, text);
+  const root = usePlayback.getState().story?.root;
+  const applied = appliedOf(await sendManifest(text, documents, { only, onResult, signal }), text);
+  if (!signal.aborted) captionRefusal(applied.verdicts, root);
+  return applied;
 }
 
 /** Converts the results of an apply to what the editor shows. */

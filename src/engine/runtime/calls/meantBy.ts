@@ -6,7 +6,7 @@ import type { PodTemplate } from '../../api/helpers/podTemplate.ts';
 import { templateOf } from '../../api/helpers/podTemplate.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { Ingress } from '../../api/networking/ingress/fields.ts';
-import { isMistyped } from '../images/isSlip.ts';
+import { isMistyped } from '../../api/helpers/isSlip.ts';
 import type { Mention } from './mentions.ts';
 import { isLocalhost, mentionsOf } from './mentions.ts';
 import type { ObjectLookup } from './ObjectLookup.ts';

@@ -2,7 +2,7 @@ import { findImage, REPOSITORIES } from './catalogue.ts';
 import { hasTag } from './hasTag.ts';
 import type { ImageName } from './imageName.ts';
 import { parseImageName } from './imageName.ts';
-import { isSlip } from './isSlip.ts';
+import { isSlip } from '../../api/helpers/isSlip.ts';
 import { memoize } from '../../sim/memoize.ts';
 
 /** The result of looking up a name in the simulated registries. */

@@ -1,5 +1,5 @@
 import type { Node } from '../../api/core/node/fields.ts';
-import type { Pod } from '../../api/core/pod/fields.ts';
+import type { NodeSelectorTerm, Pod } from '../../api/core/pod/fields.ts';
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import { PodInfo } from '../framework/PodInfo.ts';
 import { untoleratedTaint } from '../../api/helpers/tolerates.ts';
@@ -14,6 +14,7 @@ export interface Counterfactual {
     | 'memory'
     | 'toleration'
     | 'nodeSelector'
+    | 'affinity'
     | 'label'
     | 'uncordon'
     | 'taint'
@@ -28,6 +29,8 @@ export interface Counterfactual {
   readonly command?: string;
   /** The reduction of the Pod's request, in millicores or bytes. */
   readonly less?: number;
+  /** The expression of the required node affinity that asks for another value, by its indexes. */
+  readonly asks?: { readonly term: number; readonly expression: number; readonly value: string };
 }
 
 /** Nodes that are tried for each sort of change. */
@@ -110,18 +113,63 @@ function toleration(source: ForkSource, p: PodInfo): Counterfactual | undefined 
   return undefined;
 }
 
-/** Tries removing a nodeSelector key, or adding the label to a node. */
+function requiredTerms({ spec }: Pod): readonly NodeSelectorTerm[] {
+  const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  return required?.nodeSelectorTerms ?? [];
+}
+
+/** Tries the values that nodes have in each `In` expression of the required node affinity. */
+function affinity(source: ForkSource, { pod: now }: PodInfo): Counterfactual | undefined {
+  const terms = requiredTerms(now);
+  const tries = terms.flatMap(({ matchExpressions = [] }, term) =>
+    matchExpressions.flatMap(({ key = '', operator }, expression) => {
+      const values = source.cache.nodes.flatMap((n) => n.node.metadata?.labels?.[key] ?? []);
+      return operator === 'In'
+        ? [...new Set(values)].map((value) => ({ term, expression, value }))
+        : [];
+    }),
+  );
+  for (const asks of tries.slice(0, MAX_TRIES)) {
+    const { term, expression, value } = asks;
+    const old = terms[term]!.matchExpressions!;
+    const matchExpressions = old.with(expression, { ...old[expression], values: [value] });
+    const nodeSelectorTerms = terms.with(term, { ...terms[term], matchExpressions });
+    const nodeAffinity = {
+      ...now.spec?.affinity?.nodeAffinity,
+      requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms },
+    };
+    const pod = {
+      ...now,
+      spec: { ...now.spec, affinity: { ...now.spec?.affinity, nodeAffinity } },
+    };
+    const node = feasibleOn(source, pod);
+    if (node !== undefined) return { what: 'affinity', node, pod, asks };
+  }
+  return undefined;
+}
+
+/** Returns the labels that a Pod asks for: its nodeSelector, and values of its first required term. */
+function wantedLabels(pod: Pod): Readonly<Record<string, string>> {
+  const pairs = (requiredTerms(pod)[0]?.matchExpressions ?? [])
+    // The labels of Kubernetes state facts, such as a node's name or zone.
+    .filter(({ key = '', operator }) => operator === 'In' && !key.includes('kubernetes.io/'))
+    .map(({ key = '', values = [] }) => [key, values[0] ?? ''] as const);
+  return { ...Object.fromEntries(pairs), ...pod.spec?.nodeSelector };
+}
+
+/** Tries removing a nodeSelector key, or adding the wanted labels to a node. */
 function selector(source: ForkSource, p: PodInfo): Counterfactual[] {
   const out: Counterfactual[] = [];
-  const wanted = p.pod.spec?.nodeSelector ?? {};
-  for (const key of Object.keys(wanted).sort()) {
-    const { [key]: _, ...nodeSelector } = wanted;
+  const own = p.pod.spec?.nodeSelector ?? {};
+  for (const key of Object.keys(own).sort()) {
+    const { [key]: _, ...nodeSelector } = own;
     const pod = { ...p.pod, spec: { ...p.pod.spec, nodeSelector } };
     const node = feasibleOn(source, pod);
     if (node === undefined) continue;
     out.push({ what: 'nodeSelector', node, pod });
     break;
   }
+  const wanted = wantedLabels(p.pod);
   if (Object.keys(wanted).length === 0) return out;
   for (const n of source.cache.nodes.slice(0, MAX_TRIES)) {
     const labels = { ...n.node.metadata?.labels, ...wanted };
@@ -172,6 +220,7 @@ export function counterfactuals(source: ForkSource, p: PodInfo): readonly Counte
     lessOf(source, p, 'cpu'),
     lessOf(source, p, 'memory'),
     toleration(source, p),
+    affinity(source, p),
     ...selector(source, p),
     anotherNode(source, p),
   ];

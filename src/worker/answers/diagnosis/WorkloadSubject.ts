@@ -29,7 +29,7 @@ export type WorkloadObject = Stored & {
   readonly status?: {
     readonly updateRevision?: string;
     readonly conditions?: readonly Partial<
-      Record<'type' | 'status' | 'reason' | 'message', string>
+      Record<'type' | 'status' | 'reason' | 'message' | 'lastUpdateTime', string>
     >[];
   };
 };

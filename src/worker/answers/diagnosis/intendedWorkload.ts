@@ -1,5 +1,5 @@
 import type { Service } from '../../../engine/api/core/service/fields.ts';
-import { isMistyped } from '../../../engine/runtime/images/isSlip.ts';
+import { isMistyped } from '../../../engine/api/helpers/isSlip.ts';
 import { selectsPod } from '../../read/podSelector.ts';
 import type { ServiceSubject } from './ServiceSubject.ts';
 import { only } from './similarName.ts';

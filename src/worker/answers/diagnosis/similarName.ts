@@ -1,4 +1,4 @@
-import { isMistyped, NAME_MIN } from '../../../engine/runtime/images/isSlip.ts';
+import { isMistyped, NAME_MIN } from '../../../engine/api/helpers/isSlip.ts';
 
 /** Returns the element of a list that has exactly one. */
 export function only<T>(list: readonly T[]): T | undefined {
@@ -12,9 +12,4 @@ export function similarName(typed: string, names: readonly string[]): string | u
     only(names.filter((name) => isMistyped(typed, name))) ??
     only(names.filter((name) => begins(name, typed) || begins(typed, name)))
   );
-}
-
-/** Returns the one name of which a wrong one is a typing error. */
-export function intendedName(typed: string, names: readonly string[]): string | undefined {
-  return only(names.filter((name) => isMistyped(typed, name)));
 }

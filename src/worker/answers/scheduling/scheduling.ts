@@ -62,11 +62,14 @@ function followBatch(copy: Run, first: DecisionView) {
   return { later, ...(second && { second }) };
 }
 
-/** Counts the Pods that were refused with the same message as this one. */
-function countWaiting({ cluster }: Run, { decision }: DecisionView): number {
+/** Counts the replicas that were refused with the same message as this one. */
+function countWaiting({ cluster }: Run, { decision, pod }: DecisionView): number {
   const scheduler = schedulerOf(cluster);
-  const same = (key: string): boolean => scheduler?.decision(key)?.message === decision?.message;
-  return decision ? Math.max(1, scheduler?.queue.state.pods.keys().filter(same).length ?? 0) : 1;
+  if (!scheduler || !decision || pod.owner === '') return 1;
+  const same = (key: string): boolean =>
+    scheduler.decision(key)?.message === decision.message &&
+    podRef(scheduler.info(key)!).owner === pod.owner;
+  return Math.max(1, scheduler.queue.state.pods.keys().filter(same).length);
 }
 
 /** Whether a Pod gets a node once a worker is added, which lacks labels that were set later. */

@@ -6,9 +6,11 @@ import { GATEWAY_GROUP } from '../../../../engine/api/gateway/fields.ts';
 import { GATEWAY_KINDS } from '../../../../engine/api/gateway/unmodelled.ts';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
 
-function withValues(name: string, more: readonly string[]): JsonSchema {
+/** Offers values as completions only. As an enum, the hover would list them all and refuse custom kinds. */
+function withValues(name: string, more: readonly string[]): JSONSchema {
   const field = (builtIn as JsonSchema).properties![name]!;
-  return { ...field, enum: [...field.enum!, ...more] };
+  const defaultSnippets = [...field.enum!, ...more].map((label) => ({ label, bodyText: label }));
+  return { type: 'string', defaultSnippets };
 }
 
 /** The built-in kinds, and only the names of those of Gateway API. */

@@ -42,7 +42,7 @@ function Note({ file, advice }: { file: EditorFile; advice: Advice }) {
             data-id={`fix/${code}`}
             onClick={() => fix(fixed)}
           >
-            {t(`fix.${code}`)}
+            {t(`fix.${code}`, params)}
           </button>
         )}
       </div>

@@ -4,10 +4,11 @@ import type { OddText } from '../../../../kubectl/manifest/oddText.ts';
 import { oddText } from '../../../../kubectl/manifest/oddText.ts';
 import type { ManifestDocument } from '../../../../kubectl/manifest/readManifest.ts';
 import { lineOf, readManifest } from '../../../../kubectl/manifest/readManifest.ts';
+import { slipsIn } from './slipsIn.ts';
 
 /** A short note about what is in the editor, and an edit that would help. */
 export interface Advice {
-  readonly code: 'shell' | 'dockerNamespace' | OddText['code'];
+  readonly code: 'shell' | 'dockerNamespace' | 'slip' | 'apiVersion' | OddText['code'];
   readonly line: number;
   readonly params: Readonly<Record<string, string>>;
   /** The text as the edit would leave it. */
@@ -27,6 +28,26 @@ function lineIn(doc: ManifestDocument, node: Node): number {
   return doc.startLine + lineOf(doc.text, node.range![0]) - 1;
 }
 
+/** Returns where a document begins: at the start of a line, unless JSON precedes it there. */
+function startIn(text: string, doc: ManifestDocument): number {
+  const lineStart = text.split('\n', doc.startLine - 1).reduce((n, l) => n + l.length + 1, 0);
+  return Math.max(lineStart, text.indexOf(doc.text.trimEnd(), lineStart));
+}
+
+function slipAdvice(text: string, doc: ManifestDocument): readonly Advice[] {
+  return slipsIn(doc.tree?.contents).map(({ word, meant, kind }) => {
+    const start = startIn(text, doc) + word.range![0];
+    const typed = word.source ?? '';
+    return {
+      code: kind ? 'apiVersion' : 'slip',
+      line: lineIn(doc, word),
+      params: { typed, meant, ...(kind && { kind }) },
+      // Quotes around the word stay.
+      fixed: text.slice(0, start) + text.slice(start).replace(typed, meant),
+    };
+  });
+}
+
 /** Returns the containers of a document that the kubelet restarts after they have completed. */
 function restartedContainers(doc: ManifestDocument): readonly YAMLMap[] {
   const found: YAMLMap[] = [];
@@ -43,9 +64,7 @@ function restartedContainers(doc: ManifestDocument): readonly YAMLMap[] {
 /** Adds the command after a container's image, and leaves all other text as it is. */
 function withCommand(text: string, doc: ManifestDocument, container: YAMLMap, image: Node): string {
   const columnOf = (at: number): number => at - doc.text.lastIndexOf('\n', at - 1) - 1;
-  // The document begins at the start of a line, unless JSON precedes it there.
-  const lineStart = text.split('\n', doc.startLine - 1).reduce((n, l) => n + l.length + 1, 0);
-  const end = Math.max(lineStart, text.indexOf(doc.text.trimEnd(), lineStart)) + image.range![1];
+  const end = startIn(text, doc) + image.range![1];
   if (container.flow) return `${text.slice(0, end)}, "command": ${COMMAND}${text.slice(end)}`;
   const lineEnd = end + text.slice(end).search(/\r?\n|$/);
   const newLine = text.includes('\r\n') ? '\r\n' : '\n';
@@ -84,6 +103,7 @@ export function adviceFor(text: string): readonly Advice[] {
   const docs = text.length > PARSED_MAX ? [] : readManifest(text);
   return [
     ...oddText(text.split('\n')),
+    ...docs.flatMap((doc) => slipAdvice(text, doc)),
     ...docs.flatMap((doc) => shellAdvice(text, doc)),
     ...namespaceAdvice(docs),
   ];

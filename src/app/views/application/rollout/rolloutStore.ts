@@ -26,10 +26,11 @@ export function leadingRollout({ all, closed }: RolloutState): Rollout | undefin
 
 /** Returns whether a rollout is stuck. A problem of a new Pod is its cause, and so hides `rollout-stuck`. */
 export function isStuck(problems: readonly Finding[], workload: string): boolean {
-  const own = problems.filter((p) => p.at === workload);
-  // Until the controller has seen a new template, the problems are those of the one before.
-  const isUnseen = useRollouts.getState().all.some((r) => r.key === workload && r.revision === 0);
-  if (own.length === 0 || isUnseen) return false;
+  const rollout = useRollouts.getState().all.findLast((r) => r.key === workload);
+  // Problems arrive later than rollouts, so at first they are those of the template before.
+  const hash = rollout?.sets.find((set) => set.isNew)?.hash ?? '';
+  const own = problems.filter((p) => p.at === workload && p.pods.some((pod) => pod.includes(hash)));
+  if (own.length === 0 || rollout?.revision === 0) return false;
   const all = useApplication.getState().facts?.namespaces.flatMap((n) => n.workloads);
   const pods = all?.find((w) => w.key === workload)?.pods ?? [];
   const waiting = new Set(pods.flatMap((p) => (p.updated && p.class !== 'good' ? p.key : [])));

@@ -22,12 +22,25 @@ interface Edit {
   readonly value: unknown;
 }
 
+const REQUIRED_TERMS = [
+  'spec',
+  'affinity',
+  'nodeAffinity',
+  'requiredDuringSchedulingIgnoredDuringExecution',
+  'nodeSelectorTerms',
+];
+
 function editOf(change: Helpful, now: Loose): Edit | undefined {
   const wanted = change.pod as Loose | undefined;
   if (!wanted) return undefined;
   const spec = wanted.spec ?? {};
   if (change.what === 'toleration') {
     return { path: ['spec', 'tolerations'], value: spec.tolerations };
+  }
+  if (change.asks) {
+    const { term, expression, value } = change.asks;
+    const path = [...REQUIRED_TERMS, term, 'matchExpressions', expression, 'values'];
+    return { path, value: [value] };
   }
   if (change.what === 'nodeSelector') {
     const left = spec.nodeSelector ?? {};

@@ -15,6 +15,7 @@ const ORDER: readonly Counterfactual['what'][] = [
   'uncordon',
   'cpu',
   'memory',
+  'affinity',
   'label',
   'toleration',
   'nodeSelector',

@@ -174,6 +174,13 @@ describe('the scheduling scene', () => {
     ]);
   });
 
+  it('does not count other workloads that wait with the same message', () => {
+    const lab = new SchedulingLab();
+    const spec = specWith(SMALL, SSD);
+    const all = [podWith('a', spec), podWith('b', spec), workloadWith('c', 3, spec)];
+    expect(all.map((object) => lab.ask(lab.create(object)).waiting)).toEqual([1, 1, 3]);
+  });
+
   it('names the closest node only if there is one', async () => {
     const lab = await new SchedulingLab(1, 2).given(onWorker('db', { cpu: '2' }));
     const show = shown(lab.ask(lab.create(podWith('x', specWith({ cpu: '64' })))));
@@ -369,6 +376,9 @@ describe('a Pod that fits nowhere', () => {
   });
 
   const TAINTS = 'kubectl taint node worker-1 worker-2 gpu=yes:NoSchedule';
+  const matchExpressions = [{ key: 'disk', operator: 'In', values: ['ssd', 'nvme'] }];
+  const nodeAffinity = { [REQUIRED]: { nodeSelectorTerms: [{ matchExpressions }] } };
+  const needsSsd = specWith(SMALL, { affinity: { nodeAffinity } });
   const FIXES: [string[], readonly (object | string)[], object][] = [
     [
       ['cpu worker-1', 'label worker-2'],
@@ -377,6 +387,8 @@ describe('a Pod that fits nowhere', () => {
     ],
     [['memory worker-1'], [], specWith({ memory: '20Gi' })],
     [['label worker-1'], [], specWith(SMALL, SSD)],
+    [['affinity worker-2', 'label worker-1'], ['kubectl label node worker-2 disk=hdd'], needsSsd],
+    [['label worker-1'], [], needsSsd],
     [['toleration worker-1'], [TAINTS], specWith(SMALL)],
     [['uncordon worker-1'], ['kubectl cordon worker-1 worker-2'], specWith(SMALL)],
     [['node worker-2'], [workloadWith('db', 2, specWith(SMALL))], specWith(SMALL, avoids('db'))],

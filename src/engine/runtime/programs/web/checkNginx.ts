@@ -1,6 +1,6 @@
 import { compileRegex } from '../../../shell/text/Regex.ts';
 import { ToolError } from '../../../shell/ToolError.ts';
-import { isSlip } from '../../images/isSlip.ts';
+import { isSlip } from '../../../api/helpers/isSlip.ts';
 import type { Directive } from './WebConfig.ts';
 import { named } from './WebConfig.ts';
 

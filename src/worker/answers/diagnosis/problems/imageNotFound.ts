@@ -1,6 +1,6 @@
 import { containersOf } from '../../../../engine/runtime/calls/podSources.ts';
 import { imageNameError, parseImageName } from '../../../../engine/runtime/images/imageName.ts';
-import { isMistyped } from '../../../../engine/runtime/images/isSlip.ts';
+import { isMistyped } from '../../../../engine/api/helpers/isSlip.ts';
 import { lookUpImage } from '../../../../engine/runtime/images/registry.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import { rollBack, useValue } from '../actions.ts';

@@ -1,3 +1,4 @@
+import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import { rollBack, showPod } from '../actions.ts';
 import { needs } from '../calls.ts';
 import { lacksModel } from '../endings.ts';
@@ -25,6 +26,13 @@ function waitsForOldPod(w: WorkloadSubject): readonly Fault[] {
   return [{ field: ['spec', 'template'], says, pods: [broken.pod], action: showPod(broken.pod) }];
 }
 
+/** The condition outlasts a change of the template, and says nothing about Pods created after it. */
+function missedDeadline(w: WorkloadSubject, { metadata }: Pod): boolean {
+  const { reason, lastUpdateTime } = conditionOf(w.object, 'Progressing', 'False') ?? {};
+  const isNewer = lastUpdateTime && (metadata?.creationTimestamp ?? '') >= lastUpdateTime;
+  return reason === 'ProgressDeadlineExceeded' && !isNewer;
+}
+
 export const rolloutStuck: Rule<'workload'> = {
   id: 'rollout-stuck',
   of: 'workload',
@@ -32,10 +40,8 @@ export const rolloutStuck: Rule<'workload'> = {
   find(w) {
     const n = w.oldPods.filter(isReady).length;
     const [unready] = n > 0 ? unreadyContainers(w) : [];
-    const isLate =
-      conditionOf(w.object, 'Progressing', 'False')?.reason === 'ProgressDeadlineExceeded';
     const pods = w.pods.filter((pod) => !isReady(pod) && !lacksModel(w.evidence, pod));
-    if (!unready && !(isLate && pods.length > 0)) return waitsForOldPod(w);
+    if (!unready && !pods.some((pod) => missedDeadline(w, pod))) return waitsForOldPod(w);
     const why = unready
       ? { en: `: ${unready.failure.en}`, ko: ` ${unready.failure.ko}합니다.` }
       : { en: '', ko: '' };

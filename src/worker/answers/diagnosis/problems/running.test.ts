@@ -382,6 +382,13 @@ describeRule('rollout-stuck', {
   },
   ignores: {
     'a failing probe without old Pods': probed(),
+    'a deadline that passed before the Pod was created': late({
+      patch: condition('Progressing', 'False', {
+        reason: 'ProgressDeadlineExceeded',
+        lastUpdateTime: '2000-01-01T00:00:00Z',
+      }),
+      pods: [unready()],
+    }),
     'a new Pod that is starting': workload({ pods: [unready()], oldPods: [{}] }),
     'another reason for no progress': late({ pods: [unready()] }, 'ReplicaSetCreateError'),
     'a passed deadline when all Pods are ready': late({}),

@@ -1,6 +1,6 @@
 import { useValue } from '../actions.ts';
 import type { Action, Rule } from '../Rule.ts';
-import { intendedName } from '../similarName.ts';
+import { intendedName } from '../../../../engine/api/helpers/isSlip.ts';
 import { code } from '../wording.ts';
 
 export const serviceAccountMissing: Rule<'workload'> = {

@@ -22,3 +22,9 @@ export function isMistyped(typed: string, meant: string): boolean {
   const isLong = Math.max(typed.length, meant.length) >= NAME_MIN;
   return normal(typed) === normal(meant) || (isLong && isSlip(typed, meant));
 }
+
+/** Returns the one name of which a wrong one is a typing error. */
+export function intendedName(typed: string, names: readonly string[]): string | undefined {
+  const found = names.filter((name) => isMistyped(typed, name));
+  return found.length === 1 ? found[0] : undefined;
+}

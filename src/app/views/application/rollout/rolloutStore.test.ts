@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import type { Finding } from '../../../../protocol/problems.ts';
+import type { Rollout } from '../../../../protocol/rollout.ts';
+import { isStuck, showRollouts } from './rolloutStore.ts';
+
+const key = 'Deployment/default/api';
+
+it.each([
+  ['the new template', 'bbb', true],
+  ['the template before', 'aaa', false],
+])('a problem of a Pod of %s (%s) makes a rollout stuck: %s', (_, hash, expected) => {
+  const sets = [
+    { hash: 'aaa', isNew: false },
+    { hash: 'bbb', isNew: true },
+  ];
+  showRollouts([{ key, revision: 2, sets } as unknown as Rollout]);
+  const problem = { id: 'rollout-stuck', at: key, pods: [`Pod/default/api-${hash}-x`] };
+  expect(isStuck([problem as unknown as Finding], key)).toBe(expected);
+});
