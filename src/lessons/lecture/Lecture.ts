@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { SCENE_NAMES } from '../../protocol/sceneNames.ts';
 import { PARTS } from '../Lesson.ts';
 
 // The schema of a lecture file, as `docs/lectures.md` describes it.
@@ -142,17 +143,7 @@ const step = v.variant('kind', [
     kind: v.literal('scene'),
     ...common,
     ...acting,
-    scene: v.picklist([
-      'election',
-      'lease',
-      'even',
-      'schedule',
-      'request',
-      'write',
-      'gates',
-      'reconcile',
-      'probe',
-    ]),
+    scene: v.picklist(SCENE_NAMES),
     beats: v.optional(list(words, 1)),
   }),
   v.strictObject({

@@ -1,3 +1,4 @@
+import { EMBEDDED_SCENES } from '../../../protocol/sceneNames.ts';
 import { PANELS } from '../stores/panels.ts';
 
 /** What `embed=` can name. */
@@ -13,19 +14,20 @@ export const BLOCK_PANELS = [
   'lesson',
 ] as const;
 
-/** Small figures with one control. Each is a whole block, with a cluster and steps of its own. */
-export const FIGURES = [
-  'probe',
-  'rollout',
-  'room',
-  'election',
-  'write',
-  'gates',
-  'reconcile',
-  'liveness',
-] as const;
+/** Figures that have a component of their own. */
+const OWN_FIGURES = ['probe', 'rollout', 'room', 'election'] as const;
 
-export type FigureName = (typeof FIGURES)[number];
+export type OwnFigure = (typeof OWN_FIGURES)[number];
+export type EmbeddedScene = keyof typeof EMBEDDED_SCENES;
+export type FigureName = OwnFigure | EmbeddedScene;
+
+/** Small figures with one control. Each is a whole block, with a cluster and steps of its own. */
+export const FIGURES = [...OWN_FIGURES, ...Object.keys(EMBEDDED_SCENES)] as readonly FigureName[];
+
+/** Returns whether a figure shows the examples of a scene. */
+export function isEmbeddedScene(name: FigureName): name is EmbeddedScene {
+  return name in EMBEDDED_SCENES;
+}
 
 /** A panel of a block. A lesson is a strip above the panels. */
 export type BlockPanel = Exclude<(typeof BLOCK_PANELS)[number], 'lesson'>;

@@ -3,11 +3,12 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
-import { loadElection } from '../../views/scenes/election/electionCue.ts';
+import { loadElection } from '../../views/scenes/election/entry.ts';
 import { automation } from '../../base/session/automation.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { Scene } from '../../base/stores/Scene.ts';
+import { leaderOf } from '../../views/scenes/Trial.ts';
 import { Figure } from './Figure.tsx';
 import { useTrials } from './useTrials.ts';
 
@@ -25,10 +26,7 @@ async function loseLeader(n: number): Promise<Round> {
   for (const { name, powered } of Object.values(readCluster().nodes))
     if (!powered) await automation.fault({ kind: 'start', target: name });
   await automation.advance('30s');
-  await automation.shown();
-  const { machine } = Object.values(readCluster().components).find(
-    (c) => c.binary === 'etcd' && c.state === 'leader',
-  )!;
+  const machine = await leaderOf('etcd');
   await automation.fault({ kind: 'stop', target: machine, how: 'power' });
   const now = await automation.advance('5s');
   const scene = await loadElection(Math.round(now * 1000));
@@ -68,7 +66,12 @@ export function ElectionFigure() {
   const caption = shown && t(beat === 0 ? 'election.steady' : shown.caption, literals(params));
   const Large = round?.scene.Large;
   return (
-    <Figure name="election" view="cluster" {...{ caption, error, control }}>
+    <Figure
+      name="election"
+      label={t('election.label')}
+      view="cluster"
+      {...{ caption, error, control }}
+    >
       {Large && <Large beat={beat} />}
     </Figure>
   );

@@ -4,12 +4,13 @@ import { useTranslation } from 'react-i18next';
 import { wholePage } from '../../base/link/wholePage.ts';
 import { Fault } from '../../base/kit/Fault.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
-import type { FigureName } from '../../base/link/blockPanels.ts';
 import type { ViewId } from '../../base/stores/views.ts';
 import './figures.css';
 
 interface Props {
-  readonly name: FigureName;
+  /** Ends the name of its class. */
+  readonly name: string;
+  readonly label: string;
   /** The view in which the whole page opens. */
   readonly view: ViewId;
   /** Undefined while the cluster is prepared. */
@@ -22,10 +23,10 @@ interface Props {
 }
 
 /** The frame of a small figure: its control, its picture and one sentence. */
-export function Figure({ name, view, caption, error, control, steps, children }: Props) {
+export function Figure({ name, label, view, caption, error, control, steps, children }: Props) {
   const { t } = useTranslation('figures');
   return (
-    <main className={`figure figure-${name}`} aria-label={t(`${name}.label`)}>
+    <main className={`figure figure-${name}`} aria-label={label}>
       <fieldset className="figure-control" disabled={caption === undefined}>
         {control}
       </fieldset>

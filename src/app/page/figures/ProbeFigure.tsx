@@ -8,7 +8,7 @@ import { readCluster } from '../../base/stores/clusterStore.ts';
 import { Figure } from './Figure.tsx';
 import type { ProbedPod, ProbeFacts } from './probeFacts.ts';
 import { barsOf, probeFacts, SECONDS } from './probeFacts.ts';
-import { NODE_PORT, PROBE, PROBED } from './setups.ts';
+import { NODE_PORT, PROBE, PROBED } from '../../views/scenes/probe/probedPods.ts';
 import { useFigureFacts } from './useFigureFacts.ts';
 import { useTrials } from './useTrials.ts';
 
@@ -130,7 +130,12 @@ export function ProbeFigure() {
   );
   const caption = facts && t(`probe.${state}`, { pod: VICTIM, ...PROBE });
   return (
-    <Figure name="probe" view="application" {...{ caption, error, control }}>
+    <Figure
+      name="probe"
+      label={t('probe.label')}
+      view="application"
+      {...{ caption, error, control }}
+    >
       <div className="probe-way">
         <div className="probe-service">
           <small>Service</small>

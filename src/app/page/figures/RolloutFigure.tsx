@@ -121,6 +121,7 @@ export function RolloutFigure() {
   return (
     <Figure
       name="rollout"
+      label={t('rollout.label')}
       view="application"
       control={<Pad {...{ chosen, choose, seconds }} />}
       {...{ caption, error }}

@@ -52,7 +52,7 @@ export function RoomFigure() {
   );
   const caption = result && t(`room.${sentence}`, { node: winner, n: fitting });
   return (
-    <Figure name="room" view="cluster" {...{ caption, error, control }}>
+    <Figure name="room" label={t('room.label')} view="cluster" {...{ caption, error, control }}>
       <ul className="sched">
         {workers.map(({ name, room, refusal }) => {
           const amounts = refusal?.finding.amounts ?? room;

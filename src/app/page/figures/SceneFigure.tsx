@@ -3,29 +3,25 @@ import type { KeyboardEvent } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
-import { automation } from '../../base/session/automation.ts';
-import { session } from '../../base/session/session.ts';
+import type { SceneName } from '../../../protocol/sceneNames.ts';
+import type { Examples } from '../../views/scenes/Examples.ts';
+import { Trial } from '../../views/scenes/Trial.ts';
 import { Figure } from './Figure.tsx';
-import type { SceneFigureName, TrialPort } from './sceneTrials.ts';
-import { runVariant, variantsOf } from './sceneTrials.ts';
 import { rewind, useTrials } from './useTrials.ts';
-
-const PORT: TrialPort = {
-  order: (order) => session.order(order),
-  kubectl: async (line) => (await automation.kubectl(line)).stdout,
-};
 
 const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 /** A scene that the reader walks through with Next. Each variant is run on the engine when it is chosen. */
-export function SceneFigure({ name }: { readonly name: SceneFigureName }) {
+export function SceneFigure({
+  name,
+  variants,
+}: { readonly name: SceneName } & Pick<Examples, 'variants'>) {
   const { t } = useTranslation('figures');
-  const variants = variantsOf(name);
-  const [chosen, choose] = useState(variants[0]!);
+  const [chosen, choose] = useState(Object.keys(variants)[0]!);
   const [place, setPlace] = useState({ variant: chosen, n: 0 });
   const { result, error } = useTrials(chosen, async (variant) => {
     await rewind();
-    return { variant, presses: await runVariant(name, variant, PORT) };
+    return { variant, presses: await variants[variant]!(new Trial(name)) };
   });
   const presses = result?.presses ?? [];
   const n = place.variant === result?.variant ? place.n : 0;
@@ -36,7 +32,7 @@ export function SceneFigure({ name }: { readonly name: SceneFigureName }) {
   const isLast = n === presses.length - 1;
   const control = (
     <span className="seg" role="radiogroup" aria-label={t('variants')}>
-      {variants.map((variant) => (
+      {Object.keys(variants).map((variant) => (
         <label key={variant} className={variant === chosen ? 'on' : ''}>
           <input
             type="radio"
@@ -44,7 +40,7 @@ export function SceneFigure({ name }: { readonly name: SceneFigureName }) {
             checked={variant === chosen}
             onChange={() => choose(variant)}
           />
-          {t(`${name}.${variant}`)}
+          {t(`${name}:embed.${variant}`)}
         </label>
       ))}
     </span>
@@ -80,7 +76,12 @@ export function SceneFigure({ name }: { readonly name: SceneFigureName }) {
   const caption = beat && t(beat.caption, literals(beat.params));
   const Large = press?.scene.Large;
   return (
-    <Figure name={name} view="cluster" {...{ caption, error, control, steps }}>
+    <Figure
+      name={`scene-${name}`}
+      label={t(`${name}:embed.label`)}
+      view="cluster"
+      {...{ caption, error, control, steps }}
+    >
       {Large && <Large beat={press.beat} />}
     </Figure>
   );

@@ -1,35 +1,9 @@
-import type { LinkStep } from '../../base/link/address.ts';
-import type { FigureName } from '../../base/link/blockPanels.ts';
-
-/** The Pods of the figure `probe`, and their probe. */
-export const PROBED = ['web-1', 'web-2', 'web-3'] as const;
-export const PROBE = { periodSeconds: 2, failureThreshold: 3 } as const;
-export const NODE_PORT = 30080;
-
-const probedPod = (
-  name: string,
-  periodSeconds: number = PROBE.periodSeconds,
-): string => `apiVersion: v1
-kind: Pod
-metadata: { name: ${name}, labels: { app: web } }
-spec:
-  containers:
-    - name: web
-      image: nginx:1.27
-      readinessProbe:
-        httpGet: { path: /, port: 80 }
-        periodSeconds: ${periodSeconds}
-        failureThreshold: ${PROBE.failureThreshold}
-`;
-
-const SERVICE = `apiVersion: v1
-kind: Service
-metadata: { name: web }
-spec:
-  type: NodePort
-  selector: { app: web }
-  ports: [{ port: 80, nodePort: ${NODE_PORT} }]
-`;
+import { EMBEDDED_SCENES } from '../../../protocol/sceneNames.ts';
+import type { FigureName, OwnFigure } from '../../base/link/blockPanels.ts';
+import { isEmbeddedScene } from '../../base/link/blockPanels.ts';
+import type { Setup } from '../../views/scenes/Examples.ts';
+import { loadExamples, prepared } from '../../views/scenes/Examples.ts';
+import { PROBED, probedPod, SERVICE } from '../../views/scenes/probe/probedPods.ts';
 
 const DEPLOYMENT = `apiVersion: apps/v1
 kind: Deployment
@@ -69,45 +43,14 @@ spec:
   containers: [{ name: web, image: "nginx:1.27", resources: { requests: { cpu: ${cpu} } } }]
 `;
 
-/** A quota of two Pods, and the first of them. */
-const QUOTA = `apiVersion: v1
-kind: ResourceQuota
-metadata: { name: team }
-spec: { hard: { pods: "2" } }
-`;
-
-const FIRST = `apiVersion: v1
-kind: Pod
-metadata: { name: first }
-spec: { containers: [{ name: web, image: "nginx:1.27" }] }
-`;
-
-const LIVE = `apiVersion: v1
-kind: Pod
-metadata: { name: app }
-spec:
-  containers:
-    - name: app
-      image: nginx:1.27
-      livenessProbe: { httpGet: { path: /, port: 80 }, periodSeconds: 5 }
-`;
-
-const applied = (documents: readonly string[]): readonly LinkStep[] => [
-  { name: 'apply', value: documents.join('---\n') },
-  { name: 'wait', value: '40s' },
-];
-
-/** The cluster of each figure, and the steps that prepare it. */
-export const SETUPS: Record<FigureName, { scenario: string; steps: readonly LinkStep[] }> = {
-  probe: { scenario: 'small', steps: applied([SERVICE, ...PROBED.map((name) => probedPod(name))]) },
-  rollout: { scenario: 'small', steps: applied([DEPLOYMENT, PULL]) },
-  room: { scenario: 'lesson', steps: applied(['2900m', '1400m', '2400m'].map(tenant)) },
-  election: { scenario: 'default', steps: [{ name: 'wait', value: '5s' }] },
-  write: { scenario: 'default', steps: [{ name: 'wait', value: '5s' }] },
-  gates: { scenario: 'small', steps: applied([FIRST, QUOTA]) },
-  reconcile: { scenario: 'lesson', steps: [{ name: 'wait', value: '5s' }] },
-  liveness: {
-    scenario: 'small',
-    steps: applied([LIVE, SERVICE, probedPod('web-1', 5), probedPod('web-2', 5)]),
-  },
+const SETUPS: Record<OwnFigure, Setup> = {
+  probe: { scenario: 'small', steps: prepared(SERVICE, ...PROBED.map((name) => probedPod(name))) },
+  rollout: { scenario: 'small', steps: prepared(DEPLOYMENT, PULL) },
+  room: { scenario: 'lesson', steps: prepared(...['2900m', '1400m', '2400m'].map(tenant)) },
+  election: { scenario: 'default', steps: prepared() },
 };
+
+/** Loads the cluster of a figure, and the steps that prepare it. */
+export async function loadSetup(name: FigureName): Promise<Setup> {
+  return isEmbeddedScene(name) ? loadExamples(EMBEDDED_SCENES[name]) : SETUPS[name];
+}

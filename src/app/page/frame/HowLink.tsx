@@ -9,8 +9,9 @@ import { usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import type { Hop } from '../../base/story/Hop.ts';
-import type { How } from '../../views/scenes/how/howOf.ts';
-import { howOf } from '../../views/scenes/how/howOf.ts';
+import { probeSource } from '../../views/scenes/probe/entry.ts';
+import { SCENES } from '../../views/scenes/registry.ts';
+import type { SceneSource } from '../../views/scenes/SceneEntry.ts';
 
 /** Returns whether a Pod (`default/web`) has an owner that exists. */
 function hasOwner(name: string): boolean {
@@ -24,16 +25,16 @@ function probeEvents(problems: readonly Finding[]): string | undefined {
   return problem?.pods[0]?.replace(/^Pod\/(.*)/, '$1.');
 }
 
-function Link({ how, name }: { readonly how: How; readonly name: string }) {
+function Link({ source, name }: { readonly source: SceneSource; readonly name: string }) {
   const { t } = useTranslation('story');
   const [isMissing, setMissing] = useState(false);
   const isReplayable = useCluster((s) => Boolean(s.past) && !s.large);
   if (!isReplayable) return null;
   if (isMissing) return <span className="why">{t('showHow.none')}</span>;
   const load = async () => {
-    const code = await fetchClicked(() => import('../../views/scenes/how/loadHow.ts'));
-    const scene = await code?.loadHow(how);
-    setMissing(code !== undefined && !scene);
+    if (!(await fetchClicked(source.code))) return undefined;
+    const scene = await source.load();
+    setMissing(!scene);
     return scene;
   };
   return (
@@ -50,7 +51,7 @@ function Link({ how, name }: { readonly how: How; readonly name: string }) {
 
 /** Opens the scene of the failures that an Event (`default/web.18a2`) counts. */
 export function ProbeLink({ event }: { readonly event: string }) {
-  return <Link key={event} how={{ kind: 'probe', event }} name="showHow.probe" />;
+  return <Link key={event} source={probeSource({ event })} name="showHow.probe" />;
 }
 
 /** Opens the scene that explains the caption's hop, or after the story that of a probe that fails. */
@@ -62,7 +63,12 @@ export function HowLink({ hop }: { readonly hop: Hop | undefined }) {
   const hasScene = useScene((s) => s.scene !== undefined);
   const event = useProblems(probeEvents);
   if (isHidden || hasScene) return null;
-  const how = isStory && hop && howOf(hop, hops, hasOwner);
-  if (how) return <Link key={hop.row} how={how} name="showHow" />;
+  const source =
+    isStory &&
+    hop &&
+    Object.values(SCENES)
+      .map(({ explain }) => explain?.(hop, hops, hasOwner))
+      .find(Boolean);
+  if (source) return <Link key={hop.row} source={source} name="showHow" />;
   return event && (isAtEnd || !hop) && <ProbeLink event={event} />;
 }

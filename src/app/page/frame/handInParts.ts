@@ -1,6 +1,6 @@
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { handIn } from '../../base/session/handedIn.ts';
-import { loadScheduling } from '../../views/scenes/schedule/loadScheduling.ts';
+import { loadScheduling } from '../../views/scenes/schedule/entry.ts';
 import { ProbeLink } from './HowLink.tsx';
 import { PanelBody } from './PanelBody.tsx';
 

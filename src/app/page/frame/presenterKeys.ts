@@ -3,7 +3,7 @@ import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { byMode } from '../../../engine/api/ProxyMode.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { keyIn, meantFor } from '../../base/kit/keys.ts';
-import { loadEven } from '../../views/scenes/even/loadEven.ts';
+import { loadEven } from '../../views/scenes/even/entry.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';

@@ -1,9 +1,9 @@
 import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView } from '../../../protocol/controlPlane.ts';
-import { loadElection } from '../scenes/election/electionCue.ts';
-import { evenFor, loadEven } from '../scenes/even/loadEven.ts';
-import { loadLease } from '../scenes/lease/leaseCue.ts';
+import { loadElection } from '../scenes/election/entry.ts';
+import { evenFor, loadEven } from '../scenes/even/entry.ts';
+import { loadLease } from '../scenes/lease/entry.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { lastElection, lastTakeover } from './reigns.ts';

@@ -1,7 +1,8 @@
 import i18next from 'i18next';
 import { Play } from 'lucide-react';
 import type { Root } from 'react-dom/client';
-import { SETUPS } from '../../figures/setups.ts';
+import type { Setup } from '../../../views/scenes/Examples.ts';
+import { loadSetup } from '../../figures/setups.ts';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
 import {
   encodeParameters,
@@ -9,7 +10,7 @@ import {
   STEP_NAMES,
   linkSteps,
 } from '../../../base/link/address.ts';
-import type { BlockPanel, FigureName } from '../../../base/link/blockPanels.ts';
+import type { BlockPanel } from '../../../base/link/blockPanels.ts';
 import { blockPanels, embedNames, figureOf } from '../../../base/link/blockPanels.ts';
 import { linkOpened } from '../../../base/link/linkStore.ts';
 import type { Settings } from '../../../base/link/readSettings.ts';
@@ -80,9 +81,8 @@ function pauseWhileHidden(): void {
 }
 
 /** Replaces the address's cluster, pace and steps by those of a figure. */
-function setUpFigure(name: FigureName): void {
+function setUpFigure({ scenario, steps }: Setup): void {
   const url = new URL(window.location.href);
-  const { scenario, steps } = SETUPS[name];
   for (const other of [...STEP_NAMES, 'paused', 'lesson', 'course', 'exam'])
     url.searchParams.delete(other);
   url.searchParams.set('scenario', scenario);
@@ -99,7 +99,7 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
   spareHost();
   openPanelsAlone();
   const figure = figureOf(embed);
-  if (figure) setUpFigure(figure);
+  if (figure) setUpFigure(await loadSetup(figure));
   if (figure || FITS_CONTENT) followHeight();
   const { location } = window;
   const query = queryParameters(location.search);

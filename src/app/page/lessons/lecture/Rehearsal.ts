@@ -21,8 +21,8 @@ import { binaryOf, isClient } from '../../../base/story/actors.ts';
 import type { Hop, Story } from '../../../base/story/Hop.ts';
 import { objectRef } from '../../../base/story/objectKey.ts';
 import { Stories } from '../../../base/story/Stories.ts';
+import { findScene } from '../../../views/scenes/findScene.ts';
 import { HOP_NAMES } from './hopNames.ts';
-import { loadScene } from './loadScene.tsx';
 import { readLosses, readMeasure } from './measures.ts';
 import { readEntrance } from './readEntrance.ts';
 import type { Slide } from './Slide.ts';
@@ -196,7 +196,10 @@ export class Rehearsal {
   }
 
   async #beats(step: StepOf<'scene'>, after: Slide & Result): Promise<readonly Slide[]> {
-    const scene = await loadScene(step.scene, this.#chains.at(-1), after.requests);
+    const scene = await findScene(step.scene, {
+      story: this.#chains.at(-1),
+      requests: after.requests,
+    });
     if (!scene) throw new Error(`nothing has happened that the scene ${step.scene} shows`);
     const names = scene.beats.map((beat) => beat.name.replace(/.*[:.]/, ''));
     const beats = [...names.keys()].filter((i) => step.beats?.includes(names[i]!) ?? true);

@@ -2,15 +2,17 @@ import type { Lecture, LectureStep } from '../../../../lessons/lecture/Lecture.t
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { setServices, showTraffic } from '../../../base/stores/trafficTab.ts';
 import { showView } from '../../../base/stores/viewStore.ts';
+import { SCENES } from '../../../views/scenes/registry.ts';
 
-const IN_APPLICATION = new Set(['application', 'objects', 'service', 'reconcile']);
-const IN_TRAFFIC = new Set(['request', 'requests', 'picks']);
+const IN_APPLICATION = new Set(['application', 'objects', 'service']);
+const IN_TRAFFIC = new Set(['requests', 'picks']);
 
 /** Opens the view of the page that has the subject of a step's picture. */
 export function showViewOf(step: LectureStep): void {
-  const picture = 'view' in step ? step.view : step.kind === 'scene' ? step.scene : '';
-  if (IN_APPLICATION.has(picture)) showView('application');
-  if (IN_TRAFFIC.has(picture)) showTraffic('path');
+  const picture = 'view' in step ? step.view : '';
+  const view = step.kind === 'scene' ? SCENES[step.scene].view : undefined;
+  if (view === 'application' || IN_APPLICATION.has(picture)) showView('application');
+  if (view === 'traffic' || IN_TRAFFIC.has(picture)) showTraffic('path');
   if (!('view' in step) || picture !== 'race') return;
   setServices(step.services);
   showTraffic('race');

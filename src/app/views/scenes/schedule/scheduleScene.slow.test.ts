@@ -24,7 +24,7 @@ import { litLines } from './litLines.ts';
 import { mapBoard } from './mapBoard.ts';
 import { OnBoard } from './OnBoard.tsx';
 import { groupsOf, shortfall } from './Picture.ts';
-import { scheduleCue } from './scheduleCue.ts';
+import { schedule as entry } from './entry.ts';
 import type { Show, Step } from './Show.ts';
 import { showOf } from './Show.ts';
 
@@ -159,8 +159,8 @@ describe('the scheduling scene', () => {
     const reader = new StoryReader(root);
     for (const row of QUESTIONS.trace(lab.run, { root })) reader.push(row);
     const story = reader.story();
-    const first = story.hops.find((h) => scheduleCue(h, story))!;
-    const open = story.hops.slice(first.n).filter((h) => !scheduleCue(first, story)!.covers(h));
+    const first = story.hops.find((h) => entry.cue!(h, story))!;
+    const open = story.hops.slice(first.n).filter((h) => !entry.cue!(first, story)!.covers(h));
     expect(first.code).toBe('work.Decided');
     expect(open.filter((h) => /Decided|binding|watch.kubelet/.test(h.code))).toEqual([]);
     expect(open.map((h) => h.verb)).toContain('RunPodSandbox');

@@ -3,6 +3,7 @@ import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { session } from '../../../base/session/session.ts';
 import type { CueOf, Scene } from '../../../base/stores/Scene.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
+import type { SceneEntry } from '../SceneEntry.ts';
 
 const CODES = new Set(['work.Campaigns', 'work.NoQuorum', 'work.SteppedDown', 'work.Elected']);
 
@@ -16,10 +17,12 @@ export async function loadElection(at: number): Promise<Scene | undefined> {
 }
 
 /** Opens an election at its first hop. */
-export const electionCue: CueOf = (hop, story) => {
+const cue: CueOf = (hop, story) => {
   const follows = (first: Hop, later: Hop): boolean =>
     CODES.has(first.code) && CODES.has(later.code) && later.at - first.at <= ELECTION_SPAN_US;
   const isFirst = story.hops.find((h) => follows(h, hop))?.n === hop.n;
   if (!isFirst) return undefined;
   return { load: () => loadElection(hop.at), covers: (later) => follows(hop, later) };
 };
+
+export const election: SceneEntry = { cue };

@@ -3,6 +3,7 @@ import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
+import type { SceneEntry } from '../SceneEntry.ts';
 
 /** Returns the even number of members that the scene shows for a cluster of `members`. */
 export function evenFor(members: number): number {
@@ -13,10 +14,13 @@ export function evenFor(members: number): number {
 export async function loadEven(
   members = quorumOf(readCluster().components).members,
 ): Promise<Scene> {
-  const even = evenFor(members);
   const [{ evenScene }, runs] = await Promise.all([
     withTexts(['even'], () => import('./evenScene.tsx'))(),
-    session.order({ ask: 'losses', even }),
+    session.order({ ask: 'losses', even: evenFor(members) }),
   ]);
   return evenScene(runs);
 }
+
+export const even: SceneEntry = {
+  find: async () => loadEven((await session.order({ ask: 'controlPlane' })).members.length),
+};

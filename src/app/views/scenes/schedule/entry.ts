@@ -1,11 +1,12 @@
+import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { BATCH_US } from '../../../../protocol/scheduling.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
-import type { CueOf } from '../../../base/stores/Scene.ts';
+import type { CueOf, Scene } from '../../../base/stores/Scene.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import { fullName, objectRef } from '../../../base/story/objectKey.ts';
-import { loadScheduling } from './loadScheduling.ts';
+import type { SceneEntry } from '../SceneEntry.ts';
 
 /** The hops from a decision to the kubelet, which the Pod's flight shows. */
 const FLIGHT = new Set(['work.Decided', 'request.binding', 'watch.kubelet']);
@@ -35,8 +36,16 @@ function repeats(refusal: Hop, later: Hop): boolean {
   return later.code === 'request.status' && binaryOf(later.from) === 'kube-scheduler';
 }
 
+/** Loads the scene of a decision; with `brief`, only its Pods' flight. */
+export async function loadScheduling(
+  question: SchedulingQuestion,
+  brief = false,
+): Promise<Scene | undefined> {
+  return (await import('./loadScene.tsx')).loadScene(question, brief);
+}
+
 /** Opens the scheduling scene for a decision. Only the first Pod that a story places gets every beat. */
-export const scheduleCue: CueOf = (hop, story) => {
+const cue: CueOf = (hop, story) => {
   const key = podOf(hop);
   if (key === '' || useCausesHidden.getState()) return undefined;
   const { at, root } = hop;
@@ -52,3 +61,5 @@ export const scheduleCue: CueOf = (hop, story) => {
       (placed ? !later.failed && isFlight(later) : repeats(hop, later)),
   };
 };
+
+export const schedule: SceneEntry = { view: 'cluster', cue };

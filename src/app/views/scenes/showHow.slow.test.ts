@@ -1,35 +1,43 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Fault } from '../../../../engine/api/ClusterCommand.ts';
-import { controlPlaneMachine, workerMachine } from '../../../../engine/api/machines.ts';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import type { SendOrder } from '../../../../protocol/orders.ts';
-import type { TraceRowView } from '../../../../protocol/rows.ts';
-import type { Passage } from '../../../../protocol/scenes.ts';
-import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
-import { machineOf } from '../../../base/story/actors.ts';
-import type { Hop } from '../../../base/story/Hop.ts';
-import { Stories } from '../../../base/story/Stories.ts';
-import { runVariant, variantsOf } from '../../../page/figures/sceneTrials.ts';
-import { SETUPS } from '../../../page/figures/setups.ts';
-import GATES from '../gates/gates.en.json' with { type: 'json' };
-import { gatesBeats } from '../gates/gatesBeats.ts';
-import PROBE from '../probe/probe.en.json' with { type: 'json' };
-import { probeBeats } from '../probe/probeBeats.ts';
-import RECONCILE from '../reconcile/reconcile.en.json' with { type: 'json' };
-import { reconcileBeats } from '../reconcile/reconcileBeats.ts';
-import type { SketchBeat } from '../stage/SketchBeat.ts';
-import WRITE from '../write/write.en.json' with { type: 'json' };
-import { writeBeats } from '../write/writeBeats.ts';
-import type { How } from './howOf.ts';
-import { howOf } from './howOf.ts';
+import type { Fault } from '../../../engine/api/ClusterCommand.ts';
+import { controlPlaneMachine, workerMachine } from '../../../engine/api/machines.ts';
+import { applyText } from '../../../kubectl/apply/applyText.ts';
+import type { SendOrder } from '../../../protocol/orders.ts';
+import type { TraceRowView } from '../../../protocol/rows.ts';
+import type { SceneName } from '../../../protocol/sceneNames.ts';
+import type { Passage } from '../../../protocol/scenes.ts';
+import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { session } from '../../base/session/session.ts';
+import { machineOf } from '../../base/story/actors.ts';
+import type { Hop } from '../../base/story/Hop.ts';
+import { Stories } from '../../base/story/Stories.ts';
+import { loadExamples } from './Examples.ts';
+import GATES from './gates/gates.en.json' with { type: 'json' };
+import { gatesBeats } from './gates/gatesBeats.ts';
+import PROBE from './probe/probe.en.json' with { type: 'json' };
+import { probeBeats } from './probe/probeBeats.ts';
+import RECONCILE from './reconcile/reconcile.en.json' with { type: 'json' };
+import { reconcileBeats } from './reconcile/reconcileBeats.ts';
+import type { SketchBeat } from './stage/SketchBeat.ts';
+import WRITE from './write/write.en.json' with { type: 'json' };
+import { writeBeats } from './write/writeBeats.ts';
+import { SCENES } from './registry.ts';
+import { Trial } from './Trial.ts';
 
 const world = new LessonWorld();
 
-vi.mock('../../../base/session/session.ts', () => ({
+vi.mock('../../base/session/session.ts', () => ({
   session: { order: ((order) => world.order(order)) as SendOrder },
 }));
-vi.mock('../../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
+vi.mock('../../base/session/automation.ts', () => ({
+  automation: {
+    kubectl: async (line: string) => ({
+      stdout: (await world.run(`kubectl ${line}`)).output.trim(),
+    }),
+  },
+}));
+vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
 vi.setConfig({ testTimeout: 120_000 });
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
@@ -67,10 +75,14 @@ async function act(text: string, seconds = 0.01) {
   return { rows, hops: stories.newest?.hops ?? [] };
 }
 
-/** Returns the question of the last hop that offers a scene of a kind. */
-function offered<K extends How['kind']>(kind: K, hops: readonly Hop[], among = hops) {
-  const all = among.map((hop) => howOf(hop, hops, () => true));
-  return all.findLast((how) => how?.kind === kind) as How & { kind: K };
+/** Returns the question of the last hop that offers a scene, without asking it. */
+function offered(name: SceneName, hops: readonly Hop[], among = hops) {
+  const source = among.map((hop) => SCENES[name].explain!(hop, hops, () => true)).findLast(Boolean);
+  const order = vi.spyOn(session, 'order').mockResolvedValue(undefined as never);
+  void source?.load();
+  const question: unknown = order.mock.lastCall?.[0];
+  order.mockRestore();
+  return question as { row: number; resource: string; name: string; at: number };
 }
 
 /** Returns the keys of the beats' captions, each of which must have a text. */
@@ -254,8 +266,8 @@ describe('the scene of a controller [WO45]', () => {
     const { rows, hops } = await act(text, seconds);
     const all = await Promise.all(
       hops.flatMap((hop) => {
-        const how = howOf(hop, hops, () => true);
-        return how?.kind === 'reconcile' ? world.order({ ...how, ask: 'reconciliation' }) : [];
+        const how = offered('reconcile', hops, [hop]);
+        return how ? world.order({ ...how, ask: 'reconciliation' }) : [];
       }),
     );
     const facts = all[0]!;
@@ -484,10 +496,6 @@ spec: { containers: [{ name: web, image: "nginx:1.27", ${probe} }] }\n`;
 });
 
 describe('the blocks', () => {
-  const port = {
-    order: world.order,
-    kubectl: async (line: string) => (await world.run(`kubectl ${line}`)).output.trim(),
-  };
   it.each([
     ['write', ['servers log copies majority answer late', 'log copies down answer']],
     [
@@ -500,15 +508,15 @@ describe('the blocks', () => {
       ],
     ],
     ['reconcile', ['owner compare create run delete replace', 'owner compare remove']],
-    ['liveness', ['probe failure kill restart report backoff', 'probe failure report out back']],
+    ['probe', ['probe failure kill restart report backoff', 'probe failure report out back']],
   ] as const)('%s has the beats of each variant', async (name, expected) => {
     const found = [];
-    for (const variant of variantsOf(name)) {
-      const { scenario, steps } = SETUPS[name];
+    const { scenario, steps, variants } = await loadExamples(name);
+    for (const run of Object.values(variants)) {
       await world.order({ ask: 'start', config: scenarioConfig(scenario, 1), paused: true });
       for (const step of steps)
         await (step.name === 'wait' ? world.advance(parseInt(step.value)) : act(step.value, 0));
-      const presses = await runVariant(name, variant, port);
+      const presses = await run(new Trial(name));
       found.push(presses.map(({ scene, beat }) => scene.beats[beat]!.name.split(':')[1]).join(' '));
     }
     expect(found).toEqual(expected);

@@ -3,6 +3,7 @@ import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { session } from '../../../base/session/session.ts';
 import type { CueOf, Scene } from '../../../base/stores/Scene.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
+import type { SceneEntry } from '../SceneEntry.ts';
 
 const CODE = 'work.BecameLeader';
 
@@ -16,10 +17,12 @@ export async function loadLease(at: number): Promise<Scene | undefined> {
 }
 
 /** Opens a takeover at its hop; a second one soon after it has no scene of its own. */
-export const leaseCue: CueOf = (hop, story) => {
+const cue: CueOf = (hop, story) => {
   const follows = (first: Hop, later: Hop): boolean =>
     first.code === CODE && later.code === CODE && later.at - first.at <= TAKEOVER_SPAN_US;
   const isFirst = story.hops.find((h) => follows(h, hop))?.n === hop.n;
   if (!isFirst) return undefined;
   return { load: () => loadLease(hop.at), covers: (later) => follows(hop, later) };
 };
+
+export const lease: SceneEntry = { cue };

@@ -1,0 +1,45 @@
+import type { RequestPath } from '../../../protocol/requestPath.ts';
+import type { CueOf, Scene } from '../../base/stores/Scene.ts';
+import type { ViewId } from '../../base/stores/views.ts';
+import type { Hop, Story } from '../../base/story/Hop.ts';
+
+/** A scene's code and the question for its facts. */
+export interface SceneSource {
+  readonly code: () => Promise<unknown>;
+  /** Resolves to undefined if the facts cannot be replayed. */
+  readonly load: () => Promise<Scene | undefined>;
+}
+
+/** What an action has led to. */
+export interface Happened {
+  readonly story: Story | undefined;
+  readonly requests: readonly RequestPath[];
+}
+
+/** How the page finds a scene. Entries are in the first download, so they import their drawings late. */
+export interface SceneEntry {
+  /** The view that has the scene's subject. A lecture opens it when it goes live. */
+  readonly view?: ViewId;
+  /** Opens the scene at a hop, at Story pace. With a `view`, only while that view is shown. */
+  readonly cue?: CueOf;
+  /** Offers the scene under Show how. `hasOwner` is asked about a deleted Pod. */
+  readonly explain?: (
+    hop: Hop,
+    hops: readonly Hop[],
+    hasOwner: (pod: string) => boolean,
+  ) => SceneSource | undefined;
+  /** Loads the scene of an action. Without it, the first hop with a cue or an explanation decides. */
+  readonly find?: (happened: Happened) => Promise<Scene | undefined>;
+}
+
+/** Returns a source that fetches the code while the worker reads the facts. */
+export function sceneSource<Facts>(
+  code: () => Promise<(facts: Facts) => Scene>,
+  ask: () => Promise<Facts | undefined>,
+): SceneSource {
+  const load = async () => {
+    const [sceneOf, facts] = await Promise.all([code(), ask()]);
+    return facts && sceneOf(facts);
+  };
+  return { code, load };
+}

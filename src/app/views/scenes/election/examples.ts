@@ -1,0 +1,14 @@
+import type { ExamplesOf } from '../Examples.ts';
+import { prepared } from '../Examples.ts';
+import { leaderOf } from '../Trial.ts';
+
+export default (() => ({
+  scenario: 'default',
+  steps: prepared(),
+  variants: {
+    async powerOff(trial) {
+      await trial.fault({ kind: 'stop', target: await leaderOf('etcd'), how: 'power' }, 5);
+      return trial.presses();
+    },
+  },
+})) satisfies ExamplesOf;

@@ -1,0 +1,16 @@
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { session } from '../../../base/session/session.ts';
+import type { SceneEntry } from '../SceneEntry.ts';
+import { sceneSource } from '../SceneEntry.ts';
+
+const code = withTexts(
+  ['sketch', 'write'],
+  async () => (await import('./writeScene.tsx')).writeScene,
+);
+
+export const write: SceneEntry = {
+  explain: (hop) =>
+    /^(?:store$|raft\.|refused\.unconfirmed)/.test(hop.code)
+      ? sceneSource(code, () => session.order({ ask: 'replication', row: hop.row }))
+      : undefined,
+};

@@ -1,0 +1,22 @@
+/** The scenes, by the names that lecture files use. `app/views/scenes/registry.ts` has their entries. */
+export const SCENE_NAMES = [
+  'election',
+  'lease',
+  'even',
+  'schedule',
+  'request',
+  'write',
+  'gates',
+  'reconcile',
+  'probe',
+] as const;
+
+export type SceneName = (typeof SCENE_NAMES)[number];
+
+/** The values of `embed=` that show a scene's examples. `probe` is the name of another figure. */
+export const EMBEDDED_SCENES = {
+  write: 'write',
+  gates: 'gates',
+  reconcile: 'reconcile',
+  liveness: 'probe',
+} as const satisfies Record<string, SceneName>;
