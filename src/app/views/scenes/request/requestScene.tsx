@@ -18,7 +18,9 @@ export function requestScene(requests: readonly RequestPath[]): Scene | undefine
     Large: function RequestSlide({ beat }) {
       const { own } = useServices();
       const count = { services: own, own };
-      return <PathPicture setting={request.setting} {...{ request, tally, beat, count }} />;
+      return (
+        <PathPicture size="slide" setting={request.setting} {...{ request, tally, beat, count }} />
+      );
     },
   };
 }
