@@ -1,0 +1,44 @@
+/** The kinds of faults that the gallery measures. */
+export type FaultKind = 'clipped' | 'overlap' | 'outside' | 'tiny' | 'empty';
+
+export interface PictureFault {
+  readonly kind: FaultKind;
+  /** The element, by its class or test id. */
+  readonly where: string;
+  readonly detail: string;
+}
+
+/** Where a picture is shown: in the page, or in Present. */
+export type Place = 'page' | 'present';
+
+/** An example of a scene or a view, and the cluster that the page must have started with. */
+export interface Listed {
+  readonly variant: string;
+  readonly scenario: string;
+}
+
+/** What the run of an example has led to. */
+export interface Opened {
+  readonly steps: number;
+  readonly places: readonly Place[];
+  /** Long names would change its pictures. */
+  readonly hasNames: boolean;
+  /** The node of the first Pod, if the picture is drawn on the map. */
+  readonly firstNode: string | undefined;
+}
+
+/** `window.gallery`, which only the gallery's build has. A subject is a scene's name or a view's. */
+export interface Gallery {
+  list(subject: string): Promise<readonly Listed[]>;
+  /** Runs an example. A page opens only one. */
+  open(subject: string, variant: string, hasLongNames?: boolean): Promise<Opened>;
+  /** Shows a step of the example, and resolves once the picture stands still. */
+  show(step: number, place?: Place, language?: 'en' | 'ko'): Promise<void>;
+  measure(): readonly PictureFault[];
+}
+
+declare global {
+  interface Window {
+    gallery: Gallery;
+  }
+}

@@ -1,0 +1,56 @@
+// The whole gallery: `npm run gallery`. It writes contact sheets and lists of faults to `test-results/gallery`.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from '@playwright/test';
+import { ContactSheet } from './ContactSheet.ts';
+import type { Screen } from './GalleryHost.ts';
+import { faultLines, GalleryHost, LANGUAGES, picturesOf, SIZES, SUBJECTS } from './GalleryHost.ts';
+
+const RESULTS = fileURLToPath(new URL('../../test-results/gallery/', import.meta.url));
+
+const SCREENS: readonly Screen[] = (['page', 'present'] as const)
+  .flatMap((place) =>
+    SIZES.flatMap((size) => LANGUAGES.map((language) => ({ place, size, language }))),
+  )
+  .filter(({ size, language, place }) =>
+    `${size} ${language} ${place}`.match(process.env['KUBARIUM_SCREENS'] ?? ''),
+  );
+
+const host = new GalleryHost();
+test.beforeAll(({ browser }) => host.start(browser));
+test.afterAll(() => host.stop());
+
+for (const subject of SUBJECTS) {
+  test(`gallery ${subject}`, async ({ browser }) => {
+    mkdirSync(RESULTS, { recursive: true });
+    let faults = 0;
+    for (const example of await host.list(subject)) {
+      for await (const run of host.runs(subject, example)) {
+        const sheet = new ContactSheet(run.page);
+        const lines: string[] = [];
+        let count = 0;
+        for await (const picture of picturesOf(run, SCREENS)) {
+          const { size, language, place, step } = picture;
+          lines.push(...faultLines(run, picture));
+          // A screenshot costs more than a measurement, so screens and steps take turns.
+          const turn = SIZES.indexOf(size) + (place === 'page' ? 0 : SIZES.length + 1);
+          if (step === turn % run.steps && language === LANGUAGES[turn % LANGUAGES.length]) {
+            await sheet.add(`${step + 1} ${size} ${place}`, picture.faults.length > 0);
+          }
+          count++;
+        }
+        const file = join(RESULTS, run.name.replaceAll(' ', '-'));
+        await sheet.save(browser, `${file}.png`);
+        writeFileSync(`${file}.txt`, lines.join('\n'));
+        console.log(
+          `${run.name}: ${count} pictures, ${lines.length} faults`,
+          Date.now() - t0,
+          shots,
+        );
+        faults += lines.length;
+      }
+    }
+    expect({ faults, errors: host.errors }).toEqual({ faults: 0, errors: [] });
+  });
+}

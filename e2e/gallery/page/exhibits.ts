@@ -1,0 +1,166 @@
+import { byMode } from '../../../src/engine/api/ProxyMode.ts';
+import type { SceneName } from '../../../src/protocol/sceneNames.ts';
+import { automation } from '../../../src/app/base/session/automation.ts';
+import { session } from '../../../src/app/base/session/session.ts';
+import { readCluster } from '../../../src/app/base/stores/clusterStore.ts';
+import { director } from '../../../src/app/base/stores/Director.ts';
+import { proxyModeOrder } from '../../../src/app/base/stores/proxyModes.ts';
+import { useScene } from '../../../src/app/base/stores/sceneStore.ts';
+import { showTraffic } from '../../../src/app/base/stores/trafficTab.ts';
+import type { ViewId } from '../../../src/app/base/stores/views.ts';
+import { openTab, showView } from '../../../src/app/base/stores/viewStore.ts';
+import { applyActive } from '../../../src/app/panels/editor/applying.ts';
+import {
+  setOpenedPod,
+  showApplicationTab,
+} from '../../../src/app/views/application/applicationStore.ts';
+import { loadExamples } from '../../../src/app/views/scenes/Examples.ts';
+import { SCENES } from '../../../src/app/views/scenes/registry.ts';
+import type { Press } from '../../../src/app/views/scenes/Trial.ts';
+import { Trial } from '../../../src/app/views/scenes/Trial.ts';
+import { loadActions } from '../../../src/app/views/traffic/view/loadActions.ts';
+import SERVICE from '../../../src/scenarios/templates/service.yaml?raw';
+import SHOP from '../../../src/scenarios/templates/shop.yaml?raw';
+import type { Opened } from '../Gallery.ts';
+import { until, untilStill } from './waiting.ts';
+
+/** An example that has run. */
+export interface Exhibition extends Pick<Opened, 'steps' | 'places'> {
+  readonly isOnMap?: boolean;
+  readonly show: (step: number) => Promise<void> | void;
+}
+
+type Named = (name: string) => string;
+type Open = () => Promise<Exhibition>;
+
+function ofPresses(presses: readonly Press[]): Exhibition {
+  return {
+    steps: presses.length,
+    places: ['page', 'present'],
+    isOnMap: presses[0]!.scene.OnMap !== undefined,
+    async show(step) {
+      const { scene, beat } = presses[step]!;
+      if (useScene.getState().scene !== scene) {
+        director.scenes.open(() => Promise.resolve(scene), beat);
+        await until(() => useScene.getState().scene === scene);
+      }
+      director.captions.goTo(beat);
+    },
+  };
+}
+
+/** A view that has one picture. */
+const STILL: Exhibition = { steps: 1, places: ['page'], show: () => undefined };
+const ON_MAP: Exhibition = { ...STILL, isOnMap: true };
+
+/** Returns the beats that a view plays itself. */
+async function ofBeats(): Promise<Exhibition> {
+  await until(() => (useScene.getState().scene?.beats.length ?? 0) > 1);
+  director.pause();
+  const steps = useScene.getState().scene!.beats.length;
+  return { steps, places: ['page', 'present'], show: (step) => director.captions.goTo(step) };
+}
+
+/** Applies a template, lets it start, and shows a view. */
+async function start(template: string, named: Named, view: ViewId): Promise<void> {
+  await automation.apply(
+    template.replace(/\b(bookshop|catalog|stock|web)\b/g, (name) => named(name)),
+  );
+  await automation.advance('60s');
+  showView(view);
+  await untilStill();
+}
+
+const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Open>>> = {
+  cluster: (named) => ({
+    start: () => Promise.resolve(STILL),
+    async offers() {
+      await automation.play(100);
+      await applyActive();
+      await until(() => document.querySelector('[data-id="offer/three"]'));
+      director.pause();
+      return ON_MAP;
+    },
+    pods: () => start(SERVICE, named, 'cluster').then(() => ON_MAP),
+    async controlPlane() {
+      await automation.advance('10s');
+      openTab('controlplane');
+      return STILL;
+    },
+  }),
+  application: (named) => ({
+    diagram: () => start(SHOP, named, 'application').then(() => STILL),
+    async request() {
+      await start(SHOP, named, 'application');
+      const { visit } = await import('../../../src/app/views/application/request/sending.ts');
+      await visit('books.example.com/books/');
+      return ofBeats();
+    },
+    async pod() {
+      await start(SHOP, named, 'application');
+      const pod = [...readCluster().pods.values()].find(({ name }) => name.startsWith('stock'))!;
+      setOpenedPod(`Pod/${pod.namespace}/${pod.name}`);
+      return STILL;
+    },
+    async matrix() {
+      await start(SHOP, named, 'application');
+      showApplicationTab('reach');
+      return STILL;
+    },
+  }),
+  traffic: (named) => ({
+    ...byMode((mode) => async () => {
+      await session.order(proxyModeOrder(mode, {}));
+      await start(SERVICE, named, 'traffic');
+      await (await loadActions())!.addMissing('client');
+      await (await loadActions())!.send();
+      return ofBeats();
+    }),
+    async race() {
+      await start(SERVICE, named, 'traffic');
+      showTraffic('race');
+      return STILL;
+    },
+    async load() {
+      await start(SERVICE, named, 'traffic');
+      await (await loadActions())!.addMissing('client');
+      showTraffic('load');
+      const button = '.load-controls .primary';
+      await until(() => document.querySelector(button));
+      document.querySelector<HTMLElement>(button)!.click();
+      await until(() => !document.querySelector('.load-empty'));
+      director.pause();
+      await automation.advance('20s');
+      return STILL;
+    },
+  }),
+};
+
+/** An example, and the cluster that it needs. */
+interface Exhibit {
+  readonly scenario: string;
+  readonly open: Open;
+}
+
+async function sceneExhibits(name: SceneName, named: Named): Promise<[string, Exhibit][]> {
+  const { scenario, steps, variants } = await loadExamples(name, named);
+  return Object.entries(variants).map(([variant, run]) => {
+    const open = async () => {
+      for (const { name: step, value } of steps)
+        await (step === 'wait' ? automation.advance(value) : automation.apply(value));
+      return ofPresses(await run(new Trial(name)));
+    };
+    return [variant, { scenario, open }];
+  });
+}
+
+/** Loads the examples of a scene of the registry, or of a view. */
+export async function loadExhibits(
+  subject: string,
+  named: Named,
+): Promise<Record<string, Exhibit>> {
+  if (subject in SCENES)
+    return Object.fromEntries(await sceneExhibits(subject as SceneName, named));
+  const examples = Object.entries(VIEW_EXAMPLES[subject as ViewId](named));
+  return Object.fromEntries(examples.map(([name, open]) => [name, { scenario: 'default', open }]));
+}

@@ -1,0 +1,51 @@
+import '../../../src/main.tsx';
+import i18next from 'i18next';
+import { switchLanguage } from '../../../src/app/base/i18n/startI18n.ts';
+import { automation } from '../../../src/app/base/session/automation.ts';
+import { readCluster } from '../../../src/app/base/stores/clusterStore.ts';
+import { isSystem } from '../../../src/app/base/stores/isSystem.ts';
+import { setPresenting, useView } from '../../../src/app/base/stores/viewStore.ts';
+import type { Exhibition } from './exhibits.ts';
+import { loadExhibits } from './exhibits.ts';
+import { measure } from './measure.ts';
+import { untilStill } from './waiting.ts';
+
+const LONG_ENDING = '-of-the-payment-gateway-production';
+
+let opened: Exhibition | undefined;
+
+function firstNode(): string | undefined {
+  const pods = [...readCluster().pods.values()].filter(({ namespace }) => !isSystem(namespace));
+  return pods[0]?.node || undefined;
+}
+
+window.gallery = {
+  async list(subject) {
+    const exhibits = Object.entries(await loadExhibits(subject, (name) => name));
+    return exhibits.map(([variant, { scenario }]) => ({ variant, scenario }));
+  },
+  async open(subject, variant, hasLongNames = false) {
+    let hasNames = false;
+    const exhibits = await loadExhibits(subject, (name) => {
+      hasNames = true;
+      return hasLongNames ? name + LONG_ENDING : name;
+    });
+    await window.kubarium!.ready;
+    opened = await exhibits[variant]!.open();
+    await automation.shown();
+    const { steps, places, isOnMap } = opened;
+    return { steps, places, hasNames, firstNode: isOnMap ? firstNode() : undefined };
+  },
+  async show(step, place = 'page', language = 'en') {
+    if (i18next.language !== language) await switchLanguage(language);
+    // Present keeps a scene that is open; without one it would go back to the story's beginning.
+    await opened!.show(step);
+    if (useView.getState().presenting !== (place === 'present')) {
+      setPresenting(place === 'present');
+      await untilStill();
+      await opened!.show(step);
+    }
+    await untilStill();
+  },
+  measure,
+};

@@ -1,0 +1,185 @@
+import type { PictureFault } from '../Gallery.ts';
+import type { Edges } from './sight.ts';
+import { hasArea, shared, Sight, SLACK } from './sight.ts';
+
+const TEXT_MIN_PX = 11;
+const SPAN_MIN = 0.7;
+
+/** The height of capital letters, as a share of the font size. A line's box is much higher than its ink. */
+const INK_EM = 0.72;
+
+/** The frame of each kind of picture, and the part of it that is no tool. The first that is shown counts. */
+const FRAMES = [
+  ['.scene-box', '*'],
+  ['.inside-room', '*'],
+  ['.reach-body', '*'],
+  ['[data-id=diagram]', '.dg-content *'],
+  ['.traffic-stage', '*'],
+  ['.traffic-body', '*'],
+  ['[data-id="region/controlplane"]', '*'],
+  ['[data-id="region/cluster"]', '.react-flow__viewport *'],
+] as const;
+
+/** These scroll and wrap their text by themselves. */
+const NO_LABELS = 'textarea, option, title, style, .monaco-editor, .xterm';
+
+/** One line of a text. */
+interface Label {
+  readonly element: Element;
+  readonly text: string;
+  readonly px: number;
+  readonly ink: Edges;
+}
+
+function nameOf(element: Element): string {
+  const id = element.getAttribute('data-id')?.replace(/^(Pod|Node|cp-\d|worker-\d)\/.*/, '$1');
+  const own = id ?? element.classList[0];
+  if (own !== undefined && !/^(cut|dim|mono|btn)$/.test(own)) return own;
+  return element.parentElement ? `${nameOf(element.parentElement)} ${element.localName}` : 'screen';
+}
+
+function labelsIn(root: Element, sight: Sight): Label[] {
+  const labels: Label[] = [];
+  const range = document.createRange();
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+    const [element, text] = [node.parentElement!, node.textContent!.trim()];
+    if (text === '' || element.closest(NO_LABELS) || !sight.isVisible(element)) continue;
+    const { style, scale } = sight.look(element);
+    const px = parseFloat(style.fontSize) * scale;
+    range.selectNodeContents(node);
+    for (const { left, right, top, height } of range.getClientRects()) {
+      // A turned text is higher than its font.
+      const margin = height > 2 * px ? 0 : (height - INK_EM * px) / 2;
+      const ink = { left, right, top: top + margin, bottom: top + height - margin };
+      if (hasArea(ink)) labels.push({ element, text, px, ink });
+    }
+  }
+  return labels;
+}
+
+/** Returns the opaque elements directly above and below a label, at its start, middle and end. */
+function layersAt({ element, px }: Label, { left, right, top, bottom }: Edges, sight: Sight) {
+  const inset = Math.min(px / 4, (right - left) / 2);
+  return [left + inset, (left + right) / 2, right - inset].map((x) => {
+    const stack = document.elementsFromPoint(x, (top + bottom) / 2);
+    const own = stack.findIndex((other) => other.contains(element) || element.contains(other));
+    const isOpaque = (other: Element): boolean => sight.isOpaque(other);
+    return {
+      above: stack.slice(0, Math.max(own, 0)).find(isOpaque),
+      below: stack.slice(own).filter(isOpaque),
+    };
+  });
+}
+
+/** An ellipsis may shorten a text that its tooltip has in full. */
+function isShortened({ element, text }: Label, cutBy: Element, sight: Sight): boolean {
+  const tip = element.closest('[title]')?.getAttribute('title');
+  return sight.look(cutBy).style.textOverflow === 'ellipsis' && tip?.includes(text) === true;
+}
+
+/** Returns how a label is clipped, if it is, and its part that is seen. */
+function clipping(label: Label, sight: Sight): { readonly how?: string; readonly seen?: Edges } {
+  const { element, ink } = label;
+  const { seen, cutBy } = sight.clip(ink, element);
+  const isCut = cutBy && !isShortened(label, cutBy, sight);
+  if (!hasArea(seen)) return isCut ? { how: `is cut off by ${nameOf(cutBy)}` } : {};
+  const layers = layersAt(label, seen, sight);
+  // What lies wholly under a card is meant to be replaced by it.
+  if (layers.every(({ above }) => above)) return {};
+  if (isCut) return { seen, how: `is cut by ${nameOf(cutBy)}` };
+  const cover = layers.find(({ above }) => above)?.above;
+  if (cover) return { seen, how: `is partly under ${nameOf(cover)}` };
+  const [card, behind] = layers[1]!.below;
+  if (!card?.matches('rect, :not(svg *)') || !sight.standsOut(card, behind)) return { seen };
+  const { left, right } = card.getBoundingClientRect();
+  const sticksOut = seen.left < left - SLACK || seen.right > right + SLACK;
+  return sticksOut ? { seen, how: `sticks out of ${nameOf(card)}` } : { seen };
+}
+
+function textFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
+  const faults: PictureFault[] = [];
+  const before: Label[] = [];
+  for (const label of labels) {
+    const { element, text, px } = label;
+    const report = (kind: PictureFault['kind'], how: string): void =>
+      void faults.push({ kind, where: nameOf(element), detail: `"${text}" ${how}` });
+    const { how, seen } = clipping(label, sight);
+    if (how) report('clipped', how);
+    if (!seen) continue;
+    if (px < TEXT_MIN_PX - 0.01) report('tiny', `has ${px.toFixed(1)} px`);
+    const other = before.find(({ ink }) => hasArea(shared(ink, seen)));
+    if (other) report('overlap', `overlaps "${other.text}" of ${nameOf(other.element)}`);
+    before.push({ ...label, ink: seen });
+  }
+  return faults;
+}
+
+function controlFaults(cover: Element | null, sight: Sight): PictureFault[] {
+  const controls = document.querySelectorAll(
+    'button, a[href], input, select, summary, [role=button]',
+  );
+  return [...controls].flatMap((control) => {
+    const isCovered = cover?.parentElement!.contains(control) && !cover.contains(control);
+    if (isCovered || !sight.isVisible(control) || control.closest('[inert]')) return [];
+    const from =
+      sight.look(control).style.position === 'fixed' ? document.body : control.parentElement;
+    const { cutBy } = sight.clip(control.getBoundingClientRect(), from);
+    const detail =
+      cutBy && `"${control.ariaLabel ?? control.textContent}" is outside of ${nameOf(cutBy)}`;
+    return detail ? [{ kind: 'outside', where: nameOf(control), detail } as const] : [];
+  });
+}
+
+function spanFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
+  const [frame, parts] =
+    FRAMES.map(([selector, drawn]) => [document.querySelector(selector), drawn] as const).find(
+      ([element]) => element && sight.isVisible(element),
+    ) ?? [];
+  if (!frame) return [{ kind: 'empty', where: 'screen', detail: 'no picture is shown' }];
+  const room = frame.getBoundingClientRect();
+  const boxes = [
+    ...labels
+      .filter(({ element }) => frame.contains(element) && element.matches(parts!))
+      .map(({ ink }) => ink),
+    ...[...frame.querySelectorAll(parts!)]
+      .filter((part) => sight.isPainted(part) && sight.isVisible(part))
+      .map((part) => part.getBoundingClientRect())
+      // A background is no picture.
+      .filter(({ width, height }) => width < room.width - SLACK || height < room.height - SLACK),
+  ]
+    .map((box) => shared(box, room))
+    .filter(
+      ({ left, top, right, bottom }) =>
+        right >= left && bottom >= top && right + bottom > left + top,
+    );
+  const span = (from: keyof Edges, to: keyof Edges): number =>
+    Math.max(
+      0,
+      Math.max(...boxes.map((box) => box[to])) - Math.min(...boxes.map((box) => box[from])),
+    ) /
+    (room[to] - room[from]);
+  const spans = [span('left', 'right'), span('top', 'bottom')];
+  if (spans.some((share) => share >= SPAN_MIN)) return [];
+  const detail = `spans ${spans.map((share) => `${Math.round(100 * share)}%`).join(' × ')}`;
+  return [{ kind: 'empty', where: nameOf(frame), detail }];
+}
+
+/** Returns the faults of what the window shows. Beside a scene that covers a view, only its caption counts. */
+export function measure(): readonly PictureFault[] {
+  // Hit tests must find everything that is drawn.
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync('* { pointer-events: auto !important }');
+  document.adoptedStyleSheets.push(sheet);
+  const sight = new Sight();
+  const cover = document.querySelector('.scene-cover');
+  const roots = document.querySelectorAll(cover ? '.scene-cover, [data-id=caption]' : '#root');
+  const labels = [...roots].flatMap((root) => labelsIn(root, sight));
+  const faults = [
+    ...textFaults(labels, sight),
+    ...controlFaults(cover, sight),
+    ...spanFaults(labels, sight),
+  ];
+  document.adoptedStyleSheets.pop();
+  return faults;
+}
