@@ -10,6 +10,7 @@ import { startI18n } from './app/base/i18n/startI18n.ts';
 import { listenForEscape } from './app/base/kit/escapeStack.ts';
 import { Guard } from './app/base/kit/Guard.tsx';
 import { pageClock } from './app/base/kit/pageClock.ts';
+import { followTypeScale } from './app/base/kit/typeScale.ts';
 import { linkSteps } from './app/base/link/address.ts';
 import { readSettings } from './app/base/link/readSettings.ts';
 import { App } from './app/page/frame/App.tsx';
@@ -28,6 +29,7 @@ if (settings.real === '') installAutomation();
 if (settings.embed !== '' || linkSteps(window.location).length > 0) ignoreSavedFiles();
 startLook(settings.embed !== '');
 listenForEscape(window);
+followTypeScale();
 
 /** The first render waits this long at most for the browser's database, ms. */
 const HEAD_START_MS = 1500;

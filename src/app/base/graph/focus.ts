@@ -10,7 +10,7 @@ export interface Focus {
 }
 
 /** Maximum zoom, even for a small target. */
-const ZOOM_MAX = 2;
+export const ZOOM_MAX = 2;
 /** Margin around the focused area, in diagram pixels. */
 const MARGIN = 60;
 
@@ -25,7 +25,7 @@ export function roomIn(panel: Room, plenty: Room): Room {
 }
 
 /** Centres the diagram in a panel; shows its top left where it does not fit at the zoom `least`. */
-export function fitted(l: Layout, width: number, height: number, least = 0.05): Focus {
+export function fitted(l: Room, width: number, height: number, least = 0.05): Focus {
   const zoom = Math.max(least, Math.min(width / l.width, height / l.height, ZOOM_MAX));
   return {
     x: Math.max(0, Math.round((width - l.width * zoom) / 2)),

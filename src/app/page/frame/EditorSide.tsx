@@ -6,10 +6,11 @@ import { Editor } from '../../panels/editor/Editor.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { editorShown, showEditor } from '../../base/stores/editorStore.ts';
 import { useEditorWidth } from '../../base/stores/editorWidth.ts';
+import { useView } from '../../base/stores/viewStore.ts';
 import { editorWidth, reopenEditor } from './panelSizes.ts';
 import { useWindowResize } from './useWindowResize.ts';
 
-/** The editor's resizable panel, left of the map. Its width follows the window and the file. */
+/** The editor's resizable panel, left of the map. Its width follows the window, the file and the view. */
 export function EditorSide() {
   const { t } = useTranslation('frame');
   const panel = usePanelRef();
@@ -19,6 +20,7 @@ export function EditorSide() {
   }, [panel]);
   useWindowResize(fit);
   useEffect(() => useEditorWidth.subscribe(fit), [fit]);
+  useEffect(() => useView.subscribe((now, was) => now.view !== was.view && fit()), [fit]);
   useEffect(
     () =>
       editorShown.subscribe(() => {

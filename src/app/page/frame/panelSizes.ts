@@ -36,11 +36,12 @@ export function widensEditor(characters: number): boolean {
   return characters > EDITOR.characters;
 }
 
-/** Returns the editor's width: the user's own, or more while a file with pasted lines is shown. */
+/** Returns the editor's width: the user's own, or more for pasted lines, unless the diagram needs the room. */
 export function editorWidth(): number {
   const own = firstSizes().editor;
   const characters = useEditorWidth.getState();
-  if (own === 0 || !widensEditor(characters)) return own;
+  const hasDiagram = useView.getState().view === 'application';
+  if (own === 0 || hasDiagram || !widensEditor(characters)) return own;
   const needed = EDITOR.width + EDITOR.character * (characters - EDITOR.characters);
   return Math.max(own, Math.min(needed, window.innerWidth - MAP_LEAST));
 }

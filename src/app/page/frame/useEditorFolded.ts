@@ -1,11 +1,27 @@
 import { create } from 'zustand';
 import { editorShown } from '../../base/stores/editorStore.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 
-/** Whether the editor is folded: from opening Traffic until the editor is asked for. */
-export const useEditorFolded = create<boolean>(() => useView.getState().view === 'traffic');
+let isWatching = false;
 
-editorShown.subscribe(() => useEditorFolded.setState(false, true));
+const givesWay = (): boolean => isWatching || useView.getState().view === 'traffic';
+
+/** Whether the editor is folded: in Traffic and in a task that is watched, until it is asked for. */
+export const useEditorFolded = create<boolean>(givesWay);
+
+/** Records whether a lesson's task needs only the picture and a small terminal. */
+export function setWatching(watching: boolean): void {
+  if (watching === isWatching) return;
+  isWatching = watching;
+  useEditorFolded.setState(givesWay(), true);
+}
+
+editorShown.subscribe(() => {
+  isWatching = false;
+  useEditorFolded.setState(false, true);
+});
+useLessonOpen.subscribe((isOpen) => isOpen || setWatching(false));
 useView.subscribe(({ view }, was) => {
-  if (view !== was.view) useEditorFolded.setState(view === 'traffic', true);
+  if (view !== was.view) useEditorFolded.setState(givesWay(), true);
 });

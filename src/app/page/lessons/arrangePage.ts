@@ -22,8 +22,10 @@ import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping, openPanel } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
+import { setWatching } from '../frame/useEditorFolded.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
+import { terminalFor } from './terminalFor.ts';
 
 // Every file that appears during a lesson belongs to it, also those that the terminal writes.
 useEditor.subscribe((now, was) => {
@@ -76,17 +78,12 @@ export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatu
   await visit(fill(address, vars));
 }
 
-/** Returns whether a task is in the terminal, and none since that was named needs the editor or the inspector. */
-function isTyped({ tasks }: Lesson, index: number): boolean {
-  const named = tasks.slice(0, index + 1).findLastIndex((t) => t.panel ?? t.view);
-  if (tasks[named]?.panel !== 'terminal') return false;
-  return !tasks.slice(named, index + 1).some((t) => t.open ?? t.line ?? t.select);
-}
-
 /** Begins the job of a task. In an exam that is Type, unless the task opens a file. */
 export function chooseJob(lesson: Lesson, index: number): void {
-  if (usePlayer.getState().exam ? !lesson.tasks[index]!.open : isTyped(lesson, index))
-    beginTyping();
+  const inExam = lesson.tasks[index]!.open ? 'none' : 'large';
+  const terminal = usePlayer.getState().exam ? inExam : terminalFor(lesson, index);
+  setWatching(terminal === 'small' && !window.matchMedia(NARROW).matches);
+  if (terminal === 'large') beginTyping();
   else setJob('build');
 }
 

@@ -13,15 +13,16 @@ import { can } from '../../base/stores/realStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { ApplyLine } from './ApplyLine.tsx';
+import { CameraTools } from './CameraTools.tsx';
 import { Explainer } from './explain/Explainer.tsx';
+import { InFlight } from './InFlight.tsx';
 import { Legend } from './Legend.tsx';
 import { LevelChoice } from './LevelChoice.tsx';
-import { MapTools } from './MapTools.tsx';
 import { Stage } from './Stage.tsx';
 import { useCamera } from './useCamera.ts';
 import type { ExpectedMachines } from './useLayout.ts';
 import { useLayout } from './useLayout.ts';
-import { useLevel } from './useLevel.ts';
+import { anchored, useLevel } from './useLevel.ts';
 import { useProbeTicks } from './useProbeTicks.ts';
 import { useSize } from '../../base/kit/useSize.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
@@ -72,7 +73,12 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const plenty = useLectureMode() === 'live' ? IN_LECTURE : PLENTY;
   const room = roomFor(level, { width, height: height - (strip ? STRIP_PX : 0) }, plenty);
   const l = useLayout(machines, level, room);
-  const camera = useCamera(l, look, forget, leastZoom(l, width, useLessonOpen()));
+  const camera = useCamera(l, {
+    leastZoom: leastZoom(l, width, useLessonOpen()),
+    look,
+    forget,
+    carryOver: anchored,
+  });
   const { setBox } = camera;
   const keys = useSpatialKeys();
   const menu = useThingMenu(section);
@@ -108,7 +114,11 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
         </div>
       )}
       {diagram && legend && <Legend usage={showsUsage} />}
-      {diagram && tools && <MapTools camera={camera} />}
+      {diagram && tools && (
+        <CameraTools camera={camera}>
+          <InFlight />
+        </CameraTools>
+      )}
       {levels && <LevelChoice chosen={chosen} choose={choose} />}
       {diagram && section && !camera.moved && !l.narrow && <ApplyLine map={section} l={l} />}
       {section && <Explainer map={section} l={l} />}

@@ -16,10 +16,6 @@ const FLIGHT_MS = 450;
 /** The map is laid out this small and then enlarged, so that its print is large on a projector. */
 const PLENTY = { width: 840, height: 370 };
 
-function ignore(): void {
-  // The presenter's camera follows the story alone.
-}
-
 /** Outlines the process or the Pod of a fault. React would overwrite a class when its state changes. */
 function useSubjectOutline(box: HTMLElement | null, hop: Hop | undefined): void {
   const object = usePlayback((p) => faultOf(p)?.object);
@@ -55,19 +51,8 @@ export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spo
     const still = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
     void flow.current?.setViewport(focus, { duration: still ? 0 : FLIGHT_MS });
   }, [focus, width]);
-  const camera = useMemo(
-    () => ({
-      setBox: ignore,
-      setFlow,
-      moved: false,
-      start: width > 0 ? focus : undefined,
-      fit: ignore,
-      onMove: ignore,
-      onMoveEnd: ignore,
-      zoomBy: ignore,
-    }),
-    [setFlow, focus, width],
-  );
+  const start = width > 0 ? focus : undefined;
+  const camera = useMemo(() => ({ setFlow, start }), [setFlow, start]);
   return (
     <section
       className={`canvas ${spot && hop ? 'spot' : ''}`}

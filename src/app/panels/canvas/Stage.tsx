@@ -1,6 +1,5 @@
 import type { Node } from '@xyflow/react';
-import { ReactFlow, ViewportPortal } from '@xyflow/react';
-import '@xyflow/react/dist/base.css';
+import { ViewportPortal } from '@xyflow/react';
 import type { MouseEvent } from 'react';
 import { memo, useMemo } from 'react';
 import type { Rect } from '../../base/kit/geometry.ts';
@@ -17,14 +16,13 @@ import { useLogin } from '../../base/stores/login.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
 import { Bands } from './Bands.tsx';
-import './canvas.css';
+import { CameraView, type ViewCamera } from './CameraView.tsx';
 import { ClientNode } from './ClientNode.tsx';
 import { TrafficLayer } from './flying/TrafficLayer.tsx';
 import { LitHop } from './LitHop.tsx';
 import { MachineNode } from './MachineNode.tsx';
 import { Plates } from './Plates.tsx';
 import { SceneOnMap } from './SceneOnMap.tsx';
-import type { Camera } from './useCamera.ts';
 import { WaitingPods } from './WaitingPods.tsx';
 import { WireLayer } from './WireLayer.tsx';
 
@@ -107,7 +105,7 @@ function ShelfInUse({ l }: { l: Layout }) {
 
 interface Props {
   readonly l: Layout;
-  readonly camera: Camera;
+  readonly camera: ViewCamera;
   /** Omits the shelf, for presentations. */
   readonly bare?: boolean;
 }
@@ -115,34 +113,16 @@ interface Props {
 /** Renders the diagram: cards, lines, highlights and moving messages. */
 export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
   const nodes = useNodes(l);
-  const { start, onMove, onMoveEnd, setFlow } = camera;
   const hasLogin = useLogin((machine) => machine !== '');
   const isTagged = useCluster(hasTags) || hasLogin;
   const explainsPod = useWhy((s) => s.answer !== undefined);
-  if (!start) return null;
   return (
-    <ReactFlow
+    <CameraView
+      camera={camera}
       nodes={nodes}
       nodeTypes={NODE_TYPES}
-      defaultViewport={start}
-      minZoom={0.05}
-      maxZoom={3}
-      nodesDraggable={false}
-      nodesConnectable={false}
-      nodesFocusable={false}
-      elementsSelectable={false}
-      disableKeyboardA11y
-      zoomOnDoubleClick={false}
-      deleteKeyCode={null}
-      selectionKeyCode={null}
-      multiSelectionKeyCode={null}
-      panActivationKeyCode={null}
       onlyRenderVisibleElements={nodes.length > 40}
-      proOptions={{ hideAttribution: true }}
       onNodeClick={chooseMachine}
-      onInit={setFlow}
-      onMove={onMove}
-      onMoveEnd={onMoveEnd}
     >
       <ViewportPortal>
         <Bands l={l} />
@@ -158,6 +138,6 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
       </ViewportPortal>
       {l.level === 'tile' && <TileMarks l={l} />}
       {!l.apiOnly && <TrafficLayer l={l} />}
-    </ReactFlow>
+    </CameraView>
   );
 });

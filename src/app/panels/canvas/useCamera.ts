@@ -1,33 +1,33 @@
 import type { ReactFlowInstance, Viewport } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { fitted } from '../../base/graph/focus.ts';
-import type { Layout } from '../../base/graph/layout.ts';
+import type { Room } from '../../base/graph/layout.ts';
+import { prefersLessMotion } from '../../base/stores/motion.ts';
 
-/** Returns the viewport for another level that keeps the central machine's place and size. */
-function anchored(was: Layout, l: Layout, v: Viewport, box: HTMLElement): Viewport {
-  const { clientWidth: width, clientHeight: height } = box;
-  const cx = (width / 2 - v.x) / v.zoom;
-  const cy = (height / 2 - v.y) / v.zoom;
-  let best: string | undefined;
-  let distance = Infinity;
-  for (const p of was.places.values()) {
-    const d = Math.hypot(p.x + p.w / 2 - cx, p.y + p.h / 2 - cy);
-    if (d < distance) [best, distance] = [p.name, d];
-  }
-  const from = was.places.get(best ?? '');
-  const to = l.places.get(best ?? '');
-  if (!from || !to) return fitted(l, width, height);
-  const zoom = Math.min(Math.max((v.zoom * from.w) / to.w, 0.05), 3);
-  const sx = v.x + (from.x + from.w / 2) * v.zoom;
-  const sy = v.y + (from.y + from.h / 2) * v.zoom;
-  return { x: sx - (to.x + to.w / 2) * zoom, y: sy - (to.y + to.h / 2) * zoom, zoom };
+/** What a picture adds to the camera's behaviour. */
+interface Options<Picture> {
+  /** The zoom below which the picture is not fitted; the rest is then reached by dragging. */
+  readonly leastZoom?: number | undefined;
+  /** Is called with the visible area once the camera stops. */
+  readonly look?: (picture: Picture, window: Viewport & Room) => void;
+  /** Is called when the whole picture is asked for. */
+  readonly forget?: () => void;
+  /** Returns the viewport for a changed picture, if the one that the visitor chose does not suit it. */
+  readonly carryOver?: (
+    was: Picture,
+    now: Picture,
+    window: Viewport & Room,
+  ) => Viewport | undefined;
 }
 
-/** Is called with the visible area once the camera stops. */
-type Look = (
-  l: Layout,
-  window: Viewport & { readonly width: number; readonly height: number },
-) => void;
+/** The room that is kept around a revealed element, px. */
+const REVEAL_MARGIN = 72;
+
+/** Returns how far to move a span so that it lies within another, with a margin if it had to move. */
+function shiftInto(from: number, to: number, least: number, most: number): number {
+  if (from < least) return least - from + REVEAL_MARGIN;
+  return to > most ? Math.max(most - to - REVEAL_MARGIN, least - from) : 0;
+}
 
 /** The camera's interface for the diagram and its tools. */
 export interface Camera {
@@ -41,21 +41,26 @@ export interface Camera {
   readonly onMove: (e: unknown) => void;
   readonly onMoveEnd: (e: unknown, v: Viewport) => void;
   readonly zoomBy: (factor: number) => void;
+  /** Pans to an element of the picture that is out of sight. */
+  readonly reveal: (element: Element) => void;
 }
 
 /**
  * Keeps the whole diagram in view while its panel changes size, until the visitor moves the camera;
  * `fit` restores that behaviour. The camera moves only on request.
  */
-export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?: number): Camera {
+export function useCamera<Picture extends Room>(
+  l: Picture,
+  { leastZoom, look, forget, carryOver }: Options<Picture>,
+): Camera {
   const [box, setElement] = useState<HTMLDivElement | null>(null);
   const [start, setStart] = useState<Viewport>();
   const setBox = useCallback(
     (el: HTMLDivElement | null): void => {
       setElement(el);
-      if (el) setStart((old) => old ?? fitted(l, el.clientWidth, el.clientHeight));
+      if (el) setStart((old) => old ?? fitted(l, el.clientWidth, el.clientHeight, leastZoom));
     },
-    [l],
+    [l, leastZoom],
   );
   const flow = useRef<ReactFlowInstance>(undefined);
   // The layout can change before React Flow has initialised; the camera is fitted again then.
@@ -84,19 +89,20 @@ export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?:
     before.current = l;
     const f = flow.current;
     if (!moved.current) return apply(0);
-    if (f && box && was.level !== l.level)
-      void f.setViewport(anchored(was, l, f.getViewport(), box));
-  }, [apply, l, box]);
+    if (!f || !box) return;
+    const size = { width: box.clientWidth, height: box.clientHeight };
+    const next = carryOver?.(was, l, { ...f.getViewport(), ...size });
+    if (next) void f.setViewport(next);
+  }, [apply, l, box, carryOver]);
   const fit = useCallback((): void => {
     setMoved((moved.current = false));
-    forget();
-    const still = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-    apply(still ? 0 : 300);
+    forget?.();
+    apply(prefersLessMotion() ? 0 : 300);
   }, [apply, forget]);
   const onMoveEnd = useCallback(
     (_: unknown, v: Viewport): void => {
       if (!moved.current || !box) return;
-      look(l, { ...v, width: box.clientWidth, height: box.clientHeight });
+      look?.(l, { ...v, width: box.clientWidth, height: box.clientHeight });
     },
     [l, look, box],
   );
@@ -107,12 +113,29 @@ export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?:
     setMoved((moved.current = true));
     void flow.current?.zoomTo(flow.current.getZoom() * factor, { duration: 120 });
   }, []);
+  const reveal = useCallback(
+    (element: Element): void => {
+      if (!box || !flow.current) return;
+      const [part, frame] = [element.getBoundingClientRect(), box.getBoundingClientRect()];
+      const right = shiftInto(part.left, part.right, frame.left - 1, frame.right + 1);
+      const down = shiftInto(part.top, part.bottom, frame.top - 1, frame.bottom + 1);
+      if (right === 0 && down === 0) return;
+      setMoved((moved.current = true));
+      const { x, y, zoom } = flow.current.getViewport();
+      const duration = prefersLessMotion() ? 0 : 300;
+      void flow.current.setViewport(
+        { x: x + right, y: y + down, zoom },
+        { duration, interpolate: 'linear' },
+      );
+    },
+    [box],
+  );
   const setFlow = useCallback((f: ReactFlowInstance): void => {
     flow.current = f;
     setReady(true);
   }, []);
   return useMemo(
-    () => ({ setBox, setFlow, start, moved: isMoved, fit, onMove, onMoveEnd, zoomBy }),
-    [setBox, setFlow, start, isMoved, fit, onMove, onMoveEnd, zoomBy],
+    () => ({ setBox, setFlow, start, moved: isMoved, fit, onMove, onMoveEnd, zoomBy, reveal }),
+    [setBox, setFlow, start, isMoved, fit, onMove, onMoveEnd, zoomBy, reveal],
   );
 }

@@ -1,18 +1,13 @@
 import { useCallback, useState } from 'react';
-import type { Layout, Level } from '../../base/graph/layout.ts';
+import { fitted, type Focus } from '../../base/graph/focus.ts';
+import type { Layout, Level, Room } from '../../base/graph/layout.ts';
 import { CARD_MAX, nextLevel } from '../../base/graph/level.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 
 const WORKLOADS = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
-interface Window {
-  readonly x: number;
-  readonly y: number;
-  readonly zoom: number;
-  readonly width: number;
-  readonly height: number;
-}
+type Window = Focus & Room;
 
 /** Counts machines and Pods that a window of the diagram shows. */
 function thingsIn(l: Layout, w: Window): number {
@@ -27,6 +22,27 @@ function thingsIn(l: Layout, w: Window): number {
     n += 1 + (podsOn[p.name]?.length ?? 0);
   }
   return n;
+}
+
+/** Returns the viewport for another level that keeps the central machine's place and size. */
+export function anchored(was: Layout, l: Layout, v: Window): Focus | undefined {
+  if (was.level === l.level) return undefined;
+  const { width, height } = v;
+  const cx = (width / 2 - v.x) / v.zoom;
+  const cy = (height / 2 - v.y) / v.zoom;
+  let best: string | undefined;
+  let distance = Infinity;
+  for (const p of was.places.values()) {
+    const d = Math.hypot(p.x + p.w / 2 - cx, p.y + p.h / 2 - cy);
+    if (d < distance) [best, distance] = [p.name, d];
+  }
+  const from = was.places.get(best ?? '');
+  const to = l.places.get(best ?? '');
+  if (!from || !to) return fitted(l, width, height);
+  const zoom = Math.min(Math.max((v.zoom * from.w) / to.w, 0.05), 3);
+  const sx = v.x + (from.x + from.w / 2) * v.zoom;
+  const sy = v.y + (from.y + from.h / 2) * v.zoom;
+  return { x: sx - (to.x + to.w / 2) * zoom, y: sy - (to.y + to.h / 2) * zoom, zoom };
 }
 
 const desiredPods = new WeakMap<object, number>();

@@ -78,7 +78,7 @@ function AccessRegion() {
   );
 }
 
-function Body({ isStacked }: { isStacked: boolean }) {
+function Body({ isStacked, alone }: { isStacked: boolean; alone: boolean }) {
   const shows = useShows();
   const pod = useApplication((s) => s.pod);
   if (pod) return <PodInside pod={pod} />;
@@ -95,7 +95,7 @@ function Body({ isStacked }: { isStacked: boolean }) {
           <LoadPanel />
         </div>
       </div>
-      <Diagram stacked={isStacked} />
+      <Diagram stacked={isStacked} alone={alone} />
     </>
   );
 }
@@ -144,7 +144,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
         >
           {isAccess && <AccessRegion />}
           {!isAccess && content === 'nothing' && <NothingApplied />}
-          {!isAccess && content === 'some' && <Body isStacked={isStacked} />}
+          {!isAccess && content === 'some' && <Body isStacked={isStacked} alone={alone} />}
         </div>
         {strip === 'row' && <Strip width={width} />}
         {strip === 'button' && <StripButton worded />}

@@ -9,7 +9,7 @@ export function gateKey(workload: string, direction: 'ingress' | 'egress'): stri
   return `${direction}:${workload}`;
 }
 
-/** Where the diagram has drawn what, in the pixels of its scrolled content. */
+/** Where the diagram has drawn what, in its own pixels. */
 export interface Places {
   readonly width: number;
   readonly height: number;

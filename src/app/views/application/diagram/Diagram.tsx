@@ -13,6 +13,7 @@ import { Callouts } from '../problems/Callouts.tsx';
 import { RequestLayer } from '../request/RequestLayer.tsx';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
 import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
+import { FittedView } from './FittedView.tsx';
 import { FrameView } from './FrameView.tsx';
 import { SignView, WireView } from './figures.tsx';
 import { namespaceInKey } from './layout/keys.ts';
@@ -21,7 +22,7 @@ import { ROOMS } from './layout/text.ts';
 import { matchesOf } from './matches.ts';
 import { type Spot, thingAt } from './moves.ts';
 import { elementAt, goBack, press, pressKey, spotOf } from './presses.ts';
-import { type Room, useFrames, useHeld } from './useFrames.ts';
+import { type Panel, useFrames, useHeld } from './useFrames.ts';
 import './diagram.css';
 import './ink.css';
 
@@ -56,18 +57,8 @@ function useRoomForRequests(frames: readonly Placed[]): void {
   }, [frames]);
 }
 
-/** The most that is scrolled away above the first things: a frame's head and its margin, px. */
-const HEAD_MAX = 40;
-
-/** When the panel gets too low for the first frame's cards, scrolls that frame's head out of view. */
-function useCardsInView(root: HTMLElement | null, first: Placed | undefined, height: number): void {
-  const hidden = first && !first.sheet.ns.system ? first.top + first.sheet.cardsEnd - height : 0;
-  const by = Math.min(Math.max(0, hidden), HEAD_MAX);
-  useEffect(() => {
-    const panel = root?.closest('.dg');
-    if (panel && panel.scrollTop < by) panel.scrollTop = by;
-  }, [root, by]);
-}
+/** The browser's wire begins this far left of the drawing, so that it reaches a centred one, px. */
+const LEAD_IN = 600;
 
 /** The browser's wire up to each frame that it enters, and the wires between frames. */
 function Leads({ frames, places }: { frames: readonly Placed[]; places: Places }) {
@@ -75,11 +66,15 @@ function Leads({ frames, places }: { frames: readonly Placed[]; places: Places }
   return (
     <svg className="dg-ink" data-form={frames[0]?.sheet.form} aria-hidden="true">
       {frames.map((frame) => {
-        const { door, wires, ns } = frame.sheet;
+        const { door, wires, ns, setting } = frame.sheet;
         const works = wires.some((w) => w.id.startsWith('browser>') && w.look === 'solid');
+        const lead = leadOf(frames, frame);
+        const start = setting.stacked
+          ? []
+          : lead.slice(0, 1).map(([, y]) => [-LEAD_IN, y] as const);
         const wire = {
           id: ns.name,
-          points: leadOf(frames, frame),
+          points: [...start, ...lead],
           look: works ? 'solid' : 'off',
         } as const;
         return door && can('request') && <WireView key={ns.name} wire={wire} />;
@@ -115,7 +110,7 @@ function useShownFacts(): Application | undefined {
   return useMemo(() => namespaces && calls && { namespaces, calls }, [namespaces, calls]);
 }
 
-const Drawing = memo(function Drawing({ facts, ...room }: { facts: Application } & Room) {
+const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application } & Panel) {
   const { t } = useTranslation('diagram');
   const [root, setRoot] = useState<HTMLElement | null>(null);
   const [hovered, setHovered] = useState<Spot>();
@@ -124,13 +119,15 @@ const Drawing = memo(function Drawing({ facts, ...room }: { facts: Application }
   const selected = useView((s) => s.selected);
   const query = useDiagram((s) => s.query.trim());
   const found = useMemo(() => matchesOf(facts, query), [facts, query]);
-  const frames = useFrames(facts, room, hovered?.id, found);
+  // The inspector opens with a selection. The drawing then shrinks, but keeps its form.
+  const before = useHeld(panel.width, selected !== '');
+  const width = panel.stacked ? panel.width : Math.max(before, panel.width);
+  const { frames, room } = useFrames(facts, { ...panel, width }, hovered?.id, found);
   const places = useMemo(() => placesOf(frames), [frames]);
   const isEnlarged = useDiagram((s) => s.opened !== '');
   useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
   useSought(root, frames);
   useRoomForRequests(frames);
-  useCardsInView(root, frames[0], room.height);
   const attention = {
     hovered: thingAt(frames, hovered),
     focused: hasFocus ? thingAt(frames, current) : undefined,
@@ -142,7 +139,7 @@ const Drawing = memo(function Drawing({ facts, ...room }: { facts: Application }
     const thing = thingAt(frames, spotOf(e.target));
     if (thing && !(e.target as Element).closest('button, fieldset')) press(thing);
   };
-  return (
+  const content = (
     <div className="dg-content" style={{ width: places.width, height: places.height }}>
       <div
         ref={setRoot}
@@ -168,25 +165,23 @@ const Drawing = memo(function Drawing({ facts, ...room }: { facts: Application }
       <Leads frames={frames} places={places} />
       <LoadLayer places={places} />
       {can('request') && <RequestLayer places={places} />}
-      <Callouts places={places} height={room.stacked ? 0 : room.height} />
+      <Callouts places={places} height={panel.stacked ? 0 : room.height} />
     </div>
+  );
+  if (panel.stacked) return content;
+  return (
+    <FittedView width={places.width} height={Math.max(places.height, room.height)} panel={panel}>
+      {content}
+    </FittedView>
   );
 });
 
-/** The application as one would sketch it. It scrolls when folding does not suffice. */
-export function Diagram({ stacked }: { stacked: boolean }) {
+/** The application as one would sketch it, fitted to its panel. On a phone it is part of a scrolling page. */
+export function Diagram({ stacked, alone }: Pick<Panel, 'stacked' | 'alone'>) {
   const [element, setElement] = useState<HTMLElement | null>(null);
-  const size = useSize(element);
+  const { width, height } = useSize(element);
   const facts = useShownFacts();
-  // The inspector opens with a selection, and what was clicked must not move away.
-  const hasSelection = useView((s) => s.selected !== '');
-  const before = useHeld(size.width, hasSelection);
-  const width = stacked ? size.width : Math.max(before, size.width);
-  useEffect(() => {
-    const selected = element?.querySelector('[role="treeitem"][aria-selected="true"]');
-    if (size.width < width) selected?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [element, size.width, width]);
-  const room = { width, height: stacked ? Infinity : size.height, stacked };
+  const panel = { width, height: stacked ? Infinity : height, stacked, alone };
   return (
     <div
       className="dg"
@@ -195,7 +190,7 @@ export function Diagram({ stacked }: { stacked: boolean }) {
       data-stacked={stacked || undefined}
       ref={setElement}
     >
-      {facts && width > 0 && <Drawing facts={facts} {...room} />}
+      {facts && width > 0 && panel.height > 0 && <Drawing facts={facts} {...panel} />}
     </div>
   );
 }

@@ -1,7 +1,9 @@
 import { useEffect, useMemo, useReducer, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../../protocol/application.ts';
+import type { Room } from '../../../base/graph/layout.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
+import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
@@ -12,11 +14,18 @@ import { useDiagram } from './diagramStore.ts';
 import { openByThemselves } from './folding.ts';
 import type { Setting } from './layout/Drawing.ts';
 import { namespaceInKey } from './layout/keys.ts';
-import { type Placed, stack } from './layout/places.ts';
+import { stack } from './layout/places.ts';
+import { largestScaled, type Scaled } from './layout/scales.ts';
 import { Sheets } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
 
-export type Room = Pick<Setting, 'width' | 'height' | 'stacked'>;
+/** The diagram's panel. `alone`: it is a slide, a presentation or a block. */
+export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & { readonly alone: boolean };
+
+/** How much larger than the type around it a small application is drawn. */
+const GROWTH = { page: 1.4, alone: 2 };
+/** More rooms than the scales of one panel have. */
+const ROOMS_MAX = 16;
 
 const WITH_GATEWAYS = ['diagram', 'gateway'];
 
@@ -64,10 +73,10 @@ function useOpen({ namespaces }: Application, found: readonly string[]): Readonl
 /** Lays the application out. Nothing changes its column while the pointer is on a thing (`pointed` is its id) or while a request is drawn. */
 export function useFrames(
   facts: Application,
-  { width, height, stacked }: Room,
+  { width, height, stacked, alone }: Panel,
   pointed: string | undefined,
   found: readonly string[],
-): readonly Placed[] {
+): Scaled {
   const hasGateways = hasGatewayApi(facts);
   const { t, i18n, ready } = useTranslation(hasGateways ? WITH_GATEWAYS : 'diagram');
   const picture = usePicture(hasGateways);
@@ -85,26 +94,9 @@ export function useFrames(
   const language = i18n.language === 'ko' ? 'ko' : 'en';
   const say = useMemo(() => remembered((key, values) => t(key, { ...values })), [t]);
   const { calls, namespaces } = facts;
-  const sheets = useMemo(
-    () =>
-      new Sheets({
-        width,
-        height,
-        stacked,
-        language,
-        calls,
-        settled,
-        findings,
-        opened,
-        shelves,
-        gatewayPicture,
-        t: say,
-        chip: workloadNamed,
-        reached: reached && new Set(reached),
-      }),
-    [
-      width,
-      height,
+  const sheetsIn = useMemo(() => {
+    const made = new Map<string, Sheets>();
+    const setting = {
       stacked,
       language,
       calls,
@@ -112,16 +104,29 @@ export function useFrames(
       findings,
       opened,
       shelves,
-      say,
-      reached,
       gatewayPicture,
-    ],
-  );
+      t: say,
+      chip: workloadNamed,
+      reached: reached && new Set(reached),
+    } as const;
+    return (room: Room): Sheets => {
+      const id = `${room.width} ${room.height}`;
+      if (made.size >= ROOMS_MAX) made.clear();
+      if (!made.has(id)) made.set(id, new Sheets({ ...setting, ...room }));
+      return made.get(id)!;
+    };
+  }, [stacked, language, calls, settled, findings, opened, shelves, say, reached, gatewayPicture]);
+  const usual = useTypeScale();
+  // The callouts of problems need the room that a larger drawing would take.
+  const most = findings.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
   return useMemo(() => {
-    if (width === 0) return [];
     const all = namespaces.toSorted((a, b) => Number(a.system) - Number(b.system));
-    return stack(all.map((ns) => sheets.of(ns, open.has(ns.name), slots)));
-  }, [namespaces, width, sheets, slots, open]);
+    const draw = (room: Room) =>
+      stack(all.map((ns) => sheetsIn(room).of(ns, open.has(ns.name), slots)));
+    if (!stacked) return largestScaled({ width, height }, { usual, most }, draw);
+    const room = { width, height: Infinity };
+    return { frames: draw(room), room };
+  }, [namespaces, width, height, stacked, usual, most, sheetsIn, slots, open]);
 }
 
 const TEXTS_MAX = 5_000;

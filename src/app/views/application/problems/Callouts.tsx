@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { rowKey } from '../../../../protocol/gateways.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
@@ -10,6 +10,7 @@ import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { useApplication } from '../applicationStore.ts';
 import { gateKey, type Places } from '../Places.ts';
+import { Reveal } from '../Reveal.ts';
 import { goToProblem, leaveProblem, useCurrentProblem } from './currentProblem.ts';
 import type { Size, Spot } from './placeCallouts.ts';
 import { placeBelow, placeCallouts } from './placeCallouts.ts';
@@ -101,14 +102,14 @@ function Octagon({ item, before }: { item: Anchored; before: number }) {
   );
 }
 
-/** Scrolls to the faulty thing and to what is drawn below it, such as a selector and the labels it misses. */
+/** Goes to the faulty thing and to what is drawn below it, such as a selector and the labels it misses. */
 function Evidence({ box }: { box: Box }) {
   const element = useRef<HTMLSpanElement>(null);
   const current = useCurrentProblem();
+  const reveal = use(Reveal);
   useEffect(() => {
-    if (current.key && !current.isUnasked)
-      element.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [current]);
+    if (current.key && !current.isUnasked) reveal(element.current!);
+  }, [current, reveal]);
   const style = { left: box.x, top: box.y, width: box.w, height: box.h };
   return <span ref={element} className="problem-evidence" style={style} />;
 }
@@ -158,14 +159,15 @@ export function Callouts({ places, height }: CalloutsProps) {
     return () => setSpareCallouts([]);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the language changes the sizes
   }, [open, places, height, current.key, worded]);
+  const reveal = use(Reveal);
   const isCurrentPlaced = spots.get(current.key) !== undefined;
   useEffect(() => {
     const callout = layer.current!.querySelector('.problem-callout.current');
     if (current.key === '' || current.isUnasked || !isCurrentPlaced || !callout) return;
-    callout.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    reveal(callout);
     // The octagon that had the focus is gone.
     if (document.activeElement === document.body) callout.querySelector('button')?.focus();
-  }, [current, isCurrentPlaced]);
+  }, [current, isCurrentPlaced, reveal]);
   const evidence = all.find(({ key }) => key === current.key)?.anchors[0];
   const closed = all.filter(({ key }) => !spots.get(key)?.line[0]);
   return (

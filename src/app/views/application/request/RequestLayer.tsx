@@ -1,10 +1,11 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { use, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Point } from '../../../base/graph/route.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import type { Places } from '../Places.ts';
+import { Reveal } from '../Reveal.ts';
 import { LoserTags } from './LoserTags.tsx';
 import { useRequest } from './requestStore.ts';
 import { isGood } from './results.ts';
@@ -60,11 +61,8 @@ function Reached({ leg: { number, points, dot }, n }: { leg: Leg; n: number }) {
 /** Keeps the end of the dot's way on the screen. */
 function InView({ point }: { point: Point }) {
   const anchor = useRef<HTMLSpanElement>(null);
-  useEffect(() => {
-    const isCalm = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-    const behavior = isCalm ? 'instant' : 'smooth';
-    anchor.current?.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior });
-  }, []);
+  const reveal = use(Reveal);
+  useEffect(() => reveal(anchor.current!), [reveal]);
   return <span ref={anchor} className="request-anchor" style={at(point)} />;
 }
 

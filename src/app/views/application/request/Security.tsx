@@ -1,6 +1,7 @@
 import { Lock, LockOpen, ShieldAlert } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Journey, JourneyTls } from '../../../../protocol/journey.ts';
+import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { decide, exceptionOf, lacksTrust, useCertificates } from './certificateStore.ts';
@@ -44,9 +45,10 @@ export function SecurityButton({ journey }: Pick<Props, 'journey'>) {
       popoverTarget={DETAILS}
       onClick={({ currentTarget }) => {
         const { left, bottom } = currentTarget.getBoundingClientRect();
+        const zoom = useTypeScale.getState();
         const style = document.getElementById(DETAILS)?.style;
-        style?.setProperty('--left', `${left}px`);
-        style?.setProperty('--top', `${bottom}px`);
+        style?.setProperty('--left', `${left / zoom}px`);
+        style?.setProperty('--top', `${bottom / zoom}px`);
       }}
     >
       <Icon size={14} strokeWidth={2} aria-hidden />

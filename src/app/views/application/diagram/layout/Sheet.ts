@@ -84,6 +84,8 @@ export class Sheet {
   cardsEnd = 0;
   /** The full form for a low panel: entrances, pills and tiles are flatter. */
   isFlat = false;
+  /** The tiles that each card keeps room for. */
+  kept = 0;
 
   constructor(ns: AppNamespace, setting: Setting, form: Form) {
     this.ns = ns;

@@ -35,7 +35,7 @@ const STAND_IN = 136;
 /** The height of a GatewayClass above a frame. */
 const CLASS_H = 32;
 /** Below this width there is one column. */
-const SINGLE_BELOW = 470;
+export const SINGLE_BELOW = 470;
 /** What a full column needs beside the name of a lone Pod, of a card and of a pill. */
 const BESIDE = { pod: 170, card: 166, pill: 142 };
 /** The width in which a LoadBalancer's type and address share a line. */
@@ -123,12 +123,15 @@ function withStacks(cells: readonly Cell[]): Cell[] {
 
 type Grid = Pick<FullPlan, 'cells' | 'columns' | 'isFlat' | 'pair'>;
 
-/** Returns a Service's two workloads, as of a canary, if they can be drawn side by side. */
-function pairIn({ units, setting }: Frame): Unit | undefined {
+/** Returns a Service with so many workloads, if it can be drawn sideways in two columns. */
+function pairIn({ units, setting }: Frame, count: 1 | 2): Unit | undefined {
   const isPlain = (w: Unit['workloads'][number]): boolean =>
     !w.ingress && !w.egress && !setting.settled.some((call) => call.from === w.key);
   const isPair = ({ services, workloads }: Unit): boolean =>
-    services.length === 1 && workloads.length === 2 && workloads.every(isPlain);
+    services.length === 1 &&
+    workloads.length === count &&
+    services[0]!.workloads.length === count &&
+    workloads.every(isPlain);
   return setting.reached ? undefined : units.find(isPair);
 }
 
@@ -167,6 +170,7 @@ function fullGrid(frame: Frame, ranking: Ranking, pair?: Unit): Grid | undefined
 function full(frame: Frame, plan: FullPlan): Sheet {
   return drawn(frame, 'full', (sheet) => {
     sheet.isFlat = plan.isFlat;
+    sheet.kept = plan.kept;
     const last = plan.columns.at(-1)!;
     sheet.width = Math.max(sheet.width, last.x + last.w + 8);
     drawFull(sheet, plan);
@@ -211,13 +215,17 @@ function isLowEnough(frame: Frame, grid: Grid, kept: number): boolean {
   return full({ ...frame, setting }, plan).cardsEnd <= setting.height;
 }
 
-/** Returns the grid at full size, a flat one in a low panel, or undefined if the cards must be small. */
+/** Returns the grid at full size, a sideways or a flat one in a low panel, or undefined if the cards must be small. */
 function largestGrid(frame: Frame, ranking: Ranking): Grid | undefined {
   const grid = fullGrid(frame, ranking);
   // One or two workloads are mostly watched while they scale or roll.
   const tiles = frame.ns.workloads.length <= 2 ? TILES_MAX : TILES_MAX - 1;
   if (!grid || isLowEnough(frame, grid, tiles)) return grid;
-  const pair = pairIn(frame);
+  const isLone = !frame.gateways && frame.ns.services.length === 1;
+  const lone = isLone ? pairIn(frame, 1) : undefined;
+  const sideways = lone && fullGrid(frame, ranking, lone);
+  if (sideways && isLowEnough(frame, sideways, TILES_MAX - 2)) return sideways;
+  const pair = lone ?? pairIn(frame, 2);
   const flat = { ...((pair && fullGrid(frame, ranking, pair)) ?? grid), isFlat: true };
   // The backends of routes are one below the other.
   const few = frame.gateways ? 2 : COLUMNS_MAX;

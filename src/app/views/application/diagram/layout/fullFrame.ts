@@ -41,7 +41,7 @@ export interface FullPlan {
   /** All units of the Namespace are drawn. */
   readonly isWhole: boolean;
   readonly isFlat: boolean;
-  /** A unit whose two cards are side by side, in a column of twice the width. */
+  /** A unit in a column of twice the width: its card is beside its Service, or its two cards are side by side. */
   readonly pair?: Unit | undefined;
 }
 
@@ -129,9 +129,10 @@ function halfOf(column: Column, i: number): Column {
   return { ...column, x: column.x + i * (w + GUTTER), w };
 }
 
-/** Draws the two cards of a unit side by side. The wire to the second leaves the pill's right end. */
+/** Draws the cards of a pair. The last is in the right half, and its wire leaves the pill's right end. */
 function drawPair(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
-  const halves = cell.unit.workloads.map((workload, i) => {
+  const halves = cell.unit.workloads.map((workload, n, all) => {
+    const i = n + 2 - all.length;
     const column = halfOf(cell.column, i);
     const trunks = cell.trunks.map((t) =>
       i === 0 ? t : { ...t, x: t.x + column.x - cell.column.x, y: t.side[1], isSideways: true },
@@ -139,7 +140,10 @@ function drawPair(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
     const unit = { ...cell.unit, workloads: [workload] };
     return drawCards(sheet, { unit, column, trunks, end: cell.end }, top, plan);
   });
-  return { end: Math.max(...halves.map((h) => h.end)), users: halves.flatMap((h) => h.users) };
+  return {
+    end: Math.max(cell.end, ...halves.map((h) => h.end)),
+    users: halves.flatMap((h) => h.users),
+  };
 }
 
 function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan) {
@@ -158,7 +162,8 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
   });
   const tops = started.map((cell) => {
     const [first] = cell.unit.workloads;
-    return first ? cell.end + headroom(sheet, cell, first) : 0;
+    const isBeside = cell.unit === plan.pair && cell.unit.workloads.length === 1;
+    return first ? (isBeside ? top : cell.end) + headroom(sheet, cell, first) : 0;
   });
   const drawn = started.map((cell, i) => {
     // Cards line up unless that takes much room, as beside a unit with several Services.

@@ -1,12 +1,12 @@
 import { Maximize, Minus, Plus } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { InFlight } from './InFlight.tsx';
 import type { Camera } from './useCamera.ts';
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
-/** The map's buttons: the messages in flight, zoom, and back to the whole picture. */
-export function MapTools({ camera }: { camera: Camera }) {
+/** A picture's buttons: its own, zoom, and back to the whole picture. */
+export function CameraTools({ camera, children }: { camera: Camera; children?: ReactNode }) {
   const { t } = useTranslation('canvas');
   const buttons = [
     { name: t('zoomIn'), Icon: Plus, act: () => camera.zoomBy(1.25) },
@@ -14,8 +14,8 @@ export function MapTools({ camera }: { camera: Camera }) {
     { name: t('fit'), Icon: Maximize, act: camera.fit },
   ];
   return (
-    <fieldset className="tools" aria-label={t('view')} data-no-picture>
-      <InFlight />
+    <fieldset className="tools camera-tools" aria-label={t('view')} data-no-picture>
+      {children}
       {buttons.map(({ name, Icon, act }) => (
         <button key={name} type="button" className="btn bare" aria-label={name} onClick={act}>
           <Icon {...ICON} />

@@ -1,0 +1,45 @@
+import { ViewportPortal } from '@xyflow/react';
+import { type FocusEvent, type ReactNode, useMemo } from 'react';
+import type { Room } from '../../../base/graph/layout.ts';
+import { CameraTools } from '../../../panels/canvas/CameraTools.tsx';
+import { CameraView } from '../../../panels/canvas/CameraView.tsx';
+import { useCamera } from '../../../panels/canvas/useCamera.ts';
+import { Reveal } from '../Reveal.ts';
+import { LEGIBLE } from './layout/scales.ts';
+import type { Panel } from './useFrames.ts';
+
+/** On the page, a drawing that would have to shrink below this zoom is dragged instead. */
+const WHOLE_FROM = 0.6;
+
+interface Props extends Room {
+  readonly panel: Panel;
+  readonly children: ReactNode;
+}
+
+/** Shows a drawing of a size through the camera of the map. */
+export function FittedView({ width, height, panel, children }: Props) {
+  const picture = useMemo(() => ({ width, height }), [width, height]);
+  const zoom = Math.min(panel.width / width, panel.height / height);
+  const isWhole = panel.alone || zoom >= WHOLE_FROM;
+  const leastZoom = isWhole ? undefined : Math.min(LEGIBLE, panel.width / width);
+  const camera = useCamera(picture, { leastZoom });
+  const { setBox, reveal } = camera;
+  const revealFocus = ({ target }: FocusEvent): void => {
+    if (!target.matches(':focus-visible')) return;
+    // The browser has scrolled to it, which React Flow undoes.
+    target.closest('.react-flow')?.scrollTo(0, 0);
+    reveal(target);
+  };
+  return (
+    <>
+      <div className="stage" ref={setBox} onFocus={revealFocus}>
+        <CameraView camera={camera}>
+          <ViewportPortal>
+            <Reveal value={reveal}>{children}</Reveal>
+          </ViewportPortal>
+        </CameraView>
+      </div>
+      {(camera.moved || zoom < LEGIBLE) && <CameraTools camera={camera} />}
+    </>
+  );
+}

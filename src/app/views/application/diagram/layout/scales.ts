@@ -1,0 +1,54 @@
+import { ZOOM_MAX } from '../../../../base/graph/focus.ts';
+import type { Room } from '../../../../base/graph/layout.ts';
+import { SINGLE_BELOW } from './frames.ts';
+import type { Placed } from './places.ts';
+
+/** At this scale the smallest text has 11 px. */
+export const LEGIBLE = 0.92;
+/** The width that three columns need at full size. */
+const THREE_COLUMNS = 720;
+/** The ratio between two scales that are tried. */
+const STEP = 1.12;
+/** An enlarged card keeps room for so many Pods, so that the first scaling moves nothing. */
+const KEPT_LEAST = 3;
+
+/** Frames, and the room that they were laid out in. */
+export interface Scaled {
+  readonly frames: readonly Placed[];
+  readonly room: Room;
+}
+
+function isRoomy({ frames, room }: Scaled): boolean {
+  return frames.every(({ sheet, top }) => {
+    const isWhole = sheet.form === 'full' && !sheet.isFlat && sheet.kept >= KEPT_LEAST;
+    const fits = sheet.width <= room.width && top + sheet.height <= room.height;
+    return fits && (isWhole || sheet.form === 'folded');
+  });
+}
+
+/**
+ * Lays the frames out in the smallest room in which they lose nothing; the camera then enlarges that
+ * room to the panel. The scale is between `usual` and `most`, or less where three columns need that.
+ */
+export function largestScaled(
+  panel: Room,
+  { usual, most }: { readonly usual: number; readonly most: number },
+  draw: (room: Room) => readonly Placed[],
+): Scaled {
+  const at = (scale: number): Scaled => {
+    const room = {
+      width: Math.floor(panel.width / scale),
+      height: Math.floor(panel.height / scale),
+    };
+    return { frames: draw(room), room };
+  };
+  const least = Math.max(LEGIBLE, Math.min(usual, panel.width / THREE_COLUMNS));
+  const first = at(least);
+  if (!isRoomy(first)) return first;
+  const largest = Math.min(most, ZOOM_MAX, panel.width / (SINGLE_BELOW + 1));
+  for (let scale = largest; scale > least; scale /= STEP) {
+    const scaled = at(scale);
+    if (isRoomy(scaled)) return scaled;
+  }
+  return first;
+}
