@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import type { Examples } from '../../views/scenes/Examples.ts';
 import { Trial } from '../../views/scenes/Trial.ts';
 import { Figure } from './Figure.tsx';
@@ -47,9 +48,7 @@ export function SceneFigure({
   );
   const steps = (
     <fieldset className="figure-control figure-steps" disabled={!result}>
-      <button
-        type="button"
-        className="btn"
+      <Button
         data-id="figure/back"
         aria-label={t('back')}
         aria-disabled={n === 0}
@@ -57,18 +56,12 @@ export function SceneFigure({
         onKeyDown={onKeyDown}
       >
         <ChevronLeft size={16} aria-hidden />
-      </button>
+      </Button>
       <span data-id="figure/place">{result && `${n + 1}/${presses.length}`}</span>
-      <button
-        type="button"
-        className="btn"
-        data-id="figure/next"
-        onClick={() => go(isLast ? 0 : n + 1)}
-        onKeyDown={onKeyDown}
-      >
+      <Button data-id="figure/next" onClick={() => go(isLast ? 0 : n + 1)} onKeyDown={onKeyDown}>
         {t(isLast ? 'again' : 'next')}
         {isLast ? <RotateCcw size={14} aria-hidden /> : <ChevronRight size={16} aria-hidden />}
-      </button>
+      </Button>
     </fieldset>
   );
   const press = presses[n];

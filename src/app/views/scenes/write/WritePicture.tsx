@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { Replication } from '../../../../protocol/scenes.ts';
-import type { Point } from '../../../base/draw/geometry.ts';
-import { between, rectAt } from '../../../base/draw/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
+import { between, rectAt } from '../../../base/kit/geometry.ts';
 import { Appear, Arrow, At, Box, Line, Plate, Sign, Text } from '../../../base/draw/shapes.tsx';
-import { textWidth } from '../../../base/draw/textWidth.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import { Client, IDLE } from '../stage/Client.tsx';
 import { isRunning } from '../election/electionBeats.ts';
 import { MemberRing, MemberRingLinks } from '../election/MemberRing.tsx';
@@ -319,7 +319,7 @@ export function WritePicture(props: Props) {
         <Line path={`M${[[x, y], ...lower].join('L')}z`} fill={GROUND} />
         <MemberRingLinks members={beat.members} layout={layout} thin={seats.length > SERVERS_MAX} />
         <Text
-          at={seats.length === 3 ? [x, y + (upright ? 242 : 226)] : [x + 170, y + 66]}
+          at={seats.length === 3 ? [x, y + (upright ? 242 : 196)] : [x + 170, y + 66]}
           align={seats.length === 3 ? 'middle' : 'start'}
           size={38}
           tone="raft"

@@ -1,8 +1,8 @@
 import { Popover } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Rect } from '../../../base/draw/geometry.ts';
-import { rectAround } from '../../../base/draw/geometry.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
+import { rectAround } from '../../../base/kit/geometry.ts';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import type { Drawing } from './drawing.ts';
 import { isStack } from './layout.ts';
@@ -45,7 +45,7 @@ function TermSpot({ id, box }: { id: string; box: Rect }) {
         />
         <Popover.Portal>
           <Popover.Content
-            className="path-term"
+            className="surface floating path-term"
             aria-label={label}
             data-id="path/term"
             side="top"
