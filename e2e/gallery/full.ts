@@ -43,11 +43,7 @@ for (const subject of SUBJECTS) {
         const file = join(RESULTS, run.name.replaceAll(' ', '-'));
         await sheet.save(browser, `${file}.png`);
         writeFileSync(`${file}.txt`, lines.join('\n'));
-        console.log(
-          `${run.name}: ${count} pictures, ${lines.length} faults`,
-          Date.now() - t0,
-          shots,
-        );
+        console.log(`${run.name}: ${count} pictures, ${lines.length} faults`);
         faults += lines.length;
       }
     }

@@ -90,12 +90,6 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
   }),
   application: (named) => ({
     diagram: () => start(SHOP, named, 'application').then(() => STILL),
-    async request() {
-      await start(SHOP, named, 'application');
-      const { visit } = await import('../../../src/app/views/application/request/sending.ts');
-      await visit('books.example.com/books/');
-      return ofBeats();
-    },
     async pod() {
       await start(SHOP, named, 'application');
       const pod = [...readCluster().pods.values()].find(({ name }) => name.startsWith('stock'))!;
