@@ -108,7 +108,12 @@ function textFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
     if (how) report('clipped', how);
     if (!seen) continue;
     if (px < TEXT_MIN_PX - 0.01) report('tiny', `has ${px.toFixed(1)} px`);
-    const other = before.find(({ ink }) => hasArea(shared(ink, seen)));
+    // A shortened text has two boxes: its whole width, and the part that is shown.
+    const other = before.find(
+      (earlier) =>
+        (earlier.element !== element || earlier.text !== text) &&
+        hasArea(shared(earlier.ink, seen)),
+    );
     if (other) report('overlap', `overlaps "${other.text}" of ${nameOf(other.element)}`);
     before.push({ ...label, ink: seen });
   }

@@ -1,0 +1,125 @@
+import { execFileSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from '@playwright/test';
+import type { FaultKind } from './gallery/Gallery.ts';
+import type { Screen } from './gallery/GalleryHost.ts';
+import { faultLines, GalleryHost, picturesOf } from './gallery/GalleryHost.ts';
+
+const ROOT = fileURLToPath(new URL('..', import.meta.url));
+const BUILD = ['node_modules/vite/bin/vite.js', 'build', '-c', 'e2e/gallery/vite.config.ts'];
+
+const host = new GalleryHost();
+
+test.beforeAll(async ({ browser }) => {
+  execFileSync(process.execPath, [...BUILD, '--logLevel', 'error'], { cwd: ROOT });
+  await host.start(browser);
+});
+test.afterAll(() => host.stop());
+test.afterEach(() => expect(host.errors.splice(0)).toEqual([]));
+
+const label = (style: string, text = 'A planted label'): string =>
+  `<div style="position: absolute; top: 0; left: 0; font-size: 20px; white-space: nowrap; ${style}">${text}</div>`;
+
+const drawing = (content: string): string =>
+  `<svg width="300" height="40" viewBox="0 0 600 80" style="overflow: hidden; position: absolute; top: 0; left: 0">${content}</svg>`;
+
+/** Markup that is added to a flawless picture, and the one kind of fault that it causes. */
+const PLANTED: readonly (readonly [FaultKind, string, string])[] = [
+  ['clipped', 'a narrow box', label('width: 60px; overflow: hidden')],
+  ['clipped', 'a low box', label('height: 14px; overflow: hidden')],
+  [
+    'clipped',
+    'an ellipsis without a tooltip',
+    label('width: 60px; overflow: hidden; text-overflow: ellipsis'),
+  ],
+  [
+    'clipped',
+    'the edge of a drawing',
+    drawing('<text x="520" y="40" font-size="40">A planted label</text>'),
+  ],
+  [
+    'clipped',
+    'a card on its start',
+    label('') + label('width: 30px; height: 30px; background: white', ''),
+  ],
+  [
+    'clipped',
+    'a shape that is too narrow',
+    drawing(
+      '<rect x="60" width="180" height="60" fill="white" stroke="black"/><text y="40" font-size="40">A planted label</text>',
+    ),
+  ],
+  ['overlap', 'two labels', label('') + label('left: 50px; top: 6px')],
+  [
+    'outside',
+    'a button left of the screen',
+    '<button style="position: fixed; left: -20px; top: 300px; width: 40px; height: 40px"></button>',
+  ],
+  ['tiny', 'a small font', label('font-size: 10.5px')],
+  ['tiny', 'a transform', label('transform: scale(0.5)')],
+  ['tiny', 'a scaled ancestor', label('scale: 0.5', '<b>A planted label</b>')],
+  ['tiny', 'a view box', drawing('<text y="40" font-size="20">A planted label</text>')],
+];
+
+test('the gallery finds each planted fault, and none without them', async () => {
+  const { page } = await host.open('write', { variant: 'majority', scenario: 'default' });
+  await page.evaluate(() => window.gallery.show(0));
+  const kinds = async () => [
+    ...new Set((await page.evaluate(() => window.gallery.measure())).map(({ kind }) => kind)),
+  ];
+  expect(await kinds()).toEqual([]);
+  const plot = await page.evaluateHandle(() =>
+    document.querySelector('.scene-cover')!.appendChild(document.createElement('div')),
+  );
+  for (const [kind, cause, markup] of PLANTED) {
+    await plot.evaluate((element, html) => void (element.innerHTML = html), markup);
+    expect.soft(await kinds(), cause).toEqual([kind]);
+  }
+  await plot.evaluate((element) => element.remove());
+  // A picture may be narrow or low, but not both.
+  for (const [width, height, expected] of [
+    [68, 72, []],
+    [72, 68, []],
+    [68, 68, ['empty']],
+  ] as const) {
+    const markup = `<div style="width: ${width}%; height: ${height}%; background: gray"></div>`;
+    await page.locator('.scene-box').evaluate((box, html) => void (box.innerHTML = html), markup);
+    expect(await kinds(), markup).toEqual(expected);
+  }
+  await page.close();
+});
+
+const LAPTOP: Screen = { size: '1366x768', language: 'en', place: 'page' };
+const HALL: Screen = { size: '1920x1080', language: 'ko', place: 'present' };
+const PHONE: Screen = { size: '390x844', language: 'ko', place: 'page' };
+
+/** The examples of the sample, and their screens. `npm run gallery` measures all. */
+const SAMPLE: readonly (readonly [
+  subject: string,
+  variant: string,
+  scenario: string,
+  ...Screen[],
+])[] = [
+  ['election', 'powerOff', 'default', LAPTOP, HALL, PHONE],
+  ['even', 'four', 'default', LAPTOP, HALL, PHONE],
+  ['schedule', 'three', 'default', LAPTOP, HALL, PHONE],
+  ['lease', 'powerOff', 'default', LAPTOP, HALL],
+  ['write', 'majority', 'default', LAPTOP, HALL],
+  ['gates', 'invalid', 'small', LAPTOP, HALL],
+  ['reconcile', 'replace', 'lesson', LAPTOP, HALL],
+  ['probe', 'readiness', 'small', LAPTOP, HALL],
+  ['cluster', 'offers', 'default', LAPTOP, PHONE],
+  ['application', 'pod', 'default', LAPTOP, PHONE],
+  ['traffic', 'iptables', 'default', LAPTOP, HALL],
+];
+
+for (const [subject, variant, scenario, ...screens] of SAMPLE) {
+  test(`the pictures of ${subject} ${variant} fit their frames`, async () => {
+    const run = await host.open(subject, { variant, scenario });
+    const faults: string[] = [];
+    for await (const picture of picturesOf(run, screens)) faults.push(...faultLines(run, picture));
+    await run.page.close();
+    expect(run.steps).toBeGreaterThan(0);
+    expect(faults).toEqual([]);
+  });
+}
