@@ -10,6 +10,7 @@ import { startI18n } from './app/base/i18n/startI18n.ts';
 import { listenForEscape } from './app/base/kit/escapeStack.ts';
 import { Guard } from './app/base/kit/Guard.tsx';
 import { pageClock } from './app/base/kit/pageClock.ts';
+import { followTypeScale } from './app/base/kit/typeScale.ts';
 import { linkSteps } from './app/base/link/address.ts';
 import { readSettings } from './app/base/link/readSettings.ts';
 import { codeInAddress } from './app/base/link/shareAddress.ts';
@@ -30,6 +31,7 @@ const isLink = linkSteps(window.location).length > 0 || codeInAddress(window.loc
 if (settings.embed !== '' || isLink) ignoreSavedFiles();
 startLook(settings.embed !== '');
 listenForEscape(window);
+followTypeScale();
 
 /** The first render waits this long at most for the browser's database, ms. */
 const HEAD_START_MS = 1500;
