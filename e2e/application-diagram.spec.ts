@@ -4,6 +4,7 @@ import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
 const SHOP = readFileSync(new URL('../src/scenarios/templates/shop.yaml', import.meta.url), 'utf8');
+const THREE_TIERS = readFileSync(new URL('fixtures/threeTiers.yaml', import.meta.url), 'utf8');
 const item = (page: Page, name: RegExp) => page.getByRole('treeitem', { name });
 
 /** Returns the lines of text that reach beyond their box in the page's own font. */
@@ -58,4 +59,33 @@ test('the diagram is walked by keys, scales a workload, and cuts no text', async
   await page.keyboard.press('Escape');
   await expect(item(page, /^Pod web/)).toHaveCount(0);
   await expect(item(page, /^Deployment web/)).toBeFocused();
+});
+
+test('three pasted tiers are drawn in full at 1366 × 768, and are dragged and fitted like the map', async ({
+  page,
+  editor,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('/?lang=en&details=0&pace=10');
+  await editor.paste(THREE_TIERS);
+  await expect(editor.region).toContainText('kind: Service');
+  await editor.apply.click();
+  await page.getByRole('tab', { name: 'Application' }).click();
+  await expect(item(page, /^Pod /)).toHaveCount(5);
+  const expectWhole = async (): Promise<void> => {
+    for (const thing of await page.getByRole('treeitem').all())
+      await expect(thing).toBeInViewport({ ratio: 0.99 });
+  };
+  await expectWhole();
+
+  const { x, y } = (await item(page, /^Service db/).boundingBox())!;
+  await page.mouse.move(x + 60, y + 20);
+  await page.mouse.down();
+  await page.mouse.move(x - 500, y + 20, { steps: 3 });
+  await page.mouse.up();
+  await expect(item(page, /^Service web/)).not.toBeInViewport();
+  await page.locator('[data-id="browser/address"]').press('Enter');
+  await expect(item(page, /^Service web/)).toBeInViewport();
+  await page.locator('.dg .camera-tools button').last().click();
+  await expectWhole();
 });

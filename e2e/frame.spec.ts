@@ -30,8 +30,10 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
   await tab(page, 'Application').click();
   await expect(tab(page, 'Who may talk')).toBeVisible();
   expect(await placeOfViews(page)).toBe(views);
-  expect(await widthOf(editor.region)()).toBe(400);
   await editor.paste(`# ${'x'.repeat(90)}`);
+  await expect(editor.region).toContainText('xxx');
+  expect(await widthOf(editor.region)()).toBe(400);
+  await tab(page, 'Cluster').click();
   await expect.poll(widthOf(editor.region)).toBe(568);
   await expect(byId(page, 'switch/details')).toBeInViewport({ ratio: 1 });
   await page.setViewportSize({ width: 1024, height: 768 });

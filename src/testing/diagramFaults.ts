@@ -8,9 +8,9 @@ import type { Setting, Thing } from '../app/views/application/diagram/layout/Dra
 import { drawFrame } from '../app/views/application/diagram/layout/frames.ts';
 import { drawFolded } from '../app/views/application/diagram/layout/heads.ts';
 import { nameInKey } from '../app/views/application/diagram/layout/keys.ts';
-import { intersect, segmentsOf } from '../app/views/application/diagram/layout/router.ts';
+import { overlaps, type Rect } from '../app/base/kit/geometry.ts';
+import { segmentsOf } from '../app/views/application/diagram/layout/router.ts';
 import type { Sheet } from '../app/views/application/diagram/layout/Sheet.ts';
-import type { Box } from '../app/base/graph/layout.ts';
 import { workloadNamed } from '../app/base/stores/workloads.ts';
 import type { Application } from '../protocol/application.ts';
 
@@ -54,27 +54,27 @@ export function drawAll(facts: Application, chosen: Partial<Setting> = {}): Shee
   return facts.namespaces.map((ns) => (ns.complete ? drawFrame : drawFolded)(ns, setting));
 }
 
-const inset = ({ x, y, w, h }: Box, by: number): Box => ({
+const inset = ({ x, y, w, h }: Rect, by: number): Rect => ({
   x: x + by,
   y: y + by,
   w: w - 2 * by,
   h: h - 2 * by,
 });
 
-function contains(outer: Box, { x, y, w, h }: Box): boolean {
+function contains(outer: Rect, { x, y, w, h }: Rect): boolean {
   return x >= outer.x && y >= outer.y && x + w <= outer.x + outer.w && y + h <= outer.y + outer.h;
 }
 
-function overlaps({ things, fences, left, width, height, above }: Sheet): string[] {
+function collisions({ things, fences, left, width, height, above }: Sheet): string[] {
   const frame = { x: left, y: -above, w: width - left, h: height + above };
   const pairs = things.flatMap((a, i) =>
     things.slice(0, i).flatMap((b) => {
       const belongs = a.within === b.id && (a.shape === 'disc' || contains(b.box, a.box));
-      return !belongs && intersect(a.box, b.box) ? `${a.id} overlaps ${b.id}` : [];
+      return !belongs && overlaps(a.box, b.box) ? `${a.id} overlaps ${b.id}` : [];
     }),
   );
   const crossed = things.filter(
-    (t) => t.shape !== 'gate' && fences.some((f) => intersect(f, t.box) && !contains(f, t.box)),
+    (t) => t.shape !== 'gate' && fences.some((f) => overlaps(f, t.box) && !contains(f, t.box)),
   );
   return [
     ...pairs,
@@ -99,7 +99,7 @@ function crossings({ wires, things }: Sheet): string[] {
     const passed = things.filter(
       (t) =>
         t.shape !== 'disc' &&
-        parts.some((s) => intersect(s, inset(t.box, t.shape === 'pill' ? 4 : 1))),
+        parts.some((s) => overlaps(s, inset(t.box, t.shape === 'pill' ? 4 : 1))),
     );
     return [...slanted, ...passed.map((t) => `${wire.id} runs through ${t.id}`)];
   });
@@ -133,5 +133,5 @@ function repeated({ things, wires, signs }: Sheet): string[] {
 /** Returns the overlaps, cut texts, wires through things and missing objects of a drawing. */
 export function diagramFaults(sheet: Sheet): string[] {
   const cut = sheet.things.filter(isCut).map((thing) => `${thing.id} is cut`);
-  return [...overlaps(sheet), ...cut, ...crossings(sheet), ...absent(sheet), ...repeated(sheet)];
+  return [...collisions(sheet), ...cut, ...crossings(sheet), ...absent(sheet), ...repeated(sheet)];
 }

@@ -21,9 +21,6 @@ export interface MachineInput {
 /** How much of a machine is drawn: a rack with rows, a small rack of marks, or only a dot field. */
 export type Level = 'card' | 'tile' | 'dot';
 
-/** The name of `Rect` in the Application view. */
-export type Box = Rect;
-
 /** A machine's position. `row` is the row of its workers, -1 for the control plane. */
 export interface Place extends Rect, MachineInput {
   /** A narrow card: its components are stops of one line. */

@@ -1,12 +1,9 @@
-import type { Point as KitPoint } from '../kit/geometry.ts';
+import type { Point } from '../kit/geometry.ts';
 import { distance, lineThrough } from '../kit/geometry.ts';
 import type { Layout } from './layout.ts';
 import type { LineKind } from './lines.ts';
 import type { Station } from './stations.ts';
 import { stationOf } from './stations.ts';
-
-/** The Application view imports the kit's `Point` from here. */
-export type Point = KitPoint;
 
 /** The path of a message over the lines of the picture. */
 export interface Route {

@@ -35,6 +35,13 @@ export function middleOf({ x, y, w, h }: Rect): Point {
   return [x + w / 2, y + h / 2];
 }
 
+/** Returns whether two rectangles overlap, or are closer than `gap`. */
+export function overlaps(a: Rect, b: Rect, gap = 0): boolean {
+  return (
+    a.x < b.x + b.w + gap && b.x < a.x + a.w + gap && a.y < b.y + b.h + gap && b.y < a.y + a.h + gap
+  );
+}
+
 /** Returns the style that puts an absolutely positioned element on a rectangle. */
 export function rectStyle({ x, y, w, h }: Rect): CSSProperties {
   return { left: x, top: y, width: w, height: h };
@@ -50,11 +57,13 @@ export function between(from: Point, to: Point, share: number): Point {
 }
 
 /** Returns the path data of a line through points, with round corners. */
-export function lineThrough(points: readonly Point[], radius: number): string {
+export function lineThrough(points: readonly Point[], radius = 10): string {
   // A repeated point has no direction in which its corner could bend.
   const distinct = points.filter((point, i) => i === 0 || distance(point, points[i - 1]!) > 0);
   const parts = distinct.map((point, i) => {
     const [before, after] = [distinct[i - 1], distinct[i + 1]];
+    // A line of one point still has a place, for what moves along it.
+    if (distinct.length === 1) return `M${point.join()}h0`;
     if (!before || !after) return `${before ? 'L' : 'M'}${point.join()}`;
     // A bend takes at most half of a stretch, and leaves the rest to the next one.
     const bend = Math.min(radius, distance(point, before) / 2, distance(point, after) / 2);

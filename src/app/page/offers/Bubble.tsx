@@ -4,10 +4,9 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
-import type { Rect } from '../../base/kit/geometry.ts';
+import { overlaps, type Rect } from '../../base/kit/geometry.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { AFTER_APPLY } from '../../panels/editor/Outcome.tsx';
-import { overlaps } from '../../views/application/problems/placeCallouts.ts';
 import './offers.css';
 import { placeBubble } from './placeBubble.ts';
 

@@ -1,5 +1,4 @@
-import type { Box } from '../../base/graph/layout.ts';
-import type { Point } from '../../base/graph/route.ts';
+import type { Point, Rect } from '../../base/kit/geometry.ts';
 
 /** The key of the point where the browser's wire enters the drawing. */
 export const BROWSER = 'browser';
@@ -17,14 +16,14 @@ export interface Places {
    * Returns the box of an object, a Pod, a gate or the browser. What is not drawn by itself has the
    * box of what contains it: a small card, or a folded Namespace.
    */
-  box(key: string): Box | undefined;
+  box(key: string): Rect | undefined;
   /** Returns the box of a listener or a rule, if it is drawn. */
-  row(key: string): Box | undefined;
+  row(key: string): Rect | undefined;
   /**
    * Returns the corners of the way along the wires: from the browser to an entrance or a Service, from
    * an entrance or a Pod to a Service, from a Service to a Pod. Other pairs get a way through the gutters.
    */
   way(from: string, to: string): readonly Point[] | undefined;
   /** Everything that a callout must not cover. */
-  readonly taken: readonly Box[];
+  readonly taken: readonly Rect[];
 }

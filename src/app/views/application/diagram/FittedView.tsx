@@ -1,6 +1,6 @@
 import { ViewportPortal } from '@xyflow/react';
 import { type FocusEvent, type ReactNode, useMemo } from 'react';
-import type { Room } from '../../../base/graph/layout.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 import { CameraTools } from '../../../panels/canvas/CameraTools.tsx';
 import { CameraView } from '../../../panels/canvas/CameraView.tsx';
 import { useCamera } from '../../../panels/canvas/useCamera.ts';
@@ -11,7 +11,7 @@ import type { Panel } from './useFrames.ts';
 /** On the page, a drawing that would have to shrink below this zoom is dragged instead. */
 const WHOLE_FROM = 0.6;
 
-interface Props extends Room {
+interface Props extends Size {
   readonly panel: Panel;
   readonly children: ReactNode;
 }

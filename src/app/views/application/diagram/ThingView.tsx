@@ -13,9 +13,11 @@ import {
   Split,
 } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
+import { rectStyle } from '../../../base/kit/geometry.ts';
 import type { AppWorkload } from '../../../../protocol/application.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { Replicas } from '../Replicas.tsx';
+import { lookOf, podLook } from '../../../base/draw/things.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
@@ -67,6 +69,12 @@ interface Props {
   readonly isDimmed: boolean;
 }
 
+function lookFor({ shape, condition }: Thing) {
+  const className = `dg-thing dg-${shape}`;
+  if (condition) return podLook(condition, className);
+  return shape === 'pill' ? lookOf('service', undefined, className) : { className };
+}
+
 function treeProps({ thing, isCurrent, isSelected }: Props) {
   if (!thing.label) return { 'aria-hidden': true };
   const isFrame = thing.level === 1;
@@ -98,14 +106,14 @@ export const ThingView = memo(function ThingView(props: Props) {
   } = props.thing;
   const lines = text && <Lines text={text} className="dg-text" />;
   const Icon = icon && ICONS[icon];
-  const style = { left: box.x, top: box.y, width: box.w, height: box.h };
+  const style = rectStyle(box);
   const card = workload && {
     '--hue': `var(--w${chip?.hue})`,
     '--head': `${(text?.h ?? 0) + 11}px`,
   };
   return (
     <div
-      className={`dg-thing dg-${shape}`}
+      {...lookFor(props.thing)}
       style={{ ...style, ...card, ...pxProperties(thing.sizes ?? {}) } as CSSProperties}
       data-thing={id}
       data-id={key}

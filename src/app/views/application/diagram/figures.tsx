@@ -1,6 +1,5 @@
 import { memo, type ReactNode } from 'react';
-import type { Box } from '../../../base/graph/layout.ts';
-import { wayPathData } from '../request/trail.ts';
+import { lineThrough, type Rect } from '../../../base/kit/geometry.ts';
 import type { Sign, Wire } from './layout/Drawing.ts';
 
 const PLUG = <path d="M0 -6h-4a6 6 0 0 0 0 12h4z" />;
@@ -86,12 +85,12 @@ export const WireView = memo(function WireView({ wire }: { wire: Wire }) {
       data-look={look}
       data-tone={tone}
       style={style}
-      d={wayPathData(points)}
+      d={lineThrough(points)}
     />
   );
 });
 
-export function Fence({ box }: { box: Box }) {
+export function Fence({ box }: { box: Rect }) {
   const rect = { x: box.x, y: box.y, width: box.w, height: box.h, rx: 8 };
   return (
     <>

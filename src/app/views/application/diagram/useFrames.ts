@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useReducer, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../../protocol/application.ts';
-import type { Room } from '../../../base/graph/layout.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
@@ -25,7 +25,7 @@ export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & { readonly a
 /** How much larger than the type around it a small application is drawn. */
 const GROWTH = { page: 1.4, alone: 2 };
 /** More rooms than the scales of one panel have. */
-const ROOMS_MAX = 16;
+const ROOMS_MAX = 32;
 
 const WITH_GATEWAYS = ['diagram', 'gateway'];
 
@@ -109,7 +109,7 @@ export function useFrames(
       chip: workloadNamed,
       reached: reached && new Set(reached),
     } as const;
-    return (room: Room): Sheets => {
+    return (room: Size): Sheets => {
       const id = `${room.width} ${room.height}`;
       if (made.size >= ROOMS_MAX) made.clear();
       if (!made.has(id)) made.set(id, new Sheets({ ...setting, ...room }));
@@ -121,7 +121,7 @@ export function useFrames(
   const most = findings.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
   return useMemo(() => {
     const all = namespaces.toSorted((a, b) => Number(a.system) - Number(b.system));
-    const draw = (room: Room) =>
+    const draw = (room: Size) =>
       stack(all.map((ns) => sheetsIn(room).of(ns, open.has(ns.name), slots)));
     if (!stacked) return largestScaled({ width, height }, { usual, most }, draw);
     const room = { width, height: Infinity };

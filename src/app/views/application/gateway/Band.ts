@@ -8,8 +8,7 @@ import type {
 } from '../../../../protocol/gateways.ts';
 import { rowKey } from '../../../../protocol/gateways.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
-import type { Box } from '../../../base/graph/layout.ts';
-import type { Point } from '../../../base/graph/route.ts';
+import type { Point, Rect } from '../../../base/kit/geometry.ts';
 import type { Thing } from '../diagram/layout/Drawing.ts';
 import { BESIDE_TEXT, DISC_X } from '../diagram/layout/entrances.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
@@ -124,7 +123,7 @@ export class Band {
   }
 
   /** Draws the head of a Gateway or a route, and then its rows. */
-  #table(own: Partial<Thing> & { key: string }, lines: Lines, drawRows: () => void): Box {
+  #table(own: Partial<Thing> & { key: string }, lines: Lines, drawRows: () => void): Rect {
     const sheet = this.#sheet;
     const { x, w } = this.#place;
     const [y, at] = [this.#y, sheet.things.length];
@@ -143,7 +142,7 @@ export class Band {
     return box;
   }
 
-  #row(id: string, within: string, text: Text, more: Partial<Thing>): Box {
+  #row(id: string, within: string, text: Text, more: Partial<Thing>): Rect {
     const { x, w } = this.#place;
     const box = { x: x + 2, y: this.#y, w: w - 4, h: text.h + 2 * ROW.y + 1 };
     const column = this.#sheet.bandColumn;
@@ -154,7 +153,7 @@ export class Band {
     return box;
   }
 
-  #item(own: Partial<Thing> & { id: string }, lines: Lines, indent: number): Box {
+  #item(own: Partial<Thing> & { id: string }, lines: Lines, indent: number): Rect {
     const [x, w] = [this.#place.x + indent, this.#place.w - indent];
     const text = wrap(lines, w - ITEM.besideText);
     const box = { x, y: this.#y, w, h: text.h + 12 };
@@ -191,7 +190,7 @@ export class Band {
   }
 
   /** Draws the Secret of a certificate below its Gateway, with a tether. */
-  #secret(g: AppGateway, key: string, above: Box): void {
+  #secret(g: AppGateway, key: string, above: Rect): void {
     const sheet = this.#sheet;
     const { t } = sheet.setting;
     const { namespace, name } = parseKey(key);

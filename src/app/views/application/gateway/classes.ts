@@ -1,5 +1,5 @@
 import type { AppGateway } from '../../../../protocol/gateways.ts';
-import { intersect } from '../diagram/layout/router.ts';
+import { overlaps } from '../../../base/kit/geometry.ts';
 import type { Sheet } from '../diagram/layout/Sheet.ts';
 import { span, widthOf, wrap } from '../diagram/layout/text.ts';
 import { spoken } from './rowTexts.ts';
@@ -43,7 +43,7 @@ export function drawClasses(sheet: Sheet, gateways: readonly AppGateway[]): void
       column: sheet.bandColumn,
     });
     const line = { x: pin, y: box.y + h, w: 0, h: gateway.y - box.y - h };
-    if (i > 0 || intersect(line, name!.box)) continue;
+    if (i > 0 || overlaps(line, name!.box)) continue;
     const points = [line.y, gateway.y].map((y) => [pin, y] as const);
     sheet.wires.push({ id: `${key}>${own.key}`, points, look: 'tether' });
   }

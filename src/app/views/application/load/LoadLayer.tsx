@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useReducer, useRef } from 'react';
 import { watchLook } from '../../../panels/canvas/drawOn.ts';
 import { useMedia } from '../../../base/kit/useMedia.ts';
-import type { Box } from '../../../base/graph/layout.ts';
+import { rectStyle, type Rect } from '../../../base/kit/geometry.ts';
 import { allColours } from '../../../base/kit/paintMark.ts';
 import { useSlowPage } from '../../../base/stores/motion.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
@@ -16,7 +16,7 @@ import './load.css';
 /** The canvases end on this grid, so that their size rarely changes. */
 const GRID_PX = 32;
 
-function boxAround(strands: readonly Strand[], { width, height }: Places): Box {
+function boxAround(strands: readonly Strand[], { width, height }: Places): Rect {
   const points = strands.flatMap((s) => s.points);
   const range = (axis: 0 | 1, most: number): readonly [number, number] => {
     const cells = points.map((p) => p[axis] / GRID_PX);
@@ -63,7 +63,7 @@ function Ribbons({ strands, places }: { strands: readonly Strand[]; places: Plac
       data-id="stream"
       data-motion={motion}
       aria-hidden="true"
-      style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
+      style={rectStyle(box)}
     />
   );
 }

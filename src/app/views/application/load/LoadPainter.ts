@@ -1,4 +1,4 @@
-import type { Box } from '../../../base/graph/layout.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
 import type { Route } from '../../../base/graph/route.ts';
 import { along, routePathData, routeThrough } from '../../../base/graph/route.ts';
 import { colour, paintMark, setColours } from '../../../base/kit/paintMark.ts';
@@ -18,7 +18,7 @@ const PLUG_PX = 7;
 export interface LoadPicture {
   readonly strands: readonly Strand[];
   /** The part of the diagram that the canvases cover, and device pixels per pixel. */
-  readonly box: Box;
+  readonly box: Rect;
   readonly ratio: number;
   readonly colours: Readonly<Record<string, string>>;
   readonly motion: 'still' | 'slow' | 'full';

@@ -1,5 +1,5 @@
 import type { Application } from '../../../../protocol/application.ts';
-import type { Point } from '../../../base/graph/route.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
 import type { Places } from '../Places.ts';
 import { BROWSER, gateKey } from '../Places.ts';
 import type { Branch, Flow } from './flows.ts';

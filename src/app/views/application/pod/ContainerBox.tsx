@@ -2,6 +2,7 @@ import type { TFunction } from 'i18next';
 import { ScrollText, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { InsideContainer, InsideProbe, PodInside } from '../../../../protocol/podInside.ts';
+import { lookOf } from '../../../base/draw/things.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
 import { wholeSeconds } from '../../../base/kit/clock.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
@@ -139,7 +140,7 @@ export function ContainerBox({ pod, container: c }: Props) {
   const hidden = useCausesHidden();
   return (
     <section
-      className={`inside-container ${c.class} ${c.role}`}
+      {...lookOf('container', c.class, `inside-container ${c.class} ${c.role}`)}
       aria-label={t('container', { name: c.name })}
       data-id={`container/${c.name}`}
     >

@@ -5,7 +5,7 @@ import { rowKey } from '../../../../protocol/gateways.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
-import type { Box } from '../../../base/graph/layout.ts';
+import { rectStyle, type Rect } from '../../../base/kit/geometry.ts';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { useApplication } from '../applicationStore.ts';
@@ -37,11 +37,11 @@ interface Anchored {
   readonly n: number;
   readonly problem: Finding;
   /** Its octagon sits on the first. */
-  readonly anchors: readonly Box[];
+  readonly anchors: readonly Rect[];
 }
 
 /** Returns the drawn things that a problem's callout may point to. */
-function anchorsOf({ id, at, object, field, other }: Finding, places: Drawn): readonly Box[] {
+function anchorsOf({ id, at, object, field, other }: Finding, places: Drawn): readonly Rect[] {
   const gate = gateKey(at, field[1] === 'egress' ? 'egress' : 'ingress');
   const services = useApplication.getState().facts?.namespaces.flatMap((n) => n.services);
   const cards = services?.find((s) => s.key === at)?.workloads ?? [];
@@ -103,14 +103,14 @@ function Octagon({ item, before }: { item: Anchored; before: number }) {
 }
 
 /** Goes to the faulty thing and to what is drawn below it, such as a selector and the labels it misses. */
-function Evidence({ box }: { box: Box }) {
+function Evidence({ box }: { box: Rect }) {
   const element = useRef<HTMLSpanElement>(null);
   const current = useCurrentProblem();
   const reveal = use(Reveal);
   useEffect(() => {
     if (current.key && !current.isUnasked) reveal(element.current!);
   }, [current, reveal]);
-  const style = { left: box.x, top: box.y, width: box.w, height: box.h };
+  const style = rectStyle(box);
   return <span ref={element} className="problem-evidence" style={style} />;
 }
 

@@ -1,7 +1,8 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { watchPlace } from '../../../panels/canvas/watchPlace.ts';
-import type { Box, Layout } from '../../../base/graph/layout.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
+import type { Layout } from '../../../base/graph/layout.ts';
 import { isAbout, problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import type { Drawn } from './Callouts.tsx';
@@ -20,11 +21,11 @@ function anchorOf(map: HTMLElement, { at, pods }: Finding): Element | undefined 
 
 function measure(map: HTMLElement, problems: readonly Finding[], isNarrow: boolean): Drawn {
   const frame = map.getBoundingClientRect();
-  const boxOf = (el: Element): Box => {
+  const boxOf = (el: Element): Rect => {
     const { x, y, width, height } = el.getBoundingClientRect();
     return { x: x - frame.x, y: y - frame.y, w: width, h: height };
   };
-  const boxes = new Map<string, Box>();
+  const boxes = new Map<string, Rect>();
   for (const problem of problems) {
     const anchor = problem.component && anchorOf(map, problem);
     if (!anchor) continue;
@@ -38,7 +39,7 @@ function measure(map: HTMLElement, problems: readonly Finding[], isNarrow: boole
   }
   const taken = [...map.querySelectorAll(TAKEN)].map(boxOf);
   // The pointer of a callout has to cross the card of its station.
-  const isAround = (b: Box): boolean =>
+  const isAround = (b: Rect): boolean =>
     b.h > 60 && [...boxes.values()].some((a) => a.x >= b.x && a.x < b.x + b.w && a.y < b.y + b.h);
   const { width, height } = frame;
   const box = (key: string) => boxes.get(key);

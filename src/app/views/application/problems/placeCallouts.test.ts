@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { segmentsOf } from '../diagram/layout/router.ts';
-import { overlaps, placeCallouts } from './placeCallouts.ts';
+import { overlaps } from '../../../base/kit/geometry.ts';
+import { placeCallouts } from './placeCallouts.ts';
 
 const SIZES = [
   { w: 228, h: 90 },

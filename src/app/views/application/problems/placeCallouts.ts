@@ -1,13 +1,12 @@
-import type { Box } from '../../../base/graph/layout.ts';
-import type { Point } from '../../../base/graph/route.ts';
+import { overlaps, type Point, type Rect } from '../../../base/kit/geometry.ts';
 import { segmentsOf } from '../diagram/layout/router.ts';
 
-export type Size = Pick<Box, 'w' | 'h'>;
+export type Size = Pick<Rect, 'w' | 'h'>;
 
 /** A callout that is to be placed. */
 export interface Wish {
   /** The things that show the fault, the preferred one first. */
-  readonly anchors: readonly Box[];
+  readonly anchors: readonly Rect[];
   /** The sizes of its forms, the preferred one first. */
   readonly sizes: readonly Size[];
   /** Without free room it may cover the drawing. */
@@ -15,7 +14,7 @@ export interface Wish {
 }
 
 export interface Spot {
-  readonly box: Box;
+  readonly box: Rect;
   /** An index of `sizes`. */
   readonly form: number;
   /** The corners of its pointer, from its own edge to the anchor's. */
@@ -37,12 +36,6 @@ const COST = { form: 12, anchor: 60, bend: 40, crossing: 60 };
 /** A long line is worse than an octagon. */
 const COST_MAX = 280;
 
-export function overlaps(a: Box, b: Box, gap = 0): boolean {
-  return (
-    a.x < b.x + b.w + gap && b.x < a.x + a.w + gap && a.y < b.y + b.h + gap && b.y < a.y + a.h + gap
-  );
-}
-
 const clamp = (n: number, least: number, most: number): number =>
   Math.min(Math.max(n, least), most);
 
@@ -53,10 +46,10 @@ function along(start: number, length: number, inset: number): number[] {
   return [0, ...offsets.flat()].map((offset) => Math.round(start + length / 2 + offset));
 }
 
-const turned = ({ x, y, w, h }: Box): Box => ({ x: y, y: x, w: h, h: w });
+const turned = ({ x, y, w, h }: Rect): Rect => ({ x: y, y: x, w: h, h: w });
 
 /** Returns the lines that end on the anchor's upper or lower edge: straight ones, or with one bend. */
-function verticalLines(box: Box, anchor: Box): Point[][] {
+function verticalLines(box: Rect, anchor: Rect): Point[][] {
   const isAbove = box.y + box.h / 2 < anchor.y;
   const [edge, end] = isAbove ? [box.y + box.h, anchor.y] : [box.y, anchor.y + anchor.h];
   const y = isAbove ? Math.min(edge, end) - BEAK : Math.max(edge, end) + BEAK;
@@ -81,7 +74,7 @@ function verticalLines(box: Box, anchor: Box): Point[][] {
   });
 }
 
-function linesBetween(box: Box, anchor: Box): Point[][] {
+function linesBetween(box: Rect, anchor: Rect): Point[][] {
   const sideways = verticalLines(turned(box), turned(anchor));
   return [
     ...verticalLines(box, anchor),
@@ -89,10 +82,10 @@ function linesBetween(box: Box, anchor: Box): Point[][] {
   ];
 }
 
-const isWire = (box: Box): boolean => box.w === 0 || box.h === 0;
+const isWire = (box: Rect): boolean => box.w === 0 || box.h === 0;
 
 /** Returns what a line costs. It may cross wires, and nothing else. */
-function costOf(line: readonly Point[], others: readonly Box[]): number {
+function costOf(line: readonly Point[], others: readonly Rect[]): number {
   const parts = segmentsOf(line);
   const crossed = others.filter((b) => parts.some((part) => overlaps(part, b, CLEARANCE)));
   if (!crossed.every(isWire)) return Infinity;
@@ -101,7 +94,7 @@ function costOf(line: readonly Point[], others: readonly Box[]): number {
 }
 
 /** Returns the boxes of a size that touch the gap around a neighbour, or line up with the anchor. */
-function candidates(anchor: Box, size: Size, near: readonly Box[], area: Size): readonly Box[] {
+function candidates(anchor: Rect, size: Size, near: readonly Rect[], area: Size): readonly Rect[] {
   const starts = (at: 'x' | 'y', length: 'w' | 'h'): readonly number[] => {
     const own = size[length];
     const beside = [anchor, ...near].flatMap((b) => [b[at] - GAP - own, b[at] + b[length] + GAP]);
@@ -113,16 +106,16 @@ function candidates(anchor: Box, size: Size, near: readonly Box[], area: Size): 
 }
 
 /** Returns the distance between two boxes, along right angles. */
-function distance(a: Box, b: Box): number {
+function distance(a: Rect, b: Rect): number {
   const dx = Math.max(0, a.x - b.x - b.w, b.x - a.x - a.w);
   return dx + Math.max(0, a.y - b.y - b.h, b.y - a.y - a.h);
 }
 
-const contains = (outer: Box, { x, y, w, h }: Box): boolean =>
+const contains = (outer: Rect, { x, y, w, h }: Rect): boolean =>
   x >= outer.x && y >= outer.y && x + w <= outer.x + outer.w && y + h <= outer.y + outer.h;
 
 /** Returns the cheapest spot of one size beside one anchor. */
-function bestBeside(anchor: Box, size: Size, taken: readonly Box[], area: Size) {
+function bestBeside(anchor: Rect, size: Size, taken: readonly Rect[], area: Size) {
   const near = taken.filter((b) => overlaps(b, anchor, COST_MAX + Math.max(size.w, size.h)));
   // A line has to enter the fence or the card around its anchor.
   const others = near.filter((b) => !contains(b, anchor));
@@ -140,7 +133,7 @@ function bestBeside(anchor: Box, size: Size, taken: readonly Box[], area: Size) 
   return best;
 }
 
-function bestSpot({ anchors, sizes }: Wish, taken: readonly Box[], area: Size): Spot | undefined {
+function bestSpot({ anchors, sizes }: Wish, taken: readonly Rect[], area: Size): Spot | undefined {
   const spots = anchors.flatMap((anchor, i) =>
     sizes.flatMap((size, form) => {
       const spot = size.w < area.w && size.h < area.h && bestBeside(anchor, size, taken, area);
@@ -151,7 +144,7 @@ function bestSpot({ anchors, sizes }: Wish, taken: readonly Box[], area: Size): 
   return spots.sort((a, b) => a.cost - b.cost)[0];
 }
 
-function placeInTurn(wishes: readonly Wish[], taken: readonly Box[], area: Size): Map<Wish, Spot> {
+function placeInTurn(wishes: readonly Wish[], taken: readonly Rect[], area: Size): Map<Wish, Spot> {
   const used = [...taken];
   const spots = new Map<Wish, Spot>();
   for (const wish of wishes) {
@@ -168,7 +161,7 @@ function placeInTurn(wishes: readonly Wish[], taken: readonly Box[], area: Size)
 /** Places callouts into the free room of an area, each near an anchor. Is undefined for one that finds none. */
 export function placeCallouts(
   wishes: readonly Wish[],
-  taken: readonly Box[],
+  taken: readonly Rect[],
   area: Size,
 ): readonly (Spot | undefined)[] {
   const first = placeInTurn(wishes, taken, area);
@@ -188,7 +181,7 @@ export function placeCallouts(
 export function placeBelow(
   placed: readonly (Spot | undefined)[],
   sizes: readonly Size[],
-  room: Box,
+  room: Rect,
 ): readonly (Spot | undefined)[] {
   const ends = placed.map((spot) => (spot ? spot.box.y + spot.box.h : 0));
   const y = Math.max(room.y, ...ends) + GAP;

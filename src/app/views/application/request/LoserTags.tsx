@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { rectStyle } from '../../../base/kit/geometry.ts';
 import type { Loser } from '../../../../protocol/journey.ts';
 import type { Places } from '../Places.ts';
 
@@ -14,12 +15,7 @@ export function LoserTags({ losers, places }: Props) {
     const box = places.row(at);
     return (
       box && (
-        <p
-          key={at}
-          className="request-loser"
-          data-id={`loser/${at}`}
-          style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
-        >
+        <p key={at} className="request-loser" data-id={`loser/${at}`} style={rectStyle(box)}>
           <span className="cut">{t(`lost.${why}`, params)}</span>
         </p>
       )

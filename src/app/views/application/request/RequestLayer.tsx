@@ -2,7 +2,7 @@ import { use, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
-import type { Point } from '../../../base/graph/route.ts';
+import { lineThrough, type Point } from '../../../base/kit/geometry.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import type { Places } from '../Places.ts';
 import { Reveal } from '../Reveal.ts';
@@ -10,7 +10,7 @@ import { LoserTags } from './LoserTags.tsx';
 import { useRequest } from './requestStore.ts';
 import { isGood } from './results.ts';
 import type { Leg } from './trail.ts';
-import { legsOf, looseEnd, stopOutline, wayPathData, symptomWay } from './trail.ts';
+import { legsOf, looseEnd, stopOutline, symptomWay } from './trail.ts';
 import { useEnding } from './useEnding.ts';
 import { isGone, workloadOf } from './workloadOf.ts';
 import './request.css';
@@ -71,9 +71,9 @@ function Wire({ leg: { points, dot, box }, stop, tone }: { leg: Leg; stop: Stop;
   const hasTip = dot && !stop.at.startsWith('Pod/');
   return (
     <>
-      <path className="halo" d={wayPathData(points)} pathLength={1} />
-      <path d={wayPathData(hasTip ? dot : points)} pathLength={1} />
-      {hasTip && <path className="tip" d={wayPathData(points)} markerEnd="url(#request-tip)" />}
+      <path className="halo" d={lineThrough(points)} pathLength={1} />
+      <path d={lineThrough(hasTip ? dot : points)} pathLength={1} />
+      {hasTip && <path className="tip" d={lineThrough(points)} markerEnd="url(#request-tip)" />}
       {box && <path className={`outline ${tone}`} d={stopOutline(box, stop.at)} />}
     </>
   );
@@ -92,7 +92,7 @@ function Dot({ journey, index, leg }: { journey: Journey; index: number; leg: Le
       <i
         className={`request-dot ${stops[index]!.last ? 'ends' : look}`}
         data-id="request/dot"
-        style={{ offsetPath: `path('${wayPathData(points)}')` }}
+        style={{ offsetPath: `path('${lineThrough(points)}')` }}
       >
         {index + 1}
         {isBack && (
@@ -116,7 +116,7 @@ function LooseEnd({ caller, name, places }: { caller: string; name: string; plac
   return (
     <>
       <svg className="request-trail failed" width={places.width} height={places.height}>
-        <path className="outline" d={wayPathData(points)} />
+        <path className="outline" d={lineThrough(points)} />
       </svg>
       {label && (
         <p
@@ -182,7 +182,7 @@ function Symptom({ journey, places }: Drawn) {
   return (
     <>
       <svg className="request-trail" width={places.width} height={places.height}>
-        <path className="cut-off" d={wayPathData(way.points)} />
+        <path className="cut-off" d={lineThrough(way.points)} />
       </svg>
       {client === '' ? (
         <Cross point={way.middle} tone="failed" />

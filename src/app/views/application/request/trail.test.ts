@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
-import type { Box } from '../../../base/graph/layout.ts';
-import type { Point } from '../../../base/graph/route.ts';
+import type { Point, Rect } from '../../../base/kit/geometry.ts';
 import type { Places } from '../Places.ts';
 import { legsOf, looseEnd, symptomWay } from './trail.ts';
 
-const BOXES: Readonly<Record<string, Box>> = {
+const BOXES: Readonly<Record<string, Rect>> = {
   browser: { x: 0, y: 20, w: 0, h: 0 },
   service: { x: 100, y: 0, w: 80, h: 40 },
   'ingress:workload': { x: 100, y: 90, w: 40, h: 20 },

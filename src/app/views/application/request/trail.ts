@@ -1,7 +1,6 @@
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
-import type { Box } from '../../../base/graph/layout.ts';
-import type { Point } from '../../../base/graph/route.ts';
+import { middleOf, type Point, type Rect, lineThrough } from '../../../base/kit/geometry.ts';
 import type { Places } from '../Places.ts';
 import { BROWSER, gateKey } from '../Places.ts';
 
@@ -9,7 +8,7 @@ import { BROWSER, gateKey } from '../Places.ts';
 export interface Leg {
   readonly points: readonly Point[];
   readonly dot?: readonly Point[];
-  readonly box?: Box | undefined;
+  readonly box?: Rect | undefined;
   /** The place of its number. */
   readonly number?: Point;
 }
@@ -35,11 +34,10 @@ const STUB = 18;
 const LABEL = { h: 22, mark: 34, letter: 6 };
 
 const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
-const centre = ({ x, y, w, h }: Box): Point => [x + w / 2, y + h / 2];
 
 /** Returns the place of a stop's number: at the lower right corner, or below a disc. Problems and notes are above.
  * The numbers of `later` stops at the same place follow it. */
-function numberAt({ x, y, w, h }: Box, later: number): Point {
+function numberAt({ x, y, w, h }: Rect, later: number): Point {
   if (w <= DISC_MAX) return [x + w / 2, y + h + 12];
   // In a flat tile it would cover the Pod's status.
   return [x + w + (h > DISC_MAX ? -6 : 3) - later * NUMBER_PX, y + h - 2];
@@ -82,7 +80,7 @@ function closest(points: readonly Point[], p: Point): number {
 }
 
 /** Returns the way from a box that leads nowhere. */
-function stub(box: Box | undefined): readonly Point[] {
+function stub(box: Rect | undefined): readonly Point[] {
   if (!box) return [];
   const start: Point = [box.x + box.w, box.y + box.h / 2];
   return [start, [start[0] + STUB, start[1]]];
@@ -138,11 +136,11 @@ class Walk {
     if (!way) {
       const start = stub(places.box(this.#at));
       if (!gate) return { points: start };
-      const [x, y] = centre(gate);
+      const [x, y] = middleOf(gate);
       return { points: start[0] ? [start[0], [x, start[0][1]], [x, y]] : [[x, y]] };
     }
     const from = this.#done;
-    this.#done = Math.max(from, gate ? closest(way, centre(gate)) : lengthOf(way) / 2);
+    this.#done = Math.max(from, gate ? closest(way, middleOf(gate)) : lengthOf(way) / 2);
     return { points: part(way, from, this.#done) };
   }
 
@@ -156,7 +154,7 @@ class Walk {
     const isInside = objectOfRow(from) === objectOfRow(key);
     if (isInside) return { points: [], dot: [number], box, number };
     const way = places.way(from, key);
-    if (!way) return { points: [[box.x - BEFORE, centre(box)[1]]], box, number };
+    if (!way) return { points: [[box.x - BEFORE, middleOf(box)[1]]], box, number };
     // The wire to a Pod of a small card would cross the card's text.
     if (key.startsWith('Pod/') && way.at(-1)![0] > box.x + BEFORE)
       return { points: [], dot: [number], box, number };
@@ -191,7 +189,7 @@ export function symptomWay(
   return middle && { points, middle };
 }
 
-function overlap(a: Box, b: Box): number {
+function overlap(a: Rect, b: Rect): number {
   const w = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
   const h = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y);
   return Math.max(0, w) * Math.max(0, h);
@@ -199,10 +197,10 @@ function overlap(a: Box, b: Box): number {
 
 /** Returns the way to a name that leads nowhere, and its label: below or above the caller, where it covers less. */
 export function looseEnd(
-  caller: Box,
+  caller: Rect,
   name: string,
   { taken, width }: Places,
-): { readonly points: readonly Point[]; readonly label: Box } {
+): { readonly points: readonly Point[]; readonly label: Rect } {
   const x = caller.x + caller.w / 2;
   const w = Math.min(width, LABEL.mark + name.length * LABEL.letter);
   const left = Math.max(0, Math.min(x - w / 2, width - w));
@@ -216,25 +214,8 @@ export function looseEnd(
   return above.covered <= below.covered && above.label.y >= 0 ? above : below;
 }
 
-/** Returns SVG path data for a way, with round corners. */
-export function wayPathData(points: readonly Point[], radius = 10): string {
-  const room = (i: number, j: number): number =>
-    distance(points[i]!, points[j]!) / (j === 0 || j === points.length - 1 ? 1 : 2);
-  const steps = points.map((p, i) => {
-    const [before, after] = [points[i - 1], points[i + 1]];
-    if (!before) return `M${p.join()}${after ? '' : 'h0'}`;
-    if (!after) return `L${p.join()}`;
-    const turn = (p[0] - before[0]) * (after[1] - p[1]) - (p[1] - before[1]) * (after[0] - p[0]);
-    if (Math.abs(turn) < 1) return `L${p.join()}`;
-    const r = Math.min(radius, room(i, i - 1), room(i, i + 1));
-    const towards = (q: Point): string => between(p, q, r / distance(p, q)).join();
-    return `L${towards(before)}A${r},${r} 0 0 ${turn > 0 ? 1 : 0} ${towards(after)}`;
-  });
-  return steps.join('');
-}
-
 /** Returns SVG path data for the outline of a stop. That of a Pod's tile leaves room for its socket. */
-export function stopOutline({ x, y, w, h }: Box, key: string): string {
+export function stopOutline({ x, y, w, h }: Rect, key: string): string {
   const [left, top, right, bottom, middle] = [x + 1, y + 1, x + w - 1, y + h - 1, y + h / 2];
   const isPod = key.startsWith('Pod/');
   const gap = isPod && w > 2 * h ? SOCKET / 2 : 0;
@@ -245,5 +226,5 @@ export function stopOutline({ x, y, w, h }: Box, key: string): string {
     [left, bottom],
   ];
   const radius = key.startsWith('Service/') ? 26 : isPod || key.includes('#') ? 5 : 9;
-  return wayPathData([[left, middle - gap], ...corners, [left, middle + gap]], radius);
+  return lineThrough([[left, middle - gap], ...corners, [left, middle + gap]], radius);
 }

@@ -25,6 +25,8 @@ export interface Card {
 /** The geometry on which the scene is drawn: that of the map, or its own in a presentation. */
 export interface Board {
   readonly width: number;
+  /** The x from which the API line is free for the tray: right of kubectl. */
+  readonly freeFrom?: number;
   /** The font size, which is the unit of all drawings. */
   readonly em: number;
   readonly cards: ReadonlyMap<string, Card>;

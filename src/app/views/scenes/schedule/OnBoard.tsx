@@ -84,9 +84,12 @@ function Ties({ board, ...p }: ShowProps & { board: Board }) {
 
 /** Draws a step on the cards of a board. With `tray` the stages are shown beside the Pod. */
 export function OnBoard({ board, tray, ...p }: ShowProps & { board: Board; tray: boolean }) {
-  const { em, junction, cards, width } = board;
+  const { em, junction, cards, width, freeFrom = 0 } = board;
   const { nodes } = pictureAt(p);
-  const left = Math.max(em, Math.min(junction[0] - SLOT_EM * em, width - TRAY_EM.width * em));
+  const left = Math.max(
+    em,
+    Math.min(Math.max(freeFrom + em / 2, junction[0] - SLOT_EM * em), width - TRAY_EM.width * em),
+  );
   const from: Point = tray ? [left + SLOT_EM * em, junction[1]] : junction;
   const labelsOf = ({ body }: Card) => (tray && body.w > PLUGIN_NAMES_EM * em ? 'both' : 'words');
   return (

@@ -56,5 +56,5 @@ export function mapBoard(show: Show, l: Layout): Board | undefined {
   const junction: Point = [server.lineX, l.apiY];
   const toServer = server.y > own.y ? `M${own.lineX} ${own.y + own.h}V${server.y}` : '';
   const way = `${toServer}M${server.lineX} ${server.y + server.h}V${l.apiY}`;
-  return { width: l.width, em, cards, junction, way };
+  return { width: l.width, freeFrom: l.kubectl.x + l.kubectl.w, em, cards, junction, way };
 }

@@ -5,8 +5,8 @@ import type {
   AppWorkload,
 } from '../../../../../protocol/application.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
-import type { Point } from '../../../../base/graph/route.ts';
+import type { Point, Rect } from '../../../../base/kit/geometry.ts';
+import type { Condition } from '../../../../base/draw/things.ts';
 import type { MarkName } from '../../../../base/kit/marks.ts';
 import type { Workload } from '../../../../base/stores/workloads.ts';
 import type { Text, Tone } from './text.ts';
@@ -52,7 +52,7 @@ export interface Thing {
     | 'gate'
     | 'item'
     | 'note';
-  readonly box: Box;
+  readonly box: Rect;
   /** The column in which the arrow keys find it. */
   readonly column: number;
   readonly key?: string;
@@ -74,6 +74,8 @@ export interface Thing {
   readonly icon?: Icon;
   readonly chip?: Workload | undefined;
   readonly mark?: MarkName;
+  /** Set for a Pod. */
+  readonly condition?: Condition;
   /** Sizes that the stylesheet of its shape reads as custom properties, px. */
   readonly sizes?: Readonly<Record<string, number>>;
   /** It has a button that sends a request. */

@@ -1,8 +1,7 @@
 import type { AppNamespace } from '../../../../../protocol/application.ts';
 import { plainText } from '../../../../../protocol/markup.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
-import type { Point } from '../../../../base/graph/route.ts';
+import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import type { Form, Setting, Sign, Thing, Wire } from './Drawing.ts';
 import type { Port } from './router.ts';
 import type { Text, Tone } from './text.ts';
@@ -52,9 +51,9 @@ export class Sheet {
   readonly things: Thing[] = [];
   readonly wires: Wire[] = [];
   readonly signs: Sign[] = [];
-  readonly fences: Box[] = [];
+  readonly fences: Rect[] = [];
   /** What wires must avoid. It includes the room that is kept for Pods. */
-  readonly blocks: Box[] = [];
+  readonly blocks: Rect[] = [];
   readonly streets: number[] = [];
   /** Ports by key: for calls that arrive, for routes that arrive from above, and for both that leave. */
   readonly ins = new Map<string, Port>();
@@ -66,7 +65,7 @@ export class Sheet {
   /** The Gateways, to which the browser has a wire. */
   readonly entries: { readonly key: string; readonly works: boolean }[] = [];
   /** Boxes of gates, and of objects that are drawn as a part of something else. */
-  readonly boxes = new Map<string, Box>();
+  readonly boxes = new Map<string, Rect>();
   /** The lines between two keys, by `from>to`. */
   readonly ways = new Map<string, readonly Point[]>();
   /** The pairs of keys that a wire joins. */
@@ -119,7 +118,7 @@ export class Sheet {
   }
 
   /** Adds a thing. The problems at its key are its description. */
-  put(thing: Thing): Box {
+  put(thing: Thing): Rect {
     const { language } = this.setting;
     const says = this.findingsAt(thing.key ?? '').map((f) => f.says[language]);
     const description = plainText(says.join(' '));
@@ -128,7 +127,7 @@ export class Sheet {
   }
 
   /** Adds text without a box around it. */
-  note(id: string, text: Text, [x, y]: Point): Box {
+  note(id: string, text: Text, [x, y]: Point): Rect {
     const box = { x, y, w: text.w, h: text.h };
     if (text.h > 0) this.put({ id, shape: 'note', box, text, column: -1 });
     return box;

@@ -1,5 +1,5 @@
 import type { AppGauge, AppWorkload } from '../../../../../protocol/application.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
+import type { Rect } from '../../../../base/kit/geometry.ts';
 import type { Thing } from './Drawing.ts';
 import { type Sheet, toneOf } from './Sheet.ts';
 import { GAUGE_TILES, TILES_MAX } from './Slots.ts';
@@ -20,7 +20,7 @@ const BELOW_PLAYED = 5;
 
 export interface Card {
   readonly workload: AppWorkload;
-  readonly box: Box;
+  readonly box: Rect;
   readonly seats: readonly Seat[];
   /** The y of its first tile's wires. */
   readonly first: number;
@@ -75,7 +75,7 @@ function gaugeOf(sheet: Sheet, g: AppGauge, width: number) {
   };
 }
 
-function drawGauge(sheet: Sheet, w: AppWorkload, at: Omit<Box, 'h'>, column: number): number {
+function drawGauge(sheet: Sheet, w: AppWorkload, at: Omit<Rect, 'h'>, column: number): number {
   if (!w.gauge) return 0;
   const { key, uid, ratio } = w.gauge;
   const texts = gaugeOf(sheet, w.gauge, at.w);
@@ -89,7 +89,7 @@ function drawGauge(sheet: Sheet, w: AppWorkload, at: Omit<Box, 'h'>, column: num
 }
 
 /** Draws the last line of a card that a stand-in plays, and returns its height. */
-function drawPlayed(sheet: Sheet, w: AppWorkload, at: Omit<Box, 'h'>): number {
+function drawPlayed(sheet: Sheet, w: AppWorkload, at: Omit<Rect, 'h'>): number {
   if (!w.isPlayed) return 0;
   const text = wrap([[span(sheet.setting.t('played'), 'dim')]], at.w);
   sheet.put({
@@ -107,7 +107,7 @@ function drawPlayed(sheet: Sheet, w: AppWorkload, at: Omit<Box, 'h'>): number {
 export function drawCard(
   sheet: Sheet,
   w: AppWorkload,
-  { x, y, w: width, column }: Omit<Box, 'h'> & { column: number },
+  { x, y, w: width, column }: Omit<Rect, 'h'> & { column: number },
   kept: number,
 ): Card {
   const tiles = { x: x + TILE_INSET, w: width - 2 * TILE_INSET };

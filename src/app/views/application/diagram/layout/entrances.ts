@@ -1,5 +1,5 @@
 import type { AppEntrance, AppRoute } from '../../../../../protocol/application.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
+import type { Rect } from '../../../../base/kit/geometry.ts';
 import type { Thing } from './Drawing.ts';
 import { nameInKey } from './keys.ts';
 import { LANE, leftPort, toneOf, type Column, type Sheet, verticalPort } from './Sheet.ts';
@@ -92,7 +92,7 @@ function drawEntrance(
   e: AppEntrance,
   column: Column,
   at: { y: number; w: number },
-): Box {
+): Rect {
   const { x } = column;
   const { y } = at;
   const room = at.w - BESIDE_TEXT;
@@ -110,7 +110,7 @@ function drawEntrance(
   return box;
 }
 
-function drawController(sheet: Sheet, e: AppEntrance, box: Box): void {
+function drawController(sheet: Sheet, e: AppEntrance, box: Rect): void {
   const { t, reached, findings } = sheet.setting;
   const x = box.x + box.w + NOTE.gap;
   const room = sheet.width - RIGHT_MARGIN - x;

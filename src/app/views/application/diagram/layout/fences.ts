@@ -1,6 +1,6 @@
 import type { AppGate, AppPeer, AppWorkload } from '../../../../../protocol/application.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
-import type { Point } from '../../../../base/graph/route.ts';
+import type { Point } from '../../../../base/kit/geometry.ts';
 import { gateKey } from '../../Places.ts';
 import type { Card } from './cards.ts';
 import { dropsAll } from './drops.ts';

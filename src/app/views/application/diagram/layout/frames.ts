@@ -193,11 +193,9 @@ function single(frame: Frame, ranking: Ranking, isWhole: boolean): Sheet {
 
 /** Returns the drawing that keeps the most room for tiles within the height. */
 function fitted(frame: Frame, grid: Grid, isWhole: boolean): Sheet {
-  // A flat drawing scrolls anyway, so it does not give up the room for a third Pod.
-  const least = grid.isFlat && !frame.gateways ? 3 : 1;
   for (let kept = TILES_MAX; ; kept--) {
     const sheet = full(frame, { ...grid, kept, isSingle: false, isWhole });
-    if (sheet.height + (frame.gateways ? CLASS_H : 0) <= frame.setting.height || kept === least)
+    if (sheet.height + (frame.gateways ? CLASS_H : 0) <= frame.setting.height || kept === 1)
       return sheet;
   }
 }

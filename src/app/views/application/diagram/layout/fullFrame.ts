@@ -1,5 +1,5 @@
 import type { AppWorkload } from '../../../../../protocol/application.ts';
-import type { Point } from '../../../../base/graph/route.ts';
+import type { Point } from '../../../../base/kit/geometry.ts';
 import { type Card, drawCard } from './cards.ts';
 import { drawEntrances } from './entrances.ts';
 import { drawFence, FENCE_GAP, platesHeight, platesOf, plateX } from './fences.ts';

@@ -10,6 +10,7 @@ import { type Direction, move } from '../moves.ts';
 import type { Setting } from './Drawing.ts';
 import { placesOf, stack } from './places.ts';
 import { segmentsOf } from './router.ts';
+import { largestScaled, LEGIBLE } from './scales.ts';
 import type { Sheet } from './Sheet.ts';
 import { Sheets } from './Sheets.ts';
 import { Slots } from './Slots.ts';
@@ -317,6 +318,56 @@ describe('forms', () => {
 
   it('are searched by name and label', () => {
     expect(matchesOf(many, 'APP=db')).toEqual(['Deployment/shop/db', 'Service/shop/db']);
+  });
+});
+
+describe('in its panel', () => {
+  const scaled = (facts: Application, width: number, height: number, most = 2) => {
+    const draw = (room: Partial<Setting>) => stack(drawAll(facts, room));
+    const { frames, room } = largestScaled({ width, height }, { usual: 1, most }, draw);
+    const sheets = frames.map((frame) => frame.sheet);
+    expect(sheets.flatMap(diagramFaults)).toEqual([]);
+    const drawn = placesOf(frames);
+    const zoom = Math.min(width / drawn.width, height / Math.max(drawn.height, room.height));
+    const boxes = (shape: string) =>
+      sheets.flatMap((s) => s.things.flatMap((t) => (t.shape === shape ? t.box : [])));
+    return { zoom, boxes };
+  };
+  const lone = (ends: string): Application => {
+    const [ns] = shop([workload('web', ends.split(''))], []).namespaces;
+    return { namespaces: [{ ...ns!, entrances: [], shelf: [] }], calls: [] };
+  };
+
+  it.each([
+    [656, 530, LEGIBLE],
+    [742, 575, 1],
+    [1280, 860, 1.3],
+  ])(
+    'three tiers are drawn in full at %i × %i, with a zoom of at least %f',
+    (width, height, least) => {
+      const { zoom, boxes } = scaled(SHOP, width, height);
+      expect(boxes('tile')).toHaveLength(6);
+      expect(zoom).toBeGreaterThanOrEqual(least);
+    },
+  );
+
+  it('a Service lies beside its Pods in a wide one, and above them in a high one', () => {
+    const isSideways = (width: number, height: number): boolean => {
+      const { zoom, boxes } = scaled(lone('abcd'), width, height);
+      const [pill, card] = [boxes('pill')[0]!, boxes('card')[0]!];
+      expect([boxes('tile').length, zoom > 1]).toEqual([4, true]);
+      return card.x > pill.x + pill.w && card.y < pill.y + pill.h;
+    };
+    expect([isSideways(1200, 460), isSideways(700, 800)]).toEqual([true, false]);
+  });
+
+  it('two Namespaces share the height', () => {
+    const { namespaces } = lone('a');
+    const other = JSON.parse(
+      JSON.stringify(namespaces).replaceAll('shop', 'other'),
+    ) as typeof namespaces;
+    const { zoom } = scaled({ namespaces: [...namespaces, ...other], calls: [] }, 1000, 420);
+    expect(zoom).toBeGreaterThanOrEqual(1);
   });
 });
 

@@ -1,6 +1,6 @@
 import type { AppCall } from '../../../../../protocol/application.ts';
 import { objectOfRow } from '../../../../../protocol/gateways.ts';
-import type { Point } from '../../../../base/graph/route.ts';
+import type { Point } from '../../../../base/kit/geometry.ts';
 import { BROWSER } from '../../Places.ts';
 import type { Wire } from './Drawing.ts';
 import { needsCross } from './drops.ts';

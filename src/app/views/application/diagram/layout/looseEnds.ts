@@ -1,9 +1,8 @@
 import type { AppCall } from '../../../../../protocol/application.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
+import { overlaps, type Rect } from '../../../../base/kit/geometry.ts';
 import type { Setting } from './Drawing.ts';
 import type { Cell } from './grid.ts';
 import { nameInKey, namespaceInKey } from './keys.ts';
-import { intersect } from './router.ts';
 import { type Column, leftPort, rightPort, type Sheet, SMALL_H, toneOf } from './Sheet.ts';
 import { shownCalls } from './spoken.ts';
 import { rich, span, type Tone, wrap } from './text.ts';
@@ -45,7 +44,7 @@ function textOf(sheet: Sheet, call: AppCall, width: number) {
   return wrap([[name], state, ...(where.length > 0 ? [where] : [])], width - BESIDE_TEXT);
 }
 
-function boxOf(sheet: Sheet, call: AppCall, column: Column, y: number): Box {
+function boxOf(sheet: Sheet, call: AppCall, column: Column, y: number): Rect {
   const inset = sheet.form === 'full' && column.w > WIDTH_MAX - 2 * INSET ? INSET : 0;
   const w = Math.min(column.w - 2 * inset, WIDTH_MAX);
   return { x: column.x + inset, y, w, h: Math.max(SMALL_H, textOf(sheet, call, w).h + 12) };
@@ -105,7 +104,7 @@ export function drawLooseEnds(
     const column = columns[cell.column]!;
     const high = { ...boxOf(sheet, call, column, free ?? top), x: column.x, w: column.w };
     const fits =
-      high.y + high.h + GAP <= top && !sheet.blocks.some((block) => intersect(block, high));
+      high.y + high.h + GAP <= top && !sheet.blocks.some((block) => overlaps(block, high));
     const y = fits ? high.y : (ends.get(column) ?? top) + GAP;
     const end = drawLooseEnd(sheet, call, {
       column,

@@ -1,7 +1,6 @@
 import type { AppCall, AppService } from '../../../../../protocol/application.ts';
 import { can } from '../../../../base/stores/realStore.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
-import type { Point } from '../../../../base/graph/route.ts';
+import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import type { Thing } from './Drawing.ts';
 import { BESIDE_TEXT, DISC_X, USUAL_W } from './entrances.ts';
 import { nameInKey } from './keys.ts';
@@ -138,7 +137,7 @@ function drawPill(
   s: AppService,
   column: Column,
   [x, y]: readonly [number, number],
-): Box {
+): Rect {
   const room = column.x + column.w - x;
   const head = [span(`${s.name} `, 'name'), span('Service', 'dim')];
   const text = wrap([head, ...portLines(sheet, s), typeLine(sheet, s)], room - BESIDE_TEXT);

@@ -1,11 +1,16 @@
 import { objectOfRow } from '../../../../../protocol/gateways.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
-import { type Point, rectBetween } from '../../../../base/kit/geometry.ts';
+import {
+  middleOf,
+  overlaps,
+  rectBetween,
+  type Point,
+  type Rect,
+} from '../../../../base/kit/geometry.ts';
 import { BROWSER, type Places } from '../../Places.ts';
 import type { Sign, Wire } from './Drawing.ts';
 import { namespaceInKey } from './keys.ts';
 import { fromPod } from './links.ts';
-import { between, findWire, intersect, joined, segmentsOf, straighten } from './router.ts';
+import { between, findWire, joined, segmentsOf, straighten } from './router.ts';
 import type { Sheet } from './Sheet.ts';
 
 const GATE = /^(?:in|e)gress:/;
@@ -16,19 +21,26 @@ export interface Placed {
   readonly top: number;
 }
 
+/** The room below an open frame. */
+export const FRAME_GAP = 6;
+
 /** Puts frames one below the other. */
 export function stack(sheets: readonly Sheet[]): Placed[] {
   let next = 0;
   return sheets.map((sheet) => {
     const top = next + sheet.above;
-    next = top + sheet.height + (sheet.form === 'folded' ? 0 : 6);
+    next = top + sheet.height + (sheet.form === 'folded' ? 0 : FRAME_GAP);
     return { sheet, top };
   });
 }
 
+export function heightOf(frames: readonly Placed[]): number {
+  const last = frames.at(-1);
+  return last ? last.top + last.sheet.height : 0;
+}
+
 const shifted = (points: readonly Point[], top: number): Point[] =>
   points.map(([x, y]) => [x, y + top]);
-const centre = ({ x, y, w, h }: Box): Point => [x + w / 2, y + h / 2];
 
 /** Returns the x of the lane that runs beside all frames. */
 const marginOf = ({ sheet }: Placed): number => sheet.left / 2;
@@ -53,7 +65,7 @@ export function leadOf(frames: readonly Placed[], frame: Placed): Point[] {
   return straighten([origin, [origin[0], y], [x, y], [x, end], [door[0], end]]);
 }
 
-function boxIn({ sheet, top }: Placed, key: string): Box {
+function boxIn({ sheet, top }: Placed, key: string): Rect {
   const own = sheet.boxes.get(key) ?? sheet.things.find((thing) => thing.key === key)?.box;
   const workload = GATE.test(key) && sheet.things.find((t) => t.key === key.replace(GATE, ''))?.box;
   if (!own && objectOfRow(key) !== key) return boxIn({ sheet, top }, objectOfRow(key));
@@ -85,7 +97,7 @@ function wayIn(sheet: Sheet, from: string, to: string): readonly Point[] | undef
 function wayOut(frame: Placed, key: string): Point[] {
   const { sheet, top } = frame;
   const port = sheet.ins.get(key) ?? sheet.outs.get(ownerIn(sheet, key));
-  const [x, y] = centre(boxIn(frame, key));
+  const [x, y] = middleOf(boxIn(frame, key));
   // A way ends before a folded row, not across its text.
   if (!port)
     return [
@@ -131,7 +143,7 @@ function wayAcross(
   );
   const streets = frames.flatMap(({ sheet, top }) => [top, ...sheet.streets.map((y) => y + top)]);
   const line = findWire({ from, to, ...between(start, end) }, { blocks, streets });
-  if (segmentsOf(line).some((s) => blocks.some((block) => intersect(s, block)))) return undefined;
+  if (segmentsOf(line).some((s) => blocks.some((block) => overlaps(s, block)))) return undefined;
   return straighten([...shifted(drawn, a.top), ...joined(start, line, end)]);
 }
 
@@ -145,7 +157,7 @@ function wayByService(sheet: Sheet, from: string, pod: string): Point[] | undefi
 }
 
 /** Returns boxes around the signs and the wires of a frame, except its tethers. */
-function inkOf({ wires, signs }: Sheet): Box[] {
+function inkOf({ wires, signs }: Sheet): Rect[] {
   const segments = wires
     .filter((wire) => wire.look !== 'tether')
     .flatMap(({ points }) => points.slice(1).map((end, i) => rectBetween(points[i]!, end)));
@@ -185,10 +197,9 @@ export function placesOf(frames: readonly Placed[]): Places {
     const start = a ? wayOff(a, from, to) : [origin, [marginOf(b), origin[1]] as Point];
     return straighten([...start, ...wayOut(b, to).reverse()]);
   };
-  const last = frames.at(-1);
   return {
     width: Math.max(0, ...frames.map((frame) => frame.sheet.width)),
-    height: last ? last.top + last.sheet.height : 0,
+    height: heightOf(frames),
     box(key) {
       if (key === BROWSER) return { x: origin[0], y: origin[1], w: 0, h: 0 };
       const frame = frameOf(key);

@@ -1,5 +1,5 @@
 import type { AppEndpoint, AppSocket } from '../../../../../protocol/application.ts';
-import type { Point } from '../../../../base/graph/route.ts';
+import type { Point } from '../../../../base/kit/geometry.ts';
 import { gateKey } from '../../Places.ts';
 import type { Card } from './cards.ts';
 import type { Sign } from './Drawing.ts';

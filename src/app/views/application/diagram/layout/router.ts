@@ -1,5 +1,4 @@
-import type { Box } from '../../../../base/graph/layout.ts';
-import type { Point } from '../../../../base/graph/route.ts';
+import { overlaps, type Point, type Rect } from '../../../../base/kit/geometry.ts';
 
 /** Where a wire may join a thing. */
 export interface Port {
@@ -11,7 +10,7 @@ export interface Port {
 
 /** The free ways of a frame. */
 interface Ground {
-  readonly blocks: readonly Box[];
+  readonly blocks: readonly Rect[];
   /** The y of the horizontal lanes. */
   readonly streets: readonly number[];
 }
@@ -43,18 +42,14 @@ export function straighten(points: readonly Point[]): Point[] {
 }
 
 /** Returns the straight parts of a line as boxes without width or without height. */
-export function segmentsOf(points: readonly Point[]): Box[] {
+export function segmentsOf(points: readonly Point[]): Rect[] {
   return points.slice(1).map(([x, y], i) => {
     const [u, v] = points[i]!;
     return { x: Math.min(x, u), y: Math.min(y, v), w: Math.abs(x - u), h: Math.abs(y - v) };
   });
 }
 
-export function intersect(a: Box, b: Box): boolean {
-  return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
-}
-
-function runTogether(a: Box, b: Box): boolean {
+function runTogether(a: Rect, b: Rect): boolean {
   if (a.w === 0 && b.w === 0)
     return Math.abs(a.x - b.x) < 4 && a.y <= b.y + b.h && b.y <= a.y + a.h;
   return a.h + b.h === 0 && Math.abs(a.y - b.y) < 4 && a.x <= b.x + b.w && b.x <= a.x + a.w;
@@ -79,14 +74,14 @@ function candidates({ start, end, lanes }: Wanted, streets: readonly number[], c
 export function findWire(
   wanted: Wanted,
   ground: Ground,
-  others: readonly Box[] = [],
+  others: readonly Rect[] = [],
   count = STREETS_TRIED,
 ): Point[] {
   const all = candidates(wanted, ground.streets, count);
   let best = { points: all[0]!.points, cost: Infinity };
   for (const { points, parts, cost } of all) {
     if (cost >= best.cost) break;
-    if (parts.some((s) => ground.blocks.some((block) => intersect(s, block)))) continue;
+    if (parts.some((s) => ground.blocks.some((block) => overlaps(s, block)))) continue;
     const shared = parts.filter((s) => others.some((other) => runTogether(s, other))).length;
     if (cost + shared * SHARED < best.cost) best = { points, cost: cost + shared * SHARED };
   }
@@ -102,7 +97,7 @@ export function findWires(all: readonly Wanted[], ground: Ground): readonly Poin
   const question = JSON.stringify([all, ground.blocks, ground.streets]);
   const known = found.get(question);
   if (known) return known;
-  const parts: Box[][] = [];
+  const parts: Rect[][] = [];
   const wires = all.map((wanted) => {
     const others = parts.filter((_, i) => all[i]!.from !== wanted.from && all[i]!.to !== wanted.to);
     const points = findWire(wanted, ground, others.flat());

@@ -1,21 +1,24 @@
 import { ZOOM_MAX } from '../../../../base/graph/focus.ts';
-import type { Room } from '../../../../base/graph/layout.ts';
+import type { Size } from '../../../../base/kit/geometry.ts';
 import { SINGLE_BELOW } from './frames.ts';
-import type { Placed } from './places.ts';
+import { FRAME_GAP, heightOf, type Placed } from './places.ts';
 
 /** At this scale the smallest text has 11 px. */
 export const LEGIBLE = 0.92;
 /** The width that three columns need at full size. */
 const THREE_COLUMNS = 720;
 /** The ratio between two scales that are tried. */
-const STEP = 1.12;
+const STEP = 1.1;
 /** An enlarged card keeps room for so many Pods, so that the first scaling moves nothing. */
 const KEPT_LEAST = 3;
+
+/** More open frames than this do not fit however low they are drawn. */
+const SHARING_MAX = 3;
 
 /** Frames, and the room that they were laid out in. */
 export interface Scaled {
   readonly frames: readonly Placed[];
-  readonly room: Room;
+  readonly room: Size;
 }
 
 function isRoomy({ frames, room }: Scaled): boolean {
@@ -26,22 +29,33 @@ function isRoomy({ frames, room }: Scaled): boolean {
   });
 }
 
+/** Lays the frames out in a room. The open ones leave the folded rows their height, and share the rest if they must. */
+function laidOut(room: Size, draw: (room: Size) => readonly Placed[]): Scaled {
+  const frames = draw(room);
+  if (heightOf(frames) <= room.height) return { frames, room };
+  const folded = frames.filter(({ sheet }) => sheet.form === 'folded');
+  const left = folded.reduce((rest, { sheet }) => rest - sheet.height, room.height - FRAME_GAP);
+  const open = frames.length - folded.length;
+  if (open === 0 || open > SHARING_MAX || left < room.height / 2) return { frames, room };
+  const lower = draw({ ...room, height: Math.floor(left / open) });
+  const keepsForms = lower.every(({ sheet }, i) => sheet.form === frames[i]!.sheet.form);
+  return { frames: keepsForms ? lower : frames, room };
+}
+
 /**
  * Lays the frames out in the smallest room in which they lose nothing; the camera then enlarges that
  * room to the panel. The scale is between `usual` and `most`, or less where three columns need that.
  */
 export function largestScaled(
-  panel: Room,
+  panel: Size,
   { usual, most }: { readonly usual: number; readonly most: number },
-  draw: (room: Room) => readonly Placed[],
+  draw: (room: Size) => readonly Placed[],
 ): Scaled {
-  const at = (scale: number): Scaled => {
-    const room = {
-      width: Math.floor(panel.width / scale),
-      height: Math.floor(panel.height / scale),
-    };
-    return { frames: draw(room), room };
-  };
+  const at = (scale: number): Scaled =>
+    laidOut(
+      { width: Math.floor(panel.width / scale), height: Math.floor(panel.height / scale) },
+      draw,
+    );
   const least = Math.max(LEGIBLE, Math.min(usual, panel.width / THREE_COLUMNS));
   const first = at(least);
   if (!isRoomy(first)) return first;

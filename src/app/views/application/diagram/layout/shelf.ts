@@ -1,7 +1,6 @@
 import type { AppShelfItem, AppUse, AppWorkload } from '../../../../../protocol/application.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
-import type { Point } from '../../../../base/graph/route.ts';
+import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import type { Card } from './cards.ts';
 import type { Thing, Wire } from './Drawing.ts';
 import { rowsOf } from './grid.ts';
@@ -28,7 +27,7 @@ export interface User {
   readonly workload: AppWorkload;
   readonly column: number;
   readonly port: (n: number) => Port;
-  readonly box: Box;
+  readonly box: Rect;
   /** The first y below the card's room. */
   readonly free: number;
 }

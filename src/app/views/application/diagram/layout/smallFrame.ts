@@ -1,8 +1,7 @@
 import type { AppEntrance, AppService, AppWorkload } from '../../../../../protocol/application.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
+import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import { podMark } from '../../../../base/graph/podMark.ts';
-import type { Point } from '../../../../base/graph/route.ts';
 import { gateKey } from '../../Places.ts';
 import { workloadThing } from './cards.ts';
 import { entranceThing } from './entrances.ts';
@@ -63,7 +62,7 @@ function drawSmallCard(
   w: AppWorkload,
   column: Column,
   at: { y: number; services: readonly AppService[] },
-): Box {
+): Rect {
   const others = at.services.filter((s) => s.name !== w.name);
   const named = others.map((s) => [span('Service ', 'dim'), span(s.name, 'plain')]);
   const text = wrap([[span(w.name, 'label')], ...named], column.w - BESIDE_NAME);
@@ -98,7 +97,7 @@ function drawDisc(
   sheet: Sheet,
   s: AppService,
   column: Column,
-  on: { y: number; cards: Map<AppWorkload, Box> },
+  on: { y: number; cards: Map<AppWorkload, Rect> },
 ) {
   const box = { x: column.x - DISC / 2, y: on.y - DISC / 2, w: DISC, h: DISC };
   const [[first] = []] = on.cards;
@@ -147,7 +146,7 @@ function drawUnit(sheet: Sheet, unit: Unit, column: Column, top: number): number
   if (entrance) return drawLone(sheet, entrance, column, top);
   if (key) return drawStandIn(sheet, key, column, top);
   if (unit.workloads.length === 0) return drawLone(sheet, unit.services[0]!, column, top);
-  const cards = new Map<AppWorkload, Box>();
+  const cards = new Map<AppWorkload, Rect>();
   let y = top;
   for (const w of unit.workloads) {
     const box = drawSmallCard(sheet, w, column, {

@@ -1,5 +1,5 @@
 import type { AppShelfItem } from '../../../../../protocol/application.ts';
-import { intersect } from './router.ts';
+import { overlaps } from '../../../../base/kit/geometry.ts';
 import { FRAME_PADDING, type Sheet, verticalPort } from './Sheet.ts';
 import {
   howUsed,
@@ -65,7 +65,7 @@ function isClear(sheet: Sheet, drops: readonly Drop[], top: number): boolean {
   const boxes = [...sheet.blocks, ...sheet.things.map((thing) => thing.box)];
   return drops.every(({ x, user: { free } }, i) => {
     const line = { x, y: free, w: 0, h: Math.max(0, top - free) };
-    return x - (drops[i - 1]?.x ?? 0) > TETHERS_APART && !boxes.some((box) => intersect(line, box));
+    return x - (drops[i - 1]?.x ?? 0) > TETHERS_APART && !boxes.some((box) => overlaps(line, box));
   });
 }
 

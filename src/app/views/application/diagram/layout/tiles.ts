@@ -1,6 +1,6 @@
 import type { AppPod, AppWorkload } from '../../../../../protocol/application.ts';
 import { podNameEnd, shortPodName } from '../../../../../protocol/podName.ts';
-import type { Box } from '../../../../base/graph/layout.ts';
+import type { Rect } from '../../../../base/kit/geometry.ts';
 import { podMark } from '../../../../base/graph/podMark.ts';
 import { shortName } from '../../../../base/kit/shortName.ts';
 import type { Thing } from './Drawing.ts';
@@ -33,7 +33,7 @@ const COUNTED = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'Replication
 /** A Pod with the row of the card in which it is drawn. */
 export interface Seat {
   readonly pod: AppPod;
-  readonly box: Box;
+  readonly box: Rect;
   /** The y at which wires meet it. */
   readonly y: number;
   readonly isTile: boolean;
@@ -130,16 +130,15 @@ function podThing(sheet: Sheet, pod: AppPod, w: AppWorkload) {
     within: w.kind === 'Pod' ? undefined : w.key,
     level: w.kind === 'Pod' ? 2 : 3,
     mark: podMark(pod),
+    condition: { class: pod.class, status: pod.status },
     label: spokenPod(pod, sheet.setting),
     tone: pod.class === 'failed' ? 'red' : isTroubled(pod) ? toneOf(findings) : undefined,
   } satisfies Partial<Thing>;
 }
 
-function tileLook(pod: AppPod, text: Text, box: Box): string[] {
+function tileLook(pod: AppPod, text: Text, box: Rect): string[] {
   return [
     pod.sockets.length > 0 ? 'socketed' : '',
-    pod.class === 'progress' ? 'busy' : '',
-    !pod.node || pod.class === 'leaving' || pod.class === 'unknown' ? 'dashed' : '',
     pod.version && pod.updated ? 'fresh' : '',
     text.h > box.h - 4 ? 'dense' : '',
   ];
@@ -165,12 +164,12 @@ export function slotCount(sheet: Sheet, w: AppWorkload): number {
   return Math.max(1, taken, COUNTED.has(w.kind) ? w.wanted : 0);
 }
 
-interface Room extends Box {
+interface Room extends Rect {
   readonly column: number;
   readonly pitch: number;
 }
 
-function drawSlot(sheet: Sheet, w: AppWorkload, box: Box, i: number): void {
+function drawSlot(sheet: Sheet, w: AppWorkload, box: Rect, i: number): void {
   const { t } = sheet.setting;
   const isMissing = COUNTED.has(w.kind) && w.pods.length < w.wanted;
   const isEmpty = i === 0 && w.pods.length === 0 && !isMissing;
@@ -182,7 +181,7 @@ function drawSlot(sheet: Sheet, w: AppWorkload, box: Box, i: number): void {
 }
 
 /** Draws a cross on a tile's upper edge for each failed probe that led to its restart. */
-function drawProbeCrosses(sheet: Sheet, { key }: AppPod, box: Box): void {
+function drawProbeCrosses(sheet: Sheet, { key }: AppPod, box: Rect): void {
   const finding = sheet.setting.findings.find((f) => f.failedProbes && f.pods.includes(key));
   if (!finding) return;
   const size = Math.min(finding.failedProbes!, CROSSES_MAX);
@@ -199,7 +198,7 @@ function drawMarks(
   const across = Math.floor(room.w / MARK_PITCH);
   const places = across * Math.floor(room.h / MARK_PITCH);
   const shown = pods.length > places ? places - 2 : pods.length;
-  const boxAt = (i: number): Box => ({
+  const boxAt = (i: number): Rect => ({
     x: room.x + 2 + (i % across) * MARK_PITCH,
     y: room.y + Math.floor(i / across) * MARK_PITCH,
     w: MARK,

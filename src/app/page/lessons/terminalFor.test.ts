@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import type { Lesson } from '../../../lessons/Lesson.ts';
+import { terminalFor } from './terminalFor.ts';
+
+const task = (commands: readonly string[], rest = {}) => ({
+  panel: 'terminal',
+  solution: commands.map((run) => ({ run })),
+  ...rest,
+});
+const GET = 'kubectl get pods';
+
+it.each([
+  ['one command', [task([GET])], 'small'],
+  ['two commands', [task([GET, GET])], 'large'],
+  ['work on a node', [task(['ssh worker-1 reboot'])], 'large'],
+  ['a hidden cause', [task([GET], { causes: 'hidden' })], 'large'],
+  [
+    'a later task, which keeps the room',
+    [task([GET]), task([GET, GET], { panel: undefined })],
+    'small',
+  ],
+  ['a file', [task([GET], { open: 'web' })], 'none'],
+])('the terminal for %s', (_, tasks, size) => {
+  const lesson = { causes: 'shown', tasks } as unknown as Lesson;
+  expect(terminalFor(lesson, tasks.length - 1)).toBe(size);
+});
