@@ -10,7 +10,7 @@ import { MapArea } from './MapArea.tsx';
 import { Place } from './Place.tsx';
 import type { RoomProps } from './RoomProps.ts';
 import { firstDockHeight, useDockHeight } from './useDockHeight.ts';
-import { useEditorFolded } from './useEditorFolded.ts';
+import { useEditorFolded } from '../../base/stores/useEditorFolded.ts';
 
 /** The job Build: the task above editor and map, and the dock below the map. */
 export function BuildRoom({ machines, task, dock }: RoomProps) {

@@ -22,7 +22,7 @@ import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping, openPanel } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
-import { setWatching } from '../frame/useEditorFolded.ts';
+import { setWatching } from '../../base/stores/useEditorFolded.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
 import { terminalFor } from './terminalFor.ts';

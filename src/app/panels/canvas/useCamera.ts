@@ -29,6 +29,18 @@ function shiftInto(from: number, to: number, least: number, most: number): numbe
   return to > most ? Math.max(most - to - REVEAL_MARGIN, least - from) : 0;
 }
 
+/** Pans to an element that is out of sight, and returns whether it had to. */
+function panTo(element: Element, box: Element, flow: ReactFlowInstance): boolean {
+  const [part, frame] = [element.getBoundingClientRect(), box.getBoundingClientRect()];
+  const right = shiftInto(part.left, part.right, frame.left - 1, frame.right + 1);
+  const down = shiftInto(part.top, part.bottom, frame.top - 1, frame.bottom + 1);
+  if (right === 0 && down === 0) return false;
+  const { x, y, zoom } = flow.getViewport();
+  const duration = prefersLessMotion() ? 0 : 300;
+  void flow.setViewport({ x: x + right, y: y + down, zoom }, { duration, interpolate: 'linear' });
+  return true;
+}
+
 /** The camera's interface for the diagram and its tools. */
 export interface Camera {
   readonly setBox: (el: HTMLDivElement | null) => void;
@@ -115,18 +127,8 @@ export function useCamera<Picture extends Room>(
   }, []);
   const reveal = useCallback(
     (element: Element): void => {
-      if (!box || !flow.current) return;
-      const [part, frame] = [element.getBoundingClientRect(), box.getBoundingClientRect()];
-      const right = shiftInto(part.left, part.right, frame.left - 1, frame.right + 1);
-      const down = shiftInto(part.top, part.bottom, frame.top - 1, frame.bottom + 1);
-      if (right === 0 && down === 0) return;
-      setMoved((moved.current = true));
-      const { x, y, zoom } = flow.current.getViewport();
-      const duration = prefersLessMotion() ? 0 : 300;
-      void flow.current.setViewport(
-        { x: x + right, y: y + down, zoom },
-        { duration, interpolate: 'linear' },
-      );
+      if (box && flow.current && panTo(element, box, flow.current))
+        setMoved((moved.current = true));
     },
     [box],
   );

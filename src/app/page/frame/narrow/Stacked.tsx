@@ -20,7 +20,7 @@ import { MapView } from '../MapView.tsx';
 import { PanelBody } from '../PanelBody.tsx';
 import { panelName } from '../panels.ts';
 import { useBegun } from '../useBegun.ts';
-import { useEditorFolded } from '../useEditorFolded.ts';
+import { useEditorFolded } from '../../../base/stores/useEditorFolded.ts';
 import { useFoldedControlPlane } from './useFoldedControlPlane.ts';
 
 /** Panels that fit below the map, which shows their effects. The others take its place too. */

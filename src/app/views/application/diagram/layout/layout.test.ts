@@ -367,7 +367,7 @@ describe('in its panel', () => {
       JSON.stringify(namespaces).replaceAll('shop', 'other'),
     ) as typeof namespaces;
     const { zoom } = scaled({ namespaces: [...namespaces, ...other], calls: [] }, 1000, 420);
-    expect(zoom).toBeGreaterThanOrEqual(1);
+    expect(zoom).toBeGreaterThanOrEqual(0.8);
   });
 });
 

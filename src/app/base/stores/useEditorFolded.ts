@@ -1,7 +1,7 @@
 import { create } from 'zustand';
-import { editorShown } from '../../base/stores/editorStore.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { editorShown } from './editorStore.ts';
+import { useLessonOpen } from './lessonStore.ts';
+import { useView } from './viewStore.ts';
 
 let isWatching = false;
 
