@@ -11,6 +11,9 @@ const { link: RUN } = JSON.parse(
   readFileSync(new URL('released/14ba4a1.json', import.meta.url), 'utf8'),
 ) as { link: string };
 
+/** A step that hangs fails under its own name. */
+const STEP_LIMIT = { timeout: 120_000 };
+
 const PLAIN = '/?lang=en';
 
 const ready = (page: Page): Promise<void> => page.evaluate(() => window.kubarium.ready);
@@ -82,10 +85,6 @@ class Visitor {
   }
 }
 
-const replaced = async ({ page }: Visitor): Promise<void> => {
-  await page.evaluate(() => window.kubarium.shown().then(window.kubarium.pause));
-};
-
 const STEPS = {
   async edit(visitor) {
     await visitor.type(`echo '# ${visitor.name()}' >> homework.yaml`);
@@ -114,16 +113,22 @@ const STEPS = {
   leaveLesson: (visitor) => visitor.leaveLesson(),
   async open(visitor) {
     await visitor.leaveLesson();
-    const web = () => visitor.page.evaluate(() => window.kubarium.kubectl('get deploy,cm -o name'));
-    await dropFiles(visitor.page.locator('body'), [['run.kubarium', RUN.slice('#run='.length)]]);
-    await expect.poll(async () => (await web()).stdout).toMatch(/^(?![^]*made-)[^]*apps\/web/);
-    await replaced(visitor);
+    const { page } = visitor;
+    const outcome = page.locator('[data-id="note/share"]');
+    for (const close of await outcome.getByRole('button', { name: 'Close' }).all())
+      await close.click();
+    await dropFiles(page.locator('body'), [['run.kubarium', RUN.slice('#run='.length)]]);
+    await expect(outcome).toContainText(
+      /exactly the shared moment|goes otherwise|came out otherwise/,
+    );
   },
   async resize(visitor) {
     await visitor.leaveLesson();
     await new SavedWork(visitor.page).choose('scenario/small');
     await expect(visitor.page).toHaveURL(/scenario=small/);
-    await replaced(visitor);
+    await expect
+      .poll(() => visitor.page.evaluate(() => window.kubarium.kubectl('get deploy,cm -o name')))
+      .toMatchObject({ stdout: 'configmap/kube-root-ca.crt\n' });
   },
   async reload(visitor) {
     await visitor.page.reload();
@@ -172,7 +177,9 @@ async function lookEverywhere(visitor: Visitor): Promise<ReadonlySet<string>> {
     seen.add(open!);
     const next = others.find((id) => !seen.has(id));
     if (!next) return found;
-    await list.follow(list.dialog.locator(`[data-id="${next}"]`).getByText('Open', { exact: true }));
+    await list.follow(
+      list.dialog.locator(`[data-id="${next}"]`).getByText('Open', { exact: true }),
+    );
     await visitor.settle();
   }
 }
@@ -185,13 +192,14 @@ for (const [index, rounds] of SEQUENCES.entries()) {
   }) => {
     test.slow();
     await context.addInitScript(() => {
-      if (window.location.protocol !== 'about:') localStorage.setItem('kubarium.terminal.plain', '1');
+      if (window.location.protocol !== 'about:')
+        localStorage.setItem('kubarium.terminal.plain', '1');
     });
     const visitor = new Visitor(page);
     await visitor.go(`${PLAIN}&scenario=small`);
     for (const step of steps) {
-      await test.step(step, () => STEPS[step](visitor));
-      await keep(visitor.page);
+      await test.step(step, () => STEPS[step](visitor), STEP_LIMIT);
+      await test.step(`store after ${step}`, () => keep(visitor.page), STEP_LIMIT);
     }
     for (const tab of context.pages()) await tab.close();
     await visitor.openTab(PLAIN);

@@ -1,5 +1,3 @@
-import { floatText } from '../floatText.ts';
-
 /** A JSON object. */
 export type Json = Readonly<Record<string, unknown>>;
 
@@ -29,14 +27,4 @@ export function equalJson(x: unknown, y: unknown): boolean {
   }
   for (const k in b) if (b[k] !== undefined) n--;
   return n === 0;
-}
-
-/** Formats a JSON value as Go's %v prints it: `map[a:1 b:[x y]]`. */
-export function goValue(v: unknown): string {
-  if (v === null || v === undefined) return '<nil>';
-  if (Array.isArray(v)) return `[${v.map(goValue).join(' ')}]`;
-  if (typeof v === 'number' && !Number.isInteger(v)) return floatText(v);
-  if (!isMap(v)) return String(v as string | number | boolean);
-  const keys = Object.keys(v).sort();
-  return `map[${keys.map((k) => `${k}:${goValue(v[k])}`).join(' ')}]`;
 }

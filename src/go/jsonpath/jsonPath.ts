@@ -1,5 +1,6 @@
 import { goJson } from '../json/goJson.ts';
-import { goValue, isMap } from '../json/jsonValue.ts';
+import { goValue } from '../json/goValue.ts';
+import { isMap } from '../json/jsonValue.ts';
 import type { Segment, Step } from './jsonPathParse.ts';
 import { parseTemplate } from './jsonPathParse.ts';
 

@@ -1,4 +1,4 @@
-import { goValue } from '../../go/json/jsonValue.ts';
+import { goValue } from '../../go/json/goValue.ts';
 import { attempt, BuildError, inContext, notModelled } from './BuildError.ts';
 import { Resource } from './Resource.ts';
 import type { Root } from './Root.ts';

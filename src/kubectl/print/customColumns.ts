@@ -1,5 +1,5 @@
 import { escapeTerminal } from '../../engine/api/print/escapeTerminal.ts';
-import { goValue } from '../../go/json/jsonValue.ts';
+import { goValue } from '../../go/json/goValue.ts';
 import { KubectlError } from '../client/errors.ts';
 import { JsonPath } from '../../go/jsonpath/jsonPath.ts';
 

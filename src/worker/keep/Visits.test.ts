@@ -1,4 +1,3 @@
-
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { KeepOrder, Resumed } from '../../protocol/keeping.ts';

@@ -11,17 +11,22 @@ import { loadTexts } from './loadTexts.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
-/** Each `NAME.LANGUAGE.json` of the page is the namespace NAME of i18next. */
-const FILES = Object.entries(
-  import.meta.glob<Texts>(['../../**/*.??.json', '!../../*/*/panel.*.json'], { import: 'default' }),
-);
+/** The files of `FIRST_TEXTS`. The list of all others is long, so it loads with the first of them. */
+const FIRST_FILES = import.meta.glob<Texts>('../../**/{faults,frame,canvas,editor,story}.??.json', {
+  import: 'default',
+});
 
 const backend: BackendModule = {
   type: 'backend',
   callbackApi: false,
   init: () => undefined,
   read: async (language: string, namespace: string): Promise<Texts> => {
-    const found = FILES.find(([path]) => path.endsWith(`/${namespace}.${language}.json`));
+    const files = FIRST_TEXTS.includes(namespace)
+      ? FIRST_FILES
+      : (await import('./textFiles.ts')).TEXT_FILES;
+    const found = Object.entries(files).find(([path]) =>
+      path.endsWith(`/${namespace}.${language}.json`),
+    );
     if (!found) throw new Error(`no texts ${namespace}.${language}.json`);
     return found[1]();
   },

@@ -23,7 +23,6 @@ import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping, openPanel } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
 import { scripted } from '../../base/stores/workStore.ts';
-import { setWatching } from '../frame/useEditorFolded.ts';
 import { setWatching } from '../../base/stores/useEditorFolded.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';

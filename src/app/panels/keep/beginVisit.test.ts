@@ -34,7 +34,9 @@ vi.mock('../../base/session/session.ts', () => ({
     },
   },
 }));
-vi.mock('../../base/session/automation.ts', () => ({ automation: { keep: async () => undefined } }));
+vi.mock('../../base/session/automation.ts', () => ({
+  automation: { keep: async () => undefined },
+}));
 
 const PAGE = { selected: '', history: [], namespaces: {} };
 
@@ -154,11 +156,23 @@ describe('the visit of a page', () => {
   it.each<[string, Load, unknown[]]>([
     ['a new tab resumes the newest work', {}, ['newer', 'newer']],
     ['a new tab leaves the visit of an open tab alone', { held: ['newer'] }, ['old', 'old']],
-    ['without work it resumes a plain visit', { held: ['old', 'newer'] }, ['untouched', 'untouched']],
+    [
+      'without work it resumes a plain visit',
+      { held: ['old', 'newer'] },
+      ['untouched', 'untouched'],
+    ],
     ['it never resumes a watched link', { rows: [WATCHED] }, [NEW, undefined]],
     ['it resumes work on a link', { rows: [row('a', 1, true, { isLinked: true })] }, ['a', 'a']],
-    ['it does not resume a lesson', { rows: [row('a', 1, true, { isFromLesson: true })] }, [NEW, undefined]],
-    ['work counts from its last change', { rows: [row('a', 1, true, { at: 9 }), row('b', 2)] }, ['b', 'b']],
+    [
+      'it does not resume a lesson',
+      { rows: [row('a', 1, true, { isFromLesson: true })] },
+      [NEW, undefined],
+    ],
+    [
+      'work counts from its last change',
+      { rows: [row('a', 1, true, { at: 9 }), row('b', 2)] },
+      ['b', 'b'],
+    ],
     ['without locks it copies the work', { hasLocks: false }, [NEW, 'newer']],
     ['a tab resumes its own visit', { tab: own }, ['old', 'old']],
     ['a duplicated tab copies the visit', { tab: own, held: ['old'] }, [NEW, 'old']],
@@ -167,7 +181,11 @@ describe('the visit of a page', () => {
     ['a reload of a link resumes', { ...linked, type: 'reload' }, ['old', 'old']],
     ['the plain URL leads away from a watched run', watching, ['newer', 'newer']],
     ['a reload of a watched run resumes', { ...watching, type: 'reload' }, ['watched', 'watched']],
-    ['a watched run can be chosen', { ...watching, tab: { ...watching.tab, isChosen: true } }, ['watched', 'watched']],
+    [
+      'a watched run can be chosen',
+      { ...watching, tab: { ...watching.tab, isChosen: true } },
+      ['watched', 'watched'],
+    ],
   ])('%s', async (_, how, expected) => {
     const { id, from, started } = await load({ rows: ROWS, ...how });
     expect([id, from]).toEqual(expected);
@@ -223,7 +241,11 @@ describe('work', () => {
   it('outlasts any number of links, of which five are kept', async () => {
     const watched = [4, 5, 6, 7, 8, 9, 10].map((at) => row(`v${at}`, at, false));
     const work = [11, 12, 13, 14, 15, 16].map((at) => row(`w${at}`, at));
-    const page = await load({ search: '?seed=5', rows: [...ROWS, ...watched, ...work], held: ['v4'] });
+    const page = await load({
+      search: '?seed=5',
+      rows: [...ROWS, ...watched, ...work],
+      held: ['v4'],
+    });
     const kept = ['old', 'newer', 'v4', 'v6', 'v7', 'v8', 'v9', 'v10', ...ids(work)];
     expect(ids(await page.stored())).toEqual(kept.sort());
     expect(ordered('forget')).toMatchObject([{ visits: ['v5', 'untouched'] }]);
@@ -271,7 +293,10 @@ describe('work', () => {
       { id: 'newer', at: 2, name: 'newer', isFromLesson: false, openIn: 'otherTab' },
       { id: 'old', at: 1, name: 'Mine', isFromLesson: false, openIn: undefined },
     ]);
-    expect(page.useVisit.getState()).toMatchObject({ saved: [{ id: 'old' }], other: { id: 'old' } });
+    expect(page.useVisit.getState()).toMatchObject({
+      saved: [{ id: 'old' }],
+      other: { id: 'old' },
+    });
     local.set('kubarium.files.1', '{}');
     for (const id of ['old', 'newer']) await page.deleteWork(id);
     expect(await page.names()).toEqual(['newer']);
@@ -283,7 +308,9 @@ describe('work', () => {
     const page = await load({ search: '?lang=ko', rows: ROWS });
     page.writeFile('gone.yaml', 'A');
     await page.deleteOpenWork(page.id);
-    expect(String(page.window.location.assign.mock.calls[0])).toBe('https://kubarium.test/?lang=ko');
+    expect(String(page.window.location.assign.mock.calls[0])).toBe(
+      'https://kubarium.test/?lang=ko',
+    );
     const next = await load({ tab: page.readTab()! });
     expect(ids(await next.stored())).toEqual(['old', 'untouched']);
     expect(next.fileNames()).not.toContain('gone.yaml');
@@ -350,7 +377,10 @@ describe('a cluster that is replaced', () => {
     expect(page.useVisit.getState().saved).toMatchObject([{ name: 'Week 2' }]);
     local.clear();
     const next = await load();
-    expect([next.id, next.useContextOf.getState().namespaces]).toEqual([other!.id, { lab: 'team' }]);
+    expect([next.id, next.useContextOf.getState().namespaces]).toEqual([
+      other!.id,
+      { lab: 'team' },
+    ]);
     expect(next.fileNames()).toContain('homework.yaml');
   });
 

@@ -1,4 +1,4 @@
-import { goValue } from '../../../go/json/jsonValue.ts';
+import { goValue } from '../../../go/json/goValue.ts';
 import type { KubeObject } from '../meta/ObjectMeta.ts';
 import type { TabWriter } from '../../../go/tabWriter.ts';
 import { escapeTerminal } from './escapeTerminal.ts';

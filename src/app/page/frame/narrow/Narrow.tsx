@@ -2,6 +2,7 @@ import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
 import { LateCompare } from '../../../panels/editor/compose/lateCompose.ts';
 import { Headline } from '../../../panels/editor/Headline.tsx';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
+import { late } from '../../../base/kit/late.tsx';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { Clock } from '../clock/Clock.tsx';
 import { ClusterNotes } from '../ClusterNotes.tsx';
@@ -9,8 +10,10 @@ import { ViewBar } from '../ViewBar.tsx';
 import { Head } from './Head.tsx';
 import './narrow.css';
 import { Stacked } from './Stacked.tsx';
-import { Tabbed } from './Tabbed.tsx';
 import { useHeightAboveKeys } from './useHeightAboveKeys.ts';
+
+/** Few visits begin with Details on a phone. */
+const Tabbed = late(async () => (await import('./Tabbed.tsx')).Tabbed);
 
 /** The frame of a phone, and of any window that is enlarged. */
 export function Narrow({ machines }: { machines: ExpectedMachines }) {
