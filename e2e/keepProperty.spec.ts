@@ -114,7 +114,7 @@ const STEPS = {
   async open(visitor) {
     await visitor.leaveLesson();
     const { page } = visitor;
-    const outcome = page.locator('[data-id="note/share"]');
+    const outcome = page.locator('.share-tell');
     for (const close of await outcome.getByRole('button', { name: 'Close' }).all())
       await close.click();
     await dropFiles(page.locator('body'), [['run.kubarium', RUN.slice('#run='.length)]]);

@@ -41,18 +41,6 @@ function panTo(element: Element, box: Element, flow: ReactFlowInstance): boolean
   return true;
 }
 
-/** Pans to an element that is not wholly within the box. Returns whether it had to. */
-function panTo(element: Element, box: Element, flow: ReactFlowInstance): boolean {
-  const [part, frame] = [element.getBoundingClientRect(), box.getBoundingClientRect()];
-  const right = shiftInto(part.left, part.right, frame.left - 1, frame.right + 1);
-  const down = shiftInto(part.top, part.bottom, frame.top - 1, frame.bottom + 1);
-  if (right === 0 && down === 0) return false;
-  const { x, y, zoom } = flow.getViewport();
-  const duration = prefersLessMotion() ? 0 : 300;
-  void flow.setViewport({ x: x + right, y: y + down, zoom }, { duration, interpolate: 'linear' });
-  return true;
-}
-
 /** The camera's interface for the diagram and its tools. */
 export interface Camera {
   readonly setBox: (el: HTMLDivElement | null) => void;

@@ -19,12 +19,14 @@ export function SavedWorkDialog({ onClose }: { onClose: () => void }) {
   const [asked, setAsked] = useState<{ id: string; to: 'rename' | 'delete' }>();
   const isFull = useStorageProblems((problems) => problems.includes('full'));
   const content = useRef<HTMLDivElement>(null);
-  const attempt = async (change?: Promise<void>): Promise<void> => {
+  const attempt = async (change: Promise<void>): Promise<void> => {
     setFailure('');
-    await change?.catch((error: Error) => setFailure(error.message));
+    await change.catch((error: Error) => setFailure(error.message));
     await listWork().then(setList, (error: Error) => setFailure(error.message));
   };
-  useEffect(() => void attempt(), []);
+  useEffect(() => {
+    listWork().then(setList, (error: Error) => setFailure(error.message));
+  }, []);
   const remove = ({ id, openIn }: ListedWork): void => {
     // The button that has the focus goes with its entry.
     content.current?.focus();

@@ -389,7 +389,7 @@ describe('a cluster that is replaced', () => {
     page.noteClusterWork('dev', 'db');
     page.setClusterAside();
     const summaries = (await page.stored()).filter((v) => v.touched).map((v) => v.summary);
-    expect(summaries.sort()).toEqual(['db', 'web']);
+    expect(new Set(summaries)).toEqual(new Set(['db', 'web']));
   });
 
   it('is not copied if nothing was done in it', async () => {

@@ -6,8 +6,18 @@ import { linkOf, newId, readTab, writeTab } from './tab.ts';
 
 /** URL parameters that belong to the visit that is left. */
 const OF_VISIT = [
-  ...['scenario', 'seed', 'lesson', 'course', 'exam', 'lecture', 'step'],
-  ...['paused', 'pace', 'panel', 'select', ...STEP_NAMES],
+  'scenario',
+  'seed',
+  'lesson',
+  'course',
+  'exam',
+  'lecture',
+  'step',
+  'paused',
+  'pace',
+  'panel',
+  'select',
+  ...STEP_NAMES,
 ];
 
 const keep = (): Promise<void> => automation.keep().catch(() => undefined);
