@@ -159,6 +159,15 @@ describe('Host', () => {
     });
   });
 
+  it('[WO6] a run for which another engine took more steps does not open in the past', () => {
+    const page = new HostPage('small');
+    page.call('POST', PODS, POD);
+    const { config, commands, until } = page.order({ ask: 'input' });
+    const input = { config, commands, until: { ...until, step: until.step + 1000 } };
+    page.order({ ask: 'start', config, input, byTime: true });
+    expect(page.frames().at(-1)!.past).toMatchObject({ inPast: false, until: until.at });
+  });
+
   it('[WO8] at story pace each hop of a chain waits until it was shown', () => {
     const page = new HostPage('default', false);
     page.send({ type: 'pace', pace: 'story' });

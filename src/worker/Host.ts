@@ -321,7 +321,10 @@ export class Host {
     this.#begin(run);
     if (!o.input) return { divergedAt: -1 };
     run.repeat(o.input.commands, o.input.until, o.byTime);
-    const answer = (): unknown => ({ divergedAt: run.divergedAt });
+    const answer = (): unknown => {
+      run.finishRepeat();
+      return { divergedAt: run.divergedAt };
+    };
     const { at: until, step } = o.input.until;
     const lastStep = o.byTime ? undefined : step;
     return this.#goal({ id, until, lastStep, left: 1, of: 'time', answer, way: 'repeat' });

@@ -343,6 +343,11 @@ export class Run {
     this.#byTime = byTime;
   }
 
+  /** Ends the branch here if a replay has reached its time: another engine may have taken more steps. */
+  finishRepeat(): void {
+    if (this.cluster.sim.now >= this.#branch.until.at) this.#branch.until = this.stamp();
+  }
+
   /** Virtual time of the first replayed command before which the run diverged, or -1. */
   get divergedAt(): number {
     return this.#divergedAt;
