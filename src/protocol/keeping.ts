@@ -56,7 +56,10 @@ export interface KeepResults {
   readonly arrive: undefined;
   readonly keep: undefined;
   readonly copy: undefined;
-  /** Name of the browser's error, or `damaged` when the stored data is unreadable. */
+  /**
+   * Name of the browser's error, or `damaged`. After `unreadable` the visit's own clusters could not
+   * be read, and nothing is stored until `resume` names another visit.
+   */
   readonly unkept: string;
   readonly forget: undefined;
 }

@@ -97,6 +97,10 @@ export class Host {
     return { run, profiles: this.#profiles, running: this.#running, pace: this.#pacer.pace };
   }
 
+  get hasCrashed(): boolean {
+    return this.#crashed;
+  }
+
   /** Returns the run of a profile, open or not. */
   runOf(profile: string): Run | undefined {
     return profile === this.#profiles.open ? this.#run : this.#profiles.aside.get(profile);

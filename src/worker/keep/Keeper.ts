@@ -116,6 +116,11 @@ export class Keeper {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
+  /** Tells those who wait that the present cannot be stored. */
+  refuse(): void {
+    for (const resolve of this.#waiting.splice(0)) resolve(false);
+  }
+
   /** Ends the pause after a failure, because there may be room now. */
   endPause(): void {
     this.#pausedUntil = 0;
@@ -125,7 +130,7 @@ export class Keeper {
   turn(p: Present): void {
     const now = this.#clock();
     if (this.#storing) return;
-    if (now < this.#pausedUntil) return this.#answer(false);
+    if (now < this.#pausedUntil) return this.refuse();
     if (this.#writing) return this.#work(p, this.#writing, now);
     const asked = this.#waiting.length > 0;
     const { commands } = p.run.moment();
@@ -219,9 +224,5 @@ export class Keeper {
     this.#written = undefined;
     this.#pausedUntil = this.#clock() + PAUSE_MS;
     this.#failed(error);
-  }
-
-  #answer(stored: boolean): void {
-    for (const resolve of this.#waiting.splice(0)) resolve(stored);
   }
 }

@@ -147,6 +147,13 @@ describe('a visit', () => {
     expect([await writesAfter(999), await writesAfter(1)]).toEqual([0, 1]);
   });
 
+  it('does not wait to store a cluster that has crashed', async () => {
+    const worker = await begun();
+    vi.spyOn(worker.host, 'present', 'get').mockReturnValue(undefined);
+    vi.spyOn(worker.host, 'hasCrashed', 'get').mockReturnValue(true);
+    expect(await worker.order({ ask: 'keep' })).toBe('NotKept');
+  });
+
   it('is deleted alone', async () => {
     const worker = await begun();
     await worker.order({ ...COPY, visit: 'ab' });
@@ -158,14 +165,18 @@ describe('a visit', () => {
   it.each([
     ['format', 2],
     ['state', 1e6],
-  ])('is reported as damaged if a newer version wrote its %s', async (field, value) => {
+  ])('is not overwritten if a newer version wrote its %s', async (field, value) => {
     await begun();
     const store = await openStore();
     const root = (await store.get(['a', 'root'])) as object;
     await store.write({ put: [[['a', 'root'], { ...root, [field]: value }]] });
-    const { worker, resumed } = await reopened('a');
+    const { worker, resumed } = await reopened('a', { config: CONFIG });
     expect(resumed).toBeUndefined();
-    expect(await worker.order({ ask: 'unkept' })).toBe('damaged');
+    expect(await worker.order({ ask: 'unkept' })).toBe('unreadable');
+    expect(await worker.order({ ask: 'keep' })).toBe('NotKept');
+    expect(await store.get(['a', 'root'])).toMatchObject({ [field]: value });
+    await worker.order({ ask: 'resume', visit: 'b', engine: 'e' });
+    expect(await worker.order({ ask: 'keep' })).toBeUndefined();
   });
 });
 

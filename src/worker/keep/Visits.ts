@@ -27,6 +27,7 @@ const NOT_KEPT = 'the browser does not store the clusters';
 interface Clusters {
   /** Undefined while there is nothing that should be stored. */
   readonly present: Present | undefined;
+  readonly hasCrashed: boolean;
   /** Returns the run of a profile, open or not. */
   runOf(profile: string): Run | undefined;
   /** Switches to other clusters. */
@@ -121,6 +122,7 @@ export class Visits {
     if (this.#way) return this.#goOn(this.#way);
     const p = this.#clusters.present;
     if (p) this.#keeper?.turn(p);
+    else if (this.#clusters.hasCrashed) this.#keeper?.refuse();
   }
 
   async #resume(o: Resume): Promise<Resumed | undefined> {
@@ -138,6 +140,11 @@ export class Visits {
       });
       if (o.from !== undefined) kept = await rows.read(store, o.from);
     } catch (error) {
+      if (this.#keeper && o.from === o.visit) {
+        // Another version may be able to read these rows, so nothing may overwrite them.
+        this.#keeper = undefined;
+        this.#failure = 'unreadable';
+      }
       this.#fail(error);
     }
     if (kept) return this.#goOnWith(kept, o);

@@ -34,13 +34,17 @@ export class OpenVisit {
   /** Is undefined where nothing is stored: in embeds, and if the browser forbids it. */
   static current: OpenVisit | undefined;
   readonly store: PageStore;
-  readonly id: string;
+  id: string;
   /** See `VisitRow`. */
   isLinked: boolean;
+  /** Copies of this visit that the browser has not stored yet. */
+  readonly copies = new Set<readonly [VisitRow, FilesRow]>();
+  /** The work before each copy that the worker has not made yet. A reload would find that cluster here. */
+  readonly unconfirmed = new Set<Work>();
+  /** Work was copied since the storage last proved to have room. */
+  hasCopiedWork = false;
   readonly #failed: (error: unknown) => void;
   readonly #timer = new Timer(pageClock);
-  /** Copies of this visit that the browser has not stored yet. */
-  readonly #copies = new Map<string, readonly [VisitRow, FilesRow]>();
   /** Files may be large, so they are written only after a change. */
   #areFilesStored = false;
 
@@ -100,26 +104,33 @@ export class OpenVisit {
     };
   }
 
-  /** Adds another visit to what `save` stores. */
-  addCopy(row: VisitRow, files: FilesRow): void {
-    this.#copies.set(row.id, [row, files]);
+  /** Stores everything under another id from now on. */
+  moveTo(id: string): void {
+    this.id = id;
+    this.#areFilesStored = false;
   }
 
   /** Stores everything now. Resolves to whether the browser took it. */
   async save(): Promise<boolean> {
     this.#timer.clear();
-    const copies = [...this.#copies.values()];
-    const own = [this.row(), this.#areFilesStored ? undefined : this.files()] as const;
+    const copies = [...this.copies];
+    const row = this.unconfirmed.size > 0 ? this.#withUnconfirmed(this.row()) : this.row();
+    const own = [row, this.#areFilesStored ? undefined : this.files()] as const;
     this.#areFilesStored = true;
     try {
       // One transaction: this visit may count as watched only once the copy has its work.
       await this.store.write([...copies, own]);
-      for (const [{ id }] of copies) this.#copies.delete(id);
+      for (const copy of copies) this.copies.delete(copy);
       return true;
     } catch (error) {
       this.#areFilesStored = false;
       this.#failed(error);
       return false;
     }
+  }
+
+  #withUnconfirmed(row: VisitRow): VisitRow {
+    const [work] = this.unconfirmed;
+    return work!.at > 0 ? { ...row, touched: true, work: work! } : row;
   }
 }

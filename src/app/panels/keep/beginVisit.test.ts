@@ -178,6 +178,11 @@ describe('the visit of a page', () => {
     ['a duplicated tab copies the visit', { tab: own, held: ['old'] }, [NEW, 'old']],
     ['a link that names a cluster starts it', { search: '?seed=5', tab: own }, [NEW, undefined]],
     ['the same link starts it again', linked, [NEW, undefined]],
+    [
+      'a reload of another link starts that',
+      { ...linked, search: '?seed=6', type: 'reload' },
+      [NEW, undefined],
+    ],
     ['a reload of a link resumes', { ...linked, type: 'reload' }, ['old', 'old']],
     ['the plain URL leads away from a watched run', watching, ['newer', 'newer']],
     ['a reload of a watched run resumes', { ...watching, type: 'reload' }, ['watched', 'watched']],
@@ -334,9 +339,11 @@ describe('work', () => {
     expect([next.id, next.useVisit.getState().other?.id]).toEqual([NEW, 'old']);
   });
 
-  it('is listed once while a duplicated tab has not changed it', async () => {
+  it('in a duplicated tab counts only after a change or a deletion', async () => {
     const page = await load({ rows: ROWS, tab: { visit: 'old', link: '' }, held: ['old'] });
     expect(page.useWork.getState()).toMatchObject({ at: 0, files: true });
+    await page.deleteWork('newer');
+    expect(page.useWork.getState().at).toBe(1000);
   });
 
   it('of release 1.0.0 counts in every profile', async () => {
@@ -369,10 +376,11 @@ describe('a cluster that is replaced', () => {
   it('is copied with its name and files, and the plain URL returns to it', async () => {
     const page = await replacing();
     page.setWork({ name: 'Week 2' });
+    vi.setSystemTime(2000);
     page.setClusterAside();
     const { other } = page.useVisit.getState();
     expect(ordered('copy')).toMatchObject([{ profile: 'lab', visit: other!.id }]);
-    expect(page.useWork.getState()).toEqual({ at: 0, name: '', files: true, clusters: {} });
+    expect(page.useWork.getState()).toEqual({ at: 1000, name: '', files: true, clusters: {} });
     await page.stored();
     expect(page.useVisit.getState().saved).toMatchObject([{ name: 'Week 2' }]);
     local.clear();
@@ -398,6 +406,28 @@ describe('a cluster that is replaced', () => {
     expect(page.setClusterAside()).toBeDefined();
     page.setLessonWorkAside('lesson-lab', 'Pods');
     expect([ordered('copy'), page.useWork.getState().at]).toEqual([[], 1000]);
+  });
+
+  it('stays with this visit until the worker has copied it', async () => {
+    const page = await load();
+    page.noteClusterWork('lab', 'web');
+    const work = page.useWork.getState();
+    let crash = (_error: object): void => undefined;
+    browser.answers['copy'] = () => new Promise((_, reject) => (crash = reject));
+    page.setClusterAside();
+    await page.save();
+    expect(await page.stored()).toMatchObject([{ id: page.id, touched: true, work }]);
+    crash({ code: 'Crashed' });
+    expect(await page.stored()).toHaveLength(1);
+    expect(page.useWork.getState()).toEqual(work);
+  });
+
+  it('by a link is copied for its files alone', async () => {
+    const page = await load();
+    page.writeFile('homework.yaml', 'A');
+    page.setClusterAside(true);
+    await page.stored();
+    expect(await page.names()).toEqual(['homework.yaml']);
   });
 
   it('is as before if the replacement fails', async () => {
@@ -473,6 +503,17 @@ describe('when storing fails', () => {
     await page.save();
     expect(await page.names()).toEqual(['web']);
     expect((await page.store.files(page.id))?.files).toHaveLength(3);
+  });
+
+  it('a visit that cannot be read is left as it is', async () => {
+    const page = await load({ rows: [row('old', 1)] });
+    browser.fail('unreadable');
+    await page.stored();
+    page.noteClusterWork('lab', 'web');
+    await page.save();
+    expect(ordered('resume').map((o) => o['visit'])).toEqual(['old', page.readTab()!.visit]);
+    expect(await page.names()).toEqual(['old']);
+    expect(page.useStorageProblems.getState()).toEqual(['damaged']);
   });
 
   it('other causes are named, each time', async () => {

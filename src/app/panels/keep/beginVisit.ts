@@ -28,7 +28,7 @@ import {
   showSavedWork,
   useVisit,
 } from '../../base/stores/visitStore.ts';
-import { NO_WORK, setWork } from '../../base/stores/workStore.ts';
+import { NO_WORK, setWork, workIn } from '../../base/stores/workStore.ts';
 import type { Choice } from './chooseVisit.ts';
 import { chooseVisit } from './chooseVisit.ts';
 import { OpenVisit, summaryOf } from './OpenVisit.ts';
@@ -36,7 +36,7 @@ import type { FilesRow, VisitRow } from './PageStore.ts';
 import { PageStore } from './PageStore.ts';
 import type * as SavedWork from './savedWork.ts';
 import { linkOf, newId, readTab, writeTab } from './tab.ts';
-import { ownVisits, savedWorkOf, watchedVisits, workOf } from './visitRows.ts';
+import { ALL_PROFILES, ownVisits, savedWorkOf, watchedVisits, workOf } from './visitRows.ts';
 
 /** Returns the stored visits. The files of the first release, which had none, become one. */
 async function readVisits(store: PageStore): Promise<readonly VisitRow[]> {
@@ -67,12 +67,6 @@ function restoreWork(row: VisitRow, isCopy: boolean, isChosen: boolean): void {
   // An opened copy of a lesson is the user's own cluster from now on, and keeps the lesson's title.
   const name = work.name || (row.isFromLesson ? (row.summary ?? '') : '');
   setWork({ ...work, name, at: isCopy ? 0 : isChosen && row.touched ? Date.now() : work.at });
-}
-
-/** Older releases did not record where the work is, so every profile counts. */
-async function markAllProfiles(): Promise<void> {
-  const profiles = await session.order({ ask: 'profiles' });
-  setWork({ clusters: Object.fromEntries(profiles.map(({ name }) => [name, []])) });
 }
 
 /** Starts the cluster named in the URL, or resumes that of an earlier visit. */
@@ -123,7 +117,8 @@ function failed(problem: StorageProblem): void {
 function followFailures(): void {
   void session.order({ ask: 'unkept' }).then(
     (name) => {
-      failed(name === 'damaged' ? 'damaged' : /Quota/.test(name) ? 'full' : 'forbidden');
+      if (name === 'unreadable') withSavedWork(({ continueAsCopy }) => continueAsCopy());
+      else failed(name === 'damaged' ? 'damaged' : /Quota/.test(name) ? 'full' : 'forbidden');
       followFailures();
     },
     // A stopped worker rejects with its fault, which the page shows elsewhere.
@@ -170,7 +165,7 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
   const started = start(row ? settings : forNewCluster(settings), choice, shared);
   visit.follow(started.then(() => restoreTerminalFiles(files?.terminal ?? {})));
   await started;
-  if (row?.touched && !row.work) void markAllProfiles();
+  if (workIn(ALL_PROFILES)) withSavedWork(({ markAllProfiles }) => markAllProfiles());
   // The page that this tab had before may still be unloading.
   const closed = rows.filter((v) => v.id !== id && (!held.has(v.id) || v.id === tab?.visit));
   if (useVisit.getState().restored === 0) {
@@ -184,7 +179,7 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
   window.addEventListener('focus', () => withSavedWork(({ listWork }) => listWork()));
   followFailures();
   resumeVisitWith(async () => {
-    await start({ ...settings, paused: true }, { id, from: id }, false);
+    await start({ ...settings, paused: true }, { id: visit.id, from: visit.id }, false);
     followFailures();
   });
   const others = closed.filter((v) => v.id !== from && v.id !== tab?.other);

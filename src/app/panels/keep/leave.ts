@@ -1,7 +1,7 @@
 import { STEP_NAMES } from '../../base/link/address.ts';
 import { automation } from '../../base/session/automation.ts';
 import { forgetSavedFiles } from '../../base/stores/editorStore.ts';
-import { NO_WORK, setWork } from '../../base/stores/workStore.ts';
+import { NO_WORK, setWork, useWork } from '../../base/stores/workStore.ts';
 import { linkOf, newId, readTab, writeTab } from './tab.ts';
 
 /** URL parameters that belong to the visit that is left. */
@@ -51,5 +51,9 @@ export async function deleteOpenWork(deleted: string): Promise<void> {
   forgetSavedFiles();
   setWork(NO_WORK);
   writeTab({ visit: newId(), link: '', deleted });
+  // The user may stay when the browser asks about leaving. New work then cancels the deletion.
+  useWork.subscribe(
+    ({ at }) => at > 0 && writeTab({ visit: deleted, link: linkOf(window.location) }),
+  );
   window.location.assign(plainUrl());
 }

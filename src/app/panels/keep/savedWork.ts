@@ -1,5 +1,6 @@
+import revision from 'virtual:engine-revision';
 import { reportStorage, withdrawStorageProblem } from '../../base/kit/storage.ts';
-import { heldVisits } from '../../base/session/claim.ts';
+import { claimFree, heldVisits } from '../../base/session/claim.ts';
 import { session } from '../../base/session/session.ts';
 import { forgetSavedFiles } from '../../base/stores/editorStore.ts';
 import type { SavedWork } from '../../base/stores/visitStore.ts';
@@ -7,6 +8,7 @@ import { offerOtherVisit, showSavedWork, useVisit } from '../../base/stores/visi
 import { setWork, useWork } from '../../base/stores/workStore.ts';
 import { OpenVisit } from './OpenVisit.ts';
 import type { VisitRow } from './PageStore.ts';
+import { newId, readTab, writeTab } from './tab.ts';
 import { savedWorkOf, watchedVisits, workOf } from './visitRows.ts';
 
 /** An entry of the list of saved work. Only the tab that has a visit open may write to it. */
@@ -56,9 +58,26 @@ export async function removeVisits(visits: readonly string[]): Promise<void> {
   await OpenVisit.current?.store.remove(visits);
 }
 
+/** Older releases did not record where the work is, so every profile counts. */
+export async function markAllProfiles(): Promise<void> {
+  const profiles = await session.order({ ask: 'profiles' });
+  setWork({ clusters: Object.fromEntries(profiles.map(({ name }) => [name, []])) });
+}
+
+/** Leaves a visit whose clusters cannot be read as it is, and continues with its files in a new one. */
+export async function continueAsCopy(): Promise<void> {
+  const visit = newId();
+  void claimFree(visit);
+  OpenVisit.current?.moveTo(visit);
+  writeTab({ visit, link: readTab()?.link ?? '' });
+  setWork({ at: 0, name: '', clusters: {} });
+  reportStorage('damaged');
+  await session.order({ ask: 'resume', visit, engine: revision });
+}
+
 /** Asks before the page unloads with work that the browser has not stored. */
 function askBeforeLeaving(event: BeforeUnloadEvent): void {
-  if (useWork.getState().at > 0 || useVisit.getState().other) event.preventDefault();
+  if (useWork.getState().at > 0 || OpenVisit.current?.hasCopiedWork) event.preventDefault();
 }
 
 /** Tries to store everything again. Takes the notice back if that works. */
@@ -71,6 +90,7 @@ async function storeAgain(): Promise<boolean> {
     ),
   ]);
   if (!stored.every(Boolean)) return false;
+  if (OpenVisit.current) OpenVisit.current.hasCopiedWork = false;
   withdrawStorageProblem('full');
   window.removeEventListener('beforeunload', askBeforeLeaving);
   return true;
@@ -81,6 +101,9 @@ export async function deleteWork(id: string): Promise<void> {
   if (!(await otherVisits()).closed.some((row) => row.id === id)) return;
   await removeVisits([id]);
   forgetSavedFiles();
+  // A duplicated tab may now be the only place of what it has copied.
+  const { at, files, clusters } = useWork.getState();
+  if (at === 0 && (files || Object.keys(clusters).length > 0)) setWork({ at: Date.now() });
   if (useVisit.getState().other?.id === id) offerOtherVisit(undefined);
   await storeAgain();
 }

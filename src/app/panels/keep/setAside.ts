@@ -16,9 +16,9 @@ import { newId } from './tab.ts';
 
 /**
  * Stores a profile's cluster and the page's files as a visit of their own. Both are taken before
- * this returns, so the caller may replace them at once.
+ * this returns, so the caller may replace them at once. `stored` never rejects.
  */
-function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<VisitRow>): VisitRow {
+function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<VisitRow>) {
   const id = newId();
   const { aside: _, ...files } = visit.files();
   const own = visit.row();
@@ -31,15 +31,30 @@ function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<Visit
     namespaces: { lab: own.namespaces[profile] ?? 'default' },
     ...more,
   };
-  visit.addCopy(row, files);
-  // The visit reports a failure to store.
-  void session.order({ ask: 'copy', profile, visit: id, engine: revision }).catch(() => undefined);
-  return row;
+  const before = useWork.getState();
+  visit.unconfirmed.add(before);
+  visit.hasCopiedWork ||= row.touched;
+  const store = async (): Promise<void> => {
+    // Without room the worker holds its copy, and the visit reports that.
+    const isCopied = await session
+      .order({ ask: 'copy', profile, visit: id, engine: revision })
+      .then(
+        () => true,
+        (error: { code?: string }) => error.code === 'NotKept',
+      );
+    visit.unconfirmed.delete(before);
+    if (isCopied) visit.copies.add([row, files]);
+    else takeBack(before);
+    await visit.save();
+    await listWork().catch(() => undefined);
+  };
+  return { row, stored: store() };
 }
 
-async function store(visit: OpenVisit): Promise<void> {
-  await visit.save();
-  await listWork().catch(() => undefined);
+/** The cluster stays in this visit after all. */
+function takeBack(work: Work): void {
+  setWork(work);
+  offerOtherVisit(undefined);
 }
 
 /** Keeps what the user did in a lesson's or a lecture's cluster, before that is replaced or deleted. */
@@ -49,7 +64,6 @@ export function setLessonWorkAside(profile: string, title = ''): void {
   const work = { ...NO_WORK, at: Date.now(), files: true, clusters: { lab: names } };
   copy(visit, profile, work, { isFromLesson: true, ...(title !== '' && { summary: title }) });
   forgetWorkIn(profile);
-  void store(visit);
 }
 
 /** Takes back `setClusterAside`, if the cluster was not replaced after all. */
@@ -59,9 +73,10 @@ const nothing: Undo = () => undefined;
 
 /**
  * Keeps the open cluster before another takes its place, and offers the way back. Where nothing can
- * be stored, asks instead. Returns undefined if the cluster must not be replaced.
+ * be stored, asks instead. A link also adds files, so the user's own are copied in any case.
+ * Returns undefined if the cluster must not be replaced.
  */
-export function setClusterAside(): Undo | undefined {
+export function setClusterAside(isForLink = false): Undo | undefined {
   const { profile } = useContextOf.getState();
   const [visit, names] = [OpenVisit.current, workIn(profile)];
   if (!visit)
@@ -71,23 +86,18 @@ export function setClusterAside(): Undo | undefined {
     return nothing;
   }
   const before = useWork.getState();
-  const isWork = before.at > 0 && (names !== undefined || before.name !== '');
+  const hasMade = names !== undefined || before.name !== '' || (isForLink && before.files);
+  const isWork = before.at > 0 && hasMade;
   if (!isWork && !hasCommands(readCluster())) return nothing;
   const work = { ...before, at: isWork ? Date.now() : 0, clusters: { lab: names ?? [] } };
   // As with a link, the plain URL does not return to a cluster that was only watched.
-  const row = copy(visit, profile, work, { isLinked: true });
+  const { row, stored } = copy(visit, profile, work, { isLinked: true });
+  setWork({ name: '' });
   forgetWorkIn(profile);
-  if (isWork) {
-    // The copy has the name and the files. Only work in other profiles is nowhere else.
-    const isAllCopied = Object.keys(useWork.getState().clusters).length === 0;
-    setWork({ name: '', ...(isAllCopied && { at: 0 }) });
-  }
   markRestored(0);
   offerOtherVisit(row);
-  const stored = store(visit);
   return () => {
-    setWork(before);
-    offerOtherVisit(undefined);
+    takeBack(before);
     void stored
       .then(() => visit.save())
       .then((isStored) => (isStored ? removeVisits([row.id]).then(listWork) : undefined))

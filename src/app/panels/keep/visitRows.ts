@@ -6,9 +6,14 @@ import type { VisitRow } from './PageStore.ts';
 /** Closed visits without work that are kept, so that a tab can be reopened. The oldest go first. */
 const WATCHED_MAX = 5;
 
+/** Stands for all profiles in `Work.clusters`, until the visit is opened. */
+export const ALL_PROFILES = '*';
+
 /** Returns a visit's work. Older releases stored only that something had changed. */
 export function workOf({ work, touched, at }: VisitRow): Work {
-  return work ?? (touched ? { ...NO_WORK, at, files: true } : NO_WORK);
+  return (
+    work ?? (touched ? { at, name: '', files: true, clusters: { [ALL_PROFILES]: [] } } : NO_WORK)
+  );
 }
 
 /** Sorts the newest work first, and visits without work last. */

@@ -93,7 +93,9 @@ export function ShareDialog({
   const contents = (
     <>
       <FileChoice names={names} privateNames={privateNames} chosen={chosen} onToggle={toggle} />
-      {hasConvertedVariables() && <p className="share-warning">{t('secrets.converted')}</p>}
+      {hasConvertedVariables(privateNames) && (
+        <p className="share-warning">{t('secrets.converted')}</p>
+      )}
       {moment && writesSecret(moment.commands) && <p className="share-warning">{t('secrets')}</p>}
       {error !== undefined && <Failure error={error} />}
     </>

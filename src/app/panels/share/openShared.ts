@@ -84,7 +84,7 @@ export async function openShared(code: string, file?: string): Promise<boolean> 
     broken('scenario', run.scenario);
     return false;
   }
-  const undo = setClusterAside();
+  const undo = setClusterAside(file === undefined);
   if (!undo) return false;
   scripted(() => showRunFiles(run));
   noteOpened(file);

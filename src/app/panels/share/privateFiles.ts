@@ -28,10 +28,10 @@ export function isEnvFile(name: string): boolean {
   );
 }
 
-/** Returns whether the values of an env file may have been copied into converted manifests. */
-export function hasConvertedVariables(): boolean {
+/** Returns whether the values of a private file may have been copied into converted manifests. */
+export function hasConvertedVariables(privateNames: ReadonlySet<string>): boolean {
   const { files } = useEditor.getState();
-  return files.some(({ converted }) => converted) && files.some(({ name }) => isEnvFile(name));
+  return files.some(({ converted }) => converted) && privateNames.size > 0;
 }
 
 function looksPrivate(name: string, text: string): boolean {

@@ -99,11 +99,10 @@ it('a run that could not be opened is not written', async () => {
   await expect(encodeShare({ ...RUN, files })).rejects.toMatchObject({ problem: 'size' });
 });
 
-it('warns about converted manifests only beside an env file', () => {
+it('warns about converted manifests only beside a private file', () => {
   markConverted(1, { from: 'compose.yaml', text: '' });
-  expect(hasConvertedVariables()).toBe(false);
-  writeContent('.env', 'PASSWORD=a');
-  expect(hasConvertedVariables()).toBe(true);
+  expect(hasConvertedVariables(new Set())).toBe(false);
+  expect(hasConvertedVariables(new Set(['config/db.conf']))).toBe(true);
 });
 
 it('finds Secrets in commands that write them, and in texts', () => {

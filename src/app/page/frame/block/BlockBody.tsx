@@ -23,14 +23,14 @@ import { MapView } from '../MapView.tsx';
 import { PanelBody } from '../PanelBody.tsx';
 import { panelName } from '../panels.ts';
 
-/** The wheel scrolls the host page; with Ctrl, or as a pinch, it zooms the map. */
+/** The wheel scrolls the host page; with Ctrl, or as a pinch, it zooms the picture. */
 function leaveWheelToHost(event: WheelEvent): void {
   if (!event.ctrlKey) event.stopPropagation();
 }
 
 function FittingMap({ machines }: { machines: ExpectedMachines }) {
   return (
-    <div className="body block-map" onWheelCapture={leaveWheelToHost}>
+    <div className="body block-map">
       <MapView machines={machines} />
     </div>
   );
@@ -109,8 +109,13 @@ function Content({ panel, machines }: Props) {
 
 /** One panel of a block. */
 export function BlockBody(props: Props) {
+  const hasCamera = props.panel === 'map' || props.panel === 'application';
   return (
-    <div className="panel" data-shows={props.panel}>
+    <div
+      className="panel"
+      data-shows={props.panel}
+      onWheelCapture={hasCamera ? leaveWheelToHost : undefined}
+    >
       <Guard what="panel" about={props.panel}>
         <Content {...props} />
       </Guard>

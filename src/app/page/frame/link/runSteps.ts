@@ -78,16 +78,22 @@ async function runStep(
   return [];
 }
 
-/** Counts changes as the link's until the user types, pastes or drops something. Returns its end. */
+/** Counts changes as the link's until the user enters something or presses a button. Returns its end. */
 function beginLink(): () => void {
   const end = beginScript();
   const listening = new AbortController();
   const options = { capture: true, signal: listening.signal };
   const onInput = ({ type, target }: Event): void => {
-    const isField = target instanceof Element && target.matches('input, textarea, [role=textbox]');
-    if (isField || type !== 'keydown') end();
+    const isIn = (selector: string): boolean =>
+      target instanceof Element && !!target.closest(selector);
+    if (type === 'keydown' && !isIn('input, textarea, [role=textbox]')) return;
+    // The link's own note and its question about a download have buttons too.
+    if (type === 'click' && (!isIn('button, [role=menuitem]') || isIn('.link-note, .dialog')))
+      return;
+    end();
   };
-  for (const type of ['keydown', 'paste', 'drop']) window.addEventListener(type, onInput, options);
+  for (const type of ['keydown', 'paste', 'drop', 'change', 'click'])
+    window.addEventListener(type, onInput, options);
   return () => {
     listening.abort();
     end();

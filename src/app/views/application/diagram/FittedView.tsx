@@ -25,7 +25,8 @@ export function FittedView({ width, height, panel, children }: Props) {
   const camera = useCamera(picture, { leastZoom });
   const { setBox, reveal } = camera;
   const revealFocus = ({ target }: FocusEvent): void => {
-    if (!target.matches(':focus-visible')) return;
+    // What the pointer presses is in view. A jump by a link is not, although it has no focus ring.
+    if (target.matches(':hover') && !target.matches(':focus-visible')) return;
     // The browser has scrolled to it, which React Flow undoes.
     target.closest('.react-flow')?.scrollTo(0, 0);
     reveal(target);

@@ -1,6 +1,13 @@
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
-import { middleOf, type Point, type Rect, lineThrough } from '../../../base/kit/geometry.ts';
+import {
+  between,
+  distance,
+  middleOf,
+  type Point,
+  type Rect,
+  lineThrough,
+} from '../../../base/kit/geometry.ts';
 import type { Places } from '../Places.ts';
 import { BROWSER, gateKey } from '../Places.ts';
 
@@ -33,8 +40,6 @@ const STUB = 18;
 /** The height of the label at a loose end, and the width of its mark and of a letter. */
 const LABEL = { h: 22, mark: 34, letter: 6 };
 
-const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
-
 /** Returns the place of a stop's number: at the lower right corner, or below a disc. Problems and notes are above.
  * The numbers of `later` stops at the same place follow it. */
 function numberAt({ x, y, w, h }: Rect, later: number): Point {
@@ -45,10 +50,6 @@ function numberAt({ x, y, w, h }: Rect, later: number): Point {
 
 function lengthOf(points: readonly Point[]): number {
   return points.reduce((sum, p, i) => sum + distance(p, points[i - 1] ?? p), 0);
-}
-
-function between(a: Point, b: Point, share: number): Point {
-  return [a[0] + (b[0] - a[0]) * share, a[1] + (b[1] - a[1]) * share];
 }
 
 /** Returns the part of a way between two distances from its start. */

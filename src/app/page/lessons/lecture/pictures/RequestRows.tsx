@@ -2,7 +2,7 @@ import { RotateCw } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { RequestPath } from '../../../../../protocol/requestPath.ts';
 import { PodCard, ServiceCard } from '../../../../base/draw/cards.tsx';
-import { READY } from '../../../../base/draw/things.ts';
+import { type Condition, READY } from '../../../../base/draw/things.ts';
 import { Card } from '../../../../base/kit/Card.tsx';
 import { Mark } from '../../../../base/kit/Mark.tsx';
 import { SLOTS } from '../../../../views/traffic/path/tally.ts';
@@ -35,11 +35,15 @@ function Backends({ requests }: Pick<Props, 'requests'>) {
       .map((a) => setting.backends[a.backend]?.name),
   );
   const { service, backends = [] } = requests[0]?.setting ?? {};
+  const conditionOf = ({ name, ready }: (typeof backends)[number]): Condition | undefined => {
+    if (refusing.includes(name)) return { class: 'failed', status: 'Error' };
+    return ready ? READY : undefined;
+  };
   return (
     <p className="backends">
       {service && <ServiceCard service={service} />}→
       {backends.slice(0, BACKENDS_MAX).map((pod) => (
-        <PodCard key={pod.name} pod={{ ...pod, condition: pod.ready ? READY : undefined }}>
+        <PodCard key={pod.name} pod={{ ...pod, condition: conditionOf(pod) }}>
           {refusing.includes(pod.name) && <b className="failed">{t('backend.refuses')}</b>}
         </PodCard>
       ))}
