@@ -30,7 +30,10 @@ export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }
   return (
     <ul className="inside-plugs" aria-label={t('services')}>
       {plugs.map(({ key, name, ready, ports }, i) => {
-        const closed = ports.length > 0 && !ports.some((p) => open.some((s) => s.port === p));
+        const closed =
+          ports.length > 0 &&
+          !ports.some((p) => open.some((s) => s.port === p)) &&
+          !pod.containers.some((c) => c.anyPort);
         const state = !ready ? 'unready' : closed ? 'closed' : 'in';
         const direct = i === 0 && state === 'in' && ports.length === 1 && ports[0] === last;
         return (
