@@ -24,6 +24,8 @@ export interface ShellFiles {
   readonly read: (name: string) => string | UnreadableFile | undefined;
   /** Returns whether `write` takes a file. Without it, the host takes those below `directory`. */
   readonly stores?: (name: string) => boolean;
+  /** Returns why a path must not be changed, not even in memory. */
+  readonly refusal?: (name: string) => string | undefined;
   /** Replaces a file or creates it. */
   readonly write: (name: string, text: string) => void;
   /** Without it, `rm` hides a file from this shell only. */
@@ -95,6 +97,8 @@ export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
   }
 
   put(path: string, node: FileNode): void {
+    const refusal = this.#host?.refusal?.(this.#nameOf(path));
+    if (refusal) throw new FileError(path, refusal);
     // Only its mode, owner or time has changed.
     if (node.unreadable)
       return this.#memory.put(path, { ...node, zeros: undefined, unreadable: undefined });

@@ -111,9 +111,28 @@ it("shows the user's home as ~, without hidden files, and writes nothing to it",
   create({ '../home/app.yaml': 'mine\n', '../home/.bashrc': 'echo real\n' });
   const line = `cat ~/app.yaml; ls -A ~; echo 'echo own' >> ~/.bashrc; source ~/.bashrc; echo x > ~/app.yaml`;
   expect(await run(line, folderFiles(folder, at('../home')))).toMatch(
-    /^mine\n\.kube\s+app\.yaml\nown\n$/,
+    /^mine\n\.kube\s+app\.yaml\nown\n.*app\.yaml: read-only in this shell; use a copy in .*work\n$/,
   );
   expect([text('../home/app.yaml'), text('../home/.bashrc')]).toEqual(['mine\n', 'echo real\n']);
+});
+
+it('refuses a write to the working folder through ~, and names the path that works', async () => {
+  create({ 'app.yaml': 'old\n' });
+  const files = folderFiles(folder, at('..'));
+  for (const [line, name] of [
+    ['sed -i s/old/new/ ~/work/app.yaml', 'app.yaml'],
+    ['cd ~/work; echo x > b', 'b'],
+    ['mkdir ~/work/c', 'c'],
+  ])
+    expect(await run(`${line} || echo failed`, files)).toContain(
+      `use ${files.directory}/${name} instead\nfailed\n`,
+    );
+  expect(await run('mkdir ~/d; echo x | tee ~/e > ~/d/f; cat ~/e ~/d/f', files)).toBe('x\nx\n');
+  expect([text('app.yaml'), fs.readdirSync(folder), fs.readdirSync(at('..'))]).toEqual([
+    'old\n',
+    ['app.yaml'],
+    ['work'],
+  ]);
 });
 
 describe('bytes', () => {

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
-import { basename, dirname, join, parse, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, parse, posix, relative, resolve, sep } from 'node:path';
 import { NO_SUCH_FILE } from '../../engine/shell/Files.ts';
 import { fromBytes, toBytes } from '../../engine/shell/text/bytes.ts';
 import type { ShellFiles, UnreadableFile } from '../../terminal/HomeFiles.ts';
@@ -64,7 +64,8 @@ function partBelow(path: string, folder: string): string | undefined {
 /**
  * Gives a shell the real files, byte for byte. It never deletes, and writes only what really lies
  * below `folder` and is not a program's file in a home folder. The shell's `~` shows the user's
- * `home` without its hidden files, so that a course's `>> ~/.bashrc` meets no real one.
+ * `home` without its hidden files, so that a course's `>> ~/.bashrc` meets no real one. Its real
+ * files and folders are read-only: a change in memory would not show under their other path.
  */
 export function folderFiles(folder: string, home = homedir()): ShellFiles {
   const kept = [HOME, home].flatMap((one) => PROGRAM_FOLDERS.map((name) => resolve(one, name)));
@@ -81,8 +82,9 @@ export function folderFiles(folder: string, home = homedir()): ShellFiles {
     if (part?.startsWith('.')) return undefined;
     return use(part === undefined ? resolve(folder, name) : join(home, part));
   };
+  const directory = `/${folder.slice(parse(folder).root.length).replaceAll(sep, '/')}`;
   return {
-    directory: `/${folder.slice(parse(folder).root.length).replaceAll(sep, '/')}`,
+    directory,
     names: () => readdirSync(folder),
     list: (name) =>
       onHost(name, (path) => orUndefined(() => readdirSync(path)))?.filter(
@@ -93,6 +95,16 @@ export function folderFiles(folder: string, home = homedir()): ShellFiles {
       if (inHome(name) !== undefined) return false;
       const path = realTarget(resolve(folder, name));
       return path !== undefined && isBelow(path, folder) && !kept.some((k) => isBelow(path, k));
+    },
+    refusal(name) {
+      const part = inHome(name);
+      if (!part || part.startsWith('.')) return undefined;
+      const path = join(home, part);
+      if (!entryAt(dirname(part) === '.' ? path : dirname(path))) return undefined;
+      const own = partBelow(realTarget(path) ?? path, realTarget(folder) ?? folder);
+      return own === undefined
+        ? `read-only in this shell; use a copy in the working folder, ${directory}`
+        : `read-only through ~; use ${posix.join(directory, ...own.split(sep))} instead`;
     },
     write(name, text) {
       const path = resolve(folder, name);
