@@ -41,6 +41,8 @@ describe('[KU100] the first start of a database', () => {
     ],
     ['my-new', `image: mysql:8.4, ${PLUGIN}`, '', /^Failed .*MY-000067.*unknown variable/],
     ['my-old', `image: mysql:8.0, ${PLUGIN}`, '', /^Running/],
+    ['my-debian', `image: mysql:8-debian, ${PLUGIN}`, '', /^Running/],
+    ['percona', `image: percona:8, ${PLUGIN}`, '', /^Running/],
     ['my-lost', `image: mysql:5.7, ${ROOT}, ${DATADIR}`, LOST, /^Failed .*has files in it/],
     ['my-found', `image: mysql:8.0, ${ROOT}, ${DATADIR}`, LOST, /^Running/],
     ['maria', `image: mariadb, ${ROOT}, ${DATADIR}`, AS_USER, /^Failed .*Permission denied/],
@@ -49,6 +51,12 @@ describe('[KU100] the first start of a database', () => {
       `image: mongo, ${env({ MONGO_INITDB_ROOT_USERNAME: 'a' })}`,
       '',
       /^Failed .*both must be specified/s,
+    ],
+    [
+      'mongo-own',
+      'image: mongo, securityContext: { readOnlyRootFilesystem: true }',
+      '',
+      /^Running/,
     ],
     ['mongo-user', `image: mongo, ${mount('/data/db')}`, AS_USER, /^Failed .*read-only directory/],
   ])('%s', async (name, fields, spec, expected) => {
@@ -61,5 +69,14 @@ describe('[KU100] the first start of a database', () => {
     expect(await start('upgraded', `image: postgres:17, ${PGDATA}`, '')).toMatch(
       /^Failed .*initialized by PostgreSQL version 16/s,
     );
+  });
+
+  it("does not guess PostgreSQL's version", async () => {
+    const digest = `postgres@sha256:${'ab'.repeat(32)}`;
+    for (const image of ['pgvector/pgvector:pg16', 'postgres:16', digest]) {
+      const fields = `${POSTGRES.replace('postgres:16', image)}, ${PGDATA}`;
+      expect(await start('same', fields, '')).toMatch(/^Running/);
+      await lab.kubectl('delete pod same');
+    }
   });
 });

@@ -49,11 +49,19 @@ export function initdbFailure(host: ProgramHost, directory: string): Start | und
     : failure(`initdb: error: could not change permissions of directory "${directory}": ${why}`);
 }
 
+/** Returns the major version of PostgreSQL if the tag states it, as `16.4` and `pg16` do. */
+export function statedMajor({ spec }: ProgramHost): string | undefined {
+  return /^(?:pg)?(\d+)/.exec(parseImageName(spec.image).tag)?.[1];
+}
+
 /** Returns the failure of PostgreSQL on the data of another major version. */
-export function versionFailure(stored: string | undefined, version: string): Start | undefined {
-  if (!stored || Number.parseInt(stored) === Number.parseInt(version)) return undefined;
+export function versionFailure(
+  stored: string | undefined,
+  major: string | undefined,
+): Start | undefined {
+  if (!stored || !major || Number.parseInt(stored) === Number(major)) return undefined;
   return failure(
-    `FATAL:  database files are incompatible with server\nDETAIL:  The data directory was initialized by PostgreSQL version ${stored.trim()}, which is not compatible with this version ${version}.`,
+    `FATAL:  database files are incompatible with server\nDETAIL:  The data directory was initialized by PostgreSQL version ${stored.trim()}, which is not compatible with this version ${major}.`,
   );
 }
 
@@ -61,11 +69,15 @@ export function versionFailure(stored: string | undefined, version: string): Sta
 function seriesOf({ spec }: ProgramHost, version: string): number {
   if (version.includes('MariaDB')) return 0;
   const { tag } = parseImageName(spec.image);
+  if (tag === '8-debian') return 8;
   return { 5: 5.7, 8: 8.4 }[Number(/^\d+(?![.\d])/.exec(tag)?.[0])] ?? Number.parseFloat(version);
 }
 
 /** Returns the failure of MySQL for an option that its version does not have. */
 export function optionFailure({ argv }: Command, host: ProgramHost, version: string) {
+  const { repository, tag } = parseImageName(host.spec.image);
+  // The version of any other image, or of a digest, is only a guess.
+  if (!repository.endsWith('/library/mysql') || tag === '') return undefined;
   const series = seriesOf(host, version);
   const wrong = argv.find((word) => {
     const name = /^--([\w-]+)/.exec(word)?.[1]?.replaceAll('_', '-') ?? '';
@@ -73,7 +85,7 @@ export function optionFailure({ argv }: Command, host: ProgramHost, version: str
       ([n, from, until]) => n.test(name) && (series < from || series >= until),
     );
   });
-  if (series === 0 || wrong === undefined) return undefined;
+  if (wrong === undefined) return undefined;
   const error = wrong.includes('=')
     ? `[MY-000067] [Server] unknown variable '${wrong.slice(2)}'`
     : `[MY-000068] [Server] unknown option '${wrong}'`;
@@ -117,6 +129,9 @@ export function mongoFailure({ argv, env }: Command, host: ProgramHost): Start |
     );
   }
   const directory = flagOf(argv, 'dbpath') ?? '/data/db';
+  // The image declares a volume there, which is writable under a read-only root too.
+  if (directory === '/data/db' && filesOf(host).mountOf(directory)?.path !== directory)
+    return undefined;
   if (flagOf(argv, 'config', 'f') !== undefined || !writeError(host, directory)) return undefined;
   const error = `Attempted to create a lock file on a read-only directory: ${directory}`;
   return failure(`DBException in initAndListen, terminating: IllegalOperation: ${error}`, 100);

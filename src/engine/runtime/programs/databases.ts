@@ -5,6 +5,7 @@ import {
   initdbFailure,
   initializeFailure,
   optionFailure,
+  statedMajor,
   versionFailure,
 } from './databaseChecks.ts';
 import { parseJson, parseStrings } from './parseJson.ts';
@@ -79,13 +80,14 @@ export const postgres: Model<Accounts> = {
       );
     }
     const files = filesOf(host);
+    const major = statedMajor(host);
     const refusal = stored
-      ? versionFailure(files.find(`${directory}/PG_VERSION`)?.text, version)
+      ? versionFailure(files.find(`${directory}/PG_VERSION`)?.text, major)
       : initdbFailure(host, directory);
     if (refusal) return refusal;
     if (!stored) {
       storeAccounts(host, directory, accounts);
-      files.write(`${directory}/PG_VERSION`, `${Number.parseInt(version)}\n`);
+      if (major) files.write(`${directory}/PG_VERSION`, `${major}\n`);
     }
     const setting = argv.find((arg) => arg.startsWith('port='))?.slice('port='.length);
     const sockets = tcp(flagOf(argv, 'p', 'port') ?? setting ?? env['PGPORT'], 5432, command, host);
