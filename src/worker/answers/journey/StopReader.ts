@@ -175,8 +175,20 @@ export class StopReader {
     const own = !onward && ownAnswerStop(this.#parties, request, replyOn(connection)?.response);
     if (own) return void this.stops.push(own);
     const stops = ingressStops(this.#parties, server.ingresses!, request, onward !== undefined);
-    if (!stops.every((stop) => this.#add(stop)) || !onward?.connection) return;
-    this.#toBackend(server, onward.connection, stops.at(-1)!.at);
+    if (!stops.every((stop) => this.#add(stop)) || !onward) return;
+    const { code, at } = stops.at(-1)!;
+    if (code === 'service.alias') this.#toAlias(server, onward);
+    else if (onward.connection) this.#toBackend(server, onward.connection, at);
+  }
+
+  /** Follows the controller to the target of an ExternalName, which it calls as any client would. */
+  #toAlias(controller: Server, call: Call): void {
+    const [parties, c] = [this.#parties, call.connection];
+    const isInside =
+      c && (isAccepted(c) || parties.serviceAt(c.sent) || parties.server(synOf(c)).key);
+    if (isInside) this.#follow(call, controller);
+    else if (!call.waits)
+      this.stops.push({ ...this.stops.pop()!, code: 'service.aliasOutside', last: true });
   }
 
   /** Returns the stop of a connection that the Service of a Gateway has not sent on. */

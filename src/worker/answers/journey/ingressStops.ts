@@ -7,6 +7,7 @@ import type { Stop, StopCode } from '../../../protocol/journey.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import type { Parties } from './Parties.ts';
 import { keyOfKind } from './Parties.ts';
+import { externalNameStop } from './serviceStops.ts';
 
 function stopAt(ingress: Ingress | undefined, code: StopCode, path: FieldPath): Stop {
   if (!ingress) return { code, at: '', params: { name: '' } };
@@ -54,7 +55,7 @@ export function ownAnswerStop(
   return { ...stopAt(ingress, 'ingress.needsTls', ['spec', 'tls']), last: true };
 }
 
-/** Returns the stops at an Ingress and at its Service. `isSent`: the controller has called a Pod. */
+/** Returns the stops at an Ingress and at its Service. `isSent`: the controller has called a backend. */
 export function ingressStops(
   parties: Parties,
   configured: readonly Ingress[],
@@ -78,6 +79,8 @@ export function ingressStops(
   const port = service?.spec?.ports?.find((p) =>
     wanted?.name ? p.name === wanted.name : p.port === wanted?.number,
   );
+  if (isSent && service?.spec?.type === 'ExternalName')
+    return [{ ...matched, params }, externalNameStop(service)];
   if (!service || !port) {
     const code = service ? 'ingress.noPort' : 'ingress.noService';
     return [{ ...matched, code, params, last: true }];

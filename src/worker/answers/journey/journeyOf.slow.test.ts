@@ -212,6 +212,21 @@ it('ends at the caller without a name, a DNS server or a receiver', async () => 
   expect(codes(await call('web', 'catalog:5678'))).toBe('caller.noDns!');
 });
 
+it('follows an Ingress to an ExternalName', async () => {
+  await change('create service externalname alias --external-name=web.bookshop.svc.cluster.local');
+  await patch('ingress bookshop', '/spec/rules/0/http/paths/0/backend/service/name', 'alias');
+  const found = await browse('/');
+  expect(codes(found)).toBe('ingress.rule service.alias service.picks pod.answers answer.back');
+  expect(found.stops[1]).toMatchObject({
+    params: { name: 'alias', target: 'web.bookshop.svc.cluster.local' },
+    field: { path: ['spec', 'externalName'] },
+  });
+  for (const target of ['db.example.org', '192.0.2.1']) {
+    await patch('service alias', '/spec/externalName', target);
+    expect(codes(await browse('/'))).toBe('ingress.rule service.aliasOutside! answer.error');
+  }
+});
+
 it('knows every kind of Service, and a Pod’s own address', async () => {
   await change('expose deploy web --name=open --port=80 --type=LoadBalancer', 30);
   await change('expose deploy web --name=pods --port=80 --cluster-ip=None');

@@ -22,13 +22,18 @@ function stopAt(service: Service, code: StopCode, path: FieldPath, more: Stop['p
   return { code, at, params, field: { object: at, path: ['spec', ...path] } };
 }
 
+/** Returns the stop at a Service of the type ExternalName. */
+export function externalNameStop(service: Service): Stop {
+  const target = service.spec?.externalName ?? '';
+  return stopAt(service, 'service.alias', ['externalName'], { target });
+}
+
 /** Returns the stop at a Service of the type ExternalName, if a client looked one up. */
 export function aliasStop(parties: Parties, { lookups, connection }: Call): Stop | undefined {
   const services = lookups.map((l) => parties.serviceNamed(l.name));
   const alias = services.find((s) => s?.spec?.type === 'ExternalName');
   if (!alias) return undefined;
-  const target = alias.spec?.externalName ?? '';
-  const stop = stopAt(alias, 'service.alias', ['externalName'], { target });
+  const stop = externalNameStop(alias);
   return connection ? stop : { ...stop, code: 'service.aliasOutside', last: true };
 }
 
