@@ -4,7 +4,7 @@ import { absolutePath, dirName } from '../engine/shell/paths.ts';
 import type { ToolContext } from '../engine/shell/Tool.ts';
 import type { Env } from '../kubectl/cli/Command.ts';
 import { kubectl } from '../kubectl/kubectl.ts';
-import { notNeededHint } from '../kubectl/client/notNeeded.ts';
+import { missingKindHint, notNeededHint } from '../kubectl/client/notNeeded.ts';
 import { copyHints } from '../kubectl/manifest/copyHints.ts';
 import type { AsyncProgram } from './AsyncPrograms.ts';
 import { downloadFile, downloadHints } from './downloadFile.ts';
@@ -98,8 +98,7 @@ async function withHints(
         : copyHints(text, source).join(''),
     );
   env.err(missingKubeconfigHint(w, env, lastError, isAttended));
-  // The kinds of these products exist only after their installation.
-  env.err(notNeededHint(/no matches for kind .* in version "(.*)"/.exec(lastError)?.[1] ?? ''));
+  env.err(missingKindHint(lastError));
   const advice = ADVICE.find(([error]) => error.test(lastError));
   if (isAttended && advice) env.err(`hint: ${advice[1]}\n`);
   if (words.some((word) => /^[–—]|(?:^|=)[“”‘’]/.test(word))) {

@@ -59,13 +59,12 @@ describe('[KC90] what is stored without effect', () => {
         'metadata: {annotations: {kubernetes.io/enforce-mountable-secrets: "true"}}',
       ),
     ],
-    [
-      'ConfigMap of ingress-nginx',
-      object(
-        'ConfigMap',
-        'metadata: {namespace: ingress-nginx, name: ingress-nginx-controller}, data: {a: b}',
-      ),
-    ],
+    ...['ingress-nginx-controller', 'tcp-services', 'udp-services'].map(
+      (name): [string, string] => [
+        'ConfigMap of ingress-nginx',
+        object('ConfigMap', `metadata: {namespace: ingress-nginx, name: ${name}}, data: {a: b}`),
+      ],
+    ),
     [
       'hostPID, containers.lifecycle.stopSignal;',
       addon('Deployment', 'web', 'hostPID: true, containers: [{lifecycle: {stopSignal: SIGINT}}]'),

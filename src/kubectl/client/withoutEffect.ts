@@ -222,7 +222,8 @@ const GAPS: readonly Gap[] = [
     kinds: 'ConfigMap',
     word: 'data',
     test: (o) =>
-      keyOf(o) === 'ingress-nginx/ingress-nginx-controller' && hasKey(mapAt(o, 'data'), ''),
+      /^ingress-nginx\/(?:ingress-nginx-controller|(?:tcp|udp)-services)$/.test(keyOf(o)) &&
+      hasKey(mapAt(o, 'data'), ''),
     text: 'the ConfigMap of ingress-nginx; its settings have no effect',
   },
 ];

@@ -1,17 +1,14 @@
 import { fileNameIn, pathOnHost } from '../../download/addresses.ts';
 import { DownloadError } from '../../download/DownloadError.ts';
-import { POD_NETWORK_FILE } from '../../engine/api/nodePaths.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
-import { notNeededHint, POD_NETWORKS } from '../client/notNeeded.ts';
+import { AFTER_KUBEADM, notNeededHint, POD_NETWORKS } from '../client/notNeeded.ts';
 import { builtInManifest } from './builtInManifest.ts';
 
 async function download({ env }: Invocation, url: string): Promise<string> {
   const refusal = (why: string) => new KubectlError(`unable to read URL ${quoted(url)}: ${why}`);
   if (POD_NETWORKS.test(pathOnHost(url) ? fileNameIn(url) : url))
-    throw refusal(
-      `not modelled: this Pod network.\n${notNeededHint(url)}After your own kubeadm init, apply ${POD_NETWORK_FILE} instead`,
-    );
+    throw refusal(`not modelled: this Pod network.\n${notNeededHint(url)}${AFTER_KUBEADM}`);
   try {
     if (!env.download) throw new DownloadError({ reason: 'absent' });
     return await env.download.file(url);

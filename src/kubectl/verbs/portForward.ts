@@ -17,6 +17,8 @@ function portsOf(c: Invocation): LocalPorts {
 }
 
 const NO_ADDRESS = 'cannot assign requested address';
+const ADDRESS_HINT =
+  'hint: this machine does not have that address; use --address=0.0.0.0, or run "ssh cp-1" first and use the address of that node\n';
 
 /** Returns the port that a number or name means, as the object and as the Pod have it. */
 function resolvePort(
@@ -84,7 +86,7 @@ async function forward(c: Invocation, lost: AbortController): Promise<void> {
       const reason = isForeign ? NO_ADDRESS : 'address already in use';
       c.env.err(`Unable to listen on port ${wanted}: listen tcp4 ${socket}: bind: ${reason}\n`);
       throw new KubectlError(
-        `unable to listen on any of the requested ports: [{${wanted} ${remote}}]`,
+        `unable to listen on any of the requested ports: [{${wanted} ${remote}}]\n${isForeign ? ADDRESS_HINT : ''}`.trimEnd(),
       );
     }
     for (const address of addresses.flatMap((a) =>
@@ -170,7 +172,9 @@ export const PROXY: Command = {
   async run(c) {
     const [address, wanted] = [c.flags.text('address'), c.flags.int('port')];
     if (!portsOf(c).hasAddress(address))
-      throw new KubectlError(`listen tcp ${address}:${wanted}: bind: ${NO_ADDRESS}`);
+      throw new KubectlError(
+        `listen tcp ${address}:${wanted}: bind: ${NO_ADDRESS}\n${ADDRESS_HINT}`.trimEnd(),
+      );
     const port = portsOf(c).listen(wanted, filteredApi(c), c.env.signal, [address]);
     if (port === undefined)
       throw new KubectlError(`listen tcp ${address}:${wanted}: bind: address already in use`);
