@@ -1,5 +1,5 @@
 import type { ReactFlowInstance, Viewport } from '@xyflow/react';
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { fitted } from '../../base/graph/focus.ts';
 import type { Room } from '../../base/graph/layout.ts';
 import { prefersLessMotion } from '../../base/stores/motion.ts';
@@ -55,6 +55,26 @@ export interface Camera {
   readonly zoomBy: (factor: number) => void;
   /** Pans to an element of the picture that is out of sight. */
   readonly reveal: (element: Element) => void;
+}
+
+/** Returns the moves of the camera that are not drags. Each calls `onMoved`. */
+function useMoves(
+  flow: RefObject<ReactFlowInstance | undefined>,
+  box: Element | null,
+  onMoved: () => void,
+): Pick<Camera, 'zoomBy' | 'reveal'> {
+  return useMemo(
+    () => ({
+      zoomBy(factor) {
+        onMoved();
+        void flow.current?.zoomTo(flow.current.getZoom() * factor, { duration: 120 });
+      },
+      reveal(element) {
+        if (box && flow.current && panTo(element, box, flow.current)) onMoved();
+      },
+    }),
+    [flow, box, onMoved],
+  );
 }
 
 /**
@@ -118,20 +138,9 @@ export function useCamera<Picture extends Room>(
     },
     [l, look, box],
   );
-  const onMove = useCallback((e: unknown): void => {
-    if (e) setMoved((moved.current = true));
-  }, []);
-  const zoomBy = useCallback((factor: number): void => {
-    setMoved((moved.current = true));
-    void flow.current?.zoomTo(flow.current.getZoom() * factor, { duration: 120 });
-  }, []);
-  const reveal = useCallback(
-    (element: Element): void => {
-      if (box && flow.current && panTo(element, box, flow.current))
-        setMoved((moved.current = true));
-    },
-    [box],
-  );
+  const markMoved = useCallback(() => setMoved((moved.current = true)), []);
+  const onMove = useCallback((e: unknown): void => void (e && markMoved()), [markMoved]);
+  const { zoomBy, reveal } = useMoves(flow, box, markMoved);
   const setFlow = useCallback((f: ReactFlowInstance): void => {
     flow.current = f;
     setReady(true);
