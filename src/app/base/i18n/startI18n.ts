@@ -42,7 +42,8 @@ export async function startI18n(lang: Language): Promise<void> {
     lng: lang,
     fallbackLng: false,
     load: 'currentOnly',
-    ns: FIRST_TEXTS,
+    // i18next adds each namespace that it loads later to this array.
+    ns: [...FIRST_TEXTS],
     defaultNS: 'frame',
     keySeparator: false,
     postProcess: ['josa', 'printable'],
