@@ -67,8 +67,6 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   await expect(cluster.pod('default/web', 'Running')).toBeVisible();
   await expect(page).toHaveURL(/#Pod\/default\/web$/);
   await expect(editor.region).toContainText('mine');
-  await type(page, 'history');
-  await expect(page.getByRole('log')).toContainText('1  help');
 
   await page.getByRole('button', { name: 'Start afresh' }).click();
   await expect(note).toContainText('This is a new cluster');
@@ -77,6 +75,9 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   await expect(note).toContainText('Restored as you left it');
   await expect(cluster.pod('default/web', 'Running')).toBeVisible();
   expect(await hash(page)).toBe(before);
+  await type(page, 'history');
+  await expect(page.getByRole('log')).toContainText('1  help');
+  await expect(note).toHaveCount(0);
 });
 
 test('two tabs keep their own clusters; a closed one leaves its own to the next, unless a link names one', async ({

@@ -1,16 +1,29 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useLink } from '../../base/link/linkStore.ts';
+import { useContextOf } from '../../base/stores/contextStore.ts';
+import { useHistoryVersion } from '../../base/stores/terminalHistory.ts';
 import { closeVisitNote, useVisit } from '../../base/stores/visitStore.ts';
 import { useWork } from '../../base/stores/workStore.ts';
 import { goBackTo, startAfresh } from './leave.ts';
 import { savedAt } from './savedAt.ts';
 import './keep.css';
 
-/** Closes the note once the user changes something: it was read, or is not needed. */
+/** Closes the note once the user goes on: it was read, or is not needed. A link's own steps leave it. */
 function useCloseByWork(open: boolean): void {
   useEffect(() => {
     if (!open) return undefined;
-    return useWork.subscribe((work, before) => work.at > before.at && closeVisitNote());
+    const stops = [
+      useWork.subscribe((work, before) => work.at > before.at && closeVisitNote()),
+      useHistoryVersion.subscribe(() => !useLink.getState().running && closeVisitNote()),
+      // Start afresh would be misread in a lesson that began later.
+      useContextOf.subscribe(({ profile }, before) => {
+        if (profile !== before.profile && useVisit.getState().restored > 0) closeVisitNote();
+      }),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+    };
   }, [open]);
 }
 
