@@ -51,7 +51,16 @@ test('the diagram is walked by keys, scales a workload, and cuts no text', async
   await expect(page.locator('[data-frame="bookshop"]')).toHaveAttribute('data-flat');
   await expect.poll(() => cutLines(page)).toEqual([]);
 
-  await page.setViewportSize({ width: 1212, height: 600 });
+  // At this width the inspector leaves so little room that the view is stacked.
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await item(page, /^Deployment web/).press('Enter');
+  await expect(page.locator('[data-id="diagram"]')).toHaveAttribute('data-stacked');
+  await expect(item(page, /^Deployment web/)).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-id="diagram"]')).not.toHaveAttribute('data-stacked');
+  await expect(item(page, /^Deployment web/)).toBeFocused();
+
+  await page.setViewportSize({ width: 1160, height: 600 });
   await expect(page.locator('[data-frame="bookshop"]')).toHaveAttribute('data-form', 'small');
   await item(page, /^Deployment web/).press('Enter');
   await expect(item(page, /^Pod web/)).toHaveCount(3);

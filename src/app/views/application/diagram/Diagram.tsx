@@ -41,6 +41,14 @@ function useSought(root: HTMLElement | null, frames: readonly Placed[]): void {
   }, [root, frames, sought]);
 }
 
+/** Gives the focus back to a thing after the drawing has moved into or out of its camera, which replaces every element. */
+function useKeptFocus(root: HTMLElement | null, focused: Spot | undefined): void {
+  useEffect(() => {
+    if (root && focused && root.ownerDocument.activeElement === root.ownerDocument.body)
+      elementAt(root, focused)?.focus();
+  }, [root, focused]);
+}
+
 /** Leaves an opened card when a request begins that passes things outside of it. */
 function useRoomForRequests(frames: readonly Placed[]): void {
   useEffect(() => {
@@ -127,6 +135,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const isEnlarged = useDiagram((s) => s.opened !== '');
   useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
   useSought(root, frames);
+  useKeptFocus(root, hasFocus ? current : undefined);
   useRoomForRequests(frames);
   const attention = {
     hovered: thingAt(frames, hovered),
