@@ -16,7 +16,7 @@ import type { Setting } from './layout/Drawing.ts';
 import { namespaceInKey } from './layout/keys.ts';
 import { stack } from './layout/places.ts';
 import { largestScaled, type Scaled } from './layout/scales.ts';
-import { Sheets } from './layout/Sheets.ts';
+import { sheetsByRoom } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
 
 /** The diagram's panel. `alone`: it is a slide, a presentation or a block. */
@@ -24,8 +24,6 @@ export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & { readonly a
 
 /** How much larger than the type around it a small application is drawn. */
 const GROWTH = { page: 1.4, alone: 2 };
-/** More rooms than the scales of one panel have. */
-const ROOMS_MAX = 32;
 
 const WITH_GATEWAYS = ['diagram', 'gateway'];
 
@@ -94,28 +92,23 @@ export function useFrames(
   const language = i18n.language === 'ko' ? 'ko' : 'en';
   const say = useMemo(() => remembered((key, values) => t(key, { ...values })), [t]);
   const { calls, namespaces } = facts;
-  const sheetsIn = useMemo(() => {
-    const made = new Map<string, Sheets>();
-    const setting = {
-      stacked,
-      language,
-      calls,
-      settled,
-      findings,
-      opened,
-      shelves,
-      gatewayPicture,
-      t: say,
-      chip: workloadNamed,
-      reached: reached && new Set(reached),
-    } as const;
-    return (room: Size): Sheets => {
-      const id = `${room.width} ${room.height}`;
-      if (made.size >= ROOMS_MAX) made.clear();
-      if (!made.has(id)) made.set(id, new Sheets({ ...setting, ...room }));
-      return made.get(id)!;
-    };
-  }, [stacked, language, calls, settled, findings, opened, shelves, say, reached, gatewayPicture]);
+  const sheetsIn = useMemo(
+    () =>
+      sheetsByRoom({
+        stacked,
+        language,
+        calls,
+        settled,
+        findings,
+        opened,
+        shelves,
+        gatewayPicture,
+        t: say,
+        chip: workloadNamed,
+        reached: reached && new Set(reached),
+      }),
+    [stacked, language, calls, settled, findings, opened, shelves, say, reached, gatewayPicture],
+  );
   const usual = useTypeScale();
   // The callouts of problems need the room that a larger drawing would take.
   const most = findings.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);

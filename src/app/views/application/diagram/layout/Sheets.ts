@@ -1,4 +1,5 @@
 import type { AppNamespace } from '../../../../../protocol/application.ts';
+import type { Size } from '../../../../base/kit/geometry.ts';
 import type { Setting } from './Drawing.ts';
 import { drawFrame } from './frames.ts';
 import { drawFolded } from './heads.ts';
@@ -21,4 +22,18 @@ export class Sheets {
     this.#drawn.set(ns, { inputs, sheet });
     return sheet;
   }
+}
+
+/** More rooms than the scales of one panel have. */
+const ROOMS_MAX = 32;
+
+/** Returns a function that gives the same sheets whenever it is asked for the same room. */
+export function sheetsByRoom(setting: Omit<Setting, 'slots' | keyof Size>): (room: Size) => Sheets {
+  const made = new Map<string, Sheets>();
+  return (room) => {
+    const id = `${room.width} ${room.height}`;
+    if (made.size >= ROOMS_MAX) made.clear();
+    if (!made.has(id)) made.set(id, new Sheets({ ...setting, ...room }));
+    return made.get(id)!;
+  };
 }
