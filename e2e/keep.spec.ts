@@ -196,6 +196,17 @@ test('when the storage is full the page asks, and stores again once work is dele
   expect(await kubectl(page, 'get configmap late -o name')).toBe('configmap/late\n');
 });
 
+test('leaving in the middle of an Apply needs a yes', async ({ page, editor }) => {
+  const asks = (): Promise<boolean> =>
+    page.evaluate(() => !window.dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  await open(page, '/?lang=en&scenario=small&paused=1');
+  expect(await asks()).toBe(false);
+  await editor.apply.click();
+  await expect.poll(asks).toBe(true);
+  await page.evaluate(() => window.kubarium.play('max'));
+  await expect.poll(asks).toBe(false);
+});
+
 test('a manifest of 5 MB is kept', async ({ page, editor }) => {
   await open(page, '/?lang=en&paused=1');
   await editor.paste('#'.repeat(5_000_000));

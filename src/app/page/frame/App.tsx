@@ -7,6 +7,7 @@ import {
 import { followLessonLink, useLessonAwaited } from '../lessons/followLessonLink.ts';
 import { scenarioOf } from '../../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
+import { guardApplies } from '../../panels/editor/applying.ts';
 import { acceptDrops } from '../../panels/editor/incoming.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
@@ -52,8 +53,11 @@ async function copyNames(): Promise<void> {
 /** Connects the rendered page to the cluster and to the address. */
 async function begin(settings: Settings): Promise<void> {
   const { embed } = settings;
-  if (embed === '') acceptDrops();
-  if (embed === '') followApplies();
+  if (embed === '') {
+    acceptDrops();
+    followApplies();
+    guardApplies();
+  }
   awaitLecture();
   await startCluster(settings);
   linkSelection();

@@ -47,6 +47,13 @@ export function stopApplying(): void {
   }));
 }
 
+/** Asks before the page unloads in the middle of an Apply, whose remaining objects would not be created. */
+export function guardApplies(): void {
+  window.addEventListener('beforeunload', (event) => {
+    if (useApplying.getState().pending) event.preventDefault();
+  });
+}
+
 /** When each file's last Apply began, µs of the cluster's time. */
 const begunAt = new Map<number, number>();
 
