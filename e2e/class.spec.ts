@@ -86,8 +86,8 @@ test.describe('a class in Korean at 1280 × 720', () => {
     const opened = page.waitForEvent('popup');
     await byId(page, 'button/notes').click();
     const notes = await opened;
-    await notes.getByRole('button', { name: /노드가 배정되지 않은 Pod/ }).click();
-    await expect(byId(notes, 'caption')).toContainText('노드가 배정되지 않은 Pod');
+    await notes.getByRole('button', { name: /배정을 기다리는 Pod/ }).click();
+    await expect(byId(notes, 'caption')).toContainText('배정을 기다리는 Pod');
     await expect(notes.getByText(/노드로 worker-\d. 고릅니다/)).toBeInViewport({ ratio: 1 });
     await expect(notes.locator('.mirror .b-kube-scheduler.live')).toBeInViewport();
     await shot(notes, 'notes');
@@ -98,7 +98,7 @@ test.describe('a class in Korean at 1280 × 720', () => {
     const link = await page.getByRole('textbox', { name: '이 순간의 링크' }).inputValue();
     await page.goto('about:blank');
     await page.goto(link);
-    await expect(caption).toContainText('노드가 배정되지 않은 Pod');
+    await expect(caption).toContainText('배정을 기다리는 Pod');
     await expect(page.locator('.caption .hop')).toHaveText(n);
   });
 });

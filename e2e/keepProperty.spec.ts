@@ -85,6 +85,15 @@ class Visitor {
   }
 }
 
+/** Waits until a run is replayed, and closes the note about it, which lies over the dock's tabs. */
+async function closeOutcome(page: Page): Promise<void> {
+  const outcome = page.locator('.share-tell');
+  await expect(outcome).toContainText(
+    /exactly the shared moment|goes otherwise|came out otherwise/,
+  );
+  await outcome.getByRole('button', { name: 'Close' }).click();
+}
+
 const STEPS = {
   async edit(visitor) {
     await visitor.type(`echo '# ${visitor.name()}' >> homework.yaml`);
@@ -101,7 +110,10 @@ const STEPS = {
     await visitor.type(`kubectl create configmap ${visitor.name()}`);
   },
   link: (visitor) => visitor.go(`${PLAIN}&scenario=small#template=deployment`),
-  sharedLink: (visitor) => visitor.go(PLAIN + RUN),
+  async sharedLink(visitor) {
+    await visitor.go(PLAIN + RUN);
+    await closeOutcome(visitor.page);
+  },
   plainUrl: (visitor) => visitor.go(PLAIN),
   async lesson({ page }) {
     const id = page.url().includes('first-pod') ? 'first-deployment' : 'first-pod';
@@ -113,14 +125,8 @@ const STEPS = {
   leaveLesson: (visitor) => visitor.leaveLesson(),
   async open(visitor) {
     await visitor.leaveLesson();
-    const { page } = visitor;
-    const outcome = page.locator('.share-tell');
-    for (const close of await outcome.getByRole('button', { name: 'Close' }).all())
-      await close.click();
-    await dropFiles(page.locator('body'), [['run.kubarium', RUN.slice('#run='.length)]]);
-    await expect(outcome).toContainText(
-      /exactly the shared moment|goes otherwise|came out otherwise/,
-    );
+    await dropFiles(visitor.page.locator('body'), [['run.kubarium', RUN.slice('#run='.length)]]);
+    await closeOutcome(visitor.page);
   },
   async resize(visitor) {
     await visitor.leaveLesson();
