@@ -184,6 +184,15 @@ function useLitTaskLine(editor: React.RefObject<Instance | undefined>): void {
     const light = (): void =>
       void marks.set([{ range: new monaco.Range(line, 1, line, 1), options }]);
     const show = (): void => made.revealLineInCenterIfOutsideViewport(line);
+    // The plain field leaves an unused caret at the end, and the editor scrolls to its caret.
+    const model = made.getModel();
+    const end = model?.getFullModelRange().getEndPosition();
+    if (
+      model &&
+      line < model.getLineCount() &&
+      end?.equals(made.getSelection()!.getStartPosition())
+    )
+      made.setPosition({ lineNumber: line, column: model.getLineMaxColumn(line) });
     light();
     show();
     const listeners = [
