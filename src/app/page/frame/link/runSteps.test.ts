@@ -5,10 +5,11 @@ import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useLink } from '../../../base/link/linkStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
+import { noteFileWork, useWork } from '../../../base/stores/workStore.ts';
 import { runSteps } from './runSteps.ts';
 
+vi.stubGlobal('window', new EventTarget());
 // The editor stores its files after a delay.
-vi.stubGlobal('window', {});
 pageClock.inject(new HandClock());
 
 const world = new LessonWorld();
@@ -54,4 +55,14 @@ it('runs no further step after Stop', async () => {
   useLink.getState().running!.stop();
   expect(await done).toEqual([]);
   expect([world.now - before, useLink.getState().running]).toEqual([1e6, undefined]);
+});
+
+it("counts changes as the link's until the user drops something", async () => {
+  const running = runSteps([{ name: 'wait', value: '1s' }]);
+  noteFileWork();
+  expect(useWork.getState().files).toBe(false);
+  window.dispatchEvent(new Event('drop'));
+  noteFileWork();
+  expect(useWork.getState().files).toBe(true);
+  await running;
 });
