@@ -67,7 +67,7 @@ export function noteClusterWork(profile: string, name?: string): void {
   useWork.setState({ at: Date.now(), clusters });
 }
 
-/** Records that the user's own files have changed, whoever changed them. */
+/** Marks the user's files as modified, even during a lesson or a script. */
 export function noteOwnFiles(): void {
   useWork.setState({ at: Date.now(), files: true });
 }

@@ -16,7 +16,7 @@ function useCloseByWork(open: boolean): void {
     const stops = [
       useWork.subscribe((work, before) => work.at > before.at && closeVisitNote()),
       useHistoryVersion.subscribe(() => !useLink.getState().running && closeVisitNote()),
-      // Start afresh would be misread in a lesson that began later.
+      // In a lesson, the "Start afresh" button would look like it restarts the lesson.
       useContextOf.subscribe(({ profile }, before) => {
         if (profile !== before.profile && useVisit.getState().restored > 0) closeVisitNote();
       }),

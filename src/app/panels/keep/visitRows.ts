@@ -6,7 +6,7 @@ import type { VisitRow } from './PageStore.ts';
 /** Closed visits without work that are kept, so that a tab can be reopened. The oldest go first. */
 const WATCHED_MAX = 5;
 
-/** Stands for all profiles in `Work.clusters`, until the visit is opened. */
+/** A wildcard key in `Work.clusters`. Opening the visit replaces it with the profile names. */
 export const ALL_PROFILES = '*';
 
 /** Returns a visit's work. Older releases stored only that something had changed. */
