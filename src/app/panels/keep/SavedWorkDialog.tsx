@@ -2,6 +2,7 @@ import { Dialog } from 'radix-ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStorageProblems } from '../../base/kit/storage.ts';
+import { useVisit } from '../../base/stores/visitStore.ts';
 import { deleteOpenWork, goBackTo } from './leave.ts';
 import type { ListedWork } from './savedWork.ts';
 import { deleteWork, listWork, renameWork } from './savedWork.ts';
@@ -25,7 +26,14 @@ export function SavedWorkDialog({ onClose }: { onClose: () => void }) {
     await listWork().then(setList, (error: Error) => setFailure(error.message));
   };
   useEffect(() => {
-    listWork().then(setList, (error: Error) => setFailure(error.message));
+    const refresh = (): void => {
+      listWork().then(setList, (error: Error) => setFailure(error.message));
+    };
+    refresh();
+    // A cluster that was just replaced is stored a moment later, perhaps after the dialog has opened.
+    return useVisit.subscribe(({ saved }, before) => {
+      if (saved?.length !== before.saved?.length) refresh();
+    });
   }, []);
   const remove = ({ id, openIn }: ListedWork): void => {
     // The button that has the focus goes with its entry.
