@@ -15,6 +15,7 @@ import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import { firstFullSync } from '../kubeproxy/syncHistory.ts';
 import type { ProxyModels } from '../network/rules/model/ProxyModel.ts';
 import { KernelActor } from '../network/kernel/KernelActor.ts';
+import { bindsAddress } from '../network/kernel/NodeRules.ts';
 import type { ClusterFabric } from '../network/path/ClusterFabric.ts';
 import type { NetMachine } from '../network/path/Fabric.ts';
 import type { ObjectLookup } from '../runtime/calls/ObjectLookup.ts';
@@ -25,7 +26,7 @@ import type { Simulation } from '../sim/Simulation.ts';
 import type { KubeadmRuns } from './KubeadmRuns.ts';
 import { EPOCH } from '../sim/time.ts';
 import { constructOnDemand } from './onDemand.ts';
-import { API_PORT } from '../api/kubeconfig/clusterEndpoint.ts';
+import { API_PORT, ENDPOINT_IP } from '../api/kubeconfig/clusterEndpoint.ts';
 import type { ServerMachine } from '../api/kubeconfig/reachServer.ts';
 import { Systemd } from './systemd/Systemd.ts';
 import { announceRequest } from '../controllers/certificates/RequestController.ts';
@@ -96,8 +97,11 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   runtime.containerd.programs.objects = context.objects;
   const system = cluster.addons ? systemImages(cluster.version) : [];
   runtime.containerd.preload([...config.images, ...system]);
+  // A node that has bound the API's address connects to itself instead of the load balancer.
+  const balanced = (): readonly Actor[] =>
+    bindsAddress(kernel.kernel.state.rules, ENDPOINT_IP) ? [] : servers();
   const kubelet = new KubeletActor(sim, name, {
-    servers,
+    servers: balanced,
     runtime: () => runtime.containerd,
     // After a reset it no longer registers as the node that it was at the boot.
     get machine() {
@@ -117,7 +121,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     cluster.prepared?.includes(config) ?? false,
   );
   const inside = (program: string) => runtime.daemonContainer(program);
-  const proxy = new KubeProxyActor(sim, name, servers, {
+  const proxy = new KubeProxyActor(sim, name, balanced, {
     ip: config.ip,
     clusterCIDR: () => context.fabric.podNetwork,
     cores: Math.max(1, Math.floor(milliValue(config.cpu) / 1000)),

@@ -67,3 +67,9 @@ export function rulesCount(r: NodeRules): number {
       return Object.keys(r.ipvs.servers).length;
   }
 }
+
+/** Returns whether an address is bound to kube-ipvs0, so that packets to it never leave the node. */
+export function bindsAddress(r: NodeRules | null, ip: string): boolean {
+  if (!r || r.mode === 'nftables') return false;
+  return (r.mode === 'ipvs' ? r.ipvs : r.left)?.addresses[ip] === true;
+}

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { bootDriver } from '../../library/bootDriver.ts';
+import { createShell, withTimeout } from '../../library/createShell.ts';
+
+it.each([
+  ['ipvs', 'NotReady'],
+  ['iptables', 'Ready'],
+] as const)(
+  "in %s mode, a Service with the API's address leaves nodes %s",
+  async (mode, status) => {
+    const driver = bootDriver({ controlPlanes: 1, nodes: 1 });
+    driver.command({ do: 'proxyMode', mode });
+    let output = '';
+    const add = (text: string): void => void (output += text);
+    const io = { out: add, err: add, clear: () => undefined };
+    const show = 'sleep 70; k get node worker-1';
+    const line = `k run web --image=nginx; k expose pod web --port=80 --external-ip=10.0.0.10; ${show}; k delete svc web; ${show}`;
+    await withTimeout(driver, 600e6, io, (signal) => createShell(driver).run(line, io, signal));
+    expect(output.match(/\w*Ready/g)).toEqual([status, 'Ready']);
+  },
+);
