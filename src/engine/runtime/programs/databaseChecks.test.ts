@@ -45,6 +45,8 @@ describe('[KU100] the first start of a database', () => {
     ['percona', `image: percona:8, ${PLUGIN}`, '', /^Running/],
     ['my-lost', `image: mysql:5.7, ${ROOT}, ${DATADIR}`, LOST, /^Failed .*has files in it/],
     ['my-found', `image: mysql:8.0, ${ROOT}, ${DATADIR}`, LOST, /^Running/],
+    ['my-user', `image: mysql:8.0, ${ROOT}, ${DATADIR}`, AS_USER, /OS errno 13 - Permission/],
+    ['maria-bare', 'image: mariadb', '', /one of MARIADB_ROOT_PASSWORD, .* and MARIADB_RANDOM/],
     ['maria', `image: mariadb, ${ROOT}, ${DATADIR}`, AS_USER, /^Failed .*Permission denied/],
     [
       'mongo-half',

@@ -3,7 +3,8 @@ import { parseImageName } from '../images/imageName.ts';
 import { failure, filesOf, flagOf } from './common.ts';
 import type { Command, ProgramHost, Start } from './Program.ts';
 
-// What the official images of databases check before their server starts. Model-written.
+// What the official images of databases check before their server starts.
+// The messages are shortened from those of their entry points and of published logs.
 
 /** Options of MySQL, each with the first version that has it and the first that no longer does. */
 const MYSQL_OPTIONS: readonly (readonly [name: RegExp, from: number, until: number])[] = [
@@ -92,6 +93,19 @@ export function optionFailure({ argv }: Command, host: ProgramHost, version: str
   return failure(`[ERROR] ${error}.\n[ERROR] [MY-010119] [Server] Aborting`);
 }
 
+/** Returns the failure of MySQL or MariaDB without any of the variables for the root password. */
+export function passwordFailure({ image }: ProgramHost): Start {
+  const { needs = [] } = image;
+  const own = needs.filter((name) => name.startsWith('MARIADB_'));
+  const advice =
+    own.length > 1
+      ? `\tYou need to specify one of ${own.slice(0, -1).join(', ')} and ${own.at(-1)}`
+      : `    You need to specify one of the following as an environment variable:\n    - ${needs.join('\n    - ')}`;
+  return failure(
+    `[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n${advice}`,
+  );
+}
+
 /** Returns the failure of the first start of MySQL or MariaDB. */
 export function initializeFailure(
   { argv }: Command,
@@ -105,15 +119,18 @@ export function initializeFailure(
     );
   }
   const reason = writeError(host, directory);
-  if (reason)
-    return failure(`${argv[0]}: Can't create/write to file '${directory}/is_writable' (${reason})`);
+  if (reason) {
+    const number = reason.startsWith('Read-only') ? 30 : reason.startsWith('Not a') ? 20 : 13;
+    const error = `${series >= 8 ? 'OS errno' : 'Errcode:'} ${number} - ${reason}`;
+    return failure(`${argv[0]}: Can't create/write to file '${directory}/is_writable' (${error})`);
+  }
   const ignored = series >= 8 ? 'lost+found' : flagOf(argv, 'ignore-db-dir', 'ignore_db_dir');
   const names = filesOf(host)
     .list(directory)
     .filter((name) => !name.startsWith('.') && name !== ignored);
   if (series < 5.7 || names.length === 0 || names.includes('mysql')) return undefined;
   return failure(
-    '[ERROR] --initialize specified but the data directory has files in it. Aborting.',
+    `[ERROR] ${series >= 8 ? '[MY-010457] [Server] ' : ''}--initialize specified but the data directory has files in it. Aborting.`,
   );
 }
 
@@ -134,5 +151,5 @@ export function mongoFailure({ argv, env }: Command, host: ProgramHost): Start |
     return undefined;
   if (flagOf(argv, 'config', 'f') !== undefined || !writeError(host, directory)) return undefined;
   const error = `Attempted to create a lock file on a read-only directory: ${directory}`;
-  return failure(`DBException in initAndListen, terminating: IllegalOperation: ${error}`, 100);
+  return failure(`exception in initAndListen: IllegalOperation: ${error}, terminating`, 100);
 }

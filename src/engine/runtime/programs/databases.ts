@@ -5,6 +5,7 @@ import {
   initdbFailure,
   initializeFailure,
   optionFailure,
+  passwordFailure,
   statedMajor,
   versionFailure,
 } from './databaseChecks.ts';
@@ -155,12 +156,7 @@ export const mysqld: Model<Accounts> = {
     const directory = flagOf(argv, 'datadir') ?? '/var/lib/mysql';
     const stored = storedAccounts(host, directory);
     const accounts = stored ?? mysqlAccounts(command, host);
-    if (!accounts) {
-      const names = host.image.needs?.map((name) => `\n    - ${name}`).join('');
-      return failure(
-        `[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n    You need to specify one of the following as an environment variable:${names}`,
-      );
-    }
+    if (!accounts) return passwordFailure(host);
     const [root, user] = accounts;
     const refusal = !stored && initializeFailure(command, host, { directory, version, user });
     if (refusal) return refusal;
