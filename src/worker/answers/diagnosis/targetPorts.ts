@@ -1,8 +1,10 @@
 import type { Pod, PodSpec } from '../../../engine/api/core/pod/fields.ts';
 import { ownCodeOf } from '../../../engine/api/core/pod/ownCode.ts';
 import { standInText } from '../../../engine/api/core/pod/standIn.ts';
+import type { Service } from '../../../engine/api/core/service/fields.ts';
 import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
 import { containersOf } from '../../../engine/runtime/calls/podSources.ts';
+import { isServerPort } from '../../../engine/runtime/calls/protocols.ts';
 import { imageOf } from '../../../engine/runtime/images/imageOf.ts';
 import { isSystemImage } from '../../../engine/runtime/Programs.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
@@ -53,9 +55,9 @@ export function setTarget(service: string, field: FieldPath, port: number | stri
   return setField(button, service, field, port);
 }
 
-/** Returns whether the engine knows no port of one of a Pod's programs. */
-function hasUnknownPorts({ pod, sockets }: Listener): boolean {
-  return (pod.spec?.containers ?? []).some((container) => {
+/** Returns the containers of whose programs the engine knows no port. */
+export function withUnknownPorts({ pod, sockets }: Listener) {
+  return (pod.spec?.containers ?? []).filter((container) => {
     const { name = '', image: imageName = '' } = container;
     const image = imageOf(imageName);
     if (standInText(pod.metadata?.annotations ?? {}, name) !== undefined) return false;
@@ -65,6 +67,28 @@ function hasUnknownPorts({ pod, sockets }: Listener): boolean {
       ownCodeOf(container) !== undefined;
     return isSystemImage(image) || (isGuessed && !sockets.some((s) => s.container === name));
   });
+}
+
+/**
+ * Returns whether the first container is a known web server, and no Service leads to the port that
+ * it declares. A Service is then most likely meant for it, and not for a sidecar with unknown ports.
+ */
+function hasUnreachedServer({
+  workload: { evidence, namespace },
+  pod,
+  sockets,
+}: Listener): boolean {
+  const { name, ports = [] } = pod.spec?.containers?.[0] ?? {};
+  const open = sockets
+    .filter((s) => s.container === name && s.program !== 'stand-in' && !s.loopback)
+    .map((s) => s.port);
+  if (open.some(isServerPort) || !ports.some((p) => open.includes(p.containerPort ?? 0)))
+    return false;
+  return !evidence
+    .list<Service>('Service', namespace)
+    .filter(({ spec }) => spec?.selector && hasLabels(spec.selector, pod.metadata?.labels))
+    .flatMap(({ spec }) => spec?.ports ?? [])
+    .some(({ targetPort = 0 }) => open.includes(numberIn(pod, targetPort) ?? 0));
 }
 
 /** Returns a Pod of a workload that `counts` accepts, if its containers keep running. */
@@ -93,5 +117,10 @@ function hasStarted(w: WorkloadSubject, pod: Pod): boolean {
 export function listenersOf(s: ServiceSubject): readonly Listener[] {
   const active = s.workloads.filter((w) => w.pods.length > 0 && !w.isJob);
   const all = active.flatMap((w) => listenerOf(s, w, (pod) => hasStarted(w, pod)) ?? []);
-  return all.length < active.length || all.some(hasUnknownPorts) ? [] : all;
+  const isUnknown = (l: Listener): boolean => {
+    const unknown = withUnknownPorts(l);
+    if (unknown.some(({ image = '' }) => isSystemImage(imageOf(image)))) return true;
+    return unknown.length > 0 && !hasUnreachedServer(l);
+  };
+  return all.length < active.length || all.some(isUnknown) ? [] : all;
 }

@@ -213,6 +213,8 @@ const GUNICORN = {
 };
 const HELPER = { name: 'helper', image: 'nginx' };
 const NAMED = { name: 'http', containerPort: 8080 };
+const withSidecar = (containerPort: number, more: object = {}) =>
+  declaring([{ containerPort }], { others: [{ name: 'agent', image: 'acme/agent', ...more }] });
 const BY_NAME = closed('8080 (http)', 'app listens on 80');
 const IN_CONTAINER = {
   ...BY_NAME,
@@ -244,6 +246,13 @@ describeRule('target-port-closed', {
         listens(79, { ...LOOPBACK, container: 'helper' }),
         listens(80),
       ],
+    ],
+    'a web server that no Service reaches, beside a sidecar with unknown ports': [
+      [sendingTo(8080), withSidecar(80), listens(80)],
+      {
+        ...closed(8080, 'app listens on 80. If agent listens on 8080, declare that port'),
+        breaks: [],
+      },
     ],
     'the usual port of MySQL': [
       [
@@ -319,6 +328,19 @@ describeRule('target-port-closed', {
   ignores: {
     'an open port': [sendingTo(80), workload(), listens(79), listens(80)],
     'a port that is open in one workload': [sendingTo(80), workload(), CANARY, listens(80)],
+    'a second port beside a sidecar': [sendingTo(80, 8080), withSidecar(80), listens(80)],
+    'a second Service for a sidecar': [
+      sendingTo(8080),
+      service('front', [{}], { selector: { app: 'web' } }),
+      withSidecar(80),
+      listens(80),
+    ],
+    'a port in the settings of a sidecar': [
+      sendingTo(8080),
+      withSidecar(80, withPort('8080')),
+      listens(80),
+    ],
+    'an application beside its database': [sendingTo(8080), withSidecar(6379), listens(6379)],
     'an unknown name': [sendingTo('http'), workload(), listens(80)],
     'a Pod that is not ready': [sendingTo(8080), workload({ pods: [unready()] }), listens(80)],
     'a container without a port for 29 s': [sendingTo(8080), workload({ pods: [startedAgo(29)] })],

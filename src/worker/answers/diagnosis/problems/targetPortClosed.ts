@@ -7,7 +7,14 @@ import { lacksModel } from '../endings.ts';
 import type { Rule } from '../Rule.ts';
 import { only } from '../similarName.ts';
 import type { Listener } from '../targetPorts.ts';
-import { declaredPorts, listenersOf, numberIn, setTarget, targetPorts } from '../targetPorts.ts';
+import {
+  declaredPorts,
+  listenersOf,
+  numberIn,
+  setTarget,
+  targetPorts,
+  withUnknownPorts,
+} from '../targetPorts.ts';
 import { timeOf } from '../times.ts';
 
 /** Seconds in which a container without a readiness probe may open its first port. */
@@ -102,20 +109,21 @@ export const targetPortClosed: Rule<'service'> = {
       const usual = free.filter((s) => s.program !== 'mysqld' || s.port !== MYSQL_X_PORT);
       const meant = only([...new Set(usual.map((s) => s.port))]);
       const { en, ko } = insteadOf(first, meant);
+      const sidecar = withUnknownPorts(first)[0]?.name;
       const isNamed = typeof target === 'string';
       const to = isNamed ? `${port} (${target})` : port;
       return {
         field,
         says: {
-          en: `**The Service sends to ${to},** but ${en}.`,
-          ko: `**Service는 ${isNamed ? `${target} 포트인 ` : ''}${port}[으로/로] 보내지만** ${ko}.`,
+          en: `**The Service sends to ${to},** but ${en}.${sidecar ? ` If ${sidecar} listens on ${port}, declare that port.` : ''}`,
+          ko: `**Service는 ${isNamed ? `${target} 포트인 ` : ''}${port}[으로/로] 보내지만** ${ko}.${sidecar ? ` ${sidecar}의 포트라면 containerPort로 선언하세요.` : ''}`,
         },
         other: first.workload.key,
         pods: listeners.flatMap((l) => l.workload.pods),
         action: meant === undefined ? undefined : setTarget(service.key, field, meant),
         ...(isNamed && meant !== undefined && wrongNumber(first, target, meant)),
-        // One port of several may be closed while calls to the others succeed.
-        ...(targets.length > 1 && { breaks: [] }),
+        // One port of several may be closed while calls to the others succeed; a stand-in answers any.
+        ...((targets.length > 1 || sidecar !== undefined) && { breaks: [] }),
       };
     });
   },
