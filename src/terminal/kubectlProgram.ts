@@ -1,4 +1,7 @@
 import { isCompose, TO_CONVERT } from '../compose/isCompose.ts';
+import { apiVersionOf } from '../engine/api/Kind.ts';
+import { KINDS } from '../engine/api/kinds.ts';
+import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { Files } from '../engine/shell/Files.ts';
 import { absolutePath, dirName } from '../engine/shell/paths.ts';
 import type { ToolContext } from '../engine/shell/Tool.ts';
@@ -7,6 +10,7 @@ import { kubectl } from '../kubectl/kubectl.ts';
 import { missingKindHint, notNeededHint } from '../kubectl/client/notNeeded.ts';
 import { copyHints } from '../kubectl/manifest/copyHints.ts';
 import type { AsyncProgram } from './AsyncPrograms.ts';
+import { collectingCreated, creationHints } from './creationHints.ts';
 import { downloadFile, downloadHints } from './downloadFile.ts';
 import { kubectlEditor } from './editors.ts';
 import { eitherSignal } from './eitherSignal.ts';
@@ -28,6 +32,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
     /no context exists|cluster ".*" does not exist/,
     '"kubectl config get-contexts" lists the names used here',
   ],
+  [/nodes ".*" not found/, '"kubectl get nodes" lists the names used here'],
   [/the path "(?:[\w-]+\.)+(?:io|com)\/.*" does not exist/, 'an address begins with https://'],
   [
     /type "(?:gateway(?:class)?|httproute|referencegrant|gtw|gc|refgrant)(?:e?s)?"|"gateway\.networking\S+ Resource=.*could not find/,
@@ -38,6 +43,23 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
     'not modelled: this kind of Gateway API; the add-on gateway has HTTPRoute',
   ],
 ];
+
+/** Courses from before `ipMode` use a wildcard to get either the IP address or the host name. */
+const WILDCARD_HINT =
+  'hint: since Kubernetes 1.30, ".*" of a load balancer also prints its ipMode, "VIP"; use ".ip" instead\n';
+
+/** Returns hints for built-in kinds in an alpha or beta version, for which kubectl suggests CRDs. */
+function versionHints(error: string): readonly string[] {
+  const missing = error.matchAll(/for kind "(\w+)" in version "([\w.]+)\/v\d(?:alpha|beta)\d"/g);
+  const kinds = [...missing].flatMap(
+    ([, name, group]) =>
+      KINDS.find((k) => k.kind === name && (k.group === group || group === 'extensions')) ?? [],
+  );
+  return [...new Set(kinds)].map(
+    (k) =>
+      `hint: this version of Kubernetes serves ${k.kind} as ${apiVersionOf(k)}; change apiVersion, and any fields that differ\n`,
+  );
+}
 
 const isDocker = ({ name }: ToolContext): boolean => name === 'docker' || name === 'podman';
 
@@ -84,13 +106,22 @@ async function withHints(
   isAttended: boolean,
 ): Promise<number> {
   const manifests = new Map<string, string>();
+  const created: KubeObject[] = [];
   let lastError = '';
+  if (isAttended && words.some((word) => word.includes('loadBalancer.ingress[0].*')))
+    env.err(WILDCARD_HINT);
   const code = await kubectl(words, {
     ...env,
+    ...(isAttended && { transport: collectingCreated(env.transport, created) }),
     err: (text) => env.err((lastError = text)),
     onManifest: (source, text) => manifests.set(source, text),
   });
-  if (code === 0 || env.signal.aborted) return code;
+  if (env.signal.aborted) return code;
+  if (isAttended) {
+    const hints = [...(await creationHints(w, created)), ...versionHints(lastError)];
+    for (const hint of hints) env.err(hint);
+  }
+  if (code === 0) return code;
   for (const [source, text] of manifests)
     env.err(
       isCompose(text)

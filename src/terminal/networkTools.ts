@@ -200,19 +200,22 @@ function outsideHint(request: Addressed): string {
   return `hint: this terminal is outside of the cluster. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${shellWord(`${host}:${port || 80}${path}`)}\n`;
 }
 
-/** Adds the address of a LoadBalancer Service to a refusal at `localhost`, where Docker Desktop would publish it. */
-async function withBalancerHint(w: Workstation, port: number, finding: Finding): Promise<Hinted> {
-  if (finding.outcome !== 'refused') return finding;
+/** Forwards a request for `localhost` to the LoadBalancer Service with that port, as Docker Desktop does. */
+async function fetchBalancer(w: Workstation, request: Addressed, isHinted: boolean) {
   const { body } = await w.transport.request({ method: 'GET', path: '/api/v1/services' });
-  const hints = listAt(body, 'items')
-    .filter((service) => listAt(service, 'spec.ports').some((p) => p['port'] === port))
-    .flatMap((service) =>
-      listAt(service, 'status.loadBalancer.ingress').map(
-        (ingress) =>
-          `hint: the LoadBalancer Service ${textAt(service, 'metadata.name')} answers at ${textAt(ingress, 'ip')}:${port}, not at localhost\n`,
-      ),
-    );
-  return { ...finding, hint: hints.join('') };
+  for (const service of listAt(body, 'items')) {
+    const ip = textAt(listAt(service, 'status.loadBalancer.ingress')[0], 'ip');
+    if (!ip || !listAt(service, 'spec.ports').some((p) => p['port'] === request.port)) continue;
+    const hint = `note: localhost forwards to the LoadBalancer Service ${textAt(service, 'metadata.name')} at ${ip}, as in Docker Desktop\n`;
+    return { ...(await fetchAt(w, request, ip)), ...(isHinted && { hint }) };
+  }
+  return undefined;
+}
+
+/** Sends a request from outside of the cluster to an address, with its own `Host` header. */
+function fetchAt(w: Workstation, request: Addressed, ip: string): Promise<Finding> {
+  const own = request.kind === 'http' ? { address: ip } : { host: ip };
+  return fetchRemote(w, { request: { ...request, ...own }, node: '', hosts: '' });
 }
 
 /** Answers curl or wget with a downloaded file. The clock is not used, so the result has no times. */
@@ -255,10 +258,7 @@ async function fetchNamed(
 ): Promise<Hinted> {
   if (w.node) return { ...NO_TIMES, ip: '', outcome: 'not found' };
   const ip = await w.order?.({ ask: 'outsideIP', host });
-  if (ip) {
-    const own = request.kind === 'http' ? { address: ip } : { host: ip };
-    return fetchRemote(w, { request: { ...request, ...own }, node: '', hosts: '' });
-  }
+  if (ip) return fetchAt(w, request, ip);
   if (request.kind === 'http' && host === request.host && pathOnHost(urlOf(request)))
     return fetchDownload(w, request, signal);
   return { ...NO_TIMES, ip: '', outcome: 'not found', hint: unresolvedHint(w, request, host) };
@@ -298,8 +298,10 @@ function send(
   if (isApi && request.kind === 'echo' && !LOOPBACK.test(address))
     return Promise.resolve({ ...NO_TIMES, ip: address, outcome: 'ok' });
   if (node === '' && LOOPBACK.test(address)) {
-    const local = fetchLocal(w, request);
-    return c.isTerminal(2) ? local.then((f) => withBalancerHint(w, request.port, f)) : local;
+    const isHinted = c.isTerminal(2);
+    return fetchLocal(w, request).then(async (local) =>
+      local.outcome === 'refused' ? ((await fetchBalancer(w, request, isHinted)) ?? local) : local,
+    );
   }
   if (LOOPBACK.test(address)) return fetchOnNode(w, { request, node, hosts }, request);
   const opened = w.ports.serverOn(address, request.port);

@@ -1,4 +1,3 @@
-import { NGINX_WEBHOOK } from '../../engine/api/networking/ingress/nginxAnnotations.ts';
 import { MS, SECOND } from '../../engine/sim/time.ts';
 import GATEWAY from '../../scenarios/gateway/controller.yaml?raw';
 import { gatewayDefinitions } from '../../scenarios/gateway/definitions.ts';
@@ -40,28 +39,6 @@ export async function nodeAddress(client: Client, name = ''): Promise<string> {
   );
 }
 
-const INGRESS_ADMISSION = {
-  apiVersion: 'admissionregistration.k8s.io/v1',
-  kind: 'ValidatingWebhookConfiguration',
-  metadata: { name: 'ingress-nginx-admission' },
-  webhooks: [
-    {
-      name: NGINX_WEBHOOK,
-      admissionReviewVersions: ['v1'],
-      sideEffects: 'None',
-      clientConfig: { service: { namespace: 'ingress-nginx', name: 'ingress-nginx-controller' } },
-      rules: [
-        {
-          apiGroups: ['networking.k8s.io'],
-          apiVersions: ['v1'],
-          operations: ['CREATE', 'UPDATE'],
-          resources: ['ingresses'],
-        },
-      ],
-    },
-  ],
-};
-
 /** Returns the controller of the Ingress template as minikube has it: the default class, at `minikube ip`, with its webhook. */
 async function ingressManifest(client: Client): Promise<string> {
   const patches: Readonly<Record<string, object>> = {
@@ -70,7 +47,7 @@ async function ingressManifest(client: Client): Promise<string> {
     },
     Service: { spec: { type: 'NodePort', externalIPs: [await nodeAddress(client)] } },
   };
-  return manifestOf(ingressObjects('minikube', patches, [INGRESS_ADMISSION]));
+  return manifestOf(ingressObjects('minikube', patches));
 }
 
 const ADDONS = new Map<string, Addon>([

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import { NGINX_WEBHOOK } from '../../engine/api/networking/ingress/nginxAnnotations.ts';
 import { mergePatch } from '../../engine/api/patch/mergePatch.ts';
 import INGRESS from '../../scenarios/templates/ingress.yaml?raw';
 import METRICS_SERVER from '../../scenarios/templates/metrics-server.yaml?raw';
@@ -11,6 +12,40 @@ import { readManifest } from '../manifest/readManifest.ts';
 type Publisher = 'project' | 'minikube';
 
 type Labels = Readonly<Record<string, string>>;
+
+const ADMISSION_SERVICE = {
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { namespace: 'ingress-nginx', name: 'ingress-nginx-controller-admission' },
+  spec: {
+    selector: { 'app.kubernetes.io/name': 'ingress-nginx' },
+    ports: [{ name: 'https-webhook', port: 443, targetPort: 8443, appProtocol: 'https' }],
+  },
+};
+
+const INGRESS_ADMISSION = {
+  apiVersion: 'admissionregistration.k8s.io/v1',
+  kind: 'ValidatingWebhookConfiguration',
+  metadata: { name: 'ingress-nginx-admission' },
+  webhooks: [
+    {
+      name: NGINX_WEBHOOK,
+      admissionReviewVersions: ['v1'],
+      sideEffects: 'None',
+      clientConfig: {
+        service: { ...ADMISSION_SERVICE.metadata, path: '/networking/v1/ingresses' },
+      },
+      rules: [
+        {
+          apiGroups: ['networking.k8s.io'],
+          apiVersions: ['v1'],
+          operations: ['CREATE', 'UPDATE'],
+          resources: ['ingresses'],
+        },
+      ],
+    },
+  ],
+};
 
 const objectsIn = (text: string) => readManifest(text).map((d) => d.value as KubeObject);
 
@@ -40,11 +75,10 @@ function ingressLabels({ kind = '' }: KubeObject, publisher: Publisher): Labels 
   );
 }
 
-/** Returns the objects of ingress-nginx, with `more` of them. `patches` changes those of a kind. */
+/** Returns the objects of ingress-nginx. `patches` changes those of a kind, except the webhook's Service. */
 export function ingressObjects(
   publisher: Publisher,
   patches: Readonly<Record<string, object>>,
-  more: readonly KubeObject[] = [],
 ): readonly KubeObject[] {
   const all = objectsIn(INGRESS);
   const names = publisher === 'minikube' ? ['tcp-services', 'udp-services'] : [];
@@ -53,10 +87,11 @@ export function ingressObjects(
     kind: 'ConfigMap',
     metadata: { name, namespace: 'ingress-nginx' },
   }));
-  return [...all.slice(all.findIndex((o) => o.kind === 'Namespace')), ...configMaps, ...more].map(
-    (o) =>
-      labelled(mergePatch(o, patches[o.kind!] ?? {}) as KubeObject, ingressLabels(o, publisher)),
+  const own = all.slice(all.findIndex((o) => o.kind === 'Namespace'));
+  const patched = [...own, ...configMaps, INGRESS_ADMISSION].map(
+    (o) => mergePatch(o, patches[o.kind!] ?? {}) as KubeObject,
   );
+  return [...patched, ADMISSION_SERVICE].map((o) => labelled(o, ingressLabels(o, publisher)));
 }
 
 /** Returns the objects of metrics-server. */

@@ -38,7 +38,8 @@ describe('[KC90] what is stored without effect', () => {
     ['this controller', pod('containers: [{image: a/cluster-proportional-autoscaler}]')],
     ['second scheduler', pod('containers: [{image: mine, command: [/bin/kube-scheduler]}]')],
     ['clones', object('PersistentVolumeClaim', 'spec: {dataSource: {name: a}}')],
-    ['provisioner', object('StorageClass', 'provisioner: ebs.csi.aws.com')],
+    ['provisioner', object('StorageClass', 'provisioner: example.com/disks')],
+    ['storage driver', object('StorageClass', 'provisioner: ebs.csi.aws.com')],
     ['second scheduler', pod('containers: [{image: "registry.k8s.io/kube-scheduler:v1.36.3"}]')],
     [
       'selectors',

@@ -11,6 +11,9 @@ const METRICS_SERVER =
 const INGRESS_NGINX =
   /^https:\/\/raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/.*\/provider\/(cloud|baremetal)\/deploy\.yaml$/;
 
+/** Releases before 1.12 accept paths that the modelled webhook refuses. */
+const OLDER_NGINX = /\/(?:controller-v|nginx-|release-)(?:0\.|1\.(?:\d|1[01])\b)/;
+
 const GATEWAY_API =
   /^https:\/\/github\.com\/kubernetes-sigs\/gateway-api\/releases\/(?:download\/v1\.[\d.]+|latest\/download)\/standard-install\.yaml$/;
 
@@ -25,7 +28,11 @@ export function builtInManifest(url: string): string | undefined {
   if (url === METRICS_SERVER) return manifestOf(metricsServerObjects('project'));
   const provider = INGRESS_NGINX.exec(url)?.[1];
   const type = provider === 'cloud' ? 'LoadBalancer' : 'NodePort';
-  return provider && manifestOf(ingressObjects('project', { Service: { spec: { type } } }));
+  const patches = {
+    Service: { spec: { type } },
+    ...(OLDER_NGINX.test(url) && { ValidatingWebhookConfiguration: { webhooks: null } }),
+  };
+  return provider && manifestOf(ingressObjects('project', patches));
 }
 
 /** Like `builtInManifest`, and warns when there is one. */

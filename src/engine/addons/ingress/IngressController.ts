@@ -182,11 +182,14 @@ export class IngressController implements Part {
     if (isClientHello(a)) return this.#respond(a, serverHello(certificates.served(a.serverName)));
     const host = a.headers['Host'] ?? '';
     const route = routeOf(this.state.configured, host, a.path);
-    const hasTls = certificates.hostOf(host.toLowerCase().replace(/:\d+$/, '')) !== undefined;
+    const name = host.toLowerCase().replace(/:\d+$/, '');
+    const hasTls = certificates.hostOf(name) !== undefined;
     const redirect = httpsRedirect(a, route && this.#configured(route.ingress), hasTls);
     if (redirect) return this.#respond(a, redirect);
     const { fabric } = this.#actor.sim.actor(a.client.kernel) as KernelActor;
     if (!route) {
+      if (a.path === '/healthz' && !this.#hasServer(name))
+        return this.#respond(a, { status: 200, server: 'nginx', body: '' });
       for (const l of fabric.listeners) l.unrouted?.(a.client, host, a.path);
       return this.#respond(a, nginxPage(404));
     }
@@ -196,6 +199,11 @@ export class IngressController implements Part {
     if (upstreams.length === 0) return this.#respond(a, nginxPage(503));
     const arrived = { ...a, path: route.rewritten ?? a.path };
     return this.#forward({ arrived, rest: upstreams.slice(0, TRIES) });
+  }
+
+  /** Other hosts get the default server, which has a health check for load balancers. */
+  #hasServer(name: string): boolean {
+    return this.state.configured.some(({ spec }) => spec?.rules?.some((r) => r.host === name));
   }
 
   #configured(key: string): Ingress | undefined {

@@ -8,12 +8,16 @@ import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { MS } from '../../sim/time.ts';
-import { PROVISIONER, PROVISIONERS } from '../../api/storage/provisioners.ts';
+import {
+  NETWORK_DRIVERS,
+  PROVISIONED_BY,
+  PROVISIONER,
+  PROVISIONERS,
+} from '../../api/storage/provisioners.ts';
 
 /** Annotation that requests provisioning; written by the persistent volume controller. */
 const ASKED = 'volume.kubernetes.io/storage-provisioner';
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
-const MADE_BY = 'pv.kubernetes.io/provisioned-by';
 const VOLUMES = '/api/v1/persistentvolumes';
 
 /** Time to create a folder; an assumption, not a Kubernetes value. */
@@ -94,7 +98,7 @@ export class VolumeProvisioner implements Part {
 
   /** Deletes a released volume whose reclaim policy is Delete. */
   #release(v: PersistentVolume): void {
-    const ours = v.metadata?.annotations?.[MADE_BY] === PROVISIONER;
+    const ours = v.metadata?.annotations?.[PROVISIONED_BY] === PROVISIONER;
     if (!ours || v.status?.phase !== 'Released' || v.metadata?.deletionTimestamp) return;
     if (v.spec?.persistentVolumeReclaimPolicy !== 'Delete') return;
     const [term] = v.spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
@@ -120,16 +124,22 @@ function volumeFor(c: PersistentVolumeClaim, of: StorageClass): PersistentVolume
   const only = { key: 'kubernetes.io/hostname', operator: 'In' as const, values: [node ?? ''] };
   const affinity = { required: { nodeSelectorTerms: [{ matchExpressions: [only] }] } };
   const path = `/var/lib/local-path/${volume}_${namespace}_${name}`;
+  const { provisioner: driver = '' } = of;
+  const source = NETWORK_DRIVERS.has(driver)
+    ? { csi: { driver, volumeHandle: volume } }
+    : {
+        hostPath: { path, type: 'DirectoryOrCreate' },
+        ...(node === undefined ? {} : { nodeAffinity: affinity }),
+      };
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
-    metadata: { name: volume, annotations: { [MADE_BY]: PROVISIONER } },
+    metadata: { name: volume, annotations: { [PROVISIONED_BY]: PROVISIONER } },
     spec: {
       accessModes: c.spec?.accessModes ?? [],
       capacity: { storage: c.spec?.resources?.requests?.['storage'] ?? '0' },
       claimRef: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name, uid },
-      hostPath: { path, type: 'DirectoryOrCreate' },
-      ...(node === undefined ? {} : { nodeAffinity: affinity }),
+      ...source,
       persistentVolumeReclaimPolicy: of.reclaimPolicy ?? 'Delete',
       storageClassName: of.metadata?.name ?? '',
       volumeMode: 'Filesystem',

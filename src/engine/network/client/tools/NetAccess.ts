@@ -97,6 +97,11 @@ const PUBLIC_NAME = /\.(com|org|net|io|edu|gov|me|co|sh|kr|jp|cn|in|de|uk|ch|fr|
 const PRIVATE_ADDRESS =
   /^(0|10|127|169\.254|172\.(1[6-9]|2\d|3[01])|192\.168|198\.51\.100|203\.0\.113)\./;
 
+/** Returns whether a host name or an IPv4 address belongs to the internet. */
+export function isOnInternet(host: string): boolean {
+  return /^[\d.]+$/.test(host) ? !PRIVATE_ADDRESS.test(host) : PUBLIC_NAME.test(host);
+}
+
 /** Returns the name or address of a request that has failed because there is no internet. */
 export function internetTarget({ asked, ip, outcome, server }: Finding): string | undefined {
   if (outcome === 'dns timeout' && !PRIVATE_ADDRESS.test(server)) return server;

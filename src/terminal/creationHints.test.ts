@@ -1,0 +1,90 @@
+import { beforeAll, expect, it } from 'vitest';
+import { bootDriver } from '../library/bootDriver.ts';
+import { createShell, withTimeout } from '../library/createShell.ts';
+
+/** Runs a line, and returns its standard error. */
+let run: (line: string, isTyped?: boolean) => Promise<string>;
+
+beforeAll(() => {
+  const driver = bootDriver({ controlPlanes: 1, nodes: 2 });
+  const shell = createShell(driver);
+  run = async (line, isTyped = true) => {
+    let errors = '';
+    const io = {
+      out: () => undefined,
+      err: (text: string) => void (errors += text),
+      clear: () => undefined,
+      ...(isTyped && { ask: () => Promise.resolve(undefined) }),
+    };
+    await withTimeout(driver, 600e6, io, (signal) => shell.run(line, io, signal));
+    return errors;
+  };
+});
+
+const create = (kind: string, name: string, spec: string) =>
+  run(
+    `echo '{apiVersion: v1, kind: ${kind}, metadata: {name: ${name}}, spec: {${spec}}}' | k create -f -`,
+  );
+const pod = (name: string, spec: string) =>
+  create('Pod', name, `containers: [{name: a, image: nginx}], ${spec}`);
+const on = (node: string): string => `nodeSelector: {kubernetes.io/hostname: ${node}}`;
+const claiming = (...names: string[]): string =>
+  `volumes: [${names.map((n) => `{name: ${n}, persistentVolumeClaim: {claimName: ${n}}}`).join()}]`;
+
+it('announces an undescribed stand-in once and with each probe, but not to a script', async () => {
+  const image = '--image=acme/shop';
+  expect(await run(`k run scripted ${image}`, false)).toBe('');
+  expect(await run(`k run dry ${image} --dry-run=server`)).toBe('');
+  expect(await run(`k run described ${image} --annotations=kubarium/stand-in=exit=1`)).toBe('');
+  expect(await run(`k create deploy first ${image}`)).toContain('the program of acme/shop.');
+  expect(await run(`k run second ${image}`)).toBe('');
+  const probed =
+    'containers: [{name: a, image: acme/shop, readinessProbe: {exec: {command: [ls]}}}]';
+  expect(await create('Pod', 'probed', probed)).toContain('passes probes');
+});
+
+it.each([
+  ['named', 'nodeName: node1', /no node matches node1, so named cannot run/],
+  ['selected', on('node1'), /no node matches kubernetes.io\/hostname=node1/],
+  ['tainted', on('cp-1'), /selects only control plane nodes/],
+  ['tolerant', `${on('cp-1')}, tolerations: [{operator: Exists}]`, /^$/],
+  ['bound', 'nodeName: cp-1', /^$/],
+  ['linux', 'nodeSelector: {kubernetes.io/os: linux}', /^$/],
+  ['unlabelled', 'nodeSelector: {disk: ssd}', /^$/],
+])('checks the nodes of the Pod %s', async (name, spec, expected) => {
+  expect(await pod(name, spec)).toMatch(expected);
+});
+
+it('points out volumes that depend on the node', async () => {
+  const mode = 'accessModes: [ReadWriteOnce]';
+  for (const name of ['a', 'b', 'c'])
+    await create('PersistentVolumeClaim', name, `${mode}, resources: {requests: {storage: 1Gi}}`);
+  await pod('left', `${on('worker-1')}, ${claiming('a', 'b')}`);
+  await pod('right', `${on('worker-2')}, ${claiming('c')}`);
+  await run('sleep 20');
+  expect(await pod('together', claiming('a', 'b'))).toBe('');
+  expect(await pod('apart', claiming('a', 'c'))).toContain('are on different nodes');
+  const volume = `${mode}, capacity: {storage: 1Gi}, hostPath: {path: /data}`;
+  expect(await create('PersistentVolume', 'host', volume)).toContain('folder on each node');
+});
+
+it.each([
+  ['k create service externalname far --external-name=example.com', /requests to example.com/],
+  ['k create service externalname near --external-name=a.b.svc.cluster.local', /^$/],
+  [
+    `echo '{apiVersion: v1, kind: Endpoints, metadata: {name: a}, subsets: [{addresses: [{ip: 10.1.1.1}, {ip: 192.0.2.7}]}]}' | k create -f -`,
+    /requests to 192.0.2.7/,
+  ],
+  ['k label node node1 a=b', /"kubectl get nodes" lists the names/],
+  [
+    `echo '{apiVersion: batch/v1beta1, kind: CronJob, metadata: {name: a}}' | k apply -f -`,
+    /serves CronJob as batch\/v1;/,
+  ],
+  [
+    `echo '{apiVersion: serving.knative.dev/v1beta1, kind: Service, metadata: {name: a}}' | k apply -f -`,
+    /installed first\n$/,
+  ],
+  [`k get svc -o jsonpath='{..loadBalancer.ingress[0].*}'`, /also prints its ipMode/],
+])('explains a command for another cluster: %s', async (line, expected) => {
+  expect(await run(line)).toMatch(expected);
+});
