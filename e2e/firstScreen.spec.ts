@@ -169,7 +169,10 @@ test('a phone shows the story after Apply, with and without Details', async ({
   await byId(page, 'button/settings').click();
   await byId(page, 'tab/terminal').click();
   await expect(page.getByRole('region', { name: 'Terminal' })).toBeInViewport();
+  await page.evaluate(() => window.kubarium.keep());
   await open(page, '/?lang=en&seed=2');
+  // The note about the earlier cluster must leave Apply free.
+  await expect(byId(page, 'note/keep')).toBeVisible();
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveCount(1);
   await page.getByRole('tab', { name: 'YAML' }).click();
   await editor.apply.click();

@@ -67,6 +67,9 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   await expect(cluster.pod('default/web', 'Running')).toBeVisible();
   await expect(page).toHaveURL(/#Pod\/default\/web$/);
   await expect(editor.region).toContainText('mine');
+  const frame = (await page.locator('.app').boundingBox())!;
+  expect((await note.boundingBox())!.y).toBeCloseTo(frame.y + frame.height);
+  await expect(note).toBeInViewport({ ratio: 1 });
 
   await page.getByRole('button', { name: 'Start afresh' }).click();
   await expect(note).toContainText('This is a new cluster');
@@ -133,11 +136,15 @@ test('a watched link does not hide work, which the list opens, renames and delet
   await saved.show();
   await saved.dialog.getByRole('button', { name: 'Rename web' }).click();
   await page.keyboard.type('Week <2>\n');
-  await expect(saved.entries).toHaveText([/Open in this tab/, /^Week <2>\d+:\d+/]);
+  await expect(saved.entries).toHaveText([
+    /Open in this tab/,
+    /^Week <2>\d+:\d+.* nodes · 1 Pod · 1 file$/,
+  ]);
   await expect(saved.dialog.getByRole('button', { name: 'Rename Week <2>' })).toBeFocused();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'My cluster' }).click();
   await saved.follow(page.getByRole('menuitem', { name: /^Week <2>/ }));
+  await expect(page.getByRole('button', { name: 'My cluster' })).toHaveText('My cluster: Week <2>');
   expect(await hash(page)).toBe(before);
 
   await saved.show();

@@ -85,9 +85,9 @@ class Visitor {
   }
 }
 
-/** Waits until a run is replayed, and closes the note about it, which lies over the dock's tabs. */
+/** Waits until a run is replayed, and closes the note about it. */
 async function closeOutcome(page: Page): Promise<void> {
-  const outcome = page.locator('.share-tell');
+  const outcome = page.locator('[data-id="note/share"]');
   await expect(outcome).toContainText(
     /exactly the shared moment|goes otherwise|came out otherwise/,
   );

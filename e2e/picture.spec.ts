@@ -52,7 +52,7 @@ async function expectPicture(page: Page, button: Locator, of: Locator, name: str
   await page.evaluate(() => window.kubarium.shown());
   const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
   expect(file.suggestedFilename()).toBe(`kubarium-${name}.png`);
-  const style = '[data-no-picture], .lecture-tools, .keep-note { visibility: hidden }';
+  const style = '[data-no-picture], .lecture-tools { visibility: hidden }';
   const both = [readFileSync(await file.path()), await of.screenshot({ style })];
   // These rows have a text in place of their controls.
   const rows = await of.evaluate((all) => {

@@ -1,5 +1,8 @@
 import { create } from 'zustand';
 
+/** The numbers that tell entries with the same name apart. `pods` includes system Pods only in large clusters. */
+export type WorkContents = Readonly<Record<'nodes' | 'pods' | 'files', number>>;
+
 /** A stored visit with work of the user's, as menus and lists show it. */
 export interface SavedWork {
   readonly id: string;
@@ -7,6 +10,7 @@ export interface SavedWork {
   readonly at: number;
   /** The user's name for it, else what is in it. It is '' if neither is known. */
   readonly name: string;
+  readonly contents: WorkContents | undefined;
   /** It was made in a lesson or a lecture. */
   readonly isFromLesson: boolean;
 }

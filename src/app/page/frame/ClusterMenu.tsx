@@ -5,6 +5,7 @@ import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { ProfilesDialog } from '../../panels/profiles/ProfilesButton.tsx';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
+import { useWork } from '../../base/stores/workStore.ts';
 import { useScenarios } from './ScenarioMenu.tsx';
 
 /** Profile, namespace and number of nodes as one menu. */
@@ -13,6 +14,8 @@ export function ClusterMenu() {
   const [open, setOpen] = useState(false);
   const profile = useContextOf((c) => c.profile);
   const namespace = useContextOf(namespaceOf);
+  const workName = useWork((work) => work.name);
+  const title = workName === '' ? t('myCluster') : `${t('myCluster')}: ${workName}`;
   const scenarios = useScenarios();
   const entries = (): readonly MenuEntry[] => [
     {
@@ -24,7 +27,7 @@ export function ClusterMenu() {
     ...scenarios.entries().map((entry, i) => (i === 0 ? { ...entry, apart: true } : entry)),
   ];
   // Apply goes to this namespace, so another one than the default must be visible.
-  const name = namespace === 'default' ? t('myCluster') : `${t('myCluster')} › ${namespace}`;
+  const name = namespace === 'default' ? title : `${title} › ${namespace}`;
   return (
     <>
       <LazyMenu name={name} dataId="button/cluster" className="btn bare" entries={entries}>

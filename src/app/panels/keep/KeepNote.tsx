@@ -1,5 +1,7 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
+import { NoteBar } from '../../base/kit/NoteBar.tsx';
 import { useLink } from '../../base/link/linkStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { useHistoryVersion } from '../../base/stores/terminalHistory.ts';
@@ -7,7 +9,6 @@ import { closeVisitNote, useVisit } from '../../base/stores/visitStore.ts';
 import { useWork } from '../../base/stores/workStore.ts';
 import { goBackTo, startAfresh } from './leave.ts';
 import { savedAt } from './savedAt.ts';
-import './keep.css';
 
 /** Closes the note once the user goes on: it was read, or is not needed. A link's own steps leave it. */
 function useCloseByWork(open: boolean): void {
@@ -33,34 +34,18 @@ export function KeepNote() {
   const { restored, other, closed } = useVisit();
   useCloseByWork(!closed);
   if (closed) return null;
+  const kept = restored > 0 ? undefined : other;
+  const at = savedAt(kept?.at ?? restored, i18n.language);
+  const action = kept ? 'back' : 'afresh';
   return (
-    <output className="keep-note" data-id="note/keep">
-      {restored > 0 ? (
-        <>
-          {t('restored', { at: savedAt(restored, i18n.language) })}
-          <button type="button" data-id="button/afresh" onClick={() => void startAfresh()}>
-            {t('afresh')}
-          </button>
-        </>
-      ) : (
-        other && (
-          <>
-            {t('other', { at: savedAt(other.at, i18n.language) })}
-            <button type="button" data-id="button/back" onClick={() => void goBackTo(other.id)}>
-              {t('back')}
-            </button>
-          </>
-        )
-      )}
-      <button
-        type="button"
-        className="btn bare"
-        aria-label={t('close')}
-        title={t('close')}
-        onClick={closeVisitNote}
+    <NoteBar name="keep" text={t(kept ? 'other' : 'restored', { at })} onClose={closeVisitNote}>
+      <Button
+        look="link"
+        data-id={`button/${action}`}
+        onClick={() => void (kept ? goBackTo(kept.id) : startAfresh())}
       >
-        ×
-      </button>
-    </output>
+        {t(action)}
+      </Button>
+    </NoteBar>
   );
 }

@@ -1,17 +1,23 @@
 import { Timer } from '../../base/kit/Timer.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
+import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { isExample, useEditor } from '../../base/stores/editorStore.ts';
+import { isSystem } from '../../base/stores/isSystem.ts';
+import { LECTURE_PROFILE } from '../../base/stores/lectureMode.ts';
+import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { keyOfSelection } from '../../base/stores/selectedKey.ts';
 import { useTerminalFiles } from '../../base/stores/terminalFiles.ts';
 import { terminalHistory, useHistoryVersion } from '../../base/stores/terminalHistory.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import type { WorkContents } from '../../base/stores/visitStore.ts';
 import type { Work } from '../../base/stores/workStore.ts';
 import { NAMES_MAX, noteFileWork, useWork } from '../../base/stores/workStore.ts';
 import type { FilesRow, PageStore, VisitRow } from './PageStore.ts';
 
 /** Changes that follow each other faster are written together, ms. */
 const PAUSE_MS = 300;
+const RECOUNT_MS = 1000;
 
 /** Returns whether the editor has a text that it did not have before. Closing a file makes nothing. */
 function isWritten(now: FilesRow, before: FilesRow): boolean {
@@ -27,6 +33,20 @@ export function summaryOf({ clusters }: Work, { files, aside }: FilesRow): strin
   const objects = Object.values(clusters).flat();
   const own = (aside ?? files).filter((file) => !isExample(file)).map(({ name }) => name);
   return [...new Set(objects.length > 0 ? objects : own)].slice(0, NAMES_MAX).join(', ');
+}
+
+/** Counts what the page shows now. Returns undefined until the cluster has started. */
+export function shownContents(): WorkContents | undefined {
+  const { machines, pods, totals } = readCluster();
+  const nodes = totals?.nodes ?? machines.length;
+  if (nodes === 0) return undefined;
+  return {
+    nodes,
+    pods:
+      totals?.pods.reduce((sum, { count }) => sum + count, 0) ??
+      [...pods.values()].filter(({ namespace }) => !isSystem(namespace)).length,
+    files: useEditor.getState().files.length,
+  };
 }
 
 /** This tab's visit. Stores its files, selection, namespaces, terminal history and work. */
@@ -47,6 +67,8 @@ export class OpenVisit {
   readonly #timer = new Timer(pageClock);
   /** Files may be large, so they are written only after a change. */
   #areFilesStored = false;
+  /** The last count of the user's own cluster, which a lesson's or a lecture's may hide. */
+  #contents: WorkContents | undefined;
 
   constructor(store: PageStore, id: string, isLinked: boolean, failed: (error: unknown) => void) {
     this.store = store;
@@ -76,6 +98,11 @@ export class OpenVisit {
     });
     useTerminalFiles.subscribe(filesChanged);
     useView.subscribe((v, old) => v.selected !== old.selected && soon());
+    // Pods can come and go without a pause, so they have a timer that never delays the user's changes.
+    const recount = new Timer(pageClock);
+    useCluster.subscribe((now, old) => {
+      if (now.podsOn !== old.podsOn) recount.set(saveRestored, RECOUNT_MS);
+    });
     for (const store of [useContextOf, useHistoryVersion, useWork]) store.subscribe(soon);
     // The last chance before the page unloads.
     document.addEventListener('visibilitychange', () => document.hidden && saveRestored());
@@ -91,12 +118,15 @@ export class OpenVisit {
   /** Returns the visit as it is now. */
   row(): VisitRow {
     const work = useWork.getState();
+    const { profile } = useContextOf.getState();
+    if (profile !== LESSON_PROFILE && profile !== LECTURE_PROFILE) this.#contents = shownContents();
     return {
       id: this.id,
       at: Date.now(),
       touched: work.at > 0,
       work,
       summary: summaryOf(work, this.files()),
+      contents: this.#contents,
       isLinked: this.isLinked,
       selected: keyOfSelection(useView.getState().selected),
       history: [...terminalHistory],

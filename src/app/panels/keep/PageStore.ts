@@ -1,5 +1,6 @@
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import type { TerminalFiles } from '../../base/stores/terminalFiles.ts';
+import type { WorkContents } from '../../base/stores/visitStore.ts';
 import type { Work } from '../../base/stores/workStore.ts';
 
 /** Version of the database's layout; see `src/worker/FORMATS.md`. */
@@ -18,6 +19,7 @@ export interface VisitRow {
   readonly work?: Work;
   /** What is in it, to list it while it has no name. */
   readonly summary?: string;
+  readonly contents?: WorkContents | undefined;
   /** A link began it. */
   readonly isLinked?: boolean;
   /** It is a copy of a lesson's or a lecture's cluster that was not opened since. */

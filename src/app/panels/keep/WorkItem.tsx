@@ -5,6 +5,7 @@ import { savedAt } from './savedAt.ts';
 import type { ListedWork } from './savedWork.ts';
 
 const NAME_MAX = 80;
+const COUNTED = ['nodes', 'pods', 'files'] as const;
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 type Question = 'rename' | 'delete' | undefined;
@@ -36,7 +37,10 @@ function useQuestionFocus(asked: Question) {
 export function WorkItem({ work, asked, onAsk, onOpen, onRename, onDelete }: Props) {
   const { t, i18n } = useTranslation(['keep', 'frame']);
   const item = useQuestionFocus(asked);
-  const { at, openIn } = work;
+  const { at, openIn, contents } = work;
+  const counts = contents
+    ? COUNTED.map((what) => t(`item.${what}`, { count: contents[what] }))
+    : [];
   const name = work.name || t('frame:untitledWork');
   const cancel = (
     <button type="button" data-id="work/cancel" onClick={() => onAsk(undefined)}>
@@ -70,7 +74,7 @@ export function WorkItem({ work, asked, onAsk, onOpen, onRename, onDelete }: Pro
             <small role="alert">{t('item.sure')}</small>
           ) : (
             <small>
-              {[at > 0 && savedAt(at, i18n.language), openIn && t(`item.${openIn}`)]
+              {[at > 0 && savedAt(at, i18n.language), ...counts, openIn && t(`item.${openIn}`)]
                 .filter(Boolean)
                 .join(' · ')}
             </small>

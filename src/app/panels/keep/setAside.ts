@@ -9,7 +9,7 @@ import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { markRestored, offerOtherVisit } from '../../base/stores/visitStore.ts';
 import type { Work } from '../../base/stores/workStore.ts';
 import { forgetWorkIn, NO_WORK, setWork, useWork, workIn } from '../../base/stores/workStore.ts';
-import { OpenVisit, summaryOf } from './OpenVisit.ts';
+import { OpenVisit, shownContents, summaryOf } from './OpenVisit.ts';
 import type { VisitRow } from './PageStore.ts';
 import { listWork, removeVisits } from './savedWork.ts';
 import { newId } from './tab.ts';
@@ -28,6 +28,7 @@ function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<Visit
     touched: work.at > 0,
     work,
     summary: summaryOf(work, files),
+    contents: profile === useContextOf.getState().profile ? shownContents() : undefined,
     namespaces: { lab: own.namespaces[profile] ?? 'default' },
     ...more,
   };

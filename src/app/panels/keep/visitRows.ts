@@ -44,7 +44,7 @@ export function savedWorkOf(rows: readonly VisitRow[]): readonly SavedWork[] {
     .sort(byNewestWork)
     .map((row) => {
       const { at, name } = workOf(row);
-      const { id, summary = '', isFromLesson = false } = row;
-      return { id, at, name: name || summary, isFromLesson };
+      const { id, summary = '', contents, isFromLesson = false } = row;
+      return { id, at, name: name || summary, contents, isFromLesson };
     });
 }

@@ -1,24 +1,13 @@
 import { useTranslation } from 'react-i18next';
+import { NoteBar } from '../../base/kit/NoteBar.tsx';
 import { setLiveRefused, useLive } from '../../base/stores/liveStore.ts';
-import './live.css';
 
 /** Explains a lost connection, or an action that a served cluster does not allow. */
 export function LiveNote() {
   const { t } = useTranslation('live');
   const { connection, refused } = useLive();
-  if (connection === 'lost')
-    return (
-      <div role="alert" className="keep-note live-lost">
-        {t('reconnecting')}
-      </div>
-    );
-  if (!refused) return null;
+  if (connection === 'lost') return <NoteBar name="live" text={t('reconnecting')} isAlert />;
   return (
-    <output className="keep-note">
-      {t('refused')}
-      <button type="button" onClick={() => setLiveRefused(false)}>
-        {t('close')}
-      </button>
-    </output>
+    refused && <NoteBar name="live" text={t('refused')} onClose={() => setLiveRefused(false)} />
   );
 }

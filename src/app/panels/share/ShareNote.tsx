@@ -1,12 +1,13 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { clockParts } from '../../base/kit/clock.ts';
+import { NoteBar } from '../../base/kit/NoteBar.tsx';
 import { session } from '../../base/session/session.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import type { ShareState } from './shareStore.ts';
 import { setShareState, useShare } from './shareStore.ts';
 import '../../base/kit/progressBar.css';
-import './share.css';
 
 /** Formats a virtual time in µs as a time of day. */
 const time = (us: number): string => clockParts(us)[0];
@@ -17,20 +18,17 @@ function Repeating({ until }: { until: number }) {
   const from = useCluster((s) => s.past?.from ?? 0);
   const text = t('repeating', { now: time(now * 1e6), until: time(until) });
   return (
-    <output className="share-tell">
-      <div>
-        <p>{text}</p>
-        <progress
-          className="progress-bar"
-          aria-label={text}
-          max={until - from}
-          value={now * 1e6 - from}
-        />
-      </div>
-      <button type="button" onClick={() => session.pause()}>
+    <NoteBar name="share" text={text}>
+      <Button look="link" onClick={() => session.pause()}>
         {t('stop')}
-      </button>
-    </output>
+      </Button>
+      <progress
+        className="progress-bar"
+        aria-label={text}
+        max={until - from}
+        value={now * 1e6 - from}
+      />
+    </NoteBar>
   );
 }
 
@@ -56,18 +54,17 @@ function useSentence(state: ShareState): string {
 
 /** Renders the progress and result of opening a shared run. */
 export function ShareNote() {
-  const { t } = useTranslation('share');
   const state = useShare((s) => s.state);
   const sentence = useSentence(state);
   if (state.is === 'none') return null;
   if (state.is === 'repeating') return <Repeating until={state.until} />;
   const bad = state.is === 'broken' || state.is === 'differs';
   return (
-    <div role={bad ? 'alert' : 'status'} className={bad ? 'share-tell bad' : 'share-tell'}>
-      <p>{sentence}</p>
-      <button type="button" onClick={() => setShareState({ is: 'none' })}>
-        {t('close')}
-      </button>
-    </div>
+    <NoteBar
+      name="share"
+      text={sentence}
+      isAlert={bad}
+      onClose={() => setShareState({ is: 'none' })}
+    />
   );
 }

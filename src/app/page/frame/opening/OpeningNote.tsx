@@ -1,26 +1,15 @@
 import { useTranslation } from 'react-i18next';
+import { NoteBar } from '../../../base/kit/NoteBar.tsx';
 import { setNoRoom, usePlayback } from '../../../base/stores/playback.ts';
 import '../../../base/kit/progressBar.css';
-import '../../../panels/share/share.css';
 import './opening.css';
-
-function NoRoom() {
-  const { t } = useTranslation('opening');
-  return (
-    <div role="alert" className="share-tell bad">
-      <p>{t('noRoom')}</p>
-      <button type="button" onClick={() => setNoRoom(false)}>
-        {t('close')}
-      </button>
-    </div>
-  );
-}
 
 /** Renders the progress of opening a preset cluster, or its refusal. */
 export function OpeningNote() {
   const { t } = useTranslation('opening');
   const opening = usePlayback((p) => p.opening);
-  if (!opening) return <NoRoom />;
+  if (!opening)
+    return <NoteBar name="opening" text={t('noRoom')} isAlert onClose={() => setNoRoom(false)} />;
   return (
     <div className="opening">
       <section aria-label={t('opening')}>

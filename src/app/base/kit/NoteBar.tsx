@@ -1,0 +1,31 @@
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Button } from './Button.tsx';
+import './noteBar.css';
+
+interface Props {
+  readonly name: string;
+  readonly text: string;
+  readonly isAlert?: boolean;
+  readonly onClose?: () => void;
+  /** Controls that follow the text. */
+  readonly children?: ReactNode;
+}
+
+/** A note about the whole page. It has its own row below the frame, so it never covers a control. */
+export function NoteBar({ name, text, isAlert, onClose, children }: Props) {
+  const { t } = useTranslation('frame');
+  return (
+    <div className="note-bar" role={isAlert ? 'alert' : 'status'} data-id={`note/${name}`}>
+      <p>
+        {text} {children}
+      </p>
+      {onClose && (
+        <Button look="bare" aria-label={t('close')} title={t('close')} onClick={onClose}>
+          <X size={16} aria-hidden />
+        </Button>
+      )}
+    </div>
+  );
+}
