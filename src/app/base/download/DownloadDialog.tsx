@@ -42,7 +42,7 @@ export function DownloadDialog({
             {t('sent')} {t(`covers.${cause}`)}
           </Dialog.Description>
           <footer>
-            {['refuse', 'allow'].map((choice) => (
+            {(['refuse', 'allow'] as const).map((choice) => (
               <button
                 key={choice}
                 type="button"

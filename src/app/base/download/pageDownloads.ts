@@ -1,4 +1,6 @@
 import i18next from 'i18next';
+import type { TextKey } from '../kit/translate.ts';
+import { computedKey, translate } from '../kit/translate.ts';
 import { DownloadError } from '../../../download/DownloadError.ts';
 import type { Downloads } from '../../../download/Downloads.ts';
 import { fetchFile } from '../../../download/fetchFile.ts';
@@ -50,9 +52,10 @@ export function pageDownloads(isTyped: (path: string) => boolean = () => false):
 export async function explainDownload(error: unknown): Promise<string> {
   if (!(error instanceof DownloadError)) throw error;
   const { failure, message } = error;
-  const keys = [`failed.${failure.reason}`, ...(isRefusalKept(failure.reason) ? ['again'] : [])];
+  const keys: TextKey[] = [computedKey(`download:failed.${failure.reason}`)];
+  if (isRefusalKept(failure.reason)) keys.push('download:again');
   return loadTexts(i18next.language, ['download']).then(
-    () => keys.map((key) => i18next.t(key, { ns: 'download', replace: failure })).join(' '),
+    () => keys.map((key) => translate(key, { replace: failure })).join(' '),
     () => message,
   );
 }

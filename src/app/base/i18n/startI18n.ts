@@ -49,8 +49,8 @@ export async function startI18n(lang: Language): Promise<void> {
     postProcess: ['josa', 'printable'],
     interpolation: { escapeValue: false },
     react: { useSuspense: false },
-    parseMissingKeyHandler: (key: string, _: unknown, options?: { ns?: string }) =>
-      i18next.hasLoadedNamespace(options?.ns ?? 'frame') ? key : '',
+    parseMissingKeyHandler: (key: string, defaultValue?: string, options?: { ns?: string }) =>
+      i18next.hasLoadedNamespace(options?.ns ?? 'frame') ? (defaultValue ?? key) : '',
   });
   i18next.services.formatter?.add('grouped', formatNumber);
   i18next.services.formatter?.add('nth', (n: string, to) => (to === 'ko' ? koreanOrdinal(n) : n));

@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from './translate.ts';
 import './fields.css';
 import './standInForm.css';
 
@@ -45,7 +46,9 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
     const words = wordsOf(form);
     const invalid = words.find((word) => !isValid(word))?.split('=')[0];
     if (invalid) form.querySelector<HTMLElement>(`[name=${invalid}]`)?.focus();
-    const failure = invalid ? t(`invalid.${invalid}`) : await onSave(words.join(' '));
+    const failure = invalid
+      ? t(computedKey(`images:invalid.${invalid}`))
+      : await onSave(words.join(' '));
     if (failure === undefined) close();
     else setError(failure);
   };
@@ -73,7 +76,7 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
         >
           {FIELDS.map(([name, example]) => (
             <label key={name}>
-              {t(`field.${name}`)}
+              {t(computedKey(`images:field.${name}`))}
               <input
                 name={name}
                 defaultValue={[...initial.matchAll(/(\w+)=(\S+)/g)].find((m) => m[1] === name)?.[2]}

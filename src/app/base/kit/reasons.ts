@@ -1,3 +1,4 @@
+import type { TextKeys } from './translate.ts';
 import { STAND_IN_NOTE } from '../../../engine/api/core/pod/standIn.ts';
 
 /** Messages of Kubernetes by the key of their explanation in `reasons.LANG.json`. The first match counts. */
@@ -54,13 +55,13 @@ const REASONS = Object.entries({
   large: /too large/,
   controlPlane: /etcdserver:|connection to the server|Unable to connect to the server/,
   missing: /not found|no PriorityClass/,
-});
+} satisfies Partial<Record<TextKeys['reasons'], RegExp>>) as [TextKeys['reasons'], RegExp][];
 
 /** Characters examined at each end of a message; it can quote a whole manifest. */
 const END = 2000;
 
 /** Returns the key of the explanation of a refusal, event or status message, if there is one. */
-export function explanationKey(message: string): string | undefined {
+export function explanationKey(message: string): TextKeys['reasons'] | undefined {
   const text = message.length > 2 * END ? message.slice(0, END) + message.slice(-END) : message;
   return REASONS.find(([, form]) => form.test(text))?.[0];
 }

@@ -49,7 +49,7 @@ describe('claims', () => {
 });
 
 describe('the caption', () => {
-  const BEAT = { name: '', caption: '', params: {}, ms: 1000 };
+  const BEAT = { name: 'story:idle', caption: 'story:idle', params: {}, ms: 1000 } as const;
   const scene = (beats: number, more: Partial<ViewScene> = {}): ViewScene => ({
     kind: 'test',
     beats: Array.from({ length: beats }, () => BEAT),

@@ -1,15 +1,16 @@
 import type { ComponentType } from 'react';
+import type { TextKey } from '../kit/translate.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { Layout } from '../graph/layout.ts';
 import type { Hop, HopParams, Story } from '../story/Hop.ts';
 import type { ClusterView } from './clusterStore.ts';
 
-/** One step of a scene. Its texts are keys with their namespace: `schedule:filter`. */
+/** One step of a scene. */
 export interface Beat {
   /** The label of the beat in the progress bar. */
-  readonly name: string;
+  readonly name: TextKey;
   /** The caption, with its first half in bold. */
-  readonly caption: string;
+  readonly caption: TextKey;
   readonly params: HopParams;
   /** How long it stays at Story pace and normal reading speed, ms. */
   readonly ms: number;
@@ -40,7 +41,7 @@ export interface Scene {
   /** Called when the user closes the scene with Escape, before it closes. */
   readonly onEscape?: () => void;
   /** A link at the end of the caption. */
-  readonly link?: { readonly text: string; readonly act: () => void };
+  readonly link?: { readonly text: TextKey; readonly act: () => void };
 }
 
 /** A scene that a view draws itself. It stays until the view releases its claim. */

@@ -12,7 +12,7 @@ const COVERED = ['request.binding', 'storeAgain', 'watch.kubelet'];
 /** Returns a viewer of a Pod's story, in which the scheduler's hop has a scene of three beats. */
 async function viewer(more: Partial<Scene> = {}): Promise<Viewer> {
   const v = new Viewer();
-  const beat = { name: '', caption: '', params: {}, ms: BEAT_MS };
+  const beat = { name: 'story:idle', caption: 'story:idle', params: {}, ms: BEAT_MS } as const;
   const scene = { kind: 'test', beats: [beat, beat, beat], ...more };
   v.director.scenes.connect((hop) =>
     hop.code === 'work.Decided'
@@ -43,7 +43,7 @@ beforeAll(loadStoryTexts);
 describe("a view's scene", () => {
   it('keeps the caption while a story runs to its end, and passes on a press after its last beat', async () => {
     const v = await viewer();
-    const beat = { name: '', caption: '', params: {}, ms: BEAT_MS };
+    const beat = { name: 'story:idle', caption: 'story:idle', params: {}, ms: BEAT_MS } as const;
     let presses = 0;
     const release = v.director.captions.claim('path', {
       kind: 'path',
@@ -108,7 +108,7 @@ describe('a scene', () => {
     const v = await viewer();
     await v.watch(1);
     v.director.pause();
-    const beats = [{ name: '', caption: '', params: {}, ms: BEAT_MS }];
+    const beats = [{ name: 'story:idle', caption: 'story:idle', params: {}, ms: BEAT_MS } as const];
     v.director.scenes.open(() => Promise.resolve({ kind: 'test', beats }));
     v.worker.send({ type: 'order', id: -2, order: { ask: 'advance', us: 10e6 } });
     await v.watch(0.5);

@@ -7,7 +7,10 @@ import type { Scene } from './Scene.ts';
 import { ScenePlayer } from './ScenePlayer.ts';
 import { useScene } from './sceneStore.ts';
 
-const SCENE: Scene = { kind: 'test', beats: [{ name: '', caption: '', params: {}, ms: 0 }] };
+const SCENE: Scene = {
+  kind: 'test',
+  beats: [{ name: 'story:idle', caption: 'story:idle', params: {}, ms: 0 } as const],
+};
 
 const clock = new HandClock();
 const page = new KeyWindow();

@@ -81,7 +81,7 @@ describe('Story pace', () => {
 it('starts a pasted application within 20 s behind one caption, and keeps its steps', async () => {
   const v = new Viewer();
   await v.apply(PASTED_APP);
-  const beat = { name: '', caption: '', params: {}, ms: 0 };
+  const beat = { name: 'story:idle', caption: 'story:idle', params: {}, ms: 0 } as const;
   v.director.captions.claim('summary', {
     kind: 'application',
     beats: [beat],

@@ -1,6 +1,8 @@
 import i18next from 'i18next';
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../kit/translate.ts';
+import { hasText } from '../kit/translate.ts';
 import { caption } from '../story/caption.ts';
 import type { Hop } from '../story/Hop.ts';
 import { readingMs } from '../story/readingMs.ts';
@@ -8,7 +10,7 @@ import { symptomOf } from '../story/symptomOf.ts';
 import { useCausesHidden } from './lessonStore.ts';
 import { READING_SPEEDS, useReading } from './reading.ts';
 
-const exists = (key: string): boolean => i18next.exists(key, { ns: 'story' });
+const exists = (key: string): key is TextKeys['story'] => hasText(`story:${key}`);
 
 /** Returns the caption of a hop in the present language, with its signs for bold and code. */
 export function useSay(): (h: Hop, grouped?: boolean) => string {

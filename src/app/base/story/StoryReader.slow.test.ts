@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { TextKeys } from '../kit/translate.ts';
 import { Cluster } from '../../../engine/Cluster.ts';
 import type { Hop } from './Hop.ts';
 import { caption } from './caption.ts';
@@ -222,14 +223,16 @@ describe('other chains', () => {
     const ends = { from: 'worker-1/kernel', to: `${machine}/kernel`, object };
     const row = { n: 1, id: 1, at: 0, until: 9, cause: 0, root: 1, verb: 'SYN', num: 0, ...ends };
     const [hop] = new StoryReader(1).push({ ...row, kind: 'packet', note: '' });
-    expect(caption(hop!, { t: (used) => used, exists: (k) => k === key }, true)).toBe(key);
+    expect(
+      caption(hop!, { t: (used) => used, exists: (k): k is TextKeys['story'] => k === key }, true),
+    ).toBe(key);
   });
 
   it('the statuses of several Pods are counted, also without a note', () => {
     const { hops } = told(start(), 20, pod('web', 'nginx:1.27'));
     const hop = hops.find((h) => h.code === 'request.status')!;
     const several = { ...hop, count: 2, params: { ...hop.params, note: '' } };
-    expect(caption(several, { t: (key) => key, exists: () => true })).toBe(
+    expect(caption(several, { t: (key) => key, exists: (_): _ is TextKeys['story'] => true })).toBe(
       'request.status.many.bare',
     );
   });

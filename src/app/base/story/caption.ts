@@ -1,3 +1,4 @@
+import type { TextKeys } from '../kit/translate.ts';
 import { literals } from '../../../protocol/markup.ts';
 import { binaryOf, isClient, machineOf } from './actors.ts';
 import { summaryOf } from './groups.ts';
@@ -5,8 +6,8 @@ import type { Hop } from './Hop.ts';
 
 /** The injected translation functions that captions use. */
 export interface Words {
-  readonly t: (key: string, params: Readonly<Record<string, string | number>>) => string;
-  readonly exists: (key: string) => boolean;
+  readonly t: (key: TextKeys['story'], params: Readonly<Record<string, string | number>>) => string;
+  readonly exists: (key: string) => key is TextKeys['story'];
 }
 
 /** A process as a sentence names it: `the kubelet on worker-2`. */
@@ -30,14 +31,14 @@ function end(actors: readonly string[], one: string, w: Words): string {
  * Returns the caption's key: the hop's own, or that of its family when a code is not known by
  * itself.
  */
-function keyOf(h: Hop, w: Words): string {
+function keyOf(h: Hop, w: Words): TextKeys['story'] {
   const own = h.kind === 'request' && h.code.startsWith('call.') ? `${h.code}.${h.verb}` : h.code;
   for (const code of [own, h.code]) {
     if (!w.exists(code)) continue;
-    if (h.params['note'] === '' && code === 'request.status')
-      return h.count > 1 ? `${code}.many.bare` : `${code}.bare`;
-    if (h.count > 1 && w.exists(`${code}.many`)) return `${code}.many`;
-    return h.params['note'] === '' && w.exists(`${code}.bare`) ? `${code}.bare` : code;
+    const many = h.count > 1 ? '.many' : '';
+    const bare = h.params['note'] === '' ? '.bare' : '';
+    const endings = [many + bare, many, bare].filter((ending) => ending !== '');
+    return endings.map((ending) => code + ending).find(w.exists) ?? code;
   }
   const family = h.code.slice(0, h.code.indexOf('.'));
   return w.exists(family) ? family : 'any';
@@ -60,7 +61,8 @@ export function caption(h: Hop, w: Words, grouped = false): string {
   const to = many ? binaryOf(h.to) : end(binaryOf(h.to) === 'kernel' ? ends.to : [], h.to, w);
   const stays = h.code === 'packet' && h.count === 1 && from === to;
   const group = grouped ? summaryOf(h) : undefined;
-  const summary = group === 'group.packets' && h.from === h.to ? `${group}.within` : group;
+  const summary =
+    group === 'group.packets' && h.from === h.to ? (`${group}.within` as const) : group;
   const text = w.t(summary ?? (stays ? 'packet.within' : keyOf(h, w)), {
     ...literals({ ...h.params, note: noteOf(h, w) }),
     verb: h.verb,

@@ -1,3 +1,4 @@
+import type { TextKeys } from '../kit/translate.ts';
 import { isClient } from './actors.ts';
 import type { Hop } from './Hop.ts';
 
@@ -20,11 +21,18 @@ const NAMESPACE_DEFAULTS = /^(?:ServiceAccount .*\/default|ConfigMap .*\/kube-ro
 const DERIVED = new Set(['ControllerRevision', 'Endpoints']);
 
 /** Returns the key of the sentence that summarizes a hop with its neighbours, if there is one. */
-export function summaryOf({ code, verb, num, from, params }: NewHop): string | undefined {
+export function summaryOf({
+  code,
+  verb,
+  num,
+  from,
+  params,
+}: NewHop): TextKeys['story'] | undefined {
   if (params['further']) return 'group.further';
   if (code === 'request.POST' && !isClient(from)) return 'group.creates';
   if (code === 'request.status' && params['note'] === RUNNING) return 'group.running';
-  if (code === 'work.SyncProxyRules' || code === 'work.SyncPolicies') return `group.${verb}`;
+  if (code === 'work.SyncProxyRules') return 'group.SyncProxyRules';
+  if (code === 'work.SyncPolicies') return 'group.SyncPolicies';
   if (code === 'watch' && verb === 'ADDED') return 'group.added';
   if (code === 'store' || code.startsWith('raft.')) return 'group.etcd';
   if (verb === 'CreateContainer' && num > 0) return 'group.restart';

@@ -118,7 +118,7 @@ export function ProbeFigure() {
   const { result, error } = useTrials(isBroken, setBroken);
   const facts = useFigureFacts(read, result === true);
   const pods = facts?.pods ?? [];
-  const state = `${isBroken ? 'broken' : 'works'}.${pods[1]?.ready ? 'in' : 'out'}`;
+  const state = `${isBroken ? 'broken' : 'works'}.${pods[1]?.ready ? 'in' : 'out'}` as const;
   const control = (
     <span className="seg" role="radiogroup" aria-label={VICTIM}>
       {[false, true].map((value) => (

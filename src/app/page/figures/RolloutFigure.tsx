@@ -91,7 +91,7 @@ function Legend() {
   const { t } = useTranslation('figures');
   return (
     <p className="rollout-legend">
-      {['old', 'starting', 'updated'].map((count) => (
+      {(['old', 'starting', 'updated'] as const).map((count) => (
         <span key={count}>
           <i className={`rollout-${count}`} /> {t(`rollout.${count}`)}
         </span>

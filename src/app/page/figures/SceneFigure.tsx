@@ -2,6 +2,7 @@ import { ChevronLeft, ChevronRight, RotateCcw } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import { literals } from '../../../protocol/markup.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import { Button } from '../../base/kit/Button.tsx';
@@ -41,7 +42,7 @@ export function SceneFigure({
             checked={variant === chosen}
             onChange={() => choose(variant)}
           />
-          {t(`${name}:embed.${variant}`)}
+          {t(computedKey(`${name}:embed.${variant}`))}
         </label>
       ))}
     </span>
@@ -71,7 +72,7 @@ export function SceneFigure({
   return (
     <Figure
       name={`scene-${name}`}
-      label={t(`${name}:embed.label`)}
+      label={t(computedKey(`${name}:embed.label`))}
       view="cluster"
       {...{ caption, error, control, steps }}
     >

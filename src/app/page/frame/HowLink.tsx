@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../base/kit/translate.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
@@ -25,7 +26,13 @@ function probeEvents(problems: readonly Finding[]): string | undefined {
   return problem?.pods[0]?.replace(/^Pod\/(.*)/, '$1.');
 }
 
-function Link({ source, name }: { readonly source: SceneSource; readonly name: string }) {
+function Link({
+  source,
+  name,
+}: {
+  readonly source: SceneSource;
+  readonly name: TextKeys['story'];
+}) {
   const { t } = useTranslation('story');
   const [isMissing, setMissing] = useState(false);
   const isReplayable = useCluster((s) => Boolean(s.past) && !s.large);

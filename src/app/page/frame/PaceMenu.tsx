@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { PACES } from '../../base/link/readSettings.ts';
@@ -21,7 +22,7 @@ export function PaceMenu() {
       id: `pace/${p}`,
       label: paceName(p, t),
       heading: i === 0 ? t('pace') : undefined,
-      ...(OFFERED.has(p) ? { hint: t(`pace.${p}`) } : {}),
+      ...(OFFERED.has(p) ? { hint: t(computedKey(`frame:pace.${p}`)) } : {}),
       checked: p === pace,
       act: () => choosePace(p),
     })),

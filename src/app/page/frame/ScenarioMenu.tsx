@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { Scenario } from '../../../scenarios/scenarios.ts';
 import { KUBEADM_SCENARIOS, PRESETS, SCENARIOS, scenarioOf } from '../../../scenarios/scenarios.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
@@ -52,7 +53,7 @@ export function useScenarios(): { title: string; entries: () => readonly MenuEnt
   const forKubeadm = (): readonly MenuEntry[] =>
     KUBEADM_SCENARIOS.map(({ id }, i) => ({
       id: `scenario/${id}`,
-      label: t(`scenario.${id}`),
+      label: t(computedKey(`frame:scenario.${id}`)),
       heading: i === 0 ? t('scenario.kubeadm') : undefined,
       act: () => void startScenario(id),
       apart: i === 0,

@@ -2,6 +2,7 @@ import { StepBack, StepForward } from 'lucide-react';
 import type { RefObject } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { hasText } from '../../base/kit/translate.ts';
 import { literals } from '../../../protocol/markup.ts';
 import { Elapsed } from '../../base/kit/Elapsed.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
@@ -23,10 +24,10 @@ const NONE: readonly Hop[] = [];
 
 /** Returns the most specific speaker hint for a hop: a question and what to point at. */
 function useHint(hop: Hop | undefined): string {
-  const { t, i18n } = useTranslation('notes');
+  const { t } = useTranslation('notes');
   const codes = hop ? [hop.code, hop.code.split('.')[0]!] : ['idle'];
-  const known = codes.find((c) => i18n.exists(`hint.${c}`, { ns: 'notes' }));
-  return known === undefined ? '' : t(`hint.${known}`);
+  const known = codes.map((code) => `notes:hint.${code}`).find(hasText);
+  return known === undefined ? '' : t(known);
 }
 
 function Next() {

@@ -1,4 +1,4 @@
-import i18next from 'i18next';
+import { translate } from '../../base/kit/translate.ts';
 import { copyText } from '../../base/kit/copyText.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import './copyNames.css';
@@ -10,7 +10,7 @@ async function copy(name: string): Promise<void> {
   document.querySelector('.name-copied')?.remove();
   const note = document.body.appendChild(document.createElement('output'));
   note.className = 'name-copied';
-  note.textContent = i18next.t('frame:nameCopied', { name });
+  note.textContent = translate('frame:nameCopied', { name });
   pageClock.after(SHOWN_MS, () => note.remove());
 }
 

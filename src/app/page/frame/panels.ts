@@ -1,5 +1,5 @@
-import i18next from 'i18next';
 import type { ComponentType } from 'react';
+import { computedKey, translate } from '../../base/kit/translate.ts';
 import { STANDALONE } from '../../base/stores/panelPlaces.ts';
 import type { PanelId } from '../../base/stores/panels.ts';
 
@@ -19,6 +19,7 @@ export function loadPanel(id: PanelId): ReturnType<Load> {
 
 /** Name of a panel, as its tab and its region have it. */
 export function panelName(id: PanelId, language: string): string {
-  if (!STANDALONE.includes(id)) return i18next.t(`frame:panel.${id}`, { lng: language });
+  if (!STANDALONE.includes(id))
+    return translate(computedKey(`frame:panel.${id}`), { lng: language });
   return fileOf(NAMES, `${id}/panel.${language}.json`);
 }

@@ -2,6 +2,7 @@ import { Download } from 'lucide-react';
 import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
+import type { KeyAfter } from '../../base/kit/translate.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useHidesView } from '../../base/stores/useHidesView.ts';
@@ -112,7 +113,7 @@ export function Lessons() {
     // Where the parts are stacked, the chosen page may be out of sight.
     middle.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
   };
-  const link = (id: string, to = id, isCurrent = id === page) => (
+  const link = (id: KeyAfter<'lessons:page.'>, to: string = id, isCurrent = id === page) => (
     <button
       type="button"
       className="btn"

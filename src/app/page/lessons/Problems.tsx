@@ -1,5 +1,6 @@
 import { OctagonX } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { Problem } from '../../../lessons/readDocument.ts';
 
 const SHOWN_MAX = 20;
@@ -29,7 +30,9 @@ export function Problems({
             ) : (
               place && <b>{place}</b>
             )}
-            <span>{t(`problem.${code}`, { detail: detail.slice(0, DETAIL_MAX) })}</span>
+            <span>
+              {t(computedKey(`lessons:problem.${code}`), { detail: detail.slice(0, DETAIL_MAX) })}
+            </span>
           </p>
         );
       })}

@@ -1,4 +1,5 @@
-import type { TFunction } from 'i18next';
+import type { Translate } from '../../base/kit/translate.ts';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { CheckResult } from '../../../lessons/checks.ts';
 import type { Check, Text } from '../../../lessons/Lesson.ts';
 import { variablesIn } from '../../../lessons/variables.ts';
@@ -10,7 +11,7 @@ function code(text: string): string {
   return `\`${literal(text)}\``;
 }
 
-function objectsPhrase(check: Check, name: string, t: TFunction): string {
+function objectsPhrase(check: Check, name: string, t: Translate<'lessons'>): string {
   const { namespace, ready, fails } = check;
   const labels = Object.entries(check.labels ?? {}).map(([key, value]) => `${key}=${value}`);
   let target = code(name);
@@ -24,11 +25,11 @@ function objectsPhrase(check: Check, name: string, t: TFunction): string {
     : fails
       ? ['gone', 'noneLeft']
       : ['exists', 'any'];
-  return t(`label.${name.includes('/') ? one : many}`, { target });
+  return t(computedKey(`lessons:label.${name.includes('/') ? one : many}`), { target });
 }
 
 /** Returns what a check expects of its source, or '' when it has none. */
-function sourcePhrase(check: Check, t: TFunction): string {
+function sourcePhrase(check: Check, t: Translate<'lessons'>): string {
   const { get = check.ready, run, request, from, host, load, sent, fails } = check;
   if (get) return objectsPhrase(check, get, t);
   if (load) return t(fails ? 'label.loadFails' : 'label.load', { address: literal(load) });
@@ -43,7 +44,7 @@ function sourcePhrase(check: Check, t: TFunction): string {
 }
 
 /** Returns what a check expects of its value. */
-function valuePhrases(check: Check, t: TFunction): readonly string[] {
+function valuePhrases(check: Check, t: Translate<'lessons'>): readonly string[] {
   const { jsonpath, cel, same } = check;
   const path = jsonpath?.replace(/^\{\.?([^{}]*)\}$/, '$1') ?? cel;
   const what = path ? code(path) : t('label.result');
@@ -56,13 +57,17 @@ function valuePhrases(check: Check, t: TFunction): readonly string[] {
 }
 
 /** Returns the label of a check: its own, or one that is generated from its fields. */
-export function checkLabel(check: Check, t: TFunction): Text {
+export function checkLabel(check: Check, t: Translate<'lessons'>): Text {
   if (check.label) return check.label;
   return [sourcePhrase(check, t), ...valuePhrases(check, t)].filter(Boolean).join(' · ');
 }
 
 /** Returns what an unmet check has found instead: its own text where that fits, or a generated one. */
-export function foundOf({ found }: Check, result: CheckResult, t: TFunction): Text | undefined {
+export function foundOf(
+  { found }: Check,
+  result: CheckResult,
+  t: Translate<'lessons'>,
+): Text | undefined {
   const { finding, isOwn, value } = result;
   if (!finding) return undefined;
   const lacksValue = value === '' && variablesIn(JSON.stringify(found ?? '')).includes('value');

@@ -1,8 +1,12 @@
-import type { TFunction } from 'i18next';
+import type { Translate } from '../../base/kit/translate.ts';
 import type { Lesson, Step, Task } from '../../../lessons/Lesson.ts';
 
 /** Returns each step of a task's solution as a command for the terminal, or else as a comment. */
-export function solutionLines(task: Task, { files }: Lesson, t: TFunction): readonly string[] {
+export function solutionLines(
+  task: Task,
+  { files }: Lesson,
+  t: Translate<'lessons'>,
+): readonly string[] {
   const lineOf = ({ run, apply, fault, mode, load, wait }: Step): string => {
     if (run) return run;
     if (apply && apply !== task.open && files[apply])

@@ -10,7 +10,7 @@ import { ActiveGuide } from './ActiveGuide.ts';
 
 const OFFERS: Scene = {
   kind: 'offers',
-  beats: [{ name: '', caption: '', params: {}, ms: 0 }],
+  beats: [{ name: 'story:idle', caption: 'story:idle', params: {}, ms: 0 } as const],
   staysWhile: () => true,
 };
 

@@ -1,3 +1,4 @@
+import { computedKey } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { openBreaking } from '../../panels/breaking/openBreaking.tsx';
@@ -18,7 +19,7 @@ import { isOffered, OFFERS } from './offers.ts';
 import { quiet } from './onQuiet.ts';
 
 /** The caption's link after the last offer. */
-const COURSE = { text: 'offers:course', act: () => void startFirstSteps() };
+const COURSE = { text: 'offers:course', act: () => void startFirstSteps() } as const;
 
 function ownPods({ pods }: ClusterView): readonly PodRow[] {
   const namespace = namespaceOf(useContextOf.getState());
@@ -65,7 +66,7 @@ class NginxGuide implements Guide {
     const left = this.#left;
     const cards = { pods: ownPods(readCluster()), left };
     const node = pods[0]?.node ?? '';
-    const caption = `offers:${left.length > 0 ? 'next' : 'end'}.${this.#done}`;
+    const caption = computedKey(`offers:${left.length > 0 ? 'next' : 'end'}.${this.#done}`);
     const params = { node, pods: pods.length };
     const onTake = (offer: Offer): void => void this.#take(offer);
     return {

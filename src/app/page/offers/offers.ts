@@ -1,4 +1,4 @@
-import i18next from 'i18next';
+import { translate } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { killLine } from '../../panels/breaking/killLine.ts';
 import { applyActive } from '../../panels/editor/applying.ts';
@@ -14,7 +14,7 @@ import { retire } from './retire.ts';
 import SERVICE from './service.yaml?raw';
 
 async function three(single: PodRow): Promise<boolean> {
-  openFile('deployment', `# ${i18next.t('offers:three.comment')}\n${DEPLOYMENT}`);
+  openFile('deployment', `# ${translate('offers:three.comment')}\n${DEPLOYMENT}`);
   showEditor();
   return (await applyActive()) && retire(single);
 }

@@ -1,5 +1,5 @@
-import type { TFunction } from 'i18next';
 import { useEffect, useState } from 'react';
+import type { Translate } from '../../base/kit/translate.ts';
 import type { RealStatus } from '../../../protocol/real.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { useLive } from '../../base/stores/liveStore.ts';
@@ -28,7 +28,7 @@ export function useSecond(): number {
 }
 
 /** Returns a time span in its largest unit: `12 s`, `3 min`. */
-export function spanText(seconds: number, t: TFunction<'real'>): string {
+export function spanText(seconds: number, t: Translate<'real'>): string {
   const whole = Math.max(0, Math.floor(seconds));
   if (whole < 100) return t('span.seconds', { n: whole });
   if (whole < 6000) return t('span.minutes', { n: Math.floor(whole / 60) });

@@ -1,3 +1,4 @@
+import type { KeyAfter, TextKeys } from '../../base/kit/translate.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { KubeEventRow } from '../../../protocol/rows.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
@@ -22,11 +23,11 @@ const ECHO = /^Error: (?:ErrImagePull|ImagePullBackOff)$/;
 const CAPTION_S = 120;
 
 /** Returns the key of an Event's sentence. */
-export function sentenceKey({ reason, about, message }: KubeEventRow): string {
+export function sentenceKey({ reason, about, message }: KubeEventRow): TextKeys['real'] {
   if (reason === 'BackOff' && message.includes('pulling')) return 'event.BackOffPull';
   if (reason === 'Failed' && message.startsWith('Failed to pull')) return 'event.FailedPull';
   if (reason === 'SuccessfulCreate' && about.startsWith('CronJob/')) return 'event.other';
-  return REASONS.includes(reason) ? `event.${reason}` : 'event.other';
+  return REASONS.includes(reason) ? `event.${reason as KeyAfter<'real:event.'>}` : 'event.other';
 }
 
 /** Returns Events, the newest first. */

@@ -195,7 +195,7 @@ export function Access() {
       <table className="ruled">
         <thead>
           <tr>
-            {['subject', 'binding', 'role', 'rule'].map((id) => (
+            {(['subject', 'binding', 'role', 'rule'] as const).map((id) => (
               <th key={id} scope="col">
                 {t(id)}
               </th>

@@ -2,6 +2,7 @@ import { Dices, X } from 'lucide-react';
 import { Dialog, Tabs } from 'radix-ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { hasText } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import type { UsualFault } from '../../../scenarios/faults/UsualFault.ts';
@@ -24,18 +25,16 @@ interface FaultsProps {
 }
 
 function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {
-  const { t, i18n } = useTranslation('breaking');
+  const { t } = useTranslation('breaking');
   const { titleOf } = useNames();
   const planes = useCluster((s) => Object.values(s.nodes).filter((n) => n.controlPlane).length);
   const isBroken = useProblems((all) => all.some((p) => p.component));
   const puzzles = faults.filter((fault) => !fault.isSilent);
-  const others = `others.${faults[0]!.component}`;
+  const others = `breaking:others.${faults[0]!.component}`;
   const isCarried = planes > (others === 'others.etcd' ? 2 : 1);
   return (
     <>
-      {isCarried && i18n.exists(others, { ns: 'breaking' }) && (
-        <p className="break-others">{t(others, { n: planes })}</p>
-      )}
+      {isCarried && hasText(others) && <p className="break-others">{t(others, { n: planes })}</p>}
       {puzzles.length > 1 && (
         <div className="break-puzzle">
           <p>{t(isBroken ? 'puzzle.later' : 'puzzle.about')}</p>

@@ -1,6 +1,6 @@
-import type { TFunction } from 'i18next';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Translate } from '../../base/kit/translate.ts';
 import type { ComponentRow } from '../../../protocol/rows.ts';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
 import { writeText } from '../../base/kit/writeText.ts';
@@ -8,7 +8,7 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { onSeconds } from '../../base/stores/onSeconds.ts';
 
 /** Returns text parts with the key number at odd indexes: `term 3 · commit `, `3 108`. */
-function partsOf(row: ComponentRow, t: TFunction<'canvas'>): readonly string[] {
+function partsOf(row: ComponentRow, t: Translate<'canvas'>): readonly string[] {
   if (row.state === 'down') return [];
   if (row.raft) {
     const { term, commit } = row.raft;

@@ -1,6 +1,6 @@
-import type { TFunction } from 'i18next';
 import { memo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Translate } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { podLook } from '../../base/draw/things.ts';
 import type { PodSlot } from '../../base/graph/arrangePods.ts';
@@ -47,7 +47,7 @@ const VERSION_W = 34;
 /** The characters that the end of a name (`…x2k4q`) and the frame of a namespace take. */
 const AROUND_TAG = 8;
 
-function wordOf(pod: PodRow, lost: boolean, roomy: boolean, t: TFunction<'canvas'>): string {
+function wordOf(pod: PodRow, lost: boolean, roomy: boolean, t: Translate<'canvas'>): string {
   const { status, ready, containers, note } = pod;
   if (lost) return t('nodeLost', { status });
   if (pod.wait?.what === 'pull') return t('pulling');

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { componentMark, withoutQuorum } from '../../base/graph/componentMark.ts';
@@ -60,7 +61,7 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
       >
         <span className="t">
           <Mark name={mark} size={15} />
-          <span className="name">{wide ? binary : t(`short.${binary}`)}</span>
+          <span className="name">{wide ? binary : t(computedKey(`canvas:short.${binary}`))}</span>
           {binary === 'etcd' && (counters || (state === 'leader' && !lost)) && (
             <span className="role">{word}</span>
           )}

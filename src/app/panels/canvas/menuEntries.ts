@@ -1,4 +1,4 @@
-import type { TFunction } from 'i18next';
+import type { Translate } from '../../base/kit/translate.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
@@ -23,7 +23,7 @@ import {
   stop,
 } from '../../base/session/actions.ts';
 
-type T = TFunction<'canvas'>;
+type T = Translate<'canvas'>;
 
 /** Matches the programs that have usual faults, also in the names of their Pods. */
 const BREAKABLE =

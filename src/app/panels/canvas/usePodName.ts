@@ -1,5 +1,5 @@
-import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
+import type { Translate } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 
 const WORDS = {
@@ -18,7 +18,7 @@ function fill(pieces: Pieces, words: PodRow): string {
   return pieces.map((x, i) => (i % 2 === 0 ? x : words[x as keyof typeof WORDS])).join('');
 }
 
-function podNameIn(t: TFunction<'canvas'>): (p: PodRow) => string {
+function podNameIn(t: Translate<'canvas'>): (p: PodRow) => string {
   const cut = (where: string): Pieces => t('podItem', { ...WORDS, where }).split(/[{}]/);
   const bare = cut('');
   const placed = cut(t('podOn', { node: '{node}' }));

@@ -2,6 +2,7 @@ import { FilePlus } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { Template } from '../../../scenarios/templates.ts';
 import { TEMPLATES } from '../../../scenarios/templates.ts';
 import { openFile } from '../../base/stores/editorStore.ts';
@@ -71,7 +72,7 @@ export function Gallery({ onClose }: { onClose: () => void }) {
                           onClick={() => open(x)}
                           data-id={`template/${x.id}`}
                         >
-                          {t(`${x.id}.title`)}
+                          {t(computedKey(`templates:${x.id}.title`))}
                         </button>
                       </li>
                     ))}
@@ -80,7 +81,7 @@ export function Gallery({ onClose }: { onClose: () => void }) {
               ))}
             </div>
             <div className="gallery-preview">
-              <p>{t(`${chosen.id}.about`)}</p>
+              <p>{t(computedKey(`templates:${chosen.id}.about`))}</p>
               {chosen.group !== 'large' && <Verbatim>{text}</Verbatim>}
               <button type="button" className="primary" onClick={() => open(chosen)}>
                 {t(chosen.group === 'large' ? 'openCluster' : 'open')}

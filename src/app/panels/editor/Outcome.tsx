@@ -2,6 +2,7 @@ import { ChevronDown, Play, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKey } from '../../base/kit/translate.ts';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
@@ -79,7 +80,7 @@ function Prompt({ first }: { first: boolean }) {
   );
 }
 
-function CommandNote({ command, why }: { command: string; why: string }) {
+function CommandNote({ command, why }: { command: string; why: TextKey }) {
   const { t } = useTranslation('editor');
   return (
     <p className="command-note" data-id="editor/command">

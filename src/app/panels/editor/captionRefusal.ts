@@ -1,4 +1,4 @@
-import i18next from 'i18next';
+import { translate } from '../../base/kit/translate.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { Verdict } from '../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
@@ -13,7 +13,7 @@ export function captionRefusal(verdicts: readonly Verdict[], root: number | unde
   const [first] = verdicts;
   if (!first || verdicts.some((v) => v.ok) || usePlayback.getState().story?.root !== root) return;
   director.scenes.close();
-  const text = i18next.t('editor:refused', { line: first.line });
+  const text = translate('editor:refused', { line: first.line });
   const release = director.captions.claimNote('refusal', { text });
   const end = (): void => {
     release();

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import type { TextKey } from '../../base/kit/translate.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 
 /** A command other than `kubectl apply` that a button has run. */
@@ -7,14 +8,14 @@ interface CommandNote {
   readonly file: number;
   readonly command: string;
   /** The key of its explanation, with the namespace. */
-  readonly why: string;
+  readonly why: TextKey;
 }
 
 /** Holds the note until the next Apply or Undo, or until it is closed. */
 export const useCommandNote = create<CommandNote | undefined>(() => undefined);
 
 /** Shows a command and its explanation below the active file. */
-export function noteCommand(command: string, why: string): void {
+export function noteCommand(command: string, why: TextKey): void {
   useCommandNote.setState({ file: activeFile(useEditor.getState()).id, command, why }, true);
 }
 

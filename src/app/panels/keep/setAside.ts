@@ -1,5 +1,5 @@
-import i18next from 'i18next';
 import revision from 'virtual:engine-revision';
+import { translate } from '../../base/kit/translate.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
@@ -81,7 +81,7 @@ export function setClusterAside(isForLink = false): Undo | undefined {
   const { profile } = useContextOf.getState();
   const [visit, names] = [OpenVisit.current, workIn(profile)];
   if (!visit)
-    return !names || window.confirm(i18next.t('faults:storage.replace')) ? nothing : undefined;
+    return !names || window.confirm(translate('faults:storage.replace')) ? nothing : undefined;
   if (profile === LESSON_PROFILE || profile === LECTURE_PROFILE) {
     setLessonWorkAside(profile);
     return nothing;

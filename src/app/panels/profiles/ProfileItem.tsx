@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { ProfileRow } from '../../../protocol/profiles.ts';
 import { clockParts } from '../../base/kit/clock.ts';
 import { chooseNamespace, namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
@@ -26,7 +27,7 @@ function Namespaces({ profile }: { profile: ProfileRow }) {
             )}
             <b>{name}</b>
           </label>
-          <small>{INITIAL.has(name) && t(`note.${name}`)}</small>
+          <small>{INITIAL.has(name) && t(computedKey(`profiles:note.${name}`))}</small>
           <small className="count">{t('pods', { count: pods })}</small>
         </li>
       ))}

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import { reveal } from '../../base/kit/reveal.ts';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
@@ -76,7 +77,7 @@ function Heads({ parties, width }: { parties: readonly string[]; width: number }
         <g key={p} className={partyClass(p)}>
           <rect x={i * COLUMN + 8} y={10} width={COLUMN - 16} height={28} rx={6} />
           <text x={COLUMN / 2 + i * COLUMN} y={28} textAnchor="middle">
-            {NAMED.has(p) ? t(`party.${p}`) : p}
+            {NAMED.has(p) ? t(computedKey(`sequence:party.${p}`)) : p}
           </text>
         </g>
       ))}

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { create } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import type { KeyAfter } from '../../base/kit/translate.ts';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { queryParameters, linkSteps } from '../../base/link/address.ts';
 import { BLOCK_PANELS, figureOf, FIGURES } from '../../base/link/blockPanels.ts';
@@ -33,8 +34,8 @@ const SETTINGS = [
   'view',
   'show',
   'details',
-];
-const BLOCK_SETTINGS = ['height', 'figure'];
+] as const;
+const BLOCK_SETTINGS = ['height', 'figure'] as const;
 const EXAMPLES: Readonly<Record<string, string>> = {
   seed: '1',
   select: 'Pod/default/web',
@@ -64,7 +65,7 @@ function firstDraft(): LinkDraft {
   };
 }
 
-function Setting({ name, query }: { name: string; query: LinkDraft['query'] }) {
+function Setting({ name, query }: { name: KeyAfter<'link:about.'>; query: LinkDraft['query'] }) {
   const { t } = useTranslation('link');
   const choices = CHOICES.get(name);
   const field = {

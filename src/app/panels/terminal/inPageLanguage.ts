@@ -1,10 +1,11 @@
 import i18next from 'i18next';
+import { translate } from '../../base/kit/translate.ts';
 import ENGLISH from './shellHints.en.json';
 import type { Entry } from './TerminalSession.ts';
 
 /** Each English text as its words, with the name of a placeholder at every odd index. */
 const PATTERNS = Object.entries(ENGLISH).map(
-  ([key, text]) => [key, text.split(/\{\{(\w+)\}\}/)] as const,
+  ([key, text]) => [key as keyof typeof ENGLISH, text.split(/\{\{(\w+)\}\}/)] as const,
 );
 
 /** A longer text is a program's output. */
@@ -25,10 +26,10 @@ function valuesIn(line: string, parts: readonly string[]): Record<string, string
   return at === line.length ? values : undefined;
 }
 
-function translate(line: string): string {
+function translateHint(line: string): string {
   for (const [key, parts] of PATTERNS) {
     const replace = valuesIn(line, parts);
-    if (replace) return i18next.t(key, { ns: 'shellHints', replace });
+    if (replace) return translate(key, { ns: 'shellHints', replace });
   }
   return line;
 }
@@ -39,6 +40,6 @@ function translate(line: string): string {
  */
 export function inPageLanguage({ by, text }: Entry): string {
   if (!i18next.isInitialized || i18next.language === 'en' || text.length > HINT_MAX) return text;
-  if (by === 'err') return text.split('\n').map(translate).join('\n');
-  return by === 'out' && text === ENGLISH.help ? i18next.t('shellHints:help') : text;
+  if (by === 'err') return text.split('\n').map(translateHint).join('\n');
+  return by === 'out' && text === ENGLISH.help ? translate('shellHints:help') : text;
 }

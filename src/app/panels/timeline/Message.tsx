@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { objectYaml } from '../../../kubectl/print/objectYaml.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
@@ -33,7 +34,7 @@ function Body({ row, background }: { row: number; background: boolean }) {
   if (body?.hops) {
     return (
       <>
-        {body.end?.end !== undefined && <p>{say(`end.${body.end.end}`)}</p>}
+        {body.end?.end !== undefined && <p>{say(computedKey(`packetHops:end.${body.end.end}`))}</p>}
         <PacketHops hops={body.hops} />
       </>
     );

@@ -1,6 +1,6 @@
-import type { TFunction } from 'i18next';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Translate } from '../../base/kit/translate.ts';
 import type { Application } from '../../../protocol/application.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
@@ -10,7 +10,11 @@ import type { ApplicationStatus } from './applicationStatus.ts';
 import { applicationStatus } from './applicationStatus.ts';
 import { useApplication } from './applicationStore.ts';
 
-function sentence(status: ApplicationStatus, problems: number, t: TFunction): string {
+function sentence(
+  status: ApplicationStatus,
+  problems: number,
+  t: Translate<'application'>,
+): string {
   const { state, name, ready, wanted, services, served } = status;
   const subject = name === '' ? t('subject') : t('subject.named', { name });
   const share = { count: wanted, ready: formatNumber(ready), wanted: formatNumber(wanted) };

@@ -1,3 +1,4 @@
+import type { TextKey } from '../../base/kit/translate.ts';
 import type { Application } from '../../../protocol/application.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
@@ -34,7 +35,7 @@ function isStarting(facts: Application, problems: number): boolean {
  * Shows one caption in place of the story of an Apply, which would take minutes, until its
  * application has started. The view Application must be open.
  */
-export function summarizeStart(caption: string): void {
+export function summarizeStart(caption: TextKey): void {
   const remove = summarize('application', {
     name: 'application:tabs',
     caption,

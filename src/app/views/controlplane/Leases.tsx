@@ -1,6 +1,6 @@
-import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Translate } from '../../base/kit/translate.ts';
 import type { ControlPlaneView, LeaseView } from '../../../protocol/controlPlane.ts';
 import { duration } from '../../base/kit/clock.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
@@ -48,7 +48,7 @@ function Ring({ lease, now, title, children }: RingProps) {
 }
 
 /** Describes the state of a leader's Lease. */
-function holding(l: LeaseView, view: ControlPlaneView, t: TFunction<'controlplane'>): string {
+function holding(l: LeaseView, view: ControlPlaneView, t: Translate<'controlplane'>): string {
   const { members, now } = view;
   const stuck = !hasMajority(view);
   if (secondsLeft(l, now) <= 0) return t(stuck ? 'lease.expired.stuck' : 'lease.expired');

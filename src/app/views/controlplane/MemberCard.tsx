@@ -27,11 +27,11 @@ function Doings({ member, alone }: { readonly member: MemberView; readonly alone
   const well = !ill && !alone && role !== 'stopped';
   const all = [
     role === 'stopped'
-      ? { id: 'start', act: () => start(machine) }
-      : { id: 'stop', act: () => stop(machine) },
-    ...(ill ? [{ id: 'heal', act: () => heal(machine) }] : []),
-    ...(well ? [{ id: 'cut', act: () => cutOff(machine) }] : []),
-    ...(well ? [{ id: 'slow', act: () => slow(machine, SLOW_MS) }] : []),
+      ? { id: 'start' as const, act: () => start(machine) }
+      : { id: 'stop' as const, act: () => stop(machine) },
+    ...(ill ? [{ id: 'heal' as const, act: () => heal(machine) }] : []),
+    ...(well ? [{ id: 'cut' as const, act: () => cutOff(machine) }] : []),
+    ...(well ? [{ id: 'slow' as const, act: () => slow(machine, SLOW_MS) }] : []),
   ] as const;
   return (
     <div className="doings" data-no-picture>

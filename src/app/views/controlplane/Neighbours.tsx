@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { ControlPlaneView, MemberView } from '../../../protocol/controlPlane.ts';
 import { componentMark } from '../../base/graph/componentMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -33,7 +34,7 @@ export function Neighbours({ member, view }: Props) {
               {binary}
             </span>
             <b title={unready ? t('beside.unready.why') : undefined}>
-              {t(unready ? 'beside.unready' : `beside.${row.state}`)}
+              {t(unready ? 'beside.unready' : computedKey(`controlplane:beside.${row.state}`))}
             </b>
           </li>
         );

@@ -17,9 +17,11 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
   const taken = lastTakeover(view, since);
   const even = evenFor(view.voters);
   const scenes = [
-    ...(elected === undefined ? [] : [{ id: 'election', load: () => loadElection(elected) }]),
-    ...(taken === undefined ? [] : [{ id: 'lease', load: () => loadLease(taken) }]),
-    { id: 'even', load: loadEven },
+    ...(elected === undefined
+      ? []
+      : [{ id: 'election' as const, load: () => loadElection(elected) }]),
+    ...(taken === undefined ? [] : [{ id: 'lease' as const, load: () => loadLease(taken) }]),
+    { id: 'even' as const, load: loadEven },
   ];
   return (
     <div className="scenes" data-no-picture>

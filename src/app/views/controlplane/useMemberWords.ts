@@ -1,11 +1,11 @@
-import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
+import type { Translate } from '../../base/kit/translate.ts';
 import type { ControlPlaneView, MemberView } from '../../../protocol/controlPlane.ts';
 
 /** Consecutive missed heartbeats after which a follower counts as out of contact. */
 const SILENT_TICKS = 3;
 
-function isWhat(m: MemberView, view: ControlPlaneView, t: TFunction<'controlplane'>): string {
+function isWhat(m: MemberView, view: ControlPlaneView, t: Translate<'controlplane'>): string {
   if (m.role === 'leader') {
     const lonely = m.cutOff && view.quorum > 1;
     return t(lonely ? 'is.lonely' : 'is.leader');

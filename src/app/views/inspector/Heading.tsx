@@ -1,5 +1,6 @@
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { hasText } from '../../base/kit/translate.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { isAside } from '../../base/graph/joining.ts';
 import { podMark } from '../../base/graph/podMark.ts';
@@ -26,10 +27,11 @@ function close(selected: Selected): void {
 
 /** Says what the selected thing does. */
 function Purpose({ selected }: { selected: Selected }) {
-  const { t, i18n } = useTranslation('kinds');
-  const key =
+  const { t } = useTranslation('kinds');
+  const kind =
     selected.type === 'node' && selected.row.controlPlane ? 'ControlPlaneNode' : kindOf(selected);
-  return i18n.exists(key, { ns: 'kinds' }) && <p className="prose">{t(key)}</p>;
+  const key = `kinds:${kind}`;
+  return hasText(key) && <p className="prose">{t(key)}</p>;
 }
 
 /** Name, kind, namespace and place of the selected thing, and its state in one word. */

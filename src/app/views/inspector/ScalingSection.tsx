@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type {
   MetricCalculation,
   ScalingDecision,
@@ -29,7 +30,7 @@ function Failure({ message }: { message: string }) {
   const hint = Object.entries(HINTS).find(([, part]) => message.includes(part))?.[0];
   return (
     <>
-      {hint && <p className="held">{t(`hint.${hint}`)}</p>}
+      {hint && <p className="held">{t(computedKey(`usage:hint.${hint}`))}</p>}
       <p className="mono dim">{message}</p>
     </>
   );
@@ -98,7 +99,7 @@ function Steps({ d }: { d: ScalingDecision }) {
         <h4>
           {t(d.error ? 'unchanged' : 'limits')} <b>{d.desired}</b>
         </h4>
-        {d.limit && <p className="held">{t(`limit.${d.limit}`)}</p>}
+        {d.limit && <p className="held">{t(computedKey(`usage:limit.${d.limit}`))}</p>}
         {d.error && !d.error.startsWith('invalid metrics') && <Failure message={d.error} />}
       </li>
     </ol>

@@ -1,5 +1,6 @@
 import { Tabs } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
@@ -83,7 +84,7 @@ function ObjectSubject({ selected }: { selected: Exclude<Selected, { type: 'comp
       <Tabs.List className="subject-tabs" aria-label={t('views')}>
         {tabs.map((tab) => (
           <Tabs.Trigger key={tab} value={tab}>
-            {t(`tab.${tab}`)}
+            {t(computedKey(`inspector:tab.${tab}`))}
             {tab === 'events' && events.length > 0 && (
               <span className="count">{events.length}</span>
             )}

@@ -3,6 +3,7 @@ import { Tabs } from 'radix-ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
 import type { BlockPanel } from '../../../base/link/blockPanels.ts';
@@ -120,7 +121,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
   };
   const nameOf = (panel: BlockPanel): string => {
     const docked = PANELS.find((id) => id === panel);
-    return docked ? panelName(docked, i18n.language) : t(`panel.${panel}`);
+    return docked ? panelName(docked, i18n.language) : t(computedKey(`block:panel.${panel}`));
   };
   const body = (panel: BlockPanel) => <BlockBody panel={panel} machines={machines} />;
   const tab = tabs.find((p) => p === chosen) ?? tabs[0];

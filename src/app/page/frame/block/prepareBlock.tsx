@@ -1,6 +1,7 @@
 import i18next from 'i18next';
 import { Play } from 'lucide-react';
 import type { Root } from 'react-dom/client';
+import { translate } from '../../../base/kit/translate.ts';
 import type { Setup } from '../../../views/scenes/Examples.ts';
 import { loadSetup } from '../../figures/setups.ts';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
@@ -60,7 +61,7 @@ async function adaptTexts(lang: string, panels: readonly BlockPanel[]): Promise<
   ] as const;
   await loadTexts(lang, ['block', ...replaced.map(([namespace]) => namespace)]);
   for (const [namespace, key, own] of replaced) {
-    i18next.addResourceBundle(lang, namespace, { [key]: i18next.t(own, { ns: 'block' }) });
+    i18next.addResourceBundle(lang, namespace, { [key]: translate(own, { ns: 'block' }) });
   }
 }
 
@@ -118,9 +119,9 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
     root.render(
       <main className="block-poster">
         <Brand name />
-        <p>{i18next.t('about', { ns: 'block' })}</p>
+        <p>{translate('about', { ns: 'block' })}</p>
         <button type="button" className="primary" data-id="button/start" onClick={() => start()}>
-          <Play size={16} aria-hidden /> {i18next.t('start', { ns: 'block' })}
+          <Play size={16} aria-hidden /> {translate('start', { ns: 'block' })}
         </button>
       </main>,
     );

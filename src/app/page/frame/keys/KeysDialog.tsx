@@ -1,5 +1,6 @@
 import { Dialog } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { KeyPlace } from '../../../base/kit/keys.ts';
 import { KEYS } from '../../../base/kit/keys.ts';
 import '../../../base/kit/dialog.css';
@@ -20,7 +21,7 @@ function Place({ place }: { place: KeyPlace }) {
                 <kbd key={k}>{keyName(k)}</kbd>
               ))}
             </dt>
-            <dd>{t(`${place}.${id}`)}</dd>
+            <dd>{t(computedKey(`keys:${place}.${id}`))}</dd>
           </div>
         ))}
       </dl>

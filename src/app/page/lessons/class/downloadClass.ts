@@ -1,4 +1,4 @@
-import type { TFunction } from 'i18next';
+import type { Translate } from '../../../base/kit/translate.ts';
 import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
 import type { Student } from '../../../../lessons/class/Student.ts';
 import { studentName } from '../../../../lessons/class/Student.ts';
@@ -18,10 +18,10 @@ function headOf(column: TaskColumn): string {
 export function downloadClass(
   students: readonly Student[],
   columns: readonly TaskColumn[],
-  t: TFunction<'class'>,
+  t: Translate<'class'>,
 ): void {
   const head = [
-    ...['name', 'file', 'done', 'helped', 'open'].map((name) => t(name)),
+    ...(['name', 'file', 'done', 'helped', 'open'] as const).map((name) => t(name)),
     ...columns.map(headOf),
   ];
   const rows = students.map((student, i) => {

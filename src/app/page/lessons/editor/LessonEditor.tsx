@@ -38,7 +38,7 @@ const SourcePane = late(async () => (await import('./SourcePane.tsx')).SourcePan
 const FIELDS = {
   lesson: ['lesson', 'task', 'step', 'check', 'cel', 'course'],
   lecture: ['lecture', 'lectureStep', 'kinds', 'step', 'check', 'cel'],
-};
+} as const;
 
 const NONE: readonly Problem[] = [];
 
@@ -128,8 +128,8 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
   const { link, isTooLong } = useLink(text, file !== undefined, kind);
   const [title, about, fields] =
     kind === 'lecture'
-      ? ['editor.lectureTitle', 'editor.lectureAbout', 'editor.lectureFields']
-      : ['write', 'editor.about', 'editor.fields'];
+      ? (['editor.lectureTitle', 'editor.lectureAbout', 'editor.lectureFields'] as const)
+      : (['write', 'editor.about', 'editor.fields'] as const);
   const open = (chosen: readonly RawFile[]): void => {
     const files = decodeFolder(chosen);
     setRefused('problems' in files ? files.problems : []);

@@ -1,7 +1,7 @@
-import i18next from 'i18next';
 import * as monaco from 'monaco-editor/editor';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey, translate } from '../../../base/kit/translate.ts';
 import { completionsAt } from '../../../../lessons/completions.ts';
 import type { Problem } from '../../../../lessons/readDocument.ts';
 import { actAsField } from '../../../panels/editor/monaco/actAsField.ts';
@@ -29,7 +29,7 @@ function suggest(
     ({ label, text, kind }, i) => ({
       label: {
         label,
-        description: kind === 'required' ? i18next.t('lessons:editor.required') : '',
+        description: kind === 'required' ? translate('lessons:editor.required') : '',
       },
       range,
       insertText: text.replace('\n', indent),
@@ -134,7 +134,7 @@ export function SourcePane({ text, problems, warnings, reveal, onCaret }: Props)
       const line = Math.max(1, Math.min(wanted, model.getLineCount()));
       return {
         severity: monaco.MarkerSeverity[i < problems.length ? 'Error' : 'Warning'],
-        message: t(`problem.${code}`, { detail }),
+        message: t(computedKey(`lessons:problem.${code}`), { detail }),
         startLineNumber: line,
         endLineNumber: line,
         startColumn: model.getLineFirstNonWhitespaceColumn(line),

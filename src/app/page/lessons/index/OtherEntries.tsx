@@ -1,6 +1,8 @@
 import type { LucideIcon } from 'lucide-react';
 import { ChevronRight, Dices, Pencil, Presentation, Table, Timer } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import type { KeyAfter } from '../../../base/kit/translate.ts';
+import { computedKey } from '../../../base/kit/translate.ts';
 import { EXAM } from '../../../../lessons/drawExam.ts';
 import { editLesson } from '../editor/draft.ts';
 import { openChosen } from '../openFiles.ts';
@@ -14,16 +16,16 @@ interface Props {
 /** The entries beside the courses: exam and puzzle, and those for teachers. */
 export function OtherEntries({ page, onChoose }: Props) {
   const { t } = useTranslation('lessons');
-  const words = (id: string, name: string) => (
+  const words = (id: KeyAfter<'lessons:entry.'>, name: string) => (
     <span>
       <b id={`entry-${id}`}>{name}</b>
       <small>{t(`entry.${id}`, { ...EXAM })}</small>
     </span>
   );
   const entry = (
-    id: string,
+    id: KeyAfter<'lessons:entry.'>,
     Icon: LucideIcon,
-    name = t(`page.${id}`),
+    name = t(computedKey(`lessons:page.${id}`)),
     act = () => onChoose(id),
   ) => (
     <button

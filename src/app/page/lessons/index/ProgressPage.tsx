@@ -26,7 +26,7 @@ function CourseTable({ progress: { done, helped } }: { progress: Progress }) {
       <table>
         <thead>
           <tr>
-            {['course', 'lessons', 'tasks', 'helped'].map((id) => (
+            {(['course', 'lessons', 'tasks', 'helped'] as const).map((id) => (
               <th key={id} scope="col">
                 {t(`column.${id}`)}
               </th>

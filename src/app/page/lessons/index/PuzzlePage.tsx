@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKey, TextKeys } from '../../../base/kit/translate.ts';
 import { isAside } from '../../../base/graph/joining.ts';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -10,7 +11,7 @@ import { showView } from '../../../base/stores/viewStore.ts';
 import { breakIt, faultsOn, oneOf } from '../../../panels/breaking/breakIt.ts';
 
 /** Returns the key of the text that says why no puzzle can begin, if so. */
-function useObstacle(hasMachine: boolean): string | undefined {
+function useObstacle(hasMachine: boolean): TextKeys['lessons'] | TextKey | undefined {
   const inLesson = useLessonOpen();
   const isOpen = usePuzzle(isSecret);
   const isBroken = useProblems((all) => all.some((p) => p.component));

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import type { TextNamespace } from '../../../base/kit/translate.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useSay } from '../../../base/stores/useSay.ts';
@@ -9,7 +10,7 @@ import type { Slide } from './Slide.ts';
 export function SlideText({ slide, language }: { slide: Slide; language: string }) {
   const { text, vars, hop, scene } = slide;
   const beat = scene?.of.beats[scene.beat];
-  const { t } = useTranslation(beat?.caption.split(':')[0] ?? 'story');
+  const { t } = useTranslation((beat?.caption.split(':')[0] ?? 'story') as TextNamespace);
   const say = useSay();
   if (beat) return <RichText text={t(beat.caption, literals(beat.params))} />;
   if (hop && !text) return <RichText text={say(hop)} />;

@@ -1,5 +1,6 @@
 import { Lightbulb } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../../lessons/Progress.ts';
 import type { Entry } from '../catalogue.ts';
@@ -9,7 +10,7 @@ import { finishExam, openExamTask } from '../exam.ts';
 import { fastForward, nextTask, openLesson, resetTask, solveTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 
-type Action = readonly [id: string, run: () => unknown];
+type Action = readonly [id: KeyAfter<'lessons:do.'> | 'hint', run: () => unknown];
 
 function examAction(exam: ExamResult, { lesson }: Entry, { phase }: TaskStatus): Action {
   const at = exam.tasks.findIndex((t) => t.lesson === lesson.id);
@@ -57,7 +58,7 @@ export function MainButton({ entry, status, hint }: Props) {
       }}
     >
       {id === 'hint' && <Lightbulb size={14} aria-hidden />}
-      {hint?.label ?? t(`do.${id}`)}
+      {id === 'hint' ? hint?.label : t(`do.${id}`)}
     </button>
   );
 }

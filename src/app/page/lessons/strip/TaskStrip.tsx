@@ -1,5 +1,6 @@
 import { Check, Ellipsis, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
@@ -43,7 +44,7 @@ function LessonHead({ entry: { lesson } }: { entry: Entry }) {
 function StripMenu({ entry }: { entry: Entry }) {
   const { t } = useTranslation('lessons');
   const inExam = usePlayer((p) => p.exam !== undefined);
-  const item = (id: string, act: () => unknown): MenuEntry => ({
+  const item = (id: KeyAfter<'lessons:menu.'>, act: () => unknown): MenuEntry => ({
     id: `lesson/${id}`,
     label: t(`menu.${id}`),
     act,

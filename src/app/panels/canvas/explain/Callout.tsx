@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { watchPlace } from '../watchPlace.ts';
 import './callout.css';
@@ -50,7 +51,7 @@ export function Callout({ button, map, l }: Props) {
   const { part = '' } = button.dataset;
   return (
     <div className="callout" data-id="callout" ref={callout}>
-      <p>{t(part)}</p>
+      <p>{t(computedKey(`kinds:${part}`))}</p>
       {button.closest('.band') && <p className="callout-hint">{tMap('menu.bandHint')}</p>}
     </div>
   );

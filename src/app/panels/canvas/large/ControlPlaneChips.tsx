@@ -1,13 +1,14 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import type { KeyAfter } from '../../../base/kit/translate.ts';
 import { componentMark, withoutQuorum } from '../../../base/graph/componentMark.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { select } from '../../../base/stores/viewStore.ts';
 
-const BINARIES = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'];
+const BINARIES = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'] as const;
 
 /** Returns how many instances of a program run, and the leader or else the first running one. */
 function summaryOf({ components }: ClusterView, binary: string) {
@@ -22,7 +23,7 @@ function summaryOf({ components }: ClusterView, binary: string) {
   return { id, machine, state, stuck, up: up.length, all: all.length };
 }
 
-function Chip({ binary }: { binary: string }) {
+function Chip({ binary }: { binary: KeyAfter<'canvas:short.'> }) {
   const { t } = useTranslation('canvas');
   const { id, machine, state, stuck, up, all } = useCluster(
     useShallow((s) => summaryOf(s, binary)),

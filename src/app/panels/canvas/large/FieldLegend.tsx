@@ -53,7 +53,7 @@ export const FieldLegend = memo(function FieldLegend({ highlight, name, dots }: 
     );
   }
   const { of, primary, secondary } = highlight;
-  const first = of === 'pods' && secondary > 0 ? 'pods.updated' : `${of}.primary`;
+  const first = of === 'pods' && secondary > 0 ? 'pods.updated' : (`${of}.primary` as const);
   return (
     <ul className="glyphs" aria-label={t('legend')}>
       <li>

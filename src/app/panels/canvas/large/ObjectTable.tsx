@@ -1,6 +1,7 @@
 import type { KeyboardEvent, MouseEvent } from 'react';
 import { memo, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { ListQuestion, ListRow } from '../../../../protocol/overview.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { useLatestAnswer } from '../../../base/session/useLatestAnswer.ts';
@@ -48,7 +49,7 @@ function Head({ zones }: { zones: readonly string[] | undefined }) {
   return (
     <thead>
       <tr aria-rowindex={1}>
-        {['name', 'kind', 'status', ...(zones ? [] : ['place'])].map((c) => (
+        {(['name', 'kind', 'status', ...(zones ? [] : (['place'] as const))] as const).map((c) => (
           <th key={c} className={c}>
             {t(`column.${c}`)}
           </th>
@@ -128,7 +129,7 @@ export const ObjectTable = memo(function ObjectTable({ of, search }: Query) {
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- ARIA allows a grid on a table
         role="grid"
         tabIndex={0}
-        aria-label={t(`view.${of}`)}
+        aria-label={t(computedKey(`overview:view.${of}`))}
         aria-rowcount={total + 1}
         aria-activedescendant={rows[active - from] && `object-row-${active}`}
         onKeyDown={onKeyDown}

@@ -1,6 +1,7 @@
 import { Minus, Plus, Power } from 'lucide-react';
 import { memo, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { NodeField, ZoneSummary } from '../../../../protocol/overview.ts';
 import { fateOf } from '../../../base/graph/walk.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
@@ -23,7 +24,8 @@ const ZoneHead = memo(function ZoneHead({ name, nodes, notReady, poweredOff }: Z
   const { t } = useTranslation('overview');
   const isOff = poweredOff === nodes;
   const label = t(isOff ? 'zone.powerOn' : 'zone.powerOff', { name });
-  const count = (key: string, n: number) => (n > 0 ? [t(key, { n: formatNumber(n) })] : []);
+  const count = (key: TextKeys['overview'], n: number) =>
+    n > 0 ? [t(key, { n: formatNumber(n) })] : [];
   const problem = [...count('zone.notReady', notReady), ...count('zone.off', poweredOff)].join(
     ' · ',
   );

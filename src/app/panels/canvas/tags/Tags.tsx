@@ -15,7 +15,7 @@ import './tags.css';
 import { useRun } from './useRun.ts';
 
 /** The phases of a join that a card lists. The last one ends when the machine has its Node. */
-const JOIN_STEPS = ['preflight', 'discovery', 'kubelet-start', 'kubelet-wait-bootstrap'];
+const JOIN_STEPS = ['preflight', 'discovery', 'kubelet-start', 'kubelet-wait-bootstrap'] as const;
 /** A lower card lists only the present one. */
 const STEPS_FROM_H = 92;
 const ROW_TAGS_FROM_W = { version: 170, symptom: 230 };

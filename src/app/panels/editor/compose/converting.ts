@@ -1,5 +1,6 @@
 import i18next from 'i18next';
 import { create } from 'zustand';
+import { translate } from '../../../base/kit/translate.ts';
 import type { Conversion, Remark } from '../../../../compose/Conversion.ts';
 import { convertCompose } from '../../../../compose/convertCompose.ts';
 import { baseName } from '../../../../engine/shell/paths.ts';
@@ -91,8 +92,8 @@ function notesOf({ notes }: Conversion, name: string, earlier: Earlier | undefin
   if (earlier?.stays) {
     const values = { ns: 'compose', name: earlier.file.name } as const;
     lines.unshift(
-      [i18next.t(earlier.stays, values), earlier.lost.join(', ')].join(' '),
-      i18next.t('stays', values),
+      [translate(earlier.stays, values), earlier.lost.join(', ')].join(' '),
+      translate('stays', values),
     );
   }
   return lines.map((line) => `# ${line.replace(/\s+/g, ' ').trimEnd()}\n`).join('');

@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import type { KeyAfter } from '../../../base/kit/translate.ts';
 import { baseName } from '../../../../engine/shell/paths.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
@@ -15,7 +16,11 @@ async function save(what: 'downloadActive' | 'downloadAll'): Promise<void> {
 /** The menu through which files go in and out. */
 export function FilesMenu() {
   const { t } = useTranslation('editor');
-  const entry = (id: string, act: () => void, more?: Partial<MenuEntry>): MenuEntry => ({
+  const entry = (
+    id: KeyAfter<'editor:menu.'>,
+    act: () => void,
+    more?: Partial<MenuEntry>,
+  ): MenuEntry => ({
     id: `files/${id}`,
     label: t(`menu.${id}`),
     act,

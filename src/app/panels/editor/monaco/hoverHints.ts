@@ -1,5 +1,6 @@
 import * as monaco from 'monaco-editor/editor';
 import i18next from 'i18next';
+import { hasText, translate } from '../../../base/kit/translate.ts';
 import { explanationKey } from '../../../base/kit/reasons.ts';
 import { PROBLEM_MARKERS } from './ProblemMarks.tsx';
 
@@ -17,8 +18,10 @@ export function addHoverHints(): void {
         .getModelMarkers({ resource: model.uri })
         .filter((m) => m.owner !== PROBLEM_MARKERS && monaco.Range.containsPosition(m, position));
       const keys = problems.map((m) => `reasons:${explanationKey(m.message) ?? 'other'}`);
-      if (word === field && i18next.exists(`hints:${field}`)) keys.push(`hints:${field}`);
-      return { contents: [...new Set(keys)].map((key) => ({ value: i18next.t(key) })) };
+      if (word === field) keys.push(`hints:${field}`);
+      return {
+        contents: [...new Set(keys.filter(hasText))].map((key) => ({ value: translate(key) })),
+      };
     },
   });
 }

@@ -1,6 +1,7 @@
 import { Lightbulb } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
@@ -42,7 +43,7 @@ function Note({ file, advice }: { file: EditorFile; advice: Advice }) {
             data-id={`fix/${code}`}
             onClick={() => fix(fixed)}
           >
-            {t(`fix.${code}`, params)}
+            {t(computedKey(`editor:fix.${code}`), params)}
           </button>
         )}
       </div>

@@ -1,3 +1,4 @@
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 
 export type ObjectOutlook = Answers['forkOutlook']['objects'][number];
@@ -5,7 +6,7 @@ export type ObjectOutlook = Answers['forkOutlook']['objects'][number];
 /** A short summary of an object's outcome: a text of `preview.json` and its parameters. */
 export interface Outcome {
   readonly tone: 'good' | 'wait' | 'bad';
-  readonly text: string;
+  readonly text: TextKeys['preview'];
   readonly params: Readonly<Record<string, string | number>>;
 }
 
@@ -34,7 +35,7 @@ export function outcomeOf(o: ObjectOutlook): Outcome | undefined {
     const tone = state.done ? 'good' : 'wait';
     return { tone, text: `outcome.claim.${end}`, params: { volume: state.by } };
   }
-  const text = `outcome.${state.what}.${state.done ? 'done' : 'open'}`;
+  const text = `outcome.${state.what}.${state.done ? 'done' : 'open'}` as const;
   const { ready, wanted } = state;
   const bad = o.warnings.length > 0 || state.what === 'endpoints';
   const tone = state.done ? 'good' : bad ? 'bad' : 'wait';

@@ -1,6 +1,7 @@
 import type { Ref } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { EditedFile } from '../../../../terminal/EditedFile.ts';
 import { Switch } from '../../../base/kit/Switch.tsx';
 import { useInExam } from '../../../base/stores/lessonStore.ts';
@@ -24,7 +25,7 @@ export function KeyRow({ editor, file, ref, onSave, onVimKeys }: Props) {
     act();
     editor.view.focus();
   };
-  const key = (keys: string, label: string, act: () => void) => (
+  const key = (keys: string, label: TextKeys['vi'], act: () => void) => (
     <button type="button" className="vi-key" onClick={thenType(act)}>
       {keys && <kbd>{keys}</kbd>} <span>{t(label)}</span>
     </button>

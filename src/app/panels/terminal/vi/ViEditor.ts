@@ -3,7 +3,7 @@ import type { Text } from '@codemirror/state';
 import { Compartment, EditorState } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, panels } from '@codemirror/view';
 import { getCM, vim, Vim } from '@replit/codemirror-vim';
-import i18next from 'i18next';
+import { translate } from '../../../base/kit/translate.ts';
 import type { Editing } from '../TerminalSession.ts';
 import { draftCommands } from './draftCommands.ts';
 import { hintAtHangul, withHangulHint } from './hangulHint.ts';
@@ -68,8 +68,8 @@ export class ViEditor implements VimHost {
         panels({ bottomContainer: this.commandLine }),
         YAML_NAME.test(name) ? yamlColours : [],
         EditorView.contentAttributes.of(() => ({
-          'aria-label': i18next.t('vi:text', { name }),
-          'aria-description': i18next.t('vi:focusOut'),
+          'aria-label': translate('vi:text', { name }),
+          'aria-description': translate('vi:focusOut'),
           tabindex: '0',
         })),
         EditorView.updateListener.of(() => this.#report()),
@@ -97,7 +97,7 @@ export class ViEditor implements VimHost {
     this.status.show({ hasVimKeys, mode: '' });
     const cm = getCM(this.view);
     if (!cm) return;
-    adjustVim(cm, () => i18next.t('vi:command'));
+    adjustVim(cm, () => translate('vi:command'));
     draftCommands(cm, () => [optionEffects(this.options), EDITING]);
     hintAtHangul(cm, this.status);
     cm.on('vim-mode-change', ({ mode, subMode = '' }: { mode: string; subMode?: string }) => {
@@ -128,7 +128,7 @@ export class ViEditor implements VimHost {
       if (name !== file.name && !force && file.exists(name))
         return this.#refuse('E13: File exists (add ! to override)');
       if (name === file.name && !force && file.hasChanged())
-        return this.#refuse(i18next.t('vi:changed'));
+        return this.#refuse(translate('vi:changed'));
       file.write(text, name);
     } catch (error) {
       return this.#refuse(`E212: Can't open file for writing: ${(error as Error).message}`);

@@ -25,7 +25,7 @@ export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & { readonly a
 /** How much larger than the type around it a small application is drawn. */
 const GROWTH = { page: 1.4, alone: 2 };
 
-const WITH_GATEWAYS = ['diagram', 'gateway'];
+const WITH_GATEWAYS = ['diagram', 'gateway'] as const;
 
 /** Returns `value`, but while `held` the value from before. */
 export function useHeld<T>(value: T, held: boolean): T {

@@ -82,7 +82,7 @@ class LoadCaptions {
     if (useScene.getState().owner === 'load' && !isDue) return;
     const link = rescale &&
       'metric' in beat.params && {
-        link: { text: 'appLoad:arithmetic', act: () => showArithmetic(rescale.gauge) },
+        link: { text: 'appLoad:arithmetic' as const, act: () => showArithmetic(rescale.gauge) },
       };
     const onNext = (): void =>
       void session.order({ ask: 'advance', us: STEP_US }).catch(reportFailure);

@@ -1,3 +1,4 @@
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { ScalingDecision } from '../../../../engine/api/metrics/ScalingDecision.ts';
 import type { AppGauge, Application } from '../../../../protocol/application.ts';
 import { objectOfRow } from '../../../../protocol/gateways.ts';
@@ -19,7 +20,11 @@ export interface Rescale {
   readonly decision: ScalingDecision;
 }
 
-function beat(key: string, result: NonNullable<Beat['result']>, params: Beat['params']): Beat {
+function beat(
+  key: TextKeys['appLoad'],
+  result: NonNullable<Beat['result']>,
+  params: Beat['params'],
+): Beat {
   return { name: 'appLoad:load', caption: `appLoad:${key}`, params, ms: 0, result };
 }
 

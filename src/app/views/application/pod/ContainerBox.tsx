@@ -1,6 +1,6 @@
-import type { TFunction } from 'i18next';
 import { ScrollText, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import type { Translate } from '../../../base/kit/translate.ts';
 import type { InsideContainer, InsideProbe, PodInside } from '../../../../protocol/podInside.ts';
 import { lookOf } from '../../../base/draw/things.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
@@ -122,7 +122,7 @@ function Buttons({ pod, container: c }: Props) {
   );
 }
 
-function stateDetails(c: InsideContainer, hidden: boolean, t: TFunction<'pod'>): string {
+function stateDetails(c: InsideContainer, hidden: boolean, t: Translate<'pod'>): string {
   const seconds = Math.floor(c.ranUs / 1e6);
   const isRunning = c.status === 'Running';
   return [

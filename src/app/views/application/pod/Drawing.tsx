@@ -1,5 +1,6 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { InsideContainer, InsideVolume, PodInside } from '../../../../protocol/podInside.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -28,7 +29,11 @@ interface Parts {
 }
 
 /** Returns the key of the words on when a container starts. */
-function orderOf({ role }: InsideContainer, i: number, all: readonly InsideContainer[]): string {
+function orderOf(
+  { role }: InsideContainer,
+  i: number,
+  all: readonly InsideContainer[],
+): TextKeys['pod'] {
   if (role === 'init' || role === 'sidecar') return `order.${role}.${i === 0 ? 'first' : 'next'}`;
   if (role === 'ephemeral') return 'order.ephemeral';
   if (all.filter((c) => c.role === 'main').length > 1) return 'order.together';

@@ -1,8 +1,9 @@
+import type { KeyAfter, TextKeys } from '../../../base/kit/translate.ts';
 import type { InsideContainer, PodInside } from '../../../../protocol/podInside.ts';
 
 /** Texts of `pod.json` that make a caption, and their parameters. */
 interface Sentence {
-  readonly keys: readonly string[];
+  readonly keys: readonly TextKeys['pod'][];
   readonly params: Readonly<Record<string, string | number>>;
 }
 
@@ -12,7 +13,7 @@ function restarted(c: InsideContainer, pod: PodInside): Sentence {
     keys: [
       c.endedBy ? 'say.probed' : 'say.restarted',
       c.lost.count > 0 ? 'say.lost' : 'say.fresh',
-      ...(mounts ? ['say.kept'] : []),
+      ...(mounts ? ['say.kept' as const] : []),
     ],
     params: { name: c.name, ...c.endedBy },
   };
@@ -20,7 +21,10 @@ function restarted(c: InsideContainer, pod: PodInside): Sentence {
 
 /** Returns the caption of an opened Pod: its most notable fact. */
 export function podSentence(pod: PodInside): Sentence {
-  const say = (key: string, params = {}): Sentence => ({ keys: [`say.${key}`], params });
+  const say = (key: KeyAfter<'pod:say.'>, params = {}): Sentence => ({
+    keys: [`say.${key}`],
+    params,
+  });
   const { containers } = pod;
   if (pod.class === 'leaving') return say('leaving');
   if (pod.node === '') return say('unplaced');

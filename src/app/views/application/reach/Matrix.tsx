@@ -1,6 +1,7 @@
 import type { CSSProperties, KeyboardEvent } from 'react';
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { ReachCell, ReachMatrix, ReachParty } from '../../../../protocol/reach.ts';
 import { PartyName } from './PartyName.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
@@ -54,7 +55,7 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
       <th scope="row" title={[from.name, ...from.labels].join('\n')}>
         <PartyName party={from} />
         <span className="reach-sub">
-          {!isPlain && t(`role.${from.role}`)}
+          {!isPlain && t(computedKey(`reach:role.${from.role}`))}
           {isPlain && from.namespace !== namespace && t('role.foreign', { ...from })}
           {isPlain && from.namespace === namespace && <code>{from.labels[0]}</code>}
         </span>

@@ -1,3 +1,4 @@
+import type { Translate } from '../../../base/kit/translate.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type {
   ReachCase,
@@ -9,7 +10,7 @@ import type {
 } from '../../../../protocol/reach.ts';
 
 /** Translates a key of the namespace `reach`. */
-type Say = (key: string, values?: Record<string, unknown>) => string;
+type Say = Translate<'reach'>;
 
 /** Longer lists end with a count. */
 const LISTED_MAX = 3;

@@ -1,6 +1,7 @@
 import { ArrowRight, Globe } from 'lucide-react';
 import { useEffect, useId } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import { kindAndName } from '../../../../protocol/keys.ts';
 import { duration } from '../../../base/kit/clock.ts';
@@ -77,7 +78,9 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
     return (
       <>
         <p className="dim">
-          {t(`past.${past}`, { result: answer?.status ?? t(`result.${outcome}`) })}
+          {t(`past.${past}`, {
+            result: answer?.status ?? t(computedKey(`request:result.${outcome}`)),
+          })}
         </p>
         {past === 'changed' && (
           <button

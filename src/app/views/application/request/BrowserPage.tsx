@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { JourneyAnswer } from '../../../../protocol/journey.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -44,9 +45,9 @@ export function BrowserPage({ visited }: { readonly visited: Visited }) {
   const host = isSent ? visited.journey.host : visited.host;
   return (
     <article data-id="visit/error" role={isSent ? undefined : 'alert'}>
-      <h3>{t(`failure.${why}`)}</h3>
+      <h3>{t(computedKey(`request:failure.${why}`))}</h3>
       <p>
-        <RichText text={t(`failure.${why}.why`, literals({ host }))} />
+        <RichText text={t(computedKey(`request:failure.${why}.why`), literals({ host }))} />
       </p>
     </article>
   );

@@ -175,7 +175,9 @@ class JourneyPlayer {
   #claim(beats: readonly Beat[], journey?: Journey): void {
     if (!this.#isVisible) return;
     const act = (): void => void showPackets(journey!, useRequest.getState().stop);
-    const link = journey?.stops.some((s) => s.sender) && { link: { text: 'request:packets', act } };
+    const link = journey?.stops.some((s) => s.sender) && {
+      link: { text: 'request:packets' as const, act },
+    };
     this.#scene = {
       kind: 'path',
       beats,

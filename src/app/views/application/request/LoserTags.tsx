@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import { rectStyle } from '../../../base/kit/geometry.ts';
 import type { Loser } from '../../../../protocol/journey.ts';
 import type { Places } from '../Places.ts';
@@ -16,7 +17,7 @@ export function LoserTags({ losers, places }: Props) {
     return (
       box && (
         <p key={at} className="request-loser" data-id={`loser/${at}`} style={rectStyle(box)}>
-          <span className="cut">{t(`lost.${why}`, params)}</span>
+          <span className="cut">{t(computedKey(`request:lost.${why}`), params)}</span>
         </p>
       )
     );

@@ -1,5 +1,6 @@
 import { use, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { lineThrough, type Point } from '../../../base/kit/geometry.ts';
@@ -188,7 +189,8 @@ function Symptom({ journey, places }: Drawn) {
         <Cross point={way.middle} tone="failed" />
       ) : (
         <b className="request-symptom" style={{ ...at(way.middle), translate }}>
-          {answer?.status ?? t('somewhere', { result: t(`result.${outcome}`) })}
+          {answer?.status ??
+            t('somewhere', { result: t(computedKey(`request:result.${outcome}`)) })}
         </b>
       )}
     </>

@@ -1,6 +1,7 @@
 import { CircleX, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, Loser } from '../../../../protocol/journey.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
@@ -26,7 +27,7 @@ function LoserList({ losers }: { losers: readonly Loser[] }) {
       {losers.map(({ at, why, params }) => (
         <p key={at}>
           {t('rule' in params ? 'title.route' : 'loser.listener', params)}:{' '}
-          {t(`lost.${why}`, params)}
+          {t(computedKey(`request:lost.${why}`), params)}
         </p>
       ))}
     </div>
@@ -100,7 +101,11 @@ function Tried({ journey, isHidden }: { journey: Journey; isHidden: boolean }) {
         {targetOf(journey)}
       </code>
       <b>{answer?.status}</b>
-      <p>{answer ? (client === '' && by) || from : `${from}: ${t(`result.${outcome}`)}`}</p>
+      <p>
+        {answer
+          ? (client === '' && by) || from
+          : `${from}: ${t(computedKey(`request:result.${outcome}`))}`}
+      </p>
       {isPast && <p>{t('past')}</p>}
     </li>
   );

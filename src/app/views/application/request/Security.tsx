@@ -1,5 +1,6 @@
 import { Lock, LockOpen, ShieldAlert } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, JourneyTls } from '../../../../protocol/journey.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { literals } from '../../../../protocol/markup.ts';
@@ -137,7 +138,7 @@ function Facts({ tls: { chain, secret } }: { readonly tls: JourneyTls }) {
     <dl>
       {Object.entries(rows).map(([name, value]) => (
         <div key={name}>
-          <dt>{t(`fact.${name}`)}</dt>
+          <dt>{t(computedKey(`security:fact.${name}`))}</dt>
           <dd>{value}</dd>
         </div>
       ))}

@@ -6,6 +6,6 @@ import { loadActions } from '../../traffic/view/loadActions.ts';
 export async function showPackets({ root, stops }: Journey, stop: number): Promise<void> {
   const nearest = [...stops.slice(stop), ...stops.slice(0, stop).toReversed()];
   const sender = nearest.find((s) => s.sender)?.sender;
-  const back = { text: 'request:back', act: () => showView('application') };
+  const back = { text: 'request:back', act: () => showView('application') } as const;
   if (sender) (await loadActions())?.showRequest({ root, sender }, back);
 }

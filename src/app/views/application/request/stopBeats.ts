@@ -1,3 +1,4 @@
+import type { KeyAfter, TextKeys } from '../../../base/kit/translate.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { verdictOf } from '../../../../protocol/outcome.ts';
 import { HOP_MS } from '../../../base/stores/Director.ts';
@@ -7,7 +8,7 @@ import type { Beat } from '../../../base/stores/Scene.ts';
 const REST_MS = 2500;
 
 /** The titles of the stops that follow the choice of a rule. */
-const TITLES: Partial<Record<Stop['code'], string>> = {
+const TITLES: Partial<Record<Stop['code'], TextKeys['request']>> = {
   'route.split': 'title.weights',
   'route.redirect': 'title.filter',
   'route.rewrite': 'title.filter',
@@ -18,11 +19,11 @@ const TITLES: Partial<Record<Stop['code'], string>> = {
 };
 
 /** Returns the key of a stop's title in `request.json`. */
-export function titleOf({ code, params }: Stop): string {
+export function titleOf({ code, params }: Stop): TextKeys['request'] {
   const place = code.slice(0, code.indexOf('.'));
   if (place === 'answer') return params['name'] ? 'title.answerTo' : 'title.answer';
   if (place === 'ingress' && !params['name']) return 'title.controller';
-  return TITLES[code] ?? `title.${place}`;
+  return TITLES[code] ?? `title.${place as KeyAfter<'request:title.'>}`;
 }
 
 /** Returns a beat for each stop. `isFault` decides whether a last stop has the mark of a failure. */
@@ -42,7 +43,11 @@ export function stopBeats(
 }
 
 /** Returns a caption without a stop, by its key in `request.json`. */
-export function note(key: string, result: NonNullable<Beat['result']>, params = {}): Beat {
+export function note(
+  key: TextKeys['request'],
+  result: NonNullable<Beat['result']>,
+  params = {},
+): Beat {
   return { name: 'request:name', caption: `request:${key}`, params, ms: 0, result };
 }
 

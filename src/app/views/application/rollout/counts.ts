@@ -1,11 +1,11 @@
-import type { TFunction } from 'i18next';
+import type { Translate } from '../../../base/kit/translate.ts';
 import type { RolloutColumn } from '../../../../protocol/rollout.ts';
 
 /** The counts of a column in the order in which they are stacked: ready Pods first. */
 export const COUNTS = ['old', 'updated', 'unready', 'starting'] as const;
 
 /** Returns `3 old · 1 new · 1 starting`. */
-export function countsText(c: RolloutColumn, isStuck: boolean, t: TFunction<'rollout'>): string {
+export function countsText(c: RolloutColumn, isStuck: boolean, t: Translate<'rollout'>): string {
   const starting = t(isStuck ? 'count.stuck' : 'count.starting', { n: c.starting });
   return [
     t('count.old', { n: c.old + c.unready }),

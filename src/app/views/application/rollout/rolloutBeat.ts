@@ -1,3 +1,4 @@
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
@@ -6,7 +7,14 @@ import { shortPodName } from '../../../../protocol/podName.ts';
 /** The time to read a caption, ms. */
 const READ_MS = 3000;
 
-function sentenceOf({ columns, strategy, unavailable, wanted, paused, endedAt }: Rollout): string {
+function sentenceOf({
+  columns,
+  strategy,
+  unavailable,
+  wanted,
+  paused,
+  endedAt,
+}: Rollout): TextKeys['rollout'] {
   const { change, old, updated, unready } = columns.at(-1)!;
   if (endedAt > 0) return 'ended';
   if (paused) return 'paused';

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { setProxyMode, start, stop } from '../../../base/session/actions.ts';
@@ -20,7 +21,7 @@ function Shares({ all, counts }: { all: number; counts: Readonly<Record<string, 
   const { t } = useTranslation('experiments');
   return Object.entries(counts).map(([key, n]) => (
     <label key={key} className="experiment-share">
-      {t(`count.${key}`)}
+      {t(computedKey(`experiments:count.${key}`))}
       <span>
         <b>{formatNumber(n)}</b> / {formatNumber(all)}
       </span>
@@ -73,7 +74,7 @@ function ProxyModes(figures: NonNullable<Figures['proxy']>) {
         <tbody>
           {Object.entries(rows).map(([key, cells]) => (
             <tr key={key}>
-              <th scope="row">{t(`proxy.${key}`)}</th>
+              <th scope="row">{t(computedKey(`experiments:proxy.${key}`))}</th>
               {modes.map((m, i) => (
                 <td key={m.mode}>{cells[i]}</td>
               ))}

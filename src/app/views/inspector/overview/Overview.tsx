@@ -25,7 +25,7 @@ function StatusRow({ row, all }: { row: StatusCount; all: number }) {
       <th scope="row">
         <Button look="plain" onClick={() => showLargeView('pods', search)}>
           <Mark name={podMark(row)} />
-          {status === 'Running' && row.class !== 'good' ? t(`totals.${row.class}`) : status}
+          {status === 'Running' ? t(`totals.${row.class}`, { defaultValue: status }) : status}
         </Button>
       </th>
       <td>

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type {
   AppClause,
   AppGateway,
@@ -108,7 +109,9 @@ function Route({ route: { hostnames, parents, rules } }: { route: AppHttpRoute }
             <li key={i}>
               <ObjectLink to={gateway} /> <span className="mono">{listeners.join(', ')}</span>
               {/^No(?:Gateway|Controller)$/.test(failure) ? (
-                <span className="summary-wrong">{t(`summary.${failure}`)}</span>
+                <span className="summary-wrong">
+                  {t(computedKey(`gateway:summary.${failure}`))}
+                </span>
               ) : (
                 <Failure reason={failure} />
               )}

@@ -2,6 +2,7 @@ import { ChevronLeft, ChevronRight, Pause, Play, Table2 } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { WhyAnswer } from '../../../../protocol/answers.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import type { Walk, WalkRow } from '../../../base/graph/walk.ts';
@@ -12,7 +13,7 @@ import { showWhyAs, showWhyRow, useWhy } from '../../../base/stores/whyStore.ts'
 /** How long a row stays while the walk plays by itself. */
 const ROW_MS = 1600;
 
-const ROW_NAMES: Partial<Record<WalkRow['point'], string>> = {
+const ROW_NAMES: Partial<Record<WalkRow['point'], TextKeys['why']>> = {
   all: 'walk.nodes',
   sample: 'walk.sample',
 };

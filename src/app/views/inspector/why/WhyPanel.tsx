@@ -1,6 +1,7 @@
 import { Download, Map as MapIcon, X } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { WhyAnswer, WhySubject } from '../../../../protocol/answers.ts';
 import type { PodRow } from '../../../../protocol/rows.ts';
 import { Button } from '../../../base/kit/Button.tsx';
@@ -29,7 +30,7 @@ import type { WhyModel } from './whyModel.ts';
 import { whyModel } from './whyModel.ts';
 import { WhySide } from './WhySide.tsx';
 
-function Choice<T extends string>(p: {
+function Choice<T extends KeyAfter<'why:choice.'>>(p: {
   readonly name: string;
   readonly values: readonly T[];
   readonly value: T;

@@ -1,5 +1,6 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Election, MemberState } from '../../../../protocol/failover.ts';
 import { TimerArc } from '../../../base/draw/TimerArc.tsx';
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
@@ -129,7 +130,7 @@ function RoleLabel({
   const isBelow = labelsBelow && y >= centre[1] - 1;
   const side = x < centre[0] - 1 ? -1 : 1;
   const states = statesOf(member);
-  const words = states.map((state) => t(`is.${state}`));
+  const words = states.map((state) => t(computedKey(`election:is.${state}`)));
   const raised = Math.abs(x - centre[0]) < 1 && y < centre[1] ? outer / 2 : 13 * (words.length - 1);
   // Below a member, the words stand side by side.
   const middleAt = (n: number): number =>

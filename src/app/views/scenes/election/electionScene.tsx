@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Election } from '../../../../protocol/failover.ts';
 import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
 import { Stage } from '../stage/Stage.tsx';
@@ -12,18 +13,21 @@ function useFacts(election: Election, { members, timers, ballots }: ElectionBeat
   const rows = members.map((m, i) => {
     const timer = timers.find(({ member }) => member === i);
     const votes = ballots.map(
-      (b) => `${members[b.candidate]!.machine}: ${t(`reply.${b.replies[i]}`)}`,
+      (b) => `${members[b.candidate]!.machine}: ${t(`reply.${b.replies[i]!}`)}`,
     );
     return [
       m.machine,
       statesOf(m)
-        .map((state) => t(`is.${state}`))
+        .map((state) => t(computedKey(`election:is.${state}`)))
         .join(', '),
       timer ? t('seconds', { seconds: tenths(timer.to * election.tickUs) }) : '',
       votes.join(', '),
     ];
   });
-  return [['member', 'role', 'timer', 'vote'].map((name) => t(`facts.${name}`)), ...rows];
+  return [
+    (['member', 'role', 'timer', 'vote'] as const).map((name) => t(`facts.${name}`)),
+    ...rows,
+  ];
 }
 
 /** Returns the scene of an election. */

@@ -1,3 +1,4 @@
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Ballot, Election, MemberState } from '../../../../protocol/failover.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import type { HopParams } from '../../../base/story/Hop.ts';
@@ -102,7 +103,7 @@ export function electionWords(election: Election, beat: ElectionBeat): Beat {
   const result = results[step];
   return {
     name: `election:${step}`,
-    caption: `election:${step}.${key}`,
+    caption: computedKey(`election:${step}.${key}`),
     params: { quorum: election.quorum, all: votersOf(members), ...params },
     ms: step in BEAT_MS ? BEAT_MS[step as keyof typeof BEAT_MS] : END_MS,
     ...(result && { result }),

@@ -26,3 +26,9 @@ const cue: CueOf = (hop, story) => {
 };
 
 export const election: SceneEntry = { cue };
+
+declare global {
+  interface TextFiles {
+    election: typeof import('./election.en.json');
+  }
+}

@@ -24,3 +24,9 @@ export async function loadEven(
 export const even: SceneEntry = {
   find: async () => loadEven((await session.order({ ask: 'controlPlane' })).members.length),
 };
+
+declare global {
+  interface TextFiles {
+    even: typeof import('./even.en.json');
+  }
+}

@@ -1,3 +1,4 @@
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { Loss, LossRun } from '../../../../protocol/failover.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { isRunning } from '../election/electionBeats.ts';
@@ -9,7 +10,7 @@ export function upIn({ members }: Loss): number {
   return members.filter(isRunning).length;
 }
 
-function captionOf(runs: readonly LossRun[], lost: number): string {
+function captionOf(runs: readonly LossRun[], lost: number): TextKeys['even'] {
   const steps = runs.map((run) => run.steps[lost]!);
   if (steps.every((s) => !s.committed)) return 'stop';
   if (steps.some((s) => !s.committed)) return 'differ';

@@ -1,5 +1,5 @@
-import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
+import type { Translate } from '../../../base/kit/translate.ts';
 import type { LossRun } from '../../../../protocol/failover.ts';
 import type { Point } from '../../../base/kit/geometry.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
@@ -24,7 +24,7 @@ interface Props {
   readonly room: Room;
 }
 
-function titleOf({ steps }: LossRun, t: TFunction<'even'>): string {
+function titleOf({ steps }: LossRun, t: Translate<'even'>): string {
   const members = steps[0]!.members.length;
   return t(members === 1 ? 'members.one' : 'members', { members });
 }
@@ -140,7 +140,9 @@ function ClusterCard({ run, lost, room }: Props) {
 export function evenScene(runs: readonly LossRun[]): Scene {
   function Large({ beat }: SceneProps) {
     const { t } = useTranslation('even');
-    const head = ['cluster', 'up', 'majority', 'write'].map((name) => t(`facts.${name}`));
+    const head = (['cluster', 'up', 'majority', 'write'] as const).map((name) =>
+      t(`facts.${name}`),
+    );
     const rows = runs.map((run) => {
       const step = run.steps[beat]!;
       const write = t(step.committed ? 'committed' : 'refused');

@@ -77,7 +77,7 @@ function Arch({ beat, upright, n }: Props & { readonly n: number }) {
         max={pitch - 6}
         tone={isHere ? tone : isDim ? 'ink-3' : 'ink-1'}
       >
-        {t(`${upright ? 'short' : 'ask'}.${GATES[n]}`)}
+        {t(`${upright ? 'short' : 'ask'}.${GATES[n]!}`)}
       </Text>
       {!upright && (
         <Text
@@ -88,7 +88,7 @@ function Arch({ beat, upright, n }: Props & { readonly n: number }) {
           max={pitch - 4}
           tone={isDim ? 'ink-3' : 'ink-2'}
         >
-          {t(state === 'skipped' ? 'state.skipped' : `term.${GATES[n]}`)}
+          {t(state === 'skipped' ? 'state.skipped' : `term.${GATES[n]!}`)}
         </Text>
       )}
     </At>

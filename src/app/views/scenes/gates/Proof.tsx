@@ -1,6 +1,7 @@
 import { User } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Passage, QuotaUse } from '../../../../protocol/scenes.ts';
 import { messageLines } from '../../../base/draw/fitText.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
@@ -192,7 +193,7 @@ function Refusal({ facts, beat }: Props) {
     return (
       <Finding
         {...refusal}
-        title={t(`title.${refusedAt === 'fill' ? 'store' : refusedAt}`)}
+        title={t(computedKey(`gates:title.${refusedAt === 'fill' ? 'store' : refusedAt}`))}
         result={reason || String(code)}
       />
     );
@@ -233,7 +234,7 @@ export function Proof(props: Props) {
           title={title}
           about={t('mayDo', { user })}
           result={`${facts.verb} ${facts.resource}`}
-          note={t(`grant.${beat.says}`, { role })}
+          note={t(computedKey(`gates:grant.${beat.says}`), { role })}
         />
       );
     case 'fill':
@@ -261,7 +262,7 @@ export function Proof(props: Props) {
           tone="ok"
           title="etcd"
           about={key && t('key')}
-          result={t(`result.${beat.says}`)}
+          result={t(computedKey(`gates:result.${beat.says}`))}
           verbatim={key}
         />
       );

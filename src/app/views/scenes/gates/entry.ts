@@ -14,3 +14,9 @@ export const gates: SceneEntry = {
       ? sceneSource(code, () => session.order({ ask: 'passage', row: hop.row }))
       : undefined,
 };
+
+declare global {
+  interface TextFiles {
+    gates: typeof import('./gates.en.json');
+  }
+}

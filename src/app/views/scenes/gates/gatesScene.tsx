@@ -15,7 +15,7 @@ export function gatesScene(facts: Passage): Scene {
     bottom: 910,
     table: ({ gates, step }, t) => [
       [t('facts.gate'), t('facts.result')],
-      ...GATES.map((gate, i) => [t(`term.${gate}`), t(`state.${gates[i]}`)]),
+      ...GATES.map((gate, i) => [t(`term.${gate}`), t(`state.${gates[i]!}`)]),
       ...(step === 'refused' ? [[t('title.store'), `${facts.code} ${facts.message}`]] : []),
     ],
   });

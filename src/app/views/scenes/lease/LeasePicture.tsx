@@ -1,5 +1,6 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Takeover, WaitingPod } from '../../../../protocol/failover.ts';
 import { TimerArc } from '../../../base/draw/TimerArc.tsx';
 import { wrapText } from '../../../base/draw/fitText.ts';
@@ -97,9 +98,9 @@ function Process({
   const tone = { leader: 'ok', standby: 'ink-3', silent: 'wait' }[role as string] ?? 'fail';
   const isConnected = role === 'leader' || role === 'standby';
   const lines = isRoomy
-    ? [t(`on.${lease}`, { machine }), t(`is.${role}`)]
+    ? [t(computedKey(`lease:on.${lease}`), { machine }), t(`is.${role}`)]
     : hasWords
-      ? [machine, t(`process.${lease}`), t(`is.${role}`)]
+      ? [machine, t(computedKey(`lease:process.${lease}`)), t(`is.${role}`)]
       : ['', machine];
   const said = [
     says && (hasWords || says === 'take') && t(`says.${says}`),
@@ -235,7 +236,7 @@ function Lease({
         {title}
       </Text>
       <Text at={[20 + textWidth(title, 22), 30]} size={22} font="sans" tone="ink-2">
-        {t(room.upright ? 'key.short' : `key.${lease}`)}
+        {t(room.upright ? 'key.short' : computedKey(`lease:key.${lease}`))}
       </Text>
       {beat.step === 'renewed' ? (
         <Flashback at={[room.width - 20, 30]} atEnd text={t('before')} />

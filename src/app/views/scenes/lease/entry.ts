@@ -26,3 +26,9 @@ const cue: CueOf = (hop, story) => {
 };
 
 export const lease: SceneEntry = { cue };
+
+declare global {
+  interface TextFiles {
+    lease: typeof import('./lease.en.json');
+  }
+}

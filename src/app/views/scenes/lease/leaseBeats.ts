@@ -1,3 +1,4 @@
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Condition, Takeover, WaitingPod } from '../../../../protocol/failover.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 
@@ -105,7 +106,7 @@ export function leaseWords(t: Takeover, { step }: LeaseBeat, other: Takeover | u
   };
   return {
     name: `lease:${step}`,
-    caption: `lease:${step}.${variants[step]}`,
+    caption: computedKey(`lease:${step}.${variants[step]}`),
     params,
     ms: BEAT_MS[step],
   };

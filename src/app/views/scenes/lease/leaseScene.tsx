@@ -11,7 +11,7 @@ export function leaseScene(takeover: Takeover, other: Takeover | undefined): Sce
   function Large({ beat }: SceneProps) {
     const { t } = useTranslation('lease');
     const shown = beats[beat]!;
-    const head = ['machine', 'role', 'requests'].map((name) => t(`facts.${name}`));
+    const head = (['machine', 'role', 'requests'] as const).map((name) => t(`facts.${name}`));
     const rows = leaseMoment(takeover, shown, shown.until).contenders.map((c) => [
       c.machine,
       t(`is.${c.role}`),

@@ -34,3 +34,9 @@ export const probe: SceneEntry = {
   // A probe belongs to the story of its Pod's creation, not to that of the last action.
   find: () => probeSource().load(),
 };
+
+declare global {
+  interface TextFiles {
+    probe: typeof import('./probe.en.json');
+  }
+}

@@ -1,6 +1,8 @@
 import { RefreshCw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../../base/kit/translate.ts';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Reconciliation } from '../../../../protocol/scenes.ts';
 import type { Point } from '../../../base/kit/geometry.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
@@ -287,7 +289,7 @@ function Wires({ facts, beat: { step, says, lines, params }, upright }: Props) {
   const { floor, programs, pods } = PLANS[upright ? 'upright' : 'wide'];
   // The lower edge of the list of Pods. Upright, it lies between the programs and all other objects.
   const y = pods[1] - 27 + lines.length * LINE_PITCH;
-  const write = (word: string): Wire[] => [
+  const write = (word: TextKeys['reconcile']): Wire[] => [
     { x: [770, 480], y, isWrite: true, word: t(word, { n: params['count'] }) },
   ];
   const pair = (wide: number, x: number): Wire[] => [
@@ -297,7 +299,7 @@ function Wires({ facts, beat: { step, says, lines, params }, upright }: Props) {
   const wires: Readonly<Record<typeof step, () => readonly Wire[]>> = {
     owner: () => [
       { x: [120, 120], y: 326, word: t('sees') },
-      { x: [366, 480], y: 330, isWrite: true, word: t(`does.${says}`) },
+      { x: [366, 480], y: 330, isWrite: true, word: t(computedKey(`reconcile:does.${says}`)) },
     ],
     compare: () => [{ x: [500, 300], y: 326, word: t('sees') }],
     delete: () => [{ x: [770, 300], y, word: t('seesLoss') }],

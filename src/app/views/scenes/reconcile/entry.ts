@@ -29,3 +29,9 @@ export const reconcile: SceneEntry = {
     );
   },
 };
+
+declare global {
+  interface TextFiles {
+    reconcile: typeof import('./reconcile.en.json');
+  }
+}

@@ -13,7 +13,7 @@ export function reconcileScene(facts: Reconciliation): Scene {
     Picture: ReconcilePicture,
     bottom: 806,
     table: ({ lines, actual }, t) => [
-      ['pod', 'status', 'node'].map((name) => t(`facts.${name}`)),
+      (['pod', 'status', 'node'] as const).map((name) => t(`facts.${name}`)),
       ...lines.flatMap((line) => {
         if (line.is === 'gone') return [[`${line.pod.name} (${t(`gone.${line.how}`)})`, '', '']];
         return 'pod' in line

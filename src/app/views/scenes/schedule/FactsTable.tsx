@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import { BEST, GROUPED_NODES_MIN } from './Board.ts';
 import type { NodeResult, Picture } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
@@ -16,7 +17,10 @@ function rowsOf(picture: Picture): readonly (readonly NodeResult[])[] {
 export function FactsTable({ picture }: { picture: Picture }) {
   const { t } = useTranslation('schedule');
   const verdictOf = (n: NodeResult): string => {
-    if (!n.refusal) return t(n === picture.winner ? 'verdict.chosen' : `verdict.${n.verdict}`);
+    if (!n.refusal)
+      return t(
+        n === picture.winner ? 'verdict.chosen' : computedKey(`schedule:verdict.${n.verdict}`),
+      );
     const { status, finding } = n.refusal;
     const subject = finding.kind === 'resources' ? '' : finding.subject;
     const victims = n.victims.length > 0 && t('victims', { count: n.victims.length });
@@ -28,7 +32,7 @@ export function FactsTable({ picture }: { picture: Picture }) {
       <table>
         <thead>
           <tr>
-            {['node', 'verdict', 'score'].map((column) => (
+            {(['node', 'verdict', 'score'] as const).map((column) => (
               <th key={column} scope="col">
                 {t(`column.${column}`)}
               </th>

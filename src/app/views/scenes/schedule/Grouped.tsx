@@ -1,5 +1,6 @@
 import { Check, Equal, EyeOff } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import { NodeCard, PodChip } from '../../../base/draw/cards.tsx';
 import { PendingPod } from './PendingPod.tsx';
 import { drawnPod } from './podName.ts';
@@ -32,7 +33,7 @@ function GroupHead({ nodes }: { nodes: readonly NodeResult[] }) {
       ) : (
         <b className="sched-fits">
           {verdict === 'fits' ? <Check /> : <EyeOff />}
-          {t(`verdict.${verdict}`)}
+          {t(computedKey(`schedule:verdict.${verdict}`))}
         </b>
       )}
       <strong>× {formatNumber(nodes.length)}</strong>

@@ -101,7 +101,7 @@ function Passed({ node: { room } }: NodeProps) {
   return (
     <>
       {room && <RoomTray resource={room.resource} amounts={room} />}
-      {[room?.resource === 'memory' ? 'cpu' : 'memory', 'taint'].map((check) => (
+      {([room?.resource === 'memory' ? 'cpu' : 'memory', 'taint'] as const).map((check) => (
         <p key={check} className="sched-line">
           <Check className="ok" />
           {t(`passed.${check}`)}

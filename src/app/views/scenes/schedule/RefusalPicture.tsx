@@ -2,6 +2,7 @@ import type { LucideIcon } from 'lucide-react';
 import { Hand, HardDrive, Link, Lock, Pin, Plug, Tag, Unlink } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { Amounts } from '../../../../engine/scheduler/why/Finding.ts';
 import type { ShownPod } from '../../../../protocol/scheduling.ts';
 import { PodCard, PodChip } from '../../../base/draw/cards.tsx';
@@ -88,7 +89,10 @@ function drawingOf({ finding }: Refusal, pod: ShownPod): ReactNode {
 }
 
 /** Returns the key of the sentence under a picture; undefined if the plugin's own words are shown. */
-function sentenceOf({ finding: { kind, actual, amounts }, status }: Refusal): string | undefined {
+function sentenceOf({
+  finding: { kind, actual, amounts },
+  status,
+}: Refusal): TextKeys['schedule'] | undefined {
   if (kind === 'other' || kind === 'resources' || (kind === 'spread' && !amounts)) return undefined;
   if (kind === 'volume') {
     const known = VOLUME_REASONS.find(([words]) => status.reasons[0]?.includes(words));

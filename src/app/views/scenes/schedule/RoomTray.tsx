@@ -1,5 +1,6 @@
 import { Check } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Amounts } from '../../../../engine/scheduler/why/Finding.ts';
 import { amountText, resourceName } from './amountText.ts';
 import { variables } from './Board.ts';
@@ -57,7 +58,7 @@ export function RoomTray({ resource, amounts, scale }: Props) {
       </div>
       <p className="sched-line">
         {short <= 0 && <Check className="ok" />}
-        <span>{t(has > 0 ? `free${sort}` : 'free.none', free)}</span>
+        <span>{t(has > 0 ? computedKey(`schedule:free${sort}`) : 'free.none', free)}</span>
         {short > 0 && <b className="short">{t('short', { amount: text(short) })}</b>}
       </p>
     </>

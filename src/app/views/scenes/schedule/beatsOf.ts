@@ -1,3 +1,4 @@
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import type { HopParams } from '../../../base/story/Hop.ts';
 import { amountText, resourceName } from './amountText.ts';
@@ -112,7 +113,7 @@ export function beatsOf(show: Show): readonly Beat[] {
     const [key, params] = sentenceOf(show, step);
     return {
       name: `schedule:step.${step}`,
-      caption: `schedule:say.${key}`,
+      caption: computedKey(`schedule:say.${key}`),
       params: { ...common, ...params },
       ms: MS[step],
       ...(!winner && { result: 'waiting' as const }),

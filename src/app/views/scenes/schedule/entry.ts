@@ -63,3 +63,9 @@ const cue: CueOf = (hop, story) => {
 };
 
 export const schedule: SceneEntry = { view: 'cluster', cue };
+
+declare global {
+  interface TextFiles {
+    schedule: typeof import('./schedule.en.json');
+  }
+}

@@ -5,6 +5,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { initReactI18next } from 'react-i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import { translate } from '../../../base/kit/translate.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
 import type { SchedulingAnswer } from '../../../../protocol/scheduling.ts';
 import { pass } from '../../../../testing/failover.ts';
@@ -52,7 +53,7 @@ function drawn(show: Show, step: Step): Record<string, string> {
 }
 
 function captions(show: Show): string[] {
-  return beatsOf(show).map((b) => i18next.t(b.caption, b.params));
+  return beatsOf(show).map((b) => translate(b.caption, b.params));
 }
 
 beforeAll(async () => {

@@ -1,4 +1,4 @@
-import i18next from 'i18next';
+import { translate } from '../../../base/kit/translate.ts';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { applyFix } from '../../../panels/editor/applyFix.ts';
 import { changedFile } from '../../inspector/why/changedFile.ts';
@@ -12,7 +12,7 @@ const KEEP_PODS = new Set(['StatefulSet', 'ReplicaSet', 'ReplicationController']
 
 async function changeManifest({ change, pod }: Fix): Promise<void> {
   const file = await changedFile(change, pod as KubeObject);
-  if (!file) throw new Error(i18next.t('schedule:fix.failed'));
+  if (!file) throw new Error(translate('schedule:fix.failed'));
   const { namespace = '', name = '' } = (pod as KubeObject).metadata ?? {};
   const { kind = '' } = madeBy(file.text, name)!.doc.value as KubeObject;
   if ((await applyFix(file.name, file.text)) && KEEP_PODS.has(kind)) deletePod(namespace, name);

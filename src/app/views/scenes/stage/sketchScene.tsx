@@ -1,6 +1,7 @@
-import type { TFunction } from 'i18next';
 import type { ComponentType } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Translate, TextNamespace } from '../../../base/kit/translate.ts';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
 import type { SketchBeat } from './SketchBeat.ts';
 import { Stage } from './Stage.tsx';
@@ -13,16 +14,16 @@ export interface SketchProps<Facts, B> {
   readonly upright: boolean;
 }
 
-interface Sketch<Facts, B> {
+interface Sketch<Kind extends TextNamespace, Facts, B> {
   /** Also the namespace of its texts. */
-  readonly kind: string;
+  readonly kind: Kind;
   readonly facts: Facts;
   readonly beats: readonly B[];
   readonly Picture: ComponentType<SketchProps<Facts, B>>;
   /** The lower edge of the upright picture. */
   readonly bottom: number;
   /** Returns the table for screen readers: its head, then its rows. */
-  readonly table: (beat: B, t: TFunction) => readonly (readonly string[])[];
+  readonly table: (beat: B, t: Translate<Kind>) => readonly (readonly string[])[];
 }
 
 const BEAT_MS = 5000;
@@ -31,12 +32,15 @@ const TOP = 110;
 const WIDE = `40 ${TOP} 1200 526`;
 
 /** Returns a scene whose beats are SVG pictures of a fixed size, scaled to their box. */
-export function sketchScene<Facts, B extends SketchBeat>(sketch: Sketch<Facts, B>): Scene {
+export function sketchScene<Kind extends TextNamespace, Facts, B extends SketchBeat>(
+  sketch: Sketch<Kind, Facts, B>,
+): Scene {
   const { kind, facts, beats, Picture, bottom, table } = sketch;
+  const namespace: string = kind;
   function Large({ beat }: SceneProps) {
     const { t } = useTranslation([kind, 'sketch']);
     return (
-      <Stage label={t('label')} facts={table(beats[beat]!, t)}>
+      <Stage label={t(computedKey(`${namespace}:label`))} facts={table(beats[beat]!, t)}>
         {({ width, height, upright }) => (
           <svg
             key={beat}
@@ -51,8 +55,8 @@ export function sketchScene<Facts, B extends SketchBeat>(sketch: Sketch<Facts, B
     );
   }
   const words = beats.map(({ step, says, params, at }) => ({
-    name: `${kind}:${step}`,
-    caption: `${kind}:${step}.${says}`,
+    name: computedKey(`${namespace}:${step}`),
+    caption: computedKey(`${namespace}:${step}.${says}`),
     params,
     at,
     ms: BEAT_MS,

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Replication } from '../../../../protocol/scenes.ts';
 import type { Point } from '../../../base/kit/geometry.ts';
 import { between, rectAt } from '../../../base/kit/geometry.ts';
@@ -108,7 +109,7 @@ function Writer({ facts, beat, seat, upright }: SeatProps) {
   // Labels stand below a client on top, above the others, and grow towards the middle.
   const inward = seat.side === 'right' ? -1 : 1;
   const edge = { align: inward < 0 ? 'end' : 'start', max: 210 } as const;
-  const verb = { POST: 'create', DELETE: 'delete' }[method] ?? 'change';
+  const verb = ({ POST: 'create', DELETE: 'delete' } as const)[method] ?? 'change';
   return (
     <>
       {beat.client === 'sends' && (
@@ -273,7 +274,7 @@ function Words({ beat, upright, seats }: Props & { readonly seats: readonly Seat
     return (
       first && (
         <Text at={[300, 476]} align="middle" size={22} tone="raft">
-          {t(`message.${first.is}`)}
+          {t(computedKey(`write:message.${first.is}`))}
         </Text>
       )
     );
@@ -294,7 +295,7 @@ function Words({ beat, upright, seats }: Props & { readonly seats: readonly Seat
         align={isLevel ? 'middle' : outward < 0 ? 'end' : 'start'}
         tone={is === 'slow' ? 'wait' : 'raft'}
       >
-        {t(`message.${is}`)}
+        {t(computedKey(`write:message.${is}`))}
       </Text>
     );
   });

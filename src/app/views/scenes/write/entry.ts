@@ -14,3 +14,9 @@ export const write: SceneEntry = {
       ? sceneSource(code, () => session.order({ ask: 'replication', row: hop.row }))
       : undefined,
 };
+
+declare global {
+  interface TextFiles {
+    write: typeof import('./write.en.json');
+  }
+}

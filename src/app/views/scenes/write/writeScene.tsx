@@ -13,11 +13,11 @@ export function writeScene(facts: Replication): Scene {
     Picture: WritePicture,
     bottom: 960,
     table: ({ members, cells, confirmed }, t) => [
-      ['member', 'log', 'entry', 'confirmed'].map((name) => t(`facts.${name}`)),
+      (['member', 'log', 'entry', 'confirmed'] as const).map((name) => t(`facts.${name}`)),
       ...members.map(({ machine, condition, role }, i) => [
         machine,
         t(`is.${condition !== 'up' ? condition : role === 'leader' ? role : 'follower'}`),
-        t(`cell.${cells[i]}`),
+        t(`cell.${cells[i]!}`),
         t(confirmed.includes(i) ? 'yes' : 'no'),
       ]),
     ],

@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Target } from '../../../../protocol/parties.ts';
 import type { PodRow } from '../../../../protocol/rows.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
@@ -75,7 +76,8 @@ export function OpenConnections({ service, node }: { service: Target; node: stri
   );
   return (
     <output className="load-left" data-id="scene/standing">
-      <b>{t('left.standing', { count: open.length, pod: left.name })}</b> {t(`left.${mode}`)}
+      <b>{t('left.standing', { count: open.length, pod: left.name })}</b>{' '}
+      {t(computedKey(`load:left.${mode}`))}
     </output>
   );
 }

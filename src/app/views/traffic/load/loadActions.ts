@@ -1,4 +1,4 @@
-import i18next from 'i18next';
+import { translate } from '../../../base/kit/translate.ts';
 import type { IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
@@ -15,7 +15,7 @@ function messageOf(error: unknown): string {
   if (wasLeft(error)) return '';
   if (!(error instanceof Obstacle)) return error instanceof Error ? error.message : String(error);
   const { reason, message } = error;
-  return i18next.t(`trafficView:obstacle.${reason}`, { message }).replaceAll('**', '');
+  return translate(`trafficView:obstacle.${reason}`, { message }).replaceAll('**', '');
 }
 
 /** Runs an action of the tab, which then shows its failure. */

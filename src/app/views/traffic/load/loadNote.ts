@@ -1,3 +1,4 @@
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { LoadPeriod } from '../../../../protocol/load.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
@@ -8,7 +9,7 @@ const TIE = 1.15;
 
 /** Returns a caption by its key in `load.json`. */
 export function loadNote(
-  key: string,
+  key: TextKeys['load'],
   result: Beat['result'] & {},
   params: Beat['params'] = {},
 ): Beat {

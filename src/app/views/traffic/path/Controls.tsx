@@ -1,6 +1,7 @@
 import { Popover } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Rect } from '../../../base/kit/geometry.ts';
 import { rectAround } from '../../../base/kit/geometry.ts';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
@@ -33,7 +34,7 @@ function Over({ box, children }: { box: Rect; children: ReactNode }) {
 
 function TermSpot({ id, box }: { id: string; box: Rect }) {
   const { t } = useTranslation('path');
-  const label = t('open.term', { name: t(`term.${id}`) });
+  const label = t('open.term', { name: t(computedKey(`path:term.${id}`)) });
   return (
     <Over box={box}>
       <Popover.Root>
@@ -52,8 +53,8 @@ function TermSpot({ id, box }: { id: string; box: Rect }) {
             sideOffset={8}
             collisionPadding={12}
           >
-            <b>{t(`term.${id}`)}</b>
-            <p>{t(`term.${id}.text`)}</p>
+            <b>{t(computedKey(`path:term.${id}`))}</b>
+            <p>{t(computedKey(`path:term.${id}.text`))}</p>
           </Popover.Content>
         </Popover.Portal>
       </Popover.Root>

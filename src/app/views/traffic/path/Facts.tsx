@@ -26,7 +26,7 @@ export function Facts({ d, captions }: { d: Drawing; captions: readonly string[]
       <table aria-label={t('backends')} data-id="path/backends">
         <thead>
           <tr>
-            {['backend', 'node', 'address', 'served'].map((key) => (
+            {(['backend', 'node', 'address', 'served'] as const).map((key) => (
               <th key={key} scope="col">
                 {t(key)}
               </th>

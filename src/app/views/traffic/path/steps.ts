@@ -1,3 +1,4 @@
+import { computedKey } from '../../../base/kit/translate.ts';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
@@ -251,7 +252,7 @@ function paramsOf({ setting, answer }: RequestPath, attempt: PathAttempt) {
 export function beatsOf(request: RequestPath, later = false): readonly Beat[] {
   return stepsOf(request, later).map(({ kind, caption, attempt, result }) => ({
     name: `path:step.${kind}`,
-    caption: `path:${caption}`,
+    caption: computedKey(`path:${caption}`),
     params: paramsOf(request, attempt),
     ms: TRAVEL_MS + REST_MS,
     ...(result && { result }),

@@ -1,3 +1,4 @@
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
@@ -20,6 +21,6 @@ export function viewBeats(sent: RequestPath, later: boolean, count: ServiceCount
     rules: formatNumber(own + 1),
     all: formatNumber(count.services),
   };
-  const caption = `path:rest.${mode}${isMany ? '.many' : ''}`;
+  const caption = computedKey(`path:rest.${mode}${isMany ? '.many' : ''}`);
   return [...beats, { name: 'path:step.rest', caption, params, ms: 0, result: 'good' }];
 }

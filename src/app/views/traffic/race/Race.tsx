@@ -31,7 +31,7 @@ function ResultTable({ all, faults }: { all: readonly Runner[]; faults: Faults |
       <table aria-label={t('name')} data-id="table/race">
         <thead>
           <tr>
-            {['mode', 'time', 'basis'].map((column) => (
+            {(['mode', 'time', 'basis'] as const).map((column) => (
               <th key={column} scope="col">
                 {t(`column.${column}`)}
               </th>

@@ -74,7 +74,7 @@ export function RaceDetails({ services }: { services: number }) {
           <PercentileRow key={mode} mode={mode} services={services} />
         ))}
       </FigureTable>
-      {['time', 'measured', 'published'].map((key) => (
+      {(['time', 'measured', 'published'] as const).map((key) => (
         <p key={key}>
           <RichText text={t(`about.${key}`, { wire: duration(OTHER_NODE_US) })} />
         </p>

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 import { duration } from '../../../base/kit/clock.ts';
@@ -9,13 +10,13 @@ import { useAsked } from '../../../base/session/useAsked.ts';
 import { FigureTable } from '../FigureTable.tsx';
 import { SyncSources } from './sourceTables.tsx';
 
-const COLUMNS = ['column.mode', 'sync.when', 'sync.writes', 'sync.takes', 'column.basis'];
+const COLUMNS = ['column.mode', 'sync.when', 'sync.writes', 'sync.takes', 'column.basis'] as const;
 const MODELS = ['published', 'measured', 'measuredNft'] as const;
 
 function Row({ row }: { row: Answers['labSyncs'][number] }) {
   const { t } = useTranslation('race');
   const { mode, full, lines, calls, ms, heldMs, basis } = row;
-  const counted = (key: string, count: number): string[] =>
+  const counted = (key: TextKeys['race'], count: number): string[] =>
     count > 0 ? [t(key, { count, shown: formatNumber(count) })] : [];
   const written = [
     ...counted('sync.lines', lines),

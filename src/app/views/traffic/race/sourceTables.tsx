@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type {
   Constant,
   LatencyModel,
@@ -33,14 +34,14 @@ function Sources({ of, constants }: Props) {
       <summary>{t(`sources.${of}`)}</summary>
       <FigureTable
         name={t('sources')}
-        columns={['constant', 'value', 'basis', 'source'].map((c) => t(`column.${c}`))}
+        columns={(['constant', 'value', 'basis', 'source'] as const).map((c) => t(`column.${c}`))}
       >
         {Object.entries(constants).map(([name, { value, basis, source }]) => (
           <tr key={name}>
-            <th scope="row">{t(`constant.${name}`)}</th>
+            <th scope="row">{t(computedKey(`race:constant.${name}`))}</th>
             <td>{value}</td>
             <td>{t(`basis.${basis}`)}</td>
-            <td>{t(`source.${source}`)}</td>
+            <td>{t(computedKey(`race:source.${source}`))}</td>
           </tr>
         ))}
       </FigureTable>

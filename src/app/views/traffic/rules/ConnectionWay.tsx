@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { ExplainedGroup, JudgedRow } from '../../../../protocol/networkAnswers.ts';
 import { RuleLine } from './RuleLine.tsx';
 import type { Line } from './wayLines.ts';
@@ -41,7 +42,7 @@ export function ConnectionWay({ judged, groups, followed, onFollow, chosen }: Pr
             </option>
           ))}
         </select>
-        <span className="dim">{t(`end.${followed.end}`)}</span>
+        <span className="dim">{t(computedKey(`kernel:end.${followed.end}`))}</span>
       </p>
       <ol>
         {shown.map((line, i) => (

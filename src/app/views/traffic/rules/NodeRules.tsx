@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { ExplainedGroup, RulesAnswer } from '../../../../protocol/networkAnswers.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { filterGroups, lineCount } from './filterGroups.ts';
@@ -14,7 +15,7 @@ function Head({ rules: { mode, running, fullSyncs, partialSyncs } }: { rules: Ru
   return (
     <p>
       <b>{mode === '' ? 'kube-proxy' : `kube-proxy, ${mode}`}</b>{' '}
-      {mode !== '' && t(`frame:mode.${mode}`)}{' '}
+      {mode !== '' && t(computedKey(`frame:mode.${mode}`))}{' '}
       <span className="dim">
         {running ? t('syncs', { full: fullSyncs, partial: partialSyncs }) : t('proxyDown')}
       </span>
@@ -54,7 +55,7 @@ export function NodeRules({ rules, groups, search, chosen }: Props) {
           <h3>
             <span className="mono">{name}</span> <span className="dim">{table}</span>
           </h3>
-          <p className="dim">{t(`rules:${head.id}`, head.params)}</p>
+          <p className="dim">{t(computedKey(`rules:${head.id}`), head.params)}</p>
           <ol>{lines.map(lineFor)}</ol>
         </section>
       ))}

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Line } from './wayLines.ts';
 
 /** Splits a rule at the parts that decide: the destination and the target. */
@@ -26,7 +27,7 @@ export function RuleLine({ line, lead, isChosen, className = '', note }: Props) 
       ref={isChosen ? reveal : undefined}
     >
       <p>
-        {lead} {t(line.says.id, line.says.params)}
+        {lead} {t(computedKey(`rules:${line.says.id}`), line.says.params)}
       </p>
       <code>
         {[...line.text.split(DECIDING).entries()].map(([i, part]) =>

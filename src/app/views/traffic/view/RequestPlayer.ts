@@ -1,3 +1,4 @@
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
@@ -25,7 +26,7 @@ export function seriesOf({ mode, scheduler, service }: PathSetting): string {
 
 /** Returns a caption of the view itself, by its key in `trafficView.json`. */
 export function note(
-  key: string,
+  key: TextKeys['trafficView'],
   result: NonNullable<Beat['result']>,
   params: Beat['params'] = {},
 ): Beat {

@@ -1,3 +1,4 @@
+import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
@@ -67,7 +68,7 @@ export function rest(): void {
   const missing = missingOf(parties);
   const service = parties?.target?.name ?? '';
   const ready = setting?.backends.length === 0 ? 'noEndpoints' : 'ready';
-  const key = missing ? `missing.${missing}` : setting ? ready : 'noPicture';
+  const key = missing ? (`missing.${missing}` as const) : setting ? ready : 'noPicture';
   player.say(note(key, key === 'ready' ? 'good' : 'waiting', { service }));
 }
 
@@ -79,7 +80,10 @@ function explain(error: unknown): void {
 }
 
 /** Runs an action after those before it, with a caption meanwhile. Resolves to whether it worked. */
-function act(doing: string | undefined, action: () => Promise<void>): Promise<boolean> {
+function act(
+  doing: KeyAfter<'trafficView:doing.'> | undefined,
+  action: () => Promise<void>,
+): Promise<boolean> {
   beginAction();
   queue = queue.then(async () => {
     try {

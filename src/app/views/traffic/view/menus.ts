@@ -1,4 +1,4 @@
-import type { TFunction } from 'i18next';
+import type { Translate } from '../../../base/kit/translate.ts';
 import type { Parties } from '../../../../protocol/parties.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
 import type { ServiceAddressKind } from '../../../../protocol/requestPath.ts';
@@ -10,7 +10,10 @@ import { isFromOutside } from './cases.ts';
 
 const short = (key: string): string => key.replace(/^default\//, '');
 
-function clients({ clients: all, client, target }: Parties, t: TFunction): readonly MenuEntry[] {
+function clients(
+  { clients: all, client, target }: Parties,
+  t: Translate<'trafficView'>,
+): readonly MenuEntry[] {
   const isOutsideCase = isFromOutside(target?.case ?? '');
   const entries = all.map((key) => ({
     id: `client/${key}`,
@@ -41,7 +44,11 @@ function policies(service: Drawn): readonly MenuEntry[] {
 }
 
 /** Returns the menus of the picture. */
-export function menusOf(parties: Parties, setting: Drawn, t: TFunction): PathProps['menus'] {
+export function menusOf(
+  parties: Parties,
+  setting: Drawn,
+  t: Translate<'trafficView'>,
+): PathProps['menus'] {
   return {
     client: () => clients(parties, t),
     service: () =>

@@ -1,13 +1,14 @@
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import { stepsOf } from '../path/steps.ts';
 
 /** The captions of a run by the caption of its last pick: for one Pod, and for several. */
-const ONE: Readonly<Record<string, string>> = {
+const ONE: Readonly<Record<string, TextKeys['trafficView']>> = {
   'pick.sticky': 'run.one.sticky',
   'pick.sh': 'run.one.hash',
   'pick.dh': 'run.one.hash',
 };
-const SPREAD: Readonly<Record<string, string>> = {
+const SPREAD: Readonly<Record<string, TextKeys['trafficView']>> = {
   'pick.userspace': 'run.spread.turn',
   'pick.turn': 'run.spread.turn',
   'pick.first': 'run.spread.chance',
@@ -20,7 +21,7 @@ const SPREAD: Readonly<Record<string, string>> = {
 };
 
 /** Returns the key of the caption that says why so many Pods answered a run. */
-export function runCaption(last: RequestPath | undefined, pods: number): string {
+export function runCaption(last: RequestPath | undefined, pods: number): TextKeys['trafficView'] {
   const pick = (last && stepsOf(last).find((s) => s.kind === 'pick')?.caption) ?? '';
   return pods > 1 ? (SPREAD[pick] ?? 'run.spread') : (ONE[pick] ?? 'run.one');
 }

@@ -1,3 +1,4 @@
+import type { TextKey, TextKeys } from '../../../../base/kit/translate.ts';
 import type {
   AppCall,
   AppNamespace,
@@ -143,7 +144,10 @@ export interface Setting {
   readonly height: number;
   /** The browser is above the diagram, not at its left. */
   readonly stacked: boolean;
-  readonly t: (key: string, values?: Readonly<Record<string, unknown>>) => string;
+  readonly t: (
+    key: TextKeys['diagram'] | TextKey,
+    values?: Readonly<Record<string, unknown>>,
+  ) => string;
   readonly language: 'en' | 'ko';
   readonly chip: (namespace: string, name: string) => Workload;
   readonly calls: readonly AppCall[];

@@ -26,7 +26,7 @@ export function Redirects({ d }: Drawn) {
       <Rungs d={d} />
       {run &&
         d.plan.large &&
-        ['both.1', 'both.2'].map((key, i) => (
+        (['both.1', 'both.2'] as const).map((key, i) => (
           <Text
             key={key}
             at={[run.x + run.w + 10, middleOf(run)[1] - 9 + 18 * i]}

@@ -1,5 +1,6 @@
 import { Globe, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../../base/kit/translate.ts';
 import type { RequestPath } from '../../../../../protocol/requestPath.ts';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { rectAt } from '../../../../base/kit/geometry.ts';
@@ -90,7 +91,9 @@ function ClientCard({ d, menus, ended }: Props & { ended: boolean }) {
           max={w - 20}
           whole
         >
-          {request ? request.answer || t(`outcome.${request.outcome}`) : client.ip}
+          {request
+            ? request.answer || t(computedKey(`path:outcome.${request.outcome}`))
+            : client.ip}
         </Text>
       )}
     </g>

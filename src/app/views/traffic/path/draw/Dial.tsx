@@ -1,5 +1,6 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../../../base/kit/translate.ts';
 import { Disc, Text } from '../../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { When } from './marks.tsx';
@@ -16,7 +17,7 @@ const TICKS_MAX = 120;
 /** The length of the pointer's shape. */
 const POINTER = 94;
 
-function titleOf(scheduler: string): string {
+function titleOf(scheduler: string): TextKeys['path'] {
   if (/^w?rr$/.test(scheduler)) return 'by.turn';
   return scheduler.endsWith('h') ? 'by.hash' : 'by.load';
 }

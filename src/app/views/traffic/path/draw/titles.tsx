@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../../../base/kit/translate.ts';
 import type { KernelMode } from '../../../../../engine/api/ProxyMode.ts';
 import { Text } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
@@ -17,7 +18,7 @@ export function FindTitle({ d: { plan, traits }, children }: Drawn & { children:
 }
 
 /** Says how a mode picks an endpoint; `how` is the key of a text. */
-export function PickTitle({ d, mode, how }: Drawn & { mode: KernelMode; how: string }) {
+export function PickTitle({ d, mode, how }: Drawn & { mode: KernelMode; how: TextKeys['path'] }) {
   const { t } = useTranslation('path');
   const { pickTitle, type, upright, width, bends } = d.plan;
   const at = pickTitle[mode];
