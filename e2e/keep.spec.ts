@@ -138,7 +138,7 @@ test('a watched link does not hide work, which the list opens, renames and delet
   await page.keyboard.type('Week <2>\n');
   await expect(saved.entries).toHaveText([
     /Open in this tab/,
-    /^Week <2>\d+:\d+.* nodes · 1 Pod · 1 file$/,
+    /^Week <2>\d+:\d+.* 2 nodes · 1 Pod · 2 files/,
   ]);
   await expect(saved.dialog.getByRole('button', { name: 'Rename Week <2>' })).toBeFocused();
   await page.keyboard.press('Escape');
