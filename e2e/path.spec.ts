@@ -68,9 +68,9 @@ test(
       await expectCounts(page, [0, 0, 1]);
       await expect(backends).toHaveText(order);
     }
-    await expectTimes(page, ['177 µs', '79 µs', '79 µs, assumed', '79 µs']);
+    await expectTimes(page, ['177 µs', '79 µs', '79 µs, estimated', '79 µs']);
     await page.getByRole('slider', { name: 'Services' }).press('End');
-    await expectTimes(page, ['587 µs', '174 µs', '79 µs, assumed', '79 µs']);
+    await expectTimes(page, ['587 µs', '174 µs', '79 µs, estimated', '79 µs']);
     await page.getByRole('button', { name: 'yours' }).click();
     expect(await kubectl(page, 'get cm kube-proxy -n kube-system -o yaml')).toMatch(/mode: "?ipvs/);
     await page.getByRole('button', { name: '× 12' }).click();
@@ -125,7 +125,7 @@ test('Path, Race and Load have the same figures', async ({ page }) => {
     times = await race.allTextContents();
     await tab(page, 'Path').click();
     await expect(slider).toHaveValue(services);
-    await expectTimes(page, times.with(2, `${times[2]}, assumed`));
+    await expectTimes(page, times.with(2, `${times[2]}, estimated`));
   }
   await tab(page, 'Load').click();
   await page.getByRole('button', { name: 'Start load' }).click();

@@ -13,7 +13,7 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
     'modetimebasis',
     /^userspace1\d\d µsfitted to measurements$/,
     /^iptables\d\d µsfitted to measurements$/,
-    /^ipvs\d\d µsassumed$/,
+    /^ipvs\d\d µsestimated$/,
     /^nftables\d\d µsfitted to measurements$/,
   ]);
   const widths = () =>

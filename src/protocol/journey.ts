@@ -16,6 +16,8 @@ export type StopCode =
   | `route.${'BackendNotFound' | 'RefNotPermitted' | 'invalid' | 'noBackend'}`
   | `service.${'backend' | 'backendEmpty'}`
   | `service.${'lists' | 'picks' | 'nodePort' | 'balancer' | 'headless' | 'alias'}`
+  | 'service.draining'
+  | 'pod.notForwarded'
   | `service.${'aliasOutside' | 'listsNone' | 'empty' | 'noPort' | 'noRules' | 'notLocal'}`
   | `gate.${'in' | 'out' | 'dropsIn' | 'dropsOut' | 'dropsDns'}`
   | `pod.${'passes' | 'answers' | 'accepts' | 'refuses' | 'loopback' | 'gone' | 'silent'}`

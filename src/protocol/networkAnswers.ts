@@ -1,3 +1,5 @@
+import type { Connection } from '../engine/network/kernel/Conntrack.ts';
+import type { NodeRules } from '../engine/network/kernel/NodeRules.ts';
 import type { ProxyMode } from '../engine/api/ProxyMode.ts';
 
 /** Rules of a node's kernel. */
@@ -107,4 +109,17 @@ export interface ExplainedGroup {
     readonly text: string;
     readonly says: SaidOfRule;
   }[];
+}
+
+/** The tables of a node's kernel, for `iptables`, `ipvsadm`, `ipset` and `conntrack`. */
+export interface KernelTables {
+  readonly now: number;
+  readonly rules: NodeRules | null;
+  /** The number of Services whose rules are left out. */
+  readonly omitted: number;
+  readonly connections: readonly Connection[];
+  /** All connections so far, by the key of each virtual and each real server. */
+  readonly totals: Readonly<Record<string, number>>;
+  /** When session affinity last saw a client, by `list address`. */
+  readonly recent: Readonly<Record<string, number>>;
 }

@@ -40,6 +40,7 @@ export type ProblemId =
   | 'component-stopped'
   | 'manifest-missing'
   | 'etcd-no-majority'
+  | 'kernel-parameter-off'
   | 'ingress-no-controller'
   | 'ingress-no-rule'
   | 'ingress-service-missing'

@@ -123,6 +123,8 @@ export interface PathAttempt {
   readonly end: PacketEnd;
   /** The rule that rejected or dropped it. */
   readonly rule?: PathRule;
+  /** IPVS refused it because its hash leads to a server of weight 0. */
+  readonly isDraining?: true;
   /** Names of the NetworkPolicies that dropped it. */
   readonly policies: readonly string[];
 }

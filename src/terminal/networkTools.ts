@@ -1,6 +1,7 @@
 import { fileNameIn, pathOnHost } from '../download/addresses.ts';
 import { DownloadError } from '../download/DownloadError.ts';
 import type {
+  CaptureRequest,
   HttpRequest,
   LookupRequest,
   TaskRequest,
@@ -28,6 +29,7 @@ import { apiForCurl } from './apiForCurl.ts';
 import { call, ignoreRefusal } from './docker/DockerRun.ts';
 import { API_PORT } from '../engine/api/kubeconfig/clusterEndpoint.ts';
 import { firstNode } from './node/firstNode.ts';
+import { firstNodeHint } from './node/nodeTools.ts';
 import { shellWord } from '../engine/shell/text/escapes.ts';
 import { listAt, textAt } from '../kubectl/print/read.ts';
 import { isNumericHost } from '../go/ip.ts';
@@ -43,6 +45,8 @@ const NAMES = [
   'nc',
   'telnet',
   'ping',
+  'traceroute',
+  'tcpdump',
   'redis-cli',
   'psql',
   'mysql',
@@ -152,7 +156,13 @@ async function fetchRemote(w: Workstation, task: TerminalTask): Promise<Finding>
   // The request is recorded, and a key must not be.
   const { client: _, ...request } = task.request as HttpRequest;
   const body = { ...task, request };
-  const answer = await w.transport.request({ method: 'POST', path: NETWORK_PATH, body });
+  const waiting = task.request.kind === 'capture' && ({ background: true } as const);
+  const answer = await w.transport.request({
+    method: 'POST',
+    path: NETWORK_PATH,
+    body,
+    ...waiting,
+  });
   if (answer.code === 200) return answer.body as Finding;
   throw new ToolError(String(answer.body));
 }
@@ -278,9 +288,13 @@ async function lookUp(w: Workstation, name: string): Promise<Hinted> {
 function send(
   c: ToolContext,
   w: Workstation,
-  request: Addressed | LookupRequest,
+  request: Addressed | LookupRequest | CaptureRequest,
   signal: AbortSignal,
 ): Promise<Hinted> {
+  if (request.kind === 'capture') {
+    if (!w.node && request.id === 0) c.err(firstNodeHint(w, c.name));
+    return fetchRemote(w, { request, node: w.node?.name ?? firstNode(w), hosts: '' });
+  }
   if (request.kind === 'lookup')
     return /^(?:dig|nslookup)$/.test(c.name) ? askNameServer(w, request) : lookUp(w, request.name);
   const [node = '', hosts = ''] = [w.node?.name, c.files.find('/etc/hosts')?.text];
@@ -306,7 +320,7 @@ function send(
   if (opened) return fetchLocal(w, request, opened.server).then((f) => ({ ...f, ip: opened.ip }));
   if (!NODE_NAME.test(address) && !isNumericHost(address))
     return fetchNamed(w, request, address, signal);
-  if (node === '' && c.isTerminal(2) && INTERNAL.test(address)) {
+  if (node === '' && c.isTerminal(2) && INTERNAL.test(address) && c.name !== 'traceroute') {
     c.err(outsideHint(request));
     c.err(`hint: or run "ssh ${firstNode(w)}" first; on a node, this command works unchanged\n`);
   }
@@ -330,7 +344,7 @@ export function networkTools(w: Workstation, programs: AsyncPrograms): Record<st
       hasClientCertificates: true,
       send: (pid, request) =>
         programs.resumeWith(pid, (signal) =>
-          send(c, w, request as Addressed | LookupRequest, signal),
+          send(c, w, request as Addressed | LookupRequest | CaptureRequest, signal),
         ),
     })(c);
   };

@@ -53,12 +53,12 @@ const MISSING: Readonly<Record<string, string>> = {
   'apt-key dpkg gpg yum dnf brew snap git':
     'only single files can be downloaded, with curl or wget',
   'kubectx kubens': 'see kubectl config use-context and set-context',
-  [`lsb_release file strings zip unzip man tmux ip ifconfig netstat ss lsof free uptime ${UNMODELLED_PROGRAMS.join(' ')}`]:
+  [`lsb_release file strings zip unzip man tmux lsof free uptime ${UNMODELLED_PROGRAMS.join(' ')}`]:
     'help lists the main programs',
   'python python3 node perl go pip pip3 npm npx yarn java mvn gradle ruby php cargo gcc make jinja2 dotnet stack cabal':
     'only shell scripts run',
   'cfssl cfssljson easyrsa keytool certbot update-ca-certificates': 'openssl makes certificates',
-  'mongosh mongo cqlsh sqlite3 amqp-publish grpcurl ab hey wrk siege socat tcpdump nmap traceroute mtr htpasswd':
+  'mongosh mongo cqlsh sqlite3 amqp-publish grpcurl ab hey wrk siege socat nmap mtr htpasswd':
     'curl, wget, nc and redis-cli reach servers',
   'aws az gcloud eksctl doctl terraform ansible ansible-playbook zypper choco':
     'there is no cloud and no network',

@@ -21,6 +21,7 @@ import { journeyOf } from './answers/journey/journeyOf.ts';
 import { outsideAddresses } from './answers/journey/outside.ts';
 import { typedRequest } from './answers/journey/typedRequest.ts';
 import { containerLog, etcdView, journal, machineView } from './answers/machine/machineAnswers.ts';
+import { nodeNamespace } from './answers/machine/nodeNamespace.ts';
 import { loadAnswer } from './answers/load/loadAnswer.ts';
 import { loadCourse } from './answers/load/loadCourse.ts';
 import { partiesAnswer } from './answers/traffic/partiesAnswer.ts';
@@ -38,7 +39,12 @@ import {
 } from './answers/preview/forks.ts';
 import { reachCases, reachMatrix } from './answers/reach/reachAnswers.ts';
 import { podInside } from './answers/pod/podInside.ts';
-import { connectionsAnswer, explainedRules, rulesAnswer } from './answers/traffic/rulesAnswer.ts';
+import {
+  connectionsAnswer,
+  explainedRules,
+  kernelTables,
+  rulesAnswer,
+} from './answers/traffic/rulesAnswer.ts';
 import type { Run } from './run/Run.ts';
 import { sceneAnswer } from './answers/tasks/sceneAnswer.ts';
 import { schedulingAnswer } from './answers/scheduling/scheduling.ts';
@@ -141,10 +147,13 @@ export const QUESTIONS = {
     movesUnder(cluster, q.configuration),
   /** What kube-proxy has written into a node's kernel, as the kernel's tools print it. */
   rules: ({ cluster }: Run, q: OfNode) => rulesAnswer(cluster, q.node),
+  /** Its rules and connections as data. */
+  kernelTables: ({ cluster }: Run, q: OfNode) => kernelTables(cluster, q.node),
   /** The same rules line by line, each with its explanation. */
   rulesExplained: ({ cluster }: Run, q: OfNode) => explainedRules(cluster, q.node),
   /** The processes, files and containers of a node. */
   machine: machineView,
+  nodeNamespace,
   journal,
   containerLog,
   /** Members and keys of etcd. */

@@ -72,6 +72,15 @@ export class EtcdActor extends Actor implements ContainedProgram {
     ownContainer(this)?.log(etcdLine(this.now, 'client', error));
   }
 
+  /** Where it listens for clients, peers and probes. */
+  get sockets() {
+    const { clientUrls, peerUrls, metricsUrls } = this.etcd.state.settings;
+    return [...new Set([...clientUrls, ...peerUrls, ...metricsUrls])].flatMap((url) => {
+      const [, scheme, host, port] = /^(\w+):\/\/([\d.]+):(\d+)$/.exec(url) ?? [];
+      return host ? [{ host, port: Number(port), isPlain: scheme === 'http' }] : [];
+    });
+  }
+
   /** Models: etcdserver/api/etcdhttp/health.go */
   probe({ host, port, path }: ProbeTarget): number | undefined {
     const { settings, lead } = this.etcd.state;

@@ -126,6 +126,12 @@ export class KubeletActor extends Actor implements UnitProgram {
     this.#configuration.read(launch);
   }
 
+  /** Its API and its health server. */
+  get sockets() {
+    const health = { host: '127.0.0.1', port: this.facts.settings.healthzPort, isPlain: true };
+    return [{ host: '0.0.0.0', port: 10_250 }, health];
+  }
+
   /** Returns the page of its health server at a port of the loopback address; undefined for another port. */
   healthPage(port: number, path: string): HttpResponse | undefined {
     if (!this.up || port !== this.facts.settings.healthzPort) return undefined;

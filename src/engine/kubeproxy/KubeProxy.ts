@@ -19,6 +19,7 @@ import type { Leftover, NodeRules } from '../network/kernel/NodeRules.ts';
 import { leftoverOf, rulesCount } from '../network/kernel/NodeRules.ts';
 import { MEASURED_SYNCS, syncMs } from '../network/latency/syncCosts.ts';
 import { changedKeys, UNCHANGED, withChanged } from './changedServices.ts';
+import { GracefulTermination } from './GracefulTermination.ts';
 import { HealthPorts } from './HealthPorts.ts';
 import type { ProxyFile } from './ProxyFile.ts';
 import type {
@@ -127,13 +128,17 @@ export class KubeProxy implements Part {
     replaced: null as NodeRules | null,
     /** When the oldest change came that is not in the kernel yet; 0: there is none. */
     pendingSince: 0,
+    /** The step `drain` is queued. */
+    awaitsDrain: false,
   };
   readonly handlers = {
     run: (at: number) => this.#run(at),
     written: () => this.#written(),
+    drain: () => this.#termination.check(),
     hourly: () => this.#hourly(),
   };
   readonly health: HealthPorts;
+  readonly #termination: GracefulTermination;
   readonly #actor: Actor;
   readonly #o: KubeProxyOptions;
   /** Derived: the model of the last sync; undefined when it must be recomputed. */
@@ -144,6 +149,7 @@ export class KubeProxy implements Part {
     this.#o = options;
     actor.addPart('proxier', this);
     this.health = new HealthPorts(actor, options.kernel, () => this.#healthFacts());
+    this.#termination = new GracefulTermination(actor, this.state, options.kernel);
     const { services, slices, node } = options;
     services.onEvent({
       add: (s) => this.#onService(undefined, s),
@@ -189,7 +195,7 @@ export class KubeProxy implements Part {
     s.syncs = [];
     s.replaced = null;
     s.source = s.replacedSource = undefined;
-    s.busy = false;
+    s.busy = s.awaitsDrain = false;
     s.rules = null;
     s.ports = null;
     this.#model = undefined;
@@ -439,7 +445,7 @@ export class KubeProxy implements Part {
       this.#addSync(s.rules.mode, s.ports);
       s.inForce = s.ports;
       s.replaced = kernel.state.rules;
-      kernel.write(s.rules);
+      kernel.write(this.#termination.keepDraining(s.rules));
       // Flows of the userspace mode end at kube-proxy itself.
       if (!this.#traits.relays) staleUdp(kernel, s.ports, this.#actor.now);
       // The userspace mode had no health checks of Services.

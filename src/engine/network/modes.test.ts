@@ -9,10 +9,11 @@ import type { Pod } from '../api/core/pod/fields.ts';
 import { SECOND } from '../sim/time.ts';
 import { networked, post } from '../../testing/networkWorld.ts';
 import type { Tuple } from './kernel/Conntrack.ts';
+import { reversed } from './kernel/Conntrack.ts';
 import { rulesTextOf } from './kernel/rulesText.ts';
 import { rulesExplained } from './kernel/rulesExplained.ts';
 import type { Flight } from './path/Flight.ts';
-import type { Origin } from './path/Walker.ts';
+import type { Flag, Origin } from './path/Walker.ts';
 import { Walker } from './path/Walker.ts';
 
 const COSTS = { vethUs: 8, natUs: 9, ruleUs: 0.006 };
@@ -58,7 +59,7 @@ function podsOf(c: Cluster): readonly PodAt[] {
     .map((p) => ({ ip: p.status!.podIP!, machine: p.spec!.nodeName! }));
 }
 
-function fly(c: Cluster, origin: Origin, t: Tuple, flag: 'open' | 'answer' | 'data'): Flight {
+function fly(c: Cluster, origin: Origin, t: Tuple, flag: Flag): Flight {
   return new Walker(c.fabric, c.sim.prng, c.sim.now, COSTS).fly(origin, t, flag);
 }
 
@@ -72,6 +73,8 @@ function reached(c: Cluster, n: number, dst: string, dport: number): readonly nu
   const counts = new Map<string, number>();
   for (let i = 0; i < n; i++) {
     const f = fly(c, { from: 'pod', machine }, tcp(ip, 40_000 + i, dst, dport), 'open');
+    if (f.end.end === 'pod')
+      fly(c, { from: 'pod', machine: f.end.machine }, reversed(f.packet), 'close');
     const key = f.end.end === 'pod' ? f.packet.dst : f.end.end;
     counts.set(key, (counts.get(key) ?? 0) + 1);
   }
@@ -140,9 +143,11 @@ describe('[PX14] modes of one cluster', () => {
       run(c, 130);
       return reached(c, 40, clusterIP(c), 80);
     };
-    for (const s of ['rr', 'wrr', 'lc', 'wlc', 'sed', 'nq'] as const) {
+    for (const s of ['rr', 'wrr', 'lc', 'wlc'] as const) {
       expect([s, ...spread(s)]).toEqual([s, 10, 10, 10, 10]);
     }
+    // These ignore closed connections, so the first endpoint always looks idle.
+    for (const s of ['sed', 'nq'] as const) expect([s, ...spread(s)]).toEqual([s, 40]);
     // Hashing the client's or the Service's address sends everything to one endpoint.
     for (const s of ['sh', 'dh'] as const) expect([s, ...spread(s)]).toEqual([s, 40]);
     // By the client's address and port.

@@ -1,3 +1,5 @@
+import type { KernelActor } from '../network/kernel/KernelActor.ts';
+import { switchAt } from '../network/kernel/kernelSwitches.ts';
 import type { ClusterCommand } from '../api/ClusterCommand.ts';
 import type { KubeletActor } from '../kubelet/KubeletActor.ts';
 import { isWithin } from '../shell/paths.ts';
@@ -24,6 +26,13 @@ export function bringsEtcd(sim: Simulation, { machine, file }: FileCommand): boo
 
 /** Writes or removes a file of a machine. */
 export function writeFile(sim: Simulation, { machine, path, file }: FileCommand): void {
+  const parameter = switchAt(path);
+  if (parameter) {
+    const { kernel } = sim.find(`${machine}/kernel`) as KernelActor;
+    kernel.touched();
+    if (file) kernel.state[parameter.field] = Number(file.text) !== 0;
+    return;
+  }
   const { containerd } = sim.find(`${machine}/containerd`) as ContainerdActor;
   if (file) containerd.files.host.put(path, file);
   else containerd.files.host.remove(path);

@@ -101,7 +101,8 @@ export function beginTerminalTask(
   const { request, node, hosts } = (body ?? {}) as Partial<TerminalTask>;
   const target =
     request?.kind === 'lookup' ? request.server : (request as HttpRequest | undefined)?.host;
-  const isValid = typeof target === 'string' && typeof hosts === 'string';
+  const isCapture = request?.kind === 'capture' && Boolean(node && request.filter);
+  const isValid = (isCapture || typeof target === 'string') && typeof hosts === 'string';
   const place = isValid
     ? placeOf(c, node ? { at: 'node', name: node } : { at: 'outside' })
     : 'invalid request';

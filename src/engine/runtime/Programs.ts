@@ -259,6 +259,13 @@ export class Programs {
     return undefined;
   }
 
+  /** Returns the servers in the network namespace of a Pod, or for `host` in the node's. */
+  serversIn(podUid: string): readonly Server[] {
+    return this.#sharingNetwork(podUid).flatMap((pod) =>
+      pod.containers.flatMap(({ id }) => this.serversOf(id)),
+    );
+  }
+
   /** Returns the server on a port among those of one container. */
   findIn(container: string, port: number): Bound | undefined {
     for (const server of this.serversOf(container)) {

@@ -38,6 +38,8 @@ export interface ProbeTarget {
 export interface ServingSocket {
   readonly host: string;
   readonly port: number;
+  /** It serves HTTP without TLS. */
+  readonly isPlain?: boolean;
 }
 
 /** A process of the cluster that takes its configuration from its container. */

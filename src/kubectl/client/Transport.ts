@@ -7,6 +7,8 @@ export interface KubeRequest {
   /** Lower-case names. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: unknown;
+  /** It waits for whatever happens next, like a watch, and no story shows it. */
+  readonly background?: true;
   /** The subject of the client's certificate. */
   readonly user?: { readonly username: string; readonly groups: readonly string[] };
 }

@@ -739,8 +739,8 @@ chapters:
           en: '**ipvs has several algorithms to pick a Pod.** With `sh`, all twelve requests of one client reach the same Pod.'
           ko: '**ipvs는 분산 알고리즘을 고를 수 있습니다.** `sh`에서는 한 클라이언트의 요청 12개가 모두 같은 Pod로 갑니다.'
         notes:
-          en: '`rr` walks its list backwards: 3, 2, 1. There are more: `lc` takes the Pod with the fewest open connections (so short requests can all reach one Pod), `dh` hashes the destination, `sed` takes the shortest expected delay, and `nq` an idle Pod first.'
-          ko: '`rr`은 목록을 3, 2, 1 순서로 거꾸로 고릅니다. 그 밖에 열린 연결이 가장 적은 Pod를 고르는 `lc`(짧은 요청은 한 Pod로 몰릴 수 있습니다), 목적지를 해시하는 `dh`, 예상 지연이 가장 짧은 곳을 고르는 `sed`, 쉬고 있는 Pod부터 고르는 `nq`가 있습니다.'
+          en: '`rr` takes the Pods in turn; the order differs between clusters. `lc` takes the Pod with the fewest connections (closed ones count for two minutes, so short requests spread evenly), `dh` hashes the destination, `sed` takes the shortest expected delay, and `nq` an idle Pod first.'
+          ko: '`rr`은 Pod를 차례로 고르며 순서는 클러스터마다 다릅니다. 그 밖에 연결이 가장 적은 Pod를 고르는 `lc`(닫힌 연결도 2분간 세므로 짧은 요청도 고르게 나뉩니다), 목적지를 해시하는 `dh`, 예상 지연이 가장 짧은 곳을 고르는 `sed`, 쉬고 있는 Pod부터 고르는 `nq`가 있습니다.'
       - id: nftables
         kind: scene
         scene: request
@@ -815,8 +815,8 @@ chapters:
           en: '**With few Services, only userspace is slow.** The three modes in the kernel hardly differ.'
           ko: '**Service가 적을 때는 userspace만 느립니다.** 커널에서 처리하는 세 모드는 거의 차이가 없습니다.'
         notes:
-          en: The times are from a model that is fitted to measurements on one small machine. The time of ipvs is assumed, so its bar is dashed.
-          ko: 시간은 작은 머신 한 대의 실측값에 맞춘 모델의 값입니다. ipvs는 추정값이라 막대가 점선입니다.
+          en: The times are from a model that is fitted to measurements on one small machine. The time of ipvs is estimated from instruction counts, so its bar is dashed.
+          ko: 시간은 작은 머신 한 대의 실측값에 맞춘 모델의 값입니다. ipvs는 CPU 명령어 수로 추정한 값이라 막대가 점선입니다.
         ask:
           en: Which row will grow with 30,000 Services?
           ko: Service가 30,000개가 되면 어느 줄이 길어질까요?

@@ -13,6 +13,7 @@ import type { NodeRun } from './NodeTool.ts';
 import { CNI_CONFIG, CNI_CONFIG_NAME } from '../../engine/api/cniConfig.ts';
 import { CNI_FOLDER, EMPTY_FOLDERS } from '../../engine/api/nodePaths.ts';
 import { sysctlFiles } from '../../engine/shell/kernelParameters.ts';
+import { switchAt } from '../../engine/network/kernel/kernelSwitches.ts';
 import { NODE_PARAMETERS } from './kernelSetup.ts';
 
 /** Files that configure a real node and that no simulated program reads. */
@@ -75,6 +76,10 @@ export class NodeFiles implements TerminalFiles {
   }
 
   put(path: string, file: FileNode): void {
+    if (switchAt(path) && file.text !== '') {
+      if (!/^[01]\s*$/.test(file.text)) throw new FileError(path, 'Invalid argument');
+      return this.#change(path, file);
+    }
     if (UNREAD.test(path) && this.get(path)?.text !== file.text) {
       // A redirection empties its file first.
       if (path.startsWith('/proc/') && file.text === '') return this.#set(path, file);

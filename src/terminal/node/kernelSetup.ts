@@ -1,4 +1,5 @@
 import { dottedSysctl } from '../../engine/api/core/pod/safeSysctls.ts';
+import { switchAt } from '../../engine/network/kernel/kernelSwitches.ts';
 import { sysctlFiles, sysctlPath } from '../../engine/shell/kernelParameters.ts';
 import type { Tool, ToolContext } from '../../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
@@ -22,14 +23,22 @@ const SETTINGS_FOLDER = '/etc/sysctl.d';
 
 type Format = (name: string, value: string) => string;
 
-/** Prints a parameter, after a warning if it is to get another value. */
+/** Sets and prints a parameter, or warns if it cannot get another value. */
 function setParameter(c: ToolContext, assignment: string, format: Format): void {
   const [name = '', wanted] = assignment.split(/=(.*)/s).map((part) => part.trim());
-  const value = sysctlFiles(NODE_PARAMETERS)[sysctlPath(name)]?.trim();
+  const path = sysctlPath(name);
+  const isSwitch = switchAt(path) !== undefined;
+  const isLive = isSwitch && c.files.find(path) !== undefined;
+  if (isSwitch && wanted !== undefined) {
+    if (!/^[01]$/.test(wanted)) throw new ToolError(`setting key "${name}": Invalid argument`);
+    if (isLive) c.files.write(path, `${wanted}\n`);
+    else c.err(`hint: to change ${name} on a node, run "ssh NODE" first\n`);
+  }
+  const value = (isLive ? c.files.read(path) : sysctlFiles(NODE_PARAMETERS)[path])?.trim();
   if (wanted === undefined && value === undefined) throw new NotModelled(`the parameter ${name}`);
   if (wanted === undefined || wanted.replace(/\s+/g, '\t') === value)
     c.out(format(dottedSysctl(name), value!));
-  else {
+  else if (!isSwitch) {
     const rest = value === undefined ? '' : `; it stays ${value}`;
     c.err(`sysctl: not modelled: changing ${name} on a node${rest}\n`);
   }

@@ -1,5 +1,12 @@
+import type { NamespaceReader } from '../../engine/network/interfaces/tools/NamespaceReader.ts';
+import { NAMESPACE_READERS } from '../../engine/network/interfaces/tools/namespaceReaders.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';
+import { conntrack } from './kernel/conntrack.ts';
+import { ipset } from './kernel/ipset.ts';
+import { iptables } from './kernel/iptables.ts';
+import { ipvsadm } from './kernel/ipvsadm.ts';
+import type { KernelReader } from './kernel/KernelReader.ts';
 import type { NodeRun, NodeTool } from './NodeTool.ts';
 
 async function tableText({ order, machine }: NodeRun, names: readonly string[]): Promise<string> {
@@ -7,48 +14,46 @@ async function tableText({ order, machine }: NodeRun, names: readonly string[]):
   return tables.map((t) => (names.includes(t.table) ? t.text : '')).join('');
 }
 
-/** Returns a tool that prints one table, when its arguments are those of `usage` or their equivalent. */
-function listing(table: string, usage: string, accepted: RegExp): NodeTool {
-  return async (run) => {
-    if (!accepted.test(run.args.join(' '))) throw new NotModelled(`arguments other than ${usage}`);
-    run.out(await tableText(run, [table]));
+function reading(reader: KernelReader): NodeTool {
+  return async ({ args, order, machine, out, err, drained }) => {
+    const tables = await order({ ask: 'kernelTables', node: machine.name });
+    if (!tables) throw new ToolError(`${machine.name} was removed`);
+    if (tables.omitted > 0 && reader !== conntrack)
+      err(`note: the rules of ${tables.omitted} more Services are not listed\n`);
+    let notes = '';
+    out([...reader(args, tables, (line) => void (notes += `${line}\n`)), ''].join('\n'));
+    await drained();
+    err(notes);
   };
 }
 
-const iptables: NodeTool = async (run) => {
-  const o = parseOptions(run.args, 't|table= S|list-rules L|list n v line-numbers');
-  if (!o.has('S'))
-    throw new NotModelled('commands other than -S [CHAIN]; iptables-save prints all rules');
-  const [chain] = o.operands;
-  const saved = await tableText(run, [o.value('t') ?? 'filter']);
-  const lines = saved
-    .replace(/^:(\S+) (\S+).*/gm, (_, name, policy) =>
-      policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`,
-    )
-    .match(/^-.*\n/gm)
-    ?.filter((line) => chain === undefined || line.split(/\s/)[1] === chain);
-  if (chain !== undefined && !lines?.length)
-    throw new ToolError('No chain/target/match by that name.');
-  run.out(lines?.join('') ?? '');
-};
+function readingNamespace(name: string, reader: NamespaceReader): NodeTool {
+  return async ({ args, order, machine, out, err }) => {
+    const namespace = await order({ ask: 'nodeNamespace', node: machine.name });
+    if (!namespace) throw new ToolError(`${machine.name} was removed`);
+    const omits = (feature: string): void => err(`${name}: not modelled: ${feature}\n`);
+    out([...reader({ args, namespace, busybox: false, uid: 0, omits }), ''].join('\n'));
+  };
+}
 
-/** The programs that print the rules and connections of a node's kernel. */
+/** The programs that print the interfaces, rules and connections of a node's kernel. */
 export const KERNEL_TOOLS: Readonly<Record<string, NodeTool>> = {
-  iptables,
+  ...Object.fromEntries(
+    NAMESPACE_READERS.map(([name, reader]) => [name, readingNamespace(name, reader)]),
+  ),
+  iptables: reading(iptables),
   async 'iptables-save'(run) {
     const o = parseOptions(run.args, 't|table=');
     run.out(await tableText(run, o.has('t') ? o.values('t') : ['nat', 'filter']));
   },
-  nft: listing('kube-proxy', 'list ruleset', /^list (?:ruleset|table (?:ip )?kube-proxy)$/),
-  ipvsadm: listing('ipvsadm', '-Ln', /^(?:-[Lln]+(?: |$))*$/),
-  ipset: listing('ipset', 'list', /^(?:list|-L)$/),
-  async conntrack({ args, order, machine, out }) {
-    const o = parseOptions(args, 'L|dump p|proto|protonum=');
-    if (!o.has('L') || o.operands.length > 0) throw new NotModelled('commands other than -L');
-    const { text = '' } = (await order({ ask: 'connections', node: machine.name })) ?? {};
-    const protocol = o.value('p')?.toLowerCase();
-    if (protocol && !/^(tcp|udp|icmp)$/.test(protocol))
-      throw new NotModelled(`the protocol ${protocol}`);
-    out(text.replace(/^(\w+) .*\n?/gm, (line, own) => (own === (protocol ?? own) ? line : '')));
+  async nft(run) {
+    const command = run.args.join(' ');
+    if (!/^list (?:ruleset|tables|table (?:ip )?kube-proxy)$/.test(command))
+      throw new NotModelled('arguments other than list ruleset');
+    const text = await tableText(run, ['kube-proxy']);
+    run.out(command === 'list tables' ? text.replace(/ \{.*/s, '\n') : text);
   },
+  ipvsadm: reading(ipvsadm),
+  ipset: reading(ipset),
+  conntrack: reading(conntrack),
 };

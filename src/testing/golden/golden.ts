@@ -7,6 +7,7 @@ import { replayKind } from './replayKind.ts';
 import { SCHEDULER_GOLDEN } from './scheduler.ts';
 import { copyGolden } from './goldenFiles.ts';
 import { KUBECTL_GOLDEN } from './kubectl.ts';
+import { POD_NETWORK_GOLDEN } from './podnetwork.ts';
 import { PROXY_GOLDEN } from './proxy.ts';
 import { TRACES_GOLDEN } from './traces.ts';
 
@@ -15,6 +16,7 @@ const KINDS: readonly GoldenKind[] = [
   API_GOLDEN,
   SCHEDULER_GOLDEN,
   PROXY_GOLDEN,
+  POD_NETWORK_GOLDEN,
   TRACES_GOLDEN,
   KUBECTL_GOLDEN,
 ];

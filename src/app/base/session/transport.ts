@@ -77,6 +77,7 @@ export function sessionTransport(options: TransportOptions): Transport {
   };
   return {
     async request(r: KubeRequest): Promise<KubeResponse> {
+      if (r.background) return waits(session.call({ ...r, run: runs }));
       const hurry = options.hurry === true || r.query?.['continue'] !== undefined;
       const call = () => session.call({ ...r, run, hurry, background });
       const { code, body, headers, root } = await (options.isScripted ? scripted(call) : call());

@@ -2,6 +2,7 @@ import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
+import { readCapture } from '../capture/capturing.ts';
 import type { DnsQuestion } from '../dns/Dns.ts';
 import { DNS_PORT } from '../dns/Dns.ts';
 import { NO_SUCH_NAME, NODE_DNS, NODE_DNS_US } from '../dns/nodeResolver.ts';
@@ -27,10 +28,11 @@ import {
 } from './dnsQuestions.ts';
 import type { HostFetch } from './hostFetch.ts';
 import { hostTask } from './hostFetch.ts';
-import type { HttpRequest, TaskRequest } from './NetRequest.ts';
+import type { HttpRequest, KernelRequest, TaskRequest } from './NetRequest.ts';
 import type { Asked, Finding, Heard, NetTask, Outcome, Source } from './NetTask.ts';
+import { icmpErrorFor } from './icmpErrorFor.ts';
 import { requestLine } from './requestLine.ts';
-import { arrivedAt, FIRST_PACKETS, tcp, verdictOf } from './taskPackets.ts';
+import { arrivedAt, FIRST_PACKETS, firstData, tcp, verdictOf } from './taskPackets.ts';
 import type { Then } from './Then.ts';
 import { clusterKeys } from '../../api/core/serviceaccount/token.ts';
 import { ipv4Number } from '../../../go/ip.ts';
@@ -43,12 +45,9 @@ const SYN_WAITS_US: readonly number[] = [1, 1, 1, 1, 1, 2, 4, 8, 16, 32, 64].map
   (s) => (s * SECOND * 103) / 100,
 );
 
-/** Time for three unanswered ARP requests, after which the host is unreachable. */
-const ARP_US = 3_060_000;
-
 /** The input of a client program. */
 export interface NewTask {
-  readonly request: TaskRequest;
+  readonly request: KernelRequest;
   readonly source: Source;
   readonly resolver: ResolverConfig;
   readonly then: Then;
@@ -118,6 +117,7 @@ export class NetClients implements Part {
     this.#kernel.touched();
     const id = this.state.next++;
     const { request, resolver } = n;
+    if (request.kind === 'capture') return readCapture(this.#sender.fabric, request, n, id);
     const { machine } = this.#actor;
     const ip = n.source.ip || (this.#sender.fabric.byName(machine)?.ip ?? '');
     const task: NetTask = {
@@ -216,7 +216,7 @@ export class NetClients implements Part {
     return { kernel: this.#actor.id, task: id, round: t.round, costs: t.costs, ...verdictOf(t) };
   }
 
-  #outgoing(t: NetTask, o: Pick<Outgoing, 'packet' | 'flag' | 'verb'>): Outgoing {
+  #outgoing(t: NetTask, o: Pick<Outgoing, 'packet' | 'flag' | 'verb' | 'ttl'>): Outgoing {
     const { from, machine } = t.source;
     const origin: Origin = from === 'outside' ? { from } : { from, machine };
     return { ...o, origin, costs: t.costs };
@@ -258,14 +258,11 @@ export class NetClients implements Part {
 
   /** Reports an undelivered packet to its sender. */
   #notDelivered(id: number, t: NetTask, f: Flight): void {
-    const { end } = f;
-    if (end.end !== 'rejected' && end.end !== 'unreachable') return;
-    const own = end.machine === t.source.machine && t.source.from === 'host';
-    const teller = this.#sender.fabric.byName(end.machine)?.kernel;
-    if (!own && !(teller?.mayTell(t.source.ip) ?? false)) return;
-    const why = end.end === 'rejected' ? 'refused' : 'unreachable';
-    const us = 2 * f.us + (why === 'unreachable' ? ARP_US : 0);
-    this.#actor.after(us, 'clients.failed', { task: id, round: t.round, why });
+    const error = icmpErrorFor(this.#sender.fabric, t, f);
+    if (!error) return;
+    if ('ttl' in t.request) this.state.tasks.change(id, (task) => ({ ...task, icmp: { error } }));
+    const why = error.reason === 'port' ? 'refused' : 'unreachable';
+    this.#actor.after(error.us, 'clients.failed', { task: id, round: t.round, why });
   }
 
   #current(r: Returned): NetTask | undefined {
@@ -314,8 +311,9 @@ export class NetClients implements Part {
     const client = this.#ref(id, t);
     const { protocol, verb, step } = FIRST_PACKETS[old.request.kind];
     const packet = { ...tcp(t, old.request.port), protocol };
-    const outgoing = this.#outgoing(t, { packet, flag: 'open', verb });
-    const data = old.request.kind === 'datagram' && { body: old.request.body ?? '' };
+    const ttl = 'ttl' in t.request ? t.request.ttl : undefined;
+    const outgoing = this.#outgoing(t, { packet, flag: 'open', verb, ttl });
+    const data = firstData(t);
     const f = this.#sender.send(outgoing, step, (x) => ({ ...arrivedAt(x, client), ...data }));
     this.state.tasks.set(id, { ...t, endpoint: f.packet.dst });
     for (const l of this.#sender.fabric.listeners) l.sent?.(t, f);
@@ -335,7 +333,8 @@ export class NetClients implements Part {
     if (request.kind === 'http') {
       const first = request.handshake ? clientHello : requestLine;
       this.#request(r.task, t, request.method, first(request));
-    } else if (request.kind !== 'dial') this.#end(r.task, t, 'ok', r.response);
+    } else if (r.ttl) this.#end(r.task, { ...t, icmp: { ttl: r.ttl } }, 'ok');
+    else if (request.kind !== 'dial') this.#end(r.task, t, 'ok', r.response);
     else {
       this.state.tasks.set(r.task, { ...t, phase: 'open', round: t.round + 1 });
       if (request.greeting) this.write(r.task, GREETING, t.then, request.greeting);
@@ -468,6 +467,7 @@ export class NetClients implements Part {
       localIP: t.source.ip,
       localPort: t.sport,
       ...(response && (response.status === 0 ? { rawReply: response.body } : { response })),
+      ...(t.icmp && { icmp: t.icmp }),
       ...(t.handshake && { handshake: t.handshake }),
       ...(t.endpoint === undefined ? {} : { endpoint: t.endpoint }),
       ...(this.isOpen(id) && { isOpen: true }),

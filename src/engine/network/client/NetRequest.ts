@@ -1,5 +1,7 @@
 import type { Trust } from '../../api/certificates/verify.ts';
 import type { DnsType } from '../dns/Dns.ts';
+import type { PacketFilter } from '../capture/PacketFilter.ts';
+import type { Echo } from '../sockets/messages.ts';
 import type { Then } from './Then.ts';
 
 /** The address and port to which a client binds its socket. The kernel chooses what is left out. */
@@ -120,15 +122,31 @@ export interface EchoRequest extends Pick<
   'host' | 'port' | 'local' | 'connectTimeoutUs'
 > {
   readonly kind: 'echo';
+  readonly ttl?: number;
+  readonly echo?: Echo;
 }
 
 /** One UDP datagram, without retries. The time limit is that for its answer. */
-export interface DatagramRequest extends Omit<EchoRequest, 'kind'> {
+export interface DatagramRequest extends Omit<EchoRequest, 'kind' | 'echo'> {
   readonly kind: 'datagram';
   readonly body?: string;
   /** Sends nothing: it only resolves the name and takes a local port, as connect(2) does. */
   readonly connectsOnly?: boolean;
 }
+
+/** tcpdump's request for the next packets at an interface. */
+export interface CaptureRequest {
+  readonly kind: 'capture';
+  /** The capture of its last result; 0 starts one. */
+  readonly id: number;
+  /** An interface, or `any`. */
+  readonly device: string;
+  readonly isPromiscuous: boolean;
+  readonly filter: PacketFilter;
+}
+
+/** What a program can ask of its kernel. */
+export type KernelRequest = TaskRequest | CaptureRequest;
 
 /** A command line that cannot be carried out. */
 export interface BadCommand {

@@ -1,3 +1,4 @@
+import type { Captured } from '../capture/Capture.ts';
 import type { DnsAnswer, DnsQuestion, DnsType } from '../dns/Dns.ts';
 import type { ResolverConfig } from '../dns/ResolverConfig.ts';
 import type { HopCosts } from '../path/HopList.ts';
@@ -55,6 +56,21 @@ export interface Heard {
   readonly answer: DnsAnswer;
 }
 
+/** An ICMP error that a kernel on the way sends for a packet. */
+export interface IcmpError {
+  readonly from: string;
+  readonly reason: 'ttl' | 'host' | 'port';
+  /** µs from the packet to the error's arrival, which may be after the task's end. */
+  readonly us: number;
+}
+
+/** What ping and traceroute learn from an answer. */
+interface IcmpReply {
+  /** The time to live of an echo reply. */
+  readonly ttl?: number;
+  readonly error?: IcmpError;
+}
+
 /** The result of a client program, from which its output is formatted. */
 export interface Finding {
   readonly outcome: Outcome;
@@ -66,6 +82,8 @@ export interface Finding {
   readonly localPort: number;
   readonly response?: HttpResponse;
   readonly handshake?: Handshake;
+  readonly icmp?: IcmpReply;
+  readonly captured?: Captured;
   /** What a server sent that is not HTTP. */
   readonly rawReply?: string;
   /** The connection is open for another request. */
@@ -105,6 +123,7 @@ export interface NetTask {
   /** IP at which its first packet arrived. */
   readonly endpoint?: string;
   readonly sport: number;
+  readonly icmp?: IcmpReply;
   readonly handshake?: Handshake;
   readonly resolvedUs: number;
   readonly connectedUs: number;

@@ -13,6 +13,12 @@ export const FIRST_PACKETS = {
   datagram: { protocol: 'udp', verb: 'datagram', step: 'sockets.datagram' },
 } as const;
 
+/** Returns what the first packet carries. */
+export function firstData({ request }: NetTask) {
+  if (request.kind === 'datagram') return { body: request.body ?? '' };
+  return request.kind === 'echo' ? { echo: request.echo } : undefined;
+}
+
 /** Returns a packet of a client's connection. */
 export function tcp(t: NetTask, dport: number): Tuple {
   const usual = t.source.from === 'host' && t.ip.startsWith('127.') ? '127.0.0.1' : t.source.ip;

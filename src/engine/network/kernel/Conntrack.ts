@@ -33,6 +33,8 @@ export interface Connection {
   readonly state: ConnState;
   readonly since: SimTime;
   readonly expires: SimTime;
+  /** A virtual server of IPVS chose its destination. */
+  readonly isVirtual?: true;
 }
 
 /** Timeouts in force. Models: linux nf_conntrack_proto_tcp.c, _udp.c; kube-proxy sets established to 24 h */
@@ -51,6 +53,11 @@ const ENTRIES_MAX = 262_144;
 
 /** Expired entries are not purged below this table size. */
 const PURGE_MIN = 256;
+
+/** Returns the time of a connection's last packet. */
+export function lastPacketAt({ expires, state }: Connection): SimTime {
+  return expires - TIMEOUT_US[state];
+}
 
 /** Returns a tuple as a key. */
 export function tupleKey(t: Tuple): string {
@@ -127,7 +134,11 @@ export class Conntrack {
   /** Derived: the entries by the ports of each direction. Every packet is looked up here. */
   readonly #byPorts = new Map<number, readonly Entry[]>();
 
-  constructor(state: ConntrackState) {
+  readonly #onVirtual: (c: Connection, change: 1 | -1) => void;
+
+  /** `onVirtual` is called for each entry of IPVS that is added or removed; an update is both. */
+  constructor(state: ConntrackState, onVirtual: (c: Connection, change: 1 | -1) => void) {
+    this.#onVirtual = onVirtual;
     this.#state = state;
   }
 
@@ -166,7 +177,7 @@ export class Conntrack {
   }
 
   /** Confirms a new connection; false when the table is full. */
-  confirm(original: Tuple, reply: Tuple, now: SimTime): boolean {
+  confirm(original: Tuple, reply: Tuple, now: SimTime, isVirtual = false): boolean {
     const { connections } = this.#state;
     const { purgeAt, conntrackMax } = this.#state;
     if (connections.size >= Math.min(purgeAt, conntrackMax)) this.#purge(now);
@@ -176,24 +187,31 @@ export class Conntrack {
     }
     const state = isDatagram(original) ? 'UNREPLIED' : 'SYN_SENT';
     const key = tupleKey(original);
-    const connection: Connection = {
+    const plain: Connection = {
       original,
       reply,
       state,
       since: now,
       expires: now + TIMEOUT_US[state],
     };
+    const connection = isVirtual ? { ...plain, isVirtual } : plain;
     this.#remove(original);
+    if (isVirtual) this.#onVirtual(connection, 1);
     connections.set(key, connection);
     this.#index({ key, connection });
     return true;
   }
 
   /** Updates a connection's state and expiry after a packet. */
-  note({ original, reply, since }: Connection, state: ConnState, now: SimTime): void {
+  note({ original, reply, since, isVirtual }: Connection, state: ConnState, now: SimTime): void {
     const entry = this.#entryOf(original);
     if (!entry) return;
-    entry.connection = { original, reply, state, since, expires: now + TIMEOUT_US[state] };
+    const expires = now + TIMEOUT_US[state];
+    if (isVirtual) {
+      this.#onVirtual(entry.connection, -1);
+      entry.connection = { original, reply, state, since, expires, isVirtual };
+      this.#onVirtual(entry.connection, 1);
+    } else entry.connection = { original, reply, state, since, expires };
     this.#state.connections.set(entry.key, entry.connection);
   }
 
@@ -229,6 +247,7 @@ export class Conntrack {
     const entry = this.#entryOf(original);
     if (!entry) return;
     this.#state.connections.delete(entry.key);
+    if (entry.connection.isVirtual) this.#onVirtual(entry.connection, -1);
     for (const ports of placesOf(entry)) {
       const others = this.#byPorts.get(ports)!.filter((e) => e !== entry);
       if (others.length > 0) this.#byPorts.set(ports, others);

@@ -2,7 +2,9 @@ import type { ProxyMode } from '../../api/ProxyMode.ts';
 import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { SECOND } from '../../sim/time.ts';
-import type { Load } from '../netfilter/IpvsBalancer.ts';
+import type { Capture } from '../capture/Capture.ts';
+import { Captures } from '../capture/Captures.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { IpvsBalancer } from '../netfilter/IpvsBalancer.ts';
 import type { HookEnv, HookPacket, Netfilter, Transport } from '../netfilter/Netfilter.ts';
 import type { RecentList } from '../netfilter/RecentList.ts';
@@ -11,6 +13,9 @@ import type { Judged } from './RuleLog.ts';
 import { RuleLog } from './RuleLog.ts';
 import { Conntrack } from './Conntrack.ts';
 import type { NodeRules } from './NodeRules.ts';
+import { ipvsOf } from './NodeRules.ts';
+import { IpvsLoads } from './IpvsLoads.ts';
+import type { LoadOf } from '../rules/ipvs/IpvsKernel.ts';
 import { netfilterOf } from '../netfilter/netfilterOf.ts';
 import type { RuleSource } from './proxyRules/RuleSource.ts';
 import { sourceNetfilter } from './proxyRules/sourceRules.ts';
@@ -42,6 +47,10 @@ const NO_RULES: Netfilter = {
   }),
 };
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'kernel', Kernel> {}
+}
+
 /**
  * A node's network kernel: kube-proxy's rules, tracked connections, limits. It outlives every
  * process of the node and is reset when the node loses power.
@@ -63,39 +72,58 @@ export class Kernel implements Part {
     nextPort: PORTS[0],
     /** State of the IPVS schedulers. */
     ipvsLast: new PMap<string, string>(),
-    ipvsLoads: new PMap<string, Load>(),
+    ipvsTotals: new PMap<string, number>(),
     /** Programs of the node that listen beside its containers, by `tcp 34567`. */
     listening: new PMap<string, string>(),
+    /** See `KERNEL_SWITCHES`. */
+    ipForward: true,
+    bridgeNetfilter: true,
+    captures: [] as readonly Capture[],
   };
-  readonly handlers = {};
+  readonly handlers = { deliverCaptures: () => this.captures.deliver() };
+  readonly captures: Captures;
   readonly conntrack: Conntrack;
   readonly log: RuleLog;
   readonly balancer: IpvsBalancer;
   readonly #actor: Actor;
+  /** Derived at the first reading, because most schedulers need none. */
+  #loads: IpvsLoads | undefined;
 
   constructor(actor: Actor) {
     this.#actor = actor;
-    this.conntrack = new Conntrack(this.state);
+    this.conntrack = new Conntrack(this.state, (c, change) => this.#loads?.count(c, change));
+    this.captures = new Captures(actor, this.state);
     this.log = new RuleLog(this.state);
-    this.balancer = new IpvsBalancer({ last: this.state.ipvsLast, loads: this.state.ipvsLoads });
+    this.balancer = new IpvsBalancer(this.loadOf, {
+      last: this.state.ipvsLast,
+      totals: this.state.ipvsTotals,
+    });
     this.conntrack.clear();
     actor.addPart('kernel', this);
   }
 
+  /** Returns the connections that IPVS counts for a real server now. */
+  readonly loadOf: LoadOf = (key) =>
+    (this.#loads ??= new IpvsLoads(this.state.connections.values())).of(key, this.#actor.now);
+
   rebuild(): void {
+    this.#loads = undefined;
     this.conntrack.rebuild();
   }
 
   onStop(how: StopKind): void {
     if (how !== 'power') return;
     this.state.listening.clear();
+    this.state.ipForward = this.state.bridgeNetfilter = true;
+    this.state.captures = [];
     this.state.rules = null;
     this.state.source = undefined;
     this.log.clear();
     this.state.recent.clear();
     this.state.icmp.clear();
     this.state.ipvsLast.clear();
-    this.state.ipvsLoads.clear();
+    this.state.ipvsTotals.clear();
+    this.#loads = undefined;
     this.conntrack.clear();
   }
 
@@ -109,6 +137,7 @@ export class Kernel implements Part {
     this.touched();
     if (rules === this.state.rules) return;
     this.state.rules = rules;
+    this.balancer.retain(ipvsOf(rules)?.servers ?? {});
     this.log.clear();
   }
 

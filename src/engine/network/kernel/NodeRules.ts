@@ -1,6 +1,7 @@
 import type { ProxyMode } from '../../api/ProxyMode.ts';
 import { MODE_TRAITS } from '../../api/ProxyMode.ts';
 import type { IptablesKernel } from '../rules/iptables/IptablesKernel.ts';
+import { EMPTY_KERNEL } from '../rules/iptables/IptablesKernel.ts';
 import type { IpvsData } from '../rules/ipvs/IpvsKernel.ts';
 import type { NftOwn } from '../rules/nftables/NftData.ts';
 import type { NftData } from '../rules/nftables/NftTable.ts';
@@ -45,6 +46,18 @@ const leftovers = new WeakMap<NodeRules, Leftover>();
 function leftoverIn(r: Exclude<NodeRules, { mode: 'nftables' }>): Leftover {
   if (r.mode === 'ipvs') return { tables: r.ipvs.tables, ipvs: r.ipvs };
   return r.left ? { tables: r.tables, ipvs: r.left } : { tables: r.tables };
+}
+
+/** Returns the virtual servers and IP sets of a kernel, also those that an earlier mode left. */
+export function ipvsOf(r: NodeRules | null): IpvsData | undefined {
+  if (!r || r.mode === 'nftables') return undefined;
+  return r.mode === 'ipvs' ? r.ipvs : r.left;
+}
+
+/** Returns the iptables rules of a kernel. */
+export function tablesOf(r: NodeRules | null): IptablesKernel {
+  if (!r || r.mode === 'nftables') return EMPTY_KERNEL;
+  return r.mode === 'ipvs' ? r.ipvs.tables : r.tables;
 }
 
 /** Returns the mode that wrote the rules; for ipvs with its scheduler: `ipvs rr`. */

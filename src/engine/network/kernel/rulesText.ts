@@ -1,6 +1,7 @@
 import type { IptablesKernel } from '../rules/iptables/IptablesKernel.ts';
 import { saveText } from '../rules/iptables/IptablesKernel.ts';
-import type { IpvsData } from '../rules/ipvs/IpvsKernel.ts';
+import { NO_LOAD } from '../rules/ipvs/IpvsKernel.ts';
+import type { IpvsData, LoadOf } from '../rules/ipvs/IpvsKernel.ts';
 import { ipsetText, ipvsadmText } from '../rules/ipvs/ipvsText.ts';
 import { wholeTable } from '../rules/nftables/NftData.ts';
 import { listTable } from '../rules/nftables/nftList.ts';
@@ -20,9 +21,9 @@ function tablesText(tables: IptablesKernel): readonly RulesText[] {
   }));
 }
 
-function ipvsText(d: IpvsData): readonly RulesText[] {
+function ipvsText(d: IpvsData, loadOf: LoadOf): readonly RulesText[] {
   return [
-    { table: 'ipvsadm', text: ipvsadmText(d) },
+    { table: 'ipvsadm', text: ipvsadmText(d, loadOf) },
     { table: 'ipset', text: ipsetText(d, 'IPv4') },
   ];
 }
@@ -31,14 +32,14 @@ function ipvsText(d: IpvsData): readonly RulesText[] {
  * Returns the rules as `iptables-save`, `nft list table`, `ipvsadm -Ln` and `ipset list` print
  * them.
  */
-export function rulesTextOf(r: NodeRules): readonly RulesText[] {
+export function rulesTextOf(r: NodeRules, loadOf = NO_LOAD): readonly RulesText[] {
   switch (r.mode) {
     case 'iptables':
     case 'userspace':
-      return [...tablesText(r.tables), ...(r.left ? ipvsText(r.left) : [])];
+      return [...tablesText(r.tables), ...(r.left ? ipvsText(r.left, loadOf) : [])];
     case 'nftables':
       return [{ table: 'kube-proxy', text: listTable(wholeTable(r.shared, r.own), 'IPv4') }];
     case 'ipvs':
-      return [...ipvsText(r.ipvs), ...tablesText(r.ipvs.tables)];
+      return [...ipvsText(r.ipvs, loadOf), ...tablesText(r.ipvs.tables)];
   }
 }

@@ -82,7 +82,7 @@ export const MEASURED: LatencyModel = {
     nftables: own(8.9, 'ownNftablesFixed'),
     ipvs: {
       value: 12,
-      source: 'likeNftables',
+      source: 'instruction counts on Linux 6.12: 8 to 13% above nftables',
       basis: 'assumed',
     },
   },

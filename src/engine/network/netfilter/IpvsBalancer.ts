@@ -1,7 +1,7 @@
 import { PMap } from '../../sim/PMap.ts';
-import type { RealServer, VirtualServer } from '../rules/ipvs/IpvsKernel.ts';
+import { NO_LOAD, realServerKey } from '../rules/ipvs/IpvsKernel.ts';
+import type { Load, LoadOf, RealServer, VirtualServer } from '../rules/ipvs/IpvsKernel.ts';
 import { hostPort } from '../rules/model/ipFamily.ts';
-import type { Tuple } from '../kernel/Conntrack.ts';
 import type { HookPacket } from './Netfilter.ts';
 import { addressHash, hash32, maglevTable } from './ipvsHash.ts';
 
@@ -11,26 +11,13 @@ const TABLE_SIZE = 1 << TABLE_BITS;
 /** Weight of an active connection relative to an inactive one. Models: ip_vs_dest_conn_overhead */
 const ACTIVE_WEIGHT = 256;
 
-/** Connections of a real server. */
-export interface Load {
-  readonly active: number;
-  readonly inactive: number;
-}
-
 /** State of the schedulers. */
 export interface BalancerState {
   /** Address of the real server that was chosen last, by virtual server. */
   readonly last: PMap<string, string>;
-  /** Connections by virtual and real server. */
-  readonly loads: PMap<string, Load>;
+  /** All connections so far, by the key of each virtual and each real server. */
+  readonly totals: PMap<string, number>;
 }
-
-/** Returns the initial state. */
-function newBalancerState(): BalancerState {
-  return { last: new PMap(), loads: new PMap() };
-}
-
-const IDLE: Load = { active: 0, inactive: 0 };
 
 /**
  * IPVS schedulers, one for all virtual servers of a node. New real servers come first in a
@@ -40,12 +27,14 @@ const IDLE: Load = { active: 0, inactive: 0 };
  */
 export class IpvsBalancer {
   readonly state: BalancerState;
+  readonly #loadOf: LoadOf;
 
-  constructor(state: BalancerState = newBalancerState()) {
+  constructor(loadOf = NO_LOAD, state: BalancerState = { last: new PMap(), totals: new PMap() }) {
+    this.#loadOf = loadOf;
     this.state = state;
   }
 
-  /** Returns a real server for a new connection; undefined when there is none. */
+  /** Returns a real server for a new connection; undefined when it is refused. */
   pick(key: string, server: VirtualServer, p: HookPacket): RealServer | undefined {
     const all = [...server.realServers].reverse();
     const ready = all.filter((r) => r.weight > 0);
@@ -67,46 +56,37 @@ export class IpvsBalancer {
           this.#least(key, ready, (l, r) => (l.active + 1) / r.weight)
         );
       case 'sh':
-        return byTable(ready, addressHash(p.src, 0, TABLE_BITS));
+        return unlessDraining(byTable(all, addressHash(p.src, 0, TABLE_BITS)));
       case 'dh':
-        return byTable(ready, addressHash(p.dst, 0, TABLE_BITS));
+        return unlessDraining(byTable(all, addressHash(p.dst, 0, TABLE_BITS)));
       case 'mh':
-        return maglev(ready, `${p.src}${server.spec.sourceHash ? `:${p.sport}` : ''}`);
+        return unlessDraining(
+          maglev(all, `${p.src}${server.spec.sourceHash ? `:${p.sport}` : ''}`),
+        );
       default:
-        return this.#next(key, ready);
+        return this.#next(key, all);
     }
   }
 
-  /** Updates a real server's counts when a connection begins, ends or expires. */
-  note(key: string, real: RealServer, change: 'began' | 'ended' | 'forgotten'): void {
-    const at = loadKey(key, real);
-    const { active, inactive } = this.state.loads.get(at) ?? IDLE;
-    const load = {
-      active: active + (change === 'began' ? 1 : change === 'ended' ? -1 : 0),
-      inactive: inactive + (change === 'ended' ? 1 : change === 'forgotten' ? -1 : 0),
-    };
-    if (load.active <= 0 && load.inactive <= 0) this.state.loads.delete(at);
-    else this.state.loads.set(at, load);
+  /** Counts a new connection. */
+  count(key: string, real: RealServer): void {
+    const { totals } = this.state;
+    for (const at of [key, realServerKey(key, real)]) totals.set(at, (totals.get(at) ?? 0) + 1);
   }
 
-  /** Removes a tracked connection that has ended from the counts. */
-  over(original: Tuple, reply: Tuple): void {
-    const key = `${original.protocol.toUpperCase()} ${hostPort(original.dst, original.dport)}`;
-    const at = `${key}/${hostPort(reply.src, reply.sport)}`;
-    const load = this.state.loads.get(at);
-    if (!load) return;
-    if (load.active <= 1 && load.inactive === 0) this.state.loads.delete(at);
-    else this.state.loads.set(at, { ...load, active: Math.max(0, load.active - 1) });
-  }
-
-  /** Returns the connections that a real server still has, ended ones too. */
-  connections(key: string, real: RealServer): number {
-    const { active, inactive } = this.#load(key, real);
-    return active + inactive;
+  /** Forgets the totals of all other servers. */
+  retain(servers: Readonly<Record<string, VirtualServer>>): void {
+    const { totals } = this.state;
+    for (const at of totals.keys()) {
+      const key = at.split('/')[0]!;
+      const exists =
+        servers[at] ?? servers[key]?.realServers.some((r) => realServerKey(key, r) === at);
+      if (!exists) totals.delete(at);
+    }
   }
 
   #load(key: string, r: RealServer): Load {
-    return this.state.loads.get(loadKey(key, r)) ?? IDLE;
+    return this.#loadOf(realServerKey(key, r));
   }
 
   /** Returns the first of those with the least cost. */
@@ -115,33 +95,33 @@ export class IpvsBalancer {
     ready: readonly RealServer[],
     cost: (l: Load, r: RealServer) => number,
   ): RealServer {
-    let best = ready[0]!;
-    for (const r of ready) {
-      if (cost(this.#load(key, r), r) < cost(this.#load(key, best), best)) best = r;
-    }
-    return best;
+    const costs = ready.map((r) => cost(this.#load(key, r), r));
+    return ready[costs.indexOf(Math.min(...costs))]!;
   }
 
   /** Round robin; wrr is the same, because all weights are 1. */
-  #next(key: string, ready: readonly RealServer[]): RealServer {
+  #next(key: string, all: readonly RealServer[]): RealServer {
     const last = this.state.last.get(key);
-    const at = ready.findIndex((r) => hostPort(r.address, r.port) === last);
-    const chosen = ready[(at + 1) % ready.length]!;
+    let at = all.findIndex((r) => hostPort(r.address, r.port) === last);
+    do at = (at + 1) % all.length;
+    while (all[at]!.weight === 0);
+    const chosen = all[at]!;
     this.state.last.set(key, hostPort(chosen.address, chosen.port));
     return chosen;
   }
 }
 
-function loadKey(key: string, r: RealServer): string {
-  return `${key}/${hostPort(r.address, r.port)}`;
+/** A server of weight 0 keeps its place in a hash table, and kube-proxy sets no fallback flag. */
+function unlessDraining(real: RealServer): RealServer | undefined {
+  return real.weight > 0 ? real : undefined;
 }
 
 /** The kernel's table of buckets is filled with the servers in turn. */
-function byTable(ready: readonly RealServer[], bucket: number): RealServer {
-  return ready[(bucket % TABLE_SIZE) % ready.length]!;
+function byTable(all: readonly RealServer[], bucket: number): RealServer {
+  return all[(bucket % TABLE_SIZE) % all.length]!;
 }
 
-function maglev(ready: readonly RealServer[], client: string): RealServer {
-  const table = maglevTable(ready.map((r) => hostPort(r.address, r.port)));
-  return ready[table[hash32(client, 0) % table.length]!]!;
+function maglev(all: readonly RealServer[], client: string): RealServer {
+  const table = maglevTable(all.map((r) => hostPort(r.address, r.port)));
+  return all[table[hash32(client, 0) % table.length]!]!;
 }

@@ -12,6 +12,9 @@ import type { IpvsBalancer } from './IpvsBalancer.ts';
 import type { Hook, HookEnv, HookPacket, HookResult, Netfilter, RuleHit } from './Netfilter.ts';
 import { inRange } from './ranges.ts';
 
+/** Ends the text of a match whose hash has led to a server that takes no new connections. */
+export const AT_WEIGHT_ZERO = ' -> weight 0';
+
 /** A packet's destination before IPVS changed it; rules can match on it. */
 interface Origin {
   readonly ip: string;
@@ -114,17 +117,24 @@ class IpvsJudge implements Netfilter {
     const server = this.#kernel.server(key);
     if (!server) return before;
     const real = this.#choose(key, server, p, env);
-    const by = this.#hit(key, real);
+    const by = this.#hit(key, server, real);
     const hits = [...before.hits, by];
     if (!real) return { ...before, verdict: 'REJECT', hits };
     const to = { ip: real.address, port: real.port };
     return { ...before, to, by, sticky: before.sticky || server.spec.persistent, hits };
   }
 
-  #hit(key: string, real: RealServer | undefined): RuleHit {
+  #hit(key: string, server: VirtualServer, real: RealServer | undefined): RuleHit {
     const chosen = real ? hostPort(real.address, real.port) : '';
     const entry = { table: 'ipvsadm', group: key, key: chosen };
-    return { table: 'ipvs', chain: key, index: 0, entry, text: () => key };
+    const isDraining = !real && server.realServers.some((r) => r.weight > 0);
+    return {
+      table: 'ipvs',
+      chain: key,
+      index: 0,
+      entry,
+      text: () => (isDraining ? key + AT_WEIGHT_ZERO : key),
+    };
   }
 
   #choose(key: string, server: VirtualServer, p: HookPacket, env: HookEnv): RealServer | undefined {
@@ -134,8 +144,9 @@ class IpvsJudge implements Netfilter {
     const known = persistent
       ? ready.find((r) => env.recent.seen(list(r), p.src, timeout))
       : undefined;
-    const chosen = known ?? this.#balancer?.pick(key, server, p) ?? drawn(ready, env);
-    if (chosen) this.#balancer?.note(key, chosen, 'began');
+    const chosen =
+      known ?? (this.#balancer ? this.#balancer.pick(key, server, p) : drawn(ready, env));
+    if (chosen) this.#balancer?.count(key, chosen);
     if (chosen && persistent) env.recent.note(list(chosen), p.src);
     return chosen;
   }

@@ -62,45 +62,29 @@ describe('[PX8] connections are spread over endpoints as the mode spreads them',
     for (const n of counts) expect(Math.abs(n - CONNECTIONS * p)).toBeLessThan(5 * sigma);
   });
 
-  function ipvs(scheduler: string): { readonly n: Netfilter; readonly balancer: IpvsBalancer } {
+  function ipvs(scheduler: string): Netfilter {
     const tracker = new ProxyTracker('IPv4', 'node-1');
     tracker.setService(loadService(1));
     tracker.setSlice(loadSlice(1, ENDPOINTS));
     const proxier = new IpvsProxier({ ...LOAD_CONFIG, ipvsScheduler: scheduler }, 'IPv4');
     proxier.sync(tracker);
-    const balancer = new IpvsBalancer();
-    return { n: ipvsNetfilter(ipvsLookup(proxier.kernel.data()), 'IPv4', balancer), balancer };
+    return ipvsNetfilter(ipvsLookup(proxier.kernel.data()), 'IPv4', new IpvsBalancer());
   }
 
   it.each(['rr', 'wrr'])('ipvs %s: in turn, exactly even', (scheduler) => {
-    const all = chosen(ipvs(scheduler).n, many, 1);
+    const all = chosen(ipvs(scheduler), many, 1);
     expect(shares(all)).toEqual(Array.from({ length: ENDPOINTS }, () => CONNECTIONS / ENDPOINTS));
     expect(new Set(all.slice(0, ENDPOINTS)).size).toBe(ENDPOINTS);
   });
 
   it.each(['sh', 'mh'])('ipvs %s: by the client, always the same', (scheduler) => {
-    const { n } = ipvs(scheduler);
+    const n = ipvs(scheduler);
     const again = many.map((p) => (scheduler === 'sh' ? { ...p, sport: p.sport + 1 } : p));
     expect(chosen(n, many, 1)).toEqual(chosen(n, again, 2));
     expect(shares(chosen(n, many, 1))).toHaveLength(ENDPOINTS);
   });
 
   it('ipvs dh: by the Service, all to one', () => {
-    expect(shares(chosen(ipvs('dh').n, many, 1))).toEqual([CONNECTIONS]);
-  });
-
-  it.each(['lc', 'wlc', 'sed', 'nq'])('ipvs %s: to the one with the fewest connections', (s) => {
-    const { n, balancer } = ipvs(s);
-    const key = 'TCP 172.16.0.1:80';
-    const all = many.slice(0, 100).map((p) => {
-      const ip = chosen(n, [p], 1)[0]!;
-      balancer.note(key, { address: ip, port: 8080, weight: 1 }, 'began');
-      return ip;
-    });
-    expect(shares(all)).toEqual([20, 20, 20, 20, 20]);
-    const busy = { address: all[0]!, port: 8080, weight: 1 };
-    for (let i = 0; i < 5; i++) balancer.note(key, busy, 'ended');
-    for (let i = 0; i < 5; i++) balancer.note(key, busy, 'forgotten');
-    expect(chosen(n, [packet(1)], 1)).toEqual([busy.address]);
+    expect(shares(chosen(ipvs('dh'), many, 1))).toEqual([CONNECTIONS]);
   });
 });

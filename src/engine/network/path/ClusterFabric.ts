@@ -14,7 +14,7 @@ function networkOf(ip: string, bits: number): number {
 export class ClusterFabric implements Fabric {
   readonly listeners: ClientListener[] = [];
   readonly #podNetwork: () => string;
-  readonly #machines: () => readonly NetMachine[];
+  readonly machines: () => readonly NetMachine[];
   readonly #wire: Fabric['wire'];
   readonly #gateway: (p: Tuple) => string | undefined;
   #byName = new Map<string, NetMachine>();
@@ -30,7 +30,7 @@ export class ClusterFabric implements Fabric {
     gateway: (p: Tuple) => string | undefined,
   ) {
     this.#podNetwork = podNetwork;
-    this.#machines = machines;
+    this.machines = machines;
     this.#wire = wire;
     this.#gateway = gateway;
   }
@@ -82,7 +82,7 @@ export class ClusterFabric implements Fabric {
 
   #look(): void {
     this.forget();
-    for (const m of this.#machines()) {
+    for (const m of this.machines()) {
       this.#byName.set(m.name, m);
       this.#byIP.set(m.ip, m);
       const [base = '', bits = ''] = m.cni.state.podCIDR.split('/');

@@ -27,6 +27,7 @@ export interface Fabric {
   /** The range of all Pods; packets that leave it are masqueraded with the node's address. */
   readonly podNetwork: string;
   readonly listeners: readonly ClientListener[];
+  machines(): readonly NetMachine[];
   byName(machine: string): NetMachine | undefined;
   byNodeIP(ip: string): NetMachine | undefined;
   /** Returns the machine whose Pod range holds an address. */

@@ -1,5 +1,11 @@
 import type { Tuple } from '../kernel/Conntrack.ts';
 
+/** net.ipv4.ip_default_ttl */
+export const DEFAULT_TTL = 64;
+
+/** Why a node does not route a packet: the `what` of its last hop. */
+export type RoutingFailure = 'TTL exceeded' | 'ip_forward=0';
+
 /** A rule that a packet matched on its way. */
 export interface HopRule {
   readonly table: string;
@@ -15,12 +21,14 @@ export interface Hop {
   readonly at: number;
   readonly costUs: number;
   readonly machine: string;
-  /** `veth`, `bridge`, `wire`, `conntrack`, a hook such as `PREROUTING`, or `socket`. */
+  /** `veth`, `route`, `wire`, `conntrack`, a hook such as `PREROUTING`, or `socket`. */
   readonly place: string;
   /** The action: `DNAT`, `MASQUERADE`, `route`, `ACCEPT`, `REJECT`, `DROP`, `NAT` … */
   readonly what: string;
   /** Addresses after this hop. */
   readonly packet: Tuple;
+  /** The time to live after this hop. */
+  readonly ttl: number;
   /** Number of rules evaluated. */
   readonly walked: number;
   readonly rules: readonly HopRule[];
@@ -36,7 +44,7 @@ export type End =
   | { readonly end: 'outside' }
   /** A rule refused it with an ICMP error. */
   | { readonly end: 'rejected'; readonly machine: string }
-  /** A rule, or a full connection table, dropped it. */
+  /** A rule, a full connection table or a `RoutingFailure` dropped it. */
   | { readonly end: 'dropped'; readonly machine: string }
   /** No Pod in the node's range has this address, so ARP gets no reply. */
   | { readonly end: 'unreachable'; readonly machine: string }
@@ -53,6 +61,8 @@ export interface Flight {
   readonly end: End;
   /** The addresses on arrival. */
   readonly packet: Tuple;
+  /** The addresses at the bridge of the sending Pod, if PREROUTING has changed them there. */
+  readonly atBridge?: Tuple | undefined;
 }
 
 /** The body of a packet's trace row. Only packets that a command caused have their `payload`. */

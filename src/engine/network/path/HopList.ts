@@ -3,7 +3,7 @@ import type { Tuple } from '../kernel/Conntrack.ts';
 import { withDestination } from '../kernel/Conntrack.ts';
 import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
 import type { HookResult, RuleHit } from '../netfilter/Netfilter.ts';
-import type { End, Flight, Hop, HopRule } from './Flight.ts';
+import type { End, Flight, Hop, HopRule, RoutingFailure } from './Flight.ts';
 
 /** The hop costs of one connection in µs, drawn once per connection. */
 export interface HopCosts {
@@ -28,11 +28,15 @@ function decision(r: HookResult): string {
 
 /** Collects the hops of a packet. */
 export class HopList {
+  /** The packet's time to live now. */
+  ttl: number;
+  atBridge: Flight['atBridge'];
   readonly #costs: HopCosts;
   readonly #hops: Hop[] = [];
   #at = 0;
 
-  constructor(costs: HopCosts) {
+  constructor(costs: HopCosts, ttl: number) {
+    this.ttl = ttl;
     this.#costs = costs;
   }
 
@@ -50,6 +54,10 @@ export class HopList {
 
   full(machine: string, packet: Tuple): void {
     this.#add({ machine, place: 'conntrack', what: 'table full', packet, costUs: 0 });
+  }
+
+  notRouted(machine: string, packet: Tuple, what: RoutingFailure): void {
+    this.#add({ machine, place: 'route', what, packet, costUs: 0 });
   }
 
   /** Records each hook's result for a new connection. */
@@ -100,12 +108,24 @@ export class HopList {
   }
 
   end(end: End, packet: Tuple): Flight {
-    return { hops: this.#hops, us: Math.round(this.#at), end, packet };
+    return { hops: this.#hops, us: Math.round(this.#at), end, packet, atBridge: this.atBridge };
   }
 
-  #add(h: Omit<Hop, 'at' | 'walked' | 'rules'> & Partial<Pick<Hop, 'walked' | 'rules'>>): void {
+  #add(
+    h: Omit<Hop, 'at' | 'ttl' | 'walked' | 'rules'> & Partial<Pick<Hop, 'walked' | 'rules'>>,
+  ): void {
     const { machine, place, what, packet, costUs, walked = 0, rules = NO_RULES } = h;
-    this.#hops.push({ walked, rules, machine, place, what, packet, costUs, at: this.#at });
+    this.#hops.push({
+      walked,
+      rules,
+      machine,
+      place,
+      what,
+      packet,
+      costUs,
+      at: this.#at,
+      ttl: this.ttl,
+    });
     this.#at += costUs;
   }
 }

@@ -10,6 +10,8 @@ import { SECOND } from '../../sim/time.ts';
 import type { Fabric, NetMachine } from './Fabric.ts';
 import { OUTSIDE } from './Fabric.ts';
 import type { End, Flight } from './Flight.ts';
+import { DEFAULT_TTL } from './Flight.ts';
+import { forwarding, isOnBridge } from './forwarding.ts';
 import { HopList } from './HopList.ts';
 import type { HopCosts } from './HopList.ts';
 import { withHostPorts } from '../cni/portmap.ts';
@@ -29,7 +31,7 @@ const INTERFACES: Readonly<Record<Origin['from'], string>> = {
   outside: 'eth0',
 };
 
-/** Maximum number of machines that a packet passes. Models: its time to live, much shorter */
+/** Maximum number of machines that a packet passes. It ends a loop before the time to live does. */
 const MACHINES_MAX = 8;
 
 /** Models: linux nf_nat_core.c, which tries 128 ports */
@@ -55,18 +57,18 @@ function stateAfter(flag: Flag, t: Tracked, now: number): ConnState {
   const { original, state, since } = t.connection;
   if (isDatagram(original)) {
     if (!t.reply && state === 'UNREPLIED') return state;
-    return now - since > UDP_STREAM_US ? 'ASSURED' : 'REPLIED';
+    return original.protocol === 'udp' && now - since > UDP_STREAM_US ? 'ASSURED' : 'REPLIED';
   }
   if (flag === 'reset') return 'CLOSE';
   if (flag === 'close') return 'TIME_WAIT';
   return t.reply || t.connection.state !== 'SYN_SENT' ? 'ESTABLISHED' : 'SYN_SENT';
 }
 
-interface KnownPassage {
-  readonly inInterface: string;
-  readonly flag: Flag;
-  readonly known: Tracked;
-  readonly hops: HopList;
+/** What the rules, or a connection's entry, make of a packet. */
+interface Decision {
+  readonly judged: NodeJudgement;
+  readonly out: Tuple;
+  readonly isVirtual: boolean;
 }
 
 interface Passage {
@@ -77,6 +79,8 @@ interface Passage {
 
 /** Moves packets through the kernels on their path, using the kernels' current state. */
 export class Walker {
+  /** A capture runs on a machine that a packet has passed. */
+  isWatched = false;
   readonly #fabric: Fabric;
   readonly #prng: Prng;
   readonly #now: number;
@@ -90,8 +94,8 @@ export class Walker {
   }
 
   /** Returns the path of one packet, from its sender to its outcome. */
-  fly(origin: Origin, sent: Tuple, flag: Flag): Flight {
-    const hops = new HopList(this.#costs);
+  fly(origin: Origin, sent: Tuple, flag: Flag, ttl = DEFAULT_TTL): Flight {
+    const hops = new HopList(this.#costs, ttl);
     let packet = sent;
     let m = origin.from === 'outside' ? this.#entry(sent) : this.#fabric.byName(origin.machine);
     if (origin.from === 'outside') {
@@ -126,6 +130,7 @@ export class Walker {
   #withinPod(m: NetMachine, p: Tuple, hops: HopList): Flight | undefined {
     const loopback = [p.src, p.dst].find((ip) => ip.startsWith('127.'));
     if (p.dst !== p.src && loopback === undefined) return undefined;
+    this.isWatched ||= m.kernel.state.captures.length > 0;
     hops.socket(m.name, p);
     const uid = m.cni.ownerOf(loopback === p.src ? p.dst : p.src) ?? '';
     return hops.end({ end: 'pod', machine: m.name, uid }, p);
@@ -162,16 +167,24 @@ export class Walker {
   /**
    * Passes a packet through one kernel: a known connection by its entry, a new one by the rules.
    */
-  #pass(m: NetMachine, p: Tuple, { inInterface, flag, hops }: Passage): Passed {
+  #pass(m: NetMachine, p: Tuple, passage: Passage): Passed {
+    const { inInterface, flag, hops } = passage;
+    const { captures, bridgeNetfilter } = m.kernel.state;
+    this.isWatched ||= captures.length > 0;
+    if (!bridgeNetfilter && inInterface === 'cni0' && isOnBridge(m, p.dst))
+      return { packet: p, end: 'FORWARD' };
     m.kernel.touched();
     const known = m.kernel.conntrack.find(p, this.#now);
     if (known && !(flag === 'open' && m.kernel.conntrack.reopened(known))) {
-      return this.#passKnown(m, p, { inInterface, flag, known, hops });
+      return this.#passKnown(m, p, known, passage);
     }
     const state = flag === 'open' ? 'NEW' : 'INVALID';
     const judged = this.#judge(m, p, inInterface, state);
     const leaves = this.#leavesPodNetwork(m, p, inInterface, judged);
     const out = this.#translated(m, p, judged, leaves);
+    const isVirtual = judged.steps.some((s) => s.result.by?.table === 'ipvs');
+    if (!this.#forwards(m, p, { judged, out, isVirtual }, passage))
+      return { packet: p, end: 'DROP' };
     const unmasked = withSource(out, p.src, p.sport);
     hops.judged(m.name, judged, p, leaves ? unmasked : out);
     if (leaves) hops.leftPodNetwork(m.name, m.cni.state.podCIDR, this.#fabric.podNetwork, out);
@@ -180,17 +193,36 @@ export class Walker {
     const forwarded = judged.end === 'FORWARD' && inInterface !== '';
     if (forwarded && this.#isRefused(m, unmasked, hops)) {
       // IPVS has its own table, in which the connection stays although its packet is dropped.
-      if (judged.steps.some((s) => s.result.by?.table === 'ipvs'))
-        m.kernel.conntrack.confirm(p, reversed(out), this.#now);
+      if (isVirtual) m.kernel.conntrack.confirm(p, reversed(out), this.#now, true);
       return { packet: p, end: 'DROP' };
     }
     const confirmed =
-      state === 'INVALID' || m.kernel.conntrack.confirm(p, reversed(out), this.#now);
+      state === 'INVALID' || m.kernel.conntrack.confirm(p, reversed(out), this.#now, isVirtual);
     if (!confirmed) {
       hops.full(m.name, p);
       return { packet: p, end: 'DROP' };
     }
     return { packet: out, end: judged.end };
+  }
+
+  /** Takes a received packet through the routing decision. Returns false if it ends there. */
+  #forwards(
+    m: NetMachine,
+    p: Tuple,
+    { judged, out, isVirtual }: Decision,
+    { inInterface, hops }: Passage,
+  ): boolean {
+    if (inInterface === '') return true;
+    const isFromPod = inInterface === 'cni0';
+    const routed = isVirtual || out.dst === p.dst ? p : withSource(out, p.src, p.sport);
+    if (isFromPod && routed !== p && m.kernel.state.bridgeNetfilter) hops.atBridge = routed;
+    if (judged.end !== 'FORWARD' && judged.steps.at(-1)!.hook !== 'FORWARD') return true;
+    const how = forwarding(m, { isFromPod, asked: p.dst, dst: out.dst, isVirtual, ttl: hops.ttl });
+    if (how === 'routed') hops.ttl--;
+    if (how === 'routed' || how === 'switched') return true;
+    hops.judged(m.name, { ...judged, steps: judged.steps.slice(0, 1) }, p, routed);
+    hops.notRouted(m.name, routed, how);
+    return false;
   }
 
   /** Whether NetworkPolicies drop what is forwarded. A node always reaches its own Pods. */
@@ -200,14 +232,16 @@ export class Walker {
     return verdicts.some((v) => v.allowedBy === undefined);
   }
 
-  #passKnown(m: NetMachine, p: Tuple, { inInterface, flag, known, hops }: KnownPassage): Passed {
+  #passKnown(m: NetMachine, p: Tuple, known: Tracked, passage: Passage): Passed {
+    const { inInterface, flag, hops } = passage;
     const c: Connection = known.connection;
     const out = reversed(known.reply ? c.original : c.reply);
     const state = stateAfter(flag, known, this.#now);
     m.kernel.conntrack.note(c, state, this.#now);
-    const isOver = state === 'CLOSE' || state === 'TIME_WAIT';
-    if (isOver && c.state !== state) m.kernel.balancer.over(c.original, c.reply);
     const judged = this.#judge(m, withSource(out, p.src, out.sport), inInterface, 'ESTABLISHED');
+    const isVirtual = !known.reply && c.isVirtual === true;
+    if (!this.#forwards(m, p, { judged, out, isVirtual }, passage))
+      return { packet: p, end: 'DROP' };
     hops.tracked(m.name, judged, p, out);
     // Until it has an answer, a connection is new for the policies.
     const isNew = (state === 'SYN_SENT' || state === 'UNREPLIED') && flag === 'open';

@@ -1,6 +1,7 @@
 import type { Actor } from '../../sim/Actor.ts';
 import type { StepName, Steps } from '../../sim/Steps.ts';
 import type { TraceKind } from '../../sim/Trace.ts';
+import { offerToCaptures } from '../capture/capturing.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { Fabric } from '../path/Fabric.ts';
 import { OUTSIDE } from '../path/Fabric.ts';
@@ -15,6 +16,7 @@ export interface Outgoing {
   readonly packet: Tuple;
   readonly flag: Flag;
   readonly costs: HopCosts;
+  readonly ttl?: number | undefined;
   /**
    * Label in the trace and on the page: `SYN`, `SYN-ACK`, `GET`,
    * `A? web.default.svc.cluster.local`.
@@ -51,12 +53,9 @@ export class Sender {
   /** Sends a packet. On delivery, calls the receiving kernel's `what` with `arrived(flight)`. */
   send<K extends StepName>(o: Outgoing, what: K, arrived: (f: Flight) => Steps[K]): Flight {
     const { sim } = this.#actor;
-    const flight = new Walker(this.#fabric, sim.prng, sim.now, o.costs).fly(
-      o.origin,
-      o.packet,
-      o.flag,
-    );
-    const { hops, us, end, packet } = flight;
+    const walker = new Walker(this.#fabric, sim.prng, sim.now, o.costs);
+    const flight = walker.fly(o.origin, o.packet, o.flag, o.ttl);
+    const { hops, us, end, packet, atBridge } = flight;
     const machine = end.end === 'outside' ? OUTSIDE : end.machine;
     const to = this.kernelOf(machine) ?? this.#actor;
     const got = end.end === 'pod' || end.end === 'host' || end.end === 'outside';
@@ -65,9 +64,11 @@ export class Sender {
     const seq = got ? sim.schedule(to, at, what, payload) : sim.current.seq;
     const kind: TraceKind = got || end.end === 'rejected' ? 'packet' : 'lost';
     const { cause, root } = sim;
-    const body: RecordedFlight = root === 0 ? flight : { hops, us, end, packet, payload };
+    const body: RecordedFlight = root === 0 ? flight : { hops, us, end, packet, atBridge, payload };
     const info = { kind, verb: o.verb, object: textOf(o.packet), body };
     sim.trace.add({ seq, cause, root, from: this.#actor.id, to: to.id }, sim.now, at, info);
+    if (walker.isWatched)
+      offerToCaptures(this.#fabric, flight, { ...(payload as object), ...o }, sim.now);
     return flight;
   }
 }

@@ -8,6 +8,7 @@ import type { Kernel } from '../kernel/Kernel.ts';
 import { SERVE_US } from '../latency/responseTime.ts';
 import type { Flag, Origin } from '../path/Walker.ts';
 import { isClientHello, serverHello, UNKNOWN_CERTIFICATE } from '../tls/handshake.ts';
+import { componentSockets } from './componentSockets.ts';
 import { afterAnswer } from './messages.ts';
 import type {
   Answering,
@@ -28,13 +29,9 @@ import { asContained } from '../../startup/OwnContainer.ts';
 const INGRESS_CONTROLLER = 'nginx-ingress-controller';
 const GATEWAY_PROXY = 'gateway-proxy';
 
-/** Ports of a machine's own programs, by program. All of them use TLS. */
-const HOST_PORTS: Readonly<Record<number, string>> = {
-  2379: 'etcd',
-  10_250: 'kubelet',
-};
-
 const NO_HTTPS = { status: 501, server: '', body: 'not modelled: HTTPS to this port\n' };
+
+const NO_PAGES = { ...NO_HTTPS, body: 'not modelled: the pages of this port\n' };
 
 const GREETED = { status: 0, server: '', body: '', staysOpen: true };
 
@@ -116,11 +113,13 @@ export class Sockets implements Part {
 
   #listens(to: SocketOf, packet: Arrived['packet']): boolean {
     if (this.#servers()?.listener(to, packet) !== undefined) return true;
-    if (this.#healthPage(to, packet, '')) return true;
-    if (to === 'host' && this.#apiServerAt(packet)) return true;
-    const program = to === 'host' ? HOST_PORTS[packet.dport] : undefined;
-    if (program === undefined) return false;
-    return this.#actor.sim.find(`${this.#actor.machine}/${program}`)?.up ?? false;
+    return to === 'host' && this.#componentAt(packet) !== undefined;
+  }
+
+  #componentAt({ dst, dport }: Arrived['packet']) {
+    return componentSockets(this.#actor).find(
+      ({ host, port }) => port === dport && (host === '0.0.0.0' || host === dst),
+    );
   }
 
   /** Returns the answer of the kubelet's health server, which listens on the loopback address. */
@@ -133,12 +132,10 @@ export class Sockets implements Part {
   }
 
   /** Returns the machine's API server if it listens at a packet's destination. */
-  #apiServerAt({ dst, dport }: Arrived['packet']): Actor | undefined {
-    const server = this.#actor.sim.find(`${this.#actor.machine}/kube-apiserver`);
-    const { host, port } = asContained(server)?.socket ?? {};
-    return server?.up && port === dport && (host === '0.0.0.0' || host === dst)
-      ? server
-      : undefined;
+  #apiServerAt(packet: Arrived['packet']): Actor | undefined {
+    const { sim, machine } = this.#actor;
+    const program = this.#componentAt(packet)?.program;
+    return program === 'kube-apiserver' ? sim.find(`${machine}/${program}`) : undefined;
   }
 
   /** Passes a packet to the node process that listens on its port; returns false without one. */
@@ -151,7 +148,11 @@ export class Sockets implements Part {
 
   #syn(a: Arrived): void {
     if (a.packet.protocol === 'icmp') {
-      this.#back(a, { flag: 'answer', verb: 'echo reply', what: 'clients.opened' }, {});
+      this.#back(
+        a,
+        { flag: 'answer', verb: 'echo reply', what: 'clients.opened' },
+        { echo: a.echo },
+      );
       return;
     }
     if (this.#handed(a, 'ports.accepted')) {
@@ -187,6 +188,8 @@ export class Sockets implements Part {
       const api = a.tls && this.#apiServerAt(a.packet);
       const health = this.#healthPage(a.to, a.packet, a.path);
       if (health) this.#after(SERVE_US, { ...a, response: health });
+      else if (this.#componentAt(a.packet)?.isPlain)
+        this.#after(SERVE_US, { ...a, response: NO_PAGES });
       else if (isClientHello(a)) {
         const pem = api ? asContained(api)?.certificate : undefined;
         const response = serverHello(pem ? { pem } : UNKNOWN_CERTIFICATE);
@@ -302,7 +305,11 @@ export class Sockets implements Part {
     const f = this.#sender.send(
       { origin, packet: reversed(a.packet), flag, costs, verb },
       what,
-      (x): Returned => ({ ...returned, from: x.packet.src }),
+      (x): Returned => ({
+        ...returned,
+        from: x.packet.src,
+        ...(more.echo && { ttl: x.hops.at(-1)!.ttl }),
+      }),
     );
     if (!RESENT.has(what) || hasArrived(f)) return;
     const wait = resendUs(tries);

@@ -20,11 +20,19 @@ export interface ClientRef {
 /** The owner of the receiving socket: a Pod's uid, or `host` for the machine. */
 export type SocketOf = string;
 
+/** The content of an echo request, which its reply repeats. */
+export interface Echo {
+  readonly sequence: number;
+  /** The length of the ICMP message. */
+  readonly bytes: number;
+}
+
 /** A packet that has arrived at a machine, for its part `sockets`. */
 export interface Arrived {
   readonly packet: Tuple;
   readonly to: SocketOf;
   readonly client: ClientRef;
+  readonly echo?: Echo;
 }
 
 /** Returns the connection in its next round, after the client has received a response. */
@@ -67,6 +75,9 @@ export interface Returned {
   readonly round: number;
   /** Source address of the response; absent for an error from a kernel. */
   readonly from?: string;
+  readonly echo?: Echo;
+  /** The time to live with which an echo reply has arrived. */
+  readonly ttl?: number;
   readonly response?: HttpResponse;
   readonly question?: DnsQuestion;
   readonly answer?: DnsAnswer;

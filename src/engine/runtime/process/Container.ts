@@ -1,6 +1,7 @@
+import type { NetworkNamespace } from '../../network/interfaces/NetworkNamespace.ts';
 import type { NetAccess } from '../../network/client/tools/NetAccess.ts';
 import type { LoadRequest } from '../../network/load/parseFortio.ts';
-import type { Command, Launch, ProgramHost, Server, Start } from '../programs/Program.ts';
+import type { Command, Launch, ProgramHost, Start } from '../programs/Program.ts';
 
 /** What tools use of the container in which they run. */
 export interface Container extends NetAccess {
@@ -18,8 +19,7 @@ export interface Container extends NetAccess {
   report(pid: number, feature: string): void;
   /** Starts a load test. The process is resumed with its `Finding`. */
   startLoad(pid: number, request: LoadRequest): void;
-  /** Returns the servers of all containers of the Pod. */
-  podServers(): readonly Server[];
+  networkNamespace(): NetworkNamespace;
   /** Sends SIGTERM to a main process that runs without the interpreter. */
   terminateMain(): void;
 }

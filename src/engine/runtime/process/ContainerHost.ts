@@ -1,5 +1,5 @@
 import { STAND_IN_NOTE } from '../../api/core/pod/standIn.ts';
-import type { TaskRequest } from '../../network/client/NetRequest.ts';
+import type { KernelRequest } from '../../network/client/NetRequest.ts';
 import type { Listening } from '../../network/client/tools/NetAccess.ts';
 import { resolverConfig } from '../../network/dns/ResolverConfig.ts';
 import type { KernelActor } from '../../network/kernel/KernelActor.ts';
@@ -12,10 +12,12 @@ import type { PidNamespace, Stream, SystemHost } from '../../shell/SystemHost.ts
 import type { Tool } from '../../shell/Tool.ts';
 import { ToolError } from '../../shell/ToolError.ts';
 import type { Actor } from '../../sim/Actor.ts';
-import type { Command, Launch, ProgramHost, Server } from '../programs/Program.ts';
+import type { Command, Launch, ProgramHost } from '../programs/Program.ts';
 import type { Output } from '../containerLog.ts';
 import { LINES_MAX } from '../containerLog.ts';
 import type { ExecCall } from '../Cri.ts';
+import type { NetworkNamespace } from '../../network/interfaces/NetworkNamespace.ts';
+import { networkNamespace } from '../networkNamespace.ts';
 import type { Programs } from '../Programs.ts';
 import type { RuntimeProcesses } from './pidNamespace.ts';
 import { CGROUP_ROOT, oomScoreAdjustment } from '../usage/cgroupFiles.ts';
@@ -229,18 +231,20 @@ export class ContainerHost implements SystemHost, Container {
     return this.#parts.runtime.programs.serve({ container: this.#id, pid }, server);
   }
 
-  podServers(): readonly Server[] {
-    const { runtime } = this.#parts;
-    return runtime
-      .pod(this.facts.spec.podUid)
-      .containers.flatMap((c) => runtime.programs.serversOf(c.id));
+  networkNamespace(): NetworkNamespace {
+    const { ip, spec } = this.facts;
+    return networkNamespace(
+      this.#kernel(),
+      ip,
+      this.#parts.runtime.programs.serversIn(spec.podUid),
+    );
   }
 
   terminateMain(): void {
     this.#parts.runtime.processes.signal(this.#id, 1, 'TERM');
   }
 
-  send(pid: number, request: TaskRequest): void {
+  send(pid: number, request: KernelRequest): void {
     this.endTask(pid);
     const origin = this.#origin(pid);
     const isKept = request.kind === 'dial' && request.keep;

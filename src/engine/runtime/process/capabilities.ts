@@ -40,12 +40,18 @@ export function privilegeLines(spec: NewContainer): string {
 /** For a tool: a capability, and the error of a call that needs it. */
 const NEEDS = new Map<string, readonly [string, (c: ToolContext) => string | false]>([
   ['chown', ['CHOWN', (c) => c.user.uid === 0 && `${c.args.at(-1)}: Operation not permitted`]],
+  [
+    'tcpdump',
+    ['NET_RAW', () => "You don't have permission to perform this capture on that device"],
+  ],
   ['date', ['SYS_TIME', (c) => c.args.includes('-s') && "can't set date: Operation not permitted"]],
   [
     'ip',
     [
       'NET_ADMIN',
-      (c) => /^(add|del|set)/.test(c.args[1] ?? '') && 'RTNETLINK answers: Operation not permitted',
+      (c) =>
+        /^(add|del|set)/.test(c.args.filter((arg) => !arg.startsWith('-'))[1] ?? '') &&
+        'RTNETLINK answers: Operation not permitted',
     ],
   ],
 ]);

@@ -3,6 +3,7 @@ import { lookupTool, oldNslookup } from '../../network/client/tools/lookupTools.
 import { internetTarget } from '../../network/client/tools/NetAccess.ts';
 import { netcat } from '../../network/client/tools/netcat/netcat.ts';
 import { NET_TOOLS } from '../../network/client/tools/netTools.ts';
+import { ping } from '../../network/client/tools/ping.ts';
 import { parseFortio } from '../../network/load/parseFortio.ts';
 import { baseName } from '../../shell/paths.ts';
 import type { Tool } from '../../shell/Tool.ts';
@@ -14,7 +15,7 @@ import { AGNHOST_NETWORK_TOOLS } from './agnhost/networkTools.ts';
 import { withCapabilityCheck } from './capabilities.ts';
 import type { Container } from './Container.ts';
 import { hasUnmodelledProgram, imageHasTool, UNMODELLED_TOOLS, usesBusybox } from './imageTools.ts';
-import { ifconfig, ip, netstat } from './interfaceTools.ts';
+import { INTERFACE_TOOLS } from './interfaceTools.ts';
 import { packageManager } from './packageManager.ts';
 import { MAIN_PROCESS, mainProcess, programTool } from './programTool.ts';
 import { stress } from './stress.ts';
@@ -56,6 +57,9 @@ const nc: ToolFactory = (container) => {
   return netcat(container, { program, isAlpine: image.base === 'alpine' });
 };
 
+const imagePing: ToolFactory = (container) =>
+  ping(container, [...container.facts.image.tools, ...container.installed].includes('ping'));
+
 const busybox: Tool = (c) => {
   const { operands } = parseOptions(c.args, '+');
   if (operands.length === 0) throw new NotModelled('the list of applets; see ls /bin');
@@ -69,6 +73,7 @@ const unmodelled: Tool = (c) => {
 const FACTORIES = new Map<string, ToolFactory>([
   ...[...UNMODELLED_TOOLS].map((name) => [name, () => unmodelled] as const),
   ...NET_TOOLS,
+  ...INTERFACE_TOOLS,
   ...['apt', 'apt-get', 'apk', 'yum', 'dnf', 'microdnf'].map(
     (name) => [name, packageManager] as const,
   ),
@@ -76,10 +81,7 @@ const FACTORIES = new Map<string, ToolFactory>([
     fortio,
     nslookup,
     nc,
-    ip,
-    ifconfig,
-    netstat,
-    ss: netstat,
+    ping: imagePing,
     sysctl,
     kubectl: kubectlTool,
   }),

@@ -16,7 +16,7 @@ const ONLY_BUSYBOX =
 
 /** Programs that an image has only if the catalogue lists them or a package has added them. */
 const OPTIONAL =
-  names(`bash jq envsubst column uuidgen curl dig host ss redis-cli psql pg_isready mysql
+  names(`bash jq envsubst column uuidgen curl dig host ss bridge redis-cli psql pg_isready mysql
   mysqladmin mariadb mariadb-admin stress stress-ng fortio tcpdump iperf iperf3 nmap iptables socat vim
   nano git openssl htop kubectl ncat nc.traditional`);
 
@@ -30,7 +30,7 @@ const COMPANIONS: Readonly<Record<string, ReadonlySet<string>>> = {
   curl: names('openssl'),
   mysql: names('mysqladmin'),
   mariadb: names('mariadb-admin'),
-  fortio: names('ss jq ncat tcpdump iperf iperf3 nmap iptables socat vim'),
+  fortio: names('ss bridge jq ncat tcpdump iperf iperf3 nmap iptables socat vim'),
 };
 
 const OF_BASES = new Map<string, readonly Image['base'][]>([
@@ -47,8 +47,8 @@ const OF_BASES = new Map<string, readonly Image['base'][]>([
 
 /** Programs that real images have and that are not modelled. */
 export const UNMODELLED_TOOLS =
-  names(`service uptime vmstat route arp traceroute vi vim nano strings unzip crond crontab lsof pstree
-  time usermod tcpdump iperf iperf3 nmap iptables socat rpm dpkg apt-cache lscpu lsblk findmnt git openssl htop
+  names(`service uptime vmstat vi vim nano strings unzip crond crontab lsof pstree
+  time usermod iperf iperf3 nmap iptables socat rpm dpkg apt-cache lscpu lsblk findmnt git openssl htop
   nc.traditional ${UNMODELLED_PROGRAMS.join(' ')}`);
 
 const UTIL_LINUX =

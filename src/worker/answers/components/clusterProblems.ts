@@ -4,6 +4,7 @@ import { ailmentsOf } from '../../simulated/ailments.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';
 import { Diagnosis } from '../diagnosis/Diagnosis.ts';
 import { ailingPods, componentFindings } from './componentFindings.ts';
+import { kernelFindings } from './kernelFindings.ts';
 
 /** Returns the problems of a simulated cluster: those of its own programs, then those of its objects. */
 export function clusterProblems(
@@ -19,7 +20,7 @@ export function clusterProblems(
   const others = diagnosis
     .findings()
     .filter((f) => !isExpected(f) && !f.pods.some((pod) => explained.has(pod)));
-  return [...componentFindings(cluster, ailments), ...others];
+  return [...componentFindings(cluster, ailments), ...kernelFindings(cluster), ...others];
 }
 
 /** Returns them unless it would be a large cluster's first diagnosis. */

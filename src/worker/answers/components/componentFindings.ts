@@ -25,7 +25,8 @@ interface Report extends Pick<Finding, 'id' | 'says'> {
 const LOG_MAX = 200;
 const NOT_RUNNING = { en: 'does not run', ko: '실행되고 있지 않습니다' };
 
-function typed(line: string, en: string, ko: string): Action {
+/** Returns a button that types a command into the terminal. */
+export function typed(line: string, en: string, ko: string): Action {
   return { button: { en, ko }, remedy: { do: 'type', line } };
 }
 
@@ -129,7 +130,8 @@ export function ailingPods(ailments: readonly Ailment[]): readonly string[] {
   return ailments.flatMap(({ failure }) => (failure?.pod ? `Pod/${failure.pod}` : []));
 }
 
-function findingOf(at: string, pods: readonly string[], report: Report): Finding {
+/** Returns the finding for a process, such as `cp-1/etcd`. */
+export function findingOf(at: string, pods: readonly string[], report: Report): Finding {
   const { id, says, action, place, log } = report;
   return {
     id,

@@ -263,6 +263,11 @@ export class StopReader {
       const field = !server.loopback && targetPort && { field: targetPort };
       return void this.stops.push({ ...stop, ...field, code, last: true });
     }
+    const hop = synOf(c).hops.at(-1);
+    if (hop?.place === 'route') {
+      const params = { ...stop.params, node: hop.machine };
+      return void this.stops.push({ ...stop, params, code: 'pod.notForwarded', last: true });
+    }
     if (end !== 'accepted') return void this.stops.push({ ...stop, code: 'pod.gone', last: true });
     if (!isAccepted(c) || !this.#add(tlsStop(this.#parties, server, c))) return;
     this.served.push(served);

@@ -3,6 +3,8 @@ import type { Stop, StopCode } from '../../../protocol/journey.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import type { ServiceAddressKind } from '../../../protocol/requestPath.ts';
 import type { Connection } from '../../simulated/connections.ts';
+import { metDrainingServer } from '../../simulated/metDrainingServer.ts';
+import { synOf } from '../path/requestPaths.ts';
 import { isHeadless } from '../path/pathSetting.ts';
 import type { Call } from './calls.ts';
 import type { Parties, Server } from './Parties.ts';
@@ -53,9 +55,10 @@ interface Translation {
 /** Returns what a Service did with a connection to one of its addresses. `server` is the Pod that it chose. */
 export function translationOf(
   parties: Parties,
-  { sent }: Connection,
+  connection: Connection,
   server: Server | undefined,
 ): Translation | undefined {
+  const { sent } = connection;
   const found = parties.serviceAt(sent);
   if (!found) return undefined;
   const { service, by } = found;
@@ -80,6 +83,7 @@ export function translationOf(
     return { stop, targetPort: { object: stop.at, path: ['spec', 'ports', i, 'targetPort'] } };
   }
   if (count === 0) return failure('service.empty', 'selector');
+  if (metDrainingServer(synOf(connection))) return failure('service.draining', 'selector');
   const policy = by === 'ClusterIP' ? 'internalTrafficPolicy' : 'externalTrafficPolicy';
   if (service.spec?.[policy] === 'Local') return failure('service.notLocal', policy);
   return failure('service.noRules', 'ports');

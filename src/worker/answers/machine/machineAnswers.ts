@@ -1,6 +1,9 @@
 import { controlPlanePods } from '../../../engine/bootstrap/controlPlanePods.ts';
 import { KUBERNETES_VERSION } from '../../../engine/api/release.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
+import { KERNEL_SWITCHES } from '../../../engine/network/kernel/kernelSwitches.ts';
+import { fileNode } from '../../../engine/shell/fileNodes.ts';
+import { sysctlPath } from '../../../engine/shell/kernelParameters.ts';
 import { imageId } from '../../../engine/runtime/images/imageName.ts';
 import { systemdOf } from '../../../engine/machine/systemd/startProcesses.ts';
 import type { JournalLine } from '../../../engine/startup/Unit.ts';
@@ -23,6 +26,14 @@ function runtimeOf(cluster: Cluster, node: string): Containerd | undefined {
 
 function staticState({ sim }: Cluster, node: string): StaticPods['state'] | undefined {
   return (sim.find(`${node}/kubelet`)?.parts.get('static') as StaticPods | undefined)?.state;
+}
+
+function switchFiles({ fabric }: Cluster, node: string): MachineView['files'] {
+  const { state } = fabric.byName(node)!.kernel;
+  return KERNEL_SWITCHES.map(({ name, field }) => [
+    sysctlPath(name),
+    fileNode(`${Number(state[field])}\n`),
+  ]);
 }
 
 function runtimePods({ state }: Containerd): readonly MachinePod[] {
@@ -85,6 +96,7 @@ export function machineView(
     units: UNIT_NAMES.map((unit) => systemdOf(sim, name)!.status(unit, config.epoch ?? EPOCH)),
     files: [
       ...runtime.files.host.entries(),
+      ...switchFiles(cluster, name),
       ...Object.entries(q.withLogs ? podLogFiles(runtime) : {}),
     ],
     pods: [...runtimePods(runtime), ...processPods(runtime, name)],

@@ -11,7 +11,6 @@ import { MEASURED_SYNCS, syncMs } from '../../../engine/network/latency/syncCost
 import { SYNC_FIGURES } from '../../../engine/network/latency/syncFigures.ts';
 import { IpvsBalancer } from '../../../engine/network/netfilter/IpvsBalancer.ts';
 import { judgeAtNode } from '../../../engine/network/netfilter/judgeAtNode.ts';
-import { PMap } from '../../../engine/sim/PMap.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 import { schedulerOf } from '../../simulated/schedulerOf.ts';
 
@@ -49,7 +48,7 @@ function rulesToLast(source: RuleSource): number {
     state: 'NEW',
     dnat: false,
   } as const;
-  const balancer = new IpvsBalancer({ last: new PMap(), loads: new PMap() });
+  const balancer = new IpvsBalancer();
   const env = {
     isLocal: () => false,
     chance: () => true,

@@ -1,3 +1,4 @@
+import { metDrainingServer } from '../../simulated/metDrainingServer.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { MODE_TRAITS } from '../../../engine/api/ProxyMode.ts';
@@ -130,6 +131,7 @@ function attemptOf(c: Connection): Omit<PathAttempt, 'backend'> {
     translated: packetOf(flight.hops.findLast((h) => h.machine === node)?.packet ?? c.sent),
     end,
     ...(by && { rule: { place: `${by.table} ${by.chain}`, text: by.text } }),
+    ...(metDrainingServer(flight) && { isDraining: true }),
     policies: isPolicy ? rules.map((r) => r.chain.replace(/.*\//, '')) : [],
   };
 }

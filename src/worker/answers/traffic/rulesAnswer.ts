@@ -6,6 +6,7 @@ import { rulesExplained } from '../../../engine/network/kernel/rulesExplained.ts
 import type {
   ConnectionsAnswer,
   ExplainedGroup,
+  KernelTables,
   RulesAnswer,
 } from '../../../protocol/networkAnswers.ts';
 import { rulesChange } from './rulesChange.ts';
@@ -19,8 +20,13 @@ const ROWS_MAX = 500;
 /** Number of Services whose rules are returned in a preset cluster. */
 const SERVICES_MAX = 20;
 
+/** Returns a kernel's rules; in a preset cluster those of the first Services. */
 function shownRules({ rules, source }: Pick<Kernel['state'], 'rules' | 'source'>) {
   return source ? firstRules(source, SERVICES_MAX) : rules;
+}
+
+function omittedServices({ state }: Kernel): number {
+  return Math.max(0, (state.source?.services.length ?? 0) - SERVICES_MAX);
 }
 
 function wayOf(t: Tuple): string {
@@ -33,15 +39,15 @@ export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
   const kernel = c.kernels[i]?.kernel;
   const proxy = c.proxies[i];
   if (!kernel || !proxy) return undefined;
-  const { source, matched, judged } = kernel.state;
+  const { matched, judged } = kernel.state;
   const rules = shownRules(kernel.state);
   const { fullSyncs, partialSyncs, syncs, replaced, replacedSource } = proxy.proxier.state;
   const counts: Record<string, number> = {};
   matched.forEach((n, id) => void (counts[id] = n));
   return {
     mode: rules?.mode ?? '',
-    tables: rules ? rulesTextOf(rules) : [],
-    omitted: Math.max(0, (source?.services.length ?? 0) - SERVICES_MAX),
+    tables: rules ? rulesTextOf(rules, kernel.loadOf) : [],
+    omitted: omittedServices(kernel),
     running: proxy.up,
     fullSyncs,
     partialSyncs,
@@ -89,4 +95,20 @@ export function explainedRules(c: Cluster, node: string): readonly ExplainedGrou
   const i = c.machines.findIndex((m) => m.name === node);
   const rules = c.kernels[i] && shownRules(c.kernels[i].kernel.state);
   return rules ? rulesExplained(rules) : [];
+}
+
+/** Returns the data that the tools of a node print, or undefined if there is no such node. */
+export function kernelTables(c: Cluster, node: string): KernelTables | undefined {
+  const kernel = c.fabric.byName(node)?.kernel;
+  if (!kernel) return undefined;
+  const { now } = c.sim;
+  const { ipvsTotals, recent } = kernel.state;
+  return {
+    now,
+    rules: shownRules(kernel.state),
+    omitted: omittedServices(kernel),
+    connections: kernel.conntrack.list(now),
+    totals: Object.fromEntries(ipvsTotals.keys().map((key) => [key, ipvsTotals.get(key)!])),
+    recent: Object.fromEntries(recent.keys().map((key) => [key, recent.get(key)!])),
+  };
 }

@@ -112,7 +112,11 @@ function arriveCaption({ setting, first, dials }: RequestPath): string {
   return isLocal ? 'arrive.kept' : 'arrive.fallback';
 }
 
-function stopCaption({ service, backends, node }: PathSetting, { end }: PathAttempt): string {
+function stopCaption(
+  { service, backends, node }: PathSetting,
+  { end, isDraining }: PathAttempt,
+): string {
+  if (isDraining) return 'stop.draining';
   if (!service.hasPort) return 'stop.noPort';
   if (end === 'lost') return 'stop.noRule';
   if (backends.length === 0) return 'stop.noEndpoints';

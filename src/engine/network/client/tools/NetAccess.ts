@@ -1,6 +1,6 @@
 import { NotModelled, ToolError } from '../../../shell/ToolError.ts';
 import type { HttpRequestLine } from '../../sockets/PodServers.ts';
-import type { HttpRequest, TaskRequest } from '../NetRequest.ts';
+import type { HttpRequest, KernelRequest } from '../NetRequest.ts';
 import type { Finding, Outcome } from '../NetTask.ts';
 import { proxyRequest } from '../proxyRequest.ts';
 
@@ -36,7 +36,7 @@ export interface NetAccess {
    * Starts a request in place of the one before. The host resumes the process with its `Finding`,
    * and closes what was dialled without `keep`.
    */
-  send(pid: number, request: TaskRequest): void;
+  send(pid: number, request: KernelRequest): void;
   /** Sends on the connection that the process has kept. `isLast` also closes its own side. */
   write?(pid: number, line: HttpRequestLine, isLast: boolean): void;
   /** Opens a port; the host resumes the process with each `Received`. Returns false when it is in use. */

@@ -9,6 +9,8 @@ import { ping } from './ping.ts';
 import { redisCli } from './redisCli.ts';
 import { sqlClient } from './sqlClients.ts';
 import { tcpDevice } from './tcpDevice.ts';
+import { tcpdump } from './tcpdump.ts';
+import { traceroute } from './traceroute.ts';
 
 function wget(net: NetAccess): Tool {
   const [busybox, gnu]: readonly [Tool, Tool] = [fetchTool(net), gnuWget(net)];
@@ -29,6 +31,8 @@ export const NET_TOOLS: ReadonlyMap<string, (net: NetAccess) => Tool> = new Map(
     telnet: (net) => netcat(net, { program: 'telnet' }),
     '/dev/tcp': tcpDevice,
     ping,
+    traceroute,
+    tcpdump,
     'redis-cli': redisCli,
     psql: sqlClient,
     pg_isready: sqlClient,

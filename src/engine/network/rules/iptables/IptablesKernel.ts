@@ -19,7 +19,8 @@ export type Chains = Readonly<Record<string, readonly IptablesRule[]>>;
 /** The tables of one node's kernel that kube-proxy writes, of one family. */
 export type IptablesKernel = Readonly<Record<IptablesTable, Chains>>;
 
-const BUILT_IN: Readonly<Record<IptablesTable, readonly string[]>> = {
+/** The chains that each table always has, in the order in which they are printed. */
+export const BUILT_IN: Readonly<Record<IptablesTable, readonly string[]>> = {
   filter: ['INPUT', 'FORWARD', 'OUTPUT'],
   nat: ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'],
 };

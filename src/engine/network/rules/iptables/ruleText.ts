@@ -19,7 +19,7 @@ function probability(of: number): string {
 }
 
 /** Returns the probability as the kernel stores it: a fraction of 2^31. */
-function keptProbability(of: number): string {
+export function keptProbability(of: number): string {
   return (Math.round(Number(probability(of)) * 2 ** 31) / 2 ** 31).toFixed(11);
 }
 

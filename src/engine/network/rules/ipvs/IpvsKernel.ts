@@ -37,6 +37,23 @@ export function virtualServerKey(
   return `${s.protocol} ${hostPort(s.address, s.port)}`;
 }
 
+/** Returns `TCP 10.96.0.1:80/10.244.1.2:80` for a real server of the virtual server with a key. */
+export function realServerKey(server: string, real: Omit<RealServer, 'weight'>): string {
+  return `${server}/${hostPort(real.address, real.port)}`;
+}
+
+/** The connections of a real server. Only established TCP connections are active. */
+export interface Load {
+  readonly active: number;
+  readonly inactive: number;
+}
+
+/** Returns the load of a real server by its `realServerKey`. */
+export type LoadOf = (key: string) => Load;
+
+/** The loads of a kernel without connections. */
+export const NO_LOAD: LoadOf = () => ({ active: 0, inactive: 0 });
+
 /** Returns the key of an entry among those of all sets. */
 export function entryKey(set: IpsetName, entry: string): string {
   return `${set}\t${entry}`;

@@ -1,3 +1,4 @@
+import { mustDrain } from './draining.ts';
 import type { IptablesKernel, TableInput } from '../iptables/IptablesKernel.ts';
 import { EMPTY_KERNEL, ensureChain, ensureJump, restoreTable } from '../iptables/IptablesKernel.ts';
 import type { IptablesTable } from '../iptables/IptablesRule.ts';
@@ -339,7 +340,7 @@ export class IpvsProxier {
       return undefined;
     }
     if (this.state.leaving.has(leaving)) return real;
-    if (server.protocol !== 'TCP' || connections(server, real) === 0) {
+    if (!mustDrain(server, connections(server, real))) {
       calls?.push({ do: 'delete-real-server', server, real });
       return undefined;
     }

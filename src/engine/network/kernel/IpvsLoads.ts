@@ -1,0 +1,63 @@
+import type { SimTime } from '../../sim/time.ts';
+import { SECOND } from '../../sim/time.ts';
+import type { Load } from '../rules/ipvs/IpvsKernel.ts';
+import { realServerKey } from '../rules/ipvs/IpvsKernel.ts';
+import { hostPort } from '../rules/model/ipFamily.ts';
+import type { Connection, ConnState } from './Conntrack.ts';
+import { lastPacketAt } from './Conntrack.ts';
+
+/** The seconds for which IPVS keeps an idle connection. Models: linux ip_vs_proto_{tcp,udp}.c */
+export const IPVS_TIMEOUTS: Readonly<Record<ConnState, number>> = {
+  SYN_SENT: 60,
+  ESTABLISHED: 900,
+  TIME_WAIT: 120,
+  CLOSE: 10,
+  UNREPLIED: 300,
+  REPLIED: 300,
+  ASSURED: 300,
+};
+
+/** Returns the whole second at which IPVS forgets a connection; at the latest with its tracked entry. */
+export function ipvsExpiry(c: Connection): SimTime {
+  const at = Math.min(c.expires, lastPacketAt(c) + IPVS_TIMEOUTS[c.state] * SECOND);
+  return at - (at % SECOND);
+}
+
+/** Returns the `realServerKey` of a connection. */
+export function realServerOf({ original, reply }: Connection): string {
+  const server = `${original.protocol.toUpperCase()} ${hostPort(original.dst, original.dport)}`;
+  return realServerKey(server, { address: reply.src, port: reply.sport });
+}
+
+/**
+ * Derived from a kernel's connections: their number for each real server. They are counted by the
+ * second in which they expire, so no timer is needed and a reading does not visit each of them.
+ */
+export class IpvsLoads {
+  readonly #counts = new Map<string, Map<SimTime, { active: number; inactive: number }>>();
+
+  constructor(connections: readonly Connection[]) {
+    for (const c of connections) if (c.isVirtual) this.count(c, 1);
+  }
+
+  count(c: Connection, change: 1 | -1): void {
+    const [key, expiry] = [realServerOf(c), ipvsExpiry(c)];
+    let byExpiry = this.#counts.get(key);
+    if (!byExpiry) this.#counts.set(key, (byExpiry = new Map()));
+    let load = byExpiry.get(expiry);
+    if (!load) byExpiry.set(expiry, (load = { active: 0, inactive: 0 }));
+    load[c.state === 'ESTABLISHED' ? 'active' : 'inactive'] += change;
+    if (load.active + load.inactive === 0) byExpiry.delete(expiry);
+    if (byExpiry.size === 0) this.#counts.delete(key);
+  }
+
+  of(key: string, now: SimTime): Load {
+    const sum = { active: 0, inactive: 0 };
+    this.#counts.get(key)?.forEach((load, expiry) => {
+      if (expiry <= now) return;
+      sum.active += load.active;
+      sum.inactive += load.inactive;
+    });
+    return sum;
+  }
+}

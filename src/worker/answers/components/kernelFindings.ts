@@ -1,0 +1,35 @@
+import type { Cluster } from '../../../engine/Cluster.ts';
+import { KERNEL_SWITCHES } from '../../../engine/network/kernel/kernelSwitches.ts';
+import type { Finding } from '../../../protocol/problems.ts';
+import { code } from '../diagnosis/wording.ts';
+import { findingOf, typed } from './componentFindings.ts';
+
+const EFFECTS = {
+  ipForward: {
+    en: 'The node forwards no packets, so its Pods and those of other nodes cannot reach each other.',
+    ko: '노드가 패킷을 전달하지 않아 이 노드의 Pod와 다른 노드의 Pod가 서로 통신하지 못합니다.',
+  },
+  bridgeNetfilter: {
+    en: 'Packets between its Pods skip the rules, so a request times out when a Service picks a Pod on the same node.',
+    ko: '이 노드의 Pod끼리 주고받는 패킷이 규칙을 거치지 않아, Service가 같은 노드의 Pod를 고르면 요청이 타임아웃됩니다.',
+  },
+};
+
+/** Returns a finding for each kernel parameter that the Pod network needs and that is off. */
+export function kernelFindings({ kernels }: Cluster): readonly Finding[] {
+  return KERNEL_SWITCHES.flatMap(({ name, field }) =>
+    kernels
+      .filter(({ up, kernel }) => up && !kernel.state[field])
+      .map(({ machine }) => ({
+        ...findingOf(`${machine}/kernel`, [], {
+          id: 'kernel-parameter-off',
+          says: {
+            en: `**${code(name)} is 0 on ${machine}.** ${EFFECTS[field].en}`,
+            ko: `**${machine}의 ${code(name)} 값이 0입니다.** ${EFFECTS[field].ko}`,
+          },
+          action: typed(`ssh ${machine} sysctl -w ${name}=1`, 'Turn it on', '켜기'),
+        }),
+        other: `${machine}/${name}`,
+      })),
+  );
+}
