@@ -66,6 +66,8 @@ export interface NodeRow {
   readonly powered: boolean;
   /** Value of `topology.kubernetes.io/zone`, or ''. */
   readonly zone: string;
+  /** The labels that Kubernetes and cloud providers do not set themselves, as sorted `key=value`. */
+  readonly labels: readonly string[];
   /** Taints as `key=value:effect`. */
   readonly taints: readonly string[];
   /** Allocatable: thousandths of a CPU, and bytes. */
@@ -119,10 +121,23 @@ export interface PodRow {
   /** Requests: thousandths of a CPU, and bytes. */
   readonly milliCPU: number;
   readonly memory: number;
+  /** Its phase is Succeeded or Failed, so its requests no longer count. */
+  readonly hasEnded?: true;
+  /** The names of the PersistentVolumeClaims that it uses; absent without any. */
+  readonly claims?: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
   readonly wait: PodWait | null;
   /** Secondary text beside the status: what keeps it Pending, an exit code, a limit; or ''. */
   readonly note: string;
+}
+
+/** A PersistentVolume that only one node can use. */
+export interface LocalDisk {
+  readonly node: string;
+  readonly bytes: number;
+  readonly phase: string;
+  /** Absent unless it is bound. */
+  readonly claim?: { readonly namespace: string; readonly name: string };
 }
 
 /** An object of any other kind. Counts are 0 where a kind has none. */
@@ -147,6 +162,7 @@ export interface ObjectRow {
   readonly selector: Readonly<Record<string, string>> | null;
   /** A PodDisruptionBudget's selector. */
   readonly podSelector?: LabelSelector;
+  readonly disk?: LocalDisk;
 }
 
 /** An event of the cluster (kind Event). */

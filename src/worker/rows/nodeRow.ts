@@ -7,6 +7,18 @@ import type { NodeRow } from '../../protocol/rows.ts';
 /** The label of a node's zone. */
 export const ZONE = 'topology.kubernetes.io/zone';
 
+/** Matches the keys of the labels that Kubernetes, its installers and cloud providers put on nodes. */
+const BUILT_IN = /(?:^|\.)(?:(?:kubernetes|k8s|k3s|gke)\.io|k8s\.aws|(?:amazonaws|aws|azure|google)\.com)\//;
+/** Matches the keys under `kubernetes.io` that administrators set. */
+const SET_BY_HAND = /^node-(?:restriction|role)\.kubernetes\.io\/(?!control-plane$|master$)/;
+
+function userLabels(node: Node | undefined): string[] {
+  return Object.entries(node?.metadata?.labels ?? {})
+    .filter(([key]) => !BUILT_IN.test(key) || SET_BY_HAND.test(key))
+    .map(([key, value]) => `${key}=${value}`)
+    .sort();
+}
+
 /** Returns the state of a Node's Ready condition. */
 export function statusOf(node: Node | undefined): NodeRow['status'] {
   if (!node) return 'Absent';
@@ -41,6 +53,7 @@ export function nodeFields(node: Node | undefined) {
     status: statusOf(node),
     schedulable: node?.spec?.unschedulable !== true,
     zone: node?.metadata?.labels?.[ZONE] ?? '',
+    labels: userLabels(node),
     taints: taints.map((t) => `${t.key}${t.value ? `=${t.value}` : ''}:${t.effect}`),
     milliCPU: milliValue(cpu),
     memory: quantityValue(memory),
@@ -66,6 +79,6 @@ export function nodeRow(
     kubeadm: runOf(kubeadm, machine.name),
     ip: fields.ip || machine.ip,
     powered,
-    zone: fields.zone || (machine.labels[ZONE] ?? ''),
+    zone: node ? fields.zone : (machine.labels[ZONE] ?? ''),
   };
 }

@@ -87,12 +87,19 @@ export function podState(pod: Pod): Pick<PodRow, 'status' | 'class' | 'ready'> {
   return { status, class: classOf(status, ready === (pod.spec?.containers?.length ?? 0)), ready };
 }
 
+function claimsOf({ metadata, spec }: Pod): string[] {
+  return (spec?.volumes ?? []).flatMap((volume) =>
+    volume.ephemeral ? `${metadata?.name}-${volume.name}` : (volume.persistentVolumeClaim?.claimName ?? []),
+  );
+}
+
 /** Returns the row for a Pod. */
 export function podRow(pod: Pod, wait: PodWait | null, workload: string): PodRow {
   const statuses = pod.status?.containerStatuses ?? [];
   const containers = pod.spec?.containers?.length ?? 0;
   const { status, class: podClass, ready } = podState(pod);
   const { requests } = podRequests(pod);
+  const claims = claimsOf(pod);
   return {
     uid: pod.metadata?.uid ?? '',
     namespace: pod.metadata?.namespace ?? '',
@@ -111,5 +118,7 @@ export function podRow(pod: Pod, wait: PodWait | null, workload: string): PodRow
     labels: pod.metadata?.labels ?? NONE,
     wait,
     note: noteOf(pod, status),
+    ...(isTerminalPhase(pod.status?.phase) && { hasEnded: true }),
+    ...(claims.length > 0 && { claims }),
   };
 }
