@@ -156,7 +156,10 @@ export interface ObjectRow {
   readonly old?: number;
   /** Names the template of a ReplicaSet, or the newest of a workload, as its Pods' owner or label does. */
   readonly revision?: string;
-  /** Secondary text: a Service's type and address, a rollout's revision. */
+  /** A Deployment's Pods of the newest template, and a Job's failed Pods. */
+  readonly updated?: number;
+  readonly failed?: number;
+  /** Secondary text that needs no translation: a Service's type and address, a schedule. */
   readonly detail: string;
   /** A Service's selector; null for other kinds and without one. */
   readonly selector: Readonly<Record<string, string>> | null;

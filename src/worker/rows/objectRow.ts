@@ -1,9 +1,11 @@
+import type { PersistentVolume } from '../../engine/api/core/persistentvolume/fields.ts';
 import { rolloutOf } from '../../engine/api/helpers/rollout.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { ObjectRow } from '../../protocol/rows.ts';
+import { localDisk } from './localDisk.ts';
 
 /** The counts and detail text of an object's row. */
-type Counts = Pick<ObjectRow, 'wanted' | 'current' | 'ready' | 'detail'>;
+type Counts = Pick<ObjectRow, 'wanted' | 'current' | 'ready' | 'detail' | 'updated' | 'failed'>;
 
 /** The fields of the kinds that have counts; any of them may be absent. */
 interface Loose {
@@ -42,30 +44,28 @@ function count(wanted = 0, current = 0, ready = 0, detail = ''): Counts {
   return { wanted, current, ready, detail };
 }
 
-function replicas(o: Loose, detail: string): Counts {
+function replicas(o: Loose): Counts {
   const { spec, status } = o;
-  return count(spec?.replicas ?? 1, status?.replicas, status?.readyReplicas, detail);
+  return count(spec?.replicas ?? 1, status?.replicas, status?.readyReplicas);
 }
 
-function countsOf(o: Loose, revision: string): Counts {
+function countsOf(o: Loose): Counts {
   const { spec = {}, status = {} } = o;
   switch (o.kind) {
-    case 'Deployment': {
-      const updated = `${status.updatedReplicas ?? 0} updated`;
-      return replicas(o, revision === '' ? updated : `revision ${revision}, ${updated}`);
-    }
+    case 'Deployment':
+      return { ...replicas(o), updated: status.updatedReplicas ?? 0 };
     case 'ReplicaSet':
-      return replicas(o, revision === '' ? '' : `revision ${revision}`);
     case 'StatefulSet':
-      return replicas(o, '');
+      return replicas(o);
     case 'DaemonSet': {
       const { desiredNumberScheduled, currentNumberScheduled, numberReady } = status;
       return count(desiredNumberScheduled, currentNumberScheduled, numberReady);
     }
-    case 'Job': {
-      const failed = status.failed ? `${status.failed} failed` : '';
-      return count(spec.completions ?? 1, status.active, status.succeeded, failed);
-    }
+    case 'Job':
+      return {
+        ...count(spec.completions ?? 1, status.active, status.succeeded),
+        failed: status.failed ?? 0,
+      };
     case 'CronJob':
       return count(0, 0, 0, spec.schedule);
     case 'Service':
@@ -117,10 +117,10 @@ function selectorsOf({
 
 /** Returns the row for an object of any kind but Pod, Node and Event. */
 export function objectRow(o: KubeObject & { readonly kind?: string }): ObjectRow {
-  const { uid = '', namespace = '', name = '', annotations } = o.metadata ?? {};
-  const revision = annotations?.[REVISION] ?? '';
+  const { uid = '', namespace = '', name = '' } = o.metadata ?? {};
+  const disk = o.kind === 'PersistentVolume' && localDisk(o as PersistentVolume);
   const owner = controllerOf(o);
-  const counts = countsOf(o as Loose, revision);
+  const counts = countsOf(o as Loose);
   const versions = versionsOf(o as KubeObject & Loose);
   return {
     uid,
@@ -130,6 +130,7 @@ export function objectRow(o: KubeObject & { readonly kind?: string }): ObjectRow
     owner,
     ...counts,
     ...versions,
+    ...(disk && { disk }),
     ...selectorsOf(o as KubeObject & Loose),
   };
 }

@@ -10,6 +10,9 @@ export interface Demand {
   readonly guests: boolean;
   /** The narrow form has no band for the control plane. */
   readonly folded: boolean;
+  /** Some workers are in a zone. */
+  readonly zones: boolean;
+  readonly details: boolean;
   readonly width: number;
   readonly height: number;
 }
@@ -34,6 +37,8 @@ export interface Grid {
   readonly height: number;
   readonly across: Across;
   readonly down: Down;
+  /** The height of a zone's name below its cards; 0 if zones have no trays. */
+  readonly trayFoot: number;
 }
 
 /** A panel below this width gets the narrow form. */
@@ -47,10 +52,11 @@ export const TILE = { w: 148, h: 128 } as const;
 /** Height of the row of Pods on a control-plane card. */
 export const GUESTS_H = 34;
 /** From one row of workers to the next, and the width that their risers take. */
-export const BETWEEN_ROWS = 58;
+export const BETWEEN_ROWS = 60;
 export const RISERS_W = 20;
-/** Heights of a picture with one row of workers: the least, on a laptop, and a roomy one. */
-const HEIGHTS = [256, 535, 700] as const;
+/** Heights of a picture with one row of workers: the least, on a slide, above the dock, on a laptop, and a roomy one. */
+const HEIGHTS = [256, 330, 463, 535, 700] as const;
+const TRAYS_FROM_H = 300;
 /** The least height of the first row with the control plane, where more rows follow. */
 const FIRST_ROW_H = 335;
 const NARROW_H = 372;
@@ -61,13 +67,13 @@ const ROOMY: Across = { left: 36, right: 24, gutter: 152, pad: 14, gap: 18 };
 const NARROW_ACROSS: Across = { left: 0, right: 0, gutter: 8, pad: 8, gap: 5 };
 const NARROW_DOWN: Down = {
   top: 0,
-  above: 28,
+  above: 24,
   master: NARROW_MASTER_H,
-  pad: 6,
-  toApi: 16,
-  aboveWorkers: 28,
-  toData: 12,
-  foot: 18,
+  pad: 4,
+  toApi: 15,
+  aboveWorkers: 26,
+  toData: 9,
+  foot: 12,
 };
 
 function widthOf(a: Across, cards: number, card: number): number {
@@ -126,17 +132,24 @@ function acrossIn(width: number, least: number, cards: number): Across {
 
 function downIn(height: number): Down {
   const size = graded(height, HEIGHTS);
-  const pad = size(4, 8, 14);
+  const pad = size(4, 4, 7, 8, 14);
   return {
-    top: size(2, 2, 10),
+    top: size(2, 2, 2, 2, 10),
     above: pad,
-    master: size(102, 160, 216),
+    master: size(102, 106, 145, 150, 200),
     pad,
-    toApi: size(18, 35, 44),
-    aboveWorkers: size(8, 14, 20),
-    toData: size(10, 16, 22),
-    foot: size(12, 20, 30),
+    toApi: size(18, 19, 28, 34, 42),
+    aboveWorkers: size(8, 9, 13, 18, 24),
+    toData: size(10, 10, 11, 13, 20),
+    foot: size(12, 12, 13, 15, 26),
   };
+}
+
+function trayFootIn(height: number, d: Demand, narrow: boolean): number {
+  if (!d.zones || (height < TRAYS_FROM_H && !narrow)) return 0;
+  if (narrow || d.tiles) return 15;
+  // With Details, the CNI hangs below a card that is high enough.
+  return graded(height, [330, d.details ? 360 : 535])(15, 23);
 }
 
 /**
@@ -153,5 +166,6 @@ export function gridFor(d: Demand): Grid {
   const height = Math.max(leastHeight(d, narrow, rows), Math.round(d.height / zoom));
   const across = narrow ? NARROW_ACROSS : acrossIn(width, least, Math.max(columns, d.masters));
   const down = narrow ? NARROW_DOWN : downIn(height - extraHeight(d, rows));
-  return { narrow, columns, rows, width, height, across, down };
+  const trayFoot = trayFootIn(height - extraHeight(d, rows), d, narrow);
+  return { narrow, columns, rows, width, height, across, down, trayFoot };
 }

@@ -9,13 +9,28 @@ import {
   RISERS_W,
   TILE,
 } from './grid.ts';
+import { tankWidths } from './tankWidths.ts';
 
-/** A machine to be placed. */
+/** What needs room in a machine's card besides its Pods. */
+export interface Fittings {
+  /** The width of its labels' tag; 0 without labels. */
+  readonly tagWidth: number;
+  /** A cordon has a lid, and all taints share another. */
+  readonly lids: number;
+  readonly disks: number;
+}
+
+/** A machine to be placed. The workers of a zone must follow each other. */
 export interface MachineInput {
   readonly name: string;
   readonly controlPlane: boolean;
   /** It has not joined. Such machines come last. */
   readonly aside?: boolean;
+  readonly zone?: string;
+  /** What is allocatable, in cells; 0 or absent if it is unknown. */
+  readonly cpuCells?: number;
+  readonly memoryCells?: number;
+  readonly fittings?: Fittings;
 }
 
 /** How much of a machine is drawn: a rack with rows, a small rack of marks, or only a dot field. */
@@ -27,9 +42,18 @@ export interface Place extends Rect, MachineInput {
   readonly narrow: boolean;
   /** A low or narrow card, without room for secondary text. */
   readonly brief: boolean;
+  /** The cards of its band have smaller print, because they are low or slim. */
+  readonly compact: boolean;
   /** Height of the water on a control-plane card; 0 for none, and for a worker. */
   readonly guests: number;
   readonly row: number;
+}
+
+/** The ground of the workers in one row that share a zone. */
+interface Tray extends Rect {
+  readonly zone: string;
+  /** The middle of its name. */
+  readonly nameY: number;
 }
 
 /** A row of workers with its branches of the two networks. */
@@ -42,14 +66,14 @@ export interface Row {
 export interface Room {
   readonly width: number;
   readonly height: number;
-  /** Counters and meters are shown. */
+  /** Counters and addresses are shown. */
   readonly details?: boolean;
   /** Pods are shown on control-plane nodes. */
   readonly guests?: boolean;
   /** The control plane is left out. */
   readonly folded?: boolean;
-  /** Only what the API shows is drawn. With `meters` the requests of all Pods are known. */
-  readonly apiOnly?: { readonly meters: boolean } | undefined;
+  /** Only what the API shows is drawn. With `allPods` the requests of all Pods are known. */
+  readonly apiOnly?: { readonly allPods: boolean } | undefined;
 }
 
 /** The whole picture's geometry. */
@@ -64,6 +88,7 @@ export interface Layout {
   readonly places: ReadonlyMap<string, Place>;
   /** The grounds of the two kinds of machines. Without workers, theirs has no height. */
   readonly bands: { readonly controlPlane: Rect; readonly workers: Rect };
+  readonly trays: readonly Tray[];
   /** Width of the bands' left part, which has no cards. */
   readonly gutter: number;
   /** Ends of the API line. */
@@ -85,7 +110,10 @@ const WORKER_MAX_H = 400;
 /** Cards below these heights are brief. */
 const DETAILED_MASTER_H = 145;
 const DETAILED_WORKER_H = 150;
-const LOW_BAND_H = 150;
+const LOW_BAND_H = 170;
+/** Slimmer cards are compact. Beside larger workers, a small one keeps their print down to the second width. */
+const FULL_PRINT_W = 225;
+const FULL_PRINT_LEAST_W = 192;
 const LAPTOP: Room = { width: 1040, height: 700 };
 
 /** Returns the left edge and the width of each of `count` cards, centred in a band. */
@@ -108,22 +136,66 @@ function placeMasters(masters: readonly MachineInput[], g: Grid, guests: number)
   const narrow = g.narrow || w < CARD_LEAST;
   const core = narrow ? NARROW_MASTER_H : g.down.master;
   const brief = narrow || core < DETAILED_MASTER_H;
-  const card = { y: g.down.top + g.down.above, w, h: core + guests, narrow, brief, guests };
+  const compact = brief || w < FULL_PRINT_W;
+  const card = {
+    y: g.down.top + g.down.above,
+    w,
+    h: core + guests,
+    narrow,
+    brief,
+    compact,
+    guests,
+  };
   return masters.map((m, i) => ({ ...m, ...card, x: xOf(i), row: -1 }));
+}
+
+/** Returns the distance from the lowest workers to the edge of their band. */
+function belowWorkers({ trayFoot, down }: Grid): number {
+  return trayFoot > 0 ? trayFoot + Math.floor(down.pad / 2) : down.pad;
 }
 
 function placeWorkers(workers: readonly MachineInput[], g: Grid, level: Level, top: number) {
   const tiles = level !== 'card';
   const { w, xOf } = columnsIn(g, g.columns, indentOf(g), tiles ? TILE.w : CARD_MAX_W);
-  const room = g.height - g.down.foot - g.down.toData - g.down.pad - top;
+  const room = g.height - g.down.foot - g.down.toData - belowWorkers(g) - top;
   const share = Math.floor((room + BETWEEN_ROWS) / g.rows) - BETWEEN_ROWS;
   const h = tiles ? TILE.h : Math.min(share, WORKER_MAX_H);
   const narrow = g.narrow && !tiles;
-  const card = { w, h, narrow, brief: narrow || h < DETAILED_WORKER_H, guests: 0 };
+  const brief = narrow || h < DETAILED_WORKER_H;
+  const compact = brief || w < FULL_PRINT_W;
+  const card = { h, narrow, brief, compact, guests: 0 };
+  // Several rows keep their columns, and narrow cards stay below those of the control plane.
+  const isEven = tiles || narrow || g.rows > 1;
+  const sizes = workers.map((m) => (isEven ? 0 : (m.cpuCells ?? 0)));
+  const widths = tankWidths(sizes, w, compact ? CARD_LEAST : FULL_PRINT_LEAST_W);
+  let shift = 0;
   return workers.map((m, i): Place => {
     const row = Math.floor(i / g.columns);
-    return { ...m, ...card, x: xOf(i % g.columns), y: top + row * (h + BETWEEN_ROWS), row };
+    const x = xOf(i % g.columns) + shift;
+    shift += widths[i]! - w;
+    return { ...m, ...card, x, y: top + row * (h + BETWEEN_ROWS), w: widths[i]!, row };
   });
+}
+
+function traysUnder(workers: readonly Place[], g: Grid, details: boolean): Tray[] {
+  const rim = Math.floor(g.across.gap / 3);
+  const above = g.narrow ? rim : g.down.aboveWorkers - Math.ceil(g.down.pad / 2);
+  const trays: Tray[] = [];
+  for (const [i, { zone, row, x, y, w, h }] of workers.entries()) {
+    if (!zone || g.trayFoot === 0) continue;
+    const continues = workers[i - 1]?.zone === zone && workers[i - 1]?.row === row;
+    const left = continues ? trays.pop()!.x : x - rim;
+    const nameY = y + h + (details ? g.trayFoot - 7.5 : g.trayFoot / 2);
+    trays.push({
+      zone,
+      nameY,
+      x: left,
+      y: y - above,
+      w: x + w + rim - left,
+      h: above + h + g.trayFoot,
+    });
+  }
+  return trays;
 }
 
 /** Returns the height of the water on control-plane cards: without workers, all that is left. */
@@ -160,8 +232,8 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     machines.filter((m) => m.controlPlane && !folded),
     machines.filter((m) => !m.controlPlane),
   ];
-  const counts = { masters: ms.length, workers: ws.length };
-  const g = gridFor({ ...room, ...counts, tiles: level !== 'card', guests, folded });
+  const counts = { masters: ms.length, workers: ws.length, zones: ws.some((m) => m.zone) };
+  const g = gridFor({ ...room, ...counts, tiles: level !== 'card', guests, folded, details });
   const { across, down } = g;
   const masters = placeMasters(ms, g, guestsHeight(g, guests));
   const band = (y: number, h: number): Rect => {
@@ -173,12 +245,12 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
   const lowerY = apiY + down.toApi;
   const workers = placeWorkers(ws, g, level, lowerY + down.aboveWorkers);
   const last = workers.at(-1);
-  const lower = band(lowerY, last ? last.y + last.h + down.pad - lowerY : 0);
+  const lower = band(lowerY, last ? last.y + last.h + belowWorkers(g) - lowerY : 0);
   const dataY = lower.y + lower.h + (last ? down.toData : 20);
   const firsts = workers.filter((_, i) => i % g.columns === 0);
   const rows = firsts.map((p) => ({
-    apiY: p.row === 0 ? apiY : p.y - 26,
-    dataY: p.row === last?.row ? dataY : p.y + p.h + 19,
+    apiY: p.row === 0 ? apiY : p.y - 24,
+    dataY: p.row === last?.row ? dataY : p.y + p.h + Math.max(19, g.trayFoot + 4),
   }));
   const cardsX = across.left + across.gutter;
   const kubectl = clientOn(g, apiY, 46, 34);
@@ -191,6 +263,7 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     height: dataY + down.foot,
     places: new Map([...masters, ...workers].map((p) => [p.name, p])),
     bands: { controlPlane: upper, workers: besideOthers(lower, workers, g) },
+    trays: traysUnder(workers, g, details),
     gutter: across.gutter,
     trunkX0: g.narrow ? 8 : kubectl.x + kubectl.w,
     trunkX1: g.width - Math.max(across.right, across.pad),

@@ -1,4 +1,6 @@
 import type { Rect } from '../kit/geometry.ts';
+import type { TankParts } from './divideTank.ts';
+import { CELLS_H, divideTank, holdsFittings } from './divideTank.ts';
 import { graded } from './graded.ts';
 import type { Layout, Place } from './layout.ts';
 
@@ -13,11 +15,8 @@ export interface Station extends Rect {
 }
 
 /** The parts of a card, relative to its corner. */
-export interface Interior {
+export interface Interior extends TankParts {
   readonly head: Rect;
-  /** Where its Pods are. */
-  readonly water: Rect;
-  readonly meters?: Rect;
   /** By binary. */
   readonly stations: Readonly<Record<string, Rect>>;
 }
@@ -30,26 +29,23 @@ const SPINES: Readonly<Record<string, number>> = {
   'kube-controller-manager': 16,
   'kube-apiserver': 28,
 };
-const METERS_H = 26;
-/** A lower worker has no bar for its container runtime. */
-const RUNTIME_FROM_H = 110;
+/** A lower worker has no figures beside its cells. */
+const FIGURES_FROM_H = 86;
+/** A control-plane card with this much water, as in a cluster without workers, is drawn like a worker. */
+const TANK_FROM_H = 80;
 
 function around(x: number, y: number, w: number, h: number): Rect {
   return { x: Math.round(x - w / 2), y: Math.round(y - h / 2), w, h };
 }
 
-/** Returns whether a card has smaller print, because it is low or slim. */
-export function isCompact(p: Place): boolean {
-  return p.brief || p.w < 225;
-}
-
-function marginOf(p: Place): number {
-  return graded(p.w, [170, 235])(6, 12);
+function guestTank(p: Place, water: Rect): TankParts {
+  if (water.h < TANK_FROM_H) return { water };
+  return divideTank(p, water, p.brief ? CELLS_H.slim : CELLS_H.full);
 }
 
 function master(p: Place, details: boolean): Interior {
   const size = graded(p.h - p.guests, [102, 160, 216]);
-  const margin = marginOf(p);
+  const margin = graded(p.w, [170, 235])(6, 12);
   const [middle, w] = [p.w / 2, p.w - 2 * margin];
   const counters = details && !p.brief;
   const h = Math.max(size(20, 30, 36), counters ? 32 : 0);
@@ -59,7 +55,7 @@ function master(p: Place, details: boolean): Interior {
   const etcdW = counters ? Math.min(p.w - 36, 190) : Math.min(112, p.w - 64);
   return {
     head,
-    water: { x: margin, y: head.y + head.h + 2, w, h: Math.max(0, p.guests - 4) },
+    ...guestTank(p, { x: margin, y: head.y + head.h + 2, w, h: Math.max(0, p.guests - 4) }),
     stations: {
       etcd: around(middle, p.guests + size(33, 50, 66), etcdW, h),
       'kube-scheduler': { ...elected, x: margin },
@@ -76,7 +72,7 @@ function narrowMaster(p: Place): Interior {
   const row = (y: number, h: number): Rect => ({ x: 4, y: p.guests + y, w: p.w - 8, h });
   return {
     head: { x: 7, y: 3, w: p.w - 14, h: 22 },
-    water: { x: 4, y: 26, w: p.w - 8, h: Math.max(0, p.guests - 2) },
+    ...guestTank(p, { x: 4, y: 26, w: p.w - 8, h: Math.max(0, p.guests - 2) }),
     stations: {
       etcd: { ...row(28, 20), w: 60 },
       'kube-scheduler': { ...row(52, 18), x: 8, w: p.w - 8 },
@@ -89,39 +85,48 @@ function narrowMaster(p: Place): Interior {
   };
 }
 
-function worker(p: Place, { details, apiOnly }: Layout): Interior {
-  const size = graded(p.h, [74, 231, 275]);
-  const x = marginOf(p);
-  const w = p.w - 2 * x;
-  const compact = isCompact(p);
-  const counters = (apiOnly?.meters ?? details) && !p.brief;
-  const runtimeH = size(14, 22, 26);
-  const runtime = { x, y: p.h - size(4, 8, 12) - runtimeH, w, h: runtimeH };
-  const hasRuntime = !apiOnly && p.h >= RUNTIME_FROM_H;
-  const top = size(32, 54, 58);
-  const y = top + (counters ? METERS_H - 6 : 0);
-  const portH = p.brief ? 20 : size(20, 26, 26);
+/** Divides a worker's body. The bar of its container runtime is left out where the rest needs the room. */
+function workerTank(p: Place, body: Rect, runtimeH: number) {
+  const cellsH = CELLS_H[p.h < FIGURES_FROM_H ? 'bare' : p.brief ? 'slim' : 'full'];
+  const above = { ...body, h: body.h - runtimeH - 3 };
+  const hasRuntime = runtimeH > 0 && holdsFittings(p, above, cellsH);
   return {
-    head: around(p.w / 2, size(21, 36, 40) - (counters ? 4 : 0), w, 22),
-    water: { x, y, w, h: (hasRuntime ? runtime.y : p.h) - 4 - y },
-    ...(counters && { meters: { x, y: y - METERS_H, w, h: METERS_H } }),
+    parts: divideTank(p, hasRuntime ? above : body, cellsH),
+    runtime: hasRuntime && { containerd: { ...body, y: body.y + body.h - runtimeH, h: runtimeH } },
+  };
+}
+
+function worker(p: Place, { details, apiOnly }: Layout): Interior {
+  const size = graded(p.h, [120, 231, 275]);
+  const x = p.compact ? 6 : 10;
+  const w = p.w - 2 * x;
+  const hasCni = details && !apiOnly && !p.brief;
+  const head = around(p.w / 2, size(21, 28, 34), w, 22);
+  const y = head.y + head.h + size(0, 1, 4);
+  const body = { x, y, w, h: p.h - y - (hasCni ? 10 : size(4, 7, 10)) };
+  const { parts, runtime } = workerTank(p, body, apiOnly ? 0 : size(16, 20, 24));
+  const portH = p.brief ? 20 : size(20, 24, 26);
+  return {
+    head,
+    ...parts,
     stations: {
-      kubelet: around(p.w * 0.27, 0, compact ? 60 : 70, portH),
-      'kube-proxy': around(p.w * 0.71, 0, compact ? 80 : 94, portH),
-      ...(hasRuntime && { containerd: runtime }),
-      cni: counters ? around(p.w / 2, p.h + 3, 124, 18) : around(p.w / 2, p.h, 0, 0),
+      kubelet: around(p.w * 0.27, 0, p.compact ? 60 : 70, portH),
+      'kube-proxy': around(p.w * 0.71, 0, p.compact ? 80 : 94, portH),
+      ...runtime,
+      cni: around(p.w / 2, p.h, hasCni ? 124 : 0, hasCni ? 16 : 0),
     },
   };
 }
 
 function narrowWorker(p: Place): Interior {
+  const { parts, runtime } = workerTank(p, { x: 5, y: 56, w: p.w - 10, h: p.h - 60 }, 16);
   return {
-    head: { x: 21, y: 2, w: p.w - 28, h: 22 },
-    water: { x: 5, y: 62, w: p.w - 10, h: p.h - 88 },
+    head: { x: 21, y: 1, w: p.w - 28, h: 22 },
+    ...parts,
     stations: {
-      kubelet: { x: 4, y: 24, w: p.w - 8, h: 18 },
-      'kube-proxy': { x: 4, y: 42, w: p.w - 8, h: 18 },
-      containerd: { x: 5, y: p.h - 23, w: p.w - 10, h: 18 },
+      kubelet: { x: 4, y: 23, w: p.w - 8, h: 16 },
+      'kube-proxy': { x: 4, y: 39, w: p.w - 8, h: 16 },
+      ...runtime,
       cni: around(p.w / 2, p.h, 0, 0),
     },
   };
@@ -130,7 +135,8 @@ function narrowWorker(p: Place): Interior {
 function tile(p: Place): Interior {
   return {
     head: { x: 9, y: 5, w: p.w - 18, h: 22 },
-    water: { x: 7, y: 28, w: p.w - 14, h: p.h - 35 },
+    water: { x: 7, y: 28, w: p.w - 14, h: p.h - 38 },
+    cells: { x: 8, y: p.h - 8, w: p.w - 16, h: 4 },
     stations: {
       kubelet: around(29, 0, 10, 10),
       'kube-proxy': around(p.w - 29, 0, 10, 10),
@@ -139,11 +145,19 @@ function tile(p: Place): Interior {
   };
 }
 
-/** Returns the parts of a machine's card, relative to its corner. */
-export function interiorOf(p: Place, l: Layout): Interior {
+function divideCard(p: Place, l: Layout): Interior {
   if (p.controlPlane) return p.narrow ? narrowMaster(p) : master(p, l.details && !l.apiOnly);
   if (l.level !== 'card') return tile(p);
   return p.narrow ? narrowWorker(p) : worker(p, l);
+}
+
+/** Every message on the map looks up its stations. */
+const interiors = new WeakMap<Place, Interior>();
+
+/** Returns the parts of a machine's card, relative to its corner. */
+export function interiorOf(p: Place, l: Layout): Interior {
+  if (!interiors.has(p)) interiors.set(p, divideCard(p, l));
+  return interiors.get(p)!;
 }
 
 /**

@@ -59,6 +59,8 @@ export function MenuBody({ name, open, onOpen, anchor, entries, at }: Props) {
         <DropdownMenu.Content
           className="menu"
           aria-label={name}
+          // Beside a point, a long menu can slide up and use the whole height of the window.
+          side={at && window.innerWidth > window.innerHeight ? 'right' : 'bottom'}
           align="start"
           sideOffset={4}
           collisionPadding={8}

@@ -11,6 +11,7 @@ import { proxyModes } from '../../base/stores/proxyModes.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
 import { isAgentDrawn } from './isAgentDrawn.ts';
+import { MapButton } from './MapButton.tsx';
 
 const BINARIES = ['kubelet', 'kube-proxy', 'containerd'];
 /** A station of this width has no text. */
@@ -18,16 +19,16 @@ const DOT_W = 10;
 
 interface AgentProps {
   readonly place: Place;
-  readonly l: Layout;
+  readonly layout: Layout;
   readonly binary: string;
   readonly box: Rect;
 }
 
-function Agent({ place, l, binary, box }: AgentProps) {
+function Agent({ place, layout, binary, box }: AgentProps) {
   const { t } = useTranslation('canvas');
   const machine = place.name;
   const id = `${machine}/${binary}`;
-  const folded = isFolded(l, id);
+  const folded = isFolded(layout, id);
   const drawn = useCluster((s) => isAgentDrawn(s, id, folded));
   const state = useCluster((s) => s.components[id]?.state);
   const symptom = useCluster((s) => s.components[id]?.symptom?.kind);
@@ -52,18 +53,15 @@ function Agent({ place, l, binary, box }: AgentProps) {
       aria-label={state ? t('componentItem', { binary, machine, state: said }) : binary}
       title={symptom && t(`symptom.${symptom}`)}
     >
-      <button
-        type="button"
-        className="nopan"
+      <MapButton
         data-part={binary}
-        tabIndex={-1}
         title={dot || !can('change') ? text : t('menu.hint')}
         onClick={() => select(id)}
       >
         {!dot && state === 'down' && <Mark name="c-down" size={12} />}
         {!dot && state !== 'down' && mode !== '' && <ModeMark mode={mode} size={10} />}
         {!dot && text}
-      </button>
+      </MapButton>
     </li>
   );
 }
@@ -71,11 +69,11 @@ function Agent({ place, l, binary, box }: AgentProps) {
 /** A machine's kubelet, kube-proxy and container runtime. */
 export function Agents({
   place,
-  l,
+  layout,
   stations,
 }: {
   place: Place;
-  l: Layout;
+  layout: Layout;
   stations: Interior['stations'];
 }) {
   const { t } = useTranslation('canvas');
@@ -83,7 +81,9 @@ export function Agents({
     <ul className="ports" aria-label={t('agentsOf', { node: place.name })}>
       {BINARIES.map((binary) => {
         const box = stations[binary];
-        return box && <Agent key={binary} place={place} l={l} binary={binary} box={box} />;
+        return (
+          box && <Agent key={binary} place={place} layout={layout} binary={binary} box={box} />
+        );
       })}
     </ul>
   );

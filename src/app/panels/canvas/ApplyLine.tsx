@@ -42,13 +42,13 @@ function follow(map: HTMLElement, report: (path: string) => void): () => void {
 }
 
 /** Draws the start of the API line, from the editor's Apply button to kubectl, over both panels. */
-export function ApplyLine({ map, l }: { map: HTMLElement; l: Layout }) {
+export function ApplyLine({ map, layout }: { map: HTMLElement; layout: Layout }) {
   const [path, setPath] = useState('');
   const covered = useWhy((s) => s.subject !== undefined && s.view === 'table');
   const scene = useScene((s) => (s.scene?.kind === 'offers' ? undefined : s.scene));
   // A new layout moves kubectl, or follows from an editor that has come or gone.
   // oxlint-disable-next-line react-hooks/exhaustive-deps
-  useEffect(() => follow(map, setPath), [map, l]);
+  useEffect(() => follow(map, setPath), [map, layout]);
   if (path === '' || covered || (scene && !scene.OnMap)) return null;
   return createPortal(
     <svg className={scene ? 'apply-line quiet' : 'apply-line'} aria-hidden="true">

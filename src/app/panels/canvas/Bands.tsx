@@ -1,13 +1,15 @@
-import { ChevronRight } from 'lucide-react';
-import { memo } from 'react';
+import { ChevronRight, MapPin } from 'lucide-react';
+import { Fragment, memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { Button } from '../../base/kit/Button.tsx';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { quorumOf } from '../../base/graph/componentMark.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { hasLowBand } from '../../base/graph/layout.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { openTab } from '../../base/stores/viewStore.ts';
+import { MapButton } from './MapButton.tsx';
 
 /** A slimmer gutter has smaller titles. */
 const ROOMY_GUTTER = 128;
@@ -30,43 +32,61 @@ function LookInside() {
   const { t } = useTranslation('canvas');
   return (
     <div className="look-inside">
-      <button
-        type="button"
-        className="nopan"
+      <Button
+        look="link"
+        className="band-link nopan"
         data-id="button/look-inside"
         onClick={() => openTab('controlplane')}
       >
         {t('lookInside')}
         <ChevronRight size={14} aria-hidden />
-      </button>
+      </Button>
     </div>
   );
 }
 
-function Band({ l, name }: { l: Layout; name: keyof Layout['bands'] }) {
+function isSlim(layout: Layout): boolean {
+  return layout.gutter < ROOMY_GUTTER || hasLowBand(layout);
+}
+
+/** Says in the workers' gutter what fills their cells. */
+export function CellLegend({ layout }: { layout: Layout }) {
   const { t } = useTranslation('canvas');
-  const box = l.bands[name];
+  const { x, y, h } = layout.bands.workers;
+  if (layout.narrow || h === 0 || layout.apiOnly?.allPods === false) return null;
+  const style = isSlim(layout) ? { left: x + 8, top: y + 50 } : { left: x + 16, top: y + 68 };
+  return (
+    <p className="cell-legend" style={style}>
+      {t('requested')}
+    </p>
+  );
+}
+
+function Band({ layout, name }: { layout: Layout; name: keyof Layout['bands'] }) {
+  const { t } = useTranslation('canvas');
+  const box = layout.bands[name];
   if (box.h === 0) return null;
-  const isSlim = l.gutter < ROOMY_GUTTER || hasLowBand(l);
   const isHidden =
-    l.apiOnly && name === 'controlPlane' && ![...l.places.values()].some((p) => p.controlPlane);
-  const form = l.narrow ? 'above' : isSlim ? 'slim' : '';
+    layout.apiOnly &&
+    name === 'controlPlane' &&
+    ![...layout.places.values()].some((p) => p.controlPlane);
+  const form = layout.narrow ? 'above' : isSlim(layout) ? 'slim' : '';
   return (
     <div className={`band ${name} ${form}`} style={rectStyle(box)}>
       <div
         className="band-title"
-        style={l.narrow ? {} : { width: l.gutter }}
+        style={layout.narrow ? {} : { width: layout.gutter }}
         data-id={`part/${name}`}
       >
-        <button type="button" className="nopan" data-part={name} tabIndex={-1}>
+        <MapButton data-part={name}>
           <b>{t(name)}</b>
-          {!l.narrow && <span className="does">{t(`${name}.does`)}</span>}
-        </button>
-        {name === 'controlPlane' && !l.apiOnly && <LookInside />}
-        {name === 'controlPlane' && <Quorum details={l.details} />}
+          {!layout.narrow && <span className="does">{t(`${name}.does`)}</span>}
+        </MapButton>
+        {name === 'controlPlane' && !layout.apiOnly && <LookInside />}
+        {name === 'controlPlane' && <Quorum details={layout.details} />}
       </div>
       {isHidden && (
-        <p className="band-hidden" style={{ left: l.gutter }}>
+        <p className="band-hidden" style={{ left: layout.gutter }}>
           {t('controlPlane.hidden')}
         </p>
       )}
@@ -74,12 +94,25 @@ function Band({ l, name }: { l: Layout; name: keyof Layout['bands'] }) {
   );
 }
 
-/** Renders the titled grounds of the control plane and of the workers. */
-export const Bands = memo(function Bands({ l }: { l: Layout }) {
+/** Renders the titled grounds of the control plane and of the workers, and the trays of zones. */
+export const Bands = memo(function Bands({ layout }: { layout: Layout }) {
   return (
     <>
-      <Band l={l} name="controlPlane" />
-      <Band l={l} name="workers" />
+      <Band layout={layout} name="controlPlane" />
+      <Band layout={layout} name="workers" />
+      {layout.trays.map(({ zone, nameY, ...box }) => (
+        <Fragment key={`${box.x} ${box.y}`}>
+          <div className="zone-tray" style={rectStyle(box)} />
+          <p
+            className="zone-tray-name"
+            style={{ left: box.x + 6, top: nameY, maxWidth: box.w - 12 }}
+            title={zone}
+          >
+            <MapPin size={11} aria-hidden />
+            <span className="cut">{zone}</span>
+          </p>
+        </Fragment>
+      ))}
     </>
   );
 });

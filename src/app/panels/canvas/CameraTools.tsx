@@ -1,6 +1,7 @@
 import { Maximize, Minus, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import type { Camera } from './useCamera.ts';
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
@@ -17,9 +18,9 @@ export function CameraTools({ camera, children }: { camera: Camera; children?: R
     <fieldset className="tools camera-tools" aria-label={t('view')} data-no-picture>
       {children}
       {buttons.map(({ name, Icon, act }) => (
-        <button key={name} type="button" className="btn bare" aria-label={name} onClick={act}>
+        <Button key={name} look="bare" aria-label={name} onClick={act}>
           <Icon {...ICON} />
-        </button>
+        </Button>
       ))}
     </fieldset>
   );

@@ -15,9 +15,6 @@ import { useView } from '../../base/stores/viewStore.ts';
 import { ApplyLine } from './ApplyLine.tsx';
 import { CameraTools } from './CameraTools.tsx';
 import { Explainer } from './explain/Explainer.tsx';
-import { InFlight } from './InFlight.tsx';
-import { Legend } from './Legend.tsx';
-import { LevelChoice } from './LevelChoice.tsx';
 import { Stage } from './Stage.tsx';
 import { useCamera } from './useCamera.ts';
 import type { ExpectedMachines } from './useLayout.ts';
@@ -30,6 +27,9 @@ import { useSpatialKeys } from './useSpatialKeys.ts';
 import { useThingMenu } from './useThingMenu.tsx';
 
 const DotMap = late(async () => (await import('./DotMap.tsx')).DotMap);
+const InFlight = late(async () => (await import('./InFlight.tsx')).InFlight);
+const Legend = late(async () => (await import('./Legend.tsx')).Legend);
+const LevelChoice = late(async () => (await import('./LevelChoice.tsx')).LevelChoice);
 const UsageLines = late(async () => (await import('./UsageLines.tsx')).UsageLines);
 const MapProblems = late(() => handedIn().loadMapProblems());
 
@@ -54,9 +54,9 @@ function roomFor(level: Level, { width, height }: Room, plenty: Room): Room {
 }
 
 /** Returns the zoom below which the map is not fitted; the rest is then reached by dragging. */
-function leastZoom(l: Layout, width: number, lesson: boolean): number | undefined {
-  if (l.narrow && l.rows.length > 1) return width / l.width;
-  return lesson && l.level === 'card' && l.width <= width ? 1 : undefined;
+function leastZoom(layout: Layout, width: number, lesson: boolean): number | undefined {
+  if (layout.narrow && layout.rows.length > 1) return width / layout.width;
+  return lesson && layout.level === 'card' && layout.width <= width ? 1 : undefined;
 }
 
 /** Renders the live cluster: a map of machines, components, Pods and their messages. */
@@ -72,9 +72,9 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const strip = legend || levels;
   const plenty = useLectureMode() === 'live' ? IN_LECTURE : PLENTY;
   const room = roomFor(level, { width, height: height - (strip ? STRIP_PX : 0) }, plenty);
-  const l = useLayout(machines, level, room);
-  const camera = useCamera(l, {
-    leastZoom: leastZoom(l, width, useLessonOpen()),
+  const layout = useLayout(machines, level, room);
+  const camera = useCamera(layout, {
+    leastZoom: leastZoom(layout, width, useLessonOpen()),
     look,
     forget,
     carryOver: anchored,
@@ -94,15 +94,16 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const inScene = useScene((s) => s.scene !== undefined);
   useProbeTicks(section);
   const diagram = level !== 'dot' && width > 0;
-  const isShrunk = Math.max(l.width / width, l.height / height) > (l.narrow ? NARROW_SHRINK : 1);
-  const tools = camera.moved || isShrunk || (details && !l.narrow);
+  const isShrunk =
+    Math.max(layout.width / width, layout.height / height) > (layout.narrow ? NARROW_SHRINK : 1);
+  const tools = camera.moved || isShrunk || (details && !layout.narrow);
   return (
     <section
       className={strip ? 'canvas with-strip' : 'canvas'}
       aria-label={t('cluster')}
       data-id="region/cluster"
       data-level={level}
-      data-narrow={l.narrow}
+      data-narrow={layout.narrow}
       data-motion={plain ? 'plain' : 'full'}
       ref={setSection}
       {...keys}
@@ -110,7 +111,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
       {level === 'dot' && width > 0 && <DotMap width={width} height={height} />}
       {diagram && (
         <div className="stage" ref={setBox}>
-          <Stage l={l} camera={camera} />
+          <Stage layout={layout} camera={camera} />
         </div>
       )}
       {diagram && legend && <Legend usage={showsUsage} />}
@@ -120,10 +121,12 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
         </CameraTools>
       )}
       {levels && <LevelChoice chosen={chosen} choose={choose} />}
-      {diagram && section && !camera.moved && !l.narrow && <ApplyLine map={section} l={l} />}
-      {section && <Explainer map={section} l={l} />}
+      {diagram && section && !camera.moved && !layout.narrow && (
+        <ApplyLine map={section} layout={layout} />
+      )}
+      {section && <Explainer map={section} layout={layout} />}
       {showsUsage && section && <UsageLines map={section} />}
-      {diagram && section && isFailing && !inScene && <MapProblems map={section} l={l} />}
+      {diagram && section && isFailing && !inScene && <MapProblems map={section} l={layout} />}
       {menu}
     </section>
   );

@@ -3,6 +3,7 @@ import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { can } from '../../base/stores/realStore.ts';
 import { showView } from '../../base/stores/viewStore.ts';
+import { MapButton } from './MapButton.tsx';
 
 const ICON = { className: 'ic', size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
@@ -11,16 +12,15 @@ function Browser() {
   const { t } = useTranslation('canvas');
   return (
     <li className="who browser" data-actor="client/browser">
-      <button
-        type="button"
-        className="nopan"
+      <MapButton
+        tabIndex={0}
         data-id="button/visit"
         title={t('visit.hint')}
         onClick={() => showView('application')}
       >
         <Globe {...ICON} />
         {t('browser')}
-      </button>
+      </MapButton>
     </li>
   );
 }
@@ -38,10 +38,10 @@ export const ClientNode = memo(function ClientNode({ data }: { data: { which: st
   }
   return (
     <li className="who" data-id="client/kubectl" data-actor="client/kubectl">
-      <button type="button" className="nopan" data-part="kubectl" tabIndex={-1}>
+      <MapButton data-part="kubectl">
         <SquareTerminal {...ICON} />
         kubectl
-      </button>
+      </MapButton>
     </li>
   );
 });

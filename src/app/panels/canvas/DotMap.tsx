@@ -8,6 +8,7 @@ import { colour, forgetColours, paintMark } from '../../base/kit/paintMark.ts';
 import { shortName } from '../../base/kit/shortName.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { FateDots } from './FateDots.tsx';
 import { nodeStatus } from './nodeStatus.ts';
 import { usePodName } from './usePodName.ts';
@@ -171,8 +172,8 @@ export function DotMap({ width, height }: { width: number; height: number }) {
     <div className="dotmap" style={{ left: MARGIN, top: HEAD, width: w, height: h }}>
       <canvas ref={canvas} style={{ width: w, height: h }} aria-hidden="true" />
       <FateDots field={field} width={w} height={h} />
-      <button
-        type="button"
+      <Button
+        look="plain"
         className="field"
         aria-label={t('field')}
         onClick={onClick}

@@ -9,13 +9,13 @@ import { useWalk } from './useWalk.ts';
  * Renders the scheduler's table on the machines: they drop out filter by filter, then their scores
  * grow. The walk beside the map provides the text.
  */
-export function FateLayer({ l }: { l: Layout }) {
+export function FateLayer({ layout }: { layout: Layout }) {
   const { walk, row } = useWalk();
   const lit = useWhy((s) => s.lit);
   if (!walk) return null;
   return (
     <div aria-hidden>
-      {[...l.places.values()].map(({ name, x, y, w, h }) => {
+      {[...layout.places.values()].map(({ name, x, y, w, h }) => {
         const f = fateOf(walk, row, name);
         const facts = lit?.node === name ? lit.facts : [];
         return (

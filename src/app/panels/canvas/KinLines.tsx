@@ -34,29 +34,41 @@ function scrolledAway(row: Element): boolean {
 }
 
 /** Offsets of a path: below the API line, and to the left of a card. */
-const BELOW = 10;
+const BELOW = 7;
 const BESIDE = 5;
 
 /**
  * Returns a line's path: within the shelf, down its left edge; to a Pod, along the API line and
  * down the gap beside its card.
  */
-function wayOf(l: Layout, a: DOMRect, b: DOMRect, card: string): Pick<Drawn, 'd' | 'label'> {
+function wayOf(layout: Layout, a: DOMRect, b: DOMRect, to: Element): Pick<Drawn, 'd' | 'label'> {
   const ay = a.y + a.height / 2;
-  const by = b.y + b.height / 2;
-  const place = l.places.get(card);
+  // A line to a Pod in a later column runs in the gap above its row, not through its neighbours.
+  const isBehind =
+    to.previousElementSibling?.getBoundingClientRect().y === to.getBoundingClientRect().y;
+  const by = isBehind ? b.y - 1.5 : b.y + b.height / 2;
+  const out = layout.bands.workers.x + layout.gutter - BESIDE;
+  const aboveBand = layout.bands.workers.y - 4;
+  if (to.closest('.unplaced')) {
+    return {
+      d: `M${a.right} ${ay}H${out}V${aboveBand}H${b.x + b.width / 2}V${b.bottom}`,
+      label: undefined,
+    };
+  }
+  const place = layout.places.get(
+    parseKey(to.closest<HTMLElement>('.host')?.dataset['id'] ?? '').name,
+  );
   if (!place) return { d: `M${a.left} ${ay}h-2V${by}H${b.left}`, label: undefined };
   const x = place.x - BESIDE;
   if (x - a.right < 2 * BESIDE + 6 && !place.controlPlane) {
     return { d: `M${a.right} ${ay}H${x}V${by}H${b.left}`, label: undefined };
   }
-  const bus = place.row > 0 ? l.rows[place.row]!.apiY + BELOW : l.bands.workers.y - 4;
-  const out = l.bands.workers.x + l.gutter - BESIDE;
+  const bus = place.row > 0 ? layout.rows[place.row]!.apiY + BELOW : aboveBand;
   return { d: `M${a.right} ${ay}H${out}V${bus}H${x}V${by}H${b.left}`, label: [x, bus] };
 }
 
 /** Rectangles in the diagram's own pixels. */
-function measure(l: Layout, root: Element, lines: readonly KinLine[]): readonly Drawn[] {
+function measure(layout: Layout, root: Element, lines: readonly KinLine[]): readonly Drawn[] {
   const view = root.querySelector('.react-flow__viewport');
   const origin = view?.getBoundingClientRect();
   if (!view || !origin) return [];
@@ -72,8 +84,7 @@ function measure(l: Layout, root: Element, lines: readonly KinLine[]): readonly 
     const to = elementOf(root, line.to);
     if (!from || !to || scrolledAway(from) || scrolledAway(to)) continue;
     const a = rect(from);
-    const card = parseKey(to.closest<HTMLElement>('.host')?.dataset['id'] ?? '').name;
-    drawn.push({ line, ...wayOf(l, a, rect(to), card) });
+    drawn.push({ line, ...wayOf(layout, a, rect(to), to) });
   }
   return lines.length === 0 ? NONE : drawn;
 }
@@ -88,7 +99,7 @@ function lineOf(key: string): KinLine {
   return { why: why === 'owns' ? why : 'selects', from, to };
 }
 
-function useLines(l: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn[] } {
+function useLines(layout: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn[] } {
   const selected = useLateSelection();
   const uid = useView((s) => s.hovered) || selected;
   const hidden = useCausesHidden();
@@ -103,7 +114,7 @@ function useLines(l: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn
     if (!root || lines.length === 0) return;
     let kin: readonly Element[] = [];
     const update = (): void => {
-      const next = measure(l, root, lines);
+      const next = measure(layout, root, lines);
       setDrawn((old) =>
         old.length === next.length &&
         old.every((x, i) => x.d === next[i]!.d && x.line === next[i]!.line)
@@ -123,14 +134,14 @@ function useLines(l: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn
       stop();
       for (const el of kin) el.classList.remove('kin');
     };
-  }, [root, lines, l]);
+  }, [root, lines, layout]);
   return { lines, drawn: drawn.filter((x) => lines.includes(x.line)) };
 }
 
 /** Renders dotted owner and selector lines while something is selected or hovered. */
-export function KinLines({ l }: { l: Layout }) {
+export function KinLines({ layout }: { layout: Layout }) {
   const { t } = useTranslation('canvas');
-  const { lines, drawn } = useLines(l);
+  const { lines, drawn } = useLines(layout);
   if (drawn.length === 0) return null;
   const counts = new Map<string, { n: number; at: Drawn['label']; why: KinLine['why'] }>();
   const labels = new Map(drawn.map((x) => [x.line, x.label]));
@@ -141,7 +152,12 @@ export function KinLines({ l }: { l: Layout }) {
   }
   return (
     <>
-      <svg className="wires kinlines" width={l.width} height={l.height} aria-hidden="true">
+      <svg
+        className="wires kinlines"
+        width={layout.width}
+        height={layout.height}
+        aria-hidden="true"
+      >
         {drawn.map((x) => (
           <path key={`${x.line.from}${x.line.to}`} className={x.line.why} d={x.d} />
         ))}

@@ -4,6 +4,7 @@ import { Mark } from '../../base/kit/Mark.tsx';
 import type { MarkName } from '../../base/kit/marks.ts';
 import type { MessageKind } from '../../base/stores/viewStore.ts';
 import { toggleKind, useView } from '../../base/stores/viewStore.ts';
+import { Button } from '../../base/kit/Button.tsx';
 
 const KINDS: readonly (readonly [MessageKind, MarkName])[] = [
   ['writes', 'm-write'],
@@ -18,15 +19,15 @@ function Entry({ kind, mark }: { kind: MessageKind; mark: MarkName }) {
   const { t } = useTranslation('canvas');
   const hidden = useView((s) => s.hidden[kind] === true);
   return (
-    <button
-      type="button"
+    <Button
+      look="plain"
       className={`nopan ${hidden ? 'hidden' : ''}`}
       aria-pressed={!hidden}
       onClick={() => toggleKind(kind)}
     >
       <Mark name={mark} />
       <span>{t(`kind.${kind}`)}</span>
-    </button>
+    </Button>
   );
 }
 

@@ -5,13 +5,14 @@ import { routePathData } from '../../base/graph/route.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { traffic } from '../../base/stores/traffic.ts';
 import { openMessage } from '../../base/stores/viewStore.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { useEndedProcess } from './useEndedProcess.ts';
 import { useLitEnds } from './useLitEnds.ts';
 import { useLitWays } from './useLitWays.ts';
 
 /** Renders the highlighted hop: its line with a halo, its ends and its flag. */
-export function LitHop({ l }: { l: Layout }) {
-  const { hop, pairs, routes, flag } = useLitWays(l);
+export function LitHop({ layout }: { layout: Layout }) {
+  const { hop, pairs, routes, flag } = useLitWays(layout);
   const travels = usePlayback((p) => p.travels);
   useLitEnds(hop);
   useEndedProcess(hop);
@@ -26,7 +27,7 @@ export function LitHop({ l }: { l: Layout }) {
   const hue = hop.failed ? 'fail' : first.kind;
   return (
     <>
-      <svg className="wires lit" width={l.width} height={l.height} aria-hidden="true">
+      <svg className="wires lit" width={layout.width} height={layout.height} aria-hidden="true">
         {[...new Set(routes.map(routePathData))].map((d) => (
           <g key={d} className={`w-${hue}`}>
             <path className="halo" d={d} />
@@ -35,8 +36,8 @@ export function LitHop({ l }: { l: Layout }) {
         ))}
       </svg>
       {flag && (
-        <button
-          type="button"
+        <Button
+          look="plain"
           tabIndex={-1}
           className={`flag nopan ${hue}`}
           style={rectStyle(flag.box)}
@@ -44,7 +45,7 @@ export function LitHop({ l }: { l: Layout }) {
           onClick={() => openMessage(undefined)}
         >
           {flag.text}
-        </button>
+        </Button>
       )}
     </>
   );

@@ -1,39 +1,48 @@
-import { memo, useMemo } from 'react';
+import { Pencil } from 'lucide-react';
+import type { ComponentType } from 'react';
+import { memo, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
+import { nodeModel } from '../../base/draw/nodeModel.ts';
+import { TALL_DISK_H } from '../../base/graph/divideTank.ts';
 import { lookOf } from '../../base/draw/things.ts';
 import { isUnfinished } from '../../base/graph/joining.ts';
 import type { Layout, Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
-import { interiorOf, isCompact } from '../../base/graph/stations.ts';
+import { interiorOf } from '../../base/graph/stations.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
+import { editNode } from '../../base/stores/nodeEditorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { Agents } from './Agents.tsx';
 import { isFaultOn } from './faultSubject.ts';
+import { localVolumes, volumesOn } from './localDisks.ts';
 import { MachineHead } from './MachineHead.tsx';
+import type { FittingsProps } from './NodeFittings.tsx';
+import { NodeRequests } from './NodeRequests.tsx';
 import { nodeStatus } from './nodeStatus.ts';
 import { PodList } from './PodList.tsx';
 import { StationBox } from './StationBox.tsx';
-import { TileBody } from './TileBody.tsx';
-import { Vacancy, Water } from './Water.tsx';
+import { Water } from './Water.tsx';
+import { MapButton } from './MapButton.tsx';
 
-const Meters = late(async () => (await import('./Meters.tsx')).Meters);
+const TileBody = late(async () => (await import('./TileBody.tsx')).TileBody);
 
 const COMPONENTS = ['etcd', 'kube-scheduler', 'kube-controller-manager', 'kube-apiserver'];
 
 interface MachineData {
   readonly place: Place;
-  readonly l: Layout;
+  readonly layout: Layout;
   /** Its position among all machines. */
-  readonly n: number;
-  /** The first Pod is yet to come. */
-  readonly vacant: boolean;
+  readonly index: number;
+  readonly isEditable: boolean;
+  /** The live map loads this late. A slide cannot wait for it, because it is copied at once. */
+  readonly Fittings: ComponentType<FittingsProps>;
 }
 
-function Components({ place, l, stations }: MachineData & Pick<Interior, 'stations'>) {
+function Components({ place, layout, stations }: MachineData & Pick<Interior, 'stations'>) {
   const { t } = useTranslation('canvas');
   return (
     <ul className="comps" aria-label={t('componentsOf', { node: place.name })}>
@@ -43,7 +52,7 @@ function Components({ place, l, stations }: MachineData & Pick<Interior, 'statio
           machine={place.name}
           binary={binary}
           box={stations[binary]!}
-          counters={l.details && !place.brief && !l.apiOnly}
+          counters={layout.details && !place.brief && !layout.apiOnly}
         />
       ))}
     </ul>
@@ -55,52 +64,57 @@ function Cni({ node, box }: { node: string; box: Rect }) {
   const id = `${node}/cni`;
   return (
     <span className="port b-cni" style={rectStyle(box)} data-id={id} data-actor={id}>
-      <button type="button" className="nopan" data-part="cni" tabIndex={-1}>
-        CNI {cidr}
-      </button>
+      <MapButton data-part="cni">CNI {cidr}</MapButton>
     </span>
   );
 }
 
-function Pods({ place, l, n, vacant, water }: MachineData & Pick<Interior, 'water'>) {
-  if (water.h === 0 || place.aside) return null;
-  const tiled = !place.controlPlane && l.level !== 'card';
-  // The key makes a tile read its Pods again.
-  if (tiled) return <TileBody key={String(l.details)} node={place.name} />;
-  const alone = l.rows.length === 0;
+function EditButton({ name, head }: { name: string; head: Rect }) {
+  const { t } = useTranslation('canvas');
+  const label = t('node.edit', { name });
   return (
-    <>
-      {!l.apiOnly && <Water box={water} n={n} />}
-      {vacant && !l.details && !l.apiOnly && (alone || !place.controlPlane) && (
-        <Vacancy box={water} />
-      )}
-      <PodList
-        node={place.name}
-        water={water}
-        guestsOnly={place.controlPlane && !alone}
-        details={l.details}
-      />
-    </>
+    <MapButton
+      className="edit-node"
+      style={{ top: head.y - 2 }}
+      data-id={`button/edit-node/${name}`}
+      aria-label={label}
+      title={label}
+      onClick={() => editNode(name)}
+    >
+      <Pencil size={13} aria-hidden />
+    </MapButton>
   );
 }
 
 /** A machine: one node of the diagram. */
 export const MachineNode = memo(function MachineNode({ data }: { data: MachineData }) {
   const { t } = useTranslation('canvas');
-  const { place, l } = data;
+  const { place, layout, index, isEditable, Fittings } = data;
   const { name, controlPlane } = place;
-  const { head, water, meters, stations } = useMemo(() => interiorOf(place, l), [place, l]);
+  const parts = interiorOf(place, layout);
+  const { head, cells, water, floor, stations } = parts;
+  const factsId = useId();
+  const volumes = volumesOn(name, useCluster(localVolumes));
   const node = useCluster((s) => s.nodes[name]);
   const selected = useView((s) => s.selected === `Node/${name}`);
   const isSubject = usePlayback((p) => isFaultOn(p, name));
   const present = node !== undefined && node.status !== 'Absent';
   const status = node?.isUnseen ? t('unseen') : present ? nodeStatus(node) : t('booting');
   const isLost = node?.powered === false || (present && !place.aside && node.status !== 'Ready');
+  const model = present && !place.aside ? nodeModel(node) : undefined;
+  const fittings = model &&
+    (model.isCordoned || model.labels.length + model.taints.length + volumes.length > 0) && {
+      node: model,
+      volumes,
+      parts,
+    };
+  const isTile = !controlPlane && layout.level !== 'card';
+  const hasTank = water.h > 0 && !place.aside && !isTile;
   const classes = [
     'host',
-    l.level,
+    layout.level,
     controlPlane ? 'master' : 'worker',
-    isCompact(place) ? 'compact' : '',
+    place.compact ? 'compact' : '',
     place.brief ? 'brief' : '',
     place.narrow ? 'spine' : '',
     present && !place.aside ? node.status : 'absent',
@@ -113,20 +127,49 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   ];
   return (
     <li
-      {...lookOf(
-        'node',
-        isLost ? 'notReady' : present && !node.schedulable ? 'cordoned' : undefined,
-        classes.join(' '),
-      )}
+      {...lookOf('node', isLost ? 'notReady' : model?.state, classes.join(' '))}
       data-id={`Node/${name}`}
       aria-label={t('nodeItem', { name, status: place.aside ? t('aside') : status })}
     >
-      <MachineHead name={name} box={head} part={controlPlane ? 'ControlPlaneNode' : 'Node'} />
+      <MachineHead
+        place={place}
+        parts={parts}
+        zone={layout.trays.length === 0 ? place.zone : ''}
+        describedBy={factsId}
+      >
+        {fittings && <Fittings {...fittings} inHead />}
+      </MachineHead>
+      {isEditable && model && !controlPlane && (selected || !isTile) && (
+        <EditButton name={name} head={head} />
+      )}
       {controlPlane && <Components {...data} stations={stations} />}
-      <Agents place={place} l={l} stations={stations} />
-      {meters && !place.aside && <Meters node={name} box={meters} />}
-      {meters && !place.aside && !l.apiOnly && <Cni node={name} box={stations['cni']!} />}
-      <Pods {...data} water={water} />
+      <Agents place={place} layout={layout} stations={stations} />
+      {stations['cni']!.w > 0 && !place.aside && <Cni node={name} box={stations['cni']!} />}
+      {/* The key makes a tile read its Pods again. */}
+      {isTile && !place.aside && (
+        <TileBody key={String(layout.details)} place={place} layout={layout} />
+      )}
+      {hasTank && !layout.apiOnly && (
+        <Water box={water} floorHeight={floor?.h ?? 0} index={index} />
+      )}
+      {hasTank && (
+        <PodList
+          node={name}
+          water={water}
+          volume={floor?.h === TALL_DISK_H ? volumes[0] : undefined}
+          guestsOnly={controlPlane && layout.rows.length > 0}
+          details={layout.details}
+        />
+      )}
+      <div className="tank-facts" id={factsId}>
+        <span hidden>
+          {status} {node?.zone}
+        </span>
+        {hasTank && cells && model && model.milliCPU > 0 && (
+          <NodeRequests node={model} box={cells} layout={layout} />
+        )}
+        {fittings && <Fittings {...fittings} />}
+      </div>
     </li>
   );
 });

@@ -5,16 +5,17 @@ import { unwired } from '../../base/graph/joining.ts';
 import { namePlates } from '../../base/graph/labels.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
+import { MapButton } from './MapButton.tsx';
 
 /** Renders the names of the three lines. */
-export const Plates = memo(function Plates({ l }: { l: Layout }) {
+export const Plates = memo(function Plates({ layout }: { layout: Layout }) {
   const { t } = useTranslation('canvas');
   const hasRaft = useCluster((s) => {
     const members = Object.values(s.nodes).filter((n) => n.controlPlane);
     return members.length !== 2 || !members.some((n) => unwired(s).includes(`${n.name}/etcd`));
   });
-  const plates = Object.entries(namePlates(l)).filter(([line]) =>
-    l.apiOnly ? line === 'api' : line !== 'raft' || hasRaft,
+  const plates = Object.entries(namePlates(layout)).filter(([line]) =>
+    layout.apiOnly ? line === 'api' : line !== 'raft' || hasRaft,
   );
   const names: Readonly<Record<string, string>> = {
     raft: 'Raft',
@@ -30,9 +31,7 @@ export const Plates = memo(function Plates({ l }: { l: Layout }) {
           style={rectStyle(box)}
           data-id={`part/${line}`}
         >
-          <button type="button" className="nopan" data-part={line} tabIndex={-1}>
-            {names[line]}
-          </button>
+          <MapButton data-part={line}>{names[line]}</MapButton>
         </span>
       ))}
     </div>

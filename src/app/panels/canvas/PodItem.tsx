@@ -23,6 +23,7 @@ import { useChangePulse } from './useChangePulse.ts';
 import { usePodName } from './usePodName.ts';
 import { WaitMark } from './WaitMark.tsx';
 import { WaitingStatus } from './WaitText.tsx';
+import { MapButton } from './MapButton.tsx';
 
 /** For each size: the width that chip, mark and gaps take, and that of an average character, px. */
 const PRINT = {
@@ -159,12 +160,9 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
       onPointerEnter={() => hover(uid)}
       onPointerLeave={() => hover('')}
     >
-      <button
-        type="button"
-        className="nopan"
+      <MapButton
         data-usage={uid}
         data-part="Pod"
-        tabIndex={-1}
         title={[
           `${namespace}/${name}`,
           status,
@@ -191,7 +189,7 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
         ) : (
           <Mark key={mark} name={mark} />
         )}
-      </button>
+      </MapButton>
     </li>
   );
 });

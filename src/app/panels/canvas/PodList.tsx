@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PodRow } from '../../../protocol/rows.ts';
+import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { lookOf } from '../../base/draw/things.ts';
@@ -10,11 +10,13 @@ import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { unfoldSystem, useView } from '../../base/stores/viewStore.ts';
+import { userOf } from './localDisks.ts';
 import { PodItem } from './PodItem.tsx';
 import { isAlwaysShown, isGuest } from './shownPods.ts';
 import { useGone } from './useGone.ts';
 import { usePods } from './usePods.ts';
 import { wavesIn } from './Water.tsx';
+import { MapButton } from './MapButton.tsx';
 
 const FOLDED_PX = 22;
 const MARGINS_FROM_W = 130;
@@ -39,13 +41,15 @@ function withSystemPods(pods: readonly PodRow[], tank: Tank) {
 interface Props {
   readonly node: string;
   readonly water: Rect;
+  /** A disk right below the water. Its Pod sinks to it if each Pod has a row. */
+  readonly volume: ObjectRow | undefined;
   /** Leaves out the cluster's own Pods with Details too. */
   readonly guestsOnly: boolean;
   readonly details: boolean;
 }
 
 /** Renders a node's Pods in its water: one floats in the middle, more stack from the top. */
-export function PodList({ node, water, guestsOnly, details }: Props) {
+export function PodList({ node, water, volume, guestsOnly, details }: Props) {
   const { t } = useTranslation('canvas');
   const all = usePods(node);
   const lost = useCluster((s) => s.nodes[node]?.status === 'Unknown');
@@ -57,23 +61,36 @@ export function PodList({ node, water, guestsOnly, details }: Props) {
       guestsOnly ? isGuest(p) : details || isAlwaysShown(p) || p.uid === selected;
     return all.filter((p) => isShown(p) && (namespace === '' || p.namespace === namespace));
   }, [all, guestsOnly, details, selected, namespace]);
-  const waves = wavesIn(water);
-  const margin = waves > 0 && water.w >= MARGINS_FROM_W ? 6 : 1;
-  const [w, h] = [water.w - 2 * margin, water.h - waves - 2 * margin];
-  const { slots, more, folded } = useMemo(() => {
-    const tank = { w, h, selected, lost, isSystem };
-    const folds = !system && namespace === '';
-    return folds ? withSystemPods(pods, tank) : { ...arrangePods(pods, tank), folded: 0 };
-  }, [pods, w, h, selected, lost, system, namespace]);
+  const { slots, more, folded, waves, margin } = useMemo(() => {
+    const arrange = (top: number, edge: number) => {
+      const tank = { w: water.w - 2 * edge, h: water.h - top - 2 * edge, selected, lost, isSystem };
+      const folds = !system && namespace === '';
+      const arranged = folds
+        ? withSystemPods(pods, tank)
+        : { ...arrangePods(pods, tank), folded: 0 };
+      return { ...arranged, waves: top, margin: edge };
+    };
+    const submerged = arrange(
+      wavesIn(water),
+      wavesIn(water) > 0 && water.w >= MARGINS_FROM_W ? 6 : 1,
+    );
+    // Pods cover the waves before they lose their names.
+    return submerged.slots.some(({ size }) => size === 'chip') ? arrange(0, 1) : submerged;
+  }, [pods, water, selected, lost, system, namespace]);
   const gone = useGone(slots);
   const single = slots.length + gone.length === 1 && folded === 0;
+  const moored = volume && isRoomy({ slots, more }) && userOf(volume, pods)?.uid;
+  const ordered = slots.toSorted((a, b) => +(a.uid === moored) - +(b.uid === moored));
   return (
     <ul
-      className={single ? 'pods single' : 'pods'}
-      style={{ ...rectStyle(water), padding: margin, paddingTop: waves + margin }}
+      className={moored ? 'pods moored' : single ? 'pods single' : 'pods'}
+      style={{
+        ...rectStyle(water),
+        padding: `${waves + margin}px ${margin}px ${moored ? 0 : margin}px`,
+      }}
       aria-label={t('podsOf', { node })}
     >
-      {slots.map((slot) => (
+      {ordered.map((slot) => (
         <PodItem key={slot.uid} {...slot} lost={lost} />
       ))}
       {more > 0 && (
@@ -83,10 +100,10 @@ export function PodList({ node, water, guestsOnly, details }: Props) {
       )}
       {folded > 0 && (
         <li className="folded">
-          <button type="button" className="nopan" tabIndex={-1} onClick={() => unfoldSystem(true)}>
+          <MapButton onClick={() => unfoldSystem(true)}>
             <Mark name={lost ? 'unknown' : 'ready'} size={13} />
             {t('systemPods', { count: folded })}
-          </button>
+          </MapButton>
         </li>
       )}
       {gone.map((slot) => (

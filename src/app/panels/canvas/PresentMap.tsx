@@ -35,16 +35,18 @@ export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spo
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(box);
   const hop = usePlayback(litHop);
-  const l = useLayout(machines, 'card', roomIn({ width, height }, PLENTY));
+  const layout = useLayout(machines, 'card', roomIn({ width, height }, PLENTY));
   const flow = useRef<ReactFlowInstance>(undefined);
   const setFlow = useCallback((f: ReactFlowInstance): void => {
     flow.current = f;
   }, []);
-  const whole = usePlayback(useShallow((p) => [...l.places.keys()].filter((m) => isFaultOn(p, m))));
+  const whole = usePlayback(
+    useShallow((p) => [...layout.places.keys()].filter((m) => isFaultOn(p, m))),
+  );
   useSubjectOutline(box, hop);
   const focus = useMemo(
-    () => focusOn(l, (spot && hop?.pairs) || NONE, { width, height }, whole),
-    [l, hop, spot, width, height, whole],
+    () => focusOn(layout, (spot && hop?.pairs) || NONE, { width, height }, whole),
+    [layout, hop, spot, width, height, whole],
   );
   useEffect(() => {
     if (width === 0) return;
@@ -61,7 +63,7 @@ export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spo
       ref={setBox}
     >
       <div className="stage">
-        <Stage l={l} camera={camera} bare />
+        <Stage layout={layout} camera={camera} bare />
       </div>
     </section>
   );

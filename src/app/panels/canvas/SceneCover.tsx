@@ -5,6 +5,7 @@ import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx'
 import { useSize } from '../../base/kit/useSize.ts';
 import { director } from '../../base/stores/Director.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { BeatBar } from './BeatBar.tsx';
 import './sceneCover.css';
 
@@ -34,16 +35,16 @@ export function SceneCover({ always = false }: { always?: boolean }) {
         name={`${scene.kind}-${beat + 1}`}
         className="scene-save"
       />
-      <button
-        type="button"
-        className="btn bare scene-close"
+      <Button
+        look="bare"
+        className="scene-close"
         data-id="button/close-scene"
         data-no-picture
         aria-label={t('scene.close')}
         onClick={() => director.scenes.close()}
       >
         <X size={18} aria-hidden="true" />
-      </button>
+      </Button>
     </div>
   );
 }

@@ -2,7 +2,7 @@ import type { Layout } from '../../base/graph/layout.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 
 /** Renders the open scene on the map, if it plays there. */
-export function SceneOnMap({ l }: { l: Layout }) {
+export function SceneOnMap({ layout }: { layout: Layout }) {
   const { scene, beat } = useScene();
-  return scene?.OnMap ? <scene.OnMap l={l} beat={beat} /> : null;
+  return scene?.OnMap ? <scene.OnMap layout={layout} beat={beat} /> : null;
 }

@@ -25,6 +25,9 @@ import {
   unfoldSystem,
   useView,
 } from '../../base/stores/viewStore.ts';
+import { addNodePlace } from './AddNode.tsx';
+import { objectDetail } from './objectDetail.ts';
+import { MapButton } from './MapButton.tsx';
 
 /** Objects on the shelf and in its menu at most; kubectl has the rest. */
 const SHOWN_MAX = 40;
@@ -73,11 +76,11 @@ const Item = memo(function Item({ uid, depth, slim }: ShelfRow & { slim: boolean
         key,
         count: o.old ? `${ready}, ${count}` : ready,
       })}
-      title={`${o.kind} ${key}\n${o.detail}`}
+      title={`${o.kind} ${key}\n${objectDetail(o, t)}`}
       onPointerEnter={() => hover(uid)}
       onPointerLeave={() => hover('')}
     >
-      <button type="button" className="nopan" tabIndex={-1} onClick={() => select(uid)}>
+      <MapButton onClick={() => select(uid)}>
         {at < 0 ? (
           <KindIcon kind={o.kind} size={20} />
         ) : (
@@ -87,7 +90,7 @@ const Item = memo(function Item({ uid, depth, slim }: ShelfRow & { slim: boolean
         <span className="kind cut">{isLong ? shortKind(o.kind) : o.kind}</span>
         <span className="n">{count}</span>
         {at >= 0 && <span className="sr">{t('hasProblem', { n: at + 1 })}</span>}
-      </button>
+      </MapButton>
     </li>
   );
 });
@@ -167,11 +170,16 @@ function useRows(held: readonly ShelfRow[] | undefined): readonly ShelfRow[] {
 }
 
 /** Returns the shelf's place: in the workers' gutter, or without a gutter beside their title. */
-function placeIn(l: Layout): Rect {
-  const band = l.bands.workers.h > 0 ? l.bands.workers : l.bands.controlPlane;
-  if (l.narrow) return { x: band.w - 186, y: band.y + 2, w: 180, h: LINK_PX };
-  const top = hasLowBand(l) ? BAND_TITLE_PX - 16 : BAND_TITLE_PX;
-  return { x: band.x + 4, y: band.y + top, w: l.gutter - 12, h: band.h - top - 4 };
+function placeIn(layout: Layout): Rect {
+  const band = layout.bands.workers.h > 0 ? layout.bands.workers : layout.bands.controlPlane;
+  if (layout.narrow) return { x: band.w - 126, y: band.y, w: 120, h: LINK_PX };
+  const top = hasLowBand(layout) ? BAND_TITLE_PX - 16 : BAND_TITLE_PX;
+  return {
+    x: band.x + 4,
+    y: band.y + top,
+    w: layout.gutter - 12,
+    h: band.h - top - 4 - (addNodePlace(layout)?.h ?? 0),
+  };
 }
 
 /** The menu that chooses a namespace, after the name of what is shown. */
@@ -198,13 +206,13 @@ function Title() {
  * Lists objects that are on no machine: workloads, Services, configuration. Their lines appear on
  * selection. Without Details it is there only once the user has such an object.
  */
-export const Shelf = memo(function Shelf({ l }: { l: Layout }) {
+export const Shelf = memo(function Shelf({ layout }: { layout: Layout }) {
   const { t } = useTranslation('canvas');
   const [held, hold] = useState<readonly ShelfRow[]>();
   const rows = useRows(held);
   const filtered = useView((s) => s.namespace !== '');
-  const box = placeIn(l);
-  const titled = (l.details || filtered) && (l.narrow || box.h >= TITLE_PX + LINK_PX);
+  const box = placeIn(layout);
+  const titled = (layout.details || filtered) && (layout.narrow || box.h >= TITLE_PX + LINK_PX);
   // A list that is removed under the pointer reports no leave.
   if (held && rows.length === 0) hold(undefined);
   if (rows.length === 0 && !titled) return null;
@@ -241,7 +249,7 @@ export const Shelf = memo(function Shelf({ l }: { l: Layout }) {
           {all}
         </LazyMenu>
       )}
-      {rows.length === 0 && !l.narrow && <p>{t('noObjects')}</p>}
+      {rows.length === 0 && !layout.narrow && <p>{t('noObjects')}</p>}
     </div>
   );
 });

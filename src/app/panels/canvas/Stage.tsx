@@ -10,12 +10,13 @@ import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useFirstScreen } from '../../base/stores/firstScreen.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { useLogin } from '../../base/stores/login.ts';
+import { can } from '../../base/stores/realStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
-import { Bands } from './Bands.tsx';
+import { AddNode } from './AddNode.tsx';
+import { Bands, CellLegend } from './Bands.tsx';
 import { CameraView, type ViewCamera } from './CameraView.tsx';
 import { ClientNode } from './ClientNode.tsx';
 import { TrafficLayer } from './flying/TrafficLayer.tsx';
@@ -27,6 +28,7 @@ import { WaitingPods } from './WaitingPods.tsx';
 import { WireLayer } from './WireLayer.tsx';
 
 const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
+const Fittings = late(async () => (await import('./NodeFittings.tsx')).NodeFittings);
 const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
 const Shelf = late(async () => (await import('./Shelf.tsx')).Shelf);
 const TileMarks = late(async () => (await import('./tiles/TileMarks.tsx')).TileMarks);
@@ -59,19 +61,21 @@ function placed(id: string, type: string, b: Rect, data: Record<string, unknown>
 }
 
 /** One node of the diagram for each machine and client; positions change only with the layout. */
-function useNodes(l: Layout): Node[] {
-  const vacant = useFirstScreen();
+function useNodes(layout: Layout, isEditable: boolean): Node[] {
   return useMemo(
     () => [
-      ...[...l.places.values()].map((place, n) =>
-        placed(place.name, 'machine', place, { place, l, n, vacant }),
+      ...[...layout.places.values()].map((place, index) =>
+        placed(place.name, 'machine', place, { place, layout, index, isEditable, Fittings }),
       ),
-      { ...placed('client/kubectl', 'client', l.kubectl, { which: 'kubectl' }), zIndex: ABOVE_LIT },
-      ...(l.details && !l.apiOnly
-        ? [placed('client/browser', 'client', l.browser, { which: 'browser' })]
+      {
+        ...placed('client/kubectl', 'client', layout.kubectl, { which: 'kubectl' }),
+        zIndex: ABOVE_LIT,
+      },
+      ...(layout.details && !layout.apiOnly
+        ? [placed('client/browser', 'client', layout.browser, { which: 'browser' })]
         : []),
     ],
-    [l, vacant],
+    [layout, isEditable],
   );
 }
 
@@ -90,29 +94,33 @@ function hasTags(s: ClusterView): boolean {
 }
 
 /** A component of its own, so that the pointer does not render the whole stage. */
-function KinOfChosen({ l }: { l: Layout }) {
-  return useView((s) => s.hovered !== '' || s.selected !== '') && <KinLines l={l} />;
+function KinOfChosen({ layout }: { layout: Layout }) {
+  return useView((s) => s.hovered !== '' || s.selected !== '') && <KinLines layout={layout} />;
 }
 
 /** The first screen has no shelf: it comes with Details, a filter or the user's first object. */
-function ShelfInUse({ l }: { l: Layout }) {
+function ShelfInUse({ layout }: { layout: Layout }) {
   const namespace = useView((s) => s.namespace);
   const objects = useCluster((s) => s.objects);
   const filter = { namespace, system: false, isSystem };
   const hasRows = Object.values(objects).some((o) => isShelved(o, filter));
-  return (l.details || namespace !== '' || hasRows) && <Shelf l={l} />;
+  return layout.details || namespace !== '' || hasRows ? (
+    <Shelf layout={layout} />
+  ) : (
+    <CellLegend layout={layout} />
+  );
 }
 
 interface Props {
-  readonly l: Layout;
+  readonly layout: Layout;
   readonly camera: ViewCamera;
-  /** Omits the shelf, for presentations. */
+  /** Omits the shelf and the controls that edit nodes, for presentations. */
   readonly bare?: boolean;
 }
 
 /** Renders the diagram: cards, lines, highlights and moving messages. */
-export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
-  const nodes = useNodes(l);
+export const Stage = memo(function Stage({ layout, camera, bare = false }: Props) {
+  const nodes = useNodes(layout, !bare && can('change'));
   const hasLogin = useLogin((machine) => machine !== '');
   const isTagged = useCluster(hasTags) || hasLogin;
   const explainsPod = useWhy((s) => s.answer !== undefined);
@@ -125,19 +133,20 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
       onNodeClick={chooseMachine}
     >
       <ViewportPortal>
-        <Bands l={l} />
-        <WireLayer l={l} />
-        <LitHop l={l} />
-        <Plates l={l} />
-        {!bare && <ShelfInUse l={l} />}
-        <KinOfChosen l={l} />
-        <WaitingPods l={l} />
-        {isTagged && <Tags l={l} />}
-        {explainsPod && <FateLayer l={l} />}
-        <SceneOnMap l={l} />
+        <Bands layout={layout} />
+        <WireLayer layout={layout} />
+        <LitHop layout={layout} />
+        <Plates layout={layout} />
+        {bare ? <CellLegend layout={layout} /> : <ShelfInUse layout={layout} />}
+        {!bare && <AddNode layout={layout} />}
+        <KinOfChosen layout={layout} />
+        <WaitingPods layout={layout} />
+        {isTagged && <Tags layout={layout} />}
+        {explainsPod && <FateLayer layout={layout} />}
+        <SceneOnMap layout={layout} />
       </ViewportPortal>
-      {l.level === 'tile' && <TileMarks l={l} />}
-      {!l.apiOnly && <TrafficLayer l={l} />}
+      {layout.level === 'tile' && <TileMarks layout={layout} />}
+      {!layout.apiOnly && <TrafficLayer layout={layout} />}
     </CameraView>
   );
 });

@@ -8,6 +8,7 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
 import { Detail } from './Detail.tsx';
+import { MapButton } from './MapButton.tsx';
 
 interface Props {
   readonly machine: string;
@@ -50,11 +51,8 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
       aria-label={name}
       title={symptom && t(`symptom.${symptom}`)}
     >
-      <button
-        type="button"
-        className="nopan"
+      <MapButton
         data-part={binary}
-        tabIndex={-1}
         title={can('change') ? `${word}\n${t('menu.hint')}` : word}
         onClick={() => select(id)}
       >
@@ -66,7 +64,7 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
           )}
         </span>
         {counters && wide && <Detail id={id} />}
-      </button>
+      </MapButton>
     </li>
   );
 });

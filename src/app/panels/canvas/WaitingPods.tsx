@@ -7,11 +7,11 @@ import { PodItem } from './PodItem.tsx';
 import { usePods } from './usePods.ts';
 
 /** Renders the Pods without a node on the API line, until they are bound. */
-export function WaitingPods({ l }: { l: Layout }) {
+export function WaitingPods({ layout }: { layout: Layout }) {
   const { t } = useTranslation('canvas');
   const pods = usePods('');
   if (pods.length === 0) return null;
-  const queue = queueOf(l, pods.length);
+  const queue = queueOf(layout, pods.length);
   const { shown, podWidth, h } = queue;
   const size = h > 40 ? 'card' : 'slim';
   const more = pods.length - shown;

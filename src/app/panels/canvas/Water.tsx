@@ -1,4 +1,3 @@
-import { Box as Cube } from 'lucide-react';
 import { memo } from 'react';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
@@ -33,28 +32,25 @@ function wave({ w, h }: Rect, top: number, swing: number): string {
   return `M0 ${h}V${top}q${q / 2} ${swing} ${q} 0t${q} 0t${q} 0t${q} 0V${h}z`;
 }
 
-/** Renders the static, decorative background of a node's Pods. `n` varies the bubbles. */
-export const Water = memo(function Water({ box, n }: { box: Rect; n: number }) {
-  if (wavesIn(box) === 0) return <div className="water flat" style={rectStyle(box)} />;
+interface Props {
+  readonly box: Rect;
+  /** How far the water reaches below its Pods, around the disks. */
+  readonly floorHeight: number;
+  /** Varies the bubbles. */
+  readonly index: number;
+}
+
+/** Renders the static background of a node's Pods. It measures nothing. */
+export const Water = memo(function Water({ box: pods, floorHeight, index }: Props) {
+  const box = { ...pods, h: pods.h + floorHeight };
+  if (wavesIn(pods) === 0) return <div className="water flat" style={rectStyle(box)} />;
   return (
     <svg className="water" style={rectStyle(box)} aria-hidden="true">
       <path className="far" d={wave(box, 9, 10)} />
       <path d={wave(box, WAVES_H, -12)} />
-      {BUBBLES[n % BUBBLES.length]!.map(([x, y, r]) => (
-        <circle key={r} cx={box.w * x} cy={box.h * y} r={r} />
+      {BUBBLES[index % BUBBLES.length]!.map(([x, y, r]) => (
+        <circle key={r} cx={box.w * x} cy={pods.h * y} r={r} />
       ))}
     </svg>
   );
 });
-
-/** The outline of the first Pod, on each node that it could go to. */
-export function Vacancy({ box }: { box: Rect }) {
-  return (
-    <div className="vacancy" style={{ ...rectStyle(box), paddingTop: wavesIn(box) }} aria-hidden>
-      <span>
-        <Cube size={20} strokeWidth={1.7} />
-        nginx?
-      </span>
-    </div>
-  );
-}

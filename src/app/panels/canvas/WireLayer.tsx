@@ -14,10 +14,10 @@ const AGENTS = ['kubelet', 'kube-proxy'];
 const OPTIONAL = ['etcd', 'kube-scheduler', 'kube-controller-manager'];
 
 /** Returns the agents that may have a spur, and for each whether it is folded. */
-function agentsIn(l: Layout): readonly (readonly [id: string, folded: boolean])[] {
-  const binaries = l.apiOnly ? [...AGENTS, ...OPTIONAL] : AGENTS;
-  const ids = [...l.places.keys()].flatMap((name) => binaries.map((b) => `${name}/${b}`));
-  return ids.map((id) => [id, isFolded(l, id)]);
+function agentsIn(layout: Layout): readonly (readonly [id: string, folded: boolean])[] {
+  const binaries = layout.apiOnly ? [...AGENTS, ...OPTIONAL] : AGENTS;
+  const ids = [...layout.places.keys()].flatMap((name) => binaries.map((b) => `${name}/${b}`));
+  return ids.map((id) => [id, isFolded(layout, id)]);
 }
 
 function LineShape({ line }: { line: Line }) {
@@ -41,9 +41,9 @@ function LineShape({ line }: { line: Line }) {
   return <path className={`${weight} w-${kind}`} d={d} />;
 }
 
-function Layer({ l, lines, name }: { l: Layout; lines: readonly Line[]; name: string }) {
+function Layer({ layout, lines, name }: { layout: Layout; lines: readonly Line[]; name: string }) {
   return (
-    <svg className={`wires ${name}`} width={l.width} height={l.height} aria-hidden="true">
+    <svg className={`wires ${name}`} width={layout.width} height={layout.height} aria-hidden="true">
       {lines.map((line) => (
         <LineShape key={line.kind + line.d} line={line} />
       ))}
@@ -52,8 +52,8 @@ function Layer({ l, lines, name }: { l: Layout; lines: readonly Line[]; name: st
 }
 
 /** The three lines of the map, below and above the cards, from pure geometry. */
-export const WireLayer = memo(function WireLayer({ l }: { l: Layout }) {
-  const agents = useMemo(() => agentsIn(l), [l]);
+export const WireLayer = memo(function WireLayer({ layout }: { layout: Layout }) {
+  const agents = useMemo(() => agentsIn(layout), [layout]);
   const ids = useCluster(
     useShallow((s) => [
       ...agents.filter(([id, folded]) => !isAgentDrawn(s, id, folded)).map(([id]) => id),
@@ -62,20 +62,20 @@ export const WireLayer = memo(function WireLayer({ l }: { l: Layout }) {
   );
   const w: Wires = useMemo(() => {
     const without = new Set(ids);
-    return wires(l, (id) => !without.has(id));
-  }, [l, ids]);
+    return wires(layout, (id) => !without.has(id));
+  }, [layout, ids]);
   return (
     <>
-      <Layer l={l} lines={w.under} name="under" />
-      <Layer l={l} lines={w.over} name="over" />
-      <svg className="wires stops" width={l.width} height={l.height} aria-hidden="true">
+      <Layer layout={layout} lines={w.under} name="under" />
+      <Layer layout={layout} lines={w.over} name="over" />
+      <svg className="wires stops" width={layout.width} height={layout.height} aria-hidden="true">
         {w.stops.map((s) => (
           <circle
             key={`${s.kind}${s.x} ${s.y}`}
             className={`stop w-${s.kind}`}
             cx={s.x}
             cy={s.y}
-            r={l.narrow ? 4.5 : 6}
+            r={layout.narrow ? 4.5 : 6}
           />
         ))}
       </svg>

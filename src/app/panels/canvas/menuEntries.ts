@@ -4,12 +4,12 @@ import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { editNode, startAddingNode } from '../../base/stores/nodeEditorStore.ts';
 import { offeredModes } from '../../base/stores/proxyModes.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { compareModes } from '../../base/stores/trafficTab.ts';
 import { select } from '../../base/stores/viewStore.ts';
 import {
-  addWorker,
   cutOff,
   deletePod,
   drain,
@@ -110,6 +110,7 @@ function nodeEntries(name: string, t: T): readonly MenuEntry[] {
       label: t('menu.show'),
       act: () => select(`Node/${name}`),
     },
+    { id: 'node/edit', label: t('menu.edit'), disabled: !node.joined, act: () => editNode(name) },
     {
       id: 'node/cordon',
       label: t(cordon),
@@ -139,7 +140,7 @@ function nodeEntries(name: string, t: T): readonly MenuEntry[] {
             act: () => removeWorker(name),
           },
         ]),
-    { id: 'node/add', label: t('menu.addWorker'), act: addWorker },
+    { id: 'node/add', label: t('node.add'), act: () => startAddingNode() },
   ];
 }
 

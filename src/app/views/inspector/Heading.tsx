@@ -6,6 +6,7 @@ import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { select } from '../../base/stores/viewStore.ts';
 import { KindIcon } from '../../base/kit/KindIcon.tsx';
+import { objectDetail } from '../../panels/canvas/objectDetail.ts';
 import { Actions } from './Actions.tsx';
 import { PodButtons } from './PodButtons.tsx';
 import { Replicas } from '../application/Replicas.tsx';
@@ -79,6 +80,7 @@ export function Heading({ selected }: { selected: Selected }) {
 
 function StateWord({ selected }: { selected: Selected }) {
   const { t } = useTranslation('inspector');
+  const { t: mapText } = useTranslation('canvas');
   switch (selected.type) {
     case 'pod': {
       const { row } = selected;
@@ -118,7 +120,9 @@ function StateWord({ selected }: { selected: Selected }) {
           {selected.row.version && ` · ${selected.row.version}`}
         </p>
       );
-    case 'object':
-      return selected.row.detail === '' ? null : <p className="state">{selected.row.detail}</p>;
+    case 'object': {
+      const detail = objectDetail(selected.row, mapText);
+      return detail === '' ? null : <p className="state">{detail}</p>;
+    }
   }
 }

@@ -27,11 +27,11 @@ interface Props {
   /** The part's button; its `data-part` is the key of its sentence. */
   readonly button: HTMLElement;
   readonly map: HTMLElement;
-  readonly l: Layout;
+  readonly layout: Layout;
 }
 
 /** What a part does. That of a band also hints at the nodes' menus. */
-export function Callout({ button, map, l }: Props) {
+export function Callout({ button, map, layout }: Props) {
   const { t } = useTranslation('kinds');
   const { t: tMap } = useTranslation('canvas');
   const callout = useRef<HTMLDivElement>(null);
@@ -46,7 +46,7 @@ export function Callout({ button, map, l }: Props) {
     return () => stop?.();
     // A new layout changes the map's size, and a new language the callout's.
     // oxlint-disable-next-line react-hooks/exhaustive-deps
-  }, [button, map, l, t]);
+  }, [button, map, layout, t]);
   const { part = '' } = button.dataset;
   return (
     <div className="callout" data-id="callout" ref={callout}>

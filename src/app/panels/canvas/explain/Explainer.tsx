@@ -34,12 +34,12 @@ function useClickedPart(map: HTMLElement, covered: boolean): HTMLElement | undef
 }
 
 /** Says in one sentence, beside the part that was clicked, what it does, unless the inspector does. */
-export function Explainer({ map, l }: { map: HTMLElement; l: Layout }) {
+export function Explainer({ map, layout }: { map: HTMLElement; layout: Layout }) {
   const covered = useScene((s) => s.scene !== undefined && !s.scene.OnMap);
   const button = useClickedPart(map, covered);
   return (
     <div aria-live="polite">
-      {button && !covered && <Callout button={button} map={map} l={l} />}
+      {button && !covered && <Callout button={button} map={map} layout={layout} />}
     </div>
   );
 }

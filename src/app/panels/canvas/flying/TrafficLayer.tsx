@@ -37,11 +37,11 @@ function choosing(el: HTMLCanvasElement, screen: TrafficScreen, look: () => Sigh
 }
 
 /** Renders moving messages on one canvas above the cards, drawn by a worker. */
-export function TrafficLayer({ l }: { l: Layout }) {
+export function TrafficLayer({ layout }: { layout: Layout }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const screen = useRef<TrafficScreen>(undefined);
   const flow = useStoreApi();
-  const layout = useRef(l);
+  const layout = useRef(layout);
   useEffect(() => {
     const el = canvas.current!;
     const motion = window.matchMedia('(prefers-reduced-motion: reduce)');
@@ -80,13 +80,17 @@ export function TrafficLayer({ l }: { l: Layout }) {
     };
   }, [flow]);
   useEffect(() => {
-    layout.current = l;
-    screen.current?.layOut(l);
-  }, [l]);
-  const { flag } = useLitWays(l);
+    layout.current = layout;
+    screen.current?.layOut(layout);
+  }, [layout]);
+  const { flag } = useLitWays(layout);
   const waiting = useWaitingCount();
   useEffect(() => {
-    screen.current?.spare([...labelBoxes(l), queueOf(l, waiting), ...(flag ? [flag.box] : [])]);
-  }, [l, flag, waiting]);
+    screen.current?.spare([
+      ...labelBoxes(layout),
+      queueOf(layout, waiting),
+      ...(flag ? [flag.box] : []),
+    ]);
+  }, [layout, flag, waiting]);
   return <canvas ref={canvas} className="traffic" aria-hidden="true" />;
 }

@@ -6,6 +6,7 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { STEP } from '../useSpatialKeys.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { Scene } from './paintField.ts';
 import { podsAt, stateAt } from './paintField.ts';
 import type { ZoneGrid } from './ZoneGrid.ts';
@@ -64,8 +65,8 @@ export function FieldCursor({ field, names, grid, scroller, width }: Props) {
   const status = t(`state.${stateAt(field, cursor)}`);
   return (
     <>
-      <button
-        type="button"
+      <Button
+        look="plain"
         className="cover"
         data-id="field/nodes"
         aria-label={say('field')}

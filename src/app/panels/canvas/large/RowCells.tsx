@@ -4,7 +4,8 @@ import type { ObjectRow, PodRow } from '../../../../protocol/rows.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import { nodeMark, nodeStatus, percentRequested } from '../nodeStatus.ts';
+import { nodeMark, nodeStatus } from '../nodeStatus.ts';
+import { objectDetail } from '../objectDetail.ts';
 
 function PodStatus({ pod }: { pod: PodRow }) {
   const { t } = useTranslation('canvas');
@@ -17,7 +18,7 @@ function Readiness({ object: { ready, wanted } }: { object: ObjectRow }) {
   return (
     <>
       <span className={ready < wanted ? 'readiness short' : 'readiness'}>
-        <i style={{ width: `${Math.min(percentRequested(ready, wanted), 100)}%` }} />
+        <i style={{ width: `${100 * Math.min(ready / wanted, 1)}%` }} />
       </span>
       {formatNumber(ready)}/{formatNumber(wanted)}
     </>
@@ -26,6 +27,7 @@ function Readiness({ object: { ready, wanted } }: { object: ObjectRow }) {
 
 /** Renders the cells of a list's row: name, kind, status and place. */
 export function RowCells({ row, withZones }: { row: ListRow; withZones: boolean }) {
+  const { t } = useTranslation('canvas');
   const { kind, namespace, name, pod, node, object, byZone } = row;
   const mark = (pod && podMark(pod)) ?? (node && nodeMark(node));
   return (
@@ -39,7 +41,7 @@ export function RowCells({ row, withZones }: { row: ListRow; withZones: boolean 
         {mark && <Mark name={mark} size={14} />}
         {pod && <PodStatus pod={pod} />}
         {node && nodeStatus(node)}
-        {object && (object.wanted > 0 ? <Readiness object={object} /> : object.detail)}
+        {object && (object.wanted > 0 ? <Readiness object={object} /> : objectDetail(object, t))}
       </td>
       {withZones ? (
         byZone?.map((n, i) => (

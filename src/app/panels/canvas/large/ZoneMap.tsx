@@ -11,6 +11,7 @@ import { useLargeView, zoomLargeView } from '../../../base/stores/largeView.ts';
 import { useWanted } from '../../../base/stores/wanted.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { useWalk } from '../useWalk.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { FieldCanvas } from './FieldCanvas.tsx';
 import { FieldCursor } from './FieldCursor.tsx';
 import { FieldLegend } from './FieldLegend.tsx';
@@ -34,15 +35,14 @@ const ZoneHead = memo(function ZoneHead({ name, nodes, notReady, poweredOff }: Z
         {problem || count('zone.nodes', nodes)}
       </span>
       {name !== '' && (
-        <button
-          type="button"
-          className="btn bare"
+        <Button
+          look="bare"
           aria-label={label}
           title={label}
           onClick={() => (isOff ? start : stop)(`zone=${name}`)}
         >
           <Power {...ICON} />
-        </button>
+        </Button>
       )}
     </li>
   );
@@ -58,10 +58,9 @@ const Zoom = memo(function Zoom({ zoom, max }: { zoom: number; max: number }) {
           ['zoomIn', Plus, zoom + 1],
         ] as const
       ).map(([name, Icon, next]) => (
-        <button
+        <Button
           key={name}
-          type="button"
-          className="btn bare"
+          look="bare"
           data-id={`button/${name}`}
           aria-label={t(name)}
           title={t(name)}
@@ -69,7 +68,7 @@ const Zoom = memo(function Zoom({ zoom, max }: { zoom: number; max: number }) {
           onClick={() => zoomLargeView(Math.max(0, Math.min(next, max)))}
         >
           <Icon {...ICON} />
-        </button>
+        </Button>
       ))}
     </fieldset>
   );

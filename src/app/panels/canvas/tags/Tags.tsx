@@ -25,11 +25,19 @@ const OCTAGON_W = 22;
  * Renders a station's symptom, or else its version, on its upper edge or in its row of a narrow card.
  * A card with too little room has only its first symptom, on its own upper edge.
  */
-function StationTag({ row, isFirst, l }: { row: ComponentRow; isFirst: boolean; l: Layout }) {
-  const s = stationOf(l, row.id);
+function StationTag({
+  row,
+  isFirst,
+  layout,
+}: {
+  row: ComponentRow;
+  isFirst: boolean;
+  layout: Layout;
+}) {
+  const s = stationOf(layout, row.id);
   if (s?.id !== row.id) return null;
   const { symptom, version } = row;
-  const { narrow: isStop, x, y, w } = l.places.get(row.machine)!;
+  const { narrow: isStop, x, y, w } = layout.places.get(row.machine)!;
   const isInRow = isStop && w >= ROW_TAGS_FROM_W[symptom ? 'symptom' : 'version'];
   const isOnCard = symptom && isStop && !isInRow;
   if (isOnCard && !isFirst) return null;
@@ -67,11 +75,9 @@ function JoinSteps({
 }
 
 /** Renders what a machine outside of the cluster has, or how far it has joined. */
-function Aside({ node, place, l }: { node: NodeRow; place: Place; l: Layout }) {
+function Aside({ node, place, layout }: { node: NodeRow; place: Place; layout: Layout }) {
   const { t } = useTranslation('tags');
-  const water = bodyOf(place, l);
-  const meters = interiorOf(place, l).meters?.h ?? 0;
-  const box = { ...water, y: water.y - meters, h: water.h + meters };
+  const box = bodyOf(place, layout);
   const kubeadm = useRun(node);
   const isJoining = kubeadm?.action.startsWith('join') && kubeadm.state !== 'done';
   const isRoomy = box.h >= STEPS_FROM_H;
@@ -85,16 +91,16 @@ function Aside({ node, place, l }: { node: NodeRow; place: Place; l: Layout }) {
   );
 }
 
-function MachineTag({ node, l }: { node: NodeRow; l: Layout }) {
-  const place = l.places.get(node.name);
+function MachineTag({ node, layout }: { node: NodeRow; layout: Layout }) {
+  const place = layout.places.get(node.name);
   const { t } = useTranslation('tags');
   const run = useRun(node);
   const isHere = useLogin((machine) => machine === node.name);
   if (!place) return null;
-  if (isAside(node)) return <Aside node={node} place={place} l={l} />;
+  if (isAside(node)) return <Aside node={node} place={place} layout={layout} />;
   const phase = run?.state === 'running' && run.phases.at(-1);
   if (!phase && !isHere) return null;
-  const top = place.controlPlane ? place.y + 2 : bodyOf(place, l).y + 12;
+  const top = place.controlPlane ? place.y + 2 : bodyOf(place, layout).y + 12;
   return (
     <span
       className={`station-tag ${phase ? 'phase' : 'here'} centred`}
@@ -105,12 +111,12 @@ function MachineTag({ node, l }: { node: NodeRow; l: Layout }) {
   );
 }
 
-function NoControlPlane({ l }: { l: Layout }) {
+function NoControlPlane({ layout }: { layout: Layout }) {
   const { t } = useTranslation('tags');
-  const { x, y, w, h } = l.bands.controlPlane;
-  const top = l.narrow ? 28 : 10;
-  const width = Math.min(300, w - l.gutter - 16);
-  const left = x + l.gutter + (w - l.gutter - 8 - width) / 2;
+  const { x, y, w, h } = layout.bands.controlPlane;
+  const top = layout.narrow ? 28 : 10;
+  const width = Math.min(300, w - layout.gutter - 16);
+  const left = x + layout.gutter + (w - layout.gutter - 8 - width) / 2;
   return (
     <div
       className="aside-body vacant"
@@ -125,7 +131,7 @@ function NoControlPlane({ l }: { l: Layout }) {
 }
 
 /** Renders symptoms, versions of the control plane, the progress of kubeadm and the terminal's login over the cards. */
-export function Tags({ l }: { l: Layout }) {
+export function Tags({ layout }: { layout: Layout }) {
   const nodes = Object.values(useCluster((s) => s.nodes));
   // In a lesson that asks for the cause, the kind of a failure would give it away.
   const hidesSymptoms = [useCausesHidden(), useLessonOpen()].every(Boolean);
@@ -136,14 +142,19 @@ export function Tags({ l }: { l: Layout }) {
   const firstOn = (machine: string) => ailing.find((row) => row.machine === machine);
   return (
     <div className="map-tags">
-      {!nodes.some((n) => n.controlPlane) && <NoControlPlane l={l} />}
+      {!nodes.some((n) => n.controlPlane) && <NoControlPlane layout={layout} />}
       {nodes.map((node) => (
-        <MachineTag key={node.name} node={node} l={l} />
+        <MachineTag key={node.name} node={node} layout={layout} />
       ))}
       {rows.map(
         (row) =>
           (row.symptom ?? row.version) && (
-            <StationTag key={row.id} row={row} isFirst={firstOn(row.machine) === row} l={l} />
+            <StationTag
+              key={row.id}
+              row={row}
+              isFirst={firstOn(row.machine) === row}
+              layout={layout}
+            />
           ),
       )}
     </div>

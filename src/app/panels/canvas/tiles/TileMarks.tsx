@@ -5,18 +5,18 @@ import { rowListeners } from '../../../base/stores/rowListeners.ts';
 import { TileScreen } from './TileScreen.ts';
 
 /** Draws the marks of hundreds of Pods on a canvas. Their DOM items are named but invisible. */
-export function TileMarks({ l }: { l: Layout }) {
+export function TileMarks({ layout }: { layout: Layout }) {
   const box = useRef<HTMLDivElement>(null);
   const flow = useStoreApi();
   useEffect(() => {
     const canvases = [0, 1].map(() => document.createElement('canvas'));
     const [near, far] = canvases as [HTMLCanvasElement, HTMLCanvasElement];
     box.current!.replaceChildren(...canvases);
-    const screen = new TileScreen(near, far, l, () => {
+    const screen = new TileScreen(near, far, layout, () => {
       const [x, y, zoom] = flow.getState().transform;
       return { x, y, zoom };
     });
-    const stops = [...l.places.keys()].map((name) =>
+    const stops = [...layout.places.keys()].map((name) =>
       rowListeners.listen(`on/${name}`, () => {
         screen.change(name);
         return false;
@@ -29,6 +29,6 @@ export function TileMarks({ l }: { l: Layout }) {
       () => screen.end(),
     );
     return () => stops.forEach((f) => f());
-  }, [flow, l]);
+  }, [flow, layout]);
   return <div ref={box} className="tilemarks" aria-hidden="true" />;
 }

@@ -147,7 +147,7 @@ export function SlideMap(props: Props) {
     >
       <div style={{ height }} aria-hidden={hidesRoles} ref={map}>
         <div style={{ scale: String(Math.min(width / l.width, height / l.height)) }}>
-          <StillMap l={l}>
+          <StillMap layout={l}>
             <AddOns l={l} named={[...parts, ...light]} />
             {hop && <SlideHop l={l} hop={hop} />}
           </StillMap>

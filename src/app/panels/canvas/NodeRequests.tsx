@@ -1,0 +1,43 @@
+import type { PodRow } from '../../../protocol/rows.ts';
+import type { NodeModel } from '../../base/draw/nodeModel.ts';
+import { sharesOf } from '../../base/draw/nodeModel.ts';
+import { RequestCells } from '../../base/draw/RequestCells.tsx';
+import { cellWidths } from '../../base/graph/cellWidths.ts';
+import { CELLS_H } from '../../base/graph/divideTank.ts';
+import type { Layout } from '../../base/graph/layout.ts';
+import type { Rect } from '../../base/kit/geometry.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { podsOn, useOfPods, usePods } from './usePods.ts';
+
+/** Returns the first Pod for which the scheduler has found no node, as a list. */
+function firstRefused(): readonly PodRow[] {
+  return podsOn('')
+    .filter(({ note }) => note.startsWith('0/'))
+    .slice(0, 1);
+}
+
+interface Props {
+  readonly node: NodeModel;
+  readonly box: Rect;
+  readonly layout: Layout;
+}
+
+/** Renders a node's cells with the requests of its Pods, and those of a Pod that fits nowhere. */
+export function NodeRequests({ node, box, layout }: Props) {
+  const pods = usePods(node.name);
+  const refused = useOfPods('', firstRefused);
+  const isKnown = layout.apiOnly?.allPods ?? true;
+  const showsWaiting = !useCausesHidden() && isKnown;
+  return (
+    <RequestCells
+      node={node}
+      shares={isKnown ? sharesOf(pods) : undefined}
+      waiting={showsWaiting ? sharesOf(refused)[0] : undefined}
+      cellWidths={cellWidths(layout)}
+      form={box.h === CELLS_H.full ? 'full' : box.h === CELLS_H.slim ? 'slim' : 'bare'}
+      style={rectStyle(box)}
+      data-usage={node.name}
+    />
+  );
+}

@@ -1,0 +1,16 @@
+import type { TFunction } from 'i18next';
+import type { ObjectRow } from '../../../protocol/rows.ts';
+
+/** Returns the secondary text of an object in the page's language, or ''. */
+export function objectDetail(row: ObjectRow, t: TFunction<'canvas'>): string {
+  const { kind, detail, revision, updated, failed } = row;
+  const isNumbered = kind === 'Deployment' || kind === 'ReplicaSet';
+  return [
+    detail,
+    isNumbered && revision && t('object.revision', { revision }),
+    updated !== undefined && t('object.updated', { updated }),
+    failed && t('object.failed', { failed }),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
