@@ -1,7 +1,9 @@
 import { goDuration } from '../go/duration.ts';
 import type { ClusterOptions } from '../library/api.ts';
-import { OPTION_RANGES, SCENARIO_NAMES } from '../library/clusterConfig.ts';
+import { clusterConfig, OPTION_RANGES, SCENARIO_NAMES } from '../library/clusterConfig.ts';
 import { integerFlag, UsageError } from './Subcommand.ts';
+import { NodeError } from '../engine/api/nodes/NodeError.ts';
+import { readNodes, tryNodes } from '../engine/api/nodes/readNodes.ts';
 
 const DAY_US = 86_400e6;
 
@@ -16,8 +18,16 @@ export const CLUSTER_FLAGS = {
 /** Their lines of `--help`. */
 export const CLUSTER_USAGE = `  --seed N             Seed of all random choices (default: 1)
   --nodes N            Workers with 4 CPUs and 8Gi each, up to 1000 (default: 3)
+  --nodes LIST         Or describe each worker: 'name=small,cpu=2;name=big,cpu=8,label=disk=ssd'
   --control-planes N   Control-plane nodes, 1 to 7 (default: 3)
-  --scenario NAME      In place of these two: spare, bare or old for kubeadm, or playground`;
+  --scenario NAME      In place of these: mixed, playground, or spare, bare or old for kubeadm`;
+
+function nodesFlag(value: string | undefined, controlPlanes?: number): ClusterOptions['nodes'] {
+  if (!value?.includes('=')) return integerFlag('--nodes', value, ...OPTION_RANGES.nodes);
+  const config = tryNodes(clusterConfig({ controlPlanes }), value);
+  if (config instanceof NodeError) throw new UsageError(`--${config.message}`);
+  return readNodes(value);
+}
 
 /** Converts the values of `CLUSTER_FLAGS`. */
 export function clusterOptions(
@@ -32,15 +42,16 @@ export function clusterOptions(
     throw new UsageError(
       '--scenario excludes --nodes and --control-planes: it has its own machines',
     );
+  const controlPlanes = integerFlag(
+    '--control-planes',
+    values['control-planes'],
+    ...OPTION_RANGES.controlPlanes,
+  );
   return {
     scenario: scenario as ClusterOptions['scenario'],
     seed: integerFlag('--seed', values.seed, ...OPTION_RANGES.seed),
-    nodes: integerFlag('--nodes', values.nodes, ...OPTION_RANGES.nodes),
-    controlPlanes: integerFlag(
-      '--control-planes',
-      values['control-planes'],
-      ...OPTION_RANGES.controlPlanes,
-    ),
+    nodes: nodesFlag(values.nodes, controlPlanes),
+    controlPlanes,
   };
 }
 

@@ -11,6 +11,7 @@ import { compileExpression } from './expression.ts';
 import { loadAddress } from './load.ts';
 import { variablesIn } from './variables.ts';
 import { isInFolder } from './lessonFolder.ts';
+import { checkNodes } from './startConfig.ts';
 
 // The schema of a lesson file, as `docs/writing-lessons.md` describes it.
 // The message of a validation is the code of a `Problem`, a space, and its detail.
@@ -199,6 +200,7 @@ const start = v.strictObject({
     v.picklist(ALL_SCENARIOS.filter((s) => !s.preset).map((s) => s.id)),
     'lesson',
   ),
+  nodes: v.optional(v.unknown()),
   seed: v.optional(
     v.pipe(
       v.number(),
@@ -223,7 +225,7 @@ export const LESSON = v.strictObject({
   about: v.optional(text),
   causes: v.optional(v.picklist(['shown', 'hidden']), 'shown'),
   captions: v.optional(v.picklist(['steps', 'state']), 'steps'),
-  start: v.optional(start, {}),
+  start: v.optional(v.pipe(start, checkNodes()), {}),
   tasks: list(task, 1),
   files: v.optional(v.record(fileName, v.string()), {}),
 });

@@ -22,6 +22,15 @@ function problemsOf(read: Read<unknown>): readonly string[] {
 }
 
 describe('a lesson file', () => {
+  it('reports a mistake in its nodes at the line of the field', () => {
+    const withTaint = (taint: string) =>
+      readLesson(
+        `${GOOD}start:\n  nodes:\n    - cpu: 2\n    - name: big\n      taints: [${taint}]`,
+      );
+    expect(problemsOf(withTaint('gpu:NoSchedule'))).toEqual([]);
+    expect(problemsOf(withTaint('gpu'))).toEqual([':12 invalid']);
+  });
+
   it('may have a byte order mark, Windows line ends and a document start', () => {
     expect(readLesson(`\uFEFF---\n${GOOD}`.replaceAll('\n', '\r\n'))).toEqual(readLesson(GOOD));
     expect(readLesson(GOOD)).toMatchObject({

@@ -1,8 +1,10 @@
 import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 import { controlPlaneMachine, workerMachine } from '../engine/api/machines.ts';
-import { KUBEADM_SCENARIOS, scenarioConfig } from '../scenarios/scenarios.ts';
+import { KUBEADM_SCENARIOS, MIXED, scenarioConfig } from '../scenarios/scenarios.ts';
 import { Refusal } from '../worker/run/Refusal.ts';
-import type { ClusterOptions } from './api.ts';
+import type { ClusterOptions, NodeDescription } from './api.ts';
+import { NodeError } from '../engine/api/nodes/NodeError.ts';
+import { tryNodes } from '../engine/api/nodes/readNodes.ts';
 
 /** The smallest and largest value of each number among the options. */
 export const OPTION_RANGES = {
@@ -12,7 +14,7 @@ export const OPTION_RANGES = {
 } as const;
 
 /** The values of the option `scenario`. */
-export const SCENARIO_NAMES = KUBEADM_SCENARIOS.map((s) => s.id);
+export const SCENARIO_NAMES = [...KUBEADM_SCENARIOS, MIXED].map((s) => s.id);
 
 function refuse(message: string): never {
   throw new Refusal('BadArgument', message);
@@ -28,11 +30,18 @@ function validateNumber(name: string, value: unknown): void {
   if (!valid && value !== undefined) refuse(`${name} must be a whole number from ${min} to ${max}`);
 }
 
+/** Whether the option `nodes` describes the workers, instead of counting them. */
+export function isDescribed(nodes: ClusterOptions['nodes']): nodes is readonly NodeDescription[] {
+  return Array.isArray(nodes);
+}
+
 /** Validates options and returns their cluster. `planes` is the default of `controlPlanes`. */
 export function clusterConfig(options: ClusterOptions, planes = 3): ClusterConfig {
-  const { scenario, ...numbers } = options;
+  const { scenario, nodes, ...numbers } = options;
+  const [count, described] = isDescribed(nodes) ? [0, nodes] : [nodes];
+  validateNumber('nodes', count);
   for (const [name, value] of Object.entries(numbers)) validateNumber(name, value);
-  const { seed = 1, nodes, controlPlanes } = numbers;
+  const { seed = 1, controlPlanes } = numbers;
   if (scenario !== undefined) {
     if (!SCENARIO_NAMES.includes(scenario))
       refuse(`scenario must be one of ${SCENARIO_NAMES.join(', ')}`);
@@ -40,12 +49,14 @@ export function clusterConfig(options: ClusterOptions, planes = 3): ClusterConfi
       refuse('scenario excludes nodes and controlPlanes: a scenario has its own machines');
     return scenarioConfig(scenario, seed);
   }
-  return {
+  const usual = {
     seed,
     controlPlanes: Array.from({ length: controlPlanes ?? planes }, (_, i) =>
       controlPlaneMachine(i),
     ),
-    workers: Array.from({ length: nodes ?? 3 }, (_, i) => workerMachine(i)),
+    workers: Array.from({ length: count ?? 3 }, (_, i) => workerMachine(i)),
     addons: true,
   };
+  const config = tryNodes(usual, described);
+  return config instanceof NodeError ? refuse(config.message) : config;
 }

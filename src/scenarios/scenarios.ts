@@ -28,6 +28,12 @@ export const SCENARIOS: readonly Scenario[] = [
   scenario('rack', 5, 24),
 ];
 
+/** The default cluster with workers of different sizes. */
+export const MIXED: Scenario = {
+  ...scenario('mixed', 3, 0),
+  workers: [4, 6, 8].map((cpu, i) => workerMachine(i, cpu)),
+};
+
 /** Large clusters that start with their workloads running. */
 export const PRESETS: readonly Scenario[] = [
   { ...scenario('large-500', 3, 0), preset: { nodes: 500, pods: 15_000, services: 1000 } },
@@ -65,6 +71,7 @@ const LESSON = scenario('lesson', 1, 3);
 export const ALL_SCENARIOS: readonly Scenario[] = [
   LESSON,
   ...SCENARIOS,
+  MIXED,
   ...KUBEADM_SCENARIOS,
   ...MEMBERS,
   ...PRESETS,

@@ -17,6 +17,7 @@ const PARAMETERS = [
   'panel',
   'select',
   'scenario',
+  'nodes',
   'seed',
   'pace',
   'start',

@@ -1,4 +1,4 @@
-import { ALL_SCENARIOS, KUBEADM_SCENARIOS, scenarioConfig } from '../scenarios/scenarios.ts';
+import { ALL_SCENARIOS, KUBEADM_SCENARIOS, MIXED, scenarioConfig } from '../scenarios/scenarios.ts';
 import type { Clusters, SendOrder } from './Clusters.ts';
 
 /** What holds the profiles: the page's worker, or the library's driver in Node. */
@@ -24,6 +24,7 @@ export function profileClusters({ order, hasMachine, onOpen, onRemove }: Profile
       const from = ALL_SCENARIOS.findLast(
         (s) =>
           !s.preset &&
+          s !== MIXED &&
           !KUBEADM_SCENARIOS.includes(s) &&
           s.controlPlanes.length === controlPlanes &&
           s.workers.length <= workers,

@@ -8,7 +8,7 @@ import type { Outcome } from '../lessons/runCommand.ts';
 import { runCommand } from '../lessons/runCommand.ts';
 import type { ToPage, ToWorker } from '../protocol/messages.ts';
 import type { SendOrder } from '../protocol/orders.ts';
-import { scenarioConfig } from '../scenarios/scenarios.ts';
+import { startConfig } from '../lessons/startConfig.ts';
 import { withAddons } from '../scenarios/templates.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import { Host } from '../worker/Host.ts';
@@ -83,9 +83,9 @@ export class LessonWorld implements LessonPort {
 
   /** Starts a lesson's cluster and brings it to the beginning of a task. */
   async open(lesson: Lesson, task = 0): Promise<Attempt> {
-    const { cluster, seed } = lesson.start;
-    const key = `${cluster} ${seed}`;
-    if (!BOOTED.has(key)) BOOTED.set(key, copier(new Run(scenarioConfig(cluster, seed))));
+    const { cluster, seed, nodes } = lesson.start;
+    const key = JSON.stringify([cluster, seed, nodes]);
+    if (!BOOTED.has(key)) BOOTED.set(key, copier(new Run(startConfig(lesson.start))));
     this.#resume(BOOTED.get(key)!());
     const attempt = new Attempt(lesson, this);
     await attempt.prepare(task);

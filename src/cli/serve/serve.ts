@@ -12,6 +12,7 @@ import { parseTokenFile } from './auth/Authenticator.ts';
 import { OPTIONAL } from './cluster/openRun.ts';
 import type { ServeOptions } from './startServer.ts';
 import { startServer, USUAL_API_PORT } from './startServer.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 
 /** The text of `--help`. */
 export const USAGE = `Usage: kubarium serve [--nodes N] [--port P] [--data FILE] [--manifests DIR] [FLAGS]
@@ -20,8 +21,9 @@ Serves a simulated cluster over the Kubernetes API on loopback, for kubectl, Hel
 libraries, and a page that shows it live. Keys and kubeconfig go to $KUBARIUM_HOME or ~/.kubarium.
 
   --nodes N               Workers with 4 CPUs and 8Gi each, up to 1000 (default: 3)
+  --nodes LIST            Or describe each worker: 'name=small,cpu=2;name=big,cpu=8,label=disk=ssd'
   --control-planes N      Control-plane nodes, 1 to 7 (default: 1)
-  --scenario NAME         In place of these two: spare, bare or old for kubeadm, or playground
+  --scenario NAME         In place of these: mixed, playground, or spare, bare or old for kubeadm
   --seed N                Seed of all random choices (default: 1)
   --speed X               Cluster seconds per second, 0.1 to 1000 (default: 1)
   --port P                Port of the API; the page takes the next (default: ${USUAL_API_PORT}; 0: any)
@@ -91,10 +93,12 @@ export async function main(args: readonly string[]): Promise<number> {
   const options = await parseOptions(args);
   const { live, apiUrl, pageUrl, outsideUrl, kubeconfig, close } = await startServer(options);
   const { seed, workers, controlPlanes } = live.run.cluster.config;
-  const actual = [seed, workers.length, controlPlanes.length];
+  const actual = [seed, workers, controlPlanes.length];
+  const { nodes } = options;
+  const asked = nodes === undefined ? undefined : clusterConfig({ nodes }, 1).workers;
   if (
-    [options.seed, options.nodes, options.controlPlanes].some(
-      (n, i) => n !== undefined && n !== actual[i],
+    [options.seed, asked, options.controlPlanes].some(
+      (n, i) => n !== undefined && !equalJson(n, actual[i]),
     )
   ) {
     options.log(
@@ -107,7 +111,7 @@ export async function main(args: readonly string[]): Promise<number> {
     wanted &&
     (wanted.version !== version ||
       wanted.prepared?.length !== prepared?.length ||
-      wanted.workers[0]?.name !== workers[0]?.name)
+      !equalJson(wanted.workers, workers))
   )
     options.log(`${options.data} has a cluster already: --scenario is ignored.`);
   if (options.data !== undefined && outsideUrl !== undefined)

@@ -30,15 +30,15 @@ export function controlPlaneMachine(i: number): MachineConfig {
   };
 }
 
-/** Returns the i-th worker, counted from 0; three zones in turn. */
-export function workerMachine(i: number): MachineConfig {
+/** Returns the i-th worker, counted from 0; three zones in turn, and 2Gi for each CPU. */
+export function workerMachine(i: number, cpu = 4): MachineConfig {
   const n = i + 1;
   const host = n + 20;
   return {
     name: `worker-${i + 1}`,
     ip: `10.0.${Math.floor(host / 250)}.${host % 250}`,
-    cpu: '4',
-    memory: '8Gi',
+    cpu: String(cpu),
+    memory: `${cpu * 2}Gi`,
     labels: { [ZONE_LABEL]: `zone-${ZONES[i % 3]}` },
     taints: [],
     images: [],

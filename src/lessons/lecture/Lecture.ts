@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { SCENE_NAMES } from '../../protocol/sceneNames.ts';
 import { PARTS } from '../Lesson.ts';
+import { checkNodes } from '../startConfig.ts';
 
 // The schema of a lecture file, as `docs/lectures.md` describes it.
 
@@ -156,7 +157,7 @@ const step = v.variant('kind', [
 
 const chapter = v.strictObject({
   title: text,
-  start: v.optional(v.omit(start, ['pace']), {}),
+  start: v.optional(v.pipe(v.omit(start, ['pace']), checkNodes()), {}),
   parts: v.optional(list(part), [...PROGRAMS]),
   steps: list(step, 1),
 });

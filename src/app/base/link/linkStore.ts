@@ -13,6 +13,7 @@ export interface LinkProblem {
     | 'encoding'
     | 'wait'
     | 'seed'
+    | 'nodes'
     | 'place'
     | 'name'
     | 'count'

@@ -1,6 +1,6 @@
 import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
 import { suggestions } from '../../../kubectl/cli/suggestions.ts';
-import { ALL_SCENARIOS } from '../../../scenarios/scenarios.ts';
+import { ALL_SCENARIOS, scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { TEMPLATES } from '../../../scenarios/templates.ts';
 import { LANGUAGES } from '../i18n/languages.ts';
 import { durationMs } from '../session/durationMs.ts';
@@ -11,6 +11,7 @@ import { fragmentParameters, queryParameters, STEP_NAMES, linkSteps } from './ad
 import { BLOCK_PANELS, embedNames, FIGURES } from './blockPanels.ts';
 import type { LinkProblem } from './linkStore.ts';
 import { PACES } from './readSettings.ts';
+import { tryNodes } from '../../../engine/api/nodes/readNodes.ts';
 
 const STEPS_MAX = 100;
 const WAIT_MAX_MS = 3_600_000;
@@ -37,7 +38,15 @@ export const CHOICES: ReadonlyMap<string, readonly string[]> = new Map<string, r
 const LESSON_NAMES = ['lesson', 'course', 'exam', 'lecture'];
 const FRAGMENT_NAMES = [...STEP_NAMES, 'panel', 'select', 'lesson', 'lecture', 'step'];
 const NAMES = [
-  ...new Set([...FRAGMENT_NAMES, ...CHOICES.keys(), ...LESSON_NAMES, 'seed', 'live', 'show']),
+  ...new Set([
+    ...FRAGMENT_NAMES,
+    ...CHOICES.keys(),
+    ...LESSON_NAMES,
+    'nodes',
+    'seed',
+    'live',
+    'show',
+  ]),
 ];
 
 /** The valid parts of a link, and its mistakes. */
@@ -93,6 +102,14 @@ function parameterProblem(
     : undefined;
 }
 
+function nodesProblems(query: URLSearchParams): readonly LinkProblem[] {
+  const value = query.get('nodes') ?? '';
+  if (valueProblem('nodes', value)) return [];
+  const result = tryNodes(scenarioConfig(query.get('scenario') ?? '', 1), value);
+  if (!(result instanceof Error)) return [];
+  return [{ name: 'nodes', value, reason: 'nodes', output: result.message }];
+}
+
 /** Validates an address. A wrong parameter is reported and omitted; the others still apply. */
 export function parseLink(address: Address): Link {
   const query = [...queryParameters(address.search)];
@@ -101,6 +118,7 @@ export function parseLink(address: Address): Link {
   const problems = [
     ...query.flatMap(([name, value]) => parameterProblem(name, value, false) ?? []),
     ...fragment.flatMap(([name, value]) => parameterProblem(name, value, true) ?? []),
+    ...nodesProblems(queryParameters(address.search)),
   ];
   const steps = linkSteps(address).filter(({ name, value }) => !valueProblem(name, value));
   const hasOwnCluster =

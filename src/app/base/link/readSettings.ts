@@ -13,6 +13,8 @@ export const THEME_KEY = 'kubarium.theme';
 /** The settings in the page's URL. */
 export interface Settings {
   readonly scenario: string;
+  /** The text form of described workers, or ''. */
+  readonly nodes: string;
   readonly seed: number;
   readonly lang: Language;
   readonly theme: 'light' | 'dark';
@@ -44,6 +46,7 @@ export function readSettings(search: string): Settings {
   const theme = q.get('theme') ?? chosen ?? (dark ? 'dark' : 'light');
   return {
     scenario: q.get('scenario') ?? '',
+    nodes: q.get('nodes') ?? '',
     seed: Number.isSafeInteger(seed) && seed >= 0 ? seed : 1,
     lang,
     theme: theme === 'dark' ? 'dark' : 'light',

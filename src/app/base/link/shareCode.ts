@@ -1,4 +1,7 @@
 import type { RunInput } from '../../../protocol/RunInput.ts';
+import type { NodeDescription } from '../../../engine/api/nodes/NodeDescription.ts';
+import { tryNodes } from '../../../engine/api/nodes/readNodes.ts';
+import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 
 type Stamp = RunInput['until'];
 type RecordedCommand = RunInput['commands'][number];
@@ -19,6 +22,8 @@ export interface SharedRun {
   /** Revision of the engine that ran it. */
   readonly engine: string;
   readonly scenario: string;
+  /** The workers, if they are not the scenario's own. */
+  readonly nodes?: readonly NodeDescription[];
   readonly seed: number;
   readonly commands: readonly RecordedCommand[];
   readonly until: Stamp;
@@ -170,6 +175,7 @@ function problemOf(run: Partial<SharedRun>): string {
   if (typeof run.file?.name !== 'string' || typeof run.file.text !== 'string') return 'file';
   const { files = [] } = run;
   if (!Array.isArray(files) || !files.every(isSharedFile)) return 'files';
+  if (tryNodes(scenarioConfig(run.scenario ?? '', 1), run.nodes) instanceof Error) return 'nodes';
   const texts = ['engine', 'scenario', 'hash', 'selected'] as const;
   return texts.find((k) => typeof run[k] !== 'string') ?? '';
 }

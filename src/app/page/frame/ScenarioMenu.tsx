@@ -1,7 +1,13 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Scenario } from '../../../scenarios/scenarios.ts';
-import { KUBEADM_SCENARIOS, PRESETS, SCENARIOS, scenarioOf } from '../../../scenarios/scenarios.ts';
+import {
+  KUBEADM_SCENARIOS,
+  MIXED,
+  PRESETS,
+  SCENARIOS,
+  scenarioOf,
+} from '../../../scenarios/scenarios.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
@@ -49,15 +55,15 @@ export function useScenarios(): { title: string; entries: () => readonly MenuEnt
         apart: s === PRESETS[0] || (s === SCENARIOS[0] && saved.length > 0),
       };
     });
-  const forKubeadm = (): readonly MenuEntry[] =>
-    KUBEADM_SCENARIOS.map(({ id }, i) => ({
+  const forExercises = (): readonly MenuEntry[] =>
+    [MIXED, ...KUBEADM_SCENARIOS].map(({ id }, i) => ({
       id: `scenario/${id}`,
       label: t(`scenario.${id}`),
       heading: i === 0 ? t('scenario.kubeadm') : undefined,
       act: () => void startScenario(id),
       apart: i === 0,
     }));
-  return { title, entries: () => [...saved, ...sizes(), ...forKubeadm()] };
+  return { title, entries: () => [...saved, ...sizes(), ...forExercises()] };
 }
 
 /** The menu of cluster sizes. */

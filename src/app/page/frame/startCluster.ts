@@ -1,4 +1,3 @@
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { beginVisit } from '../../panels/keep/beginVisit.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
@@ -11,6 +10,7 @@ import { setPlaying } from '../../base/stores/playback.ts';
 import { showPace } from '../../base/stores/viewStore.ts';
 import { useVisit } from '../../base/stores/visitStore.ts';
 import { connectDirector } from './connectDirector.ts';
+import { linkedConfig } from '../../base/link/linkedConfig.ts';
 
 /** Replays the share code in the address. Returns false when there is none, or it is damaged. */
 async function openCode(): Promise<boolean> {
@@ -38,7 +38,7 @@ function awaitLargeCluster(): void {
 }
 
 async function start(settings: Settings): Promise<void> {
-  const { scenario, seed, paused, pace, embed, live } = forNewCluster(settings);
+  const { paused, pace, embed, live } = forNewCluster(settings);
   if (live === '') session.startWorker();
   connectDirector();
   awaitLargeCluster();
@@ -48,7 +48,7 @@ async function start(settings: Settings): Promise<void> {
   if (live !== '') await connectLive(live);
   const begun = live !== '' || (embed === '' && (await beginVisit(settings, shared)));
   if (!begun && !(await openCode())) {
-    void session.order({ ask: 'start', config: scenarioConfig(scenario, seed), paused, pace });
+    void session.order({ ask: 'start', config: await linkedConfig(settings), paused, pace });
     if (paused) setPlaying(false);
   }
   session.send({ type: 'traffic', background: true });
@@ -60,12 +60,12 @@ async function start(settings: Settings): Promise<void> {
 
 /** Replaces a worker that hangs. It goes on with the stored clusters, or else with a new one. */
 export async function restartCluster(settings: Settings): Promise<void> {
-  const { scenario, seed, pace } = settings;
+  const { pace } = settings;
   const { resume } = useVisit.getState();
   session.endWorker();
   if (resume) await resume();
   else {
-    await session.order({ ask: 'start', config: scenarioConfig(scenario, seed), pace });
+    await session.order({ ask: 'start', config: await linkedConfig(settings), pace });
     setPlaying(true);
   }
   session.send({ type: 'traffic', background: true });

@@ -16,6 +16,7 @@ export async function startScenario(id: string): Promise<void> {
   const { href } = window.location;
   const url = new URL(href);
   url.searchParams.set('scenario', id);
+  url.searchParams.delete('nodes');
   window.history.replaceState(null, '', url);
   followLink();
   keepLookInAddress();

@@ -1,6 +1,6 @@
 import type { LessonPort } from '../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { startConfig } from '../../../lessons/startConfig.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
 import { session } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
@@ -32,7 +32,7 @@ export function inLessonCluster(): boolean {
 
 /** Starts a new, paused cluster in the lessons' profile. The visitor's cluster waits in its own. */
 export function startLessonCluster({ start }: Lesson): Promise<void> {
-  const config = scenarioConfig(start.cluster, start.seed);
+  const config = startConfig(start);
   return startInProfile(LESSON_PROFILE, config, rememberHome);
 }
 

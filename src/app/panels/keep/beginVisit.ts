@@ -1,5 +1,4 @@
 import revision from 'virtual:engine-revision';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import type { StorageProblem } from '../../base/kit/storage.ts';
 import { reportStorage, storageProblemOf } from '../../base/kit/storage.ts';
@@ -37,6 +36,7 @@ import { PageStore } from './PageStore.ts';
 import type * as SavedWork from './savedWork.ts';
 import { linkOf, newId, readTab, writeTab } from './tab.ts';
 import { ALL_PROFILES, ownVisits, savedWorkOf, watchedVisits, workOf } from './visitRows.ts';
+import { linkedConfig } from '../../base/link/linkedConfig.ts';
 
 /** Returns the stored visits. The files of the first release, which had none, become one. */
 async function readVisits(store: PageStore): Promise<readonly VisitRow[]> {
@@ -71,9 +71,9 @@ function restoreWork(row: VisitRow, isCopy: boolean, isChosen: boolean): void {
 
 /** Starts the cluster named in the URL, or resumes that of an earlier visit. */
 async function start(settings: Settings, { id, from }: Choice, shared: boolean): Promise<void> {
-  const { scenario, seed, paused, pace } = settings;
+  const { paused, pace } = settings;
   const asked = queryParameters(window.location.search);
-  const config = scenarioConfig(scenario, seed);
+  const config = await linkedConfig(settings);
   const resume = { ask: 'resume', visit: id, engine: revision } as const;
   if (from === undefined) {
     // A new cluster boots while the worker opens its database.

@@ -7,6 +7,7 @@ import { linkOf, newId, readTab, writeTab } from './tab.ts';
 /** URL parameters that belong to the visit that is left. */
 const OF_VISIT = [
   'scenario',
+  'nodes',
   'seed',
   'lesson',
   'course',

@@ -18,7 +18,7 @@ export interface Tab {
 }
 
 /** URL parameters that select a specific cluster. */
-const NAMES = ['scenario', 'seed', 'lesson', 'course', 'exam'];
+const NAMES = ['scenario', 'nodes', 'seed', 'lesson', 'course', 'exam'];
 
 /** Returns the part of a URL that selects a cluster, or ''. */
 export function linkOf(address: Address): string {

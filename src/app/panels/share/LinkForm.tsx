@@ -24,6 +24,7 @@ import { newStep, StepList } from './StepList.tsx';
 
 const SETTINGS = [
   'scenario',
+  'nodes',
   'seed',
   'panel',
   'select',
@@ -36,6 +37,7 @@ const SETTINGS = [
 ];
 const BLOCK_SETTINGS = ['height', 'figure'];
 const EXAMPLES: Readonly<Record<string, string>> = {
+  nodes: 'cpu=2;name=big,cpu=8',
   seed: '1',
   select: 'Pod/default/web',
   lesson: 'raft',
@@ -53,7 +55,7 @@ function firstDraft(): LinkDraft {
     page: pageAddress(),
     query: {
       ...Object.fromEntries(
-        ['scenario', 'seed', 'lesson'].map((name) => [name, own.get(name) ?? '']),
+        ['scenario', 'nodes', 'seed', 'lesson'].map((name) => [name, own.get(name) ?? '']),
       ),
       ...lookParameters(useView.getState()),
     },

@@ -1,5 +1,5 @@
 import revision from 'virtual:engine-revision';
-import { ALL_SCENARIOS, scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { originOf } from '../../../scenarios/originOf.ts';
 import { lookParameters } from '../../base/link/firstLook.ts';
 import { addressOf } from '../../base/link/shareAddress.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
@@ -20,12 +20,6 @@ export interface Share {
   /** The whole code; what a file holds. */
   readonly code: string;
   readonly address: string;
-}
-
-/** Returns the scenario that a run was started from. */
-function scenarioOfRun(config: unknown, seed: number): string {
-  const text = JSON.stringify(config);
-  return ALL_SCENARIOS.find((s) => JSON.stringify(scenarioConfig(s.id, seed)) === text)?.id ?? '';
 }
 
 /** Returns the page's public address, where one was given at build time, else where it is now. */
@@ -49,7 +43,7 @@ export async function recordMoment(): Promise<Moment> {
   return {
     format: 1,
     engine: revision,
-    scenario: scenarioOfRun(config, config.seed),
+    ...originOf(config),
     seed: config.seed,
     commands,
     until,

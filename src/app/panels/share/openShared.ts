@@ -14,10 +14,11 @@ import { OpenVisit } from '../keep/OpenVisit.ts';
 import { setClusterAside } from '../keep/setAside.ts';
 import { showRunFiles } from './sharedFiles.ts';
 import { setShareState } from './shareStore.ts';
+import { withNodes } from '../../../engine/api/nodes/readNodes.ts';
 
 function inputOf(run: SharedRun) {
-  const { scenario, seed, commands, until } = run;
-  return { config: scenarioConfig(scenario, seed), commands, until };
+  const { scenario, nodes, seed, commands, until } = run;
+  return { config: withNodes(scenarioConfig(scenario, seed), nodes), commands, until };
 }
 
 async function compare(run: SharedRun, divergedAt: number): Promise<void> {

@@ -9,6 +9,7 @@ import {
 } from '../../api/nodePaths.ts';
 import type { FileSet } from './FileSet.ts';
 import { fileOf } from './FileSet.ts';
+import { taintSpec } from '../../api/helpers/taintSpec.ts';
 
 type Registration = Pick<MachineConfig, 'labels' | 'taints' | 'evictionHard'>;
 
@@ -16,7 +17,7 @@ type Registration = Pick<MachineConfig, 'labels' | 'taints' | 'evictionHard'>;
 function flagsOf({ labels, taints, evictionHard }: Registration): readonly string[] {
   const pairs = Object.entries(labels).filter(([key]) => isKubeletLabel(key));
   const own = taints.filter(({ key = '' }) => !key.startsWith('node-role.kubernetes.io/'));
-  const texts = own.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`);
+  const texts = own.map(taintSpec);
   return [
     ...(evictionHard === false ? ['--eviction-hard='] : []),
     ...(pairs.length > 0 ? [`--node-labels=${pairs.map((pair) => pair.join('=')).join()}`] : []),

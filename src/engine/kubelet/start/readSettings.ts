@@ -10,7 +10,7 @@ import { MINUTE, MS } from '../../sim/time.ts';
 import type { CauseKind } from '../../startup/ProgramFailure.ts';
 import { capacityOf, reservationOf } from '../allocatable.ts';
 import { readCredentials } from './credentials.ts';
-import { parseTaint } from './flagError.ts';
+import { parseTaint } from '../../api/helpers/taintSpec.ts';
 import type { KubeletSettings } from './KubeletSettings.ts';
 import { DEFAULT_EVICTION } from './KubeletSettings.ts';
 import { readReserved, readThresholds } from './reservations.ts';

@@ -1,6 +1,6 @@
 import { isKubeletLabel } from '../../api/kubeletDefaults.ts';
 import { labelValue, qualifiedName } from '../../api/meta/names.ts';
-import { parseTaint } from './flagError.ts';
+import { parseTaint } from '../../api/helpers/taintSpec.ts';
 import { KUBELET_SETTINGS } from './kubeletTable.ts';
 import type { Startup } from './Startup.ts';
 

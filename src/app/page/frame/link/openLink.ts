@@ -18,6 +18,7 @@ function isPlain(settings: Settings): boolean {
   const read: Record<string, string | number> = {
     ...settings,
     paused: Number(settings.paused),
+    nodes: '',
     embed: 'canvas',
     ...lookParameters(useView.getState()),
   };

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { lectureOutline, secondsOf, slideNumber } from '../../../../lessons/lecture/outline.ts';
 import { stringsIn } from '../../../../lessons/readLesson.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
-import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { startConfig } from '../../../../lessons/startConfig.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
@@ -23,7 +23,7 @@ vi.mock('../../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.res
 async function rehearse({ lecture }: LectureEntry): Promise<Record<string, readonly Slide[]>> {
   const all: Record<string, readonly Slide[]> = {};
   for (const chapter of lecture.chapters) {
-    const config = scenarioConfig(chapter.start.cluster, chapter.start.seed);
+    const config = startConfig(chapter.start);
     await world.order({ ask: 'start', config, paused: true });
     const steps = await new Rehearsal(lecture, world, new AbortController().signal).run(chapter);
     for (const [i, { id }] of chapter.steps.entries()) all[id] = steps[i]!;

@@ -1,6 +1,6 @@
 import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
 import type { ProfileRow } from '../../../../protocol/profiles.ts';
-import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { startConfig } from '../../../../lessons/startConfig.ts';
 import { storage } from '../../../base/kit/storage.ts';
 import { clusters } from '../../../base/session/clusters.ts';
 import { session } from '../../../base/session/session.ts';
@@ -38,7 +38,7 @@ export async function rehearseChapter(
 ) {
   signal.throwIfAborted();
   const chapter = lecture.chapters[index]!;
-  const config = scenarioConfig(chapter.start.cluster, chapter.start.seed);
+  const config = startConfig(chapter.start);
   setLessonWorkAside(LECTURE_PROFILE, title);
   title = plainTitle(chapter.title);
   await startInProfile(LECTURE_PROFILE, config, (left) => {

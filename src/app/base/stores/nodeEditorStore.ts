@@ -1,0 +1,21 @@
+import { create } from 'zustand';
+
+/** What the node editor shows: a node, or the form for a new one. */
+type NodeEditing = { readonly is: 'editing'; readonly name: string } | { readonly is: 'adding' };
+
+/** The state of the node editor; `open` is undefined while it is closed. */
+export const useNodeEditor = create<{ readonly open?: NodeEditing }>(() => ({}));
+
+/** Opens the editor for a node. */
+export function editNode(name: string): void {
+  useNodeEditor.setState({ open: { is: 'editing', name } });
+}
+
+/** Opens the form for a new node. */
+export function startAddingNode(): void {
+  useNodeEditor.setState({ open: { is: 'adding' } });
+}
+
+export function closeNodeEditor(): void {
+  useNodeEditor.setState({ open: undefined });
+}
