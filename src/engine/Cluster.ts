@@ -43,6 +43,8 @@ import { NETWORK_PATH } from './api/networkPath.ts';
 import { proxyModeError, switchProxyMode } from './operations/switchProxyMode.ts';
 import { bringsEtcd, fileError, writeFile } from './operations/machineFiles.ts';
 import { runUntilBooted } from './operations/runUntilBooted.ts';
+import { newWorker, newWorkerError } from './operations/newWorker.ts';
+import { resizeMachine, sizeError } from './operations/resizeMachine.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize extends Pick<ClusterConfig, 'seed' | 'prepared' | 'version'> {
@@ -262,9 +264,9 @@ export class Cluster {
       case 'load':
         return loadError(this, c);
       case 'addWorker':
-        return c.machine && this.sim.actors.some((a) => a.machine === c.machine!.name)
-          ? `machine ${c.machine.name} exists`
-          : undefined;
+        return newWorkerError(this, c);
+      case 'resizeMachine':
+        return this.actorsOn(c.machine).length > 0 ? sizeError(c) : `no machine ${c.machine}`;
       case 'kubeadm':
         return this.kubeadm.refusal(c);
       case 'removeWorker': {
@@ -299,9 +301,7 @@ export class Cluster {
         this.kubectl.cancel(c.ticket);
         break;
       case 'compact':
-        this.sim.endCommand();
-        this.sim.trace.dropBodies();
-        for (const server of this.apiServers) server.after(0, 'apiserver.compact', undefined);
+        this.#compact();
         break;
       case 'resume':
         this.#resume(c);
@@ -339,7 +339,10 @@ export class Cluster {
         noteBreak(this.sim, c);
         break;
       case 'addWorker':
-        this.#add(c.machine ?? this.#nextWorker());
+        this.#add(newWorker(this, c));
+        break;
+      case 'resizeMachine':
+        resizeMachine(this.#machines.named(c.machine)!, c);
         break;
       case 'removeWorker':
         this.#remove(c.machine, root);
@@ -349,6 +352,12 @@ export class Cluster {
     }
     this.sim.endCommand();
     return root;
+  }
+
+  #compact(): void {
+    this.sim.endCommand();
+    this.sim.trace.dropBodies();
+    for (const server of this.apiServers) server.after(0, 'apiserver.compact', undefined);
   }
 
   #resume({ root, server, call }: Extract<ClusterCommand, { do: 'resume' }>): void {
@@ -422,14 +431,6 @@ export class Cluster {
   #construct(machine: MachineConfig): void {
     this.#machines.add(createMachine(machine, this.#context));
     this.fabric.forget();
-  }
-
-  #nextWorker(): MachineConfig {
-    const n = this.machines.filter((m) => m.name.startsWith('worker-')).length;
-    const last = this.present().at(-1);
-    const fresh = workerMachine(n);
-    if (!last || last.taints.length > 0) return fresh;
-    return { ...fresh, cpu: last.cpu, memory: last.memory, images: last.images };
   }
 
   #add(machine: MachineConfig): void {

@@ -2,6 +2,7 @@ import type { Trust } from './certificates/verify.ts';
 import type { MachineConfig } from './ClusterConfig.ts';
 import type { KubeadmStep } from './KubeadmCall.ts';
 import type { ProxyMode } from './ProxyMode.ts';
+import type { NodeDescription } from './nodes/NodeDescription.ts';
 
 /** A request to the API by the administrator outside; the body is decoded JSON or text. */
 export interface RequestCommand {
@@ -144,8 +145,13 @@ export type ClusterCommand =
       readonly fault: string;
       readonly machine: string;
     }
-  /** Adds a worker. Without a config it gets the next free name and the last worker's settings. */
-  | { readonly do: 'addWorker'; readonly machine?: MachineConfig }
+  /** Adds a worker. Without a config or a description it gets the next free name and the last worker's settings. */
+  | { readonly do: 'addWorker'; readonly machine?: MachineConfig; readonly node?: NodeDescription }
+  /** Changes a machine's CPUs or memory, and restarts its kubelet if that is running. */
+  | ({ readonly do: 'resizeMachine'; readonly machine: string } & Pick<
+      NodeDescription,
+      'cpu' | 'memory'
+    >)
   /** Deletes the Node object and removes the machine permanently. */
   | { readonly do: 'removeWorker'; readonly machine: string }
   /**

@@ -16,6 +16,9 @@ export interface MachineConfig {
   readonly images: readonly string[];
 }
 
+/** The CPUs and the memory of a machine. */
+export type Hardware = Pick<MachineConfig, 'cpu' | 'memory'>;
+
 /** Workers and workloads that a cluster has from its start; see `engine/preset`. */
 export interface Preset {
   readonly nodes: number;

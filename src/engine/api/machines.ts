@@ -14,7 +14,9 @@ export function firstMachineName(exists: (name: string) => boolean): string {
   return FIRST_MACHINE_NAMES.find(exists) ?? FIRST_MACHINE_NAMES[0];
 }
 
-const ZONES = ['a', 'b', 'c'];
+/** The zones that workers get in turn. */
+export const USUAL_ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
+
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
 /** The i-th control-plane machine, counted from 0, as kubeadm would set it up. */
@@ -39,7 +41,7 @@ export function workerMachine(i: number, cpu = 4): MachineConfig {
     ip: `10.0.${Math.floor(host / 250)}.${host % 250}`,
     cpu: String(cpu),
     memory: `${cpu * 2}Gi`,
-    labels: { [ZONE_LABEL]: `zone-${ZONES[i % 3]}` },
+    labels: { [ZONE_LABEL]: USUAL_ZONES[i % 3]! },
     taints: [],
     images: [],
   };

@@ -89,8 +89,8 @@ export class EvictionManager implements Part {
     s.armed = false;
     s.evicted = '';
     s.phase = this.#actor.prng.int(LOOK_US);
-    const { available, cgroups } = this.#in.runtime().state;
-    if (available.size + cgroups.size > 0 || this.#hasOwnThresholds()) this.#arm();
+    const { available, cgroups, resized } = this.#in.runtime().state;
+    if (available.size + cgroups.size > 0 || resized || this.#hasOwnThresholds()) this.#arm();
   }
 
   /** The runtime reports usage only near the default thresholds. */
@@ -194,7 +194,7 @@ export class EvictionManager implements Part {
 }
 
 /** Models: kubelet/types IsCriticalPod */
-function isCritical(pod: Pod): boolean {
+export function isCritical(pod: Pod): boolean {
   return isStaticPod(pod) || (pod.spec?.priority ?? 0) >= SYSTEM_CRITICAL;
 }
 

@@ -42,9 +42,14 @@ import type { PodRequest } from '../runtime/Programs.ts';
 import { DOCKER_UID } from '../runtime/docker/DockerState.ts';
 import { SandboxCreator } from './SandboxCreator.ts';
 import { podDiffersBeyondStatus, readinessLags } from './podChanges.ts';
+import type { Misfit } from './misfitsAmong.ts';
+import { misfitsAmong } from './misfitsAmong.ts';
 
 /** Interval of the housekeeping, which removes the remains of Pods. */
 const HOUSEKEEPING_US = 2 * SECOND;
+
+/** Upstream reads its Pods this long after it starts, when it has usually reported its size. */
+const FIRST_PODS_US = SECOND;
 
 /** Dependencies of a kubelet. */
 interface KubeletParts {
@@ -78,6 +83,7 @@ export class Kubelet implements Part {
     cleanup: (uid: string) => this.#cleanup(uid),
     cleaned: (a: CriAnswer<string>) => this.#restartReturned(a.data),
     endOrphans: () => this.#endOrphans(),
+    rejectRunning: (misfit: Misfit) => this.#rejectRunning(misfit),
     removed: (_: CriAnswer) => undefined,
     orphanStopped: (a: { data: string }) => this.#removeOrphan(a.data),
     notModelled: (d: MissingFeature) => this.#notModelled(d),
@@ -160,7 +166,7 @@ export class Kubelet implements Part {
       update: (old, p) => this.#onUpdate(old, p),
       delete: (p) => this.#onDelete(p),
     });
-    pods.onSynced(() => this.#endOrphans());
+    pods.onSynced(() => this.#onFirstList());
   }
 
   onStart(): void {
@@ -226,6 +232,23 @@ export class Kubelet implements Part {
       this.#reporter.record(pod, event);
     this.workers.update(known ? this.#allocated(pod) : pod);
     this.#armDeadline(pod);
+  }
+
+  /** Ends the Pods that were deleted, or that have lost their room, while the kubelet was down. */
+  #onFirstList(): void {
+    this.#endOrphans();
+    const running = this.workers.state.workers.values().filter((w) => !w.terminating);
+    const pods = [...this.#pods.list().filter(isInertMirror), ...running.map((w) => w.pod)];
+    for (const misfit of misfitsAmong(pods, this.ownNode())) {
+      this.workers.reject(misfit.uid);
+      this.#actor.after(FIRST_PODS_US, 'kubelet.rejectRunning', misfit);
+    }
+  }
+
+  #rejectRunning({ uid, reason, message }: Misfit): void {
+    const pod = this.podOf(uid);
+    if (pod) this.#reject(pod, reason, message);
+    if (this.#runtime().state.pods.has(uid)) this.#endOrphan(uid);
   }
 
   /** Checks a Pod against what is allocated to the active Pods. Models: canAdmitPod */
@@ -345,29 +368,32 @@ export class Kubelet implements Part {
   /** Stops the runtime's Pods that have no worker. Models: HandlePodCleanups */
   #endOrphans(): void {
     for (const uid of this.#runtime().state.pods.keys()) {
-      if (this.workers.get(uid) || uid.startsWith(DOCKER_UID)) continue;
-      const { key, containers } = this.#runtime().pod(uid);
-      const [namespace = '', name = ''] = key.split('/');
-      const running = containers.filter((c) => c.state === 'running');
-      const pod = {
-        metadata: { namespace, name, uid },
-        spec: { containers: running.map((c) => ({ name: c.name })) },
-      };
-      for (const c of running) {
-        this.#reporter.record(pod, {
-          type: 'Normal',
-          reason: 'Killing',
-          message: `Stopping container ${c.name}`,
-          container: c.name,
-        });
-        this.#cri.ask(
-          { call: 'stopContainer', id: c.id, graceUs: 2 * SECOND },
-          'kubelet.orphanStopped',
-          uid,
-        );
-      }
-      this.#removeOrphan(uid);
+      if (!this.workers.get(uid) && !uid.startsWith(DOCKER_UID)) this.#endOrphan(uid);
     }
+  }
+
+  #endOrphan(uid: string): void {
+    const { key, containers } = this.#runtime().pod(uid);
+    const [namespace = '', name = ''] = key.split('/');
+    const running = containers.filter((c) => c.state === 'running');
+    const pod = {
+      metadata: { namespace, name, uid },
+      spec: { containers: running.map((c) => ({ name: c.name })) },
+    };
+    for (const c of running) {
+      this.#reporter.record(pod, {
+        type: 'Normal',
+        reason: 'Killing',
+        message: `Stopping container ${c.name}`,
+        container: c.name,
+      });
+      this.#cri.ask(
+        { call: 'stopContainer', id: c.id, graceUs: 2 * SECOND },
+        'kubelet.orphanStopped',
+        uid,
+      );
+    }
+    this.#removeOrphan(uid);
   }
 
   #removeOrphan(podUid: string): void {

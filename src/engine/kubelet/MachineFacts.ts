@@ -1,6 +1,6 @@
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { KubeletSettings, Texts } from './start/KubeletSettings.ts';
-import type { MachineConfig } from '../api/ClusterConfig.ts';
+import type { Hardware, MachineConfig } from '../api/ClusterConfig.ts';
 
 interface Installed {
   readonly machine: Pick<MachineConfig, 'ip' | 'cpu' | 'memory'>;
@@ -10,10 +10,9 @@ interface Installed {
 /** The properties of a machine that its kubelet reports. */
 export class MachineFacts {
   readonly ip: string;
-  readonly cpu: string;
-  readonly memory: string;
   /** The Pods that kubeadm has put into the kubelet's manifest folder. */
   readonly staticPods: readonly Pod[];
+  readonly #installed: Hardware;
   readonly #configuration: { readonly settings: KubeletSettings };
 
   constructor(
@@ -21,10 +20,17 @@ export class MachineFacts {
     configuration: { readonly settings: KubeletSettings },
   ) {
     this.ip = machine.ip;
-    this.cpu = machine.cpu;
-    this.memory = machine.memory;
+    this.#installed = machine;
     this.staticPods = staticPods;
     this.#configuration = configuration;
+  }
+
+  get cpu(): string {
+    return (this.settings.resized ?? this.#installed).cpu;
+  }
+
+  get memory(): string {
+    return (this.settings.resized ?? this.#installed).memory;
   }
 
   /** What the running kubelet has read at its start. */

@@ -67,7 +67,7 @@ function failedPredicate(reason: string, text: string): Rejection {
 }
 
 /** Returns the first resource of which there is not enough. */
-function lacking(
+export function lacking(
   pod: Pod,
   others: readonly Pod[],
   allocatable: Readonly<Record<string, string>>,

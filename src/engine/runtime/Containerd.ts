@@ -56,6 +56,7 @@ import { hasCniConfig } from './hasCniConfig.ts';
 import { StaticContainers } from './static/StaticContainers.ts';
 import type { StaticPodRuns } from './static/StaticPodRun.ts';
 import { createdContainer } from './start/createdContainer.ts';
+import type { Hardware } from '../api/ClusterConfig.ts';
 
 type Answer = Omit<CriAnswer, 'data'>;
 
@@ -109,6 +110,7 @@ export class Containerd implements Part {
     removedTracks: [] as readonly UsageTrack[],
     untrackedUs: 0,
     balanceAt: 0,
+    resized: null as Hardware | null,
     /** Samples of metrics-server, by container and node. */
     scrapes: new PMap<string, Scrapes>(),
     failures: {} as FailuresState,

@@ -63,6 +63,7 @@ const DOES = new Set([
   'configureScheduler',
   'addWorker',
   'removeWorker',
+  'resizeMachine',
   'proxyMode',
   'traffic',
   'load',

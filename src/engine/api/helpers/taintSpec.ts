@@ -16,3 +16,11 @@ export function parseTaint(spec: string): Taint | string {
 export function taintSpec({ key, value, effect }: Taint): string {
   return `${key}${value ? `=${value}` : ''}:${effect}`;
 }
+
+/** Taints that the node controller keeps as long as their reason lasts. */
+const CONDITIONS = 'node.kubernetes.io/';
+
+/** Whether a taint reflects a node condition, which a toleration would not fix. */
+export function isCondition(t: Taint): boolean {
+  return t.key?.startsWith(CONDITIONS) === true;
+}

@@ -4,8 +4,13 @@ import { dns1035Label, labelValue, qualifiedName } from '../meta/names.ts';
 import { canonicalQuantity, compareQuantities } from '../quantity.ts';
 import { NODE_LIMITS } from './NodeError.ts';
 
-/** Names that no worker can have. `client` is the machine on which kubectl runs. */
-export const RESERVED_NAMES: readonly string[] = ['client', 'localhost', ...FIRST_MACHINE_NAMES];
+/** Names that no worker can have. `client` is the machine on which kubectl runs, and every record by name has a `constructor`. */
+export const RESERVED_NAMES: readonly string[] = [
+  'client',
+  'constructor',
+  'localhost',
+  ...FIRST_MACHINE_NAMES,
+];
 
 /** Splits `key=value` at its first `=`. The value is undefined if there is none. */
 export function splitPair(text: string): readonly [string, string | undefined] {
@@ -28,3 +33,8 @@ export const NODE_RULES = {
   },
   taint: (text) => typeof parseTaint(text) !== 'string',
 } satisfies Record<string, (text: string) => boolean>;
+
+/** Whether a name is valid and not reserved. */
+export function isWorkerName(name: string): boolean {
+  return NODE_RULES.name(name) && !RESERVED_NAMES.includes(name);
+}

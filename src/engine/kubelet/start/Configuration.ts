@@ -24,7 +24,7 @@ export interface KubeletSite {
 /** The settings of the running kubelet. They change only at its start, and with its TLS bootstrap. */
 export class Configuration implements Part {
   readonly state = {
-    /** Is null while the machine's files are as installed. */
+    /** Is null while the machine's files and size are as installed. */
     read: null as KubeletSettings | null,
   };
   readonly handlers = {};
@@ -46,16 +46,18 @@ export class Configuration implements Part {
   /** Reads the settings of a start. Throws `ProgramExit`. */
   read(launch: Launch | undefined): void {
     const { now } = this.#actor;
-    const { machine, find, runtime } = this.#site;
+    const { find, runtime } = this.#site;
+    const { resized } = runtime().state;
+    const machine = { ...this.#site.machine, ...resized };
     const isRuntimeUp = runtime().socket.isOpen;
     if (!launch) {
-      this.state.read = null;
+      this.state.read = resized && { ...this.#installed, resized };
       if (isRuntimeUp) return;
       throw kubeletExit(now, 'dependency', `failed to run Kubelet: ${runtimeError()}`, {});
     }
     const start = new Startup(launch, runtime().files.host, now);
     const settings = readSettings(start, { machine, version: launch.version, find, isRuntimeUp });
-    this.state.read = settings;
+    this.state.read = resized ? { ...settings, resized } : settings;
     for (const feature of settings.unmodelled) launch.notModelled(feature);
     const path = settings.staticPodPath;
     if (path) start.log({ at: 'kubelet.go:386', text: 'Adding static pod path', fields: { path } });

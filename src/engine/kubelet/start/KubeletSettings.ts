@@ -1,5 +1,5 @@
 import { MANIFEST_FOLDER } from '../../api/ClusterCommand.ts';
-import type { MachineConfig } from '../../api/ClusterConfig.ts';
+import type { Hardware, MachineConfig } from '../../api/ClusterConfig.ts';
 import type { Taint } from '../../api/core/node/fields.ts';
 import { CLUSTER_ENDPOINT } from '../../api/kubeconfig/clusterEndpoint.ts';
 import type { ServerAccess, ServerError } from '../../api/kubeconfig/reachServer.ts';
@@ -33,6 +33,8 @@ export interface ApiAccess {
 /** What a kubelet has read at its start. Plain data. */
 export interface KubeletSettings extends ApiAccess {
   readonly version: string;
+  /** Is absent on a machine that has its original size. */
+  readonly resized?: Hardware;
   readonly maxPods: number;
   /** A folder or a file; '' for none. */
   readonly staticPodPath: string;

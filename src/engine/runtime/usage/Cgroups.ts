@@ -15,6 +15,7 @@ import { divideCores } from './divideCores.ts';
 import { containerProfile } from './profiles.ts';
 import type { Process } from '../../shell/system/SystemState.ts';
 import { HISTORY_US, SAMPLE_US } from '../../sim/sampling.ts';
+import type { Hardware } from '../../api/ClusterConfig.ts';
 
 /** Available memory below which Pods are evicted. */
 export const MEMORY_THRESHOLD = '100Mi';
@@ -37,6 +38,8 @@ export interface UsageState {
   /** CPU time of containers that are no longer tracked. */
   untrackedUs: number;
   balanceAt: number;
+  /** Is null while the machine has its original size. */
+  resized: Hardware | null;
 }
 
 /** A machine with its size, as quantities. */
@@ -65,19 +68,37 @@ const memoryLimit = (c: RuntimeContainer): number =>
 export class Cgroups {
   /** The replay of recordings replaces it with the figures of the recorded runtime. */
   profileOf = containerProfile;
-  readonly cores: number;
-  readonly memoryBytes: number;
-  /** Memory of the kernel, the kubelet and the runtime. */
-  readonly systemBytes: number;
+  readonly #installed: Hardware;
   readonly #actor: Actor;
   readonly #runtime: Runtime;
 
   constructor(actor: Actor, runtime: Runtime, size: MachineSize) {
     this.#actor = actor;
     this.#runtime = runtime;
-    this.cores = milliValue(size.cpu) / 1000;
-    this.memoryBytes = quantityValue(size.memory);
-    this.systemBytes = Math.min(400, Math.floor(this.memoryBytes / 1e7)) * 1024 * 1024;
+    this.#installed = size;
+  }
+
+  get hardware(): Hardware {
+    return this.#runtime.state.resized ?? this.#installed;
+  }
+
+  get cores(): number {
+    return milliValue(this.hardware.cpu) / 1000;
+  }
+
+  get memoryBytes(): number {
+    return quantityValue(this.hardware.memory);
+  }
+
+  /** Memory of the kernel, the kubelet and the runtime. */
+  get systemBytes(): number {
+    return Math.min(400, Math.floor(this.memoryBytes / 1e7)) * 1024 * 1024;
+  }
+
+  /** Changes the machine's size, and divides its cores again. */
+  setHardware(hardware: Hardware): void {
+    this.#runtime.state.resized = hardware;
+    this.#divide();
   }
 
   /** Returns the usage of all started containers, including recently removed ones. */

@@ -1,11 +1,14 @@
 import type { Node } from '../../api/core/node/fields.ts';
-import type { NodeSelectorTerm, Pod } from '../../api/core/pod/fields.ts';
+import type { Pod } from '../../api/core/pod/fields.ts';
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import { PodInfo } from '../framework/PodInfo.ts';
 import { untoleratedTaint } from '../../api/helpers/tolerates.ts';
-import { isCondition, isControlPlane, uncordoning, untainting } from './nodeRemedies.ts';
+import { isControlPlane, uncordoning, untainting } from './nodeRemedies.ts';
 import type { ForkSource } from './SchedulerFork.ts';
 import { SchedulerFork } from './SchedulerFork.ts';
+import { HOSTNAME_LABEL, missingNodeName, requiredTerms } from '../../api/nodes/wantedNode.ts';
+import { isCondition } from '../../api/helpers/taintSpec.ts';
+import { isWorkerName } from '../../api/nodes/nodeRules.ts';
 
 /** A change of the Pod or of the cluster after which the Pod fits, verified on a fork. */
 export interface Counterfactual {
@@ -18,6 +21,7 @@ export interface Counterfactual {
     | 'label'
     | 'uncordon'
     | 'taint'
+    | 'missingNode'
     | 'node';
   /** The node it would fit on. */
   readonly node: string;
@@ -37,7 +41,8 @@ export interface Counterfactual {
 const MAX_TRIES = 16;
 const MIB = 1024 * 1024;
 
-function feasibleOn(source: ForkSource, pod: Pod, node?: Node): string | undefined {
+/** Returns the first node that passes the filters, after `node` was added or replaced. */
+export function feasibleOn(source: ForkSource, pod: Pod, node?: Node): string | undefined {
   const info = new PodInfo(pod);
   const fork = new SchedulerFork(source, { without: info, nodes: node ? [node] : [] });
   const f = fork.framework(info);
@@ -68,7 +73,8 @@ function withLess(pod: Pod, resource: 'cpu' | 'memory', amount: number): Pod | u
   return { ...pod, spec: { ...pod.spec, containers: changed } };
 }
 
-function missing(p: PodInfo, n: NodeInfo, resource: 'cpu' | 'memory'): number {
+/** Returns how much a node lacks for a Pod, in millicores or bytes. */
+export function missing(p: PodInfo, n: NodeInfo, resource: 'cpu' | 'memory'): number {
   const { allocatable: has, requested: taken } = n;
   if (resource === 'cpu') return p.requests.milliCPU - (has.milliCPU - taken.milliCPU);
   return p.requests.memory - (has.memory - taken.memory);
@@ -113,11 +119,6 @@ function toleration(source: ForkSource, p: PodInfo): Counterfactual | undefined 
   return undefined;
 }
 
-function requiredTerms({ spec }: Pod): readonly NodeSelectorTerm[] {
-  const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  return required?.nodeSelectorTerms ?? [];
-}
-
 /** Tries the values that nodes have in each `In` expression of the required node affinity. */
 function affinity(source: ForkSource, { pod: now }: PodInfo): Counterfactual | undefined {
   const terms = requiredTerms(now);
@@ -149,7 +150,7 @@ function affinity(source: ForkSource, { pod: now }: PodInfo): Counterfactual | u
 }
 
 /** Returns the labels that a Pod asks for: its nodeSelector, and values of its first required term. */
-function wantedLabels(pod: Pod): Readonly<Record<string, string>> {
+export function wantedLabels(pod: Pod): Readonly<Record<string, string>> {
   const pairs = (requiredTerms(pod)[0]?.matchExpressions ?? [])
     // The labels of Kubernetes state facts, such as a node's name or zone.
     .filter(({ key = '', operator }) => operator === 'In' && !key.includes('kubernetes.io/'))
@@ -170,7 +171,7 @@ function selector(source: ForkSource, p: PodInfo): Counterfactual[] {
     break;
   }
   const wanted = wantedLabels(p.pod);
-  if (Object.keys(wanted).length === 0) return out;
+  if (Object.keys(wanted).length === 0 || HOSTNAME_LABEL in wanted) return out;
   for (const n of source.cache.nodes.slice(0, MAX_TRIES)) {
     const labels = { ...n.node.metadata?.labels, ...wanted };
     const changedNode = { ...n.node, metadata: { ...n.node.metadata, labels } };
@@ -201,6 +202,17 @@ function anotherNode(source: ForkSource, p: PodInfo): Counterfactual | undefined
   return undefined;
 }
 
+/** Tries adding a worker with the name that the Pod asks for. */
+function missingNode(source: ForkSource, { pod }: PodInfo): Counterfactual | undefined {
+  const nodes = source.cache.nodes.map((n) => n.node);
+  const name = missingNodeName(pod, nodes);
+  if (name === undefined || !isWorkerName(name)) return undefined;
+  const metadata = { name, labels: { 'kubernetes.io/os': 'linux', [HOSTNAME_LABEL]: name } };
+  const changedNode = { metadata, status: nodes.at(-1)?.status };
+  const fits = feasibleOn(source, pod, changedNode) === name;
+  return fits ? { what: 'missingNode', node: name, changedNode } : undefined;
+}
+
 function named(
   what: Counterfactual['what'],
   change: Omit<Counterfactual, 'what'> | undefined,
@@ -215,6 +227,7 @@ export function counterfactuals(source: ForkSource, p: PodInfo): readonly Counte
   const tried = nodes.filter((n) => n.spec?.unschedulable || n.spec?.taints?.length);
   const fits = (n: Node): boolean => feasibleOn(source, p.pod, n) === n.metadata?.name;
   const all = [
+    missingNode(source, p),
     named('uncordon', uncordoning(tried.slice(0, MAX_TRIES), fits)),
     named('taint', untainting(tried.slice(0, MAX_TRIES), p, fits)),
     lessOf(source, p, 'cpu'),

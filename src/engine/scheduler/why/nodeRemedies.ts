@@ -1,9 +1,8 @@
-import type { Node, Taint } from '../../api/core/node/fields.ts';
+import type { Node } from '../../api/core/node/fields.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 import { untoleratedTaint } from '../../api/helpers/tolerates.ts';
+import { isCondition } from '../../api/helpers/taintSpec.ts';
 
-/** Taints that the node controller keeps as long as their reason lasts. */
-const CONDITIONS = 'node.kubernetes.io/';
 const CORDONED = 'node.kubernetes.io/unschedulable';
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
@@ -17,23 +16,22 @@ interface NodeChange {
 /** Whether a Pod fits a changed node. */
 type Fits = (changed: Node) => boolean;
 
-/** Whether a taint reflects a node condition, which a toleration would not fix. */
-export function isCondition(t: Taint): boolean {
-  return t.key?.startsWith(CONDITIONS) === true;
-}
-
 /** Whether a node has the taint of the control plane. */
 export function isControlPlane(n: Node): boolean {
   return n.spec?.taints?.some((t) => t.key === CONTROL_PLANE) === true;
+}
+
+/** Returns a node without its cordon, and without the taint that follows from that. */
+export function uncordoned(n: Node): Node {
+  const { unschedulable: _, taints = [], ...spec } = n.spec ?? {};
+  return { ...n, spec: { ...spec, taints: taints.filter((t) => t.key !== CORDONED) } };
 }
 
 /** Finds a cordoned node that would fit the Pod. */
 export function uncordoning(nodes: readonly Node[], fits: Fits): NodeChange | undefined {
   for (const n of nodes) {
     if (!n.spec?.unschedulable) continue;
-    const { unschedulable: _, taints, ...spec } = n.spec;
-    const left = (taints ?? []).filter((t) => t.key !== CORDONED);
-    const changedNode = { ...n, spec: { ...spec, taints: left } };
+    const changedNode = uncordoned(n);
     const node = n.metadata?.name ?? '';
     if (!fits(changedNode)) continue;
     return { node, changedNode, command: `kubectl uncordon ${node}` };
