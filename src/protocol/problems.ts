@@ -30,6 +30,8 @@ export type Remedy =
     }
   | { readonly do: 'restart' | 'rollBack' | 'inspect' | 'why'; readonly object: string }
   | { readonly do: 'logs'; readonly object: string; readonly container: string }
+  /** Opens the form for a new node with this name. */
+  | { readonly do: 'addNode'; readonly name: string }
   /** Runs a line in the terminal. */
   | { readonly do: 'type'; readonly line: string }
   | { readonly do: 'line' | 'members' };

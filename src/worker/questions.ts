@@ -72,6 +72,8 @@ import {
 import type { ExperimentId } from './answers/overview/experiments.ts';
 import { experiments } from './answers/overview/experiments.ts';
 import { sourceOf } from './simulated/sourceOf.ts';
+import { nodeEditing } from './answers/machine/nodeEditing.ts';
+import { newWorker, takenNames } from '../engine/operations/newWorker.ts';
 
 /** A question about one node. */
 interface OfNode {
@@ -125,6 +127,13 @@ export const QUESTIONS = {
   why: ({ cluster }: Run, q: { readonly of: WhySubject }) => whyAnswer(cluster, q.of),
   /** Returns one cell of that table for the current state. */
   whyCell: ({ cluster }: Run, q: CellQuestion) => whyCell(cluster, q),
+  /** A machine's size, and the edits after which a Pending Pod would fit on it. */
+  nodeEditing: ({ cluster }: Run, q: { readonly name: string }) => nodeEditing(cluster, q.name),
+  /** The default name of a new worker, and the names that it cannot have. */
+  newNodeNames: ({ cluster }: Run) => ({
+    next: newWorker(cluster, {}).name,
+    taken: takenNames(cluster),
+  }),
   /** Small changes after which a Pod that fits nowhere would fit, each tried on a fork. */
   whatWouldHelp: ({ cluster }: Run, q: { readonly of: WhySubject }) => whatWouldHelp(cluster, q.of),
   /** A decision with the facts of its moment, and the decisions that follow it. */

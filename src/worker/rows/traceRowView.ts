@@ -2,14 +2,16 @@ import type { Simulation } from '../../engine/sim/Simulation.ts';
 import type { TraceRow } from '../../engine/sim/Trace.ts';
 import type { TraceRowView } from '../../protocol/rows.ts';
 import { traceNote } from './traceNote.ts';
+import { nodePatchNote } from './nodePatchNote.ts';
 
 /** Returns a trace row with actor names and a short note in place of its payload. */
 export function traceRowView(sim: Simulation, row: TraceRow): TraceRowView {
   const { body: _, ...r } = row;
+  const from = sim.actor(r.from)?.name ?? '';
   return {
     ...r,
-    note: traceNote(row),
-    from: sim.actor(r.from)?.name ?? '',
+    note: (from === 'client/kubectl' && nodePatchNote(row)) || traceNote(row),
+    from,
     to: sim.actor(r.to)?.name ?? '',
   };
 }

@@ -1,7 +1,10 @@
 import { create } from 'zustand';
 
 /** What the node editor shows: a node, or the form for a new one. */
-type NodeEditing = { readonly is: 'editing'; readonly name: string } | { readonly is: 'adding' };
+export interface NodeEditing {
+  readonly is: 'editing' | 'adding';
+  readonly name: string;
+}
 
 /** The state of the node editor; `open` is undefined while it is closed. */
 export const useNodeEditor = create<{ readonly open?: NodeEditing }>(() => ({}));
@@ -13,7 +16,12 @@ export function editNode(name: string): void {
 
 /** Opens the form for a new node. */
 export function startAddingNode(): void {
-  useNodeEditor.setState({ open: { is: 'adding' } });
+  proposeNode('');
+}
+
+/** Opens that form with a name filled in. */
+export function proposeNode(name: string): void {
+  useNodeEditor.setState({ open: { is: 'adding', name } });
 }
 
 export function closeNodeEditor(): void {

@@ -9,6 +9,7 @@ import type { ObjectRef } from './objectKey.ts';
 import { fullName, kindNameOf, objectRef } from './objectKey.ts';
 import { RecentMap } from './RecentMap.ts';
 import { refusalStage } from './refusalStage.ts';
+import { nodeEffect } from './nodeEffect.ts';
 
 /** Status code of a response that became a stream, as for `exec`. */
 const SWITCHED = 101;
@@ -252,7 +253,8 @@ export class StoryReader {
     } else if (r.num >= 400) this.#refused(r, open);
     else if (isClient(r.to) && !READS.has(r.verb)) {
       if (open?.sent === false && r.num !== SWITCHED) this.#asked(open.row);
-      this.#addRow(r, answerCode(r, open), { code: r.num });
+      const effect = open?.sent ? nodeEffect(open.row.note) : undefined;
+      this.#addRow(r, effect?.code ?? answerCode(r, open), { ...effect, code: r.num });
     }
   }
 
@@ -402,6 +404,7 @@ function joined(h: Hop, r: TraceRowView): Hop {
 function answerCode(r: TraceRowView, open: OpenWrite | undefined): string {
   if (r.num === SWITCHED) return 'answered.stream';
   if (open?.sent === false) return 'answered.unchanged';
+  if (objectRef(r.object).subresource === 'eviction') return 'answered.eviction';
   return r.num === 201 && objectRef(r.object).subresource === '' ? 'answered' : 'answered.done';
 }
 

@@ -38,6 +38,7 @@ import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { setKeysOpen, useKeysOpen, useShortcuts } from './useShortcuts.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
+import { closeNodeEditor, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
 
 /** Loads the animation between the views. If that fails, they switch without it. */
 async function animateViews(): Promise<void> {
@@ -121,6 +122,18 @@ const DownloadDialog = late(
   ),
 );
 
+const NodeEditor = late(
+  withTexts(
+    ['nodeEditor'],
+    async () => (await import('../../panels/nodeEditor/NodeEditor.tsx')).NodeEditor,
+  ),
+);
+
+function EditedNode() {
+  const { open } = useNodeEditor();
+  return open && <NodeEditor {...open} onClose={closeNodeEditor} />;
+}
+
 function Download() {
   const question = useDownloadQuestion();
   return (
@@ -186,6 +199,7 @@ export function App({ settings }: { settings: Settings }) {
       <EngineNotes settings={settings} />
       {shared && <ShareNote />}
       <LinkOverlays />
+      <EditedNode />
       <Keys />
       <SavedWork />
       <Download />

@@ -2,14 +2,12 @@ import { Undo2 } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { undo } from './undo.ts';
+import { hasUndoable } from '../../base/stores/hasCommands.ts';
 
 /** Renders Undo, which drops the last change. */
 export function UndoButton({ labelled = false }: { labelled?: boolean }) {
   const { t } = useTranslation('frame');
-  const nothing = useCluster((s) => {
-    const { past } = s;
-    return !past || !past.branches.some((b) => b.id === past.branch && b.commands > 0);
-  });
+  const nothing = !useCluster(hasUndoable);
   return (
     <button
       type="button"

@@ -19,6 +19,7 @@ import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
 import { openTab } from '../../../base/stores/viewStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { createInFile, editInFile } from './fixInFile.ts';
+import { proposeNode } from '../../../base/stores/nodeEditorStore.ts';
 
 /** Returns an object as kubectl's arguments: `deployment/api -n shop`, or a Pod's name. */
 function target(key: string): string {
@@ -83,6 +84,8 @@ export async function takeRemedy({ remedy, object, field, component }: Finding):
     }
     case 'type':
       return typeInTerminal(remedy.line);
+    case 'addNode':
+      return proposeNode(remedy.name);
     case 'members':
       return openTab('controlplane');
     case 'line':

@@ -6,6 +6,7 @@ import { activateFile, writeFile } from '../../../base/stores/editorStore.ts';
 import { changedFile } from './changedFile.ts';
 import type { Helpful } from './changePod.ts';
 import { madeBy } from './findPod.ts';
+import { proposeNode } from '../../../base/stores/nodeEditorStore.ts';
 
 /** The result of a click: a text key, or a command's output. */
 interface Said {
@@ -40,6 +41,7 @@ async function doIt(change: Helpful, pod: KubeObject): Promise<Said> {
 export function useTake(pod: KubeObject): { said: Said; take: (c: Helpful) => void } {
   const [said, say] = useState<Said>({});
   const take = (c: Helpful): void => {
+    if (c.what === 'missingNode') return proposeNode(c.node);
     doIt(c, pod).then(say, (e: unknown) => say({ words: String(e) }));
   };
   return { said, take };

@@ -28,7 +28,7 @@ export function FixButton({ fix, main }: { fix: Fix; main: boolean }) {
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState('');
   const button = useAfterApply(main);
-  const { change, node, pod } = fix;
+  const { change, pod } = fix;
   const to = changedValue(change, pod);
   const take = (): void => {
     if (busy) return;
@@ -38,7 +38,7 @@ export function FixButton({ fix, main }: { fix: Fix; main: boolean }) {
       .catch((e: unknown) => setError(e instanceof Error ? e.message : String(e)))
       .finally(() => setBusy(false));
   };
-  const label = t(`fix.${change.what}`, { to, node });
+  const label = t(`fix.${change.what}`, { to, node: change.node });
   return (
     <div className="sched-fix">
       {change.command && !error && <code>{change.command}</code>}

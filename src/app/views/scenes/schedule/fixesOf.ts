@@ -12,6 +12,7 @@ export interface Fix {
 
 /** The sorts of change, the smallest first. */
 const ORDER: readonly Counterfactual['what'][] = [
+  'missingNode',
   'uncordon',
   'cpu',
   'memory',
@@ -33,7 +34,7 @@ export function fixesOf(help: SchedulingAnswer['help'], { nodes }: Picture): rea
   const all = help.changes
     .toSorted((x, y) => ORDER.indexOf(x.what) - ORDER.indexOf(y.what))
     .flatMap((change) => {
-      const isNew = change.what === 'node';
+      const isNew = change.what === 'node' || change.what === 'missingNode';
       const node = nodes.findLast((n) => (isNew ? !n.controlPlane : n.name === change.node));
       return node ? [{ node, change }] : [];
     });

@@ -6,6 +6,7 @@ import { madeBy } from '../../inspector/why/findPod.ts';
 import { addWorker, deletePod } from '../../../base/session/actions.ts';
 import { runInTerminal } from '../../../panels/terminal/pageShell.ts';
 import type { Fix } from './fixesOf.ts';
+import { proposeNode } from '../../../base/stores/nodeEditorStore.ts';
 
 /** Controllers that do not replace a waiting Pod when their template changes. */
 const KEEP_PODS = new Set(['StatefulSet', 'ReplicaSet', 'ReplicationController']);
@@ -22,6 +23,7 @@ async function changeManifest({ change, pod }: Fix): Promise<void> {
 export async function takeFix(fix: Fix): Promise<void> {
   const { what, command } = fix.change;
   if (what === 'node') return addWorker();
+  if (what === 'missingNode') return proposeNode(fix.change.node);
   if (command === undefined) return changeManifest(fix);
   const { exitCode, stderr } = await runInTerminal(command, new AbortController().signal);
   if (exitCode !== 0) throw new Error(stderr);

@@ -7,10 +7,13 @@ import { objectKey } from '../../../read/StoredObjects.ts';
 import type { Evidence } from '../Evidence.ts';
 import { amountOf, amountText, freeOn } from '../nodeRoom.ts';
 import { isMakingRoom } from '../refusal.ts';
-import type { Rule } from '../Rule.ts';
+import type { Action, Fault, Rule } from '../Rule.ts';
 import { timeOf } from '../times.ts';
 import { code, plain } from '../wording.ts';
 import { conditionOf } from '../WorkloadSubject.ts';
+import type { WorkloadSubject } from '../WorkloadSubject.ts';
+import { isWorkerName } from '../../../../engine/api/nodes/nodeRules.ts';
+import { missingNodeName } from '../../../../engine/api/nodes/wantedNode.ts';
 
 /** Above this number of nodes their free room is not added up. */
 const NODES_MAX = 100;
@@ -128,13 +131,41 @@ function noScheduler(evidence: Evidence, { spec, status, metadata }: Pod): Reaso
   return { says, at: ['schedulerName'] };
 }
 
+/** Returns the button that adds a node, if a machine can have that name. */
+function addNode(name: string | undefined): Action | undefined {
+  if (name === undefined || !isWorkerName(name)) return undefined;
+  const button = { en: `Add the node ${name}`, ko: `${name} 노드 추가` };
+  return { button, remedy: { do: 'addNode', name } };
+}
+
+/** A Pod with a `nodeName` bypasses the scheduler, so nothing reports that the node does not exist. */
+function unknownNodeName(w: WorkloadSubject): readonly Fault[] {
+  const pods = w.pods.filter(
+    ({ spec, status }) =>
+      spec?.nodeName &&
+      status?.phase === 'Pending' &&
+      !status.conditions?.length &&
+      !status.containerStatuses?.length,
+  );
+  const name = pods[0]?.spec?.nodeName;
+  if (name === undefined || w.evidence.hides('Node')) return [];
+  if (w.evidence.nodes().some((node) => node.metadata?.name === name)) return [];
+  const { en, ko } = nodeNames(w.evidence);
+  const says = {
+    en: `**There is no node named ${code(name)}.**${en}`,
+    ko: `**${code(name)} 노드가 없습니다.**${ko}`,
+  };
+  return [{ field: [...w.field, 'nodeName'], says, pods, identity: w.key, action: addNode(name) }];
+}
+
 export const noNodeFits: Rule<'workload'> = {
   id: 'no-node-fits',
   of: 'workload',
   find(w) {
     const pods = w.pods.filter(({ spec, status }) => !spec?.nodeName && !status?.nominatedNodeName);
     const [pod] = pods;
-    if (!pod || isMakingRoom(w)) return [];
+    if (!pod) return unknownNodeName(w);
+    if (isMakingRoom(w)) return [];
     const { reason, message = '' } = conditionOf(pod, 'PodScheduled', 'False') ?? {};
     if (OF_CLAIMS.test(message)) return [];
     const found =
@@ -142,10 +173,12 @@ export const noNodeFits: Rule<'workload'> = {
         ? reasonOf(w.evidence, pod, message)
         : noScheduler(w.evidence, pod);
     if (!found) return [];
-    const action = {
+    const isUnmatched = message.includes('affinity/selector') && !w.evidence.hides('Node');
+    const missing = isUnmatched ? missingNodeName(pod, w.evidence.nodes()) : undefined;
+    const action: Action = addNode(missing) ?? {
       button: { en: 'Why?', ko: '이유 보기' },
       remedy: { do: 'why', object: objectKey(pod) },
-    } as const;
+    };
     const field = [...w.field, ...found.at];
     return [
       { field, says: found.says, pods, identity: w.key, action: reason ? action : undefined },

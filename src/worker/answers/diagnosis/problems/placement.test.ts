@@ -196,6 +196,7 @@ const TAINT = '1 node(s) had untolerated taint(s)';
 const SELECTOR = "2 node(s) didn't match Pod's node affinity/selector";
 const SSD = { nodeSelector: { disk: 'ssd', zone: 'a' } };
 const LABELLED = { metadata: { labels: SSD.nodeSelector } };
+const PINNED = workload({ pods: [{ ...UNBOUND, spec: { nodeName: 'x' } }] });
 const UNKNOWN_ROOM = { says: 'No node has 3 CPUs free.' };
 
 describeRule('no-node-fits', {
@@ -286,6 +287,15 @@ describeRule('no-node-fits', {
       {
         field: `${SPEC}.nodeSelector`,
         says: 'No node has kubernetes.io/hostname=x. The nodes are a.',
+        fix: 'Add the node x: addNode x',
+      },
+    ],
+    'a nodeName that no node has': [
+      [PINNED, node('a')],
+      {
+        field: `${SPEC}.nodeName`,
+        says: 'There is no node named x. The nodes are a.',
+        fix: 'Add the node x: addNode x',
       },
     ],
     'the affinity if a node has the labels': [
@@ -330,6 +340,8 @@ describeRule('no-node-fits', {
   },
   ignores: {
     'a Pod with a node': workload(),
+    'a nodeName that exists': [PINNED, node('x')],
+    'a nodeName if Nodes may not be read': [real('Node'), PINNED],
     'a nominated Pod': workload({
       pods: [
         { ...UNBOUND, status: { ...unschedulable(TAINT).status, nominatedNodeName: 'node-1' } },
