@@ -33,6 +33,7 @@ interface TextFiles {
   live: typeof import('./panels/live/live.en.json');
   load: typeof import('./views/traffic/load/load.en.json');
   loadResults: typeof import('./panels/load/loadResults.en.json');
+  nodeEditor: typeof import('./panels/nodeEditor/nodeEditor.en.json');
   notes: typeof import('./page/frame/notes.en.json');
   offers: typeof import('./page/offers/offers.en.json');
   opening: typeof import('./page/frame/opening/opening.en.json');
