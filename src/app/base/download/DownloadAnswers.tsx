@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../kit/Button.tsx';
 import { forgetConsent, readConsent } from './consent.ts';
 import './download.css';
 import { PAGE_BASE } from './pageDownloads.ts';
@@ -18,9 +19,7 @@ export function DownloadAnswers() {
   return (
     <p className="download-answers">
       <output>{isForgotten ? t('forgotten') : answers.filter(Boolean).join(' ')}</output>
-      <button
-        type="button"
-        className="btn"
+      <Button
         data-id="download/forget"
         aria-disabled={isForgotten}
         onClick={() => {
@@ -29,7 +28,7 @@ export function DownloadAnswers() {
         }}
       >
         {t('forget')}
-      </button>
+      </Button>
     </p>
   );
 }

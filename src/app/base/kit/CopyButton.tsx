@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from './Button.tsx';
 import { copyText } from './copyText.ts';
 import './copyButton.css';
 
@@ -24,9 +25,7 @@ function CopyByHand({ text, onClose }: { text: string; onClose: () => void }) {
         value={text}
         ref={(el) => el?.select()}
       />
-      <button type="button" onClick={onClose}>
-        {t('close')}
-      </button>
+      <Button onClick={onClose}>{t('close')}</Button>
     </dialog>
   );
 }
@@ -39,7 +38,7 @@ interface Props {
 }
 
 /** Renders a button that copies a text and shows a confirmation until the text changes. */
-export function CopyButton({ text, className, dataId, children }: Props) {
+export function CopyButton({ text, className = 'btn', dataId, children }: Props) {
   const [copied, setCopied] = useState<string>();
   const [byHand, setByHand] = useState(false);
   const copy = async (): Promise<void> => {

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from './Button.tsx';
 import { CopyButton } from './CopyButton.tsx';
 import './fault.css';
 
@@ -36,19 +37,15 @@ export function Fault({ what, error, onAgain, onClose }: Props) {
       <pre>{what === 'late' ? reasonOf(error) : textOf(error)}</pre>
       <div className="fault-do">
         {onAgain && (
-          <button type="button" className="primary" data-id="button/again" onClick={onAgain}>
+          <Button look="primary" data-id="button/again" onClick={onAgain}>
             {t('again')}
-          </button>
+          </Button>
         )}
-        <button type="button" data-id="button/reload" onClick={() => window.location.reload()}>
+        <Button data-id="button/reload" onClick={() => window.location.reload()}>
           {t('reload')}
-        </button>
+        </Button>
         <CopyButton text={textOf(error)}>{(copied) => t(copied ? 'copied' : 'copy')}</CopyButton>
-        {onClose && (
-          <button type="button" onClick={onClose}>
-            {t('close')}
-          </button>
-        )}
+        {onClose && <Button onClick={onClose}>{t('close')}</Button>}
       </div>
     </section>
   );

@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from './Button.tsx';
 import './fields.css';
 import './standInForm.css';
 
@@ -52,15 +53,14 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
   const isOpen = initial !== undefined;
   return (
     <>
-      <button
+      <Button
+        look="link"
         ref={opener}
-        type="button"
-        className="link"
         aria-expanded={isOpen}
         onClick={() => (isOpen ? close() : setInitial(read()))}
       >
         {t('describe')}
-      </button>
+      </Button>
       {isOpen && (
         <form
           ref={reveal}
@@ -86,12 +86,10 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
           {error !== undefined && <p role="alert">{error}</p>}
           <p>{effect}</p>
           <div>
-            <button type="submit" className="primary">
+            <Button look="primary" type="submit">
               {t('save')}
-            </button>
-            <button type="button" onClick={close}>
-              {t('cancel')}
-            </button>
+            </Button>
+            <Button onClick={close}>{t('cancel')}</Button>
           </div>
         </form>
       )}

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from './Button.tsx';
 import './storageNotice.css';
 import { dismissStorageProblems, useStorageProblems } from './storage.ts';
 
@@ -14,14 +15,12 @@ export function StorageNotice({ onMakeRoom }: { onMakeRoom: () => void }) {
           <p key={p}>{t(`storage.${p}`)}</p>
         ))}
         {problems.includes('full') && (
-          <button type="button" className="primary" onClick={onMakeRoom}>
+          <Button look="primary" onClick={onMakeRoom}>
             {t('storage.makeRoom')}
-          </button>
+          </Button>
         )}
       </div>
-      <button type="button" onClick={dismissStorageProblems}>
-        {t('close')}
-      </button>
+      <Button onClick={dismissStorageProblems}>{t('close')}</Button>
     </output>
   );
 }

@@ -1,12 +1,13 @@
 import type { ComponentProps } from 'react';
+import { Button } from './Button.tsx';
 import './switch.css';
 
 /** A switch after its name. */
 export function Switch({ isOn, children, ...props }: ComponentProps<'button'> & { isOn: boolean }) {
   return (
-    <button type="button" role="switch" className="switch" aria-checked={isOn} {...props}>
+    <Button look="plain" className="switch" role="switch" aria-checked={isOn} {...props}>
       {children}
       <i />
-    </button>
+    </Button>
   );
 }

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../kit/Button.tsx';
 import { LinkProblems, ParameterText } from './LinkProblems.tsx';
 import { dismissLinkProblems, useLink } from './linkStore.ts';
 
@@ -12,18 +13,14 @@ export function LinkNote() {
         <p className="cut">
           {t('running', { n: running.n, of: running.of })} <ParameterText {...running.step} />
         </p>
-        <button type="button" onClick={running.stop}>
-          {t('stop')}
-        </button>
+        <Button onClick={running.stop}>{t('stop')}</Button>
       </output>
     );
   }
   return (
     <div role="alert" className="link-note" data-id="note/link">
       <b>{t('problems')}</b>
-      <button type="button" onClick={dismissLinkProblems}>
-        {t('close')}
-      </button>
+      <Button onClick={dismissLinkProblems}>{t('close')}</Button>
       <LinkProblems problems={problems} />
     </div>
   );

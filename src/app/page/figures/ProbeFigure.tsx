@@ -1,6 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Segmented } from '../../base/kit/choices.tsx';
 import { PodCard, ServiceCard } from '../../base/draw/cards.tsx';
 import { NOT_READY, READY } from '../../base/draw/things.ts';
 import { automation } from '../../base/session/automation.ts';
@@ -120,19 +121,13 @@ export function ProbeFigure() {
   const pods = facts?.pods ?? [];
   const state = `${isBroken ? 'broken' : 'works'}.${pods[1]?.ready ? 'in' : 'out'}`;
   const control = (
-    <span className="seg" role="radiogroup" aria-label={VICTIM}>
-      {[false, true].map((value) => (
-        <label key={String(value)} className={value === isBroken ? 'on' : ''}>
-          <input
-            type="radio"
-            name="pod"
-            checked={value === isBroken}
-            onChange={() => choose(value)}
-          />
-          {t(value ? 'probe.break' : 'probe.mend', { pod: VICTIM })}
-        </label>
-      ))}
-    </span>
+    <Segmented
+      label={VICTIM}
+      values={[false, true]}
+      value={isBroken}
+      textOf={(breaks) => t(breaks ? 'probe.break' : 'probe.mend', { pod: VICTIM })}
+      onChoose={choose}
+    />
   );
   const caption = facts && t(`probe.${state}`, { pod: VICTIM, ...PROBE });
   return (

@@ -72,6 +72,7 @@ function Pad({ chosen, choose, seconds }: PadProps) {
             <label key={id} className={isChosen ? 'on' : ''}>
               <input
                 type="radio"
+                className="covering-input"
                 name="limits"
                 aria-label={`maxSurge ${maxSurge}, maxUnavailable ${maxUnavailable}`}
                 checked={isChosen}

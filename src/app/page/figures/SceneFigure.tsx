@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
+import { Segmented } from '../../base/kit/choices.tsx';
 import { Button } from '../../base/kit/Button.tsx';
 import type { Examples } from '../../views/scenes/Examples.ts';
 import { Trial } from '../../views/scenes/Trial.ts';
@@ -32,31 +33,24 @@ export function SceneFigure({
   const onKeyDown = ({ key }: KeyboardEvent): void => void (STEPS[key] && go(n + STEPS[key]));
   const isLast = n === presses.length - 1;
   const control = (
-    <span className="seg" role="radiogroup" aria-label={t('variants')}>
-      {Object.keys(variants).map((variant) => (
-        <label key={variant} className={variant === chosen ? 'on' : ''}>
-          <input
-            type="radio"
-            name="variant"
-            checked={variant === chosen}
-            onChange={() => choose(variant)}
-          />
-          {t(`${name}:embed.${variant}`)}
-        </label>
-      ))}
-    </span>
+    <Segmented
+      label={t('variants')}
+      values={Object.keys(variants)}
+      value={chosen}
+      textOf={(variant) => t(`${name}:embed.${variant}`)}
+      onChoose={choose}
+    />
   );
   const steps = (
     <fieldset className="figure-control figure-steps" disabled={!result}>
       <Button
+        icon={ChevronLeft}
+        label={t('back')}
         data-id="figure/back"
-        aria-label={t('back')}
         aria-disabled={n === 0}
         onClick={() => go(n - 1)}
         onKeyDown={onKeyDown}
-      >
-        <ChevronLeft size={16} aria-hidden />
-      </Button>
+      />
       <span data-id="figure/place">{result && `${n + 1}/${presses.length}`}</span>
       <Button data-id="figure/next" onClick={() => go(isLast ? 0 : n + 1)} onKeyDown={onKeyDown}>
         {t(isLast ? 'again' : 'next')}

@@ -1,10 +1,9 @@
 import { ArrowLeft } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { returnToMap } from '../../base/stores/viewStore.ts';
-
-const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true, className: 'ic' } as const;
 
 async function returnHome(): Promise<void> {
   returnToMap();
@@ -16,14 +15,13 @@ async function returnHome(): Promise<void> {
 export function BackToMyCluster() {
   const { t } = useTranslation('frame');
   return (
-    <button
-      type="button"
-      className="btn bare"
+    <Button
+      look="bare"
+      icon={ArrowLeft}
       data-id="button/my-cluster"
       onClick={() => void returnHome()}
     >
-      <ArrowLeft {...ICON} />
       {t('myCluster')}
-    </button>
+    </Button>
   );
 }

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { drawsBeats } from '../../base/stores/Claims.ts';
 import { director } from '../../base/stores/Director.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -15,9 +16,9 @@ export function BeatDashes() {
   return (
     <nav className="beat-dashes" aria-label={t('scene.beats')}>
       {[...scene.beats.entries()].map(([i, { name, params }]) => (
-        <button
+        <Button
           key={i}
-          type="button"
+          look="plain"
           className={i > beat ? 'later' : undefined}
           data-id={`beat/${i + 1}`}
           title={t(name, params)}

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../protocol/markup.ts';
 import { LateNextProblem } from '../../views/application/problems/lateProblems.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
@@ -55,14 +56,9 @@ function TrafficLink() {
   );
   if (!hasRequest) return null;
   return (
-    <button
-      type="button"
-      className="link"
-      data-id="button/open-traffic"
-      onClick={() => showTraffic('path')}
-    >
+    <Button look="link" data-id="button/open-traffic" onClick={() => showTraffic('path')}>
       {t('openInTraffic')}
-    </button>
+    </Button>
   );
 }
 
@@ -89,25 +85,25 @@ export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
       {hop && hop.because > 0 && (
         <span className="why hide-s">
           {t('becauseOf')}{' '}
-          <button type="button" className="link" onClick={() => director.look(hop.because)}>
+          <Button look="link" onClick={() => director.look(hop.because)}>
             {t('hop', { n: hop.because })}
-          </button>
+          </Button>
         </span>
       )}
       {undone && !scene && (
-        <button type="button" className="link" data-id="button/redo" onClick={() => redo(undone)}>
+        <Button look="link" data-id="button/redo" onClick={() => redo(undone)}>
           {t('undone.redo')}
-        </button>
+        </Button>
       )}
       {scene?.link && (
-        <button
-          type="button"
-          className="link scene-link"
+        <Button
+          look="link"
+          className="scene-link"
           data-id="button/scene-link"
           onClick={scene.link.act}
         >
           {t(scene.link.text)}
-        </button>
+        </Button>
       )}
       {!scene && !undone && !isStatus && !onProblem && <TrafficLink />}
       {inApplication && <StoryLink />}

@@ -11,11 +11,11 @@ import { DetailsBar } from './DetailsBar.tsx';
 import { PanelBody } from './PanelBody.tsx';
 import { panelName } from './panels.ts';
 import { StorySoFar } from './StorySoFar.tsx';
+import { Button, IconButton } from '../../base/kit/Button.tsx';
+import { Segmented } from '../../base/kit/choices.tsx';
 import { TabList } from '../../base/kit/TabList.tsx';
 import { UndoButton } from './UndoButton.tsx';
 import { useBegun } from './useBegun.ts';
-
-const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Changes between the jobs Build and Type. */
 function JobButton() {
@@ -26,17 +26,15 @@ function JobButton() {
   if (isChoosing || (!isTyping && !hasTerminal)) return null;
   const name = t(isTyping ? 'job.build' : 'job.type');
   return (
-    <button
-      type="button"
-      className="btn bare"
+    <Button
+      look="bare"
+      label={name}
+      icon={isTyping ? FileCode2 : Maximize2}
       data-id="button/job"
-      aria-label={name}
-      title={name}
       onClick={isTyping ? showEditor : () => setJob('type')}
     >
-      {isTyping ? <FileCode2 {...ICON} /> : <Maximize2 {...ICON} />}
       {isTyping && name}
-    </button>
+    </Button>
   );
 }
 
@@ -53,20 +51,15 @@ const formOf = (tab: PanelId): Form | undefined => FORMS.find((id) => id === tab
 function HistoryForms({ form }: { form: Form }) {
   const { t, i18n } = useTranslation('frame');
   return (
-    <div className="seg history-forms" role="radiogroup" aria-label={t('history.forms')}>
-      {FORMS.map((id) => (
-        <label key={id} className={id === form ? 'on' : ''}>
-          <input
-            type="radio"
-            name="history"
-            data-id={`history/${id}`}
-            checked={id === form}
-            onChange={() => openPanel(id)}
-          />
-          {panelName(id, i18n.language)}
-        </label>
-      ))}
-    </div>
+    <Segmented
+      className="history-forms"
+      label={t('history.forms')}
+      idPrefix="history"
+      values={FORMS}
+      value={form}
+      textOf={(id) => panelName(id, i18n.language)}
+      onChoose={openPanel}
+    />
   );
 }
 
@@ -115,15 +108,12 @@ export function Dock() {
         {begun && <UndoButton labelled />}
         <JobButton />
         {(open || begun) && (
-          <button
-            type="button"
-            className="btn bare"
-            aria-label={open ? t('foldDock') : t('openDock')}
+          <IconButton
+            icon={Fold}
+            label={open ? t('foldDock') : t('openDock')}
             aria-expanded={open}
             onClick={() => setDockOpen(!open)}
-          >
-            <Fold {...ICON} />
-          </button>
+          />
         )}
       </div>
       {open && (

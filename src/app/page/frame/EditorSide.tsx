@@ -3,6 +3,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Panel, Separator, usePanelRef } from 'react-resizable-panels';
 import { Editor } from '../../panels/editor/Editor.tsx';
+import { Button } from '../../base/kit/Button.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { editorShown, showEditor } from '../../base/stores/editorStore.ts';
 import { useEditorWidth } from '../../base/stores/editorWidth.ts';
@@ -56,9 +57,14 @@ export function EditorSide() {
 export function EditorRail() {
   const { t } = useTranslation('frame');
   return (
-    <button type="button" className="editor-rail" data-id="button/editor" onClick={showEditor}>
-      <FileCode2 size={16} strokeWidth={1.75} aria-hidden />
+    <Button
+      look="plain"
+      icon={FileCode2}
+      className="editor-rail"
+      data-id="button/editor"
+      onClick={showEditor}
+    >
       {t('tab.yaml')}
-    </button>
+    </Button>
   );
 }

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { session } from '../../base/session/session.ts';
 import { setCrash, setSurvived, useCluster } from '../../base/stores/clusterStore.ts';
@@ -20,9 +21,9 @@ function CrashNote() {
     <div role="alert" className="crash">
       <p>{t('crash')}</p>
       <pre>{crash}</pre>
-      <button type="button" className="primary" onClick={() => void recover()}>
+      <Button look="primary" onClick={() => void recover()}>
         {t('recover')}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -35,9 +36,9 @@ function SilentNote({ settings }: { readonly settings: Settings }) {
       <p>
         <b>{t('silent')}</b> {t(isKept ? 'silent.kept' : 'silent.unkept')}
       </p>
-      <button type="button" className="primary" onClick={() => void restartCluster(settings)}>
+      <Button look="primary" onClick={() => void restartCluster(settings)}>
         {t(isKept ? 'recover' : 'silent.anew')}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -58,9 +59,7 @@ function ErrorNote({ kind, error, onClose }: ErrorNoteProps) {
         <summary>{t('survivedWhat')}</summary>
         <pre>{error}</pre>
       </details>
-      <button type="button" onClick={onClose}>
-        {t('close')}
-      </button>
+      <Button onClick={onClose}>{t('close')}</Button>
     </output>
   );
 }

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useSay } from '../../base/stores/useSay.ts';
@@ -15,13 +16,12 @@ export function HopBar() {
       {hops?.map((h) => {
         const name = `${h.n}. ${plainText(say(h))}`;
         return (
-          <button
+          <Button
             key={h.n}
-            type="button"
+            look="plain"
+            label={name}
             className={`${h.n > lit ? 'later' : ''} ${h.failed ? 'failed' : ''}`}
             data-id={`hop/${h.n}`}
-            title={name}
-            aria-label={name}
             aria-current={h.n === lit ? 'step' : undefined}
             onClick={() => director.look(h.n)}
           />

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../protocol/problems.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -38,14 +39,13 @@ function Link({ source, name }: { readonly source: SceneSource; readonly name: s
     return scene;
   };
   return (
-    <button
-      type="button"
-      className="btn show-how"
+    <Button
+      className="show-how"
       data-id="button/show-how"
       onClick={() => director.scenes.open(load)}
     >
       {t(name)}
-    </button>
+    </Button>
   );
 }
 

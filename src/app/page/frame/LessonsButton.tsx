@@ -1,9 +1,8 @@
 import { GraduationCap } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { openTab, returnToMap, useView } from '../../base/stores/viewStore.ts';
 import { panelName } from './panels.ts';
-
-const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true, className: 'ic' } as const;
 
 /** Opens the page Lessons, or returns from it. */
 export function LessonsButton() {
@@ -11,15 +10,14 @@ export function LessonsButton() {
   const isOpen = useView((s) => s.inPlace === 'lessons');
   const name = panelName('lessons', i18n.language);
   return (
-    <button
-      type="button"
-      className="btn lessons-button"
+    <Button
+      icon={GraduationCap}
+      className="lessons-button"
       data-id="button/lessons-page"
       aria-pressed={isOpen}
       onClick={() => (isOpen ? returnToMap() : openTab('lessons'))}
     >
-      <GraduationCap {...ICON} />
       {name}
-    </button>
+    </Button>
   );
 }

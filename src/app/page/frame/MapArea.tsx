@@ -6,6 +6,7 @@ import { can } from '../../base/stores/realStore.ts';
 import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
 import { Inspector } from '../../views/inspector/Inspector.tsx';
 import { WhyOverlay } from '../../views/inspector/why/WhyOverlay.tsx';
+import { Button } from '../../base/kit/Button.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import { useEditorWidth } from '../../base/stores/editorWidth.ts';
@@ -72,16 +73,15 @@ function ControlPlane() {
   return (
     <>
       <InViewBar slot="start">
-        <button
-          type="button"
-          className="btn bare"
+        <Button
+          look="bare"
+          icon={ArrowLeft}
           data-id="button/show-map"
           ref={holdFocus}
           onClick={returnToMap}
         >
-          <ArrowLeft size={16} strokeWidth={1.75} aria-hidden />
           {t('showMap')}
-        </button>
+        </Button>
       </InViewBar>
       <PanelBody tab="controlplane" />
     </>

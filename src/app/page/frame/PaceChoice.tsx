@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Segmented } from '../../base/kit/choices.tsx';
 import { PACES } from '../../base/link/readSettings.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -10,13 +11,13 @@ export function PaceChoice() {
   const pace = useView((s) => s.pace);
 
   return (
-    <div className="seg" role="radiogroup" aria-label={t('pace')}>
-      {PACES.map((p) => (
-        <label key={p} data-id={`pace/${p}`} className={p === pace ? 'on' : ''}>
-          <input type="radio" name="pace" checked={p === pace} onChange={() => choosePace(p)} />
-          {paceName(p, t)}
-        </label>
-      ))}
-    </div>
+    <Segmented
+      label={t('pace')}
+      idPrefix="pace"
+      values={PACES}
+      value={pace}
+      textOf={(each) => paceName(each, t)}
+      onChoose={choosePace}
+    />
   );
 }

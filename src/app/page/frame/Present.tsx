@@ -1,10 +1,12 @@
-import { NotebookText, Presentation, X } from 'lucide-react';
+import { NotebookText, Presentation } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { BySize } from '../../panels/canvas/BySize.tsx';
 import { PresentMap } from '../../panels/canvas/PresentMap.tsx';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
+import { leavePresent } from './presenting.tsx';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
 import { KEYS } from '../../base/kit/keys.ts';
@@ -21,7 +23,7 @@ import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
-import { setPresenting, useView } from '../../base/stores/viewStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
 import { useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
 import { BeatDashes } from './BeatDashes.tsx';
@@ -50,11 +52,6 @@ const LectureOffer = late(
 /** The keys that the footer names; `?` lists all. */
 const NAMED = ['step', 'stepBack', 'blank', 'spot'] as const;
 
-function leave(): void {
-  setPresenting(false);
-  if (document.fullscreenElement) void document.exitFullscreen();
-}
-
 /** What the presenter switches, and the window of the notes while it is open. */
 function usePresenting() {
   const { t } = useTranslation('notes');
@@ -70,7 +67,7 @@ function usePresenting() {
     }),
     [t, notes],
   );
-  useEscape(leave, 'presentation');
+  useEscape(leavePresent, 'presentation');
   usePresenterKeys(window, toggles);
   usePresenterKeys(notes, toggles);
   return { blank, spot, notes, closed, toggles };
@@ -79,7 +76,7 @@ function usePresenting() {
 async function showLectures(): Promise<void> {
   const catalogue = await fetchClicked(() => import('../lessons/catalogue.ts'));
   if (!catalogue) return;
-  leave();
+  leavePresent();
   catalogue.showIndex('lectures');
 }
 
@@ -87,14 +84,14 @@ async function showLectures(): Promise<void> {
 function LecturesButton() {
   const { t } = useTranslation('frame');
   return (
-    <button
-      type="button"
-      className="btn bare"
+    <Button
+      look="bare"
+      icon={Presentation}
       data-id="button/lectures"
       onClick={() => void showLectures()}
     >
-      <Presentation size={18} strokeWidth={1.75} aria-hidden="true" /> {t('lectures')}
-    </button>
+      {t('lectures')}
+    </Button>
   );
 }
 
@@ -202,24 +199,16 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
           size={18}
         />
         <LecturesButton />
-        <button
-          type="button"
-          className="btn bare"
+        <Button
+          look="bare"
+          icon={NotebookText}
           data-id="button/notes"
           aria-pressed={notes !== undefined}
           onClick={toggles.notes}
         >
-          <NotebookText size={18} strokeWidth={1.75} aria-hidden="true" /> {t('presentNotes')}
-        </button>
-        <button
-          type="button"
-          className="btn bare"
-          aria-label={t('presentLeave')}
-          data-id="button/leave"
-          onClick={leave}
-        >
-          <X size={18} aria-hidden="true" />
-        </button>
+          {t('presentNotes')}
+        </Button>
+        <CloseButton label={t('presentLeave')} data-id="button/leave" onClick={leavePresent} />
       </footer>
       {notes && (
         <SecondWindow where={notes} onClosed={closed}>

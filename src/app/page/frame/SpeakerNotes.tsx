@@ -3,6 +3,7 @@ import type { RefObject } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { Elapsed } from '../../base/kit/Elapsed.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { director } from '../../base/stores/Director.ts';
@@ -110,19 +111,19 @@ export function SpeakerNotes({ toggles, view, blank, began }: Props) {
         <OwnNotes />
       </section>
       <footer>
-        <button type="button" className="btn" onClick={() => director.stepBack()}>
-          <StepBack {...icon} /> {t('back')}
-        </button>
-        <button type="button" className="primary" onClick={pressForward}>
+        <Button icon={StepBack} onClick={() => director.stepBack()}>
+          {t('back')}
+        </Button>
+        <Button look="primary" onClick={pressForward}>
           {t('forward')} <StepForward {...icon} />
-        </button>
+        </Button>
         <span className="grow" />
-        <button type="button" className="btn" onClick={toggles.blank}>
+        <Button onClick={toggles.blank}>
           {t('blank')} <kbd>B</kbd>
-        </button>
-        <button type="button" className="btn" onClick={toggles.spot}>
+        </Button>
+        <Button onClick={toggles.spot}>
           {t('spot')} <kbd>L</kbd>
-        </button>
+        </Button>
       </footer>
     </main>
   );

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { stopLoad } from '../../base/session/actions.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 
@@ -7,8 +8,8 @@ export function StopLoad() {
   const { t } = useTranslation('story');
   if (!useCluster((s) => s.load)) return null;
   return (
-    <button type="button" className="btn stop-load" data-id="button/stop-load" onClick={stopLoad}>
+    <Button className="stop-load" data-id="button/stop-load" onClick={stopLoad}>
       {t('stopLoad')}
-    </button>
+    </Button>
   );
 }

@@ -1,5 +1,6 @@
 import { SunMoon } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { IconButton } from '../../base/kit/Button.tsx';
 import { storage } from '../../base/kit/storage.ts';
 import { THEME_KEY } from '../../base/link/readSettings.ts';
 
@@ -14,15 +15,6 @@ function toggleTheme(): void {
 export function ThemeButton() {
   const { t } = useTranslation('frame');
   return (
-    <button
-      type="button"
-      className="btn bare"
-      data-id="button/theme"
-      aria-label={t('theme')}
-      title={t('theme')}
-      onClick={toggleTheme}
-    >
-      <SunMoon size={16} strokeWidth={1.75} className="ic" aria-hidden />
-    </button>
+    <IconButton icon={SunMoon} label={t('theme')} data-id="button/theme" onClick={toggleTheme} />
   );
 }

@@ -2,13 +2,12 @@ import { Pause, Play, StepBack, StepForward } from 'lucide-react';
 import type { MouseEvent, PointerEvent } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button, IconButton } from '../../base/kit/Button.tsx';
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
-
-const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Pauses when the button goes down: at pace x1000 a click lasts over a minute of cluster time. */
 function PlayButton() {
@@ -28,18 +27,15 @@ function PlayButton() {
     else director.play();
   };
   return (
-    <button
-      type="button"
-      className="btn round"
+    <Button
+      label={playing ? t('pause') : t('play')}
+      className="round"
+      icon={playing ? Pause : Play}
       data-id="button/play"
-      aria-label={playing ? t('pause') : t('play')}
-      title={playing ? t('pause') : t('play')}
       onPointerEnter={() => session.pictures.expectInput()}
       onPointerDown={onPointerDown}
       onClick={onClick}
-    >
-      {playing ? <Pause {...ICON} /> : <Play {...ICON} />}
-    </button>
+    />
   );
 }
 
@@ -51,30 +47,22 @@ export function Transport({ steps = true }: { steps?: boolean }) {
   return (
     <fieldset className="transport" aria-label={t('transport')}>
       {steps && (
-        <button
-          type="button"
-          className="btn bare"
+        <IconButton
+          icon={StepBack}
+          label={t('stepBack')}
           data-id="button/step-back"
-          aria-label={t('stepBack')}
-          title={t('stepBack')}
           disabled={!canBack}
           onClick={() => director.stepBack()}
-        >
-          <StepBack {...ICON} />
-        </button>
+        />
       )}
       <PlayButton />
       {steps && (
-        <button
-          type="button"
-          className="btn bare"
+        <IconButton
+          icon={StepForward}
+          label={t('step')}
           data-id="button/step"
-          aria-label={t('step')}
-          title={t('step')}
           onClick={() => director.step()}
-        >
-          <StepForward {...ICON} />
-        </button>
+        />
       )}
     </fieldset>
   );

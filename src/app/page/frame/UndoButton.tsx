@@ -1,5 +1,6 @@
 import { Undo2 } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { undo } from './undo.ts';
 
@@ -11,17 +12,17 @@ export function UndoButton({ labelled = false }: { labelled?: boolean }) {
     return !past || !past.branches.some((b) => b.id === past.branch && b.commands > 0);
   });
   return (
-    <button
-      type="button"
-      className="btn bare undo"
+    <Button
+      look="bare"
+      icon={Undo2}
+      className="undo"
       data-id="button/undo"
       aria-label={t('undo')}
       title={`${t('undo')} (Ctrl+Z)`}
       disabled={nothing}
       onClick={undo}
     >
-      <Undo2 size={16} strokeWidth={1.75} aria-hidden="true" />
       {labelled && <span className="hide-s">{t('undo.short')}</span>}
-    </button>
+    </Button>
   );
 }

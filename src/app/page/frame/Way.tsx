@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { clockParts } from '../../base/kit/clock.ts';
 import { session } from '../../base/session/session.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
@@ -19,9 +20,9 @@ export function Way() {
         <progress className="progress-bar" max={100} value={share} />
       </label>
       <span className="mono">{share} %</span>
-      <button type="button" className="btn" data-id="button/stop" onClick={() => session.pause()}>
+      <Button data-id="button/stop" onClick={() => session.pause()}>
         {t('way.stop')}
-      </button>
+      </Button>
     </span>
   );
 }

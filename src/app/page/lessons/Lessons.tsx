@@ -3,6 +3,7 @@ import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { withTexts } from '../../base/i18n/withTexts.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { useHidesView } from '../../base/stores/useHidesView.ts';
 import { returnToMap, useView } from '../../base/stores/viewStore.ts';
@@ -87,9 +88,9 @@ function ClosedForExam() {
     <div className="lessons-closed lesson-row">
       <p className="dim">{t('exam.closed')}</p>
       {hidesTask && (
-        <button type="button" className="btn" data-id="exam/back" onClick={returnToMap}>
+        <Button data-id="exam/back" onClick={returnToMap}>
           {t('exam.back')}
-        </button>
+        </Button>
       )}
     </div>
   );
@@ -113,15 +114,9 @@ export function Lessons() {
     middle.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
   };
   const link = (id: string, to = id, isCurrent = id === page) => (
-    <button
-      type="button"
-      className="btn"
-      data-id={`lessons/${id}`}
-      aria-current={isCurrent}
-      onClick={() => choose(to)}
-    >
+    <Button data-id={`lessons/${id}`} aria-current={isCurrent} onClick={() => choose(to)}>
       {t(`page.${id}`)}
-    </button>
+    </Button>
   );
   return (
     <div className="lessons">
@@ -134,10 +129,9 @@ export function Lessons() {
             {t('count', { done: all.filter((e) => isFinished(e, done)).length, all: all.length })}
           </p>
           {link('progress')}
-          <button type="button" className="btn" data-id="lessons/export" onClick={exportProgress}>
-            <Download size={14} aria-hidden />
+          <Button icon={Download} data-id="lessons/export" onClick={exportProgress}>
             {t('export')}
-          </button>
+          </Button>
         </div>
         <nav aria-label={t('courses')}>
           {courses.map((c) => (

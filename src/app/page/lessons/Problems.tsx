@@ -1,6 +1,7 @@
 import { OctagonX } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Problem } from '../../../lessons/readDocument.ts';
+import { Button } from '../../base/kit/Button.tsx';
 
 const SHOWN_MAX = 20;
 const DETAIL_MAX = 500;
@@ -23,9 +24,9 @@ export function Problems({
           <p key={i}>
             <OctagonX size={16} className="ic" aria-hidden />
             {onLine ? (
-              <button type="button" className="link" onClick={() => onLine(line)}>
+              <Button look="link" onClick={() => onLine(line)}>
                 {place}
-              </button>
+              </Button>
             ) : (
               place && <b>{place}</b>
             )}

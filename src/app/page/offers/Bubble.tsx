@@ -1,9 +1,9 @@
-import { X } from 'lucide-react';
 import type { ReactNode, SyntheticEvent } from 'react';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { CloseButton } from '../../base/kit/Button.tsx';
 import { overlaps, type Rect } from '../../base/kit/geometry.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { AFTER_APPLY } from '../../panels/editor/Outcome.tsx';
@@ -102,9 +102,7 @@ export function Bubble({ name, pods, onClose, children }: Props) {
       onPointerDown={keepFromMap}
     >
       {children}
-      <button type="button" className="offer-close" aria-label={t('close')} onClick={onClose}>
-        <X size={12} aria-hidden />
-      </button>
+      <CloseButton look="disc" label={t('close')} className="offer-close" onClick={onClose} />
     </fieldset>,
     slot,
   );

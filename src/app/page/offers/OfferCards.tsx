@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { lookOf } from '../../base/draw/things.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { startFirstSteps } from '../lessons/startFirstSteps.ts';
 import { Bubble } from './Bubble.tsx';
@@ -47,9 +48,9 @@ export function OfferCards({ pods, left, onTake, onClose }: Props) {
   return (
     <Bubble name={t('name')} pods={pods} onClose={onClose}>
       {left.map((offer) => (
-        <button
+        <Button
           key={offer}
-          type="button"
+          look="plain"
           className="offer"
           data-id={`offer/${offer}`}
           onClick={() => onTake(offer)}
@@ -58,16 +59,16 @@ export function OfferCards({ pods, left, onTake, onClose }: Props) {
             {PICTURES[offer]}
           </span>
           <b>{t(offer)}</b> {t(`${offer}.how`)}
-        </button>
+        </Button>
       ))}
-      <button
-        type="button"
-        className="link offer-course"
+      <Button
+        look="link"
+        className="offer-course"
         data-id="button/first-steps"
         onClick={() => void startFirstSteps()}
       >
         {t('course.invite')}
-      </button>
+      </Button>
     </Bubble>
   );
 }

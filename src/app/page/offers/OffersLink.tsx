@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { showView, useView } from '../../base/stores/viewStore.ts';
 import { useOffersDue } from './offersDue.ts';
 
@@ -8,13 +9,8 @@ export function OffersLink() {
   const isElsewhere = useView((s) => s.view !== 'cluster');
   if (!useOffersDue() || !isElsewhere) return null;
   return (
-    <button
-      type="button"
-      className="link"
-      data-id="button/offers"
-      onClick={() => showView('cluster')}
-    >
+    <Button look="link" data-id="button/offers" onClick={() => showView('cluster')}>
       {t('whatNext')}
-    </button>
+    </Button>
   );
 }

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { playStory, useStorySkipped } from './skippedStory.ts';
 
 /** Leads from a pasted application's diagram to the steps that it has left out. */
@@ -6,8 +7,8 @@ export function StoryLink() {
   const { t } = useTranslation('story');
   if (!useStorySkipped()) return null;
   return (
-    <button type="button" className="link" data-id="button/each-step" onClick={playStory}>
+    <Button look="link" data-id="button/each-step" onClick={playStory}>
       {t('eachStep')}
-    </button>
+    </Button>
   );
 }

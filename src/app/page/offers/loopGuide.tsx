@@ -3,6 +3,7 @@ import type { PodRow } from '../../../protocol/rows.ts';
 import { applyFix } from '../../panels/editor/applyFix.ts';
 import { adviceFor } from '../../panels/editor/notes/advice.ts';
 import { hasEnded, podsOf } from '../../panels/editor/notes/podsOf.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
@@ -41,9 +42,9 @@ function Loop({ file, pods, onClose }: LoopProps) {
         </ol>
         <b>{t('loop.restarts', { count })}</b>
         <p>{t('loop.why')}</p>
-        <button type="button" className="primary" data-id="offer/fix" onClick={fix}>
+        <Button look="primary" size="multiline" data-id="offer/fix" onClick={fix}>
           {t('editor:fix.shell')}
-        </button>
+        </Button>
       </div>
     </Bubble>
   );

@@ -1,10 +1,10 @@
-import { ChevronDown, Lock, Presentation } from 'lucide-react';
+import { ChevronDown, Lock } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { PresentButton } from '../frame/presenting.tsx';
 import { Button } from '../../base/kit/Button.tsx';
 import { LanguageMenu } from '../../base/i18n/LanguageMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { useReal } from '../../base/stores/realStore.ts';
-import { setPresenting } from '../../base/stores/viewStore.ts';
 import { Brand } from '../frame/Brand.tsx';
 import { ThemeButton } from '../frame/ThemeButton.tsx';
 import { spanText, useContact, useSecond } from './contact.ts';
@@ -68,11 +68,6 @@ function NamespaceMenu({ onChoose, onAsk }: Props) {
   );
 }
 
-function present(): void {
-  setPresenting(true);
-  void document.documentElement.requestFullscreen?.().catch(() => undefined);
-}
-
 /** The bar of a real cluster. Its colours keep it from being taken for the simulation's. */
 export function RealBar(props: Props) {
   const { t } = useTranslation('real');
@@ -90,10 +85,7 @@ export function RealBar(props: Props) {
       <span className="grow" />
       {context !== '' && <NamespaceMenu {...props} />}
       <div className="icons">
-        <Button look="bare" data-id="button/present" onClick={present}>
-          <Presentation size={16} strokeWidth={1.75} className="ic" aria-hidden />
-          {t('frame:present')}
-        </Button>
+        <PresentButton />
         <LanguageMenu short={false} />
         <ThemeButton />
       </div>

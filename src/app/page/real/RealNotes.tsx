@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NAMESPACE_NAME, REAL_LIMITS } from '../../../protocol/real.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import '../../base/kit/fields.css';
 import { useReal } from '../../base/stores/realStore.ts';
 import { useContact } from './contact.ts';
@@ -67,14 +68,10 @@ export function AskNamespace({ onChoose, onCancel }: AskProps) {
             <option key={own}>{own}</option>
           ))}
         </datalist>
-        <button type="submit" className="primary" disabled={!NAMESPACE_NAME.test(name)}>
+        <Button look="primary" type="submit" disabled={!NAMESPACE_NAME.test(name)}>
           {t('ask.show')}
-        </button>
-        {onCancel && (
-          <button type="button" onClick={onCancel}>
-            {t('ask.cancel')}
-          </button>
-        )}
+        </Button>
+        {onCancel && <Button onClick={onCancel}>{t('ask.cancel')}</Button>}
       </div>
     </form>
   );

@@ -1,7 +1,7 @@
-import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../base/kit/Button.tsx';
+import { leavePresent } from '../frame/presenting.tsx';
+import { CloseButton } from '../../base/kit/Button.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { LateNotice } from '../../base/kit/LateNotice.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
@@ -11,7 +11,7 @@ import { useEscape } from '../../base/kit/useEscape.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useReal } from '../../base/stores/realStore.ts';
-import { select, setPresenting, useView } from '../../base/stores/viewStore.ts';
+import { select, useView } from '../../base/stores/viewStore.ts';
 import { PresentMap } from '../../panels/canvas/PresentMap.tsx';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { LateProblemCount } from '../../views/application/problems/lateProblems.ts';
@@ -30,11 +30,6 @@ const ENLARGED_MAX = 120;
 
 interface Props {
   readonly onNamespace: (namespace: string) => void;
-}
-
-function leave(): void {
-  setPresenting(false);
-  if (document.fullscreenElement) void document.exitFullscreen();
 }
 
 /** The view and the newest Event, large enough for a class. */
@@ -59,9 +54,7 @@ function RealPresent() {
         <Contact />
         <span className="grow" />
         {hasProblems && !isApplication && <LateProblemCount />}
-        <Button look="bare" aria-label={t('presentLeave')} data-id="button/leave" onClick={leave}>
-          <X size={18} aria-hidden="true" />
-        </Button>
+        <CloseButton label={t('presentLeave')} data-id="button/leave" onClick={leavePresent} />
       </footer>
     </main>
   );
@@ -110,7 +103,7 @@ export function RealPage(props: Props) {
   const isPresenting = useView((s) => s.presenting);
   const hasSelection = useView((s) => s.selected !== '');
   useEscape(hasSelection && (() => select('')), 'view');
-  useEscape(isPresenting && leave, 'presentation');
+  useEscape(isPresenting && leavePresent, 'presentation');
   return (
     <>
       <Sprite />

@@ -68,14 +68,14 @@ function EventList() {
     <ol className="real-events">
       {events.map((event) => (
         <li key={event.key} data-type={event.type}>
-          <button type="button" onClick={() => selectWhenThere(event.about)}>
+          <Button look="row" onClick={() => selectWhenThere(event.about)}>
             <span className="dim">{t('ago', { age: spanText(second - event.second, t) })}</span>
             <code className="cut">{event.reason}</code>
             <span>
               <Sentence event={event} /> <span className="real-message">{event.message}</span>
             </span>
             {event.count > 1 && <span className="dim">×{event.count}</span>}
-          </button>
+          </Button>
         </li>
       ))}
     </ol>
@@ -88,8 +88,7 @@ export function EventHistory() {
   const [isOpen, setOpen] = useState(false);
   return (
     <section className="real-history" aria-label={t('history')}>
-      <Button look="bare" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        <History size={16} strokeWidth={1.75} className="ic" aria-hidden />
+      <Button look="bare" icon={History} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {t('history')}
         {isOpen && <ChevronDown size={14} aria-hidden />}
       </Button>

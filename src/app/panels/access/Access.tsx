@@ -8,8 +8,11 @@ import { useAsked } from '../../base/session/useAsked.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { useRowsOf } from '../../base/stores/wanted.ts';
+import { Table } from '../../base/kit/Table.tsx';
 import '../../base/kit/fields.css';
 import './access.css';
+
+const COLUMNS = ['subject', 'binding', 'role', 'rule'] as const;
 
 type Grant = Answers['whoCan'][number];
 
@@ -192,22 +195,11 @@ export function Access() {
         </label>
       </header>
       {!kind && target.group === '' && <p className="unknown">{t('unknown')}</p>}
-      <table className="ruled">
-        <thead>
-          <tr>
-            {['subject', 'binding', 'role', 'rule'].map((id) => (
-              <th key={id} scope="col">
-                {t(id)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {shown.map((grant, i) => (
-            <GrantRow key={i} grant={grant} asked={asked} />
-          ))}
-        </tbody>
-      </table>
+      <Table columns={COLUMNS.map((id) => t(id))}>
+        {shown.map((grant, i) => (
+          <GrantRow key={i} grant={grant} asked={asked} />
+        ))}
+      </Table>
       {!asking && shown.length === 0 && <p>{error || t('none')}</p>}
       <p className="dim">{t('note')}</p>
     </div>

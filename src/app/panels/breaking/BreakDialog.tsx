@@ -1,11 +1,11 @@
-import { Dices, X } from 'lucide-react';
-import { Dialog, Tabs } from 'radix-ui';
+import { Dices } from 'lucide-react';
+import { Tabs } from 'radix-ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
-import { Button } from '../../base/kit/Button.tsx';
+import { Dialog } from '../../base/kit/Dialog.tsx';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import type { UsualFault } from '../../../scenarios/faults/UsualFault.ts';
-import '../../base/kit/dialog.css';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
@@ -39,15 +39,15 @@ function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {
       {puzzles.length > 1 && (
         <div className="break-puzzle">
           <p>{t(isBroken ? 'puzzle.later' : 'puzzle.about')}</p>
-          <button
-            type="button"
-            className="primary"
+          <Button
+            look="primary"
+            icon={Dices}
             data-id="break/puzzle"
             disabled={isBusy || isBroken}
             onClick={() => onBreak(oneOf(puzzles), true)}
           >
-            <Dices size={16} aria-hidden /> {t('puzzle')}
-          </button>
+            {t('puzzle')}
+          </Button>
         </div>
       )}
       <ul className="break-faults">
@@ -55,16 +55,15 @@ function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {
           <li key={fault.id}>
             <b id={fault.id}>{titleOf(fault)}</b>
             <Commands lines={fault.breaks} machine={machine} />
-            <button
-              type="button"
-              className="btn danger"
+            <Button
+              className="danger"
               data-id={`break/${fault.id}`}
               aria-describedby={fault.id}
               disabled={isBusy}
               onClick={() => onBreak(fault, false)}
             >
               {t('break')}
-            </button>
+            </Button>
           </li>
         ))}
       </ul>
@@ -87,16 +86,15 @@ function PodFaults({ pods, isBusy, onKill }: PodFaultsProps) {
         <li key={pod.uid}>
           <b id={pod.uid}>{t('kill', { name: pod.name })}</b>
           <Commands lines={[killLine(pod)]} machine={pod.node} />
-          <button
-            type="button"
-            className="btn danger"
+          <Button
+            className="danger"
             data-id={`break/${pod.name}`}
             aria-describedby={pod.uid}
             disabled={isBusy}
             onClick={() => onKill(pod)}
           >
             {t('break')}
-          </button>
+          </Button>
         </li>
       ))}
     </ul>
@@ -135,56 +133,52 @@ export function BreakDialog({ machine, first, onClose }: Props) {
     if (failed === undefined) onClose();
   };
   return (
-    <Dialog.Root open onOpenChange={(isOpen) => !isOpen && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog breaking">
-          <Dialog.Title>{t('title', { machine })}</Dialog.Title>
-          <Dialog.Description>{t('about')}</Dialog.Description>
-          {puzzle && isSecret(puzzle) && !isBusy ? (
-            <div className="break-puzzle">
-              <p>{t('puzzle.open')}</p>
-              <Button onClick={() => void reveal(puzzle)}>{t('reveal')}</Button>
-            </div>
-          ) : (
-            <Tabs.Root defaultValue={tabs.includes(first) ? first : 'kubelet'}>
-              <Tabs.List aria-label={t('components')}>
-                {tabs.map((id) => (
-                  <Tabs.Trigger key={id} value={id}>
-                    {nameOf(id)}
-                  </Tabs.Trigger>
-                ))}
-              </Tabs.List>
-              <Tabs.Content value="pods" tabIndex={-1}>
-                <PodFaults
-                  pods={pods}
-                  isBusy={isBusy}
-                  onKill={(pod) => void finish(runAll([killLine(pod)], false))}
-                />
-              </Tabs.Content>
-              {components.map((id) => (
-                <Tabs.Content key={id} value={id} tabIndex={-1}>
-                  <Faults
-                    machine={machine}
-                    faults={faults.filter((fault) => fault.component === id)}
-                    isBusy={isBusy}
-                    onBreak={(fault, isPuzzle) => void finish(breakIt(fault, machine, isPuzzle))}
-                  />
-                </Tabs.Content>
-              ))}
-            </Tabs.Root>
-          )}
-          {isBusy && <output>{t('busy')}</output>}
-          {errors !== undefined && !isBusy && (
-            <p role="alert">
-              {t('failed')} <code className="break-commands">{errors}</code>
-            </p>
-          )}
-          <Dialog.Close className="btn bare break-close" aria-label={t('close')}>
-            <X size={16} aria-hidden />
-          </Dialog.Close>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog
+      className="breaking"
+      title={t('title', { machine })}
+      about={t('about')}
+      onClose={onClose}
+    >
+      {puzzle && isSecret(puzzle) && !isBusy ? (
+        <div className="break-puzzle">
+          <p>{t('puzzle.open')}</p>
+          <Button onClick={() => void reveal(puzzle)}>{t('reveal')}</Button>
+        </div>
+      ) : (
+        <Tabs.Root defaultValue={tabs.includes(first) ? first : 'kubelet'}>
+          <Tabs.List className="tabs" aria-label={t('components')}>
+            {tabs.map((id) => (
+              <Tabs.Trigger key={id} value={id}>
+                {nameOf(id)}
+              </Tabs.Trigger>
+            ))}
+          </Tabs.List>
+          <Tabs.Content value="pods" tabIndex={-1}>
+            <PodFaults
+              pods={pods}
+              isBusy={isBusy}
+              onKill={(pod) => void finish(runAll([killLine(pod)], false))}
+            />
+          </Tabs.Content>
+          {components.map((id) => (
+            <Tabs.Content key={id} value={id} tabIndex={-1}>
+              <Faults
+                machine={machine}
+                faults={faults.filter((fault) => fault.component === id)}
+                isBusy={isBusy}
+                onBreak={(fault, isPuzzle) => void finish(breakIt(fault, machine, isPuzzle))}
+              />
+            </Tabs.Content>
+          ))}
+        </Tabs.Root>
+      )}
+      {isBusy && <output>{t('busy')}</output>}
+      {errors !== undefined && !isBusy && (
+        <p role="alert">
+          {t('failed')} <code className="break-commands">{errors}</code>
+        </p>
+      )}
+      <CloseButton className="dialog-corner" onClick={onClose} />
+    </Dialog>
   );
 }

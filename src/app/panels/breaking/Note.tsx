@@ -1,7 +1,6 @@
-import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../base/kit/Button.tsx';
+import { CloseButton } from '../../base/kit/Button.tsx';
 import './note.css';
 
 interface Props {
@@ -20,11 +19,7 @@ export function Note({ id, icon, buttons, onClose, children }: Props) {
       {icon}
       <div aria-live="polite">{children}</div>
       <span className="cluster-note-buttons">{buttons}</span>
-      {onClose && (
-        <Button look="bare" aria-label={t('close')} onClick={onClose}>
-          <X size={16} aria-hidden />
-        </Button>
-      )}
+      {onClose && <CloseButton onClick={onClose} />}
     </aside>
   );
 }

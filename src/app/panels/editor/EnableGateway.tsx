@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { ENABLE_GATEWAY } from '../../../engine/api/gateway/unmodelled.ts';
 import { Addons } from '../../../kubectl/addons/addons.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { reveal } from '../../base/kit/reveal.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
 import { applyActive } from './applying.ts';
@@ -14,15 +15,16 @@ function enable(signal: AbortSignal): Promise<void> {
 export function EnableGateway() {
   const { t } = useTranslation('editor');
   return (
-    <button
-      type="button"
-      className="primary fix enable"
+    <Button
+      look="primary"
+      size="multiline"
+      className="fix enable"
       data-id="button/enable-gateway"
       title={ENABLE_GATEWAY}
       ref={reveal}
       onClick={() => void applyActive(enable)}
     >
       {t('enableGateway')}
-    </button>
+    </Button>
   );
 }

@@ -1,9 +1,10 @@
-import { ChevronDown, FileDiff, Plus, Undo2, X } from 'lucide-react';
-import type { ComponentProps, RefObject } from 'react';
+import { ChevronDown, FileDiff, Plus, Undo2 } from 'lucide-react';
+import type { RefObject } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { baseName } from '../../../engine/shell/paths.ts';
+import { Button, CloseButton, IconButton } from '../../base/kit/Button.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { handedIn } from '../../base/session/handedIn.ts';
 import {
@@ -17,10 +18,6 @@ import {
 import { useView } from '../../base/stores/viewStore.ts';
 import { FilesMenu } from './files/FilesMenu.tsx';
 import { isManifest } from './isManifest.ts';
-
-function Tool({ name, ...props }: ComponentProps<'button'> & { readonly name: string }) {
-  return <button type="button" className="btn bare" aria-label={name} title={name} {...props} />;
-}
 
 /**
  * Tabs that do not fit wrap into hidden rows, so that none is cut. Shows the row of the chosen tab,
@@ -61,23 +58,20 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
       <fieldset aria-label={t('files')} className="file-list" ref={list}>
         {files.map(({ id, name }) => (
           <span key={id} className={id === active ? 'file-tab chosen' : 'file-tab'}>
-            <button
-              type="button"
+            <Button
+              look="plain"
+              label={name}
               aria-pressed={id === active}
-              aria-label={name}
-              title={name}
               onClick={() => activateFile(id)}
             >
               {baseName(name)}
-            </button>
+            </Button>
             {id === active && !untouched && (
-              <Tool
-                name={t('close', { name })}
-                className="file-close"
+              <CloseButton
+                size="small"
+                label={t('close', { name })}
                 onClick={() => closeFile(id)}
-              >
-                <X size={12} aria-hidden />
-              </Tool>
+              />
             )}
           </span>
         ))}
@@ -101,20 +95,26 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
         </LazyMenu>
       )}
       {closed && (
-        <Tool name={t('reopen', { name: closed.name })} onClick={reopenFile}>
-          <Undo2 size={16} strokeWidth={1.75} aria-hidden />
-        </Tool>
+        <IconButton icon={Undo2} label={t('reopen', { name: closed.name })} onClick={reopenFile} />
       )}
       {applies && (edited || details) && (
-        <Tool name={t('preview')} data-id="button/preview" onClick={() => onDialog('preview')}>
-          <FileDiff size={16} strokeWidth={1.75} aria-hidden />
-        </Tool>
+        <IconButton
+          icon={FileDiff}
+          label={t('preview')}
+          data-id="button/preview"
+          onClick={() => onDialog('preview')}
+        />
       )}
       {!handedIn().isBlock && <FilesMenu />}
-      <Tool name={t('templates')} data-id="button/templates" onClick={() => onDialog('gallery')}>
-        <Plus size={16} strokeWidth={1.75} aria-hidden />
+      <Button
+        look="bare"
+        icon={Plus}
+        label={t('templates')}
+        data-id="button/templates"
+        onClick={() => onDialog('gallery')}
+      >
         {t('templates')}
-      </Tool>
+      </Button>
     </div>
   );
 }

@@ -1,12 +1,12 @@
 import { FilePlus } from 'lucide-react';
-import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Template } from '../../../scenarios/templates.ts';
 import { TEMPLATES } from '../../../scenarios/templates.ts';
 import { openFile } from '../../base/stores/editorStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
-import '../../base/kit/dialog.css';
+import { Button } from '../../base/kit/Button.tsx';
+import { Dialog } from '../../base/kit/Dialog.tsx';
 import { Verbatim } from '../../base/kit/Verbatim.tsx';
 import { PRESETS } from '../../../scenarios/scenarios.ts';
 
@@ -45,50 +45,48 @@ export function Gallery({ onClose }: { onClose: () => void }) {
     onClose();
   };
   return (
-    <Dialog.Root open onOpenChange={(o) => !o && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog gallery" aria-describedby={undefined}>
-          <div className="gallery-head">
-            <Dialog.Title>{t('title')}</Dialog.Title>
-            <button type="button" className="btn" data-id="button/new-file" onClick={openEmpty}>
-              <FilePlus size={16} strokeWidth={1.75} aria-hidden /> {t('newFile')}
-            </button>
-          </div>
-          <div className="gallery-body">
-            <div className="gallery-list">
-              {GROUPS.map((g) => (
-                <section key={g} aria-label={t(`group.${g}`)}>
-                  <h3>{t(`group.${g}`)}</h3>
-                  <ul>
-                    {ENTRIES.filter((x) => x.group === g).map((x) => (
-                      <li key={x.id}>
-                        <button
-                          type="button"
-                          className={x === chosen ? 'chosen' : ''}
-                          onFocus={() => choose(x)}
-                          onMouseEnter={() => choose(x)}
-                          onClick={() => open(x)}
-                          data-id={`template/${x.id}`}
-                        >
-                          {t(`${x.id}.title`)}
-                        </button>
-                      </li>
-                    ))}
-                  </ul>
-                </section>
-              ))}
-            </div>
-            <div className="gallery-preview">
-              <p>{t(`${chosen.id}.about`)}</p>
-              {chosen.group !== 'large' && <Verbatim>{text}</Verbatim>}
-              <button type="button" className="primary" onClick={() => open(chosen)}>
-                {t(chosen.group === 'large' ? 'openCluster' : 'open')}
-              </button>
-            </div>
-          </div>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog className="gallery" title={t('title')} onClose={onClose}>
+      <Button
+        icon={FilePlus}
+        className="dialog-corner"
+        data-id="button/new-file"
+        onClick={openEmpty}
+      >
+        {t('newFile')}
+      </Button>
+
+      <div className="gallery-body">
+        <div className="gallery-list">
+          {GROUPS.map((g) => (
+            <section key={g} aria-label={t(`group.${g}`)}>
+              <h3>{t(`group.${g}`)}</h3>
+              <ul>
+                {ENTRIES.filter((x) => x.group === g).map((x) => (
+                  <li key={x.id}>
+                    <Button
+                      look="row"
+                      className={x === chosen ? 'chosen' : ''}
+                      onFocus={() => choose(x)}
+                      onMouseEnter={() => choose(x)}
+                      onClick={() => open(x)}
+                      data-id={`template/${x.id}`}
+                    >
+                      {t(`${x.id}.title`)}
+                    </Button>
+                  </li>
+                ))}
+              </ul>
+            </section>
+          ))}
+        </div>
+        <div className="gallery-preview">
+          <p>{t(`${chosen.id}.about`)}</p>
+          {chosen.group !== 'large' && <Verbatim>{text}</Verbatim>}
+          <Button look="primary" onClick={() => open(chosen)}>
+            {t(chosen.group === 'large' ? 'openCluster' : 'open')}
+          </Button>
+        </div>
+      </div>
+    </Dialog>
   );
 }

@@ -1,7 +1,8 @@
-import { ChevronDown, Play, X } from 'lucide-react';
+import { ChevronDown, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
@@ -38,8 +39,7 @@ function ApplyButton({ first }: { first: boolean }) {
     return !s.verdicts[id] || (sent[id] ?? text) !== text;
   });
   return (
-    <button
-      type="button"
+    <Button
       className={`apply-button ${due ? 'due' : ''} ${first ? 'first' : ''}`}
       data-id="button/apply"
       title="Ctrl+Enter"
@@ -48,7 +48,7 @@ function ApplyButton({ first }: { first: boolean }) {
     >
       <Play size={14} fill="currentColor" aria-hidden />
       {t('apply')}
-    </button>
+    </Button>
   );
 }
 
@@ -58,9 +58,9 @@ function ProgressText({ stopped, done, documents }: Progress) {
     <p>
       {t(stopped ? 'stopped' : 'applying', { done, documents })}{' '}
       {!stopped && (
-        <button type="button" className="link" onClick={stopApplying}>
+        <Button look="link" onClick={stopApplying}>
           {t('stop')}
-        </button>
+        </Button>
       )}
     </p>
   );
@@ -83,15 +83,7 @@ function CommandNote({ command, why }: { command: string; why: string }) {
   const { t } = useTranslation('editor');
   return (
     <p className="command-note" data-id="editor/command">
-      <button
-        type="button"
-        className="btn bare"
-        aria-label={t('closeNote')}
-        title={t('closeNote')}
-        onClick={clearCommandNote}
-      >
-        <X size={14} aria-hidden />
-      </button>
+      <CloseButton size="small" label={t('closeNote')} onClick={clearCommandNote} />
       <RichText text={t(why)} /> <code>{command}</code>
     </p>
   );
@@ -115,8 +107,8 @@ function Summary({ verdicts, open, onToggle }: SummaryProps) {
   ));
   if (counts.every((c) => c.verb === 'failed')) return <p className="answer-tally">{parts}</p>;
   return (
-    <button
-      type="button"
+    <Button
+      look="plain"
       className="answer-tally"
       data-id="button/answers"
       aria-expanded={open}
@@ -124,7 +116,7 @@ function Summary({ verdicts, open, onToggle }: SummaryProps) {
     >
       <span>{parts}</span>
       <ChevronDown size={14} aria-hidden />
-    </button>
+    </Button>
   );
 }
 

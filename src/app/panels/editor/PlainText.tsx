@@ -70,11 +70,11 @@ const Line = memo(function Line({ text, lit, field }: LineProps) {
         </span>
       )}
       {lead}
-      <b>
+      <span className="yaml-key">
         <Part text={key} at={lead.length} field={field} />
-      </b>
+      </span>
       <Part text={rest} at={lead.length + key.length} field={field} />
-      <i>{comment}</i>
+      <span className="yaml-comment">{comment}</span>
     </div>
   );
 });

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { reveal } from '../../base/kit/reveal.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { applyActive } from './applying.ts';
@@ -15,14 +16,15 @@ export function Recreate({ object, text }: Props) {
   const { t } = useTranslation('editor');
   if (!useEditor((s) => activeFile(s).text === text)) return null;
   return (
-    <button
-      type="button"
-      className="primary fix"
+    <Button
+      look="primary"
+      size="multiline"
+      className="fix"
       data-id="button/recreate"
       ref={reveal}
       onClick={() => void applyActive((signal) => deleteToReplace(text, [object], signal))}
     >
       {t('recreate')}
-    </button>
+    </Button>
   );
 }

@@ -1,5 +1,6 @@
 import { Check } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { saveActive, useSaved } from './saving.ts';
 
@@ -11,17 +12,16 @@ export function SaveRow() {
   return (
     <div className="apply-row">
       <div aria-live="polite">{t(isSaved ? 'saved' : 'noManifest')}</div>
-      <button
-        type="button"
+      <Button
+        icon={Check}
         className="apply-button"
         data-id="button/save"
         title="Ctrl+S"
         aria-keyshortcuts="Control+S Meta+S"
         onClick={saveActive}
       >
-        <Check size={16} aria-hidden />
         {t('save')}
-      </button>
+      </Button>
     </div>
   );
 }

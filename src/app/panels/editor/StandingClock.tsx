@@ -1,5 +1,6 @@
 import { Play, StepForward } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 
@@ -12,12 +13,12 @@ export function StandingClock() {
       {stands && (
         <span className="clock-note">
           <span>{t('standing')}</span>
-          <button type="button" data-id="button/let-run" onClick={() => director.play()}>
-            <Play size={14} aria-hidden /> {t('letRun')}
-          </button>
-          <button type="button" data-id="button/one-step" onClick={() => director.step()}>
-            <StepForward size={14} aria-hidden /> {t('oneStep')}
-          </button>
+          <Button icon={Play} data-id="button/let-run" onClick={() => director.play()}>
+            {t('letRun')}
+          </Button>
+          <Button icon={StepForward} data-id="button/one-step" onClick={() => director.step()}>
+            {t('oneStep')}
+          </Button>
         </span>
       )}
     </output>

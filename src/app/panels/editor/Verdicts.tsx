@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { Explained } from '../../base/kit/Explained.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -19,9 +20,9 @@ export function Refusal({ file, line, message, recreate, needsGateway }: Verdict
     <li className="editor-note fail">
       <Mark name="error" />
       <div>
-        <button type="button" className="link" onClick={reveal}>
+        <Button look="link" onClick={reveal}>
           {file === undefined ? t('line', { line }) : t('fileLine', { file, line })}
-        </button>{' '}
+        </Button>{' '}
         <Explained message={message} />
         {recreate && <Recreate {...recreate} />}
         {needsGateway && <EnableGateway />}

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { setLiveRefused, useLive } from '../../base/stores/liveStore.ts';
 import './live.css';
 
@@ -16,9 +17,7 @@ export function LiveNote() {
   return (
     <output className="keep-note">
       {t('refused')}
-      <button type="button" onClick={() => setLiveRefused(false)}>
-        {t('close')}
-      </button>
+      <Button onClick={() => setLiveRefused(false)}>{t('close')}</Button>
     </output>
   );
 }

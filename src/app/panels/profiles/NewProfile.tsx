@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProfileSize } from '../../../terminal/Clusters.ts';
 import { SCENARIOS } from '../../../scenarios/scenarios.ts';
+import { Button } from '../../base/kit/Button.tsx';
 
 const SIZES: readonly ProfileSize[] = SCENARIOS.map((s) => ({
   controlPlanes: s.controlPlanes.length,
@@ -47,9 +48,9 @@ export function NewProfile({ onCreate }: Props) {
           </option>
         ))}
       </select>
-      <button type="submit" disabled={busy}>
+      <Button type="submit" disabled={busy}>
         {busy ? t('creating', { name }) : t('create')}
-      </button>
+      </Button>
     </form>
   );
 }

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProfileRow } from '../../../protocol/profiles.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { clockParts } from '../../base/kit/clock.ts';
 import { chooseNamespace, namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 
@@ -55,16 +56,12 @@ export function ProfileItem({ profile, onOpen, onDelete }: Props) {
         <span className="grow" />
         {!open && (
           <>
-            <button
-              type="button"
-              className="danger"
-              onClick={sure ? onDelete : () => setSure(true)}
-            >
+            <Button className="danger" onClick={sure ? onDelete : () => setSure(true)}>
               {t(sure ? 'deleteSure' : 'delete')}
-            </button>
-            <button type="button" className="primary" onClick={onOpen}>
+            </Button>
+            <Button look="primary" onClick={onOpen}>
               {t('open')}
-            </button>
+            </Button>
           </>
         )}
       </header>

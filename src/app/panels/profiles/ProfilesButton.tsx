@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 
 /** The tree of profiles and namespaces, loaded with its first use. */
@@ -20,12 +21,11 @@ export function ProfilesButton() {
   const namespace = useContextOf(namespaceOf);
   return (
     <>
-      <button
-        type="button"
-        className="btn bare crumb"
+      <Button
+        look="bare"
+        label={`${t('profile')}: ${profile}, ${namespace}`}
+        className="crumb"
         data-id="button/profile"
-        aria-label={`${t('profile')}: ${profile}, ${namespace}`}
-        title={`${t('profile')}: ${profile}, ${namespace}`}
         aria-haspopup="dialog"
         onPointerEnter={ProfilesDialog.prefetch}
         onClick={() => setOpen(true)}
@@ -33,7 +33,7 @@ export function ProfilesButton() {
         <span className="cut">{profile}</span> <ChevronRight {...ICON} className="ic flip" />{' '}
         <b>{namespace}</b>
         <ChevronDown {...ICON} className="ic" />
-      </button>
+      </Button>
       {open && <ProfilesDialog onClose={() => setOpen(false)} />}
     </>
   );

@@ -1,11 +1,11 @@
-import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProfileRow } from '../../../protocol/profiles.ts';
 import { clusters } from '../../base/session/clusters.ts';
 import { NewProfile } from './NewProfile.tsx';
 import { ProfileItem } from './ProfileItem.tsx';
-import '../../base/kit/dialog.css';
+import { Button } from '../../base/kit/Button.tsx';
+import { Dialog } from '../../base/kit/Dialog.tsx';
 import '../../base/kit/fields.css';
 import './profiles.css';
 
@@ -29,32 +29,23 @@ export function ProfilesDialog({ onClose }: { onClose: () => void }) {
     }
   };
   return (
-    <Dialog.Root open onOpenChange={(o) => !o && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog profiles" aria-describedby={undefined}>
-          <Dialog.Title>{t('title')}</Dialog.Title>
-          <p>{t('about')}</p>
-          <ul className="tree">
-            {rows.map((p) => (
-              <ProfileItem
-                key={p.name}
-                profile={p}
-                onOpen={() => void attempt(clusters.open(p.name), onClose)}
-                onDelete={() => void attempt(clusters.remove(p.name), refresh)}
-              />
-            ))}
-          </ul>
-          <NewProfile onCreate={(name, size) => attempt(clusters.start(name, size), onClose)} />
-          {failed !== '' && <p role="alert">{failed}</p>}
-          <footer>
-            <small>{t('kept')}</small>
-            <Dialog.Close asChild>
-              <button type="button">{t('close')}</button>
-            </Dialog.Close>
-          </footer>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog className="profiles" title={t('title')} about={t('about')} onClose={onClose}>
+      <ul className="tree">
+        {rows.map((p) => (
+          <ProfileItem
+            key={p.name}
+            profile={p}
+            onOpen={() => void attempt(clusters.open(p.name), onClose)}
+            onDelete={() => void attempt(clusters.remove(p.name), refresh)}
+          />
+        ))}
+      </ul>
+      <NewProfile onCreate={(name, size) => attempt(clusters.start(name, size), onClose)} />
+      {failed !== '' && <p role="alert">{failed}</p>}
+      <footer>
+        <small className="grow">{t('kept')}</small>
+        <Button onClick={onClose}>{t('close')}</Button>
+      </footer>
+    </Dialog>
   );
 }

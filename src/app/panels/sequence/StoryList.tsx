@@ -15,7 +15,7 @@ function Row({ hop, lit, since }: { hop: Hop; lit: boolean; since: number }) {
       className={lit ? 'lit' : ''}
       aria-current={lit ? 'step' : undefined}
     >
-      <Button look="plain" onClick={() => director.look(hop.n)}>
+      <Button look="row" onClick={() => director.look(hop.n)}>
         <span className={`hop ${lit ? '' : 'was'} ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>
         <span className="grow">
           <HopText hop={hop} />

@@ -2,6 +2,7 @@ import type { FormEvent, KeyboardEvent } from 'react';
 import { memo, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isOpen } from '../../../terminal/isOpen.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { inPageLanguage } from './inPageLanguage.ts';
 import { lastLines } from './lastLines.ts';
 import type { Entry, TerminalSession } from './TerminalSession.ts';
@@ -94,16 +95,8 @@ export function PlainTerminal({ session }: { session: TerminalSession }) {
           onChange={(e) => setLine(e.target.value)}
           onKeyDown={onKeyDown}
         />
-        {isRunning && (
-          <button type="button" className="btn" onClick={() => session.stop()}>
-            {t('stop')}
-          </button>
-        )}
-        {prompt !== undefined && (
-          <button type="submit" className="btn">
-            {t('run')}
-          </button>
-        )}
+        {isRunning && <Button onClick={() => session.stop()}>{t('stop')}</Button>}
+        {prompt !== undefined && <Button type="submit">{t('run')}</Button>}
       </form>
     </div>
   );

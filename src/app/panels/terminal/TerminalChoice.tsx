@@ -1,6 +1,7 @@
-import { Plus, X } from 'lucide-react';
+import { Plus } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button, CloseButton, IconButton } from '../../base/kit/Button.tsx';
 import { addTerminal, closeTerminal, showTerminal, useTerminals } from './pageShell.ts';
 import type { TerminalSession } from './TerminalSession.ts';
 
@@ -26,14 +27,15 @@ function Choice({
   const { t } = useTranslation('terminal');
   const doing = useDoing(session);
   return (
-    <button
-      type="button"
+    <Button
+      look="bare"
+      size="small"
       aria-label={`${t('numbered', { n })} ${doing}`.trim()}
       aria-pressed={isShown}
       onClick={() => showTerminal(session)}
     >
       {n} {doing}
-    </button>
+    </Button>
   );
 }
 
@@ -48,25 +50,15 @@ export function TerminalChoice() {
         <Choice key={i} session={session} n={i + 1} isShown={session === shown} />
       ))}
       {all.length > 1 && (
-        <button
-          type="button"
-          aria-label={t('close')}
-          title={t('close')}
-          disabled={isEditing}
-          onClick={closeTerminal}
-        >
-          <X size={14} aria-hidden />
-        </button>
+        <CloseButton size="small" label={t('close')} disabled={isEditing} onClick={closeTerminal} />
       )}
-      <button
-        type="button"
-        aria-label={t('add')}
-        title={t('add')}
+      <IconButton
+        size="small"
+        icon={Plus}
+        label={t('add')}
         disabled={all.length >= TERMINALS_MAX}
         onClick={addTerminal}
-      >
-        <Plus size={14} aria-hidden />
-      </button>
+      />
     </span>
   );
 }

@@ -1,5 +1,6 @@
 import { memo, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { readEvents } from '../../base/stores/clusterStore.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
@@ -70,11 +71,11 @@ export const EventMarks = memo(function EventMarks({ track, hidden }: MarksProps
     <div className="moving">
       <div ref={box}>
         {apart(newestFirst, [...stations, ...leads]).map(({ e, x, lane }) => (
-          <button
+          <Button
             key={e.key}
-            type="button"
-            tabIndex={-1}
+            look="plain"
             className={`event ${e.type} ${e.about === own ? 'own' : ''}`}
+            tabIndex={-1}
             style={{ left: x, top: track.laneY(lane) }}
             title={`${e.reason} · ${e.about}${causesHidden ? '' : `\n${e.message}`}`}
             aria-label={`${e.reason}, ${e.about}`}
@@ -82,18 +83,17 @@ export const EventMarks = memo(function EventMarks({ track, hidden }: MarksProps
           />
         ))}
         {leads.map((l) => (
-          <button
+          <Button
             key={`${l.id}${l.at}`}
-            type="button"
-            tabIndex={-1}
+            look="disc"
+            label={t('leads', { id: l.id })}
             className="leads"
+            tabIndex={-1}
             style={{ left: l.x, top: track.laneY(l.lane) }}
-            title={t('leads', { id: l.id })}
-            aria-label={t('leads', { id: l.id })}
             onClick={() => select(l.id)}
           >
             <Mark name={l.id.endsWith('/etcd') ? 'e-lead' : 'c-lead'} size={13} />
-          </button>
+          </Button>
         ))}
       </div>
     </div>

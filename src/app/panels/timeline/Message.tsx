@@ -1,7 +1,6 @@
-import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../base/kit/Button.tsx';
+import { CloseButton } from '../../base/kit/Button.tsx';
 import { objectYaml } from '../../../kubectl/print/objectYaml.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
@@ -68,9 +67,7 @@ export function Message({ message: m, row, sign, times = 1, kin, onClose }: Prop
         <b className="cut">
           {m.verb} {m.object}
         </b>
-        <Button look="bare" aria-label={t('close')} onClick={onClose}>
-          <X size={14} aria-hidden="true" />
-        </Button>
+        <CloseButton size="small" onClick={onClose} />
       </div>
       <p>
         {m.from} → {m.to}

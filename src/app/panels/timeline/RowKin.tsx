@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { TraceRowView } from '../../../protocol/rows.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { openMessage } from '../../base/stores/viewStore.ts';
 
@@ -16,9 +17,9 @@ function Rows({ title, rows }: { title: string; rows: readonly TraceRowView[] })
       <ul>
         {rows.slice(0, SHOWN).map((r) => (
           <li key={r.n}>
-            <button type="button" className="link cut" onClick={() => openMessage(r)}>
+            <Button look="link" className="cut" onClick={() => openMessage(r)}>
               {r.verb} {r.object} → {r.to}
-            </button>
+            </Button>
           </li>
         ))}
       </ul>

@@ -2,7 +2,7 @@ import { Minus, Plus } from 'lucide-react';
 import { memo, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../protocol/markup.ts';
-import { Button } from '../../base/kit/Button.tsx';
+import { Button, IconButton } from '../../base/kit/Button.tsx';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
 import { afterPaint } from '../../base/session/afterPaint.ts';
@@ -72,8 +72,8 @@ const Station = memo(function Station({ hop, x, y, state, open }: StationProps) 
   const say = useSay();
   const text = useMemo(() => plainText(say(hop)), [say, hop]);
   return (
-    <button
-      type="button"
+    <Button
+      look="plain"
       className={`station ${state} ${hop.failed ? 'fail' : ''}`}
       style={{ left: x, top: y }}
       title={text}
@@ -82,7 +82,7 @@ const Station = memo(function Station({ hop, x, y, state, open }: StationProps) 
       onClick={() => open(hop.n)}
     >
       {hop.n}
-    </button>
+    </Button>
   );
 });
 
@@ -126,15 +126,15 @@ function Lanes(props: { track: Track; hidden: ReadonlySet<Lane>; toggle: (l: Lan
     <ul className="lanes" style={{ height: track.height }} aria-label={t('lanes')}>
       {LANES.map((l) => (
         <li key={l} style={{ top: track.laneY(l) }}>
-          <button
-            type="button"
+          <Button
+            look="plain"
             className={hidden.has(l) ? 'off' : ''}
             aria-pressed={!hidden.has(l)}
             title={t('laneToggle')}
             onClick={() => toggle(l)}
           >
             {t(`lane.${l}`)}
-          </button>
+          </Button>
         </li>
       ))}
     </ul>
@@ -179,17 +179,20 @@ function Zoom({ at, set }: { at: number; set: (i: number) => void }) {
   const { t } = useTranslation('timeline');
   return (
     <fieldset className="zoom" aria-label={t('zoom')}>
-      <Button look="bare" aria-label={t('zoomOut')} disabled={at === 0} onClick={() => set(at - 1)}>
-        <Minus size={14} aria-hidden="true" />
-      </Button>
-      <Button
-        look="bare"
-        aria-label={t('zoomIn')}
+      <IconButton
+        size="small"
+        icon={Minus}
+        label={t('zoomOut')}
+        disabled={at === 0}
+        onClick={() => set(at - 1)}
+      />
+      <IconButton
+        size="small"
+        icon={Plus}
+        label={t('zoomIn')}
         disabled={at === ZOOMS.length - 1}
         onClick={() => set(at + 1)}
-      >
-        <Plus size={14} aria-hidden="true" />
-      </Button>
+      />
     </fieldset>
   );
 }

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { can } from '../../base/stores/realStore.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
@@ -44,14 +45,14 @@ export function NothingApplied() {
       <h2>{t(`${state}.title`)}</h2>
       <p>{t(`${state}.text`)}</p>
       {!inLesson && state === 'empty' && (
-        <button
-          type="button"
-          className="primary"
+        <Button
+          look="primary"
+          size="large"
           data-id="button/run-shop"
           onClick={() => void runShop()}
         >
           {t('empty.shop')}
-        </button>
+        </Button>
       )}
     </div>
   );

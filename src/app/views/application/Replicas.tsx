@@ -2,6 +2,7 @@ import { Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ObjectRow } from '../../../protocol/rows.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { scale } from '../../base/session/actions.ts';
 import { can } from '../../base/stores/realStore.ts';
 
@@ -21,26 +22,20 @@ export function Replicas({ row }: { row: ObjectRow }) {
   return (
     <fieldset className="subject-actions replicas" aria-label={t('replicas')}>
       <span className="grow">{t('replicas')}</span>
-      <button
-        type="button"
-        className="btn"
+      <Button
+        icon={Minus}
+        label={t('replicas.fewer')}
         data-id="action/scale/down"
-        aria-label={t('replicas.fewer')}
         disabled={count === 0}
         onClick={() => request(count - 1)}
-      >
-        <Minus size={14} aria-hidden />
-      </button>
+      />
       <output>{count}</output>
-      <button
-        type="button"
-        className="btn"
+      <Button
+        icon={Plus}
+        label={t('replicas.more')}
         data-id="action/scale/up"
-        aria-label={t('replicas.more')}
         onClick={() => request(count + 1)}
-      >
-        <Plus size={14} aria-hidden />
-      </button>
+      />
     </fieldset>
   );
 }

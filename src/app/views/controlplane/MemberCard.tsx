@@ -38,7 +38,6 @@ function Doings({ member, alone }: { readonly member: MemberView; readonly alone
       {all.map(({ id, act }) => (
         <Button
           key={id}
-
           data-id={`${id}/${machine}`}
           aria-label={t('do.of', { what: t(`do.${id}`), machine })}
           onClick={act}

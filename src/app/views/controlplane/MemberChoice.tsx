@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Segmented } from '../../base/kit/choices.tsx';
 import { clusters } from '../../base/session/clusters.ts';
 
 const COUNTS = [1, 2, 3, 4, 5, 6, 7];
@@ -31,20 +32,15 @@ export function MemberChoice({ count, quorum }: Props) {
   return (
     <>
       <b>{t('members')}</b>
-      <div className="seg" role="radiogroup" aria-label={t('members')} title={t('own')}>
-        {COUNTS.map((n) => (
-          <label key={n} className={n === count ? 'on' : ''} data-id={`members/${n}`}>
-            <input
-              type="radio"
-              name="members"
-              checked={n === count}
-              disabled={opening !== 0}
-              onChange={() => void choose(n)}
-            />
-            {n}
-          </label>
-        ))}
-      </div>
+      <Segmented
+        label={t('members')}
+        title={t('own')}
+        idPrefix="members"
+        values={COUNTS}
+        value={count}
+        disabled={opening !== 0}
+        onChoose={(n) => void choose(n)}
+      />
       <p aria-live="polite">
         {opening > 0 && t('opening', { count: opening })}
         {opening === 0 && (count === 1 ? t('survive.alone') : worth + even)}

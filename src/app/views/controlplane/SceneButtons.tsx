@@ -26,11 +26,11 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
       {scenes.map(({ id, load }) => (
         <Button
           key={id}
-
+          icon={Play}
           data-id={`button/scene-${id}`}
           onClick={() => director.scenes.open(load)}
         >
-          <Play size={14} aria-hidden /> {t(`scene.${id}`, { odd: even - 1, even })}
+          {t(`scene.${id}`, { odd: even - 1, even })}
         </Button>
       ))}
     </div>

@@ -1,6 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { menuEntries } from '../../panels/canvas/menuEntries.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
@@ -23,15 +24,14 @@ export function Actions({ children }: { children: ReactNode }) {
     <div className="subject-actions">
       {children}
       {buttons.map(({ id, danger, act, label }, i) => (
-        <button
+        <Button
           key={i === 0 ? 'main' : id}
-          type="button"
-          className={danger ? 'btn danger' : 'btn'}
+          className={danger ? 'danger' : ''}
           data-id={`action/${id}`}
           onClick={act}
         >
           {label}
-        </button>
+        </Button>
       ))}
       {others.length > 0 && (
         <LazyMenu

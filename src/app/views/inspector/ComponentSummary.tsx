@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { ComponentRow } from '../../../protocol/rows.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { compareModes } from '../../base/stores/trafficTab.ts';
 import { Facts } from './Facts.tsx';
@@ -20,14 +21,9 @@ export function ComponentSummary({ row }: { row: ComponentRow }) {
         </>
       )}
       {row.binary === 'kube-proxy' && !hidden && (
-        <button
-          type="button"
-          className="primary"
-          data-id="button/open-traffic"
-          onClick={compareModes}
-        >
+        <Button look="primary" data-id="button/open-traffic" onClick={compareModes}>
           {t('canvas:menu.traffic')}
-        </button>
+        </Button>
       )}
       {raft && (
         <Facts

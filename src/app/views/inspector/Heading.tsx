@@ -1,6 +1,5 @@
-import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../base/kit/Button.tsx';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { isAside } from '../../base/graph/joining.ts';
 import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -59,16 +58,11 @@ export function Heading({ selected }: { selected: Selected }) {
           )}
         </p>
       </div>
-      <button
-        type="button"
-        className="btn bare subject-close"
+      <CloseButton
+        className="subject-close"
         data-id="button/close-inspector"
-        aria-label={t('close')}
-        title={t('close')}
         onClick={() => close(selected)}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      />
       <StateWord selected={selected} />
       <Purpose selected={selected} />
       <Actions>{selected.type === 'pod' && <PodButtons pod={selected.row} />}</Actions>

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Reply } from '../../../protocol/messages.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { Select } from '../../base/kit/choices.tsx';
 import { Switch } from '../../base/kit/Switch.tsx';
 import { Verbatim } from '../../base/kit/Verbatim.tsx';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
@@ -56,15 +57,7 @@ export function LogsTab({ pod, object }: { pod: PodRow; object: Loose | undefine
     <>
       <p className="subject-tools">
         {names.length > 1 && (
-          <select
-            aria-label={t('containers')}
-            value={container}
-            onChange={(e) => choose(e.target.value)}
-          >
-            {names.map((name) => (
-              <option key={name}>{name}</option>
-            ))}
-          </select>
+          <Select label={t('containers')} values={names} value={container} onChoose={choose} />
         )}
         {pod.restarts > 0 && (
           <Switch isOn={previous} onClick={() => setPrevious(!previous)}>

@@ -18,20 +18,22 @@ export function PodButtons({ pod }: { pod: PodRow }) {
   ] as const;
   return (
     <>
-      <Button data-id="action/pod/open" onClick={() => openPod(keyOfRow('Pod', pod))}>
-        <PackageOpen size={14} aria-hidden />
+      <Button
+        icon={PackageOpen}
+        data-id="action/pod/open"
+        onClick={() => openPod(keyOfRow('Pod', pod))}
+      >
         {t('openPod')}
       </Button>
       {buttons.map(([id, Icon, line, disabled]) => (
         <Button
           key={id}
-
+          icon={Icon}
           data-id={`action/pod/${id}`}
           title={line}
           disabled={disabled}
           onClick={() => typeInTerminal(line)}
         >
-          <Icon size={14} aria-hidden />
           {t(id)}
         </Button>
       ))}

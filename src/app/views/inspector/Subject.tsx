@@ -80,7 +80,7 @@ function ObjectSubject({ selected }: { selected: Exclude<Selected, { type: 'comp
   return (
     <Tabs.Root className="subject" defaultValue="summary">
       <Heading selected={selected} />
-      <Tabs.List className="subject-tabs" aria-label={t('views')}>
+      <Tabs.List className="tabs subject-tabs" aria-label={t('views')}>
         {tabs.map((tab) => (
           <Tabs.Trigger key={tab} value={tab}>
             {t(`tab.${tab}`)}

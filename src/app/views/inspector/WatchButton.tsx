@@ -8,8 +8,8 @@ import { showScheduling } from '../../base/session/showScheduling.ts';
 export function WatchButton({ pod }: { pod: PodRow }) {
   const { t } = useTranslation('inspector');
   return (
-    <Button data-id="button/watch-scheduling" onClick={() => showScheduling(pod)}>
-      <Play size={14} aria-hidden /> {t('why.watch')}
+    <Button icon={Play} data-id="button/watch-scheduling" onClick={() => showScheduling(pod)}>
+      {t('why.watch')}
     </Button>
   );
 }

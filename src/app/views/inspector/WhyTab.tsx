@@ -5,6 +5,7 @@ import { useAsked } from '../../base/session/useAsked.ts';
 import { Refusals } from './Refusals.tsx';
 import { WatchButton } from './WatchButton.tsx';
 import { withTexts } from '../../base/i18n/withTexts.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 
 const WhySide = late(withTexts(['why'], async () => (await import('./why/WhySide.tsx')).WhySide));
@@ -21,14 +22,9 @@ function Short({ pod }: { pod: PodRow }) {
   const key = `${pod.namespace}/${pod.name}`;
   const { value: d } = useAsked({ ask: 'decision', key }, pod);
   const whole = (
-    <button
-      type="button"
-      className="primary"
-      data-id="button/why"
-      onClick={() => openWhy({ key }, key)}
-    >
+    <Button look="primary" data-id="button/why" onClick={() => openWhy({ key }, key)}>
       {t('why.whole')}
-    </button>
+    </Button>
   );
   if (!d) {
     return (

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { manifestYaml, objectYaml } from '../../../kubectl/print/objectYaml.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { openFile } from '../../base/stores/editorStore.ts';
 import { Verbatim } from '../../base/kit/Verbatim.tsx';
@@ -16,9 +17,9 @@ export function YamlTab({ name, object }: { name: string; object: unknown }) {
     <>
       <p className="subject-tools">
         {can('change') && (
-          <button type="button" onClick={() => openFile(name, manifestYaml(object as KubeObject))}>
+          <Button onClick={() => openFile(name, manifestYaml(object as KubeObject))}>
             {t('openInEditor')}
-          </button>
+          </Button>
         )}
         <CopyButton text={text}>{(copied) => t(copied ? 'copied' : 'copy')}</CopyButton>
       </p>

@@ -2,6 +2,7 @@ import { ImageDown } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fetchClicked } from '../fetchLate.ts';
+import { Button } from '../Button.tsx';
 
 interface Props {
   /** Finds what is saved, from the button. */
@@ -25,17 +26,16 @@ export function SavePictureButton({ of, name, className = '', size = 16 }: Props
     setBusy(false);
   };
   return (
-    <button
-      type="button"
-      className={`btn bare ${className}`}
+    <Button
+      look="bare"
+      label={t('savePicture')}
+      className={className}
       data-id="button/picture"
       data-no-picture
-      aria-label={t('savePicture')}
-      title={t('savePicture')}
       aria-busy={isBusy}
       onClick={(e) => void (isBusy || save(e.currentTarget))}
     >
       <ImageDown size={size} strokeWidth={1.75} aria-hidden />
-    </button>
+    </Button>
   );
 }

@@ -1,4 +1,4 @@
-import { ExternalLink, RotateCcw, X } from 'lucide-react';
+import { ExternalLink, RotateCcw } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -19,6 +19,8 @@ import { DetailsSwitch } from '../DetailsSwitch.tsx';
 import { paceName } from '../paceName.ts';
 import { panelName } from '../panels.ts';
 import { Transport } from '../Transport.tsx';
+import { CloseButton, IconButton } from '../../../base/kit/Button.tsx';
+import { Select } from '../../../base/kit/choices.tsx';
 import { useMedia } from '../../../base/kit/useMedia.ts';
 import { BlockBody } from './BlockBody.tsx';
 import { FITS_CONTENT, IS_BARE } from './blockForm.ts';
@@ -37,17 +39,13 @@ function PaceSelect() {
   const { t } = useTranslation('frame');
   const pace = useView((s) => s.pace);
   return (
-    <select
-      aria-label={t('pace')}
+    <Select
+      label={t('pace')}
+      values={PACES}
       value={pace}
-      onChange={(e) => choosePace(PACES[e.target.selectedIndex]!)}
-    >
-      {PACES.map((p) => (
-        <option key={p} value={p}>
-          {paceName(p, t)}
-        </option>
-      ))}
-    </select>
+      textOf={(each) => paceName(each, t)}
+      onChoose={choosePace}
+    />
   );
 }
 
@@ -57,16 +55,12 @@ function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
   return (
     <header className="block-bar">
       <Transport />
-      <button
-        type="button"
-        className="btn bare"
+      <IconButton
+        icon={RotateCcw}
+        label={t('restart')}
         data-id="button/restart"
-        aria-label={t('restart')}
-        title={t('restart')}
         onClick={restart}
-      >
-        <RotateCcw {...ICON} />
-      </button>
+      />
       <PaceSelect />
       <Clock short />
       {panels.includes('map') && <DetailsSwitch />}
@@ -152,15 +146,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
           <div className="block-extra" data-panel={extra}>
             <header>
               <b>{nameOf(extra)}</b>
-              <button
-                type="button"
-                className="btn bare"
-                data-id="button/close-panel"
-                aria-label={t('close')}
-                onClick={closeExtra}
-              >
-                <X {...ICON} />
-              </button>
+              <CloseButton data-id="button/close-panel" onClick={closeExtra} />
             </header>
             {body(extra)}
           </div>

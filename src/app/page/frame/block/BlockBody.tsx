@@ -8,6 +8,7 @@ import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
 import { Editor } from '../../../panels/editor/Editor.tsx';
 import { Inspector } from '../../../views/inspector/Inspector.tsx';
 import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
+import { Select } from '../../../base/kit/choices.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { linkSteps } from '../../../base/link/address.ts';
 import type { BlockPanel } from '../../../base/link/blockPanels.ts';
@@ -59,16 +60,12 @@ function WhyTable() {
     const { kind, fullName } = parseKey(selected);
     if (kind === 'Pod' && fullName !== useWhy.getState().name) explain(fullName);
   }, [selected]);
-  if (shown === '') return <p className="block-empty">{opening ? '' : t('noPods')}</p>;
+  if (shown === '') return <p className="notyet">{opening ? '' : t('noPods')}</p>;
   const choices = [...new Set([shown, ...pods])].sort();
   return (
     <div className="block-why">
       {choices.length > 1 && (
-        <select aria-label="Pod" value={shown} onChange={(e) => explain(e.target.value)}>
-          {choices.map((key) => (
-            <option key={key}>{key}</option>
-          ))}
-        </select>
+        <Select label="Pod" values={choices} value={shown} onChoose={explain} />
       )}
       <div>
         <WhyOverlay />

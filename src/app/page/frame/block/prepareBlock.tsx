@@ -3,6 +3,7 @@ import { Play } from 'lucide-react';
 import type { Root } from 'react-dom/client';
 import type { Setup } from '../../../views/scenes/Examples.ts';
 import { loadSetup } from '../../figures/setups.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
 import {
   encodeParameters,
@@ -119,9 +120,15 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
       <main className="block-poster">
         <Brand name />
         <p>{i18next.t('about', { ns: 'block' })}</p>
-        <button type="button" className="primary" data-id="button/start" onClick={() => start()}>
-          <Play size={16} aria-hidden /> {i18next.t('start', { ns: 'block' })}
-        </button>
+        <Button
+          look="primary"
+          size="large"
+          icon={Play}
+          data-id="button/start"
+          onClick={() => start()}
+        >
+          {i18next.t('start', { ns: 'block' })}
+        </Button>
       </main>,
     );
   });

@@ -2,6 +2,7 @@ import { CircleHelp } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { IconButton } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 
 const HelpDialog = late(
@@ -14,18 +15,14 @@ export function HelpButton() {
   const [open, setOpen] = useState(false);
   return (
     <>
-      <button
-        type="button"
-        className="btn bare"
+      <IconButton
+        icon={CircleHelp}
+        label={t('help')}
         data-id="button/help"
-        aria-label={t('help')}
-        title={t('help')}
         aria-haspopup="dialog"
         onPointerEnter={HelpDialog.prefetch}
         onClick={() => setOpen(true)}
-      >
-        <CircleHelp size={16} strokeWidth={1.75} aria-hidden className="ic" />
-      </button>
+      />
       {open && <HelpDialog onClose={() => setOpen(false)} />}
     </>
   );

@@ -1,16 +1,8 @@
-import {
-  History,
-  MousePointerClick,
-  Play,
-  SquareTerminal,
-  ToggleRight,
-  X,
-  Zap,
-} from 'lucide-react';
-import { Dialog } from 'radix-ui';
+import { History, MousePointerClick, Play, SquareTerminal, ToggleRight, Zap } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { DownloadAnswers } from '../../../base/download/DownloadAnswers.tsx';
-import '../../../base/kit/dialog.css';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { startFirstSteps } from '../../lessons/startFirstSteps.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -74,48 +66,32 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
     open();
   };
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog help">
-          <Dialog.Title>{t('title')}</Dialog.Title>
-          <Dialog.Close className="btn bare help-close" aria-label={t('close')}>
-            <X size={16} aria-hidden />
-          </Dialog.Close>
-          <Dialog.Description>{t('about')}</Dialog.Description>
-          <DownloadAnswers />
-          <Manual />
-          <footer>
-            <p className="dim help-version">{t('version', { version: PACKAGE_VERSION })}</p>
-            <button
-              type="button"
-              className="btn"
-              data-id="help/keys"
-              onClick={leaveFor(() => setKeysOpen(true))}
-            >
-              {t('keys', { ns: 'frame' })}
-            </button>
-            <button
-              type="button"
-              className={inLesson ? 'primary' : 'btn'}
-              data-id="help/lessons"
-              onClick={leaveFor(() => openTab('lessons'))}
-            >
-              {t('lessons', { ns: 'frame' })}
-            </button>
-            {!inLesson && (
-              <button
-                type="button"
-                className="primary"
-                data-id="help/first-steps"
-                onClick={leaveFor(() => void startFirstSteps())}
-              >
-                {t('firstSteps')}
-              </button>
-            )}
-          </footer>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog className="help" title={t('title')} about={t('about')} onClose={onClose}>
+      <CloseButton className="dialog-corner" onClick={onClose} />
+      <DownloadAnswers />
+      <Manual />
+      <footer>
+        <p className="dim help-version">{t('version', { version: PACKAGE_VERSION })}</p>
+        <Button data-id="help/keys" onClick={leaveFor(() => setKeysOpen(true))}>
+          {t('keys', { ns: 'frame' })}
+        </Button>
+        <Button
+          look={inLesson ? 'primary' : 'outlined'}
+          data-id="help/lessons"
+          onClick={leaveFor(() => openTab('lessons'))}
+        >
+          {t('lessons', { ns: 'frame' })}
+        </Button>
+        {!inLesson && (
+          <Button
+            look="primary"
+            data-id="help/first-steps"
+            onClick={leaveFor(() => void startFirstSteps())}
+          >
+            {t('firstSteps')}
+          </Button>
+        )}
+      </footer>
+    </Dialog>
   );
 }

@@ -1,8 +1,8 @@
-import { Dialog } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
+import { CloseButton } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
 import type { KeyPlace } from '../../../base/kit/keys.ts';
 import { KEYS } from '../../../base/kit/keys.ts';
-import '../../../base/kit/dialog.css';
 import { keyName } from '../../../base/kit/keyName.ts';
 import './keys.css';
 
@@ -33,22 +33,14 @@ function Place({ place }: { place: KeyPlace }) {
 export function KeysDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('keys');
   return (
-    <Dialog.Root open onOpenChange={(o) => !o && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog keys" aria-describedby={undefined}>
-          <Dialog.Title>{t('title')}</Dialog.Title>
-          {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a list that scrolls is scrolled by keys */}
-          <section className="keys-list" aria-label={t('title')} tabIndex={0}>
-            {(Object.keys(KEYS) as KeyPlace[]).map((p) => (
-              <Place key={p} place={p} />
-            ))}
-          </section>
-          <Dialog.Close asChild>
-            <button type="button">{t('close')}</button>
-          </Dialog.Close>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog className="keys" title={t('title')} onClose={onClose}>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a list that scrolls is scrolled by keys */}
+      <section className="keys-list" aria-label={t('title')} tabIndex={0}>
+        {(Object.keys(KEYS) as KeyPlace[]).map((p) => (
+          <Place key={p} place={p} />
+        ))}
+      </section>
+      <CloseButton className="dialog-corner" onClick={onClose} />
+    </Dialog>
   );
 }

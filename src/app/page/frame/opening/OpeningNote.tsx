@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { setNoRoom, usePlayback } from '../../../base/stores/playback.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import '../../../base/kit/progressBar.css';
 import '../../../panels/share/share.css';
 import './opening.css';
@@ -9,9 +10,7 @@ function NoRoom() {
   return (
     <div role="alert" className="share-tell bad">
       <p>{t('noRoom')}</p>
-      <button type="button" onClick={() => setNoRoom(false)}>
-        {t('close')}
-      </button>
+      <Button onClick={() => setNoRoom(false)}>{t('close')}</Button>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { repeatedNames, studentName } from '../../../../lessons/class/Student.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { keepReplaced, useClass } from './classStore.ts';
 
 const NAMES_MAX = 8;
@@ -18,9 +19,7 @@ export function ClassNotes() {
       {replaced.length > 0 && (
         <p className="class-replaced" data-id="class/replaced">
           {t('replaced', { count: replaced.length, names: listed(replaced.map(studentName)) })}
-          <button type="button" className="btn" onClick={keepReplaced}>
-            {t('keepBoth')}
-          </button>
+          <Button onClick={keepReplaced}>{t('keepBoth')}</Button>
         </p>
       )}
       {updated > 0 && <p>{t('updated', { count: updated })}</p>}

@@ -7,6 +7,7 @@ import { findLesson, courseOutline, useCatalogue } from '../catalogue.ts';
 import { FileButton } from '../index/FileButton.tsx';
 import { LessonLink } from '../index/LessonLink.tsx';
 import { openChosen } from '../openFiles.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { ClassNotes } from './ClassNotes.tsx';
 import { setClass, useClass } from './classStore.ts';
 import { ClassTable, STATES } from './ClassTable.tsx';
@@ -69,18 +70,16 @@ export function ClassPage() {
         </FileButton>
         {hasStudents && (
           <>
-            <button
-              type="button"
-              className="btn"
+            <Button
+              icon={Download}
               data-id="class/csv"
               onClick={() => downloadClass(students, columns, t)}
             >
-              <Download size={14} aria-hidden />
               {t('csv')}
-            </button>
-            <button type="button" className="btn bare" onClick={() => setClass()}>
+            </Button>
+            <Button look="bare" onClick={() => setClass()}>
               {t('clear')}
-            </button>
+            </Button>
           </>
         )}
       </header>

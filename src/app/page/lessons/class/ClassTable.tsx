@@ -1,10 +1,10 @@
-import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
 import type { Student } from '../../../../lessons/class/Student.ts';
 import { studentName } from '../../../../lessons/class/Student.ts';
 import { showIndex } from '../catalogue.ts';
 import { showImported } from '../progress.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { removeStudent } from './classStore.ts';
 import { plainTitle } from './plainTitle.ts';
 import { repeatsTitle, taskName } from './taskName.ts';
@@ -82,19 +82,16 @@ function Row({ students, columns, hardest, row }: Props & { row: number }) {
     <tr>
       <th scope="row">
         <div>
-          <button type="button" className="cut" title={student.file} onClick={show}>
+          <Button look="plain" className="cut" title={student.file} onClick={show}>
             {name} {isShared && <small className="class-file">{student.file}</small>}
-          </button>
+          </Button>
           <small>{`${done.length}/${columns.length}`}</small>
-          <button
-            type="button"
+          <CloseButton
+            look="disc"
+            label={t('remove', { name })}
             className="class-remove"
-            aria-label={t('remove', { name })}
-            title={t('remove', { name })}
             onClick={() => removeStudent(student)}
-          >
-            <X size={14} aria-hidden />
-          </button>
+          />
         </div>
       </th>
       {columns.map((column, i) => (
@@ -111,7 +108,7 @@ function Row({ students, columns, hardest, row }: Props & { row: number }) {
 export function ClassTable(props: Props) {
   return (
     <div className="class-table">
-      <table data-id="class/table">
+      <table className="ruled" data-id="class/table">
         <Head {...props} />
         <tbody>
           {props.students.map((_, row) => (

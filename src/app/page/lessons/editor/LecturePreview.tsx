@@ -5,6 +5,7 @@ import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.t
 import type { Text } from '../../../../lessons/Lesson.ts';
 import { clockOf } from '../lecture/clockOf.ts';
 import { LessonText } from '../LessonText.tsx';
+import { Button } from '../../../base/kit/Button.tsx';
 
 /** Returns the texts that a step shows after its first one. */
 function laterTexts(step: LectureStep): readonly Text[] {
@@ -38,10 +39,9 @@ export function LecturePreview({ lecture, onTry }: Props) {
                 {clockOf(begins)} · {say(lecture.chapters[chapter]!.title)} ·{' '}
                 {t(`kind.${step.kind}`)}
               </span>
-              <button type="button" className="btn" data-id="editor/try" onClick={() => onTry(i)}>
-                <Play size={14} aria-hidden />
+              <Button icon={Play} data-id="editor/try" onClick={() => onTry(i)}>
                 {t('lessons:editor.try')}
-              </button>
+              </Button>
             </h4>
             <p>
               {say(step.text)}{' '}

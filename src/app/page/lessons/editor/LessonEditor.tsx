@@ -1,5 +1,4 @@
 import { Check, Download, Link } from 'lucide-react';
-import { Dialog } from 'radix-ui';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RawFile } from '../../../../lessons/decodeFolder.ts';
@@ -10,6 +9,8 @@ import type { Lesson } from '../../../../lessons/Lesson.ts';
 import type { Problem } from '../../../../lessons/readDocument.ts';
 import { isMarkdown, readLesson } from '../../../../lessons/readLesson.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
 import { download } from '../../../base/kit/download.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
@@ -26,7 +27,6 @@ import { Problems } from '../Problems.tsx';
 import { editLesson, setDraft, useDraft } from './draft.ts';
 import { LecturePreview } from './LecturePreview.tsx';
 import { LessonPreview } from './LessonPreview.tsx';
-import '../../../base/kit/dialog.css';
 import './lessonEditor.css';
 
 const SlidePreview = late(
@@ -102,7 +102,7 @@ function useSurvey(file: Lesson | Lecture | undefined, text: string, line: numbe
 function LinkButton({ link }: { link: string }) {
   const { t } = useTranslation('lessons');
   return (
-    <CopyButton text={link} className="btn" dataId="editor/link">
+    <CopyButton text={link} dataId="editor/link">
       {(copied) => (
         <>
           {copied ? <Check size={14} aria-hidden /> : <Link size={14} aria-hidden />}
@@ -136,67 +136,61 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
     if ('value' in files) editLesson(Object.values(files.value)[0]);
   };
   return (
-    <Dialog.Root open onOpenChange={onClose}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog lesson-editor" onEscapeKeyDown={keepForText}>
-          <Dialog.Title>{t(title)}</Dialog.Title>
-          <Dialog.Description className="dim">
-            <RichText text={t(about)} /> {t('editor.keys')}
-          </Dialog.Description>
-          {isTooLong && (
-            <p className="as-file" data-id="editor/as-file">
-              {t('editor.tooLong')}
-            </p>
-          )}
-          <div className="lesson-sides">
-            <div className="lesson-source">
-              <SourcePane {...{ text, problems, warnings, reveal, onCaret }} />
-            </div>
-            <div className="lesson-beside">
-              {kind === 'lecture' && lecture && <SlidePreview lecture={lecture} step={step} />}
-              <section className="lesson-preview" aria-label={t('editor.preview')}>
-                <Problems problems={warnings} onLine={(at) => setReveal({ line: at })} />
-                {file && <Preview file={file} source={text} onClose={onClose} />}
-                <Problems problems={problems} onLine={(at) => setReveal({ line: at })} />
-                <details>
-                  <summary>{t(fields)}</summary>
-                  {FIELDS[kind].map((id) => (
-                    <p key={id}>
-                      <RichText text={t(`fields.${id}`)} />
-                    </p>
-                  ))}
-                </details>
-              </section>
-            </div>
-          </div>
-          <Problems problems={refused} />
-          <footer className="lesson-row">
-            <FileButton dataId="editor/open" accept=".yaml,.yml,.md" onFiles={open}>
-              {t('open')}
-            </FileButton>
-            {replaced !== undefined && (
-              <button type="button" className="link" onClick={() => editLesson(replaced)}>
-                {t('editor.restore')}
-              </button>
-            )}
-            <span className="grow" />
-            {!isTooLong && <LinkButton link={link} />}
-            <button
-              type="button"
-              className={isTooLong ? 'primary' : 'btn'}
-              data-id="editor/save"
-              onClick={() =>
-                download(`${file?.id ?? kind}.${isMarkdown(text) ? 'md' : 'yaml'}`, text)
-              }
-            >
-              <Download size={14} aria-hidden />
-              {t('editor.save')}
-            </button>
-            <Dialog.Close className="btn">{t('close')}</Dialog.Close>
-          </footer>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog
+      className="lesson-editor"
+      title={t(title)}
+      about={<RichText text={`${t(about)} ${t('editor.keys')}`} />}
+      onClose={onClose}
+      onEscapeKeyDown={keepForText}
+    >
+      {isTooLong && (
+        <p className="as-file" data-id="editor/as-file">
+          {t('editor.tooLong')}
+        </p>
+      )}
+      <div className="lesson-sides">
+        <div className="lesson-source">
+          <SourcePane {...{ text, problems, warnings, reveal, onCaret }} />
+        </div>
+        <div className="lesson-beside">
+          {kind === 'lecture' && lecture && <SlidePreview lecture={lecture} step={step} />}
+          <section className="lesson-preview" aria-label={t('editor.preview')}>
+            <Problems problems={warnings} onLine={(at) => setReveal({ line: at })} />
+            {file && <Preview file={file} source={text} onClose={onClose} />}
+            <Problems problems={problems} onLine={(at) => setReveal({ line: at })} />
+            <details>
+              <summary>{t(fields)}</summary>
+              {FIELDS[kind].map((id) => (
+                <p key={id}>
+                  <RichText text={t(`fields.${id}`)} />
+                </p>
+              ))}
+            </details>
+          </section>
+        </div>
+      </div>
+      <Problems problems={refused} />
+      <footer>
+        <FileButton dataId="editor/open" accept=".yaml,.yml,.md" onFiles={open}>
+          {t('open')}
+        </FileButton>
+        {replaced !== undefined && (
+          <Button look="link" onClick={() => editLesson(replaced)}>
+            {t('editor.restore')}
+          </Button>
+        )}
+        <span className="grow" />
+        {!isTooLong && <LinkButton link={link} />}
+        <Button
+          look={isTooLong ? 'primary' : 'outlined'}
+          icon={Download}
+          data-id="editor/save"
+          onClick={() => download(`${file?.id ?? kind}.${isMarkdown(text) ? 'md' : 'yaml'}`, text)}
+        >
+          {t('editor.save')}
+        </Button>
+        <Button onClick={onClose}>{t('close')}</Button>
+      </footer>
+    </Dialog>
   );
 }

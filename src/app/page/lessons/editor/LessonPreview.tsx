@@ -4,6 +4,7 @@ import type { Lesson, Text } from '../../../../lessons/Lesson.ts';
 import { checkLabel } from '../conditionTexts.ts';
 import { LessonText } from '../LessonText.tsx';
 import { solutionLines } from '../solutionLines.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 
 /** All texts of a lesson in the order in which a learner gets them. Each task can be played. */
 export function LessonPreview({
@@ -25,10 +26,9 @@ export function LessonPreview({
           <li key={task.id}>
             <h4>
               {t('task', { n: i + 1 })}
-              <button type="button" className="btn" data-id="editor/try" onClick={() => onTry(i)}>
-                <Play size={14} aria-hidden />
+              <Button icon={Play} data-id="editor/try" onClick={() => onTry(i)}>
                 {t('editor.try')}
-              </button>
+              </Button>
             </h4>
             <p>{say(task.text)}</p>
             {task.question && (

@@ -3,6 +3,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
 import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
+import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { hasCommands } from '../../../base/stores/hasCommands.ts';
@@ -76,16 +77,13 @@ function Slides({ lecture, step: atCaret }: Props) {
       : { step: step + by, slide: by > 0 ? 0 : Infinity };
     const name = by > 0 ? 'after' : 'before';
     return (
-      <button
-        type="button"
-        className="btn bare"
+      <IconButton
+        icon={Icon}
+        label={t(`preview.${name}`)}
         data-id={`preview/${name}`}
-        aria-label={t(`preview.${name}`)}
         disabled={!outline[to.step]}
         onClick={() => choose({ ...to, atCaret })}
-      >
-        <Icon size={18} aria-hidden />
-      </button>
+      />
     );
   };
   return (
@@ -108,9 +106,9 @@ export function SlidePreview(props: Props) {
   if (isOn) return <Slides {...props} />;
   return (
     <p className="slide-preview dim">
-      <button type="button" className="btn" data-id="preview/show" onClick={() => setOn(true)}>
+      <Button data-id="preview/show" onClick={() => setOn(true)}>
         {t('preview.show')}
-      </button>
+      </Button>
       {t('preview.about')}
     </p>
   );

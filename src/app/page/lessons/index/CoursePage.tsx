@@ -4,6 +4,7 @@ import type { Entry, ListedCourse } from '../catalogue.ts';
 import { entriesOf, removeCourse, taskKeys } from '../catalogue.ts';
 import { LessonText } from '../LessonText.tsx';
 import { useProgress } from '../progress.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { LessonLink } from './LessonLink.tsx';
 
 function Row({ entry, n, isNext }: { entry: Entry; n: number; isNext: boolean }) {
@@ -54,9 +55,9 @@ export function CoursePage({ course }: { course: ListedCourse }) {
           <LessonText text={course.about} /> {t('about')}
         </p>
         {course.folder && (
-          <button type="button" className="link" onClick={() => removeCourse(course.id)}>
+          <Button look="link" onClick={() => removeCourse(course.id)}>
             {t('remove')}
-          </button>
+          </Button>
         )}
       </header>
       <ol className="lesson-cards">

@@ -16,7 +16,7 @@ export function DomainsPage() {
         <h3>{t('page.domains')}</h3>
         <p className="dim">{t('domains.about')}</p>
       </header>
-      <table>
+      <table className="ruled">
         <tbody>
           {DOMAIN_IDS.map((domain) => (
             <tr key={domain}>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { EXAM } from '../../../../lessons/drawExam.ts';
 import { startExam } from '../exam.ts';
 import { useProgress } from '../progress.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { ExamResults } from './ExamResults.tsx';
 
 /** Starts an exam, and lists the results of earlier ones. */
@@ -34,9 +35,9 @@ export function ExamPage() {
             onChange={(e) => setSeed(e.target.value)}
           />
         </label>
-        <button type="submit" className="btn primary" data-id="exam/start">
+        <Button look="primary" type="submit" data-id="exam/start">
           {t('exam.start')}
-        </button>
+        </Button>
         <span className="dim">{t('exam.same')}</span>
       </form>
       <ExamResults exams={exams} />

@@ -13,8 +13,12 @@ import {
   useImported,
   useProgress,
 } from '../progress.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Table } from '../../../base/kit/Table.tsx';
 import { ExamResults } from './ExamResults.tsx';
 import { FileButton } from './FileButton.tsx';
+
+const COLUMNS = ['course', 'lessons', 'tasks', 'helped'] as const;
 
 function CourseTable({ progress: { done, helped } }: { progress: Progress }) {
   const { t } = useTranslation('lessons');
@@ -23,42 +27,31 @@ function CourseTable({ progress: { done, helped } }: { progress: Progress }) {
   const others = done.filter((key) => !known.has(key)).length;
   return (
     <>
-      <table>
-        <thead>
-          <tr>
-            {['course', 'lessons', 'tasks', 'helped'].map((id) => (
-              <th key={id} scope="col">
-                {t(`column.${id}`)}
+      <Table columns={COLUMNS.map((id) => t(`column.${id}`))}>
+        {courses.map((course) => {
+          const lessons = entriesOf(course).map(taskKeys);
+          const tasks = lessons.flat();
+          const count = tasks.filter((key) => done.includes(key)).length;
+          return (
+            <tr key={course.id}>
+              <th scope="row">
+                <LessonText text={course.title} />
               </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {courses.map((course) => {
-            const lessons = entriesOf(course).map(taskKeys);
-            const tasks = lessons.flat();
-            const count = tasks.filter((key) => done.includes(key)).length;
-            return (
-              <tr key={course.id}>
-                <th scope="row">
-                  <LessonText text={course.title} />
-                </th>
-                <td>
-                  {t('progress', {
-                    done: lessons.filter((keys) => keys.every((key) => done.includes(key))).length,
-                    all: lessons.length,
-                  })}
-                </td>
-                <td>
-                  <progress value={count} max={tasks.length} aria-hidden />{' '}
-                  {t('progress', { done: count, all: tasks.length })}
-                </td>
-                <td>{tasks.filter((key) => helped.includes(key)).length}</td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+              <td>
+                {t('progress', {
+                  done: lessons.filter((keys) => keys.every((key) => done.includes(key))).length,
+                  all: lessons.length,
+                })}
+              </td>
+              <td>
+                <progress value={count} max={tasks.length} aria-hidden />{' '}
+                {t('progress', { done: count, all: tasks.length })}
+              </td>
+              <td>{tasks.filter((key) => helped.includes(key)).length}</td>
+            </tr>
+          );
+        })}
+      </Table>
       {others > 0 && <p className="dim">{t('progress.others', { n: others })}</p>}
     </>
   );
@@ -79,9 +72,8 @@ export function ProgressPage() {
         <header>
           <h3>{t('progress.of', { name: imported.name || t('progress.unnamed') })}</h3>
           <p className="dim">{t('progress.apart')}</p>
-          <button
-            type="button"
-            className="btn primary"
+          <Button
+            look="primary"
             data-id="progress/add"
             onClick={() => {
               addProgress(imported);
@@ -89,10 +81,8 @@ export function ProgressPage() {
             }}
           >
             {t('progress.add')}
-          </button>
-          <button type="button" className="btn" onClick={closeImported}>
-            {t('close')}
-          </button>
+          </Button>
+          <Button onClick={closeImported}>{t('close')}</Button>
         </header>
       ) : (
         <header className="fields">
@@ -106,21 +96,15 @@ export function ProgressPage() {
               onChange={(e) => setProgress({ name: e.target.value })}
             />
           </label>
-          <button type="button" className="btn" data-id="progress/export" onClick={exportProgress}>
-            <Download size={14} aria-hidden />
+          <Button icon={Download} data-id="progress/export" onClick={exportProgress}>
             {t('progress.export')}
-          </button>
+          </Button>
           <FileButton dataId="progress/import" accept=".json" multiple onFiles={openChosen}>
             {t('progress.import')}
           </FileButton>
-          <button
-            type="button"
-            className="btn bare"
-            data-id="progress/clear"
-            onClick={clearProgress}
-          >
+          <Button look="bare" data-id="progress/clear" onClick={clearProgress}>
             {t('progress.clear')}
-          </button>
+          </Button>
         </header>
       )}
       <CourseTable progress={imported ?? own} />

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isAside } from '../../../base/graph/joining.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -42,15 +43,14 @@ export function PuzzlePage() {
         <p className="dim">{t('puzzle.about')}</p>
       </header>
       <div className="lesson-row">
-        <button
-          type="button"
-          className="btn primary"
+        <Button
+          look="primary"
           data-id="puzzle/start"
           disabled={isBusy || obstacle !== undefined}
           onClick={() => void start()}
         >
           {t('puzzle.start')}
-        </button>
+        </Button>
         {obstacle && !isBusy && <p>{t(obstacle)}</p>}
       </div>
       {errors && <Verbatim>{errors}</Verbatim>}

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { secondsOf, slideNumber } from '../../../../lessons/lecture/outline.ts';
 import { plainTitle } from '../class/plainTitle.ts';
 import { LessonText } from '../LessonText.tsx';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { Deck, DrawnSlide } from './Deck.ts';
 
 interface Props extends Deck {
@@ -25,9 +26,9 @@ export function ChapterBar({ lecture, outline, shown, onChoose }: Props) {
         const seconds = secondsOf([one]) || 1;
         const share = Math.max(0, Math.min(1, (now - secondsOf(chapters.slice(0, i))) / seconds));
         return (
-          <button
+          <Button
             key={i}
-            type="button"
+            look="plain"
             aria-current={i === chapter ? 'step' : undefined}
             data-id={`chapter/${i + 1}`}
             onClick={() => onChoose?.(i)}
@@ -36,7 +37,7 @@ export function ChapterBar({ lecture, outline, shown, onChoose }: Props) {
               <i style={{ width: `${share * 100}%` }} />
             </i>
             <LessonText text={one.title} language={language} />
-          </button>
+          </Button>
         );
       })}
       <span title={t('number')} data-id="slide/number">

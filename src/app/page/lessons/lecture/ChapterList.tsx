@@ -1,10 +1,10 @@
-import { Dialog } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
 import { LessonText } from '../LessonText.tsx';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { clockOf } from './clockOf.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import { moveLecture } from './lecturePlayer.ts';
-import '../../../base/kit/dialog.css';
 
 /** The keys that move the focus from step to step, so that a clicker can choose one. */
 const MOVES: Readonly<Record<string, number>> = {
@@ -36,50 +36,45 @@ export function ChapterList({ open, onClose }: { open: OpenLecture; onClose: () 
     onClose();
   };
   return (
-    <Dialog.Root open onOpenChange={onClose}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content
-          className="dialog chapter-list"
-          aria-describedby={undefined}
-          onKeyDown={moveFocus}
-          onOpenAutoFocus={focusCurrent}
-        >
-          <Dialog.Title>{t('chapters')}</Dialog.Title>
-          <div>
-            {[...chapters.entries()].map(([c, { title }]) => (
-              <section key={c}>
-                <h3>
-                  <LessonText text={title} language={language} />
-                </h3>
-                <ol>
-                  {open.outline.map(
-                    ({ step, chapter, begins, first }, i) =>
-                      chapter === c && (
-                        <li key={step.id}>
-                          <button
-                            type="button"
-                            aria-current={i === (open.shown?.step ?? 0) ? 'step' : undefined}
-                            data-id={`step/${step.id}`}
-                            onClick={() => jump(i)}
-                          >
-                            <b>{first}</b>
-                            <small>{clockOf(begins)}</small>
-                            <small>{t(`kind.${step.kind}`)}</small>
-                            <span className="cut">
-                              <LessonText text={step.text} vars={{}} language={language} />
-                            </span>
-                          </button>
-                        </li>
-                      ),
-                  )}
-                </ol>
-              </section>
-            ))}
-          </div>
-          <Dialog.Close className="btn">{t('close')}</Dialog.Close>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog
+      className="chapter-list"
+      title={t('chapters')}
+      onClose={onClose}
+      onKeyDown={moveFocus}
+      onOpenAutoFocus={focusCurrent}
+    >
+      <div>
+        {[...chapters.entries()].map(([c, { title }]) => (
+          <section key={c}>
+            <h3>
+              <LessonText text={title} language={language} />
+            </h3>
+            <ol>
+              {open.outline.map(
+                ({ step, chapter, begins, first }, i) =>
+                  chapter === c && (
+                    <li key={step.id}>
+                      <Button
+                        look="row"
+                        aria-current={i === (open.shown?.step ?? 0) ? 'step' : undefined}
+                        data-id={`step/${step.id}`}
+                        onClick={() => jump(i)}
+                      >
+                        <b>{first}</b>
+                        <small>{clockOf(begins)}</small>
+                        <small>{t(`kind.${step.kind}`)}</small>
+                        <span className="cut">
+                          <LessonText text={step.text} vars={{}} language={language} />
+                        </span>
+                      </Button>
+                    </li>
+                  ),
+              )}
+            </ol>
+          </section>
+        ))}
+      </div>
+      <CloseButton className="dialog-corner" onClick={onClose} />
+    </Dialog>
   );
 }

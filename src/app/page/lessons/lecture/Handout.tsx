@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainTitle } from '../class/plainTitle.ts';
 import { LessonText } from '../LessonText.tsx';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { Deck } from './Deck.ts';
 import { SLIDE } from './Deck.ts';
 import './handout.css';
@@ -11,8 +12,6 @@ import type { Photo } from './photograph.tsx';
 import type { SlowCommand } from './Rehearsal.ts';
 import { Copy } from './SlideCopy.tsx';
 import { SlowNote } from './SlowNote.tsx';
-
-const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Paper is white, so the page is printed in the light theme. */
 function printLight(): () => void {
@@ -120,9 +119,9 @@ export function Handout({ lecture, outline }: Deck) {
   return (
     <main className="handout" data-id="handout" aria-busy={error === undefined}>
       <header>
-        <button type="button" className="btn bare" data-id="handout/close" onClick={closeHandout}>
-          <ArrowLeft {...ICON} /> {t('return')}
-        </button>
+        <Button look="bare" icon={ArrowLeft} data-id="handout/close" onClick={closeHandout}>
+          {t('return')}
+        </Button>
         <output className="grow">
           {error
             ? `${t('handout.failed')} ${error}`
@@ -130,15 +129,15 @@ export function Handout({ lecture, outline }: Deck) {
         </output>
         <SlowNote slow={slow} />
         <Choices {...{ lecture, choice, choose }} />
-        <button
-          type="button"
-          className="primary"
+        <Button
+          look="primary"
+          icon={Printer}
           data-id="handout/print"
           disabled={!isReady}
           onClick={() => window.print()}
         >
-          <Printer {...ICON} /> {t('handout.print')}
-        </button>
+          {t('handout.print')}
+        </Button>
       </header>
       <article>
         <h1>

@@ -3,6 +3,7 @@ import type { RefObject } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Elapsed } from '../../../base/kit/Elapsed.tsx';
 import { Mirror } from '../../../base/kit/Mirror.tsx';
 import { OwnNotes } from '../../../base/kit/OwnNotes.tsx';
@@ -92,16 +93,16 @@ export function LectureNotes({ open, view, blank, onBlank }: Props) {
         <StepNotes open={open} />
       </section>
       <footer>
-        <button type="button" className="btn" onClick={() => moveLecture(-1)}>
-          <StepBack {...ICON} /> {t('back')}
-        </button>
-        <button type="button" className="primary" onClick={() => moveLecture(1)}>
+        <Button icon={StepBack} onClick={() => moveLecture(-1)}>
+          {t('back')}
+        </Button>
+        <Button look="primary" onClick={() => moveLecture(1)}>
           {t('forward')} <StepForward {...ICON} />
-        </button>
+        </Button>
         <span className="grow" />
-        <button type="button" className="btn" onClick={onBlank}>
+        <Button onClick={onBlank}>
           {t('blank')} <kbd>B</kbd>
-        </button>
+        </Button>
       </footer>
     </main>
   );

@@ -1,5 +1,6 @@
 import { Presentation } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { useLectures } from './lectureList.ts';
 import { openLecture } from './lecturePlayer.ts';
 import { LectureTitle } from './LectureTitle.tsx';
@@ -16,16 +17,16 @@ export function LectureOffer() {
       {useLectures()
         .slice(0, OFFERED_MAX)
         .map((entry) => (
-          <button
+          <Button
             key={entry.name}
-            type="button"
-            className="primary"
+            look="primary"
+            size="large"
+            icon={Presentation}
             data-id={`lecture/${entry.name}`}
             onClick={() => openLecture(entry)}
           >
-            <Presentation size={20} aria-hidden />
             <LectureTitle entry={entry} />
-          </button>
+          </Button>
         ))}
     </span>
   );

@@ -11,6 +11,7 @@ import {
 } from 'lucide-react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
+import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { keyName } from '../../../base/kit/keyName.ts';
 import { LanguageMenu } from '../../../base/i18n/LanguageMenu.tsx';
 import { KEYS } from '../../../base/kit/keys.ts';
@@ -36,14 +37,9 @@ const shownSlide = (): HTMLElement | null =>
 function LeaveButton() {
   const { t } = useTranslation('lecture');
   return (
-    <button
-      type="button"
-      className="btn bare"
-      data-id="lecture/leave"
-      onClick={() => void leaveLecture()}
-    >
-      <X size={18} aria-hidden /> {t('leave')}
-    </button>
+    <Button look="bare" icon={X} data-id="lecture/leave" onClick={() => void leaveLecture()}>
+      {t('leave')}
+    </Button>
   );
 }
 
@@ -54,17 +50,14 @@ export function LectureTools({ toggles, number }: { toggles: LectureToggles; num
   return (
     <footer className="lecture-tools">
       {TOOLS.map(([id, Icon]) => (
-        <button
+        <IconButton
           key={id}
-          type="button"
-          className="btn bare"
-          aria-label={t(`lecture.${id}`)}
+          icon={Icon}
+          label={t(`lecture.${id}`)}
           title={`${t(`lecture.${id}`)} (${keyName(KEYS.lecture[id][0])})`}
           data-id={`lecture/${id}`}
           onClick={acts[id]}
-        >
-          <Icon size={18} aria-hidden />
-        </button>
+        />
       ))}
       <SavePictureButton of={shownSlide} name={`slide-${number}`} size={18} />
       <LanguageMenu short />
@@ -79,9 +72,9 @@ export function LiveBar() {
   const slot = useLiveSlot();
   const bar = (
     <aside className="lecture-live" aria-label={t('live')}>
-      <button type="button" className="primary" data-id="lecture/return" onClick={returnToScript}>
+      <Button look="primary" data-id="lecture/return" onClick={returnToScript}>
         {t('return')} <kbd>{keyName(KEYS.live.back[0])}</kbd>
-      </button>
+      </Button>
       <LeaveButton />
     </aside>
   );

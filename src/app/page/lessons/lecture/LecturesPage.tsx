@@ -5,6 +5,7 @@ import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.t
 import { editLesson } from '../editor/draft.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import { LessonText } from '../LessonText.tsx';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { LectureEntry } from './lectureList.ts';
 import { isOwn, replaceLecture, useLectures } from './lectureList.ts';
 import { lectureAddress, openHandout, openLecture } from './lecturePlayer.ts';
@@ -40,16 +41,16 @@ function Card({ entry }: { entry: LectureEntry }) {
         <span className="grow dim">
           {t('index.facts', { minutes, slides: lectureOutline(lecture).at(-1)!.last })}
         </span>
-        <button type="button" className="link" onClick={print}>
+        <Button look="link" onClick={print}>
           {t('index.handout')}
-        </button>
-        <button type="button" className="link" onClick={() => editLesson(source)}>
+        </Button>
+        <Button look="link" onClick={() => editLesson(source)}>
           {t('index.edit')}
-        </button>
+        </Button>
         {isOwn(entry) && (
-          <button type="button" className="link" onClick={() => replaceLecture(name)}>
+          <Button look="link" onClick={() => replaceLecture(name)}>
             {t('index.remove')}
-          </button>
+          </Button>
         )}
       </p>
     </li>
@@ -71,14 +72,9 @@ export function LecturesPage() {
         ))}
       </ul>
       <p>
-        <button
-          type="button"
-          className="btn"
-          data-id="lecture/write"
-          onClick={() => editLesson(EXAMPLE)}
-        >
-          <Pencil size={14} aria-hidden /> {t('index.write')}
-        </button>
+        <Button icon={Pencil} data-id="lecture/write" onClick={() => editLesson(EXAMPLE)}>
+          {t('index.write')}
+        </Button>
       </p>
     </>
   );

@@ -8,6 +8,7 @@ import type { Lesson } from '../../../../lessons/Lesson.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { foundOf, checkLabel } from '../conditionTexts.ts';
 import { LessonText } from '../LessonText.tsx';
+import '../../../base/kit/progressBar.css';
 
 const MARKS = { met: CircleCheck, unmet: CircleDashed, unknown: Circle };
 
@@ -67,7 +68,7 @@ export function Conditions({ lesson, status }: Props) {
       {task.for > 0 && (
         <label className="task-hold" data-id="lesson/hold">
           {t('holding', { seconds: task.for })}
-          <progress max={task.for} value={status.held ?? 0} />
+          <progress className="progress-bar" max={task.for} value={status.held ?? 0} />
         </label>
       )}
     </div>

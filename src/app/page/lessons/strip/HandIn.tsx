@@ -1,8 +1,8 @@
 import { Check, Download } from 'lucide-react';
-import { Dialog } from 'radix-ui';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import '../../../base/kit/dialog.css';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
 import '../../../base/kit/fields.css';
 import { exportProgress } from '../exportProgress.ts';
 import { setProgress, useProgress } from '../progress.ts';
@@ -15,22 +15,33 @@ export function HandIn() {
   const [open, setOpen] = useState(false);
   const [isSaved, setSaved] = useState(false);
   const Icon = isSaved ? Check : Download;
+  const opener = useRef<HTMLButtonElement>(null);
+  const onClose = (): void => setOpen(false);
   const save = (): void => {
     exportProgress();
     setSaved(true);
-    setOpen(false);
+    onClose();
   };
   return (
-    <Dialog.Root open={open} onOpenChange={setOpen}>
-      <Dialog.Trigger className="btn bare" data-id="lesson/hand-in">
-        <Icon size={14} aria-hidden />
+    <>
+      <Button
+        look="bare"
+        icon={Icon}
+        ref={opener}
+        aria-haspopup="dialog"
+        onClick={() => setOpen(true)}
+        data-id="lesson/hand-in"
+      >
         {t(isSaved ? 'handIn.saved' : 'handIn')}
-      </Dialog.Trigger>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog hand-in fields">
-          <Dialog.Title>{t('handIn.title')}</Dialog.Title>
-          <Dialog.Description>{t('handIn.about')}</Dialog.Description>
+      </Button>
+      {open && (
+        <Dialog
+          className="hand-in fields"
+          title={t('handIn.title')}
+          about={t('handIn.about')}
+          onClose={onClose}
+          onCloseAutoFocus={() => opener.current?.focus()}
+        >
           <form
             onSubmit={(e) => {
               e.preventDefault();
@@ -46,13 +57,13 @@ export function HandIn() {
                 onChange={(e) => setProgress({ name: e.target.value })}
               />
             </label>
-            <Dialog.Close className="btn">{t('close')}</Dialog.Close>
-            <button type="submit" className="primary">
+            <Button onClick={onClose}>{t('close')}</Button>
+            <Button look="primary" type="submit">
               {t('handIn.save')}
-            </button>
+            </Button>
           </form>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+        </Dialog>
+      )}
+    </>
   );
 }

@@ -8,6 +8,7 @@ import { editLesson } from '../editor/draft.ts';
 import { finishExam, openExamTask } from '../exam.ts';
 import { fastForward, nextTask, openLesson, resetTask, solveTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 
 type Action = readonly [id: string, run: () => unknown];
 
@@ -46,9 +47,8 @@ export function MainButton({ entry, status, hint }: Props) {
   const busy = (id === 'help' && solving) || (id === 'forward' && forwarding);
   const primary = status.phase === 'done' || status.phase === 'stuck';
   return (
-    <button
-      type="button"
-      className={primary ? 'btn primary' : 'btn'}
+    <Button
+      look={primary ? 'primary' : 'outlined'}
       data-id={`lesson/${id}`}
       aria-disabled={busy}
       onClick={(e) => {
@@ -58,6 +58,6 @@ export function MainButton({ entry, status, hint }: Props) {
     >
       {id === 'hint' && <Lightbulb size={14} aria-hidden />}
       {hint?.label ?? t(`do.${id}`)}
-    </button>
+    </Button>
   );
 }

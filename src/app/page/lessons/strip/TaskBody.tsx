@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Text } from '../../../../lessons/Lesson.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
@@ -58,15 +59,9 @@ function RevealButton({ index }: { index: number }) {
   const { t } = useTranslation('lessons');
   if (!useCausesHidden()) return null;
   return (
-    <button
-      type="button"
-      className="btn bare"
-      data-id="lesson/causes"
-      onClick={() => revealCauses(index)}
-    >
-      <Eye size={14} aria-hidden />
+    <Button look="bare" icon={Eye} data-id="lesson/causes" onClick={() => revealCauses(index)}>
       {t('causes.show')}
-    </button>
+    </Button>
   );
 }
 
@@ -75,12 +70,11 @@ function SolveButton({ isWorded }: { isWorded: boolean }) {
   const { t } = useTranslation('lessons');
   const solving = usePlayer((p) => p.solving);
   return (
-    <button
-      type="button"
-      className="btn bare"
+    <Button
+      look="bare"
+      icon={WandSparkles}
+      label={t('do.help')}
       data-id="lesson/help"
-      aria-label={t('do.help')}
-      title={t('do.help')}
       disabled={solving}
       onClick={({ currentTarget: button }) => {
         if (button === document.activeElement)
@@ -88,9 +82,8 @@ function SolveButton({ isWorded }: { isWorded: boolean }) {
         void solveTask();
       }}
     >
-      <WandSparkles size={14} aria-hidden />
       {isWorded && t('do.help')}
-    </button>
+    </Button>
   );
 }
 
@@ -150,24 +143,23 @@ export function TaskBody({ entry, status }: Props) {
       </div>
       <div className="task-actions">
         {hint && !isHintMain && (
-          <button type="button" className="btn bare" data-id="lesson/hint" onClick={reveal}>
+          <Button look="bare" data-id="lesson/hint" onClick={reveal}>
             {hint.label}
-          </button>
+          </Button>
         )}
         {isHintMain && <SolveButton isWorded={!hasHint} />}
         {!exam && <RevealButton index={index} />}
         {done && !exam && !lesson.tasks[index + 1] && entry.course !== DRAFT && <HandIn />}
         {mayWait && (exam ? !done : status.phase === 'open') && (
-          <button
-            type="button"
-            className="btn bare"
+          <Button
+            look="bare"
             data-id="lesson/forward"
             title={t('forward.about')}
             disabled={forwarding}
             onClick={() => void fastForward()}
           >
             {t('do.forward')}
-          </button>
+          </Button>
         )}
         <MainButton entry={entry} status={status} hint={isHintMain ? hint : undefined} />
       </div>

@@ -29,7 +29,7 @@ export function TaskCommand({ text, use }: { text: string; use: 'run' | 'copy' }
       ) : (
         <Code text={text} />
       )}
-      <CopyButton text={text} dataId="lesson/copy">
+      <CopyButton text={text} className="unstyled" dataId="lesson/copy">
         {(copied) =>
           copied ? (
             <Check size={13} aria-label={t('command.copied')} />

@@ -1,5 +1,6 @@
-import { Check, Ellipsis, X } from 'lucide-react';
+import { Check, Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { CloseButton } from '../../../base/kit/Button.tsx';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
@@ -63,16 +64,7 @@ function StripMenu({ entry }: { entry: Entry }) {
         <Ellipsis size={16} aria-hidden />
       </LazyMenu>
       {!inExam && (
-        <button
-          type="button"
-          className="btn bare"
-          data-id="lesson/leave"
-          aria-label={t('leave')}
-          title={t('leave')}
-          onClick={() => void leaveLesson()}
-        >
-          <X size={16} aria-hidden />
-        </button>
+        <CloseButton label={t('leave')} data-id="lesson/leave" onClick={() => void leaveLesson()} />
       )}
     </div>
   );

@@ -2,6 +2,7 @@ import { Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Conversion } from '../../../../compose/Conversion.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { keyIn } from '../../../base/kit/keys.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
@@ -111,8 +112,7 @@ function Comparison({ file, conversion, earlier }: Props) {
       <div className="compare-foot">
         <Summary conversion={conversion} followed={followed} />
         <span className="compare-hint">{t('notYet')}</span>
-        <button
-          type="button"
+        <Button
           className="apply-button due"
           data-id="button/apply"
           title="Ctrl+Enter"
@@ -121,7 +121,7 @@ function Comparison({ file, conversion, earlier }: Props) {
         >
           <Play size={14} fill="currentColor" aria-hidden />
           {t('editor:apply')}
-        </button>
+        </Button>
       </div>
     </section>
   );

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { josa } from '../../../../protocol/josa.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { activeFile, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
 import './compose.css';
@@ -26,9 +27,9 @@ export function ConvertRow() {
       <div aria-live="polite">
         {mistake ? (
           <p className="compose-mistake" data-id="compose/mistake">
-            <button type="button" className="link" onClick={() => revealLine(mistake.line)}>
+            <Button look="link" onClick={() => revealLine(mistake.line)}>
               {t('line', { line: mistake.line })}
-            </button>{' '}
+            </Button>{' '}
             <RichText text={josa(worded(mistake.says))} />
           </p>
         ) : (
@@ -37,18 +38,17 @@ export function ConvertRow() {
           </p>
         )}
       </div>
-      <button
-        ref={button}
-        type="button"
+      <Button
+        icon={ArrowRight}
         className="apply-button due"
+        ref={button}
         data-id="button/convert"
         title="Ctrl+Enter"
         aria-keyshortcuts="Control+Enter Meta+Enter"
         onClick={convertActive}
       >
-        <ArrowRight size={16} aria-hidden />
         {t('convert')}
-      </button>
+      </Button>
     </div>
   );
 }

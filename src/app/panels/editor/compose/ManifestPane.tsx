@@ -8,7 +8,6 @@ import {
   KeyRound,
   Pencil,
   Split,
-  X,
 } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -20,6 +19,7 @@ import type {
 } from '../../../../compose/Conversion.ts';
 import { josa } from '../../../../protocol/josa.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { download } from '../../../base/kit/download.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
@@ -117,39 +117,24 @@ export function ManifestPane({
       <header>
         <h2>{name}</h2>
         <span className="compare-count">{t('objects', { count: objects.length })}</span>
-        <button
-          type="button"
-          className="btn bare"
-          aria-label={t('edit')}
-          onClick={() => editManifests()}
-        >
-          <Pencil size={16} strokeWidth={1.75} aria-hidden />
+        <Button look="bare" icon={Pencil} aria-label={t('edit')} onClick={() => editManifests()}>
           <span>{t('edit')}</span>
-        </button>
-        <button
-          type="button"
-          className="btn bare"
+        </Button>
+        <Button
+          look="bare"
+          icon={Download}
           aria-label={t('download')}
           onClick={() => download(name, manifests)}
         >
-          <Download size={16} strokeWidth={1.75} aria-hidden />
           <span>{t('download')}</span>
-        </button>
-        <button
-          type="button"
-          className="btn bare"
-          aria-label={t('close')}
-          title={t('close')}
-          onClick={stopComparing}
-        >
-          <X size={16} strokeWidth={1.75} aria-hidden />
-        </button>
+        </Button>
+        <CloseButton label={t('close')} onClick={stopComparing} />
       </header>
       <div className="compare-scroll">
         {services.map((service, i) => (
           <div key={service.name} className="compare-service">
-            <button
-              type="button"
+            <Button
+              look="row"
               className="compare-fold"
               aria-label={t('follow', { name: service.name })}
               aria-expanded={i === followed}
@@ -164,7 +149,7 @@ export function ManifestPane({
                   .join(', ')}
               </span>
               <small>{spanOf(service)}</small>
-            </button>
+            </Button>
             {i === followed && (
               <div className="compare-objects">
                 {madeBy(service).map((object, tie) => (

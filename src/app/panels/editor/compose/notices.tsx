@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { editVariables, forgetEdits } from './converting.ts';
 import type { Earlier } from './earlierEdits.ts';
@@ -12,9 +13,7 @@ export function Unset({ file, names }: { file: EditorFile; names: readonly strin
       <span>
         <b>{t('unset', { count: names.length })}</b> <code>{names.join(', ')}</code>
       </span>
-      <button type="button" className="btn" onClick={() => editVariables(file, names)}>
-        {t('setInEnv')}
-      </button>
+      <Button onClick={() => editVariables(file, names)}>{t('setInEnv')}</Button>
     </p>
   );
 }
@@ -30,9 +29,7 @@ export function Edits({ earlier: { file, kept, lost, stays } }: { earlier: Earli
           <span>
             <b>{t('kept', { name })}</b> <code>{kept.join(', ')}</code>
           </span>
-          <button type="button" className="btn" onClick={forgetEdits}>
-            {t('withoutEdits')}
-          </button>
+          <Button onClick={forgetEdits}>{t('withoutEdits')}</Button>
         </p>
       )}
       {stays && (

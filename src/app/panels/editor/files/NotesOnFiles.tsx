@@ -1,10 +1,11 @@
-import { Play, Undo2, X } from 'lucide-react';
+import { Play, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
 import { applyAllFiles } from '../applying.ts';
 import { tally } from '../tally.ts';
 import { Refusal } from '../Verdicts.tsx';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import './files.css';
 import type { AppliedAll, Opened, Refused, Zipped } from './filesNotes.ts';
 import { setFilesNotes, useFilesNotes } from './filesNotes.ts';
@@ -32,15 +33,11 @@ function Note({ about, isBad = false, children }: NoteProps) {
       data-id={`files/${about}`}
     >
       <div>{children}</div>
-      <button
-        type="button"
-        className="btn bare"
-        aria-label={t('close')}
-        title={t('close')}
+      <CloseButton
+        size="small"
+        label={t('close')}
         onClick={() => setFilesNotes({ [about]: undefined })}
-      >
-        <X size={14} aria-hidden />
-      </button>
+      />
     </div>
   );
 }
@@ -56,9 +53,9 @@ function RefusedNote({ refused }: { refused: readonly Refused[] }) {
             {open && (
               <>
                 {' '}
-                <button type="button" className="link" onClick={open}>
+                <Button look="link" onClick={open}>
                   {t('open')}
-                </button>
+                </Button>
               </>
             )}
           </li>
@@ -80,21 +77,15 @@ function OpenedNote({ count, canApply, replaced, backups, undo }: Opened) {
       {(canApply || undo) && (
         <div className="files-actions">
           {canApply && (
-            <button
-              type="button"
-              className="primary"
-              data-id="button/apply-all"
-              onClick={() => void applyAllFiles()}
-            >
+            <Button look="primary" data-id="button/apply-all" onClick={() => void applyAllFiles()}>
               <Play size={12} fill="currentColor" aria-hidden />
               {t('menu.apply-all', { ns: 'editor' })}
-            </button>
+            </Button>
           )}
           {undo && (
-            <button type="button" data-id="button/undo-open" onClick={undo}>
-              <Undo2 size={14} aria-hidden />
+            <Button icon={Undo2} data-id="button/undo-open" onClick={undo}>
               {t('undo')}
-            </button>
+            </Button>
           )}
         </div>
       )}

@@ -5,6 +5,7 @@ import { shortImageName } from '../../../../engine/api/core/pod/ownCode.ts';
 import { isValidStandIn } from '../../../../engine/api/core/pod/standIn.ts';
 import type { ImageNote } from '../../../../protocol/imageAnswers.ts';
 import { literals } from '../../../../protocol/markup.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { StandInForm } from '../../../base/kit/StandInForm.tsx';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
@@ -47,14 +48,14 @@ function Hint({ file, at, note }: { file: EditorFile; at: number; note: Note }) 
     <li className="editor-note">
       <Lightbulb size={16} aria-hidden />
       <div className="image-hint">
-        <button type="button" className="link" onClick={() => revealLine(line)}>
+        <Button look="link" onClick={() => revealLine(line)}>
           {t('line', { ns: 'editor', line })}
-        </button>{' '}
+        </Button>{' '}
         <RichText text={t(`note.${kind}`, literals({ image, meant, program }))} />{' '}
         {corrected && !isOffered && (
-          <button type="button" className="fix" onClick={correct}>
+          <Button size="multiline" className="fix" onClick={correct}>
             {t('correct', { meant: corrected })}
-          </button>
+          </Button>
         )}
         {STAND_INS.has(kind) && (
           <StandInForm

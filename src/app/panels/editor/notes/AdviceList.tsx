@@ -1,6 +1,7 @@
 import { Lightbulb } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
@@ -31,19 +32,20 @@ function Note({ file, advice }: { file: EditorFile; advice: Advice }) {
       {loops ? <Mark name="crashloop" /> : <Lightbulb size={16} aria-hidden />}
       <div>
         {loops && <b>{t('loops', { name: about })} </b>}
-        <button type="button" className="link" onClick={() => revealLine(line)}>
+        <Button look="link" onClick={() => revealLine(line)}>
           {t('line', { line })}
-        </button>{' '}
+        </Button>{' '}
         {t(`advice.${code}`, params)}{' '}
         {fixed !== undefined && (
-          <button
-            type="button"
-            className={loops ? 'fix primary' : 'fix'}
+          <Button
+            look={loops ? 'primary' : 'outlined'}
+            size="multiline"
+            className="fix"
             data-id={`fix/${code}`}
             onClick={() => fix(fixed)}
           >
             {t(`fix.${code}`, params)}
-          </button>
+          </Button>
         )}
       </div>
     </li>

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Explained } from '../../../base/kit/Explained.tsx';
 import { revealLine } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
@@ -75,9 +76,9 @@ export function DocumentPreview({ diff, ahead, outcome, open: first, onClose }: 
           <div className="diff-body">
             {message !== '' && (
               <p className="fail mono">
-                <button type="button" className="link" onClick={toLine}>
+                <Button look="link" onClick={toLine}>
                   {t('line', { line })}
-                </button>{' '}
+                </Button>{' '}
                 <Explained message={message} />
               </p>
             )}
@@ -88,9 +89,9 @@ export function DocumentPreview({ diff, ahead, outcome, open: first, onClose }: 
             ))}
             {foresees && ahead && <PodsAhead ahead={ahead} />}
             {foresees && pod && (
-              <button type="button" className="link" data-id="button/where" onClick={where}>
+              <Button look="link" data-id="button/where" onClick={where}>
                 {t('where')}
-              </button>
+              </Button>
             )}
             <Changes diff={diff} />
           </div>

@@ -31,7 +31,7 @@ export function PodsAhead({ ahead }: { ahead: ObjectOutlook }) {
   return (
     <>
       {pods.length > 0 && (
-        <table className="pods-ahead" aria-label={t('pods')}>
+        <table className="ruled pods-ahead" aria-label={t('pods')}>
           <tbody>
             {pods.map((p) => (
               <PodAhead key={p.key} pod={p} />

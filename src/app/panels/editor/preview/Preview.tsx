@@ -1,8 +1,8 @@
-import { Dialog } from 'radix-ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import '../../../base/kit/dialog.css';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { DocumentPreview } from './DocumentPreview.tsx';
@@ -73,50 +73,41 @@ export function Preview({ text, onApply, onClose }: Props) {
     onApply();
   };
   return (
-    <Dialog.Root open onOpenChange={(o) => !o && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog preview" aria-describedby="preview-about">
-          <Dialog.Title>{t('title')}</Dialog.Title>
-          <p id="preview-about" className="dim">
-            {t('about', { seconds: AHEAD_S })}
-          </p>
-          <Progress seen={seen} onStop={stop} />
-          <Summary seen={seen} />
-          <Reach seen={seen} />
-          {troubled > 0 && rows.length >= FILTER_MIN && (
-            <label className="preview-only">
-              <input type="checkbox" checked={only} onChange={() => setOnly(!only)} />
-              {t('only', { count: troubled })}
-            </label>
-          )}
-          <ul className="preview-body" aria-label={t('documents')}>
-            {rows.map(
-              (r, i) =>
-                (r.look || !only) && (
-                  <DocumentPreview
-                    key={i}
-                    {...r}
-                    open={phase !== 'applying' && diffs.length <= OPEN_MAX}
-                    onClose={onClose}
-                  />
-                ),
-            )}
-          </ul>
-          {diffs.length === 0 && phase === 'done' && <p className="dim">{t('empty')}</p>}
-          <div className="preview-tools">
-            <Dialog.Close>{t('close')}</Dialog.Close>
-            <button
-              type="button"
-              className="primary"
-              data-id="button/apply-previewed"
-              onClick={apply}
-            >
-              {t('apply')}
-            </button>
-          </div>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog
+      className="preview"
+      title={t('title')}
+      about={t('about', { seconds: AHEAD_S })}
+      onClose={onClose}
+    >
+      <Progress seen={seen} onStop={stop} />
+      <Summary seen={seen} />
+      <Reach seen={seen} />
+      {troubled > 0 && rows.length >= FILTER_MIN && (
+        <label className="preview-only">
+          <input type="checkbox" checked={only} onChange={() => setOnly(!only)} />
+          {t('only', { count: troubled })}
+        </label>
+      )}
+      <ul className="preview-body" aria-label={t('documents')}>
+        {rows.map(
+          (r, i) =>
+            (r.look || !only) && (
+              <DocumentPreview
+                key={i}
+                {...r}
+                open={phase !== 'applying' && diffs.length <= OPEN_MAX}
+                onClose={onClose}
+              />
+            ),
+        )}
+      </ul>
+      {diffs.length === 0 && phase === 'done' && <p className="dim">{t('empty')}</p>}
+      <footer>
+        <Button onClick={onClose}>{t('close')}</Button>
+        <Button look="primary" data-id="button/apply-previewed" onClick={apply}>
+          {t('apply')}
+        </Button>
+      </footer>
+    </Dialog>
   );
 }

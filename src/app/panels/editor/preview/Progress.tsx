@@ -1,6 +1,8 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { LookAhead } from './lookAhead.ts';
 import { AHEAD_S } from './lookAhead.ts';
+import '../../../base/kit/progressBar.css';
 
 /** Renders the preview's progress, or the reason why it ended early. */
 export function Progress({ seen, onStop }: { seen: LookAhead; onStop: () => void }) {
@@ -25,15 +27,16 @@ export function Progress({ seen, onStop }: { seen: LookAhead; onStop: () => void
   return (
     <div className="preview-progress">
       <progress
+        className="progress-bar"
         aria-label={t('progress')}
         {...(applying ? {} : { value: seconds, max: AHEAD_S })}
       />
       <span>
         {applying ? t('applying', { count: diffs.length }) : t('running', { seconds, of: AHEAD_S })}
       </span>
-      <button type="button" className="link" onClick={onStop}>
+      <Button look="link" onClick={onStop}>
         {t('stop')}
-      </button>
+      </Button>
     </div>
   );
 }

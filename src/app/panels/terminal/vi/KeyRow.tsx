@@ -2,6 +2,7 @@ import type { Ref } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { EditedFile } from '../../../../terminal/EditedFile.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Switch } from '../../../base/kit/Switch.tsx';
 import { useInExam } from '../../../base/stores/lessonStore.ts';
 import type { ViEditor } from './ViEditor.ts';
@@ -45,16 +46,16 @@ export function KeyRow({ editor, file, ref, onSave, onVimKeys }: Props) {
       <Switch isOn={hasVimKeys} onClick={thenType(() => onVimKeys(!hasVimKeys))}>
         {t('vimKeys')}
       </Switch>
-      <button
-        type="button"
-        className="vi-save primary"
+      <Button
+        look="primary"
+        className="vi-save"
         data-id="vi/save"
         aria-keyshortcuts="Control+S Meta+S"
         onClick={thenType(onSave)}
       >
         {t(isReadOnClose ? 'save.send' : node ? 'save.node' : 'save', { node })}
         <kbd aria-hidden>Ctrl S</kbd>
-      </button>
+      </Button>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { Square, Waves } from 'lucide-react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { stopLoad } from '../../../base/session/actions.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -42,16 +43,16 @@ export function LoadButton({ address }: { readonly address: string }) {
   }, [repeated]);
   const Icon = runs ? Square : Waves;
   return (
-    <button
-      type="button"
-      className="btn load-button"
+    <Button
+      size="small"
+      icon={Icon}
+      className="load-button"
       data-id="browser/load"
       data-runs={runs || undefined}
       title={runs ? t('stopHint') : t('loadHint', { rate: PER_SECOND })}
       onClick={() => (runs ? stopLoad() : void startLoad(address))}
     >
-      <Icon className="ic" size={14} strokeWidth={1.75} aria-hidden="true" />
       {t(runs ? 'stop' : 'load')}
-    </button>
+    </Button>
   );
 }

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { InsideContainer, InsideProbe, PodInside } from '../../../../protocol/podInside.ts';
 import { lookOf } from '../../../base/draw/things.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { wholeSeconds } from '../../../base/kit/clock.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { killContainer } from '../../../base/session/actions.ts';
@@ -90,32 +91,29 @@ function Buttons({ pod, container: c }: Props) {
   const { t } = useTranslation('pod');
   const { logs, shell } = usePodCommands(pod, pod.containers.length > 1 ? c.name : undefined);
   const runs = (id: string, line: string) => ({
-    className: 'btn',
     'data-id': `container/${id}`,
     title: line,
     onClick: () => typeInTerminal(line),
   });
   return (
     <div className="inside-buttons">
-      <button type="button" {...runs('logs', logs)} disabled={!c.hasRun}>
-        <ScrollText size={14} aria-hidden />
+      <Button size="small" icon={ScrollText} {...runs('logs', logs)} disabled={!c.hasRun}>
         {t('logs')}
-      </button>
+      </Button>
       {c.running && (
         <>
-          <button type="button" {...runs('shell', shell)}>
-            <SquareTerminal size={14} aria-hidden />
+          <Button size="small" icon={SquareTerminal} {...runs('shell', shell)}>
             {t('shell')}
-          </button>
-          <button
-            type="button"
-            className="btn bare"
+          </Button>
+          <Button
+            look="bare"
+            size="small"
             data-id="container/kill"
             title={t('kill.about')}
             onClick={() => killContainer(pod.namespace, pod.name, c.name)}
           >
             {t('kill')}
-          </button>
+          </Button>
         </>
       )}
     </div>

@@ -2,6 +2,7 @@ import { Split } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../../protocol/application.ts';
 import type { PodInside } from '../../../../protocol/podInside.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 
@@ -41,11 +42,10 @@ export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }
             <span className="inside-wire">
               <span className="mono">{ports.join(', ')}</span>
             </span>
-            <button
-              type="button"
+            <Button
+              look="plain"
+              label={t(`plug.${state}`, { name, ports: ports.join(', ') })}
               data-id={key}
-              aria-label={t(`plug.${state}`, { name, ports: ports.join(', ') })}
-              title={t(`plug.${state}`, { name, ports: ports.join(', ') })}
               onClick={() => selectWhenThere(key)}
             >
               <span className="inside-disc">
@@ -53,7 +53,7 @@ export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }
               </span>
               <b>{name}</b>
               <span className="dim">Service</span>
-            </button>
+            </Button>
           </li>
         );
       })}

@@ -1,7 +1,8 @@
-import { PanelRight, Trash2, X } from 'lucide-react';
+import { PanelRight, Trash2 } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { PodInside } from '../../../../protocol/podInside.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
+import { Button, CloseButton, IconButton } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
@@ -30,29 +31,21 @@ export function PodHead({ pod, letter }: { pod: PodInside; letter: string }) {
         <Mark name={podMark(pod)} />
         {status === 'Running' ? t('ready', { ready, wanted }) : status}
       </p>
-      <button
-        type="button"
-        className="btn"
+      <Button
+        icon={Trash2}
         data-id="inside/delete"
         disabled={pod.class === 'leaving'}
         onClick={() => deletePod(pod.namespace, pod.name)}
       >
-        <Trash2 size={14} aria-hidden />
         {t('delete')}
-      </button>
-      <button
-        type="button"
-        className="btn bare"
+      </Button>
+      <IconButton
+        icon={PanelRight}
+        label={t('inspect')}
         data-id="inside/inspect"
-        aria-label={t('inspect')}
-        title={t('inspect')}
         onClick={() => selectWhenThere(keyOfRow('Pod', pod))}
-      >
-        <PanelRight size={16} aria-hidden />
-      </button>
-      <button type="button" className="btn bare" aria-label={t('close')} onClick={leavePod}>
-        <X size={16} aria-hidden />
-      </button>
+      />
+      <CloseButton label={t('close')} onClick={leavePod} />
     </header>
   );
 }

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { PodInside as Inside } from '../../../../protocol/podInside.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
@@ -40,14 +41,9 @@ function Successor({ workload, of, follows }: { workload: string; of: string; fo
   }, [follows, key]);
   if (!next) return null;
   return (
-    <button
-      type="button"
-      className="btn"
-      data-id="inside/successor"
-      onClick={() => openPod(next.key)}
-    >
+    <Button data-id="inside/successor" onClick={() => openPod(next.key)}>
       {t('successor', { name: next.name })}
-    </button>
+    </Button>
   );
 }
 
@@ -56,18 +52,17 @@ function Crumbs({ pod, workload }: { pod: string; workload: string }) {
   const name = nameInKey(pod);
   const owner = workload === pod ? '' : nameInKey(workload);
   return (
-    <button
-      type="button"
-      className="btn inside-crumbs"
+    <Button
+      icon={ArrowLeft}
+      className="inside-crumbs"
       data-id="inside/back"
       title={t('back')}
       onClick={leavePod}
     >
-      <ArrowLeft size={16} className="ic" aria-hidden />
       <span className="sr">{t('back')}</span>
       <span className="cut">{[parseKey(pod).namespace, owner].filter(Boolean).join(' / ')} /</span>
       <b className="cut">{(owner && podNameEnd(name, owner)) || name}</b>
-    </button>
+    </Button>
   );
 }
 

@@ -3,6 +3,7 @@ import { Check, Database, FileText, Folder, HardDrive, KeyRound, X } from 'lucid
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { InsideVolume } from '../../../../protocol/podInside.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { Files } from './Files.tsx';
 
@@ -54,9 +55,9 @@ export function VolumeBox({ volume, place, named }: Props) {
       <Icon size={20} strokeWidth={1.5} className="ic" aria-hidden />
       <div className="inside-volume-name">
         {object !== '' && !missing ? (
-          <button type="button" onClick={() => selectWhenThere(object)}>
+          <Button look="plain" onClick={() => selectWhenThere(object)}>
             {source}
-          </button>
+          </Button>
         ) : (
           <b>{source}</b>
         )}

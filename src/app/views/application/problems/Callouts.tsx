@@ -1,10 +1,10 @@
-import { X } from 'lucide-react';
 import { use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { rowKey } from '../../../../protocol/gateways.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { rectStyle, type Rect } from '../../../base/kit/geometry.ts';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
@@ -88,17 +88,16 @@ function Octagon({ item, before }: { item: Anchored; before: number }) {
   const anchor = item.anchors[0]!;
   const name = `${t('numbered', { n })} ${plainText(useWorded()(problem.says))}`;
   return (
-    <button
-      type="button"
+    <Button
+      look="disc"
+      label={name}
       className="problem-octagon"
       style={{ left: anchor.x + anchor.w - 6 - before * OCTAGON_STEP, top: anchor.y }}
       data-id={`problem/${n}`}
-      aria-label={name}
-      title={name}
       onClick={() => goToProblem(problem)}
     >
       <ProblemNumber n={n} tone={problem.tone} />
-    </button>
+    </Button>
   );
 }
 
@@ -192,14 +191,7 @@ export function Callouts({ places, height }: CalloutsProps) {
           >
             <ProblemText problem={problem} onTake={leaveProblem} />
             {spot?.covers && (
-              <button
-                type="button"
-                className="problem-close"
-                aria-label={t('close')}
-                onClick={leaveProblem}
-              >
-                <X size={14} aria-hidden />
-              </button>
+              <CloseButton look="disc" className="problem-close" onClick={leaveProblem} />
             )}
           </div>
         );

@@ -35,7 +35,7 @@ export function FileProblems() {
   const own = underlines.map((u) => problems[u.n - 1]!);
   if (own.length === 0) return null;
   return (
-    <ProblemList problems={own} className="problem-tally" dataId="editor/problems">
+    <ProblemList problems={own} className="unstyled problem-tally" dataId="editor/problems">
       <Mark name={own.some((p) => p.tone === 'red') ? 'error' : 'n-pressure'} />
       {t('count', { count: own.length })}
     </ProblemList>

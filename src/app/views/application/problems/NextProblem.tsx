@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { director } from '../../../base/stores/Director.ts';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { nextProblem, useCurrentProblem } from './currentProblem.ts';
@@ -22,13 +23,8 @@ export function NextProblem() {
     });
   }, [current, at, worded]);
   return (
-    <button
-      type="button"
-      className="btn problem-next"
-      data-id="button/next-problem"
-      onClick={nextProblem}
-    >
+    <Button className="problem-next" data-id="button/next-problem" onClick={nextProblem}>
       {t('next')}
-    </button>
+    </Button>
   );
 }

@@ -2,6 +2,7 @@ import { ChevronDown, Search } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { can } from '../../../base/stores/realStore.ts';
 import { useApplying } from '../../../panels/editor/applying.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import {
   requestExamination,
@@ -16,18 +17,17 @@ function ExamineButton({ isBusy }: { isBusy: boolean }) {
   const { t } = useTranslation('problems');
   const text = t(isBusy ? 'examining' : 'examine');
   return (
-    <button
-      type="button"
-      className="btn problem-count"
+    <Button
+      icon={Search}
+      className="problem-count"
       data-id="problems/examine"
       title={t('examine.why')}
       aria-label={text}
       aria-disabled={isBusy}
       onClick={requestExamination}
     >
-      <Search size={14} aria-hidden />
       <span className="problem-words">{text}</span>
-    </button>
+    </Button>
   );
 }
 

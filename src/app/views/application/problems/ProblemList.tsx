@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/problems.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { problemKey } from '../../../base/stores/problemStore.ts';
 import { goToProblem } from './currentProblem.ts';
 import { ProblemText } from './ProblemText.tsx';
@@ -46,14 +47,9 @@ export function ProblemList({ problems, className, dataId, children }: Props) {
             {problems.slice(0, LISTED_MAX).map((problem) => (
               <li key={problemKey(problem)} className="problem">
                 <ProblemText problem={problem} onTake={() => setOpen(false)}>
-                  <button
-                    type="button"
-                    className="link"
-                    title={t('show')}
-                    onClick={() => goTo(problem)}
-                  >
+                  <Button look="link" title={t('show')} onClick={() => goTo(problem)}>
                     {problem.component ? problem.at : problem.object.replace('/', ' ')}
-                  </button>
+                  </Button>
                 </ProblemText>
               </li>
             ))}

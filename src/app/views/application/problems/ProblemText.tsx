@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/problems.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -63,16 +64,16 @@ export function ProblemText({ problem, onTake, children }: Props) {
       {problem.component && <Quote {...problem.component} />}
       <div className="problem-buttons">
         {can('change') ? (
-          <button
-            type="button"
-            className="primary"
+          <Button
+            look="primary"
+            size="multiline"
             data-id={`remedy/${problem.id}`}
             aria-describedby={sentence}
             aria-disabled={busy}
             onClick={take}
           >
             <RichText text={worded(problem.button)} />
-          </button>
+          </Button>
         ) : (
           <RemedyCommand problem={problem} />
         )}

@@ -1,6 +1,7 @@
 import { Check, Copy } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/problems.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
 import { useReal } from '../../../base/stores/realStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
@@ -12,13 +13,13 @@ export function RemedyCommand({ problem }: { readonly problem: Finding }) {
   const command = useReal((s) => commandOf(problem, s!));
   return (
     <>
-      <button
-        type="button"
-        className="link problem-to-command"
+      <Button
+        look="link"
+        className="problem-to-command"
         onClick={() => selectWhenThere(problem.object)}
       >
         {t('command.show')}
-      </button>
+      </Button>
       <div className="problem-command" title={t('command')}>
         <code>
           {command

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ReachCase, ReachParty } from '../../../../protocol/reach.ts';
 import { createInFile, editInFile } from '../problems/fixInFile.ts';
 import { sendFrom } from '../request/sending.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { partyName } from './wording.ts';
 
 function writeRule({ remedy, egress, ingress }: ReachCase): void {
@@ -29,26 +30,25 @@ export function CellActions({ from, to, shown, onWrite }: Props) {
   return (
     <div className="reach-actions">
       {canTry && (
-        <button
-          type="button"
-          className="btn primary"
+        <Button
+          look="primary"
+          size="multiline"
+          icon={Send}
           onClick={() => void sendFrom(pod, `${address}:${port}`)}
         >
-          <Send size={14} className="ic" aria-hidden />
           {t('try', { name: partyName(t, from) })}
-        </button>
+        </Button>
       )}
       {shown.remedy && (
-        <button
-          type="button"
-          className="btn"
+        <Button
+          size="multiline"
           onClick={() => {
             onWrite();
             writeRule(shown);
           }}
         >
           {t('allow')}
-        </button>
+        </Button>
       )}
     </div>
   );

@@ -1,7 +1,8 @@
-import { ArrowRight, X } from 'lucide-react';
+import { ArrowRight } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ReachCase, ReachParty } from '../../../../protocol/reach.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { director } from '../../../base/stores/Director.ts';
 import { CellActions } from './CellActions.tsx';
@@ -80,18 +81,21 @@ export function CellPanel({ namespace, from, to, onClose }: Props) {
           <PartyName party={to} />
           {cases.length === 1 && to.ports.length > 0 && <code>{portsText(t, to.ports)}</code>}
         </h2>
-        <button type="button" className="btn bare" aria-label={t('close')} onClick={onClose}>
-          <X size={16} aria-hidden />
-        </button>
+        <CloseButton onClick={onClose} />
       </header>
       {cases.length > 1 && (
         <fieldset className="reach-cases" aria-label={t('case.choose')}>
           {[...cases.entries()].map(([i, each]) => (
-            <button key={i} type="button" aria-pressed={each === shown} onClick={() => choose(i)}>
+            <Button
+              key={i}
+              size="multiline"
+              aria-pressed={each === shown}
+              onClick={() => choose(i)}
+            >
               <PassageIcon passage={each.passage} />
               {caseText(t, each, cases)}
               <span className="sr">{t(`passage.${each.passage}`)}</span>
-            </button>
+            </Button>
           ))}
         </fieldset>
       )}

@@ -2,6 +2,7 @@ import type { CSSProperties, KeyboardEvent } from 'react';
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ReachCell, ReachMatrix, ReachParty } from '../../../../protocol/reach.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { PartyName } from './PartyName.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
 import type { CellKeys } from './reachStore.ts';
@@ -68,18 +69,17 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
         const label = t('cell', { from: partyName(t, from), to: partyName(t, to), result });
         return (
           <td key={to.key} aria-selected={p.chosen === to.key}>
-            <button
-              type="button"
+            <Button
+              look="plain"
+              label={label}
               className={`reach-cell ${cell.passage}`}
               tabIndex={p.stop === to.key ? 0 : -1}
-              aria-label={label}
-              title={label}
               onClick={() => showMatrix(namespace, keys)}
               onFocus={() => p.onFocus(keys)}
             >
               <PassageIcon passage={cell.passage} />
               <span>{cellText(t, cell)}</span>
-            </button>
+            </Button>
           </td>
         );
       })}

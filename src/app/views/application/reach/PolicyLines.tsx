@@ -3,7 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { editableText } from '../../../../kubectl/resources/editableText.ts';
 import type { ReachGate } from '../../../../protocol/reach.ts';
-import { lineParts } from '../../../base/kit/lineParts.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { YamlLine } from '../../../base/kit/YamlLine.tsx';
 import { fileWith, lightFields, showField } from '../../../panels/editor/showField.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
@@ -42,27 +43,23 @@ export function PolicyLines({ lines, decides }: Props) {
   }, [decides, lines]);
   if (!excerpt) return null;
   return (
-    <button
-      type="button"
+    <Button
+      look="row"
       className="reach-lines"
       title={t('showInEditor')}
       onClick={() => void showField(lines.policy, lines.lit.at(-1)!)}
     >
       <span className="sr">{t('showInEditor')}</span>
       {excerpt.map(({ number, text, lit }, i) => {
-        const { lead, key, rest, comment } = lineParts(text);
         const isAfterGap = i > 0 && excerpt[i - 1]!.number < number - 1;
         return (
           <span key={number} data-lit={lit} data-gap={isAfterGap} data-line={inFile && number}>
             <span>
-              {lead}
-              <b>{key}</b>
-              {rest}
-              {comment}
+              <YamlLine text={text} />
             </span>
           </span>
         );
       })}
-    </button>
+    </Button>
   );
 }

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import type { AppNamespace } from '../../../../protocol/application.ts';
 import type { ReachMatrix } from '../../../../protocol/reach.ts';
+import { Select } from '../../../base/kit/choices.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
@@ -100,11 +101,7 @@ export function Reach() {
         {own.length === 1 ? (
           <b>{name}</b>
         ) : (
-          <select value={name} onChange={(e) => choose(e.target.value)}>
-            {own.map((n) => (
-              <option key={n.name}>{n.name}</option>
-            ))}
-          </select>
+          <Select values={own.map((n) => n.name)} value={name} onChoose={choose} />
         )}
       </label>
       <NamespaceReach key={name} namespace={name} />

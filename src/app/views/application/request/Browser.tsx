@@ -3,6 +3,7 @@ import { useEffect, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Journey } from '../../../../protocol/journey.ts';
 import { kindAndName } from '../../../../protocol/keys.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -59,9 +60,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
           </option>
         ))}
       </datalist>
-      <button type="submit" data-id="visit/open" aria-label={t('open')} title={t('open')}>
-        <ArrowRight {...ICON} size={14} />
-      </button>
+      <Button look="disc" icon={ArrowRight} label={t('open')} type="submit" data-id="visit/open" />
     </form>
   );
 }
@@ -80,14 +79,9 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
           {t(`past.${past}`, { result: answer?.status ?? t(`result.${outcome}`) })}
         </p>
         {past === 'changed' && (
-          <button
-            type="button"
-            className="btn"
-            data-id="visit/again"
-            onClick={() => void visit(visited.address)}
-          >
+          <Button size="small" data-id="visit/again" onClick={() => void visit(visited.address)}>
             {t('again')}
-          </button>
+          </Button>
         )}
       </>
     );

@@ -1,8 +1,9 @@
-import { CircleX, X } from 'lucide-react';
+import { CircleX } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Journey, Loser } from '../../../../protocol/journey.ts';
 import { literals } from '../../../../protocol/markup.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
@@ -50,20 +51,13 @@ function Stops({ journey }: { journey: Journey }) {
         <h3 className="mono cut" title={`${sender} ${journey.host}${journey.path}`}>
           {sender} {targetOf(journey)}
         </h3>
-        <button
-          type="button"
-          aria-label={t('clear')}
-          title={t('clear')}
-          onClick={() => player.clear()}
-        >
-          <X size={14} strokeWidth={1.75} aria-hidden />
-        </button>
+        <CloseButton look="disc" label={t('clear')} onClick={() => player.clear()} />
       </header>
       <ol ref={list}>
         {[...journey.stops.entries()].map(([i, stop]) => (
           <li key={i} className={i > current ? 'later' : i === current ? 'now' : undefined}>
-            <button
-              type="button"
+            <Button
+              look="row"
               data-id={`stop/${i + 1}`}
               aria-current={i === current ? 'step' : undefined}
               onClick={() => player.goTo(i)}
@@ -73,7 +67,7 @@ function Stops({ journey }: { journey: Journey }) {
               <span>
                 {i <= current && <RichText text={t(`short.${stop.code}`, literals(stop.params))} />}
               </span>
-            </button>
+            </Button>
             {i === current && stop.losers?.[0] && <LoserList losers={stop.losers} />}
           </li>
         ))}

@@ -1,6 +1,7 @@
 import { Lock, LockOpen, ShieldAlert } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Journey, JourneyTls } from '../../../../protocol/journey.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -36,12 +37,12 @@ export function SecurityButton({ journey }: Pick<Props, 'journey'>) {
   if (!state) return null;
   const Icon = ICONS[state];
   return (
-    <button
-      type="button"
+    <Button
+      look="disc"
+      icon={Icon}
+      label={t(state)}
       className={`security-button ${state}`}
       data-id="browser/lock"
-      aria-label={t(state)}
-      title={t(state)}
       popoverTarget={DETAILS}
       onClick={({ currentTarget }) => {
         const { left, bottom } = currentTarget.getBoundingClientRect();
@@ -50,9 +51,7 @@ export function SecurityButton({ journey }: Pick<Props, 'journey'>) {
         style?.setProperty('--left', `${left / zoom}px`);
         style?.setProperty('--top', `${bottom / zoom}px`);
       }}
-    >
-      <Icon size={14} strokeWidth={2} aria-hidden />
-    </button>
+    />
   );
 }
 
@@ -87,10 +86,10 @@ function Decisions({ tls, address }: { readonly tls: JourneyTls; readonly addres
       {offered.map(
         (decision) =>
           decision && (
-            <button
+            <Button
               key={decision}
-              type="button"
-              className={decision === 'trust' ? 'btn' : 'btn bare'}
+              look={decision === 'trust' ? 'outlined' : 'bare'}
+              size="small"
               data-id={`certificate/${decision}`}
               onClick={({ currentTarget }) => {
                 // The button is about to go.
@@ -103,7 +102,7 @@ function Decisions({ tls, address }: { readonly tls: JourneyTls; readonly addres
               }}
             >
               {t(decision)}
-            </button>
+            </Button>
           ),
       )}
     </p>

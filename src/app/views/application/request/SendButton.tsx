@@ -1,6 +1,7 @@
 import { Send } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { kindAndName } from '../../../../protocol/keys.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { useApplication } from '../applicationStore.ts';
@@ -39,22 +40,26 @@ export function SendButton({ target }: { readonly target: string }) {
   };
   if (count > 1 || target.startsWith('Service/')) {
     return (
-      <LazyMenu name={name} dataId={`send/${target}`} className="request-send" entries={entries}>
+      <LazyMenu
+        name={name}
+        dataId={`send/${target}`}
+        className="unstyled disc-button request-send"
+        entries={entries}
+      >
         {PLANE}
       </LazyMenu>
     );
   }
   return (
-    <button
-      type="button"
+    <Button
+      look="disc"
+      label={name}
       className="request-send"
       data-id={`send/${target}`}
-      aria-label={name}
-      title={name}
       disabled={count === 0}
       onClick={() => void visit(outsideOf(target)[0] ?? '')}
     >
       {PLANE}
-    </button>
+    </Button>
   );
 }

@@ -1,7 +1,8 @@
-import { ChevronRight, SquareCheck, Undo2, X } from 'lucide-react';
+import { ChevronRight, SquareCheck, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../../protocol/rollout.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { setPaused } from '../../../base/session/actions.ts';
 import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -27,11 +28,11 @@ function ReplicaSets({ sets }: Pick<Rollout, 'sets'>) {
     <div className="rollout-sets">
       <h4>ReplicaSet</h4>
       {sets.map(({ key, hash, version, isNew, from, to }) => (
-        <button key={key} type="button" onClick={() => selectWhenThere(key)}>
+        <Button key={key} look="row" onClick={() => selectWhenThere(key)}>
           <Version name={version} isNew={isNew} />
           <code className="cut">{hash}</code>
           <b>{`${from} → ${to}`}</b>
-        </button>
+        </Button>
       ))}
     </div>
   );
@@ -47,27 +48,25 @@ function Buttons({ rollout: { key, paused, endedAt } }: { rollout: Rollout }) {
   return (
     <div className="rollout-buttons">
       {key.startsWith('Deployment/') && (paused || endedAt === 0) && (
-        <button
-          type="button"
-          className="btn"
+        <Button
+          size="small"
           data-id="button/pause-rollout"
           aria-label={t(`${toggle}.name`)}
           onClick={() => void setPaused(key, !paused)}
         >
           {t(toggle)}
-        </button>
+        </Button>
       )}
-      <button
-        type="button"
-        className="btn"
+      <Button
+        size="small"
+        icon={Undo2}
         data-id="button/roll-back"
         disabled={paused}
         title={paused ? t('resumeFirst') : undefined}
         onClick={() => void rollBack(key)}
       >
-        <Undo2 className="ic" size={14} aria-hidden="true" />
         {t('rollBack')}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -76,20 +75,19 @@ function Finished({ name, onUnfold }: { name: string; onUnfold: () => void }) {
   const { t } = useTranslation('rollout');
   return (
     <section className="rollout-finished" aria-label={t('name', { name })}>
-      <button
-        type="button"
+      <Button
+        icon={SquareCheck}
         data-id="button/unfold-rollout"
         aria-expanded={false}
         title={name}
         onClick={onUnfold}
       >
-        <SquareCheck className="ic" size={16} aria-hidden="true" />
         <b className="cut">
           {t('title')} {name}
         </b>
         <span className="dim grow">{t('done')}</span>
         <ChevronRight className="ic" size={14} aria-hidden="true" />
-      </button>
+      </Button>
     </section>
   );
 }
@@ -113,9 +111,7 @@ export function RolloutPanel() {
       <header>
         <h3>{t('title')}</h3>
         <span className="dim cut grow">{name}</span>
-        <button type="button" className="btn bare" aria-label={t('close')} onClick={close}>
-          <X size={14} aria-hidden="true" />
-        </button>
+        <CloseButton size="small" label={t('close')} onClick={close} />
       </header>
       <p className="rollout-versions">
         {r.from.map((version) => (

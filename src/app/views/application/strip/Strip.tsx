@@ -2,6 +2,7 @@ import { ChevronRight, Server } from 'lucide-react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -132,9 +133,9 @@ export function Strip({ width }: { width: number }) {
           <Mark name={healthMark(workersAreUp)} /> {workers}
         </span>
       )}
-      <button type="button" className="link" data-id="button/open-cluster" onClick={openCluster}>
+      <Button look="link" data-id="button/open-cluster" onClick={openCluster}>
         {t('openCluster')}
-      </button>
+      </Button>
     </section>
   );
 }

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { nodeMark, nodeStatus } from '../../../panels/canvas/nodeStatus.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { select } from '../../../base/stores/viewStore.ts';
@@ -47,12 +48,11 @@ export function StripWorker({ name, room, acting }: Props) {
   const state = node.powered ? nodeStatus(node) : t('poweredOff');
   const label = `${name}, ${state}, ${count}`;
   return (
-    <button
-      type="button"
+    <Button
+      look="plain"
+      label={label}
       className="strip-worker"
       data-id={`strip/${name}`}
-      aria-label={label}
-      title={label}
       onClick={() => select(`Node/${name}`)}
     >
       <Mark name={nodeMark(node)} />
@@ -64,6 +64,6 @@ export function StripWorker({ name, room, acting }: Props) {
             return <WorkloadChip key={pod} letter={letter} hue={hue} />;
           })
         : count}
-    </button>
+    </Button>
   );
 }

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Answers } from '../../../../protocol/questions.ts';
+import { Table } from '../../../base/kit/Table.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { setProxyMode, start, stop } from '../../../base/session/actions.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
@@ -59,28 +60,19 @@ function ProxyModes(figures: NonNullable<Figures['proxy']>) {
       action={t('proxy.act', { machine, mode })}
       act={() => setProxyMode(machine, mode)}
     >
-      <table aria-label={t('proxy')}>
-        <thead>
-          <tr>
-            <th scope="col">{t('proxy.services', { n: formatNumber(services) })}</th>
-            {modes.map((m) => (
-              <th key={m.mode} scope="col">
-                {m.mode}
-              </th>
+      <Table
+        aria-label={t('proxy')}
+        columns={[t('proxy.services', { n: formatNumber(services) }), ...modes.map((m) => m.mode)]}
+      >
+        {Object.entries(rows).map(([key, cells]) => (
+          <tr key={key}>
+            <th scope="row">{t(`proxy.${key}`)}</th>
+            {modes.map((m, i) => (
+              <td key={m.mode}>{cells[i]}</td>
             ))}
           </tr>
-        </thead>
-        <tbody>
-          {Object.entries(rows).map(([key, cells]) => (
-            <tr key={key}>
-              <th scope="row">{t(`proxy.${key}`)}</th>
-              {modes.map((m, i) => (
-                <td key={m.mode}>{cells[i]}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       <p>{t('proxy.upstream', { ...upstream, services: formatNumber(upstream.services) })}</p>
       <p className="dim">
         {t(wanted === inForce ? 'proxy.inForce' : 'proxy.writing', { machine, mode: inForce })}

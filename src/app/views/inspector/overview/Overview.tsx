@@ -23,7 +23,7 @@ function StatusRow({ row, all }: { row: StatusCount; all: number }) {
   return (
     <tr>
       <th scope="row">
-        <Button look="plain" onClick={() => showLargeView('pods', search)}>
+        <Button look="row" onClick={() => showLargeView('pods', search)}>
           <Mark name={podMark(row)} />
           {status === 'Running' && row.class !== 'good' ? t(`totals.${row.class}`) : status}
         </Button>

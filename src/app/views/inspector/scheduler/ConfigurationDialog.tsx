@@ -1,10 +1,10 @@
-import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parse } from 'yaml';
 import { objectYaml } from '../../../../kubectl/print/objectYaml.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
-import '../../../base/kit/dialog.css';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { session } from '../../../base/session/session.ts';
 import './scheduler.css';
 
@@ -130,36 +130,28 @@ export function ConfigurationDialog({ onClose }: { onClose: () => void }) {
     say(SILENT);
   };
   return (
-    <Dialog.Root open onOpenChange={(o) => !o && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog scheduler" aria-describedby={undefined}>
-          <Dialog.Title>{t('scheduler.title')}</Dialog.Title>
-          <p className="dim">{t('scheduler.about')}</p>
-          <textarea
-            aria-label="KubeSchedulerConfiguration"
-            spellCheck={false}
-            value={text}
-            onChange={(e) => setText(e.currentTarget.value)}
-          />
-          <Answer said={said} />
-          <div className="scheduler-tools">
-            <button type="button" onClick={() => begin(BARE)}>
-              {t('scheduler.default')}
-            </button>
-            <button type="button" onClick={() => begin(PACKING)}>
-              {t('scheduler.packing')}
-            </button>
-            <span className="grow" />
-            <button type="button" onClick={() => void compare(text).then(say)}>
-              {t('scheduler.compare')}
-            </button>
-            <button type="button" className="primary" onClick={() => void take(text).then(say)}>
-              {t('scheduler.take')}
-            </button>
-          </div>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog
+      className="scheduler"
+      title={t('scheduler.title')}
+      about={t('scheduler.about')}
+      onClose={onClose}
+    >
+      <textarea
+        aria-label="KubeSchedulerConfiguration"
+        spellCheck={false}
+        value={text}
+        onChange={(e) => setText(e.currentTarget.value)}
+      />
+      <Answer said={said} />
+      <footer>
+        <Button onClick={() => begin(BARE)}>{t('scheduler.default')}</Button>
+        <Button onClick={() => begin(PACKING)}>{t('scheduler.packing')}</Button>
+        <span className="grow" />
+        <Button onClick={() => void compare(text).then(say)}>{t('scheduler.compare')}</Button>
+        <Button look="primary" onClick={() => void take(text).then(say)}>
+          {t('scheduler.take')}
+        </Button>
+      </footer>
+    </Dialog>
   );
 }

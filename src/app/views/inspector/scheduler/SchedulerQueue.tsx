@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Answers } from '../../../../protocol/questions.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { wholeSeconds } from '../../../base/kit/clock.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -19,9 +20,9 @@ function Line({ w }: { w: Waiting }) {
   const seconds = useBackoff(w);
   return (
     <li>
-      <button type="button" className="link cut" onClick={() => openWhy({ key: w.key }, w.key)}>
+      <Button look="link" className="cut" onClick={() => openWhy({ key: w.key }, w.key)}>
         {w.key}
-      </button>{' '}
+      </Button>{' '}
       <span className="dim">
         {w.place === 'unschedulablePods'
           ? w.refusedBy.join(', ')

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 
 const ConfigurationDialog = late(
@@ -12,9 +13,9 @@ export function SchedulerSettings() {
   const [open, setOpen] = useState(false);
   return (
     <>
-      <button type="button" data-id="button/scheduler" onClick={() => setOpen(true)}>
+      <Button data-id="button/scheduler" onClick={() => setOpen(true)}>
         {t('scheduler.open')}
-      </button>
+      </Button>
       {open && <ConfigurationDialog onClose={() => setOpen(false)} />}
     </>
   );

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import type { WhySubject } from '../../../../protocol/answers.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { changedValue } from './changePod.ts';
 import { useTake } from './useTake.ts';
@@ -20,9 +21,9 @@ export function Helps({ subject, pod }: { subject: WhySubject; pod: unknown }) {
           const to = changedValue(c, pod);
           return (
             <li key={`${c.what} ${c.node}`}>
-              <button type="button" data-id={`help/${c.what}`} onClick={() => take(c)}>
+              <Button size="multiline" data-id={`help/${c.what}`} onClick={() => take(c)}>
                 {t(`help.${c.what}`, { to, node: c.node })}
-              </button>
+              </Button>
               {c.command && <code>{c.command}</code>}
               <span className="dim">{t('wouldGo', { node: c.node })}</span>
             </li>

@@ -1,9 +1,11 @@
 import { memo, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WhyAnswer } from '../../../../protocol/answers.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { togglePinnedNode, useWhy } from '../../../base/stores/whyStore.ts';
 import type { NodeLine } from './nodeLines.ts';
 import { nodeLines } from './nodeLines.ts';
+import '../../../base/kit/fields.css';
 
 const LINE_PX = 28;
 /** Lines that the box shows. */
@@ -28,15 +30,15 @@ const Line = memo(function Line({ line, index, all, title }: LineProps) {
       aria-setsize={all}
       className={line.reason === '' ? 'fits' : ''}
     >
-      <button
-        type="button"
-        className="link cut"
+      <Button
+        look="link"
+        className="cut"
         aria-pressed={on}
         title={title}
         onClick={() => togglePinnedNode(line.node)}
       >
         {line.node}
-      </button>
+      </Button>
       <span className="dim">{line.zone}</span>
       <b className="num">{line.total}</b>
       <span className="cut bad">{line.reason}</span>
@@ -58,7 +60,7 @@ export function NodeList({ answer }: { answer: WhyAnswer }) {
   const title = t('pin');
   const from = Math.max(0, Math.min(at, lines.length) - 8);
   return (
-    <details className="why-nodes">
+    <details className="fields why-nodes">
       <summary>{t('allNodes', { count: all.length })}</summary>
       <input
         type="search"

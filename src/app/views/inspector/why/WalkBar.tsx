@@ -59,16 +59,16 @@ function Rows({ walk, row, onChoose }: RowsProps) {
     <ol className="walk-rows" aria-label={t('walk.rows')}>
       {walk.rows.map((r, i) => (
         <li key={`${r.point} ${r.plugin}`}>
-          <button
-            type="button"
-            className={`surface walk-row ${r.point}${i < row ? ' walked' : ''}`}
+          <Button
+            size="small"
+            className={`walk-row ${r.point}${i < row ? ' walked' : ''}`}
             aria-current={i === row ? 'step' : undefined}
             tabIndex={i === row ? 0 : -1}
             onClick={() => onChoose(i)}
           >
             {r.plugin || t(ROW_NAMES[r.point] ?? 'total')}
             {r.point !== 'score' && <small>{r.left}</small>}
-          </button>
+          </Button>
         </li>
       ))}
     </ol>
@@ -106,21 +106,16 @@ function Bar({ walk }: { walk: Walk }) {
     <div className="walk" ref={bar} onKeyDown={onKeyDown}>
       <Rows walk={walk} row={row} onChoose={choose} />
       <div className="walk-now">
-        <Button aria-label={t('walk.back')} onClick={() => step(-1)}>
-          <ChevronLeft size={16} aria-hidden />
-        </Button>
-        <Button data-id="button/freeze" onClick={again}>
-          {playing ? <Pause size={14} aria-hidden /> : <Play size={14} aria-hidden />}
+        <Button icon={ChevronLeft} label={t('walk.back')} onClick={() => step(-1)} />
+        <Button icon={playing ? Pause : Play} data-id="button/freeze" onClick={again}>
           {t(playing ? 'walk.freeze' : 'walk.play')}
         </Button>
-        <Button aria-label={t('walk.next')} onClick={() => step(1)}>
-          <ChevronRight size={16} aria-hidden />
-        </Button>
+        <Button icon={ChevronRight} label={t('walk.next')} onClick={() => step(1)} />
         <output aria-live="polite">
           <Sentence r={walk.rows[row]!} walk={walk} />
         </output>
-        <Button onClick={() => showWhyAs('table')}>
-          <Table2 size={14} aria-hidden /> {t('walk.table')}
+        <Button icon={Table2} onClick={() => showWhyAs('table')}>
+          {t('walk.table')}
         </Button>
       </div>
     </div>

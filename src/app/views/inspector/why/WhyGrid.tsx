@@ -46,8 +46,8 @@ function Cell({ row, at, column, plugin, point, name, children }: CellProps) {
   );
   return (
     <td className={column.chosen ? 'win' : ''}>
-      <button
-        type="button"
+      <Button
+        look="plain"
         className="why-cell"
         data-row={row}
         data-column={at}
@@ -57,7 +57,7 @@ function Cell({ row, at, column, plugin, point, name, children }: CellProps) {
         onClick={() => openWhyCell(open ? undefined : { node, plugin, point })}
       >
         {children}
-      </button>
+      </Button>
     </td>
   );
 }

@@ -1,9 +1,10 @@
-import { Download, Map as MapIcon, X } from 'lucide-react';
+import { Download, Map as MapIcon } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WhyAnswer, WhySubject } from '../../../../protocol/answers.ts';
 import type { PodRow } from '../../../../protocol/rows.ts';
-import { Button } from '../../../base/kit/Button.tsx';
+import { Segmented } from '../../../base/kit/choices.tsx';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { clockParts } from '../../../base/kit/clock.ts';
 import { download } from '../../../base/kit/download.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
@@ -29,31 +30,6 @@ import type { WhyModel } from './whyModel.ts';
 import { whyModel } from './whyModel.ts';
 import { WhySide } from './WhySide.tsx';
 
-function Choice<T extends string>(p: {
-  readonly name: string;
-  readonly values: readonly T[];
-  readonly value: T;
-  readonly onChoose: (v: T) => void;
-}) {
-  const { t } = useTranslation('why');
-  return (
-    <span className="seg" role="radiogroup" aria-label={p.name}>
-      {p.values.map((v) => (
-        <label key={v} className={v === p.value ? 'on' : ''}>
-          <input
-            type="radio"
-            className="sr"
-            name={p.name}
-            checked={v === p.value}
-            onChange={() => p.onChoose(v)}
-          />
-          {t(`choice.${v}`)}
-        </label>
-      ))}
-    </span>
-  );
-}
-
 function Tools({ m, answer }: { m: WhyModel; answer: WhyAnswer }) {
   const { t } = useTranslation('why');
   const { time, points, name } = useWhy();
@@ -61,31 +37,39 @@ function Tools({ m, answer }: { m: WhyModel; answer: WhyAnswer }) {
   return (
     <div className="why-tools">
       <Button
+        icon={MapIcon}
         data-id="button/walk"
         onClick={() => {
           showWhyRow(0);
           showWhyAs('map');
         }}
       >
-        <MapIcon size={14} aria-hidden /> {t('walk.map')}
+        {t('walk.map')}
       </Button>
       {answer.decision && (
-        <Choice name={t('time')} values={['then', 'now']} value={time} onChoose={chooseWhyTime} />
+        <Segmented
+          label={t('time')}
+          values={['then', 'now']}
+          value={time}
+          textOf={(value) => t(`choice.${value}`)}
+          onChoose={chooseWhyTime}
+        />
       )}
       {m.scores.length > 0 && (
-        <Choice
-          name={t('pointsShown')}
+        <Segmented
+          label={t('pointsShown')}
           values={['weighted', 'raw']}
           value={points}
+          textOf={(value) => t(`choice.${value}`)}
           onChoose={chooseWhyPoints}
         />
       )}
-      <button type="button" onClick={() => download(`${file}.csv`, whyCsv(m))}>
-        <Download size={14} aria-hidden /> CSV
-      </button>
-      <button type="button" onClick={() => download(`${file}.txt`, whyText(m))}>
-        <Download size={14} aria-hidden /> {t('text')}
-      </button>
+      <Button icon={Download} onClick={() => download(`${file}.csv`, whyCsv(m))}>
+        CSV
+      </Button>
+      <Button icon={Download} onClick={() => download(`${file}.txt`, whyText(m))}>
+        {t('text')}
+      </Button>
     </div>
   );
 }
@@ -174,9 +158,7 @@ export function WhyPanel({ subject }: { subject: WhySubject }) {
     >
       <header>
         <Title answer={value} pod={pod} />
-        <Button look="bare" aria-label={t('close')} onClick={closeWhy}>
-          <X size={16} aria-hidden />
-        </Button>
+        <CloseButton onClick={closeWhy} />
       </header>
       {onMap ? (
         <WalkBar answer={value} />

@@ -1,6 +1,7 @@
 import { Square, Waves } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Parties, Target } from '../../../../protocol/parties.ts';
+import { Select } from '../../../base/kit/choices.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { stopLoad } from '../../../base/session/actions.ts';
 import { Finder } from '../../../base/session/Finder.tsx';
@@ -39,29 +40,22 @@ export function LoadControls({ parties, target, isFromPod, generator }: Props) {
   const Icon = runs ? Square : Waves;
   return (
     <div className="load-controls fields">
-      <select
-        aria-label={t('service')}
+      <Select
+        label={t('service')}
+        values={parties.services}
         value={parties.service}
-        onChange={(e) => chooseService(e.currentTarget.value, follows)}
-      >
-        {parties.services.map((key) => (
-          <option key={key}>{key}</option>
-        ))}
-      </select>
+        onChoose={(key) => chooseService(key, follows)}
+      />
       <Finder of="services" onPick={(key) => chooseService(key, follows)} />
       {NUMBERS.map(({ field, name, text, all }) => (
-        <select
+        <Select
           key={field}
-          aria-label={t(name)}
+          label={t(name)}
+          values={all}
           value={choice[field]}
-          onChange={(e) => changeLoad({ [field]: Number(e.currentTarget.value) }, follows)}
-        >
-          {all.map((count) => (
-            <option key={count} value={count}>
-              {t(text, { count })}
-            </option>
-          ))}
-        </select>
+          textOf={(count) => t(text, { count })}
+          onChoose={(count) => changeLoad({ [field]: count }, follows)}
+        />
       ))}
       <label>
         <input
@@ -73,8 +67,14 @@ export function LoadControls({ parties, target, isFromPod, generator }: Props) {
       </label>
       <div>
         <BreakMenu service={target} />
-        <Button look="primary" data-id="button/load" aria-disabled={doing !== ''} onClick={press}>
-          <Icon size={14} aria-hidden /> {t(runs ? 'stop' : 'start')}
+        <Button
+          look="primary"
+          icon={Icon}
+          data-id="button/load"
+          aria-disabled={doing !== ''}
+          onClick={press}
+        >
+          {t(runs ? 'stop' : 'start')}
         </Button>
       </div>
     </div>

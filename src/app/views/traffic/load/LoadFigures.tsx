@@ -2,12 +2,13 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import type { LoadCourse } from '../../../../protocol/load.ts';
+import { Table } from '../../../base/kit/Table.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { LoadResults } from '../../../panels/load/LoadResults.tsx';
-import { FigureTable } from '../FigureTable.tsx';
 import { useRevealed } from '../useRevealed.ts';
 import { failedPercent, lastByMode } from './readings.ts';
 import { ReplicaLanes } from './ReplicaLanes.tsx';
+import '../figureTable.css';
 
 const time = (us: number | undefined): string => (us ? duration(us) : '–');
 
@@ -15,8 +16,8 @@ function LoadTable({ periods }: Pick<LoadCourse, 'periods'>) {
   const { t } = useTranslation('load');
   const last = lastByMode(periods);
   return (
-    <FigureTable
-      name={t('name')}
+    <Table
+      caption={t('name')}
       columns={[t('column.mode'), 'p50', 'p99', t('failed'), t('column.sync')]}
     >
       {PROXY_MODES.flatMap((mode) => last[mode] ?? []).map((period) => (
@@ -28,7 +29,7 @@ function LoadTable({ periods }: Pick<LoadCourse, 'periods'>) {
           <td>{time(period.syncUs)}</td>
         </tr>
       ))}
-    </FigureTable>
+    </Table>
   );
 }
 

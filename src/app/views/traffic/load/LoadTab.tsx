@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
 import type { LoadCourse, LoadPeriod } from '../../../../protocol/load.ts';
+import { Select } from '../../../base/kit/choices.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Card } from '../../../base/kit/Card.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
@@ -58,17 +58,13 @@ function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
       </p>
       <div className="load-hint fields">
         {mode === 'ipvs' ? (
-          <select
-            aria-label={t('scheduler')}
+          <Select
+            label={t('scheduler')}
+            values={IPVS_SCHEDULERS}
             value={scheduler}
-            onChange={(e) => switchMode('ipvs', e.currentTarget.value as IpvsScheduler)}
-          >
-            {IPVS_SCHEDULERS.map((id) => (
-              <option key={id} value={id}>
-                {id} · {t(`scheduler.${id}`)}
-              </option>
-            ))}
-          </select>
+            textOf={(id) => `${id} · ${t(`scheduler.${id}`)}`}
+            onChoose={(id) => switchMode('ipvs', id)}
+          />
         ) : (
           runs && t('hint')
         )}
@@ -149,7 +145,7 @@ export function LoadTab() {
               )}
               {isBrowser && <LoadResults load={load} />}
               {parties && !target && (
-                <Button look="primary" disabled={isBusy} onClick={addExample}>
+                <Button look="primary" size="large" disabled={isBusy} onClick={addExample}>
                   {t('addExample')}
                 </Button>
               )}

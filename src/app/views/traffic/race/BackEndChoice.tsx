@@ -1,27 +1,13 @@
-import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackEnd } from '../../../../engine/network/latency/responseTime.ts';
 import { BACK_ENDS } from '../../../../engine/network/latency/responseTime.ts';
+import { Segmented } from '../../../base/kit/choices.tsx';
 import { setBackEnd, useBackEnd } from './raceStore.ts';
 
 /** Renders the choice of iptables' back end. */
 export function BackEndChoice() {
   const { t } = useTranslation('race');
-  const name = useId();
+  const backEnds = Object.keys(BACK_ENDS) as BackEnd[];
   const chosen = useBackEnd();
-  return (
-    <div className="seg" role="radiogroup" aria-label={t('backEnd')}>
-      {(Object.keys(BACK_ENDS) as BackEnd[]).map((backEnd) => (
-        <label key={backEnd} className={backEnd === chosen ? 'on' : ''}>
-          <input
-            type="radio"
-            name={name}
-            checked={backEnd === chosen}
-            onChange={() => setBackEnd(backEnd)}
-          />
-          {backEnd}
-        </label>
-      ))}
-    </div>
-  );
+  return <Segmented label={t('backEnd')} values={backEnds} value={chosen} onChoose={setBackEnd} />;
 }

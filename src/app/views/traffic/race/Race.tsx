@@ -3,6 +3,8 @@ import type { CSSProperties } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Table } from '../../../base/kit/Table.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
@@ -19,6 +21,8 @@ import { useVerdict } from './useVerdict.ts';
 import './race.css';
 import './raceRow.css';
 
+const COLUMNS = ['mode', 'time', 'basis'] as const;
+
 /** The result for screen readers. */
 function ResultTable({ all, faults }: { all: readonly Runner[]; faults: Faults | undefined }) {
   const { t } = useTranslation('race');
@@ -28,26 +32,19 @@ function ResultTable({ all, faults }: { all: readonly Runner[]; faults: Faults |
   };
   return (
     <div className="sr">
-      <table aria-label={t('name')} data-id="table/race">
-        <thead>
-          <tr>
-            {['mode', 'time', 'basis'].map((column) => (
-              <th key={column} scope="col">
-                {t(`column.${column}`)}
-              </th>
-            ))}
+      <Table
+        aria-label={t('name')}
+        data-id="table/race"
+        columns={COLUMNS.map((id) => t(`column.${id}`))}
+      >
+        {all.map((runner) => (
+          <tr key={runner.mode}>
+            <th scope="row">{runner.mode}</th>
+            <td>{timeOf(runner)}</td>
+            <td>{t(`basis.${runner.basis}`)}</td>
           </tr>
-        </thead>
-        <tbody>
-          {all.map((runner) => (
-            <tr key={runner.mode}>
-              <th scope="row">{runner.mode}</th>
-              <td>{timeOf(runner)}</td>
-              <td>{t(`basis.${runner.basis}`)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </div>
   );
 }
@@ -83,9 +80,9 @@ export function Race({ inView = false, faults }: Props) {
       <div className="race-board" style={{ ...ROWS, '--own': ownUs / axisUs } as CSSProperties}>
         <div className="race-drive">
           <ServiceSlider onMove={finish} />
-          <button type="button" className="primary" data-id="button/race" onClick={start}>
-            <Send size={18} aria-hidden="true" /> {t('go')}
-          </button>
+          <Button look="primary" size="large" icon={Send} data-id="button/race" onClick={start}>
+            {t('go')}
+          </Button>
         </div>
         {all.map((runner) => (
           <RaceRow key={runner.mode} grown={services > own} {...{ runner, axisUs, faults }} />

@@ -12,15 +12,16 @@ import {
   OTHER_NODE_US,
   responseTime,
 } from '../../../../engine/network/latency/responseTime.ts';
+import { Table } from '../../../base/kit/Table.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { FigureTable } from '../FigureTable.tsx';
 import { useRevealed } from '../useRevealed.ts';
 import { BackEndChoice } from './BackEndChoice.tsx';
 import { useBackEnd } from './raceStore.ts';
 import { LatencySources } from './sourceTables.tsx';
 import { SyncTimes } from './SyncTimes.tsx';
+import '../figureTable.css';
 
 const PERCENTILES = [50, 90, 99];
 
@@ -66,14 +67,14 @@ export function RaceDetails({ services }: { services: number }) {
         <BackEndChoice />
         <p>{t('about.backEnd')}</p>
       </div>
-      <FigureTable
-        name={t('percentiles', { count: services, shown: formatNumber(services) })}
+      <Table
+        caption={t('percentiles', { count: services, shown: formatNumber(services) })}
         columns={[t('column.mode'), ...percentiles, t('column.basis'), t('column.compared')]}
       >
         {PROXY_MODES.map((mode) => (
           <PercentileRow key={mode} mode={mode} services={services} />
         ))}
-      </FigureTable>
+      </Table>
       {['time', 'measured', 'published'].map((key) => (
         <p key={key}>
           <RichText text={t(`about.${key}`, { wire: duration(OTHER_NODE_US) })} />

@@ -2,12 +2,14 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
+import { Select } from '../../../base/kit/choices.tsx';
+import { Table } from '../../../base/kit/Table.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { useKept } from '../../../base/kit/useKept.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
-import { FigureTable } from '../FigureTable.tsx';
 import { SyncSources } from './sourceTables.tsx';
+import '../figureTable.css';
 
 const COLUMNS = ['column.mode', 'sync.when', 'sync.writes', 'sync.takes', 'column.basis'];
 const MODELS = ['published', 'measured', 'measuredNft'] as const;
@@ -44,26 +46,22 @@ export function SyncTimes({ services }: { services: number }) {
   const rows = useKept(useAsked({ ask: 'labSyncs', model, services }, 0).value) ?? [];
   return (
     <>
-      <select
+      <Select
         className="btn"
-        aria-label={t('figures')}
+        label={t('figures')}
+        values={MODELS}
         value={model}
-        onChange={(e) => setModel(MODELS[e.currentTarget.selectedIndex]!)}
-      >
-        {MODELS.map((id) => (
-          <option key={id} value={id}>
-            {t(`model.${id}`)}
-          </option>
-        ))}
-      </select>
-      <FigureTable
-        name={t('sync.title', { n: formatNumber(services) })}
+        textOf={(id) => t(`model.${id}`)}
+        onChoose={setModel}
+      />
+      <Table
+        caption={t('sync.title', { n: formatNumber(services) })}
         columns={COLUMNS.map((c) => t(c))}
       >
         {rows.map((row) => (
           <Row key={`${row.mode} ${row.full}`} row={row} />
         ))}
-      </FigureTable>
+      </Table>
       <SyncSources model={model} />
     </>
   );

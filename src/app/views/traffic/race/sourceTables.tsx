@@ -6,9 +6,10 @@ import type {
 } from '../../../../engine/network/latency/LatencyModel.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { SYNC_MODELS } from '../../../../engine/network/latency/syncModels.ts';
+import { Table } from '../../../base/kit/Table.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { FigureTable } from '../FigureTable.tsx';
+import '../figureTable.css';
 
 type Format = (x: number, y: number) => string;
 
@@ -31,8 +32,8 @@ function Sources({ of, constants }: Props) {
   return (
     <details>
       <summary>{t(`sources.${of}`)}</summary>
-      <FigureTable
-        name={t('sources')}
+      <Table
+        caption={t('sources')}
         columns={['constant', 'value', 'basis', 'source'].map((c) => t(`column.${c}`))}
       >
         {Object.entries(constants).map(([name, { value, basis, source }]) => (
@@ -43,7 +44,7 @@ function Sources({ of, constants }: Props) {
             <td>{t(`source.${source}`)}</td>
           </tr>
         ))}
-      </FigureTable>
+      </Table>
     </details>
   );
 }

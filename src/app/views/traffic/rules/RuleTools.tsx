@@ -1,6 +1,6 @@
-import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../../base/kit/Button.tsx';
+import { Select } from '../../../base/kit/choices.tsx';
+import { CloseButton } from '../../../base/kit/Button.tsx';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
 import { TabList } from '../../../base/kit/TabList.tsx';
 import { Finder } from '../../../base/session/Finder.tsx';
@@ -31,20 +31,14 @@ function ModeOf({ node }: { node: string }) {
   const mode = useCluster((s) => s.components[`${node}/kube-proxy`]?.detail);
   if (mode === undefined) return null;
   return (
-    <select
-      aria-label={t('mode')}
+    <Select
+      label={t('mode')}
       title={t('mode.hint')}
       data-id="rules/mode"
+      values={offeredModes()}
       value={mode}
-      onChange={(e) => {
-        const next = offeredModes().find((m) => m === e.currentTarget.value);
-        if (next) void session.order(proxyModeOrder(next, { machine: node }));
-      }}
-    >
-      {offeredModes().map((m) => (
-        <option key={m}>{m}</option>
-      ))}
-    </select>
+      onChoose={(next) => void session.order(proxyModeOrder(next, { machine: node }))}
+    />
   );
 }
 
@@ -57,25 +51,18 @@ export function RuleTools(p: Props) {
     <div className="rule-tools">
       <div className="fields">
         <h2>{t('name')}</h2>
-        <select
-          aria-label={t('node')}
+        <Select
+          label={t('node')}
           data-id="rules/node"
+          values={[...new Set([...machines, p.node])]}
           value={p.node}
-          onChange={(e) => p.onNode(e.currentTarget.value)}
-        >
-          {[...new Set([...machines, p.node])].map((m) => (
-            <option key={m}>{m}</option>
-          ))}
-        </select>
+          onChoose={p.onNode}
+        />
         <Finder of="nodes" onPick={p.onNode} />
         <CopyButton text={p.text} className="btn rule-copy">
           {(copied) => t(copied ? 'copied' : 'copy')}
         </CopyButton>
-        {p.onClose && (
-          <Button look="bare" aria-label={t('close')} onClick={p.onClose}>
-            <X size={20} strokeWidth={1.75} aria-hidden />
-          </Button>
-        )}
+        {p.onClose && <CloseButton onClick={p.onClose} />}
       </div>
       <TabList
         name={t('view')}

@@ -1,8 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
+import { Table } from '../../../base/kit/Table.tsx';
 import { clockParts, duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
+
+const COLUMNS = ['when', 'kind', 'services', 'wrote', 'took'] as const;
 
 type Rules = NonNullable<Answers['rules']>;
 
@@ -50,28 +53,21 @@ export function Syncs({ rules }: { rules: Rules }) {
     <>
       <p className="dim">{t('sync.about')}</p>
       <div className="syncs">
-        <table className="ruled connections" data-id="table/syncs">
-          <thead>
-            <tr>
-              {(['when', 'kind', 'services', 'wrote', 'took'] as const).map((x) => (
-                <th key={x} scope="col">
-                  {t(`sync.${x}`)}
-                </th>
-              ))}
+        <Table
+          className="connections"
+          data-id="table/syncs"
+          columns={COLUMNS.map((id) => t(`sync.${id}`))}
+        >
+          {syncs.map((s) => (
+            <tr key={s.at}>
+              <td className="mono">{clockParts(s.at).join('').slice(0, 12)}</td>
+              <td>{t(s.full ? 'sync.full' : 'sync.partial')}</td>
+              <td>{formatNumber(s.services)}</td>
+              <td>{written(s)}</td>
+              <td>{duration(s.us)}</td>
             </tr>
-          </thead>
-          <tbody>
-            {syncs.map((s) => (
-              <tr key={s.at}>
-                <td className="mono">{clockParts(s.at).join('').slice(0, 12)}</td>
-                <td>{t(s.full ? 'sync.full' : 'sync.partial')}</td>
-                <td>{formatNumber(s.services)}</td>
-                <td>{written(s)}</td>
-                <td>{duration(s.us)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+          ))}
+        </Table>
         <section className="sync-change" aria-label={t('sync.change')}>
           <h3>
             {t('sync.change')}{' '}

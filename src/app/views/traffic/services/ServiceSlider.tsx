@@ -44,11 +44,10 @@ export function ServiceSlider({ onMove }: { onMove?: () => void }) {
         <div>
           {[own, ...STOPS.filter((n) => at(n) > START_ROOM)].map((n) => (
             <Button
-              look="plain"
               key={n}
-
-              tabIndex={-1}
+              look="plain"
               className={n === value ? 'on' : undefined}
+              tabIndex={-1}
               style={{ left: `${100 * at(n)}%` }}
               onClick={() => set(n)}
             >

@@ -47,6 +47,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
       {/* A click on the chosen mode counts too, since it may not have been tried yet. */}
       <input
         type="radio"
+        className="covering-input"
         name="traffic-mode"
         aria-label={mode}
         aria-describedby={id}

@@ -28,6 +28,7 @@ export function Offer({ missing }: { missing: 'service' | 'client' }) {
       <p>{t(`offer.${missing}.text`)}</p>
       <Button
         look="primary"
+        size="large"
         data-id={missing === 'service' ? 'button/add-example' : 'button/add-client'}
         disabled={busy}
         onClick={() => void addMissing(missing).then(() => passFocus('button/send'))}

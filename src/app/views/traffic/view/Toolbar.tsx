@@ -1,5 +1,6 @@
 import { Send } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Select } from '../../../base/kit/choices.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { SLOTS } from '../path/tally.ts';
 import { chooseCase, send, sendDozen } from './actions.ts';
@@ -17,20 +18,16 @@ function CaseChoice() {
     return nextCase ?? (adds(open) ? open : later ? 'again' : 'new');
   });
   return (
-    <select
+    <Select
       className="btn traffic-case"
-      aria-label={t('case')}
+      label={t('case')}
       data-id="select/case"
+      values={CASES}
       value={current}
+      textOf={(id) => t(`case.${id}`)}
       disabled={useCannotSend()}
-      onChange={(e) => chooseCase(CASES[e.currentTarget.selectedIndex]!)}
-    >
-      {CASES.map((id) => (
-        <option key={id} value={id}>
-          {t(`case.${id}`)}
-        </option>
-      ))}
-    </select>
+      onChoose={chooseCase}
+    />
   );
 }
 
@@ -41,8 +38,14 @@ export function Toolbar({ hasCases, hasDozen }: { hasCases: boolean; hasDozen: b
   return (
     <div className="traffic-tools">
       {hasCases && <CaseChoice />}
-      <Button look="primary" data-id="button/send" disabled={disabled} onClick={() => void send()}>
-        <Send size={16} strokeWidth={1.75} aria-hidden /> {t('send')}
+      <Button
+        look="primary"
+        icon={Send}
+        data-id="button/send"
+        disabled={disabled}
+        onClick={() => void send()}
+      >
+        {t('send')}
       </Button>
       {hasDozen && (
         <Button

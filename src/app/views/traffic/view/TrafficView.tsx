@@ -51,7 +51,7 @@ function Head({ hasTools }: { hasTools: boolean }) {
       <InViewBar slot="start">
         <TabList
           name={t('name')}
-          className={slot ? 'seg sub-tabs' : 'traffic-tabs'}
+          className={slot ? 'seg sub-tabs' : 'tabs traffic-tabs'}
           tabs={TRAFFIC_TABS}
           current={tab}
           onChoose={setTrafficTab}

@@ -1,5 +1,5 @@
 import { Card } from '../../../../base/kit/Card.tsx';
-import { lineParts } from '../../../../base/kit/lineParts.ts';
+import { YamlLine } from '../../../../base/kit/YamlLine.tsx';
 import type { Remarks } from './Remarks.ts';
 
 const LINES_SHOWN = 12;
@@ -42,12 +42,9 @@ export function FileCard({ name, text, lit, remarks }: Props) {
         )}
       </figcaption>
       <pre>
-        {[...lines.map(lineParts).entries()].map(([i, { lead, key, rest, comment }]) => (
+        {[...lines.entries()].map(([i, text]) => (
           <span key={i} className={lit.includes(first + i) ? 'lit' : undefined}>
-            {lead}
-            <i>{key}</i>
-            {rest}
-            <small>{comment}</small>
+            <YamlLine text={text} />
             {remarks.has(String(first + i)) && <em>{remarks.get(String(first + i))}</em>}
             {'\n'}
           </span>
