@@ -3,6 +3,7 @@ import './app/base/kit/fonts.css';
 import './app/base/kit/tokens.css';
 import './app/base/kit/reset.css';
 import './app/base/kit/base.css';
+import './app/base/kit/patterns.css';
 import './app/base/kit/controls.css';
 import './app/page/frame/app.css';
 import { repairLocale } from './app/base/i18n/repairLocale.ts';

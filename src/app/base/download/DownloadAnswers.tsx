@@ -17,7 +17,7 @@ export function DownloadAnswers() {
     paths.length > 0 && t('answer.files', { host, count: paths.length }),
   ];
   return (
-    <p className="download-answers">
+    <p className="download-answers flex-spread">
       <output>{isForgotten ? t('forgotten') : answers.filter(Boolean).join(' ')}</output>
       <Button
         data-id="download/forget"

@@ -10,7 +10,7 @@ function CopyByHand({ text, onClose }: { text: string; onClose: () => void }) {
   const { t } = useTranslation('faults');
   return (
     <dialog
-      className="copy-by-hand"
+      className="copy-by-hand floating"
       aria-label={t('copyByHand')}
       ref={(el) => {
         if (el && !el.open) el.showModal();
@@ -19,6 +19,7 @@ function CopyByHand({ text, onClose }: { text: string; onClose: () => void }) {
     >
       <p>{t('copyByHand')}</p>
       <textarea
+        className="code-block"
         readOnly
         aria-label={t('textToCopy')}
         rows={6}

@@ -22,7 +22,7 @@ export function Elapsed({ began }: { readonly began: number }) {
     return pageClock.every(1000, write);
   }, [began, i18n.language]);
   return (
-    <span className="elapsed">
+    <span className="elapsed dim">
       {t('elapsed')} <b ref={text} /> {t('time')} <span ref={day} />
     </span>
   );

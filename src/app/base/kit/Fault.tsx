@@ -31,11 +31,11 @@ export function Fault({ what, error, onAgain, onClose }: Props) {
   const { t } = useTranslation('faults');
   const words = what === 'strip' ? 'panel' : what;
   return (
-    <section role="alert" className={`fault of-${what}`}>
-      <h2>{t(`${words}.title`)}</h2>
+    <section role="alert" className={`flex-column fault of-${what}`}>
+      <h2 className="heading">{t(`${words}.title`)}</h2>
       <p>{t(`${words}.text`)}</p>
-      <pre>{what === 'late' ? reasonOf(error) : textOf(error)}</pre>
-      <div className="fault-do">
+      <pre className="code-block pre-wrap">{what === 'late' ? reasonOf(error) : textOf(error)}</pre>
+      <div className="fault-do flex-wrap">
         {onAgain && (
           <Button look="primary" data-id="button/again" onClick={onAgain}>
             {t('again')}

@@ -24,7 +24,7 @@ export function Mirror({ of }: { of: RefObject<HTMLElement | null> }) {
   return (
     <>
       <Sprite />
-      <div className="mirror" ref={box} inert />
+      <div className="mirror surface" ref={box} inert />
     </>
   );
 }

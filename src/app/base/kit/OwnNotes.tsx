@@ -9,7 +9,7 @@ export function OwnNotes() {
   const { t } = useTranslation('notes');
   const [text, setText] = useState(() => storage.read(OWN_NOTES) ?? '');
   return (
-    <label className="own">
+    <label className="own spaced subheading">
       {t('own')}
       <textarea
         value={text}

@@ -64,7 +64,7 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
       {isOpen && (
         <form
           ref={reveal}
-          className="stand-in-form fields"
+          className="stand-in-form fields spaced"
           aria-label={t('describe')}
           onSubmit={(e) => {
             e.preventDefault();
@@ -72,7 +72,7 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
           }}
         >
           {FIELDS.map(([name, example]) => (
-            <label key={name}>
+            <label key={name} className="side-text">
               {t(`field.${name}`)}
               <input
                 name={name}
@@ -83,8 +83,12 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
               />
             </label>
           ))}
-          {error !== undefined && <p role="alert">{error}</p>}
-          <p>{effect}</p>
+          {error !== undefined && (
+            <p className="side-text" role="alert">
+              {error}
+            </p>
+          )}
+          <p className="side-text">{effect}</p>
           <div>
             <Button look="primary" type="submit">
               {t('save')}

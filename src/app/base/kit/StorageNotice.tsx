@@ -9,7 +9,7 @@ export function StorageNotice({ onMakeRoom }: { onMakeRoom: () => void }) {
   const problems = useStorageProblems();
   if (problems.length === 0) return null;
   return (
-    <output className="storage-notice" data-id="notice/storage">
+    <output className="storage-notice toast flex-row" data-id="notice/storage">
       <div>
         {problems.map((p) => (
           <p key={p}>{t(`storage.${p}`)}</p>

@@ -81,7 +81,7 @@ export function TimeLanes({ times, lanes }: Props) {
   return (
     <div className="time-lanes" onPointerMove={point} onPointerLeave={() => choose(undefined)}>
       {lanes.map((lane, i) => (
-        <div key={lane.name} className="time-lane">
+        <div key={lane.name} className="time-lane prose">
           <p>
             {lane.name} <b>{texts[i]}</b>
           </p>

@@ -9,7 +9,7 @@ export function LinkNote() {
   const { running, problems } = useLink();
   if (running) {
     return (
-      <output className="link-note running" data-id="note/link-step">
+      <output className="link-note running toast" data-id="note/link-step">
         <p className="cut">
           {t('running', { n: running.n, of: running.of })} <ParameterText {...running.step} />
         </p>
@@ -18,7 +18,7 @@ export function LinkNote() {
     );
   }
   return (
-    <div role="alert" className="link-note" data-id="note/link">
+    <div role="alert" className="link-note toast" data-id="note/link">
       <b>{t('problems')}</b>
       <Button onClick={dismissLinkProblems}>{t('close')}</Button>
       <LinkProblems problems={problems} />

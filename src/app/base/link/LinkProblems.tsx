@@ -14,12 +14,12 @@ export function ParameterText({ name, value }: { name: string; value: string }) 
 export function LinkProblems({ problems }: { problems: readonly LinkProblem[] }) {
   const { t } = useTranslation('link');
   return (
-    <ul className="link-problems">
+    <ul className="link-problems spaced">
       {problems.slice(0, SHOWN_MAX).map(({ name, value, reason, detail, output }, i) => (
         <li key={i}>
           <ParameterText name={name} value={value} />
           <p>{t(`problem.${reason}`, { detail })}</p>
-          {output && <pre>{output.slice(0, 1000)}</pre>}
+          {output && <pre className="side-text">{output.slice(0, 1000)}</pre>}
         </li>
       ))}
       {problems.length > SHOWN_MAX && <li>{t('more', { n: problems.length - SHOWN_MAX })}</li>}

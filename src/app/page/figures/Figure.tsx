@@ -34,7 +34,7 @@ export function Figure({ name, label, view, caption, error, control, steps, chil
       {error !== undefined && (
         <Fault what="panel" error={error} onAgain={() => location.reload()} />
       )}
-      <footer>
+      <footer className="prose">
         <output aria-live="polite" data-id="caption">
           <RichText text={caption ?? t('preparing')} />
         </output>

@@ -79,7 +79,7 @@ function Probed({ pod: { name, ready, probes, traffic } }: { pod: ProbedPod }) {
         note={
           <>
             {t(ready ? 'probe.ready' : 'probe.unready')}
-            <span>
+            <span className="side-text flex-row">
               {t('probe.probes')} {results}
             </span>
           </>
@@ -93,7 +93,7 @@ function Chart({ totals }: Pick<ProbeFacts, 'totals'>) {
   const { t } = useTranslation('figures');
   const failed = totals.at(-1)?.failed ?? 0;
   return (
-    <div className="probe-chart">
+    <div className="probe-chart side-text">
       <p>
         {t('probe.chart', { seconds: SECONDS })}
         <b className={failed > 0 ? 'failed' : ''} data-id="figure/failed">
@@ -102,7 +102,7 @@ function Chart({ totals }: Pick<ProbeFacts, 'totals'>) {
       </p>
       <div aria-hidden>
         {barsOf(totals).map((bar) => (
-          <span key={bar.second} style={{ width: `${100 / SECONDS}%` }}>
+          <span key={bar.second} className="flex-column" style={{ width: `${100 / SECONDS}%` }}>
             <i className="failed" style={{ flexGrow: bar.failed }} />
             <i style={{ flexGrow: bar.good }} />
           </span>

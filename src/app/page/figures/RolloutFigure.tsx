@@ -56,7 +56,7 @@ interface PadProps {
 function Pad({ chosen, choose, seconds }: PadProps) {
   const { t } = useTranslation('figures');
   return (
-    <div className="rollout-pad" role="radiogroup" aria-label={t('rollout.limits')}>
+    <div className="rollout-pad centring" role="radiogroup" aria-label={t('rollout.limits')}>
       <code className="across">maxSurge</code>
       <code className="down">maxUnavailable</code>
       <span />
@@ -91,7 +91,7 @@ function Pad({ chosen, choose, seconds }: PadProps) {
 function Legend() {
   const { t } = useTranslation('figures');
   return (
-    <p className="rollout-legend">
+    <p className="rollout-legend side-text">
       {['old', 'starting', 'updated'].map((count) => (
         <span key={count}>
           <i className={`rollout-${count}`} /> {t(`rollout.${count}`)}
@@ -127,10 +127,10 @@ export function RolloutFigure() {
       control={<Pad {...{ chosen, choose, seconds }} />}
       {...{ caption, error }}
     >
-      <div className="rollout" ref={setBox}>
+      <div className="rollout surface flex-column" ref={setBox}>
         {r && <RolloutChart rollout={r} stuck={false} width={width} />}
         {r && <Legend />}
-        {trial?.refusal && <samp>{trial.refusal}</samp>}
+        {trial?.refusal && <samp className="error-note">{trial.refusal}</samp>}
       </div>
     </Figure>
   );

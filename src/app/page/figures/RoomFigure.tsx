@@ -39,7 +39,7 @@ export function RoomFigure() {
   const fitting = workers.filter((n) => !n.refusal).length;
   const sentence = !winner ? 'none' : fitting === 1 ? 'one' : 'several';
   const control = (
-    <label className="room-request">
+    <label className="room-request flex-wrap">
       <code>requests.cpu: {amountText('cpu', milliCPU)}</code>
       <input
         type="range"

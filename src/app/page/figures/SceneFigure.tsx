@@ -42,7 +42,7 @@ export function SceneFigure({
     />
   );
   const steps = (
-    <fieldset className="figure-control figure-steps" disabled={!result}>
+    <fieldset className="figure-control figure-steps flex-row" disabled={!result}>
       <Button
         icon={ChevronLeft}
         label={t('back')}

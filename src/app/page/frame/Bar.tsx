@@ -80,7 +80,7 @@ export function Bar() {
   return (
     <header className="bar">
       {hasApply && <SkipToApply />}
-      <div className="bar-start">
+      <div className="bar-start flex-row">
         <Brand name />
         {inLecture ? <div ref={setLiveSlot} /> : <WhichCluster />}
         {!inLecture && <LessonsButton />}
@@ -88,7 +88,7 @@ export function Bar() {
         {!isChoosing && <PaceMenu />}
       </div>
       {hasTransport ? <Transport steps={begun} /> : <span />}
-      <div className="bar-end">
+      <div className="bar-end flex-row">
         {hasTransport && <Reached />}
         <span className="grow" />
         <div className="icons">

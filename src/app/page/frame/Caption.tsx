@@ -76,7 +76,7 @@ export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
   const isStatus = inApplication && about === 'now';
   const back = useCluster((s) => s.past?.inPast === true);
   return (
-    <footer className="caption">
+    <footer className="caption flex-row">
       <CaptionText hop={about} idle={<IdleText />} />
       {hasMap && !undone && <HowLink hop={about === 'now' ? undefined : about} />}
       <Way />

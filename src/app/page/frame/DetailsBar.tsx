@@ -11,14 +11,14 @@ import { ScenarioMenu } from './ScenarioMenu.tsx';
 function Controls() {
   const isOwn = useLive((s) => s.connection === 'off');
   return (
-    <div className="details-bar">
-      <div className="details-cluster">
+    <div className="details-bar flex-wrap">
+      <div className="details-cluster flex-row">
         {isOwn && <ProfilesButton />}
         {isOwn && <ScenarioMenu />}
       </div>
       <PaceChoice />
       <Clock hasSpeed={false} />
-      <div className="details-end">
+      <div className="details-end flex-row">
         <ProxyMenu />
         <KeysButton />
       </div>

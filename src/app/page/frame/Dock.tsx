@@ -91,7 +91,7 @@ export function Dock() {
   const showsTime = (details && !isTyping) || form !== undefined;
   const Fold = open ? ChevronDown : ChevronUp;
   return (
-    <div className={`dock ${open || shortcut ? 'open' : ''}`}>
+    <div className={`flex-column dock ${open || shortcut ? 'open' : ''}`}>
       <div className="tabs">
         <TabList
           name={t('panels')}
@@ -117,7 +117,7 @@ export function Dock() {
         )}
       </div>
       {open && (
-        <div className="dock-body" id={form && 'panel-history'}>
+        <div className="flex-column fills" id={form && 'panel-history'}>
           <PanelBody tab={tab} />
         </div>
       )}

@@ -60,7 +60,7 @@ export function EditorRail() {
     <Button
       look="plain"
       icon={FileCode2}
-      className="editor-rail"
+      className="editor-rail flex-row"
       data-id="button/editor"
       onClick={showEditor}
     >

@@ -18,7 +18,7 @@ function CrashNote() {
   const crash = useCluster((s) => s.crash);
   if (crash === '') return null;
   return (
-    <div role="alert" className="crash">
+    <div role="alert" className="crash surface">
       <p>{t('crash')}</p>
       <pre>{crash}</pre>
       <Button look="primary" onClick={() => void recover()}>
@@ -32,7 +32,7 @@ function SilentNote({ settings }: { readonly settings: Settings }) {
   const { t } = useTranslation('frame');
   const isKept = useVisit((s) => s.resume !== undefined);
   return (
-    <div role="alert" className="crash survived" data-id="notice/silent">
+    <div role="alert" className="crash survived surface" data-id="notice/silent">
       <p>
         <b>{t('silent')}</b> {t(isKept ? 'silent.kept' : 'silent.unkept')}
       </p>
@@ -53,7 +53,7 @@ function ErrorNote({ kind, error, onClose }: ErrorNoteProps) {
   const { t } = useTranslation('faults');
   if (error === '') return null;
   return (
-    <output className="crash survived" data-id={`notice/${kind}`}>
+    <output className="crash survived surface" data-id={`notice/${kind}`}>
       <p>{t(kind)}</p>
       <details>
         <summary>{t('survivedWhat')}</summary>

@@ -9,7 +9,7 @@ export function OldNote() {
   const isShown = useCluster((s) => Object.values(s.nodes).some((n) => isOld(n.version)));
   if (!isShown) return null;
   return (
-    <p className="old-note" data-id="note/old" title={t('old.more')}>
+    <p className="old-note flex-row" data-id="note/old" title={t('old.more')}>
       <Tag size={14} className="ic" aria-hidden />
       <span className="cut" title={`${t('old')}. ${t('old.more')}`}>
         {t('old')}

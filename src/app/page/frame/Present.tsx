@@ -184,6 +184,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
       </div>
       {/* A clicked button must not keep the focus: Space and Enter of a clicker would press it again. */}
       <footer
+        className="flex-wrap"
         onMouseDownCapture={(e) => e.currentTarget.contains(e.target as Node) && e.preventDefault()}
       >
         {isUnbegun && <LectureOffer />}

@@ -88,14 +88,14 @@ export function SpeakerNotes({ toggles, view, blank, began }: Props) {
   const icon = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
   return (
     <main className="notes">
-      <header>
+      <header className="flex-row">
         <b>Kubarium</b>
         <HopBar />
         <Elapsed began={began} />
       </header>
-      <section className="audience">
+      <section className="flex-column">
         <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
-        <p className="sees">
+        <p className="sees surface">
           <CaptionText hop={hop} idle={<RichText text={t('nothingYet')} />} />
         </p>
         <Mirror of={view} />
@@ -110,7 +110,7 @@ export function SpeakerNotes({ toggles, view, blank, began }: Props) {
         )}
         <OwnNotes />
       </section>
-      <footer>
+      <footer className="flex-row">
         <Button icon={StepBack} onClick={() => director.stepBack()}>
           {t('back')}
         </Button>

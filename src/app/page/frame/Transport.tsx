@@ -45,7 +45,7 @@ export function Transport({ steps = true }: { steps?: boolean }) {
   const from = useCluster((s) => s.past?.from ?? Infinity);
   const canBack = useTime((s) => s.now > from);
   return (
-    <fieldset className="transport" aria-label={t('transport')}>
+    <fieldset className="transport flex-row" aria-label={t('transport')}>
       {steps && (
         <IconButton
           icon={StepBack}

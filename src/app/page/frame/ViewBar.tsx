@@ -32,7 +32,7 @@ export function ViewBar({ instead, hasSlots, isFolded, hasPicture, onChosen }: P
   const troubled = useProblems((all) => all.length > 0);
   return (
     <div className="view-bar">
-      {hasSlots && <div className="view-bar-slot" ref={setStartSlot} />}
+      {hasSlots && <div className="view-bar-slot flex-row" ref={setStartSlot} />}
       {instead || (
         <TabList
           name={t('view')}
@@ -49,7 +49,7 @@ export function ViewBar({ instead, hasSlots, isFolded, hasPicture, onChosen }: P
         />
       )}
       <div className="view-bar-end">
-        {hasSlots && <div className="view-bar-slot" ref={setEndSlot} />}
+        {hasSlots && <div className="view-bar-slot flex-row" ref={setEndSlot} />}
         <OldNote />
         {hidden && <HiddenNote about="bar" />}
         {!hidden && (troubled || view === 'application') && <LateProblemCount />}

@@ -14,8 +14,8 @@ export function Way() {
   const { from, now, until } = progress;
   const share = Math.round(((now - from) / Math.max(until - from, 1)) * 100);
   return (
-    <span className="way-to">
-      <label>
+    <span className="way-to flex-row">
+      <label className="flex-row">
         {t('way', { time: clockParts(until)[0] })}
         <progress className="progress-bar" max={100} value={share} />
       </label>

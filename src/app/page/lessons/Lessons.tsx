@@ -121,7 +121,7 @@ export function Lessons() {
   return (
     <div className="lessons">
       <div className="lessons-page">
-        <div className="lessons-head">
+        <div className="lessons-head flex-wrap">
           <h2>{t('title')}</h2>
           {link('courses', course.id, !PAGES.has(page))}
           {link('domains')}
@@ -133,7 +133,7 @@ export function Lessons() {
             {t('export')}
           </Button>
         </div>
-        <nav aria-label={t('courses')}>
+        <nav className="flex-column" aria-label={t('courses')}>
           {courses.map((c) => (
             <CourseButton
               key={c.id}

@@ -17,7 +17,7 @@ export function Problems({
   const { t } = useTranslation('lessons');
   if (problems.length === 0) return null;
   return (
-    <div className="lesson-problems" role="alert">
+    <div className="lesson-problems error-note" role="alert">
       {problems.slice(0, SHOWN_MAX).map(({ file, line, code, detail }, i) => {
         const place = [file, line > 0 && t('line', { line })].filter(Boolean).join(', ');
         return (
@@ -30,7 +30,9 @@ export function Problems({
             ) : (
               place && <b>{place}</b>
             )}
-            <span>{t(`problem.${code}`, { detail: detail.slice(0, DETAIL_MAX) })}</span>
+            <span className="grow">
+              {t(`problem.${code}`, { detail: detail.slice(0, DETAIL_MAX) })}
+            </span>
           </p>
         );
       })}

@@ -96,7 +96,7 @@ export function Bubble({ name, pods, onClose, children }: Props) {
   return createPortal(
     <fieldset
       ref={bubble}
-      className="offer-bubble"
+      className="offer-bubble floating"
       aria-label={name}
       onClickCapture={(e) => e.detail === 0 && returnFocus()}
       onPointerDown={keepFromMap}

@@ -51,14 +51,14 @@ export function OfferCards({ pods, left, onTake, onClose }: Props) {
         <Button
           key={offer}
           look="plain"
-          className="offer"
+          className="offer side-text"
           data-id={`offer/${offer}`}
           onClick={() => onTake(offer)}
         >
-          <span className="offer-picture" aria-hidden>
+          <span className="offer-picture flex-row" aria-hidden>
             {PICTURES[offer]}
           </span>
-          <b>{t(offer)}</b> {t(`${offer}.how`)}
+          <b className="heading">{t(offer)}</b> {t(`${offer}.how`)}
         </Button>
       ))}
       <Button

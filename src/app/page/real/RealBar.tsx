@@ -18,7 +18,7 @@ export function Contact() {
   const isLost = contact === 'lost' || contact === 'stopped';
   if (contact === 'tooLarge' || contact === 'forbidden') return null;
   return (
-    <p className="real-contact" data-state={isLost ? 'lost' : contact}>
+    <p className="real-contact flex-row nowrap" data-state={isLost ? 'lost' : contact}>
       <output data-id="real/contact">{t(`contact.${isLost ? 'lost' : contact}`)}</output>
       {heardAt > 0 && <span>{t('age', { age })}</span>}
     </p>
@@ -29,7 +29,7 @@ export function Contact() {
 export function Badge() {
   const { t } = useTranslation('real');
   return (
-    <b className="real-badge">
+    <b className="real-badge flex-row">
       <Lock size={15} aria-hidden />
       {t('badge')}
     </b>

@@ -40,7 +40,7 @@ export function AskNamespace({ onChoose, onCancel }: AskProps) {
   const [name, setName] = useState('');
   return (
     <form
-      className="real-ask fields"
+      className="real-ask fields spaced"
       onSubmit={(e) => {
         e.preventDefault();
         onChoose(name);
@@ -56,6 +56,7 @@ export function AskNamespace({ onChoose, onCancel }: AskProps) {
       )}
       <div>
         <input
+          className="grow"
           aria-label="Namespace"
           placeholder="Namespace"
           list="real-namespaces"

@@ -49,7 +49,7 @@ function RealPresent() {
         <EventCaption />
       </h1>
       <div className="view">{isApplication ? <LateApplicationView alone /> : map}</div>
-      <footer>
+      <footer className="flex-wrap">
         <Badge />
         <Contact />
         <span className="grow" />
@@ -89,7 +89,7 @@ function Watch({ onNamespace }: Props) {
       {hasData && !isAsking && (
         <Guard what="strip">
           <EventHistory />
-          <footer className="caption">
+          <footer className="caption flex-row">
             <EventCaption />
           </footer>
         </Guard>

@@ -47,7 +47,7 @@ export function EventCaption() {
       {event?.type === 'Warning' && <Mark name="n-pressure" size={18} />}
       <output className="grow" aria-live="polite" data-id="caption">
         {event ? <Sentence event={event} /> : <Summary />}{' '}
-        {event && <span className="real-message">{event.message}</span>}
+        {event && <span className="real-message dim">{event.message}</span>}
       </output>
       {event && (
         <Button look="link" onClick={() => selectWhenThere(event.about)}>
@@ -68,11 +68,11 @@ function EventList() {
     <ol className="real-events">
       {events.map((event) => (
         <li key={event.key} data-type={event.type}>
-          <Button look="row" onClick={() => selectWhenThere(event.about)}>
+          <Button className="spaced" look="row" onClick={() => selectWhenThere(event.about)}>
             <span className="dim">{t('ago', { age: spanText(second - event.second, t) })}</span>
             <code className="cut">{event.reason}</code>
             <span>
-              <Sentence event={event} /> <span className="real-message">{event.message}</span>
+              <Sentence event={event} /> <span className="real-message dim">{event.message}</span>
             </span>
             {event.count > 1 && <span className="dim">×{event.count}</span>}
           </Button>

@@ -34,10 +34,10 @@ function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {
   return (
     <>
       {isCarried && i18n.exists(others, { ns: 'breaking' }) && (
-        <p className="break-others">{t(others, { n: planes })}</p>
+        <p className="break-others warning-note">{t(others, { n: planes })}</p>
       )}
       {puzzles.length > 1 && (
-        <div className="break-puzzle">
+        <div className="break-puzzle flex-spread">
           <p>{t(isBroken ? 'puzzle.later' : 'puzzle.about')}</p>
           <Button
             look="primary"
@@ -134,13 +134,13 @@ export function BreakDialog({ machine, first, onClose }: Props) {
   };
   return (
     <Dialog
-      className="breaking"
+      className="breaking prose"
       title={t('title', { machine })}
       about={t('about')}
       onClose={onClose}
     >
       {puzzle && isSecret(puzzle) && !isBusy ? (
-        <div className="break-puzzle">
+        <div className="break-puzzle flex-spread">
           <p>{t('puzzle.open')}</p>
           <Button onClick={() => void reveal(puzzle)}>{t('reveal')}</Button>
         </div>
@@ -174,8 +174,8 @@ export function BreakDialog({ machine, first, onClose }: Props) {
       )}
       {isBusy && <output>{t('busy')}</output>}
       {errors !== undefined && !isBusy && (
-        <p role="alert">
-          {t('failed')} <code className="break-commands">{errors}</code>
+        <p className="error-text" role="alert">
+          {t('failed')} <code className="break-commands pre-wrap">{errors}</code>
         </p>
       )}
       <CloseButton className="dialog-corner" onClick={onClose} />

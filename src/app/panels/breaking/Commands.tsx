@@ -2,5 +2,5 @@ import { forNode } from '../../../scenarios/faults/UsualFault.ts';
 
 /** Renders the commands of a fault for a machine, one to a line. */
 export function Commands({ lines, machine }: { lines: readonly string[]; machine: string }) {
-  return <code className="break-commands">{forNode(lines.join('\n'), machine)}</code>;
+  return <code className="break-commands pre-wrap">{forNode(lines.join('\n'), machine)}</code>;
 }

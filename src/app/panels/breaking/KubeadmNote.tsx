@@ -27,7 +27,7 @@ export function KubeadmNote() {
   return (
     <Note id={id} icon={<Info size={18} aria-hidden />} buttons={run} onClose={() => close(id)}>
       <RichText text={t(`next.${id}`, { names, first: names.split(',')[0] })} />
-      <code className="break-commands">{line}</code>
+      <code className="break-commands pre-wrap">{line}</code>
     </Note>
   );
 }

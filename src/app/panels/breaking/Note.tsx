@@ -15,9 +15,15 @@ interface Props {
 export function Note({ id, icon, buttons, onClose, children }: Props) {
   const { t } = useTranslation('breaking');
   return (
-    <aside className="cluster-note" data-id={`cluster-note/${id}`} aria-label={t('note')}>
+    <aside
+      className="cluster-note prose flex-row surface"
+      data-id={`cluster-note/${id}`}
+      aria-label={t('note')}
+    >
       {icon}
-      <div aria-live="polite">{children}</div>
+      <div className="grow" aria-live="polite">
+        {children}
+      </div>
       <span className="cluster-note-buttons">{buttons}</span>
       {onClose && <CloseButton onClick={onClose} />}
     </aside>

@@ -59,7 +59,7 @@ export function Editor() {
   }, []);
   return (
     <section
-      className={untouched ? 'editor' : 'editor pinned'}
+      className={`editor flex-column ${untouched ? '' : 'pinned'}`}
       aria-label={t('editor')}
       onPasteCapture={takePaste}
       onKeyDownCapture={saveOnKey}
@@ -67,7 +67,7 @@ export function Editor() {
       <Headline />
       <FileTabs onDialog={setDialog} />
       {broken !== '' && (
-        <p role="alert" className="editor-broken">
+        <p role="alert" className="editor-broken error-text">
           {t('broken')} <code>{broken}</code>
         </p>
       )}

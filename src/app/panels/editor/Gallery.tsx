@@ -59,7 +59,7 @@ export function Gallery({ onClose }: { onClose: () => void }) {
         <div className="gallery-list">
           {GROUPS.map((g) => (
             <section key={g} aria-label={t(`group.${g}`)}>
-              <h3>{t(`group.${g}`)}</h3>
+              <h3 className="subheading">{t(`group.${g}`)}</h3>
               <ul>
                 {ENTRIES.filter((x) => x.group === g).map((x) => (
                   <li key={x.id}>
@@ -79,9 +79,9 @@ export function Gallery({ onClose }: { onClose: () => void }) {
             </section>
           ))}
         </div>
-        <div className="gallery-preview">
-          <p>{t(`${chosen.id}.about`)}</p>
-          {chosen.group !== 'large' && <Verbatim>{text}</Verbatim>}
+        <div className="gallery-preview flex-column">
+          <p className="prose">{t(`${chosen.id}.about`)}</p>
+          {chosen.group !== 'large' && <Verbatim className="code-block">{text}</Verbatim>}
           <Button look="primary" onClick={() => open(chosen)}>
             {t(chosen.group === 'large' ? 'openCluster' : 'open')}
           </Button>

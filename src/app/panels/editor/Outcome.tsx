@@ -105,11 +105,12 @@ function Summary({ verdicts, open, onToggle }: SummaryProps) {
       {only ? <code>{only}</code> : t(`${i === 0 ? 'objects' : 'more'}.${verb}`, { count })}
     </span>
   ));
-  if (counts.every((c) => c.verb === 'failed')) return <p className="answer-tally">{parts}</p>;
+  if (counts.every((c) => c.verb === 'failed'))
+    return <p className="answer-tally flex-row">{parts}</p>;
   return (
     <Button
       look="plain"
-      className="answer-tally"
+      className="answer-tally flex-row"
       data-id="button/answers"
       aria-expanded={open}
       onClick={onToggle}
@@ -143,8 +144,8 @@ export function Outcome() {
   };
   return (
     <>
-      <div className="apply-row">
-        <div>
+      <div className="apply-row flex-row">
+        <div className="grow">
           <div aria-live={verdicts.length > 0 || pending ? 'polite' : 'off'}>{result()}</div>
           {troubled && !hidden && <FileProblems />}
         </div>

@@ -143,6 +143,7 @@ export function PlainText({ file }: { file: EditorFile }) {
       <div>
         {coloured && <Lines text={file.text} />}
         <textarea
+          className="overlay"
           ref={field}
           aria-label={t('yamlEditor')}
           wrap="off"

@@ -10,8 +10,10 @@ export function SaveRow() {
   const { id, text } = useEditor(activeFile);
   const isSaved = useSaved((saved) => saved[id] === text);
   return (
-    <div className="apply-row">
-      <div aria-live="polite">{t(isSaved ? 'saved' : 'noManifest')}</div>
+    <div className="apply-row flex-row">
+      <div className="grow" aria-live="polite">
+        {t(isSaved ? 'saved' : 'noManifest')}
+      </div>
       <Button
         icon={Check}
         className="apply-button"

@@ -11,7 +11,7 @@ export function StandingClock() {
   return (
     <output>
       {stands && (
-        <span className="clock-note">
+        <span className="clock-note flex-wrap">
           <span>{t('standing')}</span>
           <Button icon={Play} data-id="button/let-run" onClick={() => director.play()}>
             {t('letRun')}

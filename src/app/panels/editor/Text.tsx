@@ -18,7 +18,7 @@ export function Text() {
   const leave = (): void => cancelLoad.current?.();
   return (
     <div
-      className="editor-text"
+      className="editor-text flex-column"
       style={{ '--task-label': JSON.stringify(t('taskLine')) } as CSSProperties}
       onFocus={load}
       onPointerEnter={() => (cancelLoad.current = pageClock.after(HOVER_MS, load))}

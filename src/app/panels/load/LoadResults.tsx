@@ -35,7 +35,7 @@ export function LoadResults({ load: { results, pod } }: { readonly load: Endless
   const title = pod === '' ? t('got') : t('gotPod', { pod: pod.split('/')[1] });
   return (
     <section className="load-results" aria-label={title}>
-      <h3>{title}</h3>
+      <h3 className="subheading">{title}</h3>
       <ul>
         {results.map((r) => (
           <Result key={r.status} result={r} />
@@ -50,7 +50,7 @@ export function LoadStatus({ load }: { readonly load: EndlessLoad | undefined })
   if (!load?.results.length || load.stoppedAt > 0) return null;
   const percent = percentOfResults(load, isSuccess);
   return (
-    <span className="load-status" data-id="load-status">
+    <span className="flex-row nowrap" data-id="load-status">
       <Mark
         name={percent === 100 ? 'ready' : percentOfResults(load, isFailure) ? 'error' : 'notready'}
       />

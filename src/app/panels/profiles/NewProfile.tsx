@@ -26,7 +26,7 @@ export function NewProfile({ onCreate }: Props) {
   };
   return (
     <form
-      className="fields"
+      className="fields flex-row"
       aria-label={t('new')}
       onSubmit={(e) => {
         e.preventDefault();
@@ -35,6 +35,7 @@ export function NewProfile({ onCreate }: Props) {
     >
       <b>{t('new')}</b>
       <input
+        className="grow"
         required
         aria-label={t('name')}
         placeholder="dev"

@@ -15,7 +15,7 @@ function Namespaces({ profile }: { profile: ProfileRow }) {
     <ul aria-label={t('namespaces', { name: profile.name })}>
       {profile.namespaces.map(({ name, pods }) => (
         <li key={name}>
-          <label>
+          <label className="flex-row">
             {profile.open && (
               <input
                 type="radio"
@@ -27,8 +27,8 @@ function Namespaces({ profile }: { profile: ProfileRow }) {
             )}
             <b>{name}</b>
           </label>
-          <small>{INITIAL.has(name) && t(`note.${name}`)}</small>
-          <small className="count">{t('pods', { count: pods })}</small>
+          <small className="fine-print">{INITIAL.has(name) && t(`note.${name}`)}</small>
+          <small className="count fine-print">{t('pods', { count: pods })}</small>
         </li>
       ))}
     </ul>
@@ -48,7 +48,7 @@ export function ProfileItem({ profile, onOpen, onDelete }: Props) {
   const { name, open, controlPlanes, workers, now } = profile;
   return (
     <li data-id={`profile/${name}`} className={open ? 'open' : ''}>
-      <header>
+      <header className="flex-row">
         <h3>{name}</h3>
         <span>{t('nodes', { controlPlanes, workers })}</span>
         <code>{clockParts(now)[0]}</code>

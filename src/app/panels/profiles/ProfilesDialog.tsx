@@ -30,7 +30,7 @@ export function ProfilesDialog({ onClose }: { onClose: () => void }) {
   };
   return (
     <Dialog className="profiles" title={t('title')} about={t('about')} onClose={onClose}>
-      <ul className="tree">
+      <ul className="tree flex-column">
         {rows.map((p) => (
           <ProfileItem
             key={p.name}
@@ -43,7 +43,7 @@ export function ProfilesDialog({ onClose }: { onClose: () => void }) {
       <NewProfile onCreate={(name, size) => attempt(clusters.start(name, size), onClose)} />
       {failed !== '' && <p role="alert">{failed}</p>}
       <footer>
-        <small className="grow">{t('kept')}</small>
+        <small className="grow fine-print">{t('kept')}</small>
         <Button onClick={onClose}>{t('close')}</Button>
       </footer>
     </Dialog>

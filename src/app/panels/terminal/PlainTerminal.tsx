@@ -50,7 +50,7 @@ const Log = memo(function Log({ session }: { session: TerminalSession }) {
     log.current?.scrollTo(0, log.current.scrollHeight);
   });
   return (
-    <div className="log" role="log" ref={log} aria-label={t('output')} data-id="terminal/log">
+    <div className="log fills" role="log" ref={log} aria-label={t('output')} data-id="terminal/log">
       {lines.map((entry) => (
         <pre key={entry.id} className={toneOf(entry)}>
           {entry.prompt + inPageLanguage(entry).replace(ESCAPES, '')}
@@ -84,7 +84,7 @@ export function PlainTerminal({ session }: { session: TerminalSession }) {
   return (
     <div className="plain">
       <Log session={session} />
-      <form onSubmit={submit}>
+      <form className="flex-row" onSubmit={submit}>
         {isRunning && prompt && <code>{prompt}</code>}
         <textarea
           aria-label={t('input')}

@@ -73,5 +73,5 @@ export function ScreenTerminal({ session }: { session: TerminalSession }) {
       term.dispose();
     };
   }, [session, label]);
-  return <div className="screen" ref={host} data-id="terminal/screen" />;
+  return <div className="screen fills" ref={host} data-id="terminal/screen" />;
 }

@@ -62,8 +62,8 @@ export function Terminal() {
     setPlain(value);
   };
   return (
-    <div className="terminal">
-      <div className="terminal-bar">
+    <div className="terminal flex-column">
+      <div className="terminal-bar flex-row fine-print">
         <TerminalChoice />
         <output className={waits || slow ? '' : 'keys-hint'}>
           {!editing && t(waits ? 'standing' : slow ? 'story' : 'hint')}
@@ -73,12 +73,15 @@ export function Terminal() {
           {t('plain')}
         </label>
       </div>
-      <div className="terminal-body">
-        <div className={editing ? 'terminal-shell covered' : 'terminal-shell'} ref={shell}>
+      <div className="terminal-body fills">
+        <div
+          className={`terminal-shell flex-column overlay ${editing ? 'covered' : ''}`}
+          ref={shell}
+        >
           {plain ? <PlainTerminal session={session} /> : <ScreenTerminal session={session} />}
         </div>
         {editing && (
-          <div className="terminal-file">
+          <div className="terminal-file flex-column overlay">
             <LateVi key={editing.id} editing={editing} />
           </div>
         )}

@@ -41,7 +41,9 @@ function Body({ row, background }: { row: number; background: boolean }) {
   return (
     <>
       {version !== undefined && <p className="mono">resourceVersion {version}</p>}
-      <Verbatim>{body === undefined ? t('noBody') : objectYaml(body)}</Verbatim>
+      <Verbatim className="code-block pre-wrap">
+        {body === undefined ? t('noBody') : objectYaml(body)}
+      </Verbatim>
     </>
   );
 }
@@ -62,7 +64,7 @@ export function Message({ message: m, row, sign, times = 1, kin, onClose }: Prop
   const hidden = useCausesHidden() && m.kind === 'lost';
   return (
     <section className="message" aria-label={t('message')}>
-      <div className="head">
+      <div className="head flex-row">
         {sign}
         <b className="cut">
           {m.verb} {m.object}

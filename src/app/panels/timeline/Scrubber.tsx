@@ -70,7 +70,7 @@ export function Scrubber({ hasChanges = false }: { hasChanges?: boolean }) {
     director.seek(Math.round(start + share * (end - start)));
   };
   return (
-    <div className="scrubber">
+    <div className="scrubber flex-row">
       {hasChanges && <ChangeMenu />}
       <BranchMenu />
       <span className="mono hide-s">{seconds(from)}</span>

@@ -123,7 +123,7 @@ function Lanes(props: { track: Track; hidden: ReadonlySet<Lane>; toggle: (l: Lan
   const { track, hidden, toggle } = props;
   const { t } = useTranslation('timeline');
   return (
-    <ul className="lanes" style={{ height: track.height }} aria-label={t('lanes')}>
+    <ul className="lanes side-text" style={{ height: track.height }} aria-label={t('lanes')}>
       {LANES.map((l) => (
         <li key={l} style={{ top: track.laneY(l) }}>
           <Button
@@ -221,7 +221,7 @@ export function Timeline() {
   const past = spots.filter((s) => s.hop.n <= shown);
   return (
     <div className="timelines">
-      <div className="pane">
+      <div className="pane grow">
         <div className="timeline" ref={ref}>
           <Lanes track={track} hidden={hidden} toggle={toggle} />
           <div className="track" style={{ width: track.width, height: track.height }}>

@@ -68,7 +68,7 @@ function AccessRegion() {
   const { t } = useTranslation('application');
   return (
     <section
-      className="application-access"
+      className="application-access surface grow"
       id="panel-access"
       aria-label={t('tab.access')}
       data-id="region/access"
@@ -87,7 +87,7 @@ function Body({ isStacked, alone }: { isStacked: boolean; alone: boolean }) {
     <>
       <div className="application-side">
         {can('request') && <Browser />}
-        <div className="application-stack">
+        <div className="application-stack flex-column">
           {!isStacked && <SpareCallouts />}
           <Find />
           <RequestPanel />
@@ -132,14 +132,14 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
           : 'row';
   return (
     <div className="application" ref={setElement}>
-      <div className="application-page">
-        <div className="application-head">
+      <div className="application-page flex-column">
+        <div className="application-head flex-row">
           <InViewBar slot="start">{!hasPod && <Tabs tabs={tabs} />}</InViewBar>
           <InViewBar slot="end">{strip === 'mark' && <StripButton />}</InViewBar>
           {alone && !hidden && content === 'some' && <ProblemCount />}
         </div>
         <div
-          className="application-body"
+          className="application-body fills"
           id={`panel-${domName(tabs.includes(shows) ? shows : 'diagram')}`}
         >
           {isAccess && <AccessRegion />}

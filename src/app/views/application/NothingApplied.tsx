@@ -40,7 +40,7 @@ export function NothingApplied() {
   const idle = can('change') ? 'empty' : 'none';
   const state = useApplying((s) => (s.pending ? 'applying' : idle));
   return (
-    <div className="nothing-applied">
+    <div className="nothing-applied empty-state">
       <Sketch />
       <h2>{t(`${state}.title`)}</h2>
       <p>{t(`${state}.text`)}</p>

@@ -20,7 +20,7 @@ export function Replicas({ row }: { row: ObjectRow }) {
     void scale(row, replicas).finally(() => setRequested((n) => (n === replicas ? undefined : n)));
   };
   return (
-    <fieldset className="subject-actions replicas" aria-label={t('replicas')}>
+    <fieldset className="subject-actions replicas flex-wrap" aria-label={t('replicas')}>
       <span className="grow">{t('replicas')}</span>
       <Button
         icon={Minus}

@@ -43,7 +43,7 @@ export function ControlPlaneLab() {
   return (
     <div className="cplane-frame">
       <div className="cplane">
-        <div className="head">
+        <div className="head flex-wrap">
           <MemberChoice count={view.voters} quorum={view.quorum} />
           <SceneButtons view={view} />
         </div>

@@ -34,7 +34,7 @@ function Doings({ member, alone }: { readonly member: MemberView; readonly alone
     ...(well ? [{ id: 'slow', act: () => slow(machine, SLOW_MS) }] : []),
   ] as const;
   return (
-    <div className="doings" data-no-picture>
+    <div className="doings flex-wrap" data-no-picture>
       {all.map(({ id, act }) => (
         <Button
           key={id}
@@ -58,24 +58,24 @@ export function MemberCard({ member, view }: Props) {
   const isStarted = role !== 'unstarted';
   const bad = role === 'stopped' || cut;
   return (
-    <li className={`member ${name} ${bad ? 'bad' : ''}`} data-id={`member/${machine}`}>
-      <header>
+    <li className={`flex-column member ${name} ${bad ? 'bad' : ''}`} data-id={`member/${machine}`}>
+      <header className="flex-row">
         <Mark name={memberMark(member)} size={18} />
         <b className="cut">etcd · {machine}</b>
         <span className="role">{t(name)}</span>
       </header>
       {!isStarted && <code className="cut">{member.peerUrl}</code>}
       <dl>
-        <dt>{t('term')}</dt>
+        <dt className="dim">{t('term')}</dt>
         <dd>{term}</dd>
-        <dt>{t('commit')}</dt>
+        <dt className="dim">{t('commit')}</dt>
         <dd>{formatNumber(commit)}</dd>
-        {latencyMs > 1 && !cut && <dt className="wait">{t('slow', { ms: latencyMs })}</dt>}
+        {latencyMs > 1 && !cut && <dt className="wait dim">{t('slow', { ms: latencyMs })}</dt>}
       </dl>
       <LogEnd member={member} />
-      <p>{words}</p>
+      <p className="side-text">{words}</p>
       {!isStarted && !member.isLearner && !hasMajority(view) && (
-        <p className="stops">
+        <p className="stops side-text">
           <RichText text={t('unstarted.lost')} />
         </p>
       )}

@@ -20,7 +20,7 @@ export function Neighbours({ member, view }: Props) {
   const { t } = useTranslation('controlplane');
   const components = useCluster((s) => s.components);
   return (
-    <ul className="beside">
+    <ul className="beside side-text">
       {BINARIES.map((binary) => {
         const row = components[`${member.machine}/${binary}`];
         if (!row) return null;

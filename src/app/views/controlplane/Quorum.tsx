@@ -15,7 +15,11 @@ export function Quorum({ view }: { readonly view: ControlPlaneView }) {
   const { count } = waiting;
   const time = duration(now - waiting.since);
   return (
-    <section className={`majority ${state}`} aria-label={t('quorum')} data-id="region/quorum">
+    <section
+      className={`spaced majority ${state}`}
+      aria-label={t('quorum')}
+      data-id="region/quorum"
+    >
       <Seats view={view} />
       <p>
         <RichText

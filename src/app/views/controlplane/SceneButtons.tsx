@@ -22,7 +22,7 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
     { id: 'even', load: loadEven },
   ];
   return (
-    <div className="scenes" data-no-picture>
+    <div className="scenes flex-wrap" data-no-picture>
       {scenes.map(({ id, load }) => (
         <Button
           key={id}

@@ -10,7 +10,7 @@ function Seat({ member }: { readonly member: MemberView }) {
   const isLost = !isThere && member.role !== 'unstarted';
   return (
     <li className={isThere ? 'taken' : ''} title={`${member.machine}: ${t(member.role)}`}>
-      <i>
+      <i className="centring">
         <Mark name={isLost ? 'c-down' : memberMark(member)} size={20} />
       </i>
       <span className="cut">{member.machine}</span>
@@ -38,11 +38,11 @@ export function Seats({ view }: { readonly view: ControlPlaneView }) {
   const learners = members.filter((m) => m.isLearner);
   return (
     <>
-      <header>
+      <header className="flex-spread">
         <b>{t('quorum')}</b>
         <span className="share" data-id="quorum/share">
           {before && (
-            <span className="former" title={t('quorum.before')}>
+            <span className="dim" title={t('quorum.before')}>
               {t('quorum.share', before)} →{' '}
             </span>
           )}

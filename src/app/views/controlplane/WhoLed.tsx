@@ -54,9 +54,9 @@ export function WhoLed({ view }: Props) {
   const clock = (us: number): string => clockParts(Math.floor(us))[0];
   return (
     <section className="led" aria-label={t('led')} data-id="region/led">
-      <header>
+      <header className="flex-spread">
         <b>{t('led')}</b>
-        <output data-id="led/change">
+        <output className="prose" data-id="led/change">
           {change?.is === 'since' &&
             t('led.since', { machine: change.machine, at: clock(change.at) })}
           {change && change.is !== 'since' && t(`led.${change.is}`, { time: duration(change.us) })}
@@ -67,7 +67,7 @@ export function WhoLed({ view }: Props) {
           <Track key={m.key} member={m} start={start} now={now} />
         ))}
       </ul>
-      <footer>
+      <footer className="flex-spread">
         <span>{clock(start)}</span>
         <span>{clock(now)}</span>
       </footer>

@@ -21,7 +21,7 @@ export function Actions({ children }: { children: ReactNode }) {
     .filter((e) => !buttons.includes(e))
     .map((e, i) => (i === 0 ? { ...e, apart: false } : e));
   return (
-    <div className="subject-actions">
+    <div className="subject-actions flex-wrap">
       {children}
       {buttons.map(({ id, danger, act, label }, i) => (
         <Button

@@ -52,7 +52,7 @@ function Ports({ id }: { id: string }) {
       )}
       {anyPort && <p className="dim">{t('anyPort')}</p>}
       {closed.length > 0 && (
-        <p className="image-note">{t('closed', { ports: closed.join(', ') })}</p>
+        <p className="image-note warning-note">{t('closed', { ports: closed.join(', ') })}</p>
       )}
     </>
   );
@@ -81,7 +81,7 @@ export function ContainerImage({ pod, object, spec, status }: Props) {
     <>
       {id && status?.state?.running && <Ports id={id} />}
       {kind && (
-        <div className="image-note">
+        <div className="image-note warning-note">
           <RichText
             text={t(`note.${kind}`, literals({ image, value, program, meant: note?.meant }))}
           />{' '}

@@ -27,7 +27,7 @@ export function EventsTab({ events }: { events: readonly KubeEventRow[] }) {
   const hidden = useCausesHidden();
   if (events.length === 0) return <p className="prose">{t('noEvents')}</p>;
   return (
-    <ol className="event-list">
+    <ol className="event-list divided">
       {events.map((e) => (
         <li key={e.key} className={e.type}>
           <p>

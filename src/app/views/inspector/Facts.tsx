@@ -6,8 +6,8 @@ export function Facts({ facts }: { facts: readonly Fact[] }) {
   return (
     <dl className="facts">
       {facts.map(([name, value, type]) => (
-        <div key={name}>
-          <dt>{name}</dt>
+        <div key={name} className="spaced">
+          <dt className="dim">{name}</dt>
           <dd className={type}>{value}</dd>
         </div>
       ))}

@@ -42,7 +42,7 @@ export function Heading({ selected }: { selected: Selected }) {
     <header className="subject-head">
       <KindIcon kind={kind} />
       <div>
-        <h2 className="cut" title={'name' in row ? row.name : row.id}>
+        <h2 className="cut heading" title={'name' in row ? row.name : row.id}>
           {'name' in row ? row.name : row.binary}
         </h2>
         <p className="dim">

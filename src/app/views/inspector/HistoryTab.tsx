@@ -33,14 +33,14 @@ export function HistoryTab({ answer, asking }: { answer?: ObjectAnswer; asking: 
   if (asking) return <p className="dim">{t('loading')}</p>;
   if (rows.length === 0) return <p className="prose">{t('noHistory')}</p>;
   return (
-    <ol className="history">
+    <ol className="history divided">
       {rows.map(({ v, lines }) => (
         <li key={v.resourceVersion}>
           <p>
             <b>{v.change}</b> <span className="dim mono">rv {v.resourceVersion}</span>
           </p>
           {lines.length > 0 && (
-            <Verbatim>
+            <Verbatim className="code-block">
               {lines.map((l, i) => (
                 <div key={i} className={l.kind}>
                   {SIGN[l.kind]} {l.text.trim()}

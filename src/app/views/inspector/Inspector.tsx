@@ -36,7 +36,7 @@ function Empty() {
   const state = details ? 'empty' : 'gone';
   return (
     <div className="inspector-pad inspector-empty">
-      <h2>{t(`inspector.${state}.title`)}</h2>
+      <h2 className="heading">{t(`inspector.${state}.title`)}</h2>
       <p className="prose">{t(`inspector.${state}.text`)}</p>
       {details ? (
         <Button data-id="button/lessons" onClick={() => openTab('lessons')}>

@@ -37,7 +37,7 @@ function Log({
   if (text === '') return <p className="dim">{t('logs.empty')}</p>;
   return (
     <div className="subject-log">
-      <Verbatim className="subject-yaml">{text.replace(COLOURS, '')}</Verbatim>
+      <Verbatim className="subject-yaml code-block pre-wrap">{text.replace(COLOURS, '')}</Verbatim>
     </div>
   );
 }
@@ -55,7 +55,7 @@ export function LogsTab({ pod, object }: { pod: PodRow; object: Loose | undefine
   const path = `/api/v1/namespaces/${pod.namespace}/pods/${pod.name}/log`;
   return (
     <>
-      <p className="subject-tools">
+      <p className="flex-row">
         {names.length > 1 && (
           <Select label={t('containers')} values={names} value={container} onChoose={choose} />
         )}

@@ -36,7 +36,7 @@ export function NodeSummary({ row, object }: { row: NodeRow; object: Loose | und
       {row.taints.length > 0 && (
         <>
           <h3>{t('taints')}</h3>
-          <ul className="chips">
+          <ul className="chips flex-wrap">
             {row.taints.map((x) => (
               <li key={x} className="mono">
                 {x}

@@ -70,7 +70,7 @@ function Containers({
   return (
     <section aria-label={title}>
       <h3>{title}</h3>
-      <ul className="containers">
+      <ul className="containers divided">
         {specs.map((c) => (
           <Container key={c.name} {...of} c={c} status={statuses.find((s) => s.name === c.name)} />
         ))}

@@ -20,7 +20,7 @@ function byReason(refused: Refused): Refused {
 /** Renders which plugins rejected which nodes, or the Pod before filtering, and why. */
 export function Refusals({ d }: { d: NonNullable<Answers['decision']> }) {
   return (
-    <ul className="event-list">
+    <ul className="event-list divided">
       {byReason(d.refused).map(({ status, nodes }) => (
         <li key={`${status.plugin} ${nodes[0]}`}>
           <p>

@@ -17,7 +17,7 @@ function Group({ relation, count, keys }: RelatedGroup) {
   return (
     <section aria-label={t(`relation.${relation}`)}>
       <h3>{t(`relation.${relation}`)}</h3>
-      <ul className="related">
+      <ul className="related flex-column">
         {shown.map((key) => (
           <li key={key}>
             <Button look="link" onClick={() => selectWhenThere(key)}>

@@ -29,7 +29,7 @@ function Failure({ message }: { message: string }) {
   const hint = Object.entries(HINTS).find(([, part]) => message.includes(part))?.[0];
   return (
     <>
-      {hint && <p className="held">{t(`hint.${hint}`)}</p>}
+      {hint && <p className="held warning-note">{t(`hint.${hint}`)}</p>}
       <p className="mono dim">{message}</p>
     </>
   );
@@ -62,11 +62,11 @@ function Steps({ d }: { d: ScalingDecision }) {
   const { t } = useTranslation('usage');
   const direction = (d.stabilized ?? 0) > (d.proposed ?? 0) ? 'down' : 'up';
   return (
-    <ol className="scaling-steps">
+    <ol className="scaling-steps divided">
       {d.metrics.map(({ name, result }, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- a spec may repeat a metric
-        <li key={i}>
-          <h4>
+        <li key={i} className="prose">
+          <h4 className="flex-spread">
             {t('metric', { name })} <b>{typeof result === 'string' ? '–' : result.replicas}</b>
           </h4>
           {typeof result === 'string' ? (
@@ -77,28 +77,30 @@ function Steps({ d }: { d: ScalingDecision }) {
         </li>
       ))}
       {d.metrics.length > 1 && (
-        <li>
-          <h4>
+        <li className="prose">
+          <h4 className="flex-spread">
             {t('highest')} <b>{d.proposed ?? '–'}</b>
           </h4>
-          {d.proposed === undefined && <p className="held">{t('incomplete')}</p>}
+          {d.proposed === undefined && <p className="held warning-note">{t('incomplete')}</p>}
         </li>
       )}
       {d.stabilized !== undefined && (
-        <li>
-          <h4>
+        <li className="prose">
+          <h4 className="flex-spread">
             {t('window')} <b>{d.stabilized}</b>
           </h4>
           {d.heldUntil && (
-            <p className="held">{t(`held.${direction}`, { until: clock(d.heldUntil) })}</p>
+            <p className="held warning-note">
+              {t(`held.${direction}`, { until: clock(d.heldUntil) })}
+            </p>
           )}
         </li>
       )}
-      <li>
-        <h4>
+      <li className="prose">
+        <h4 className="flex-spread">
           {t(d.error ? 'unchanged' : 'limits')} <b>{d.desired}</b>
         </h4>
-        {d.limit && <p className="held">{t(`limit.${d.limit}`)}</p>}
+        {d.limit && <p className="held warning-note">{t(`limit.${d.limit}`)}</p>}
         {d.error && !d.error.startsWith('invalid metrics') && <Failure message={d.error} />}
       </li>
     </ol>

@@ -35,7 +35,7 @@ export function UsageSection({ of }: { of: string }) {
     <section aria-label={t('usage')} className="usage">
       <h3>{t('usage')}</h3>
       <TimeLanes times={value.times} lanes={lanes} />
-      {isFull && <p className="held">{t(isNode ? 'saturated' : 'throttled')}</p>}
+      {isFull && <p className="held warning-note">{t(isNode ? 'saturated' : 'throttled')}</p>}
       <p className="dim">{t('assumed')}</p>
     </section>
   );

@@ -15,7 +15,7 @@ export function YamlTab({ name, object }: { name: string; object: unknown }) {
   if (text === '') return <p className="dim">{t('loading')}</p>;
   return (
     <>
-      <p className="subject-tools">
+      <p className="flex-row">
         {can('change') && (
           <Button onClick={() => openFile(name, manifestYaml(object as KubeObject))}>
             {t('openInEditor')}
@@ -23,7 +23,7 @@ export function YamlTab({ name, object }: { name: string; object: unknown }) {
         )}
         <CopyButton text={text}>{(copied) => t(copied ? 'copied' : 'copy')}</CopyButton>
       </p>
-      <Verbatim className="subject-yaml">{text}</Verbatim>
+      <Verbatim className="subject-yaml code-block">{text}</Verbatim>
     </>
   );
 }

@@ -53,7 +53,7 @@ function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
   const { t } = useTranslation('block');
   const look = useView(useShallow(lookParameters));
   return (
-    <header className="block-bar">
+    <header className="block-bar flex-row">
       <Transport />
       <IconButton
         icon={RotateCcw}
@@ -64,7 +64,13 @@ function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
       <PaceSelect />
       <Clock short />
       {panels.includes('map') && <DetailsSwitch />}
-      <a href={wholePage(panels, look)} target="_blank" rel="noopener" data-id="link/open">
+      <a
+        className="flex-row"
+        href={wholePage(panels, look)}
+        target="_blank"
+        rel="noopener"
+        data-id="link/open"
+      >
         <span>{t('open')}</span> <ExternalLink {...ICON} size={14} />
       </a>
     </header>
@@ -122,7 +128,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
     <main className="block">
       {!IS_BARE && <Toolbar panels={panels} />}
       <LessonSlot />
-      <div className="block-panels">
+      <div className="block-panels fills">
         {own.includes('editor') && <div className="block-side">{body('editor')}</div>}
         <div className="block-middle">
           {own.includes('map') && body('map')}
@@ -144,7 +150,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
         {own.includes('inspector') && <div className="block-side">{body('inspector')}</div>}
         {extra && (extra !== 'inspector' || hasSelection) && (
           <div className="block-extra" data-panel={extra}>
-            <header>
+            <header className="flex-spread">
               <b>{nameOf(extra)}</b>
               <CloseButton data-id="button/close-panel" onClick={closeExtra} />
             </header>

@@ -117,7 +117,7 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
   await new Promise<void>((start) => {
     if (query.get('start') !== 'click') observeVisibility((visible) => visible && start());
     root.render(
-      <main className="block-poster">
+      <main className="block-poster empty-state">
         <Brand name />
         <p>{i18next.t('about', { ns: 'block' })}</p>
         <Button

@@ -56,7 +56,7 @@ export function Clock({ short = false, hasSpeed = true }: { short?: boolean; has
   useEffect(() => face.current?.look(past), [past]);
   return (
     <time className="clock" aria-label={t('clock')}>
-      <canvas ref={canvas} aria-hidden="true" />
+      <canvas className="overlay" ref={canvas} aria-hidden="true" />
       <span className="sr" ref={text}>
         --:--:--
       </span>

@@ -29,7 +29,7 @@ function Manual() {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a text that scrolls is scrolled by keys
     <section className="help-text" aria-label={t('uses')} tabIndex={0}>
-      <ul>
+      <ul className="spaced">
         {USES.map(([id, Icon]) => (
           <li key={id}>
             <Icon size={20} strokeWidth={1.75} aria-hidden />
@@ -40,7 +40,7 @@ function Manual() {
         ))}
       </ul>
       <h3>{t('words')}</h3>
-      <dl>
+      <dl className="spaced">
         {WORDS.map((id) => (
           <div key={id}>
             <dt>{t(`word.${id}`)}</dt>

@@ -21,8 +21,8 @@ export function OpeningNote() {
   const opening = usePlayback((p) => p.opening);
   if (!opening) return <NoRoom />;
   return (
-    <div className="opening">
-      <section aria-label={t('opening')}>
+    <div className="opening centring">
+      <section className="surface" aria-label={t('opening')}>
         <h2>{t('opening')}</h2>
         <progress
           className="progress-bar"
@@ -30,7 +30,7 @@ export function OpeningNote() {
           max={100}
           value={opening.percent}
         />
-        <p className="opening-stage">
+        <p className="flex-spread">
           <output>{t(`opening.${opening.stage}`)}</output>
           <span className="mono">{opening.percent} %</span>
         </p>

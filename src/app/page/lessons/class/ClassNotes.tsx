@@ -17,7 +17,7 @@ export function ClassNotes() {
   return (
     <div className="class-notes" aria-live="polite">
       {replaced.length > 0 && (
-        <p className="class-replaced" data-id="class/replaced">
+        <p className="class-replaced warning-note flex-spread" data-id="class/replaced">
           {t('replaced', { count: replaced.length, names: listed(replaced.map(studentName)) })}
           <Button onClick={keepReplaced}>{t('keepBoth')}</Button>
         </p>

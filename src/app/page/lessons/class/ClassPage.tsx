@@ -22,7 +22,7 @@ function HardTask({ column }: { column: TaskColumn }) {
   const entry = findLesson(lesson.id, course.id);
   const title = `${plainTitle(lesson.title)} · ${t('task', { n })}`;
   return (
-    <li>
+    <li className="error-note">
       <b>{entry ? <LessonLink entry={entry}>{title}</LessonLink> : title}</b>
       <p>{taskName(column)}</p>
       <p>
@@ -61,7 +61,7 @@ export function ClassPage() {
   const hardest = hardestTasks(columns);
   const hasStudents = students.length > 0;
   return (
-    <div className="class-page">
+    <div className="class-page flex-column">
       <header>
         <h3>{t('title')}</h3>
         <p className="dim">{t('about')}</p>
@@ -88,7 +88,7 @@ export function ClassPage() {
       {hardest.length > 0 && (
         <section className="class-hardest" aria-label={t('hardest')}>
           <h4>{t('hardest')}</h4>
-          <ol>
+          <ol className="spaced">
             {hardest.map((column) => (
               <HardTask key={column.key} column={column} />
             ))}

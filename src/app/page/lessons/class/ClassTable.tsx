@@ -81,7 +81,7 @@ function Row({ students, columns, hardest, row }: Props & { row: number }) {
   return (
     <tr>
       <th scope="row">
-        <div>
+        <div className="flex-row">
           <Button look="plain" className="cut" title={student.file} onClick={show}>
             {name} {isShared && <small className="class-file">{student.file}</small>}
           </Button>
@@ -89,7 +89,7 @@ function Row({ students, columns, hardest, row }: Props & { row: number }) {
           <CloseButton
             look="disc"
             label={t('remove', { name })}
-            className="class-remove"
+            className="dim"
             onClick={() => removeStudent(student)}
           />
         </div>

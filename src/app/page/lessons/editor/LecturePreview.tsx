@@ -26,7 +26,7 @@ export function LecturePreview({ lecture, onTry }: Props) {
   const say = (text: Text | undefined) => <LessonText text={text} language={lecture.language} />;
   return (
     <>
-      <h3>{say(lecture.title)}</h3>
+      <h3 className="heading">{say(lecture.title)}</h3>
       <p>{say(lecture.about)}</p>
       <p className="dim">
         {t('minutes', { minutes: Math.ceil(secondsOf(lecture.chapters) / 60) })}
@@ -34,7 +34,7 @@ export function LecturePreview({ lecture, onTry }: Props) {
       <ol>
         {lectureOutline(lecture).map(({ step, chapter, begins }, i) => (
           <li key={step.id}>
-            <h4>
+            <h4 className="flex-spread">
               <span>
                 {clockOf(begins)} · {say(lecture.chapters[chapter]!.title)} ·{' '}
                 {t(`kind.${step.kind}`)}

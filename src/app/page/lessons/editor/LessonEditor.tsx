@@ -148,11 +148,11 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
           {t('editor.tooLong')}
         </p>
       )}
-      <div className="lesson-sides">
+      <div className="lesson-sides fills">
         <div className="lesson-source">
           <SourcePane {...{ text, problems, warnings, reveal, onCaret }} />
         </div>
-        <div className="lesson-beside">
+        <div className="lesson-beside flex-column">
           {kind === 'lecture' && lecture && <SlidePreview lecture={lecture} step={step} />}
           <section className="lesson-preview" aria-label={t('editor.preview')}>
             <Problems problems={warnings} onLine={(at) => setReveal({ line: at })} />

@@ -18,13 +18,13 @@ export function LessonPreview({
   const say = (text: Text | undefined) => <LessonText text={text} language={lesson.language} />;
   return (
     <>
-      <h3>{say(lesson.title)}</h3>
+      <h3 className="heading">{say(lesson.title)}</h3>
       <p>{say(lesson.about)}</p>
       <p className="dim">{lesson.domains.map((d) => t(`domain.${d}`)).join(' · ')}</p>
       <ol>
         {lesson.tasks.map((task, i) => (
           <li key={task.id}>
-            <h4>
+            <h4 className="flex-spread">
               {t('task', { n: i + 1 })}
               <Button icon={Play} data-id="editor/try" onClick={() => onTry(i)}>
                 {t('editor.try')}
@@ -51,7 +51,9 @@ export function LessonPreview({
                 <b>{t('hint.label', { n: n + 1 })}</b> {say(hint)}
               </p>
             ))}
-            {task.solution.length > 0 && <pre>{solutionLines(task, lesson, t).join('\n')}</pre>}
+            {task.solution.length > 0 && (
+              <pre className="code-block">{solutionLines(task, lesson, t).join('\n')}</pre>
+            )}
             <p>
               <b>{t('done')}</b> {say(task.after)}
             </p>

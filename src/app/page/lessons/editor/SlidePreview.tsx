@@ -87,7 +87,7 @@ function Slides({ lecture, step: atCaret }: Props) {
     );
   };
   return (
-    <div className="slide-preview" data-id="editor/slide" aria-busy={isBusy}>
+    <div className="slide-preview flex-row" data-id="editor/slide" aria-busy={isBusy}>
       {button(-1, ChevronLeft)}
       <div>
         <SlideCopy of={photo?.element} />
@@ -105,7 +105,7 @@ export function SlidePreview(props: Props) {
   if (useLectureMode() !== 'off') return null;
   if (isOn) return <Slides {...props} />;
   return (
-    <p className="slide-preview dim">
+    <p className="slide-preview dim flex-row">
       <Button data-id="preview/show" onClick={() => setOn(true)}>
         {t('preview.show')}
       </Button>

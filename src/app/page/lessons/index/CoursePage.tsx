@@ -30,7 +30,7 @@ function Row({ entry, n, isNext }: { entry: Entry; n: number; isNext: boolean })
         <LessonText text={about} language={language} />
       </span>
       {isNext && (
-        <span className="lesson-next">
+        <span className="lesson-next flex-row">
           {t(n === 1 && done === 0 ? 'begin' : 'goOn')} <ArrowRight size={14} aria-hidden />
         </span>
       )}

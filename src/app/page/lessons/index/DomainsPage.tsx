@@ -28,7 +28,7 @@ export function DomainsPage() {
                   {entries
                     .filter((e) => e.lesson.domains.includes(domain))
                     .map((entry) => (
-                      <li key={`${entry.course}/${entry.lesson.id}`}>
+                      <li key={`${entry.course}/${entry.lesson.id}`} className="flex-row">
                         {taskKeys(entry).every((key) => done.includes(key)) && (
                           <Check size={14} className="passed" aria-label={t('isDone')} />
                         )}

@@ -21,7 +21,7 @@ export function ExamResults({ exams }: { exams: readonly ExamResult[] }) {
         {tasks.map(({ lesson, passed }) => {
           const entry = findLesson(lesson);
           return (
-            <li key={lesson}>
+            <li key={lesson} className="flex-row">
               {passed ? (
                 <Check size={14} className="passed" aria-label={t('isDone')} />
               ) : (

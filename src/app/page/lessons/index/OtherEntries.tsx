@@ -39,14 +39,14 @@ export function OtherEntries({ page, onChoose }: Props) {
     </button>
   );
   return (
-    <div className="lessons-entries">
+    <div className="lessons-entries flex-column">
       <h3>{t('entries.test')}</h3>
-      <div>
+      <div className="flex-column">
         {entry('exam', Timer)}
         {entry('puzzle', Dices)}
       </div>
       <h3>{t('entries.teach')}</h3>
-      <div>
+      <div className="flex-column">
         {entry('lectures', Presentation)}
         {entry('write', Pencil, t('write'), () => editLesson())}
         {entry('class', Table)}

@@ -46,7 +46,7 @@ export function ChapterList({ open, onClose }: { open: OpenLecture; onClose: () 
       <div>
         {[...chapters.entries()].map(([c, { title }]) => (
           <section key={c}>
-            <h3>
+            <h3 className="heading">
               <LessonText text={title} language={language} />
             </h3>
             <ol>
@@ -61,8 +61,8 @@ export function ChapterList({ open, onClose }: { open: OpenLecture; onClose: () 
                         onClick={() => jump(i)}
                       >
                         <b>{first}</b>
-                        <small>{clockOf(begins)}</small>
-                        <small>{t(`kind.${step.kind}`)}</small>
+                        <small className="dim">{clockOf(begins)}</small>
+                        <small className="dim">{t(`kind.${step.kind}`)}</small>
                         <span className="cut">
                           <LessonText text={step.text} vars={{}} language={language} />
                         </span>

@@ -52,7 +52,7 @@ function Notes({ lecture, outline, photo }: Deck & { photo: Photo }) {
     (field) =>
       step[field] && (
         <p key={field}>
-          <b>{t(field)}</b>{' '}
+          <b className="dim">{t(field)}</b>{' '}
           <LessonText text={step[field]} vars={photo.slides[0]!.vars} language={lecture.language} />
         </p>
       ),
@@ -145,7 +145,7 @@ export function Handout({ lecture, outline }: Deck) {
         </h1>
         {printed.map((photo) => (
           <section key={`${photo.step}.${photo.slide}`}>
-            <div className="slide-copy">
+            <div className="slide-copy surface">
               <div style={SLIDE}>
                 <Copy of={photo.element} className="lecture-slide" />
               </div>

@@ -78,13 +78,13 @@ export function LectureNotes({ open, view, blank, onBlank }: Props) {
   const { title, language } = open.entry.lecture;
   return (
     <main className="notes lecture-notes">
-      <header>
+      <header className="flex-row">
         <b className="grow cut">
           <LessonText text={title} language={language} />
         </b>
         <Elapsed began={open.began} />
       </header>
-      <section className="audience">
+      <section className="flex-column">
         <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
         <Mirror of={view} />
         <OwnNotes />
@@ -92,7 +92,7 @@ export function LectureNotes({ open, view, blank, onBlank }: Props) {
       <section>
         <StepNotes open={open} />
       </section>
-      <footer>
+      <footer className="flex-row">
         <Button icon={StepBack} onClick={() => moveLecture(-1)}>
           {t('back')}
         </Button>

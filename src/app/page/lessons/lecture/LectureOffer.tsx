@@ -12,7 +12,7 @@ const OFFERED_MAX = 3;
 export function LectureOffer() {
   const { t } = useTranslation('lecture');
   return (
-    <span className="lecture-offer">
+    <span className="lecture-offer flex-wrap">
       {t('offer')}
       {useLectures()
         .slice(0, OFFERED_MAX)

@@ -48,7 +48,7 @@ export function LectureTools({ toggles, number }: { toggles: LectureToggles; num
   const { t } = useTranslation('keys');
   const acts = { ...toggles, step: () => moveLecture(1), stepBack: () => moveLecture(-1) };
   return (
-    <footer className="lecture-tools">
+    <footer className="lecture-tools flex-row surface">
       {TOOLS.map(([id, Icon]) => (
         <IconButton
           key={id}
@@ -71,7 +71,7 @@ export function LiveBar() {
   const { t } = useTranslation('lecture');
   const slot = useLiveSlot();
   const bar = (
-    <aside className="lecture-live" aria-label={t('live')}>
+    <aside className="lecture-live flex-row surface" aria-label={t('live')}>
       <Button look="primary" data-id="lecture/return" onClick={returnToScript}>
         {t('return')} <kbd>{keyName(KEYS.live.back[0])}</kbd>
       </Button>

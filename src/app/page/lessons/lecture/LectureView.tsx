@@ -115,7 +115,7 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
   const scale = Math.min(width / SLIDE.width, height / SLIDE.height);
   const { shown, error, busy, slow } = open;
   return (
-    <div className="lecture-stage" ref={setBox}>
+    <div className="lecture-stage grow" ref={setBox}>
       <div style={{ ...SLIDE, scale: String(scale) }}>
         <div className="lecture-slide" ref={view}>
           <ChapterBar {...open} onChoose={moveToChapter} />

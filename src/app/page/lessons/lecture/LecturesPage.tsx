@@ -27,7 +27,7 @@ function Card({ entry }: { entry: LectureEntry }) {
   };
   const minutes = Math.ceil(secondsOf(chapters) / 60);
   return (
-    <li>
+    <li className="flex-column">
       <a href={lectureAddress({ lecture: name })} data-id={`lecture/${name}`} onClick={open}>
         <Presentation size={20} aria-hidden />
         <b>
@@ -66,7 +66,7 @@ export function LecturesPage() {
         <h3>{t('index.title')}</h3>
         <p className="dim">{t('index.about')}</p>
       </header>
-      <ul className="lecture-cards">
+      <ul className="lecture-cards spaced">
         {useLectures().map((entry) => (
           <Card key={entry.name} entry={entry} />
         ))}

@@ -17,7 +17,7 @@ export function SlideCopy({ of }: { of: Element | undefined }) {
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { width } = useSize(box);
   return (
-    <div className="slide-copy" ref={setBox} data-id="slide/copy" inert>
+    <div className="slide-copy surface" ref={setBox} data-id="slide/copy" inert>
       <div style={{ ...SLIDE, scale: String(width / SLIDE.width) }}>
         {of && <Copy of={of} className="lecture-slide" />}
       </div>

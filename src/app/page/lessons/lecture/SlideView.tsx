@@ -34,7 +34,7 @@ function Fitted({ children }: { children: ReactNode }) {
     }
   });
   return (
-    <div className="slide-words" ref={box}>
+    <div className="slide-words fills" ref={box}>
       {children}
     </div>
   );
@@ -48,8 +48,19 @@ function Choices({ step, slide, language }: Props & { step: StepOf<'question'> }
   return (
     <ol className="slide-choices" data-answered={answer !== undefined || undefined}>
       {options.map(({ value, text }, i) => (
-        <li key={value} data-id={`choice/${value}`} data-right={value === answer || undefined}>
-          {value === answer ? <Mark name="ready" size={48} /> : <i aria-hidden>{'ABCD'[i]}</i>}
+        <li
+          key={value}
+          className="flex-row"
+          data-id={`choice/${value}`}
+          data-right={value === answer || undefined}
+        >
+          {value === answer ? (
+            <Mark name="ready" size={48} />
+          ) : (
+            <i className="centring" aria-hidden>
+              {'ABCD'[i]}
+            </i>
+          )}
           {value === answer && <span className="sr">{t('answer')}</span>}
           {text ? <LessonText {...{ text, vars, language }} /> : value}
         </li>
@@ -95,7 +106,7 @@ export function SlideView({ lecture, outline, shown, away }: ViewProps) {
   const isAway = away !== undefined && needsCluster(step);
   const copied = isAway && away.photo?.querySelector('.slide-picture');
   return (
-    <div className={isTall ? 'slide tall' : 'slide'}>
+    <div className={`slide flex-column fills ${isTall ? 'tall' : ''}`}>
       <div className="slide-picture" style={{ height }}>
         {slide.error !== undefined && (
           <div className="slide-error" role="alert">

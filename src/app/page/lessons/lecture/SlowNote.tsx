@@ -6,7 +6,7 @@ export function SlowNote({ slow }: { slow: SlowCommand | undefined }) {
   const { t } = useTranslation('lecture');
   return (
     slow && (
-      <output className="slow-note" data-id="lecture/slow">
+      <output className="slow-note surface" data-id="lecture/slow">
         {t('slow', { step: slow.step || 'start' })} <code>{slow.command}</code>
       </output>
     )

@@ -35,7 +35,7 @@ export function TitleSlide({ step, lecture, isFirst }: TitleProps) {
   const { t } = useTranslation(['lecture', 'keys']);
   const { language, chapters } = lecture;
   return (
-    <div className="slide-title">
+    <div className="slide-title fills">
       <div>
         <h1 data-id="caption" aria-live="polite">
           <LessonText text={step.text} language={language} />
@@ -51,7 +51,7 @@ export function TitleSlide({ step, lecture, isFirst }: TitleProps) {
         </p>
       </div>
       {isFirst && chapters.length > 1 && (
-        <ol aria-label={t('chapters')}>
+        <ol className="surface" aria-label={t('chapters')}>
           {[...chapters.entries()].map(([i, chapter]) => (
             <li key={i}>
               <LessonText text={chapter.title} language={language} />
@@ -81,14 +81,16 @@ export function RecapSlide({ step, language }: { step: StepOf<'recap'>; language
   const { origin, pathname } = window.location;
   const link = step.link && origin + pathname + step.link;
   return (
-    <div className="slide-recap">
+    <div className="slide-recap fills">
       <h1 data-id="caption" aria-live="polite">
         <LessonText text={step.text} language={language} />
       </h1>
-      <ol>
+      <ol className="flex-column">
         {[...step.points.entries()].map(([i, text]) => (
-          <li key={i}>
-            <i aria-hidden>{i + 1}</i>
+          <li key={i} className="flex-row">
+            <i className="centring" aria-hidden>
+              {i + 1}
+            </i>
             <LessonText text={text} language={language} />
           </li>
         ))}

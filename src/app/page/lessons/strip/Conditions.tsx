@@ -66,7 +66,7 @@ export function Conditions({ lesson, status }: Props) {
         )}
       </ul>
       {task.for > 0 && (
-        <label className="task-hold" data-id="lesson/hold">
+        <label className="task-hold flex-row" data-id="lesson/hold">
           {t('holding', { seconds: task.for })}
           <progress className="progress-bar" max={task.for} value={status.held ?? 0} />
         </label>

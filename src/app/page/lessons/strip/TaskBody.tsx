@@ -115,7 +115,7 @@ export function TaskBody({ entry, status }: Props) {
   const isHintMain = hasMore && status.phase === 'open';
   return (
     <>
-      <div className="task-text">
+      <div className="task-text grow">
         <div aria-live="polite">
           <div className="task-main">
             <div>
@@ -138,7 +138,11 @@ export function TaskBody({ entry, status }: Props) {
           ))}
           {!done && <Note entry={entry} status={status} />}
         </div>
-        {printed && <Verbatim data-id="lesson/output">{printed}</Verbatim>}
+        {printed && (
+          <Verbatim className="code-block" data-id="lesson/output">
+            {printed}
+          </Verbatim>
+        )}
         {!printed && hints > task.hints.length && <Solution lesson={lesson} status={status} />}
       </div>
       <div className="task-actions">

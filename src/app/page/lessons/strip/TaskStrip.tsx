@@ -78,17 +78,17 @@ export function TaskStrip() {
   const phase = error ? 'failed' : (status?.phase ?? 'preparing');
   return (
     <section
-      className="task-strip"
+      className="task-strip flex-row"
       aria-label={t('strip')}
       data-id="region/task"
       data-phase={phase}
     >
       {exam ? <ExamHead exam={exam} lesson={entry.lesson.id} /> : <LessonHead entry={entry} />}
-      {phase === 'preparing' && <output className="task-text dim">{t('preparing')}</output>}
+      {phase === 'preparing' && <output className="task-text dim grow">{t('preparing')}</output>}
       {error && (
-        <div className="task-text" role="alert">
+        <div className="task-text grow" role="alert">
           <p className="task-warning">{t('failed')}</p>
-          <Verbatim>{error}</Verbatim>
+          <Verbatim className="code-block">{error}</Verbatim>
         </div>
       )}
       {!error && status && <TaskBody entry={entry} status={status} />}

@@ -39,7 +39,7 @@ function Summary({
   return (
     <>
       <ServiceChip name={name} />
-      <output>
+      <output className="prose">
         <RichText text={t('becomes', { name, objects: list })} />{' '}
         {count > 0 ? t('left', { count }) : t('whole')}
       </output>
@@ -90,8 +90,8 @@ function Comparison({ file, conversion, earlier }: Props) {
     return () => window.removeEventListener('keydown', press, true);
   }, [services]);
   return (
-    <section ref={room} className="compare" aria-label={t('compare')}>
-      <div className="compare-both">
+    <section ref={room} className="compare flex-column fills" aria-label={t('compare')}>
+      <div className="compare-both fills">
         <SourcePane
           name={file.name}
           text={file.text}
@@ -109,7 +109,7 @@ function Comparison({ file, conversion, earlier }: Props) {
       </div>
       {earlier && <Edits earlier={earlier} />}
       <Unset file={file} names={conversion.unset} />
-      <div className="compare-foot">
+      <div className="compare-foot flex-row">
         <Summary conversion={conversion} followed={followed} />
         <span className="compare-hint">{t('notYet')}</span>
         <Button

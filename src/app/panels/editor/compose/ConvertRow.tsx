@@ -23,10 +23,10 @@ export function ConvertRow() {
       button.current?.focus();
   }, []);
   return (
-    <div className="apply-row">
-      <div aria-live="polite">
+    <div className="apply-row flex-row">
+      <div className="grow" aria-live="polite">
         {mistake ? (
-          <p className="compose-mistake" data-id="compose/mistake">
+          <p className="error-text" data-id="compose/mistake">
             <Button look="link" onClick={() => revealLine(mistake.line)}>
               {t('line', { line: mistake.line })}
             </Button>{' '}

@@ -68,7 +68,7 @@ function Made({ object, tie, lines, notes }: MadeProps) {
         <h3>
           {word(kind)} {name}
         </h3>
-        <p>
+        <p className="side-text">
           <RichText text={josa(worded(purpose))} />
         </p>
       </div>
@@ -113,7 +113,7 @@ export function ManifestPane({
     return written[0] ? t('lines', { line: written[0].line, endLine }) : '';
   };
   return (
-    <section className="compare-pane compare-manifests" aria-label={t('manifests')}>
+    <section className="compare-pane compare-manifests flex-column" aria-label={t('manifests')}>
       <header>
         <h2>{name}</h2>
         <span className="compare-count">{t('objects', { count: objects.length })}</span>
@@ -135,7 +135,7 @@ export function ManifestPane({
           <div key={service.name} className="compare-service">
             <Button
               look="row"
-              className="compare-fold"
+              className="compare-fold spaced"
               aria-label={t('follow', { name: service.name })}
               aria-expanded={i === followed}
               onClick={() => onFollow(i)}
@@ -148,7 +148,7 @@ export function ManifestPane({
                   .map((o) => word(o.kind))
                   .join(', ')}
               </span>
-              <small>{spanOf(service)}</small>
+              <small className="fine-print">{spanOf(service)}</small>
             </Button>
             {i === followed && (
               <div className="compare-objects">

@@ -86,7 +86,7 @@ export function SourcePane({
     if (service >= 0 && tieAt(services[followed]!, n) < 0) onFollow(service);
   };
   return (
-    <section className="compare-pane compare-source" aria-label={t('source')}>
+    <section className="compare-pane compare-source flex-column" aria-label={t('source')}>
       <header>
         <h2>{name}</h2>
         <span className="compare-hint">{t('point')}</span>

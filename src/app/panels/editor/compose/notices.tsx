@@ -9,7 +9,7 @@ export function Unset({ file, names }: { file: EditorFile; names: readonly strin
   const { t } = useTranslation('compose');
   if (names.length === 0) return null;
   return (
-    <p className="compare-notice warns" data-id="compose/unset">
+    <p className="compare-notice warns flex-spread" data-id="compose/unset">
       <span>
         <b>{t('unset', { count: names.length })}</b> <code>{names.join(', ')}</code>
       </span>
@@ -25,7 +25,7 @@ export function Edits({ earlier: { file, kept, lost, stays } }: { earlier: Earli
   return (
     <>
       {kept.length > 0 && (
-        <p className="compare-notice" data-id="compose/kept">
+        <p className="compare-notice flex-spread" data-id="compose/kept">
           <span>
             <b>{t('kept', { name })}</b> <code>{kept.join(', ')}</code>
           </span>
@@ -33,7 +33,7 @@ export function Edits({ earlier: { file, kept, lost, stays } }: { earlier: Earli
         </p>
       )}
       {stays && (
-        <p className="compare-notice warns" data-id="compose/lost" role="alert">
+        <p className="compare-notice warns flex-spread" data-id="compose/lost" role="alert">
           <span>
             <b>{t(stays, { name })}</b> <code>{lost.join(', ')}</code>
             <br />

@@ -29,10 +29,10 @@ function Note({ about, isBad = false, children }: NoteProps) {
   return (
     <div
       role={isBad ? 'alert' : 'status'}
-      className={isBad ? 'files-note bad' : 'files-note'}
+      className={`files-note prose ${isBad ? 'bad' : ''}`}
       data-id={`files/${about}`}
     >
-      <div>{children}</div>
+      <div className="flex-column grow">{children}</div>
       <CloseButton
         size="small"
         label={t('close')}
@@ -75,7 +75,7 @@ function OpenedNote({ count, canApply, replaced, backups, undo }: Opened) {
       </p>
       {backups.length > 0 && <p>{t('backups', { names: listed(backups) })}</p>}
       {(canApply || undo) && (
-        <div className="files-actions">
+        <div className="flex-wrap">
           {canApply && (
             <Button look="primary" data-id="button/apply-all" onClick={() => void applyAllFiles()}>
               <Play size={12} fill="currentColor" aria-hidden />
@@ -136,7 +136,7 @@ function ZippedNote({ commands, renamed, leftOut }: Zipped) {
   return (
     <Note about="zipped">
       <p>{t(commands.length > 0 ? 'zipped' : 'zipped.nothing')}</p>
-      {shown.length > 0 && <pre>{shown.join('\n')}</pre>}
+      {shown.length > 0 && <pre className="code-block">{shown.join('\n')}</pre>}
       {renamed.length > 0 && (
         <p>{t('zipped.renamed', { names: listed(renamed.map((names) => names.join(' → '))) })}</p>
       )}

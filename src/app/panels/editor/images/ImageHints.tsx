@@ -111,7 +111,7 @@ export function ImageHints({ file, fields, notes }: Props) {
       <ul aria-label={t('hints')}>{hints(false)}</ul>
       {names.length > 0 && (
         <details className="stand-ins">
-          <summary data-id="editor/stand-ins" title={names.join(', ')}>
+          <summary className="flex-row" data-id="editor/stand-ins" title={names.join(', ')}>
             <ChevronRight size={14} aria-hidden />
             <span className="cut">
               {t(summary, { count: names.length })} <code>{names.join(', ')}</code>

@@ -289,10 +289,10 @@ export function MonacoPane({ file, from }: Props) {
 
   return (
     <div className="monaco-pane">
-      <div ref={host} className="monaco-host" />
+      <div ref={host} className="overlay" />
       <ProblemMarks editor={editor} />
       {byKey && (
-        <p className="leave-hint" aria-hidden>
+        <p className="leave-hint surface" aria-hidden>
           {t('leave')}
         </p>
       )}

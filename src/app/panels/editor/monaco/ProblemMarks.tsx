@@ -54,7 +54,7 @@ export function ProblemMarks({
     };
   }, [editor, underlines]);
   return (
-    <div className="problem-gutters">
+    <div className="problem-gutters overlay">
       {underlines.toReversed().map(({ n, tone, sentence }, i) => (
         <span key={n} className="problem-gutter" style={{ top: tops.at(-1 - i) }} title={sentence}>
           <ProblemNumber n={n} tone={tone} />

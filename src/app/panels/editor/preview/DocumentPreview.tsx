@@ -22,7 +22,7 @@ function Changes({ diff }: { diff: DocumentDiff }) {
     return kind === 'configured' ? <p className="dim">{t('noteOnly')}</p> : null;
   }
   return (
-    <Verbatim>
+    <Verbatim className="code-block">
       {lines.slice(0, LINES_MAX).map((l, i) => (
         <div key={i} className={l.kind}>
           {SIGN[l.kind]} {l.kind === 'folded' ? t('folded', { lines: l.text }) : l.text}
@@ -73,7 +73,7 @@ export function DocumentPreview({ diff, ahead, outcome, open: first, onClose }: 
           )}
         </summary>
         {open && (
-          <div className="diff-body">
+          <div className="diff-body flex-column">
             {message !== '' && (
               <p className="fail mono">
                 <Button look="link" onClick={toLine}>

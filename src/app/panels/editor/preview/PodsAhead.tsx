@@ -43,7 +43,7 @@ export function PodsAhead({ ahead }: { ahead: ObjectOutlook }) {
         <p className="dim">{t('morePods', { count: podCount - pods.length })}</p>
       )}
       {warnings.length > 0 && (
-        <ul className="warnings-ahead" aria-label={t('warnings')}>
+        <ul className="warnings-ahead warning-note" aria-label={t('warnings')}>
           {warnings.map((w) => (
             <li key={w.reason}>
               <b>{w.reason}</b>

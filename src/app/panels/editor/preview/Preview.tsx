@@ -40,7 +40,7 @@ function Reach({ seen }: { seen: LookAhead }) {
   if (useCausesHidden() || seen.reach.length === 0) return null;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
-    <div className="preview-reach" tabIndex={0}>
+    <div className="preview-reach spaced" tabIndex={0}>
       {seen.reach.map((each) => (
         <ChangedCells key={each.namespace} {...each} />
       ))}
@@ -83,7 +83,7 @@ export function Preview({ text, onApply, onClose }: Props) {
       <Summary seen={seen} />
       <Reach seen={seen} />
       {troubled > 0 && rows.length >= FILTER_MIN && (
-        <label className="preview-only">
+        <label className="flex-row">
           <input type="checkbox" checked={only} onChange={() => setOnly(!only)} />
           {t('only', { count: troubled })}
         </label>

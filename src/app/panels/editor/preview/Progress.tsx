@@ -11,7 +11,7 @@ export function Progress({ seen, onStop }: { seen: LookAhead; onStop: () => void
   if (phase === 'done') return null;
   if (phase === 'failed') {
     return (
-      <p role="alert" className="preview-fault">
+      <p role="alert" className="error-text">
         {fault === 'TooLarge' ? (
           t('tooLarge')
         ) : (
@@ -25,7 +25,7 @@ export function Progress({ seen, onStop }: { seen: LookAhead; onStop: () => void
   if (phase === 'stopped') return <output>{t('stopped', { seconds })}</output>;
   const applying = phase === 'applying';
   return (
-    <div className="preview-progress">
+    <div className="preview-progress flex-row">
       <progress
         className="progress-bar"
         aria-label={t('progress')}

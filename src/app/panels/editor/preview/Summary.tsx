@@ -22,7 +22,7 @@ export function Summary({ seen }: { seen: LookAhead }) {
     <>
       <output className="preview-sum">{ended && parts.join(' · ')}</output>
       {preempted.length > 0 && (
-        <div className="preview-preempted">
+        <div className="warning-note">
           <p>{t('preempted', { count: preempted.length })}</p>
           <ul>
             {preempted.slice(0, PREEMPTED_MAX).map((p) => (

@@ -32,7 +32,7 @@ export function KeyRow({ editor, file, ref, onSave, onVimKeys }: Props) {
   );
   const { node, isReadOnClose } = file;
   return (
-    <div className="vi-keys" ref={ref}>
+    <div className="vi-keys flex-wrap" ref={ref}>
       {!(inExam && hasVimKeys) && (
         <div className={hasVimKeys ? 'vi-hints with-vim' : 'vi-hints'}>
           {hasVimKeys &&

@@ -114,12 +114,12 @@ export function Vi({ editing }: { editing: Editing }) {
     e.stopPropagation();
   };
   return (
-    <div className="vi" data-id="terminal/vi" onKeyDownCapture={press}>
+    <div className="vi flex-column" data-id="terminal/vi" onKeyDownCapture={press}>
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- keeps keys from the page */}
-      <div className="vi-screen" data-own-keys onKeyDown={(e) => e.stopPropagation()}>
-        <div className="vi-text" ref={text} />
+      <div className="flex-column fills" data-own-keys onKeyDown={(e) => e.stopPropagation()}>
+        <div className="fills" ref={text} />
         <StatusLine editor={editor} name={file.name} />
-        <div className="vi-last-line" ref={lastLine}>
+        <div className="vi-last-line pre-wrap" ref={lastLine}>
           <Message
             editor={editor}
             question={question && t(`ask.${question}`, { name: file.name })}

@@ -22,7 +22,7 @@ export function CallRate({ service, children }: { service: string; children: Rea
   if (text === '') return children;
   const [rate, ...names] = text.split(' ');
   return (
-    <p className="load-rate">
+    <p className="load-rate fine-print nowrap">
       <b>{t('calls', { rate })}</b>{' '}
       {names.length > NAMES_MAX
         ? t('fromMany', { n: names.length })

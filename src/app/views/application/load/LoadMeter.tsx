@@ -10,12 +10,13 @@ import './load.css';
 export function LoadMeter() {
   const { t } = useTranslation('appLoad');
   const { load: browser, now } = useLoad();
-  if (!browser || browser.stoppedAt > 0) return <p className="load-meter">{t('starting')}</p>;
+  if (!browser || browser.stoppedAt > 0)
+    return <p className="load-meter side-text">{t('starting')}</p>;
   const seconds = Math.floor((now - browser.startedAt) / 1e6);
   const time =
     seconds < 120 ? t('seconds', { seconds }) : t('minutes', { n: Math.floor(seconds / 60) });
   return (
-    <div className="load-meter" data-id="load-meter">
+    <div className="load-meter side-text" data-id="load-meter">
       <b>{t('rate', { rate: roundRate(browser.rate) })}</b>
       <p className="load-note">{t('clients', { n: browser.clients, time })}</p>
       <div aria-hidden="true">

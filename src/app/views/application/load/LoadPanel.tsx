@@ -7,7 +7,7 @@ import { useLoad } from './loadStore.ts';
 function LostCalls() {
   const { t } = useTranslation('appLoad');
   const isLost = useLoad((s) => failureOf(s.flows)?.caption === 'appLoad:fails.gone');
-  return isLost && <p className="load-lost">{t('lost')}</p>;
+  return isLost && <p className="side-text">{t('lost')}</p>;
 }
 
 /** The results of the cluster's load, whether the browser or a Pod sends it. */

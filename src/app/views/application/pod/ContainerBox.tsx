@@ -32,7 +32,7 @@ function ProbeLine({ probe: { type, action, results } }: { probe: InsideProbe })
       {results.length === 0 ? (
         <span className="dim nowrap">{t('probe.none')}</span>
       ) : (
-        <span className="inside-beats" title={summary}>
+        <span className="inside-beats flex-row" title={summary}>
           <span className="sr">{summary}</span>
           {[...results.entries()].map(([i, passed]) =>
             passed ? <i key={i} /> : <Mark key={i} name="m-lost" size={12} />,
@@ -64,13 +64,13 @@ function Contents({ container: c }: Pick<Props, 'container'>) {
         </p>
       )}
       {c.lost.count > 0 && (
-        <div className="inside-own" data-id="files/lost">
+        <div className="inside-own flex-spread" data-id="files/lost">
           <Files files={c.lost} lost />
           <b>{t(ended ? 'own.ended' : 'own.lost')}</b>
         </div>
       )}
       {c.files.count > 0 && (
-        <div className="inside-own" data-id="files/own">
+        <div className="inside-own flex-spread" data-id="files/own">
           <Files files={c.files} />
           <span>{t('own.live')}</span>
         </div>
@@ -171,7 +171,7 @@ export function ContainerBox({ pod, container: c }: Props) {
           </ul>
         )}
       </header>
-      <div className="inside-contents">{!hidden && <Contents container={c} />}</div>
+      <div className="inside-contents flex-column">{!hidden && <Contents container={c} />}</div>
       <Buttons pod={pod} container={c} />
     </section>
   );

@@ -45,7 +45,7 @@ function Containers({ pod, style }: { pod: PodInside; style?: CSSProperties }) {
     <ol className="inside-containers" style={{ ...SPACING, ...style }} aria-label={t('containers')}>
       {all.map((c, i) => (
         <li key={c.name} className={i > 0 && i <= firstMain ? 'follows' : undefined}>
-          <p className="inside-role">
+          <p className="inside-role side-text">
             <b>
               {firstMain > 0 && c.role !== 'ephemeral' && `${Math.min(i, firstMain) + 1} `}
               {t(all.length === 1 ? 'role.only' : `role.${c.role}`)}
@@ -62,7 +62,7 @@ function Containers({ pod, style }: { pod: PodInside; style?: CSSProperties }) {
 function OutsideLabel({ style }: { style?: CSSProperties }) {
   const { t } = useTranslation('pod');
   return (
-    <p className="inside-outside-label" style={style}>
+    <p className="inside-outside-label side-text" style={style}>
       <span>
         <RichText text={t('outside')} />
       </span>
@@ -95,7 +95,7 @@ function Wired({ pod, letter, volumes, plugs, wiring }: Parts & { wiring: Wiring
           style={{ marginLeft: x, gridRow: `3 / ${rowOf(volume)}` }}
           aria-hidden
         >
-          <span className="inside-path" title={path}>
+          <span className="inside-path surface" title={path}>
             {path.length > PATH_MAX ? `…${path.slice(1 - PATH_MAX)}` : path}
           </span>
         </div>

@@ -12,14 +12,14 @@ export function Files({ files, lost = false }: { files: FileList; lost?: boolean
   return (
     <ul className="inside-files">
       {files.first.map(({ path, bytes }) => (
-        <li key={path} title={path}>
+        <li key={path} className="flex-row" title={path}>
           <File size={14} className="ic" aria-hidden />
           {lost ? <s className="mono cut">{path}</s> : <span className="mono cut">{path}</span>}
           {!lost && bytes !== undefined && <span className="dim nowrap">{sizeText(bytes)}</span>}
         </li>
       ))}
-      {more > 0 && <li className="dim">{t('files.more', { count: more })}</li>}
-      {files.count === 0 && <li className="dim">{t('files.none')}</li>}
+      {more > 0 && <li className="dim flex-row">{t('files.more', { count: more })}</li>}
+      {files.count === 0 && <li className="dim flex-row">{t('files.none')}</li>}
     </ul>
   );
 }

@@ -29,7 +29,7 @@ export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }
   const last = pod.containers.at(-1)?.sockets.filter((s) => !s.loopback)[0]?.port;
   if (plugs.length === 0) return null;
   return (
-    <ul className="inside-plugs" aria-label={t('services')}>
+    <ul className="inside-plugs flex-column" aria-label={t('services')}>
       {plugs.map(({ key, name, ready, ports }, i) => {
         const closed =
           ports.length > 0 &&
@@ -43,12 +43,13 @@ export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }
               <span className="mono">{ports.join(', ')}</span>
             </span>
             <Button
+              className="flex-column"
               look="plain"
               label={t(`plug.${state}`, { name, ports: ports.join(', ') })}
               data-id={key}
               onClick={() => selectWhenThere(key)}
             >
-              <span className="inside-disc">
+              <span className="inside-disc centring">
                 <Split size={18} aria-hidden />
               </span>
               <b>{name}</b>

@@ -17,9 +17,9 @@ export function PodHead({ pod, letter }: { pod: PodInside; letter: string }) {
   const { node, ip, status, ready, wanted } = pod;
   const place = node === '' ? 'place.none' : ip === '' ? 'on' : 'place';
   return (
-    <header className="inside-head">
+    <header className="inside-head flex-wrap">
       <WorkloadChip letter={letter} hue={0} />
-      <div className="inside-head-name">
+      <div className="inside-head-name side-text">
         <h2>
           <b>{pod.name}</b> Pod
         </h2>
@@ -27,7 +27,7 @@ export function PodHead({ pod, letter }: { pod: PodInside; letter: string }) {
           <RichText text={t(place, { node, ip })} />
         </p>
       </div>
-      <p className="inside-head-state">
+      <p className="inside-head-state flex-row">
         <Mark name={podMark(pod)} />
         {status === 'Running' ? t('ready', { ready, wanted }) : status}
       </p>

@@ -97,7 +97,7 @@ function Opened({ id }: { id: string }) {
   return (
     <section
       ref={takeFocus}
-      className="inside"
+      className="inside flex-column"
       tabIndex={-1}
       aria-label={t('name', { name: nameInKey(id) })}
       data-id="region/pod"
@@ -105,7 +105,7 @@ function Opened({ id }: { id: string }) {
       <InViewBar slot="start">
         <Crumbs pod={id} workload={workload} />
       </InViewBar>
-      <div ref={setRoom} className="inside-room">
+      <div ref={setRoom} className="inside-room fills">
         {asking && <Loading />}
         {pod?.class === 'leaving' && (
           <div className="inside-leaving">
@@ -121,8 +121,8 @@ function Opened({ id }: { id: string }) {
         )}
         {pod && hidden && <HiddenNote about="details" />}
         {gone && (
-          <div className="inside-gone" data-id="inside/gone">
-            <h2>{t('gone', { name: nameInKey(id) })}</h2>
+          <div className="inside-gone empty-state" data-id="inside/gone">
+            <h2 className="heading">{t('gone', { name: nameInKey(id) })}</h2>
             <p>{t('gone.text')}</p>
             <Successor workload={workload} of={id} follows={inLesson} />
           </div>

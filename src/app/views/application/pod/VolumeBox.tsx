@@ -47,7 +47,7 @@ export function VolumeBox({ volume, place, named }: Props) {
   const about = node === '' ? detail : t(detail ? 'sizeOn' : 'on', { size: detail, node });
   return (
     <section
-      className={missing ? 'inside-volume missing' : 'inside-volume'}
+      className={`inside-volume surface ${missing ? 'missing' : ''}`}
       style={place}
       aria-label={`${kind} ${source}`}
       data-id={`volume/${volume.name}`}
@@ -69,7 +69,7 @@ export function VolumeBox({ volume, place, named }: Props) {
         {mounts.map(({ container, path }) => (
           <li key={`${container} ${path}`}>
             {named && <span className="dim">{container} </span>}
-            <span className="inside-path">
+            <span className="inside-path surface">
               {path.split(/(?=\/)/).flatMap((part, i) => [<wbr key={i} />, part])}
             </span>
           </li>

@@ -170,7 +170,7 @@ export function Callouts({ places, height }: CalloutsProps) {
   const evidence = all.find(({ key }) => key === current.key)?.anchors[0];
   const closed = all.filter(({ key }) => !spots.get(key)?.line[0]);
   return (
-    <div ref={layer} className="problem-layer">
+    <div ref={layer} className="problem-layer overlay">
       {evidence && <Evidence box={evidence} />}
       {closed.map((item, i) => {
         const { x, y } = item.anchors[0]!;
@@ -184,7 +184,7 @@ export function Callouts({ places, height }: CalloutsProps) {
         return (
           <div
             key={key}
-            className={`problem framed problem-callout ${problem.tone} ${key === current.key ? 'current' : ''}`}
+            className={`prose problem framed problem-callout ${problem.tone} ${key === current.key ? 'current' : ''}`}
             style={spot ? { left: spot.box.x, top: spot.box.y } : { visibility: 'hidden' }}
             data-form={FORMS[spot?.form ?? 0]}
             data-id={spot?.line[0] && `problem/${n}`}
@@ -196,7 +196,7 @@ export function Callouts({ places, height }: CalloutsProps) {
           </div>
         );
       })}
-      <svg className="problem-pointers" aria-hidden>
+      <svg className="problem-pointers overlay" aria-hidden>
         {open.map(({ key, problem }) => {
           const spot = spots.get(key);
           return spot?.line[0] && <Pointer key={key} spot={spot} tone={problem.tone} />;

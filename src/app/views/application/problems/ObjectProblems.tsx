@@ -7,9 +7,9 @@ export function ObjectProblems({ of }: { readonly of: string }) {
   const { t } = useTranslation('problems');
   const own = useProblems().filter((p) => isAbout(p, of));
   return (
-    <ul className="problem-stack" aria-label={t('name')}>
+    <ul className="problem-stack spaced" aria-label={t('name')}>
       {own.map((problem) => (
-        <li key={problemKey(problem)} className={`problem framed ${problem.tone}`}>
+        <li key={problemKey(problem)} className={`prose problem framed ${problem.tone}`}>
           <ProblemText problem={problem} />
         </li>
       ))}

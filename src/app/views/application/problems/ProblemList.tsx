@@ -45,7 +45,7 @@ export function ProblemList({ problems, className, dataId, children }: Props) {
         >
           <ol>
             {problems.slice(0, LISTED_MAX).map((problem) => (
-              <li key={problemKey(problem)} className="problem">
+              <li key={problemKey(problem)} className="problem prose">
                 <ProblemText problem={problem} onTake={() => setOpen(false)}>
                   <Button look="link" title={t('show')} onClick={() => goTo(problem)}>
                     {problem.component ? problem.at : problem.object.replace('/', ' ')}

@@ -62,7 +62,7 @@ export function ProblemText({ problem, onTake, children }: Props) {
         <RichText text={worded(problem.says)} />
       </p>
       {problem.component && <Quote {...problem.component} />}
-      <div className="problem-buttons">
+      <div className="problem-buttons flex-wrap">
         {can('change') ? (
           <Button
             look="primary"

@@ -21,7 +21,7 @@ export function RemedyCommand({ problem }: { readonly problem: Finding }) {
         {t('command.show')}
       </Button>
       <div className="problem-command" title={t('command')}>
-        <code>
+        <code className="grow">
           {command
             .split(/( )/)
             .map((word, i) => (word === ' ' ? word : <span key={i}>{word}</span>))}

@@ -19,7 +19,7 @@ export function SpareCallouts() {
       <div
         key={problemKey(problem)}
         ref={problemKey(problem) === current ? bringIntoView : undefined}
-        className={`problem framed problem-spare ${problem.tone}`}
+        className={`prose problem framed problem-spare ${problem.tone}`}
       >
         <ProblemText problem={problem} />
       </div>

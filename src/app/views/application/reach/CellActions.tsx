@@ -28,7 +28,7 @@ export function CellActions({ from, to, shown, onWrite }: Props) {
   const canTry =
     pod.startsWith('Pod/') && from.role !== 'others' && to.role !== 'outside' && protocol === 'tcp';
   return (
-    <div className="reach-actions">
+    <div className="reach-actions flex-wrap">
       {canTry && (
         <Button
           look="primary"

@@ -75,7 +75,7 @@ export function CellPanel({ namespace, from, to, onClose }: Props) {
   return (
     <section ref={panel} tabIndex={-1} className="reach-panel" aria-label={t('panel', names)}>
       <header>
-        <h2>
+        <h2 className="flex-wrap grow">
           <PartyName party={from} />
           <ArrowRight size={16} className="ic" aria-hidden />
           <PartyName party={to} />
@@ -84,7 +84,7 @@ export function CellPanel({ namespace, from, to, onClose }: Props) {
         <CloseButton onClick={onClose} />
       </header>
       {cases.length > 1 && (
-        <fieldset className="reach-cases" aria-label={t('case.choose')}>
+        <fieldset className="reach-cases flex-wrap" aria-label={t('case.choose')}>
           {[...cases.entries()].map(([i, each]) => (
             <Button
               key={i}

@@ -15,7 +15,7 @@ function Change({ before, after }: { before?: ReachCell; after: ReachCell }) {
   const was = before ? cellText(t, before, true) : t('changes.new');
   const label = t('changes.cell', { before: was, after: cellText(t, after, true) });
   return (
-    <span className={`reach-cell ${after.passage}`} title={label}>
+    <span className={`flex-row reach-cell ${after.passage}`} title={label}>
       <span className="sr">{label}</span>
       <span className="reach-before" aria-hidden>
         {before && cellText(t, before)}
@@ -39,7 +39,7 @@ export function ChangedCells({ namespace, changes }: ReachChanges) {
       <table className="reach-matrix">
         <thead>
           <tr>
-            <th scope="col" className="reach-corner">
+            <th scope="col" className="reach-corner fine-print">
               {t('corner')}
             </th>
             {columns.map((to) => (
@@ -62,7 +62,7 @@ export function ChangedCells({ namespace, changes }: ReachChanges) {
                     {change ? (
                       <Change {...change} />
                     ) : (
-                      <span className="reach-cell same">{t('changes.same')}</span>
+                      <span className="reach-cell same flex-row">{t('changes.same')}</span>
                     )}
                   </td>
                 );

@@ -16,13 +16,13 @@ function End({ party, gate: { passage }, side, reached }: EndProps) {
   const Icon = passage === 'allowed' ? Check : X;
   return (
     <span className={`reach-fenced ${side}`}>
-      <svg className="reach-fence" viewBox="0 0 92 68">
+      <svg className="reach-fence overlay" viewBox="0 0 92 68">
         <rect width="92" height="68" rx="10" />
         <path d="M22 0h0m24 0h0m24 0h0M22 68h0m24 0h0m24 0h0M0 22h0m0 24h0M92 22h0m0 24h0" />
       </svg>
       <PartyMark party={party} />
       <span className={reached ? 'reach-wire' : 'reach-wire off'} />
-      <span className={`reach-gate ${passage}`}>
+      <span className={`centring reach-gate ${passage}`}>
         <Icon size={16} strokeWidth={3} />
       </span>
     </span>

@@ -72,7 +72,7 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
             <Button
               look="plain"
               label={label}
-              className={`reach-cell ${cell.passage}`}
+              className={`flex-row reach-cell ${cell.passage}`}
               tabIndex={p.stop === to.key ? 0 : -1}
               onClick={() => showMatrix(namespace, keys)}
               onFocus={() => p.onFocus(keys)}
@@ -111,7 +111,7 @@ export function Matrix({ matrix: { rows, columns, cells }, namespace, chosen }: 
       >
         <thead>
           <tr>
-            <th scope="col" className="reach-corner">
+            <th scope="col" className="reach-corner fine-print">
               {t('corner')}
             </th>
             {columns.map((to) => (

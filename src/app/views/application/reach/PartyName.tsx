@@ -18,7 +18,7 @@ export function PartyMark({ party: { role, namespace, name } }: { party: ReachPa
   if (role === 'workload') return <WorkloadChip {...workloadNamed(namespace, name)} />;
   const Icon = ICONS[role];
   return (
-    <span className="reach-mark">
+    <span className="reach-mark centring">
       <Icon aria-hidden />
     </span>
   );
@@ -27,7 +27,7 @@ export function PartyMark({ party: { role, namespace, name } }: { party: ReachPa
 export function PartyName({ party }: { party: ReachParty }) {
   const { t } = useTranslation('reach');
   return (
-    <span className="reach-name">
+    <span className="reach-name flex-row">
       <PartyMark party={party} />
       <b>{partyName(t, party)}</b>
     </span>

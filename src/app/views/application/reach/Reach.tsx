@@ -20,7 +20,7 @@ import './reach.css';
 function Empty({ namespace }: { namespace: string }) {
   const { t } = useTranslation('reach');
   return (
-    <div className="reach-empty">
+    <div className="reach-empty empty-state">
       <Table2 size={32} aria-hidden />
       <p>
         <RichText text={t('empty', { namespace })} />
@@ -34,7 +34,7 @@ function Legend({ matrix: { cells, omitted } }: { matrix: ReachMatrix }) {
   const hasPartly = cells.some((row) => row.some((cell) => cell.passage === 'partly'));
   const passages = ['open', 'allowed', 'dropped', 'partly'] as const;
   return (
-    <ul className="reach-legend">
+    <ul className="reach-legend flex-column">
       {passages.slice(0, hasPartly ? 4 : 3).map((passage) => (
         <li key={passage}>
           <PassageIcon passage={passage} />
@@ -63,8 +63,8 @@ function NamespaceReach({ namespace }: { namespace: string }) {
   if (!matrix) return <Loading />;
   if (matrix.rows.length === 0) return <Empty namespace={namespace} />;
   return (
-    <div className="reach-body" ref={box}>
-      <div className="reach-main">
+    <div className="reach-body grow" ref={box}>
+      <div className="reach-main flex-column grow">
         <Matrix matrix={matrix} namespace={namespace} chosen={chosen} />
         <Legend matrix={matrix} />
       </div>
@@ -95,8 +95,8 @@ export function Reach() {
   if (name === undefined) return null;
   const choose = (namespace: string): void => showMatrix(namespace);
   return (
-    <section className="reach" aria-label={t('title')}>
-      <label className="reach-namespace">
+    <section className="reach surface" aria-label={t('title')}>
+      <label className="reach-namespace flex-row surface fine-print">
         Namespace
         {own.length === 1 ? (
           <b>{name}</b>

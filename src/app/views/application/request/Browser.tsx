@@ -40,6 +40,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
     >
       {journey && <SecurityButton journey={journey} />}
       <input
+        className="grow"
         data-id="browser/address"
         aria-label={t('address')}
         placeholder={t('address')}
@@ -133,7 +134,7 @@ export function Browser() {
   useEffect(() => player.attach(), []);
   useEffect(followTerminal, []);
   return (
-    <section className="browser-window" data-id="browser" aria-label={t('browser.name')}>
+    <section className="browser-window surface" data-id="browser" aria-label={t('browser.name')}>
       <header>
         <p>
           <Globe {...ICON} />

@@ -52,7 +52,7 @@ function Reached({ leg: { number, points, dot }, n }: { leg: Leg; n: number }) {
   const point = number ?? (dot ?? points).at(-1);
   if (!point) return null;
   return (
-    <i className="request-number" style={at(point)}>
+    <i className="request-number centring" style={at(point)}>
       {n}
     </i>
   );
@@ -90,7 +90,7 @@ function Dot({ journey, index, leg }: { journey: Journey; index: number; leg: Le
   return (
     <>
       <i
-        className={`request-dot ${stops[index]!.last ? 'ends' : look}`}
+        className={`centring request-dot ${stops[index]!.last ? 'ends' : look}`}
         data-id="request/dot"
         style={{ offsetPath: `path('${lineThrough(points)}')` }}
       >
@@ -120,7 +120,7 @@ function LooseEnd({ caller, name, places }: { caller: string; name: string; plac
       </svg>
       {label && (
         <p
-          className="request-unknown"
+          className="request-unknown flex-row"
           data-id="request/unknown"
           style={{ left: label.x, top: label.y, width: label.w }}
         >
@@ -201,7 +201,7 @@ export function RequestLayer({ places }: { readonly places: Places }) {
   const Drawing = useCausesHidden() ? Symptom : Trail;
   if (!journey) return null;
   return (
-    <div className="request-layer" aria-hidden="true">
+    <div className="request-layer overlay" aria-hidden="true">
       <Drawing key={journey.root} journey={journey} places={places} />
     </div>
   );

@@ -23,7 +23,7 @@ function targetOf({ client, host, path }: Journey): string {
 function LoserList({ losers }: { losers: readonly Loser[] }) {
   const { t } = useTranslation('request');
   return (
-    <div className="request-losers">
+    <div className="request-losers fine-print">
       {losers.map(({ at, why, params }) => (
         <p key={at}>
           {t('rule' in params ? 'title.route' : 'loser.listener', params)}:{' '}
@@ -46,9 +46,9 @@ function Stops({ journey }: { journey: Journey }) {
   }, [current]);
   const sender = journey.client ? `${journey.client} →` : journey.method;
   return (
-    <section className="request-stops" aria-label={t('stops')}>
-      <header>
-        <h3 className="mono cut" title={`${sender} ${journey.host}${journey.path}`}>
+    <section className="request-stops fine-print" aria-label={t('stops')}>
+      <header className="flex-spread">
+        <h3 className="mono cut subheading" title={`${sender} ${journey.host}${journey.path}`}>
           {sender} {targetOf(journey)}
         </h3>
         <CloseButton look="disc" label={t('clear')} onClick={() => player.clear()} />
@@ -62,7 +62,9 @@ function Stops({ journey }: { journey: Journey }) {
               aria-current={i === current ? 'step' : undefined}
               onClick={() => player.goTo(i)}
             >
-              <i className={`request-number ${stop.last && i <= current ? ending : ''}`}>{i + 1}</i>
+              <i className={`centring request-number ${stop.last && i <= current ? ending : ''}`}>
+                {i + 1}
+              </i>
               <b>{t(titleOf(stop), stop.params)}</b>
               <span>
                 {i <= current && <RichText text={t(`short.${stop.code}`, literals(stop.params))} />}
@@ -112,8 +114,8 @@ export function RequestPanel() {
     <>
       {journey && !isHidden && <Stops journey={journey} />}
       {isListed && (
-        <section className="request-tried" data-id="browser/requests" aria-label={title}>
-          <h3>{title}</h3>
+        <section className="request-tried fine-print" data-id="browser/requests" aria-label={title}>
+          <h3 className="subheading">{title}</h3>
           <ul>
             {tried.map((j) => (
               <Tried key={j.root} journey={j} isHidden={isHidden} />

@@ -82,7 +82,7 @@ function Decisions({ tls, address }: { readonly tls: JourneyTls; readonly addres
     tls.result !== 'refused' && isDecided && 'forget',
   ] as const;
   return (
-    <p className="security-decisions">
+    <p className="security-decisions flex-wrap">
       {offered.map(
         (decision) =>
           decision && (
@@ -136,7 +136,7 @@ function Facts({ tls: { chain, secret } }: { readonly tls: JourneyTls }) {
     <dl>
       {Object.entries(rows).map(([name, value]) => (
         <div key={name}>
-          <dt>{t(`fact.${name}`)}</dt>
+          <dt className="dim">{t(`fact.${name}`)}</dt>
           <dd>{value}</dd>
         </div>
       ))}
@@ -156,7 +156,7 @@ export function SecurityDetails({ journey, address }: Props) {
     <section
       id={DETAILS}
       popover="auto"
-      className="security-details"
+      className="security-details surface"
       data-id="browser/certificate"
       aria-label={t('details')}
     >

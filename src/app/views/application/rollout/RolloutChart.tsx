@@ -29,7 +29,7 @@ function Limit({ r, of }: { r: Rollout; of: 'ceiling' | 'floor' }) {
   const hasFields = r.strategy === 'RollingUpdate' && !r.key.startsWith('StatefulSet/');
   const sum = of === 'ceiling' ? `+ ${r.surge} (maxSurge)` : `− ${r.unavailable} (maxUnavailable)`;
   return (
-    <p className={`rollout-limit ${of}`}>
+    <p className={`prose rollout-limit ${of}`}>
       <b>{t(of, { count: n })}</b>
       <span>{hasFields ? `${r.wanted} ${sum}` : t(`${of}.${r.strategy}`)}</span>
     </p>

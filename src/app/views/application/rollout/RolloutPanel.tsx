@@ -26,9 +26,9 @@ function ReplicaSets({ sets }: Pick<Rollout, 'sets'>) {
   if (sets.length === 0) return null;
   return (
     <div className="rollout-sets">
-      <h4>ReplicaSet</h4>
+      <h4 className="subheading">ReplicaSet</h4>
       {sets.map(({ key, hash, version, isNew, from, to }) => (
-        <Button key={key} look="row" onClick={() => selectWhenThere(key)}>
+        <Button key={key} className="flex-row" look="row" onClick={() => selectWhenThere(key)}>
           <Version name={version} isNew={isNew} />
           <code className="cut">{hash}</code>
           <b>{`${from} → ${to}`}</b>
@@ -46,7 +46,7 @@ function Buttons({ rollout: { key, paused, endedAt } }: { rollout: Rollout }) {
   const { t } = useTranslation('rollout');
   const toggle = paused ? 'resume' : 'pause';
   return (
-    <div className="rollout-buttons">
+    <div className="rollout-buttons flex-row">
       {key.startsWith('Deployment/') && (paused || endedAt === 0) && (
         <Button
           size="small"
@@ -107,13 +107,16 @@ export function RolloutPanel() {
     return <Finished name={name} onUnfold={() => unfold(rolloutId(r))} />;
   const close = (): void => closeRollout(r);
   return (
-    <section className={stuck ? 'rollout stuck' : 'rollout'} aria-label={t('name', { name })}>
-      <header>
+    <section
+      className={`rollout surface flex-column ${stuck ? 'stuck' : ''}`}
+      aria-label={t('name', { name })}
+    >
+      <header className="flex-row">
         <h3>{t('title')}</h3>
         <span className="dim cut grow">{name}</span>
         <CloseButton size="small" label={t('close')} onClick={close} />
       </header>
-      <p className="rollout-versions">
+      <p className="rollout-versions flex-row">
         {r.from.map((version) => (
           <Version key={version} name={version} isNew={false} />
         ))}

@@ -105,7 +105,7 @@ export function Strip({ width }: { width: number }) {
       <BlinkingMark isHealthy={planeIsUp} />
       <b>{t('plane')}</b>
       <span
-        className="strip-parts cut"
+        className="strip-parts cut grow"
         title={planeIsUp ? PARTS.map((part) => t(`part.${part}`)).join(' · ') : plane}
       >
         {planeIsUp
@@ -129,7 +129,7 @@ export function Strip({ width }: { width: number }) {
           />
         ))
       ) : (
-        <span className="strip-worker">
+        <span className="strip-worker flex-row">
           <Mark name={healthMark(workersAreUp)} /> {workers}
         </span>
       )}

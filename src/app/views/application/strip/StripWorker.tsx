@@ -51,7 +51,7 @@ export function StripWorker({ name, room, acting }: Props) {
     <Button
       look="plain"
       label={label}
-      className="strip-worker"
+      className="strip-worker flex-row"
       data-id={`strip/${name}`}
       onClick={() => select(`Node/${name}`)}
     >

@@ -43,8 +43,12 @@ export function Experiment({ id, action, act, shows, children }: Props) {
       <summary>{t(id)}</summary>
       <p>{t(`${id}.about`)}</p>
       {children}
-      {error !== '' && <p role="alert">{error}</p>}
-      <div className="experiment-buttons">
+      {error !== '' && (
+        <p className="error-text" role="alert">
+          {error}
+        </p>
+      )}
+      <div className="flex-wrap">
         <Button
           data-id={`experiment/${id}`}
           onClick={() => void begin().catch(() => setError(t('noAnswer')))}

@@ -123,7 +123,7 @@ export function Experiments() {
   const value = { ...all, ...open };
   return (
     <section className="experiments" aria-label={t('experiments')}>
-      <h2>{t('experiments')}</h2>
+      <h2 className="heading">{t('experiments')}</h2>
       {value.sampling && <Sampling {...value.sampling} />}
       {value.proxy && <ProxyModes {...value.proxy} />}
       {value.zone && <Zone {...value.zone} />}

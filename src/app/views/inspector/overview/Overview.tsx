@@ -23,7 +23,7 @@ function StatusRow({ row, all }: { row: StatusCount; all: number }) {
   return (
     <tr>
       <th scope="row">
-        <Button look="row" onClick={() => showLargeView('pods', search)}>
+        <Button className="flex-row" look="row" onClick={() => showLargeView('pods', search)}>
           <Mark name={podMark(row)} />
           {status === 'Running' && row.class !== 'good' ? t(`totals.${row.class}`) : status}
         </Button>
@@ -61,7 +61,7 @@ export function Overview() {
   const { t } = useTranslation('overview');
   return (
     <div className="inspector-pad">
-      <h2>{t('totals')}</h2>
+      <h2 className="heading">{t('totals')}</h2>
       <Totals />
       <Experiments />
       <p className="prose">{t('totals.hint')}</p>

@@ -92,7 +92,7 @@ function Moved({ moves }: { moves: Moves }) {
     <>
       <p>{t('scheduler.moves', { count: moves.moves.length, tried: moves.tried })}</p>
       {moves.left > 0 && <p className="dim">{t('scheduler.left', { count: moves.left })}</p>}
-      <ul className="moves">
+      <ul className="moves divided">
         {moves.moves.slice(0, 200).map((m) => (
           <li key={m.key}>
             <b>{m.key}</b> {m.from} → {m.to.length > 0 ? m.to.join(', ') : t('scheduler.nowhere')}
@@ -108,7 +108,7 @@ function Answer({ said }: { said: Said }) {
   return (
     <div className="scheduler-said" aria-live="polite">
       {said.mistakes.length > 0 && (
-        <ul className="mono bad">
+        <ul className="mono bad error-text">
           {said.mistakes.map((m) => (
             <li key={m}>{m}</li>
           ))}
@@ -137,6 +137,7 @@ export function ConfigurationDialog({ onClose }: { onClose: () => void }) {
       onClose={onClose}
     >
       <textarea
+        className="code-block"
         aria-label="KubeSchedulerConfiguration"
         spellCheck={false}
         value={text}

@@ -37,7 +37,7 @@ export function NetworkPolicySummary({ selector, workloads, ingress, egress }: P
       <Part title={t('summary.selects')}>
         {selector === '' ? <p>{t('summary.allPods')}</p> : <Chips words={[selector]} />}
         {workloads.length === 0 && <p className="dim">{t('summary.noMatch')}</p>}
-        <ul className="related">
+        <ul className="related flex-column">
           {workloads.map((key) => (
             <li key={key}>
               <ObjectLink to={key} kind />

@@ -13,7 +13,7 @@ export function Part({ title, children }: { title: string; children: ReactNode }
 /** Labels, keys or other verbatim words. */
 export function Chips({ words }: { words: readonly string[] }) {
   return (
-    <ul className="chips">
+    <ul className="chips flex-wrap">
       {words.map((word) => (
         <li key={word} className="mono">
           {word}

@@ -9,7 +9,7 @@ export function Attempts({ attempts }: { attempts: WhyAnswer['attempts'] }) {
   return (
     <section aria-label={t('history')}>
       <h3>{t('history')}</h3>
-      <ol className="attempts">
+      <ol className="attempts divided">
         {attempts.toReversed().map((a) => (
           <li key={a.attempt}>
             <p>

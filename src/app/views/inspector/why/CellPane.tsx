@@ -71,10 +71,12 @@ function FactLine({ fact, node, line }: { fact: Fact; node: string; line: number
 function Formula({ cell }: { cell: WhyCell }) {
   const { t } = useTranslation('why');
   return (
-    <div className="formula">
+    <div className="formula divided">
       {cell.lines.map((l) => (
         <div key={l.label}>
-          <span className="label">{t(`label.${l.label}`, { defaultValue: l.label })}</span>
+          <span className="label side-text">
+            {t(`label.${l.label}`, { defaultValue: l.label })}
+          </span>
           <span className="mono">
             {l.tokens.map((token, i) =>
               typeof token === 'string' ? (
@@ -117,7 +119,9 @@ function Then({ cell }: { cell: WhyCell }) {
   const own = d?.scores.find((s) => s.plugin === cell.plugin);
   const points = own?.normalized[d?.feasible.indexOf(cell.node) ?? -1];
   if (cell.point !== 'score' || points === undefined || points === cell.normalized) return null;
-  return <p className="why-then">{t('wasThen', { points: points * (own?.weight ?? 1) })}</p>;
+  return (
+    <p className="why-then side-text">{t('wasThen', { points: points * (own?.weight ?? 1) })}</p>
+  );
 }
 
 /** The open cell: its formula with this Pod's and this node's numbers, and where they come from. */

@@ -20,7 +20,7 @@ export function Helps({ subject, pod }: { subject: WhySubject; pod: unknown }) {
         {value.map((c) => {
           const to = changedValue(c, pod);
           return (
-            <li key={`${c.what} ${c.node}`}>
+            <li key={`${c.what} ${c.node}`} className="flex-column">
               <Button size="multiline" data-id={`help/${c.what}`} onClick={() => take(c)}>
                 {t(`help.${c.what}`, { to, node: c.node })}
               </Button>

@@ -61,7 +61,7 @@ export function NodeList({ answer }: { answer: WhyAnswer }) {
   const from = Math.max(0, Math.min(at, lines.length) - 8);
   return (
     <details className="fields why-nodes">
-      <summary>{t('allNodes', { count: all.length })}</summary>
+      <summary className="prose">{t('allNodes', { count: all.length })}</summary>
       <input
         type="search"
         value={wanted}

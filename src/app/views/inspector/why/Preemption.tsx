@@ -26,14 +26,14 @@ export function Preemption({ of }: { of: Preempted }) {
     <section aria-label={t('preemption')}>
       <h3>{t('preemption')}</h3>
       <p>{t('nominated', { node: of.nominated, rule })}</p>
-      <h4>{t('victims')}</h4>
-      <ul className="attempts">
+      <h4 className="side-text">{t('victims')}</h4>
+      <ul className="attempts divided">
         {of.victims.map((v) => (
           <Victim key={v} name={v} />
         ))}
       </ul>
-      <h4>{t('candidates')}</h4>
-      <ul className="attempts">
+      <h4 className="side-text">{t('candidates')}</h4>
+      <ul className="attempts divided">
         {of.candidates.map((c) => (
           <li key={c.node}>
             <b>{c.node}</b> {c.victims.join(', ')}{' '}

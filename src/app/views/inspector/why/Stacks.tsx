@@ -14,7 +14,7 @@ export function Stacks({ m }: { m: WhyModel }) {
     <section className="why-stacks" aria-hidden>
       <h3>{t('madeOf')}</h3>
       {columns.map((c) => (
-        <div key={c.id} className={c.chosen ? 'stack win' : 'stack'}>
+        <div key={c.id} className={`stack spaced ${c.chosen ? 'win' : ''}`}>
           <b className="cut">{c.nodes[0]}</b>
           <span>
             {m.scores.map((s) => {

@@ -56,12 +56,12 @@ interface RowsProps {
 function Rows({ walk, row, onChoose }: RowsProps) {
   const { t } = useTranslation('why');
   return (
-    <ol className="walk-rows" aria-label={t('walk.rows')}>
+    <ol className="flex-wrap" aria-label={t('walk.rows')}>
       {walk.rows.map((r, i) => (
         <li key={`${r.point} ${r.plugin}`}>
           <Button
             size="small"
-            className={`walk-row ${r.point}${i < row ? ' walked' : ''}`}
+            className={`side-text walk-row ${r.point}${i < row ? ' walked' : ''}`}
             aria-current={i === row ? 'step' : undefined}
             tabIndex={i === row ? 0 : -1}
             onClick={() => onChoose(i)}
@@ -103,9 +103,9 @@ function Bar({ walk }: { walk: Walk }) {
   };
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- arrow keys go from row to row
-    <div className="walk" ref={bar} onKeyDown={onKeyDown}>
+    <div className="walk flex-column" ref={bar} onKeyDown={onKeyDown}>
       <Rows walk={walk} row={row} onChoose={choose} />
-      <div className="walk-now">
+      <div className="walk-now flex-wrap">
         <Button icon={ChevronLeft} label={t('walk.back')} onClick={() => step(-1)} />
         <Button icon={playing ? Pause : Play} data-id="button/freeze" onClick={again}>
           {t(playing ? 'walk.freeze' : 'walk.play')}

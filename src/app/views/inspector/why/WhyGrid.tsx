@@ -210,7 +210,7 @@ export function WhyGrid({ m }: { m: WhyModel }) {
       <Head columns={m.columns} />
       <tbody>
         <tr className="group">
-          <th colSpan={span} scope="colgroup">
+          <th className="side-text" colSpan={span} scope="colgroup">
             {t('filter', { nodes: m.nodes - m.notSampled, feasible: m.feasible })}
           </th>
         </tr>
@@ -218,7 +218,7 @@ export function WhyGrid({ m }: { m: WhyModel }) {
         {m.columns.some((c) => c.reason !== '') && <Reasons m={m} />}
         {m.scores.length > 0 && (
           <tr className="group">
-            <th colSpan={span} scope="colgroup">
+            <th className="side-text" colSpan={span} scope="colgroup">
               {t('score')}
             </th>
           </tr>

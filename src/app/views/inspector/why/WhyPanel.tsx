@@ -35,7 +35,7 @@ function Tools({ m, answer }: { m: WhyModel; answer: WhyAnswer }) {
   const { time, points, name } = useWhy();
   const file = `why-${name.replace('/', '-')}`;
   return (
-    <div className="why-tools">
+    <div className="why-tools flex-wrap">
       <Button
         icon={MapIcon}
         data-id="button/walk"
@@ -105,7 +105,7 @@ function Title({ answer, pod }: { answer: WhyAnswer | undefined; pod: PodRow | u
   const placed = pod !== undefined && pod.node !== '';
   return (
     <div>
-      <h2>
+      <h2 className="heading">
         {placed ? t('title', { pod: short, node: pod.node }) : t('titleNone', { pod: short })}
       </h2>
       <p className="dim">
@@ -152,7 +152,7 @@ export function WhyPanel({ subject }: { subject: WhySubject }) {
   const onMap = view === 'map' && value !== undefined;
   return (
     <section
-      className={onMap ? 'why-panel walking' : 'why-panel'}
+      className={`why-panel flex-column overlay ${onMap ? 'walking' : ''}`}
       aria-label={t('why')}
       data-id="region/why"
     >

@@ -74,7 +74,7 @@ export function OpenConnections({ service, node }: { service: Target; node: stri
     (r) => r.state === 'ESTABLISHED' && r.reply.startsWith(`${left.ip}:`),
   );
   return (
-    <output className="load-left" data-id="scene/standing">
+    <output className="load-left prose" data-id="scene/standing">
       <b>{t('left.standing', { count: open.length, pod: left.name })}</b> {t(`left.${mode}`)}
     </output>
   );

@@ -73,7 +73,7 @@ function Period({ period, plot, services }: PeriodProps) {
         </text>
       )}
       {hasBand && to - from > ROOM.name && (
-        <text className="band" x={middle} y={plot.y(median.network + median.proxy / 2)}>
+        <text className="band heading" x={middle} y={plot.y(median.network + median.proxy / 2)}>
           kube-proxy
         </text>
       )}

@@ -39,7 +39,7 @@ export function LoadControls({ parties, target, isFromPod, generator }: Props) {
   };
   const Icon = runs ? Square : Waves;
   return (
-    <div className="load-controls fields">
+    <div className="load-controls fields flex-wrap">
       <Select
         label={t('service')}
         values={parties.services}
@@ -57,7 +57,7 @@ export function LoadControls({ parties, target, isFromPod, generator }: Props) {
           onChoose={(count) => changeLoad({ [field]: count }, follows)}
         />
       ))}
-      <label>
+      <label className="flex-wrap">
         <input
           type="checkbox"
           checked={choice.keepAlive}
@@ -65,7 +65,7 @@ export function LoadControls({ parties, target, isFromPod, generator }: Props) {
         />
         keep-alive
       </label>
-      <div>
+      <div className="flex-wrap">
         <BreakMenu service={target} />
         <Button
           look="primary"

@@ -47,8 +47,8 @@ function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
       [name, p.times && p.answered.length > 0 ? partsOf(p, p.times.p50, own) : 'failed'] as const,
   );
   return (
-    <div className="load-modes">
-      <p className="service-count">
+    <div className="load-modes flex-column">
+      <p className="service-count prose">
         <span>
           <RichText
             text={t('trafficView:services.count', { count: own, shown: formatNumber(own) })}
@@ -86,7 +86,7 @@ function Shares({ period: { answered, calls } }: { period: LoadPeriod }) {
   return (
     <>
       {t('answeredBy')}
-      <ul aria-label={t('answeredBy')}>
+      <ul className="prose flex-wrap" aria-label={t('answeredBy')}>
         {answered.slice(0, SHARES_MAX).map(([pod, n]) => (
           <li key={pod} title={pod}>
             {shortName(pod, 14)} <b>{Math.round((100 * n) / calls)} %</b>
@@ -119,21 +119,21 @@ export function LoadTab() {
   const last = isBrowser ? undefined : periods.at(-1);
   return (
     <section
-      className="load-tab"
+      className="load-tab fills"
       id="panel-traffic"
       aria-label={t('region')}
       data-id="region/traffic"
     >
       <Modes periods={periods} />
       <Card className="load-board">
-        <div className="load-main">
+        <div className="load-main flex-column">
           {parties && target && (
             <LoadControls {...{ parties, target, generator }} isFromPod={!isBrowser} />
           )}
           {last ? (
             <LoadChart periods={periods} services={own} runs={last.until === course?.now} />
           ) : (
-            <div className="load-empty">
+            <div className="load-empty prose">
               {note ? (
                 <p>
                   <RichText
@@ -154,7 +154,7 @@ export function LoadTab() {
           {last && target && course && (
             <>
               <OpenConnections service={target} node={course.node} />
-              <div className="load-footer">
+              <div className="load-footer prose flex-wrap">
                 <LoadStatus load={load} />
                 <Shares period={last} />
                 <RulesInForce />

@@ -62,7 +62,7 @@ export function Mechanism({ mode, compared }: Pick<Runner, 'mode' | 'compared'>)
   const { t } = useTranslation('race');
   const work = isKernelMode(mode) && compared > FEW_RULES ? 'manyRules' : mode;
   return (
-    <p className="race-work">
+    <p className="race-work flex-wrap">
       {PICTURES[mode](compared)}
       <span>{t(`work.${work}`, { shown: formatNumber(compared) })}</span>
     </p>

@@ -76,7 +76,7 @@ export function Race({ inView = false, faults }: Props) {
   const verdict = useVerdict(all, services, running, faults);
   useCaption('race', inView ? verdict : undefined, start);
   return (
-    <div ref={root} className="surface race" data-id="race" data-failing={faults?.service}>
+    <div ref={root} className="surface race fills" data-id="race" data-failing={faults?.service}>
       <div className="race-board" style={{ ...ROWS, '--own': ownUs / axisUs } as CSSProperties}>
         <div className="race-drive">
           <ServiceSlider onMove={finish} />
@@ -99,7 +99,7 @@ export function Race({ inView = false, faults }: Props) {
       </div>
       {inView && (
         <details onToggle={(e) => setDetails(e.currentTarget.open)}>
-          <summary>{t('details')}</summary>
+          <summary className="heading">{t('details')}</summary>
           {details && <RaceDetails services={services} />}
         </details>
       )}

@@ -68,7 +68,7 @@ export function RaceRow({ faults, ...bar }: Props) {
       data-us={fault ? undefined : shownUs}
       aria-hidden="true"
     >
-      <p className="race-name">
+      <p className="race-name flex-row">
         <ModeMark mode={mode} />
         {mode}
       </p>

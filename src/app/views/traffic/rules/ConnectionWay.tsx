@@ -29,7 +29,7 @@ export function ConnectionWay({ judged, groups, followed, onFollow, chosen }: Pr
   const rest = lines.filter((l) => !shown.includes(l));
   return (
     <section className="rule-way" aria-label={t('way')}>
-      <p className="fields">
+      <p className="fields flex-row">
         <select
           aria-label={t('way.of')}
           value={followed.asked}

@@ -25,7 +25,7 @@ export function Connections({ table, search }: { table: ConnectionTable; search:
     <>
       <p>
         <b>{t('filled', { count, max: number(max) })}</b>{' '}
-        {dropped > 0 && <b className="bad">{t('dropped', { count: dropped })}</b>}{' '}
+        {dropped > 0 && <b className="bad error-text">{t('dropped', { count: dropped })}</b>}{' '}
         <span className="dim">{t('about')}</span>
       </p>
       {rows.length === 0 && <p className="dim">{t('noConnections')}</p>}
@@ -39,7 +39,7 @@ export function Connections({ table, search }: { table: ConnectionTable; search:
               <td>{r.service}</td>
               <td className="mono">{r.original.replace('>', '→')}</td>
               <td className="mono">{r.reply.replace('>', '→')}</td>
-              <td className="num">{duration(r.seconds * 1e6)}</td>
+              <td className="num nowrap">{duration(r.seconds * 1e6)}</td>
             </tr>
           ))}
         </Table>
@@ -47,7 +47,7 @@ export function Connections({ table, search }: { table: ConnectionTable; search:
       {text !== '' && (
         <details>
           <summary>{t('asText')}</summary>
-          <Verbatim>{text}</Verbatim>
+          <Verbatim className="code-block">{text}</Verbatim>
         </details>
       )}
     </>

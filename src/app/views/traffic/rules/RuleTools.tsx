@@ -48,8 +48,8 @@ export function RuleTools(p: Props) {
   const machines = useCluster((s) => s.machines);
   const wanted = t(p.view === 'connections' ? 'searchConnections' : 'search');
   return (
-    <div className="rule-tools">
-      <div className="fields">
+    <div className="rule-tools spaced">
+      <div className="fields flex-row">
         <h2>{t('name')}</h2>
         <Select
           label={t('node')}
@@ -74,7 +74,7 @@ export function RuleTools(p: Props) {
         domName={(id) => `rules-${id}`}
       />
       {(p.view === 'rules' || p.view === 'connections') && (
-        <div className="fields">
+        <div className="fields flex-row">
           <input
             type="search"
             aria-label={wanted}

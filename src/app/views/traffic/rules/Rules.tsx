@@ -76,7 +76,7 @@ function Shown({ node: drawn, request, rule, onClose }: RulesProps) {
         text={view === 'syncs' ? '' : (text ?? '')}
       />
       <div
-        className="rule-body"
+        className="rule-body fills"
         id={`panel-rules-${view}`}
         role="tabpanel"
         aria-labelledby={`tab-rules-${view}`}
@@ -99,7 +99,12 @@ export function Rules(props: RulesProps) {
   const { t } = useTranslation('kernel');
   const hidden = useCausesHidden();
   return (
-    <section className="node-rules" id="panel-rules" aria-label={t('name')} data-id="region/rules">
+    <section
+      className="node-rules flex-column"
+      id="panel-rules"
+      aria-label={t('name')}
+      data-id="region/rules"
+    >
       {hidden ? <HiddenNote about="panel" /> : <Shown {...props} />}
     </section>
   );

@@ -24,7 +24,7 @@ export function ServiceSlider({ onMove }: { onMove?: () => void }) {
   const at = (n: number): number => (n - own) / Math.max(1, SERVICES_MAX - own);
   return (
     <>
-      <p className="service-count" aria-hidden="true">
+      <p className="service-count prose" aria-hidden="true">
         <span>
           <RichText text={t('services.count', params)} />
         </span>

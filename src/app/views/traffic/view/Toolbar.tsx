@@ -36,7 +36,7 @@ export function Toolbar({ hasCases, hasDozen }: { hasCases: boolean; hasDozen: b
   const { t } = useTranslation('trafficView');
   const disabled = useCannotSend();
   return (
-    <div className="traffic-tools">
+    <div className="traffic-tools flex-row">
       {hasCases && <CaseChoice />}
       <Button
         look="primary"

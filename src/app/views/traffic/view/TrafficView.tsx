@@ -47,7 +47,7 @@ function Head({ hasTools }: { hasTools: boolean }) {
   const isInBar = useSize(slot).width >= BAR_MIN;
   const tools = hasTools && <Toolbar hasCases hasDozen />;
   return (
-    <div className="traffic-head">
+    <div className="traffic-head flex-spread">
       <InViewBar slot="start">
         <TabList
           name={t('name')}
@@ -85,7 +85,7 @@ function Tabs({ only }: Props) {
   return (
     <section
       ref={setBox}
-      className="traffic-view"
+      className="traffic-view flex-column"
       aria-label={t('name')}
       data-id="region/traffic-view"
       data-busy={busy || undefined}
@@ -94,7 +94,11 @@ function Tabs({ only }: Props) {
       {width > 0 && (
         <>
           {!alone && <Head hasTools={tab === 'path' && size === 'large'} />}
-          <div className="traffic-body" id={`panel-traffic-${tab}`} {...(!alone && panel)}>
+          <div
+            className="traffic-body flex-column fills"
+            id={`panel-traffic-${tab}`}
+            {...(!alone && panel)}
+          >
             {tab === 'path' && <PathTab size={size} isBlock={only !== undefined} />}
             {tab === 'race' && <RaceTab />}
             {tab === 'load' && <LoadTab />}

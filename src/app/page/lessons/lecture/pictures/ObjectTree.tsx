@@ -40,7 +40,7 @@ function ObjectCard({
     <div className={light.includes(kind) ? 'slide-object lit' : 'slide-object'}>
       <KindIcon kind={kind} size={48} />
       <b>{kind}</b>
-      <span className="cut">{name}</span>
+      <span className="cut prose">{name}</span>
       {remarks.has(kind) && <em>{remarks.get(kind)}</em>}
     </div>
   );
@@ -74,7 +74,7 @@ function Chain({ top, isAlone, ...props }: ChainProps) {
   // A new Pod gets a row of its own, below those that were there.
   if (!isBefore) shown.sort((a, b) => +marked.includes(a.uid) - +marked.includes(b.uid));
   return (
-    <li>
+    <li className="flex-row">
       {[top, between].flatMap((object) =>
         object
           ? [
@@ -85,7 +85,7 @@ function Chain({ top, isAlone, ...props }: ChainProps) {
             ]
           : [],
       )}
-      <div className={light.includes('Pod') ? 'pods lit' : 'pods'}>
+      <div className={`pods flex-wrap ${light.includes('Pod') ? 'lit' : ''}`}>
         {gone.map(({ name }) => (
           <PodCard
             key={name}
@@ -118,7 +118,7 @@ function Kinds({ all, ...props }: Props & { all: readonly ObjectRow[] }) {
     ...pods.map(({ name }) => ({ kind: 'Pod', name })).sort((a, b) => a.name.localeCompare(b.name)),
   ];
   return (
-    <div className="slide-kinds">
+    <div className="slide-kinds flex-row grow">
       {[...props.remarks.keys()]
         .flatMap((kind) => named.find((o) => o.kind === kind) ?? [])
         .map((object) => (
@@ -143,12 +143,12 @@ export function ObjectTree(props: Props) {
   const chains = [...tops, ...(hasBarePods ? [undefined] : [])].slice(0, ROWS_MAX);
   const isAlone = chains.length === 1 && others.length === 0;
   return (
-    <ul className={isAlone ? 'slide-objects alone' : 'slide-objects'}>
+    <ul className={`slide-objects flex-column grow ${isAlone ? 'alone' : ''}`}>
       {chains.map((top) => (
         <Chain key={top?.uid ?? ''} {...props} top={top} isAlone={isAlone} />
       ))}
       {others.length > 0 && (
-        <li className="others">
+        <li className="others flex-row">
           {(others.length > ITEMS_MAX ? oneOfEach : others).map((object) => (
             <ObjectCard key={object.uid} object={object} {...props} />
           ))}

@@ -22,7 +22,7 @@ function podOf({ setting, answeredBy }: RequestPath): string {
 function PodNumber({ index }: { index: number }) {
   if (index < 0) return <i />;
   return (
-    <span className="pick" style={{ background: `var(--w${(index % 6) + 1})` }}>
+    <span className="pick centring" style={{ background: `var(--w${(index % 6) + 1})` }}>
       {index + 1}
     </span>
   );
@@ -36,7 +36,7 @@ export function PickRows({ requests, remarks, isBefore }: Props) {
     .sort((a, b) => a.ip.localeCompare(b.ip, 'en', { numeric: true }));
   const pods = [...new Set(backends.map((pod) => shortPodName(pod.name, pod.workload)))];
   return (
-    <Card className="slide-card slide-requests picks">
+    <Card className="slide-card slide-requests picks flex-column">
       {[...new Set(requests.map(pickerOf))].map((picker) => (
         <div key={picker}>
           <b>

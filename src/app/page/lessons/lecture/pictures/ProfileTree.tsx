@@ -43,7 +43,7 @@ export function ProfileTree({
 }) {
   const shown = [profiles.find((p) => p.open), profiles.find((p) => !p.open && remarks.size === 0)];
   return (
-    <ul className={remarks.size > 0 ? 'slide-profiles remarked' : 'slide-profiles'}>
+    <ul className={`slide-profiles grow ${remarks.size > 0 ? 'remarked' : ''}`}>
       {shown.map(
         (profile) => profile && <Profile key={profile.name} profile={profile} remarks={remarks} />,
       )}

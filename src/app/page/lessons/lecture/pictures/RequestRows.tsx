@@ -20,7 +20,7 @@ function ResultMark({ result, size }: { result: Result; size: number }) {
   if (result !== 'retried')
     return <Mark name={result === 'failed' ? 'error' : 'ready'} size={size} />;
   return (
-    <span className="retried" style={{ width: size, height: size }}>
+    <span className="retried centring" style={{ width: size, height: size }}>
       <RotateCw size={size * 0.56} strokeWidth={3} aria-hidden />
     </span>
   );
@@ -63,7 +63,7 @@ export function RequestRows({ requests, isBefore }: Props) {
   const { t } = useTranslation('lecture');
   const modes = [...new Set(requests.map((r) => r.setting.mode))];
   return (
-    <Card className="slide-card slide-requests">
+    <Card className="slide-card slide-requests flex-column">
       <Backends requests={requests} />
       {modes.map((mode) => {
         const own = requests.filter((r) => r.setting.mode === mode).slice(0, SLOTS);

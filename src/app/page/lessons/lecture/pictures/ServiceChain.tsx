@@ -17,20 +17,20 @@ const NEXT = (
 export function ServiceChain({ entrance, cluster }: { entrance: Entrance; cluster: ClusterView }) {
   const { ingress, service, endpoints } = entrance;
   return (
-    <ul className="slide-objects alone service">
-      <li>
+    <ul className="slide-objects alone service flex-column grow">
+      <li className="flex-row">
         {ingress && (
           <div className="slide-object">
             <KindIcon kind="Ingress" size={48} />
             <b>Ingress</b>
-            <span className="cut">{ingress.name}</span>
+            <span className="cut prose">{ingress.name}</span>
             <em className="cut">{ingress.host}</em>
           </div>
         )}
         {ingress && NEXT}
         <ServiceCard service={{ name: service.name, detail: service.address }} />
         {NEXT}
-        <div className="pods">
+        <div className="pods flex-wrap">
           {endpoints.slice(0, PODS_MAX).map(({ uid, address }) => {
             const pod = cluster.pods.get(uid);
             return pod && <SlidePod key={uid} pod={pod} address={address} />;

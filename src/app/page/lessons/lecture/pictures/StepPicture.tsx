@@ -103,7 +103,7 @@ export function StepPicture(props: Props) {
     default: {
       const { PanelBody } = handedIn();
       return (
-        <div className="slide-lab" data-view={step.view} inert>
+        <div className="slide-lab grow" data-view={step.view} inert>
           {step.view === 'application' ? (
             <LateApplicationView alone />
           ) : (
