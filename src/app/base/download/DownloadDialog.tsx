@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { DownloadQuestion } from '../stores/downloadStore.ts';
 import { Button } from '../kit/Button.tsx';
 import { Dialog } from '../kit/Dialog.tsx';
+import { Facts } from '../kit/Facts.tsx';
 import './download.css';
 
 /** A key that was typed ahead must not answer, so no button gets the focus. */
@@ -31,12 +32,12 @@ export function DownloadDialog({
       onCloseAutoFocus={() => focused?.focus()}
       onInteractOutside={(e) => e.preventDefault()}
     >
-      <dl>
-        <dt>{t('host')}</dt>
-        <dd>{host}</dd>
-        <dt>{t('file')}</dt>
-        <dd>{path.slice(1)}</dd>
-      </dl>
+      <Facts
+        facts={[
+          [t('host'), host, 'mono'],
+          [t('file'), path.slice(1), 'mono'],
+        ]}
+      />
       <p id="download-about">
         {t('sent')} {t(`covers.${cause}`)}
       </p>

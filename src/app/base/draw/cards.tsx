@@ -67,11 +67,16 @@ export function NodeCard({ node, aside, className, children, ...rest }: NodeProp
   );
 }
 
+/** The disc of a Service, in which one way forks. */
+export function ServiceDisc() {
+  return <Split className="service-disc" aria-hidden />;
+}
+
 /** A Service: its name, and below it its address. */
 export function ServiceCard({ service: { name, detail } }: { service: DrawnService }) {
   return (
     <span {...lookOf('service', undefined, 'service-card')}>
-      <Split aria-hidden />
+      <ServiceDisc />
       <span className="cut">
         <span className="dim">Service</span> <b>{name}</b>
         <code>{detail}</code>

@@ -33,7 +33,7 @@ export function Fault({ what, error, onAgain, onClose }: Props) {
   return (
     <section role="alert" className={`flex-column fault of-${what}`}>
       <h2 className="heading">{t(`${words}.title`)}</h2>
-      <p>{t(`${words}.text`)}</p>
+      <p className="prose">{t(`${words}.text`)}</p>
       <pre className="code-block pre-wrap">{what === 'late' ? reasonOf(error) : textOf(error)}</pre>
       <div className="fault-do flex-wrap">
         {onAgain && (

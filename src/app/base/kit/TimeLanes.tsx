@@ -79,7 +79,11 @@ export function TimeLanes({ times, lanes }: Props) {
     choose(clientX < left ? undefined : Math.round((last * (clientX - left)) / width));
   };
   return (
-    <div className="time-lanes" onPointerMove={point} onPointerLeave={() => choose(undefined)}>
+    <div
+      className="time-lanes holds-input"
+      onPointerMove={point}
+      onPointerLeave={() => choose(undefined)}
+    >
       {lanes.map((lane, i) => (
         <div key={lane.name} className="time-lane prose">
           <p>

@@ -69,7 +69,7 @@ function Pad({ chosen, choose, seconds }: PadProps) {
           const limits = { maxSurge, maxUnavailable };
           const [id, isChosen] = [idOf(limits), idOf(limits) === idOf(chosen)];
           return (
-            <label key={id} className={isChosen ? 'on' : ''}>
+            <label key={id} className={isChosen ? 'holds-input on' : 'holds-input'}>
               <input
                 type="radio"
                 className="covering-input"
@@ -127,10 +127,10 @@ export function RolloutFigure() {
       control={<Pad {...{ chosen, choose, seconds }} />}
       {...{ caption, error }}
     >
-      <div className="rollout surface flex-column" ref={setBox}>
+      <div className="rollout" ref={setBox}>
         {r && <RolloutChart rollout={r} stuck={false} width={width} />}
         {r && <Legend />}
-        {trial?.refusal && <samp className="error-note">{trial.refusal}</samp>}
+        {trial?.refusal && <samp className="error-note spaced">{trial.refusal}</samp>}
       </div>
     </Figure>
   );

@@ -9,7 +9,7 @@ export function PastNote() {
   const until = useCluster((s) => (s.past?.inPast ? s.past.until : 0));
   if (until === 0) return null;
   return (
-    <output className="past flex-row" title={t('past.branches')}>
+    <output className="past status-pill flex-row" title={t('past.branches')}>
       <History size={16} strokeWidth={1.75} aria-hidden="true" />
       <b>{t('past.here')}</b>
       <button type="button" data-id="button/now" onClick={() => backToNow(until)}>

@@ -17,7 +17,13 @@ export function leavePresent(): void {
 export function PresentButton() {
   const { t } = useTranslation('frame');
   return (
-    <Button look="bare" icon={Presentation} data-id="button/present" onClick={present}>
+    <Button
+      look="bare"
+      icon={Presentation}
+      label={t('present')}
+      data-id="button/present"
+      onClick={present}
+    >
       {t('present')}
     </Button>
   );

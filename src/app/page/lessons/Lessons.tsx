@@ -85,7 +85,7 @@ function ClosedForExam() {
   const { t } = useTranslation('lessons');
   const hidesTask = useView((s) => s.inPlace === 'lessons');
   return (
-    <div className="lessons-closed lesson-row">
+    <div className="lessons-closed flex-wrap">
       <p className="dim">{t('exam.closed')}</p>
       {hidesTask && (
         <Button data-id="exam/back" onClick={returnToMap}>
@@ -133,7 +133,7 @@ export function Lessons() {
             {t('export')}
           </Button>
         </div>
-        <nav className="flex-column" aria-label={t('courses')}>
+        <nav className="surface flex-column" aria-label={t('courses')}>
           {courses.map((c) => (
             <CourseButton
               key={c.id}
@@ -143,7 +143,7 @@ export function Lessons() {
             />
           ))}
         </nav>
-        <div className="lessons-middle" ref={middle}>
+        <div className="lessons-middle surface" ref={middle}>
           <article key={page}>
             <Problems problems={problems} />
             {PAGES.get(page) ?? <CoursePage course={course} />}

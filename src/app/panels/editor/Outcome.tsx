@@ -84,7 +84,7 @@ function CommandNote({ command, why }: { command: string; why: string }) {
   return (
     <p className="command-note" data-id="editor/command">
       <CloseButton size="small" label={t('closeNote')} onClick={clearCommandNote} />
-      <RichText text={t(why)} /> <code>{command}</code>
+      <RichText text={t(why)} /> <code className="code-block pre-wrap">{command}</code>
     </p>
   );
 }
@@ -152,7 +152,7 @@ export function Outcome() {
         <ApplyButton first={first} />
       </div>
       <div id={AFTER_APPLY} />
-      <div className={open ? 'editor-notes unfolded' : 'editor-notes'}>
+      <div className={open ? 'editor-notes prose unfolded' : 'editor-notes prose'}>
         {pending && <StandingClock />}
         <div aria-live="polite">
           {note && <CommandNote {...note} />}

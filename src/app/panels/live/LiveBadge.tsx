@@ -9,7 +9,7 @@ export function LiveBadge() {
   const lost = useLive((s) => s.connection === 'lost');
   const Icon = lost ? Unplug : Radio;
   return (
-    <output className="live-badge flex-row" data-lost={lost} title={t('about')}>
+    <output className="live-badge status-pill flex-row" data-lost={lost} title={t('about')}>
       <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
       <b>{lost ? t('lost') : t('live')}</b>
       <code className="prose">kubarium serve</code>

@@ -13,7 +13,7 @@ function Result({ result }: { result: LoadResult }) {
   const { t } = useTranslation('loadResults');
   const { status, outcome, calls, medianUs, p99Us, slowestUs } = result;
   return (
-    <li className="load-result" data-id={`load-result/${status}`}>
+    <li className="load-result result-row" data-id={`load-result/${status}`}>
       <Mark name={isSuccess(status) ? 'ready' : isFailure(status) ? 'error' : 'notready'} />
       {status < 0 ? <span>{t('noAnswer')}</span> : <code>{status}</code>}
       <b>{t('requests', { count: calls, n: formatNumber(calls) })}</b>

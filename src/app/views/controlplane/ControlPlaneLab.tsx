@@ -57,7 +57,7 @@ export function ControlPlaneLab() {
           <WhoLed view={view} />
           <Quorum view={view} />
         </div>
-        <p className="dim">{t('api')}</p>
+        <p className="fine-print">{t('api')}</p>
       </div>
       {/* The panel hides the map, on which scenes play otherwise. */}
       <SceneCover />

@@ -5,9 +5,8 @@ import type { ControlPlaneView, LeaseView } from '../../../protocol/controlPlane
 import { duration } from '../../base/kit/clock.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { hasMajority } from './isReached.ts';
-
-const RADIUS = 18;
-const ROUND = 2 * Math.PI * RADIUS;
+import { Text } from '../../base/draw/shapes.tsx';
+import { TimerArc } from '../../base/draw/TimerArc.tsx';
 
 function secondsLeft(l: LeaseView, now: number): number {
   return l.seconds - (now - l.renewedAt) / 1e6;
@@ -25,21 +24,21 @@ function Ring({ lease, now, title, children }: RingProps) {
   const { t } = useTranslation('controlplane');
   const left = Math.max(0, secondsLeft(lease, now));
   const part = Math.min(1, left / Math.max(1, lease.seconds));
-  const state = left === 0 ? 'ended' : part < 0.6 ? 'late' : '';
+  const tone = part < 0.6 ? 'wait' : 'ok';
   return (
-    <li data-id={`lease/${lease.name}`} className={state}>
+    <li data-id={`lease/${lease.name}`} className="surface flex-row prose">
       <svg
-        viewBox="0 0 44 44"
+        width={44}
+        viewBox="-22 -22 44 44"
         role="img"
         aria-label={t('lease.left', { seconds: left.toFixed(0) })}
       >
-        <circle className="all" cx="22" cy="22" r={RADIUS} />
-        <circle cx="22" cy="22" r={RADIUS} strokeDasharray={`${part * ROUND} ${ROUND}`} />
-        <text x="22" y="26">
+        <TimerArc at={[0, 0]} radius={18} width={5} tone={tone} share={part} />
+        <Text at={[0, 0]} align="middle" size={12} tone={left === 0 ? 'fail' : 'ink-1'}>
           {left.toFixed(left < 10 ? 1 : 0)}
-        </text>
+        </Text>
       </svg>
-      <div>
+      <div className="grow">
         <b>{title}</b>
         {children}
       </div>

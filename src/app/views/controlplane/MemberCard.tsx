@@ -58,7 +58,10 @@ export function MemberCard({ member, view }: Props) {
   const isStarted = role !== 'unstarted';
   const bad = role === 'stopped' || cut;
   return (
-    <li className={`flex-column member ${name} ${bad ? 'bad' : ''}`} data-id={`member/${machine}`}>
+    <li
+      className={`flex-column member surface ${name} ${bad ? 'bad' : ''}`}
+      data-id={`member/${machine}`}
+    >
       <header className="flex-row">
         <Mark name={memberMark(member)} size={18} />
         <b className="cut">etcd · {machine}</b>

@@ -27,7 +27,7 @@ export function Neighbours({ member, view }: Props) {
         const serves = isReached(member) && !member.isLearner && hasMajority(view);
         const unready = binary === 'kube-apiserver' && row.state !== 'down' && !serves;
         return (
-          <li key={binary} className={unready ? 'unready' : row.state}>
+          <li key={binary} className={`flex-row ${unready ? 'unready' : row.state}`}>
             <Mark name={componentMark(binary, unready ? 'standby' : row.state)} size={14} />
             <span className="cut" title={binary}>
               {binary}

@@ -16,7 +16,7 @@ export function Quorum({ view }: { readonly view: ControlPlaneView }) {
   const time = duration(now - waiting.since);
   return (
     <section
-      className={`spaced majority ${state}`}
+      className={`spaced majority surface ${state}`}
       aria-label={t('quorum')}
       data-id="region/quorum"
     >

@@ -53,9 +53,9 @@ export function WhoLed({ view }: Props) {
   const change = changeOf(view);
   const clock = (us: number): string => clockParts(Math.floor(us))[0];
   return (
-    <section className="led" aria-label={t('led')} data-id="region/led">
+    <section className="led surface" aria-label={t('led')} data-id="region/led">
       <header className="flex-spread">
-        <b>{t('led')}</b>
+        <b>{t('led surface')}</b>
         <output className="prose" data-id="led/change">
           {change?.is === 'since' &&
             t('led.since', { machine: change.machine, at: clock(change.at) })}

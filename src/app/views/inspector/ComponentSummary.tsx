@@ -3,7 +3,7 @@ import type { ComponentRow } from '../../../protocol/rows.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { compareModes } from '../../base/stores/trafficTab.ts';
-import { Facts } from './Facts.tsx';
+import { Facts } from '../../base/kit/Facts.tsx';
 import { SchedulerQueue } from './scheduler/SchedulerQueue.tsx';
 import { SchedulerSettings } from './scheduler/SchedulerSettings.tsx';
 

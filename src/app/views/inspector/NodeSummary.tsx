@@ -4,8 +4,9 @@ import type { NodeRow } from '../../../protocol/rows.ts';
 import { formatMemory } from '../../base/kit/formatUsage.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/realStore.ts';
-import { Facts } from './Facts.tsx';
+import { Facts } from '../../base/kit/Facts.tsx';
 import type { Loose } from './looseObject.ts';
+import { Chips } from './summary/Part.tsx';
 
 const IN_BYTES = new Set(['memory', 'ephemeral-storage']);
 
@@ -36,13 +37,7 @@ export function NodeSummary({ row, object }: { row: NodeRow; object: Loose | und
       {row.taints.length > 0 && (
         <>
           <h3>{t('taints')}</h3>
-          <ul className="chips flex-wrap">
-            {row.taints.map((x) => (
-              <li key={x} className="mono">
-                {x}
-              </li>
-            ))}
-          </ul>
+          <Chips words={row.taints} />
         </>
       )}
     </>

@@ -5,7 +5,7 @@ import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { Conditions } from './Conditions.tsx';
-import { Facts } from './Facts.tsx';
+import { Facts } from '../../base/kit/Facts.tsx';
 import { kindFacts } from './kindFacts.ts';
 import { NodeSummary } from './NodeSummary.tsx';
 import { PodSummary } from './PodSummary.tsx';

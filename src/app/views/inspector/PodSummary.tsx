@@ -4,7 +4,7 @@ import { Explained } from '../../base/kit/Explained.tsx';
 import { Explanation } from '../../base/kit/Explanation.tsx';
 import { can } from '../../base/stores/realStore.ts';
 import { ContainerImage } from './ContainerImage.tsx';
-import { Facts } from './Facts.tsx';
+import { Facts } from '../../base/kit/Facts.tsx';
 import type { ContainerSpec, ContainerStatus, Loose } from './looseObject.ts';
 import { PodTrack } from './PodTrack.tsx';
 import { ProbeNotes } from './ProbeNotes.tsx';

@@ -62,10 +62,10 @@ function Steps({ d }: { d: ScalingDecision }) {
   const { t } = useTranslation('usage');
   const direction = (d.stabilized ?? 0) > (d.proposed ?? 0) ? 'down' : 'up';
   return (
-    <ol className="scaling-steps divided">
+    <ol className="scaling-steps divided prose">
       {d.metrics.map(({ name, result }, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- a spec may repeat a metric
-        <li key={i} className="prose">
+        <li key={i}>
           <h4 className="flex-spread">
             {t('metric', { name })} <b>{typeof result === 'string' ? '–' : result.replicas}</b>
           </h4>
@@ -77,7 +77,7 @@ function Steps({ d }: { d: ScalingDecision }) {
         </li>
       ))}
       {d.metrics.length > 1 && (
-        <li className="prose">
+        <li>
           <h4 className="flex-spread">
             {t('highest')} <b>{d.proposed ?? '–'}</b>
           </h4>
@@ -85,7 +85,7 @@ function Steps({ d }: { d: ScalingDecision }) {
         </li>
       )}
       {d.stabilized !== undefined && (
-        <li className="prose">
+        <li>
           <h4 className="flex-spread">
             {t('window')} <b>{d.stabilized}</b>
           </h4>
@@ -96,7 +96,7 @@ function Steps({ d }: { d: ScalingDecision }) {
           )}
         </li>
       )}
-      <li className="prose">
+      <li>
         <h4 className="flex-spread">
           {t(d.error ? 'unchanged' : 'limits')} <b>{d.desired}</b>
         </h4>

@@ -4,7 +4,7 @@ import { Explained } from '../../base/kit/Explained.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
-import { Facts } from './Facts.tsx';
+import { Facts } from '../../base/kit/Facts.tsx';
 import type { Loose } from './looseObject.ts';
 
 const LISTED_MAX = 12;

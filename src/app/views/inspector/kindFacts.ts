@@ -1,4 +1,4 @@
-import type { Fact } from './Facts.tsx';
+import type { Fact } from '../../base/kit/Facts.tsx';
 
 /** The most informative fields of each kind, apart from its counts. */
 const TELLING: Readonly<Record<string, readonly string[]>> = {

@@ -18,7 +18,7 @@ export function ExamPage() {
         <p className="dim">{t('exam.about', { ...EXAM })}</p>
       </header>
       <form
-        className="fields lesson-row"
+        className="fields flex-wrap"
         onSubmit={(e) => {
           e.preventDefault();
           void startExam(Number(seed));

@@ -47,7 +47,7 @@ export function FileButton({ dataId, accept, multiple, onFiles, children }: Prop
     if (files.length > 0) onFiles(files);
   };
   return (
-    <label className="btn file-button">
+    <label className="btn file-button holds-input">
       <FolderOpen size={14} aria-hidden />
       {children}
       <input

@@ -41,12 +41,12 @@ export function OtherEntries({ page, onChoose }: Props) {
   return (
     <div className="lessons-entries flex-column">
       <h3>{t('entries.test')}</h3>
-      <div className="flex-column">
+      <div className="surface flex-column">
         {entry('exam', Timer)}
         {entry('puzzle', Dices)}
       </div>
       <h3>{t('entries.teach')}</h3>
-      <div className="flex-column">
+      <div className="surface flex-column">
         {entry('lectures', Presentation)}
         {entry('write', Pencil, t('write'), () => editLesson())}
         {entry('class', Table)}

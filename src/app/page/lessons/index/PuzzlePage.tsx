@@ -42,7 +42,7 @@ export function PuzzlePage() {
         <h3>{t('page.puzzle')}</h3>
         <p className="dim">{t('puzzle.about')}</p>
       </header>
-      <div className="lesson-row">
+      <div className="flex-wrap">
         <Button
           look="primary"
           data-id="puzzle/start"

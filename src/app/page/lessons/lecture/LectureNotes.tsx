@@ -48,7 +48,7 @@ export function StepNotes({ open }: { open: OpenLecture }) {
         (field) =>
           step[field] && (
             <section key={field} className={`of-${field}`}>
-              <h2>{t(field)}</h2>
+              <h2 className="subheading">{t(field)}</h2>
               <p>
                 <LessonText text={step[field]} vars={vars} language={language} />
               </p>
@@ -56,7 +56,7 @@ export function StepNotes({ open }: { open: OpenLecture }) {
           ),
       )}
       <section className="of-next">
-        <h2>{t('next')}</h2>
+        <h2 className="subheading">{t('next')}</h2>
         <NextSlide open={open} />
         <p>{next ? <SlideText slide={next} language={language} /> : t('end')}</p>
       </section>

@@ -87,7 +87,7 @@ export function RecapSlide({ step, language }: { step: StepOf<'recap'>; language
       </h1>
       <ol className="flex-column">
         {[...step.points.entries()].map(([i, text]) => (
-          <li key={i} className="flex-row">
+          <li key={i} className="flex-row prose">
             <i className="centring" aria-hidden>
               {i + 1}
             </i>
@@ -96,7 +96,7 @@ export function RecapSlide({ step, language }: { step: StepOf<'recap'>; language
         ))}
       </ol>
       {link && (
-        <p className={link.length <= QR_LINK_MAX ? 'scanned' : undefined}>
+        <p className="surface flex-column">
           {link.length <= QR_LINK_MAX && <QrCode text={link} />}
           {t('forClass')}
           <a href={link} target="_blank" rel="noreferrer" data-id="lecture/link">

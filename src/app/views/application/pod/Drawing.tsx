@@ -13,6 +13,8 @@ import { PodHead } from './PodHead.tsx';
 import { VolumeBox } from './VolumeBox.tsx';
 import type { Wiring } from './wiring.ts';
 import { GAP, PADDING, PATH_MAX, wire } from './wiring.ts';
+import { podLook } from '../../../base/draw/things.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 
 /** The width of the Services beside the Pod, px. */
 const PLUGS_W = 112;
@@ -22,7 +24,7 @@ const COLUMN_W = 260;
 
 interface Parts {
   readonly pod: PodInside;
-  readonly letter: string;
+  readonly workload: Workload;
   readonly volumes: readonly InsideVolume[];
   readonly plugs: readonly Plug[];
 }
@@ -71,7 +73,7 @@ function OutsideLabel({ style }: { style?: CSSProperties }) {
 }
 
 /** The grid's rows are the head, the containers, the paths, the inner volumes, the edge, a label, the outer volumes. */
-function Wired({ pod, letter, volumes, plugs, wiring }: Parts & { wiring: Wiring }) {
+function Wired({ pod, workload, volumes, plugs, wiring }: Parts & { wiring: Wiring }) {
   const { width, containers, tethers, boxes, innerRows, rows } = wiring;
   const edge = 4 + innerRows;
   const rowOf = (volume: string): number => {
@@ -81,8 +83,8 @@ function Wired({ pod, letter, volumes, plugs, wiring }: Parts & { wiring: Wiring
   const columns = containers.map((w) => `${w}px`).join(' ');
   return (
     <div className="inside-wired" style={{ gridTemplateColumns: `${width}px auto` }}>
-      <div className="inside-frame" style={{ gridRow: `1 / ${edge + 1}` }} />
-      <PodHead pod={pod} letter={letter} />
+      <div {...podLook(pod, 'inside-frame')} style={{ gridRow: `1 / ${edge + 1}` }} />
+      <PodHead pod={pod} workload={workload} />
       <Containers pod={pod} style={{ gridTemplateColumns: columns }} />
       <Plugs pod={pod} plugs={plugs} />
       <div className="inside-edge" style={{ gridRow: edge }} />
@@ -109,7 +111,7 @@ function Wired({ pod, letter, volumes, plugs, wiring }: Parts & { wiring: Wiring
   );
 }
 
-function Listed({ pod, letter, volumes, plugs, beside }: Parts & { beside: boolean }) {
+function Listed({ pod, workload, volumes, plugs, beside }: Parts & { beside: boolean }) {
   const list = (outside: boolean) => {
     const own = volumes.filter((v) => v.outlivesPod === outside);
     return (
@@ -125,8 +127,8 @@ function Listed({ pod, letter, volumes, plugs, beside }: Parts & { beside: boole
   };
   return (
     <div className={beside ? 'inside-listed beside' : 'inside-listed'}>
-      <div className="inside-frame">
-        <PodHead pod={pod} letter={letter} />
+      <div {...podLook(pod, 'inside-frame')}>
+        <PodHead pod={pod} workload={workload} />
         <Containers pod={pod} />
         {list(false)}
       </div>
@@ -139,7 +141,7 @@ function Listed({ pod, letter, volumes, plugs, beside }: Parts & { beside: boole
 interface Props {
   readonly pod: PodInside;
   readonly workload: Workload;
-  readonly size: { readonly width: number; readonly height: number };
+  readonly size: Size;
 }
 
 /** Draws a Pod with tethers from its containers to its volumes where there is room, else as nested lists. */
@@ -148,13 +150,13 @@ export function Drawing({ pod, workload, size }: Props) {
   const facts = useApplication((s) => s.facts);
   const plugs = hidden ? [] : plugsOf(facts, pod);
   const volumes = hidden ? [] : pod.volumes;
-  const parts = { pod, letter: workload.letter, volumes, plugs };
+  const parts = { pod, workload, volumes, plugs };
   const columns = pod.containers.length + new Set(volumes.map((v) => v.outlivesPod)).size;
   const beside = size.height < SHORT_H && volumes.length > 0 && columns * COLUMN_W <= size.width;
   const room = size.width - (plugs.length > 0 ? PLUGS_W : 0);
   const wiring = beside ? undefined : wire(pod.containers, volumes, room);
   return (
-    <div className="inside-drawing" style={{ '--hue': `var(--w${workload.hue})` } as CSSProperties}>
+    <div className="inside-drawing">
       {wiring ? <Wired {...parts} wiring={wiring} /> : <Listed {...parts} beside={beside} />}
     </div>
   );

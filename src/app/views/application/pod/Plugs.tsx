@@ -1,10 +1,10 @@
-import { Split } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../../protocol/application.ts';
 import type { PodInside } from '../../../../protocol/podInside.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { ServiceDisc } from '../../../base/draw/cards.tsx';
 
 /** A Service that selects the Pod. */
 export interface Plug {
@@ -49,9 +49,7 @@ export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }
               data-id={key}
               onClick={() => selectWhenThere(key)}
             >
-              <span className="inside-disc centring">
-                <Split size={18} aria-hidden />
-              </span>
+              <ServiceDisc />
               <b>{name}</b>
               <span className="dim">Service</span>
             </Button>

@@ -10,15 +10,16 @@ import { deletePod } from '../../../base/session/actions.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { leavePod } from './leavePod.ts';
+import type { Workload } from '../../../base/stores/workloads.ts';
 
 /** The Pod's name, place and state, with Delete and Close. */
-export function PodHead({ pod, letter }: { pod: PodInside; letter: string }) {
+export function PodHead({ pod, workload }: { pod: PodInside; workload: Workload }) {
   const { t } = useTranslation('pod');
   const { node, ip, status, ready, wanted } = pod;
   const place = node === '' ? 'place.none' : ip === '' ? 'on' : 'place';
   return (
     <header className="inside-head flex-wrap">
-      <WorkloadChip letter={letter} hue={0} />
+      <WorkloadChip {...workload} />
       <div className="inside-head-name side-text">
         <h2>
           <b>{pod.name}</b> Pod

@@ -19,11 +19,11 @@ function Fate({ volume }: { volume: InsideVolume }) {
   const Last = volume.outlivesPod ? Check : X;
   return (
     <ul className="inside-fate">
-      <li className="kept">
+      <li className="flex-row kept">
         <Check size={14} className="ic" aria-hidden />
         {t('fate.restart')}
       </li>
-      <li className={volume.outlivesPod ? 'kept' : 'lost'}>
+      <li className={`flex-row ${volume.outlivesPod ? 'kept' : 'lost'}`}>
         <Last size={14} className="ic" aria-hidden />
         {t(volume.outlivesPod ? 'fate.kept' : 'fate.lost')}
       </li>
@@ -47,7 +47,7 @@ export function VolumeBox({ volume, place, named }: Props) {
   const about = node === '' ? detail : t(detail ? 'sizeOn' : 'on', { size: detail, node });
   return (
     <section
-      className={`inside-volume surface ${missing ? 'missing' : ''}`}
+      className={`inside-volume surface surface ${missing ? 'missing' : ''}`}
       style={place}
       aria-label={`${kind} ${source}`}
       data-id={`volume/${volume.name}`}

@@ -5,14 +5,14 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
-import { rectStyle, type Rect } from '../../../base/kit/geometry.ts';
+import { rectAt, rectStyle, type Rect, type Size } from '../../../base/kit/geometry.ts';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { useApplication } from '../applicationStore.ts';
 import { gateKey, type Places } from '../Places.ts';
 import { Reveal } from '../Reveal.ts';
 import { goToProblem, leaveProblem, useCurrentProblem } from './currentProblem.ts';
-import type { Size, Spot } from './placeCallouts.ts';
+import type { Spot } from './placeCallouts.ts';
 import { placeBelow, placeCallouts } from './placeCallouts.ts';
 import { ProblemText } from './ProblemText.tsx';
 import { setSpareCallouts } from './SpareCallouts.tsx';
@@ -60,7 +60,7 @@ function sizesOf(callout: HTMLElement): readonly Size[] {
   const shown = callout.dataset['form']!;
   const sizes = FORMS.map((form) => {
     callout.dataset['form'] = form;
-    return { w: callout.offsetWidth, h: callout.offsetHeight };
+    return { width: callout.offsetWidth, height: callout.offsetHeight };
   });
   callout.dataset['form'] = shown;
   return sizes;
@@ -146,8 +146,8 @@ export function Callouts({ places, height }: CalloutsProps) {
       sizes: sizesOf(callouts[i]!),
       insists: key === current.key,
     }));
-    const area = { w: places.width, h: Math.max(places.height, height) };
-    const below = { x: FRAME_X, y: places.height, w: area.w - FRAME_X, h: area.h - places.height };
+    const area = { width: places.width, height: Math.max(places.height, height) };
+    const below = rectAt(FRAME_X, places.height, area.width - FRAME_X, area.height - places.height);
     const placed = placeBelow(
       placeCallouts(wishes, places.taken, area),
       wishes.map((w) => w.sizes[0]!),

@@ -5,10 +5,10 @@ import { overlaps } from '../../../base/kit/geometry.ts';
 import { placeCallouts } from './placeCallouts.ts';
 
 const SIZES = [
-  { w: 228, h: 90 },
-  { w: 348, h: 56 },
+  { width: 228, height: 90 },
+  { width: 348, height: 56 },
 ];
-const AREA = { w: 900, h: 600 };
+const AREA = { width: 900, height: 600 };
 const int = (min: number, max: number) => fc.integer({ min, max });
 const BOX = fc.record({ x: int(0, 700), y: int(0, 500), w: int(20, 200), h: int(20, 100) });
 
@@ -22,7 +22,7 @@ it('covers neither the drawing nor another callout, and stays inside', () => {
       for (const box of boxes) {
         expect([...taken, ...boxes].filter((b) => b !== box && overlaps(b, box))).toEqual([]);
         expect(
-          Math.min(box.x, box.y, AREA.w - box.x - box.w, AREA.h - box.y - box.h),
+          Math.min(box.x, box.y, AREA.width - box.x - box.w, AREA.height - box.y - box.h),
         ).toBeGreaterThan(0);
       }
     }),

@@ -1,7 +1,5 @@
-import { overlaps, type Point, type Rect } from '../../../base/kit/geometry.ts';
+import { overlaps, type Point, type Rect, rectAt, type Size } from '../../../base/kit/geometry.ts';
 import { segmentsOf } from '../diagram/layout/router.ts';
-
-export type Size = Pick<Rect, 'w' | 'h'>;
 
 /** A callout that is to be placed. */
 export interface Wish {
@@ -95,14 +93,16 @@ function costOf(line: readonly Point[], others: readonly Rect[]): number {
 
 /** Returns the boxes of a size that touch the gap around a neighbour, or line up with the anchor. */
 function candidates(anchor: Rect, size: Size, near: readonly Rect[], area: Size): readonly Rect[] {
-  const starts = (at: 'x' | 'y', length: 'w' | 'h'): readonly number[] => {
-    const own = size[length];
+  const starts = (at: 'x' | 'y', length: 'w' | 'h', side: keyof Size): readonly number[] => {
+    const own = size[side];
     const beside = [anchor, ...near].flatMap((b) => [b[at] - GAP - own, b[at] + b[length] + GAP]);
     const all = [anchor[at] + (anchor[length] - own) / 2, ...beside];
-    return [...new Set(all.map((n) => Math.round(clamp(n, 2, area[length] - own - 2))))];
+    return [...new Set(all.map((n) => Math.round(clamp(n, 2, area[side] - own - 2))))];
   };
-  const ys = starts('y', 'h');
-  return starts('x', 'w').flatMap((x) => ys.map((y) => ({ x, y, ...size })));
+  const ys = starts('y', 'h', 'height');
+  return starts('x', 'w', 'width').flatMap((x) =>
+    ys.map((y) => rectAt(x, y, size.width, size.height)),
+  );
 }
 
 /** Returns the distance between two boxes, along right angles. */
@@ -116,7 +116,9 @@ const contains = (outer: Rect, { x, y, w, h }: Rect): boolean =>
 
 /** Returns the cheapest spot of one size beside one anchor. */
 function bestBeside(anchor: Rect, size: Size, taken: readonly Rect[], area: Size) {
-  const near = taken.filter((b) => overlaps(b, anchor, COST_MAX + Math.max(size.w, size.h)));
+  const near = taken.filter((b) =>
+    overlaps(b, anchor, COST_MAX + Math.max(size.width, size.height)),
+  );
   // A line has to enter the fence or the card around its anchor.
   const others = near.filter((b) => !contains(b, anchor));
   const [u, v] = [anchor.x + anchor.w / 2, anchor.y + anchor.h / 2];
@@ -136,7 +138,10 @@ function bestBeside(anchor: Rect, size: Size, taken: readonly Rect[], area: Size
 function bestSpot({ anchors, sizes }: Wish, taken: readonly Rect[], area: Size): Spot | undefined {
   const spots = anchors.flatMap((anchor, i) =>
     sizes.flatMap((size, form) => {
-      const spot = size.w < area.w && size.h < area.h && bestBeside(anchor, size, taken, area);
+      const spot =
+        size.width < area.width &&
+        size.height < area.height &&
+        bestBeside(anchor, size, taken, area);
       const extra = i * COST.anchor + form * COST.form;
       return spot ? { ...spot, form, covers: false, cost: spot.cost + extra } : [];
     }),
@@ -187,7 +192,7 @@ export function placeBelow(
   const y = Math.max(room.y, ...ends) + GAP;
   let { x } = room;
   return placed.map((spot, i) => {
-    const box = { x, y, ...sizes[i]! };
+    const box = rectAt(x, y, sizes[i]!.width, sizes[i]!.height);
     if (spot || x + box.w > room.x + room.w || y + box.h > room.y + room.h) return spot;
     x += box.w + GAP;
     return { box, form: 0, line: [], covers: false };

@@ -29,7 +29,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
   const addresses = useRequest((s) => s.addresses);
   return (
     <form
-      className="browser-address"
+      className="browser-address holds-input"
       onSubmit={(e) => {
         e.preventDefault();
         // The keyboard of a phone would cover the dot, and a clicker's keys would go to the input.

@@ -86,7 +86,7 @@ function Tried({ journey, isHidden }: { journey: Journey; isHidden: boolean }) {
   const from = client ? t('from', { client }) : t('from.browser');
   const by = answer?.by && !isHidden ? t('answeredBy', { name: answer.by }) : '';
   return (
-    <li className={isPast ? 'request-past' : undefined}>
+    <li className={isPast ? 'result-row request-past' : 'result-row'}>
       {isDenied ? (
         <CircleX size={16} strokeWidth={1.75} aria-hidden />
       ) : (

@@ -7,6 +7,7 @@ import { literals } from '../../../../protocol/markup.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { decide, exceptionOf, lacksTrust, useCertificates } from './certificateStore.ts';
 import { visit } from './sending.ts';
+import { Facts } from '../../../base/kit/Facts.tsx';
 import './security.css';
 
 const DETAILS = 'security-details';
@@ -121,7 +122,7 @@ export function CertificateWarning({ journey: { tls, host }, address }: Props) {
   );
 }
 
-function Facts({ tls: { chain, secret } }: { readonly tls: JourneyTls }) {
+function Certificate({ tls: { chain, secret } }: { readonly tls: JourneyTls }) {
   const { t } = useTranslation('security');
   const { subject, issuer, names, from, until } = chain[0]!;
   const rows = {
@@ -132,16 +133,7 @@ function Facts({ tls: { chain, secret } }: { readonly tls: JourneyTls }) {
     until: timeText(until),
     secret: secret || t('none'),
   };
-  return (
-    <dl>
-      {Object.entries(rows).map(([name, value]) => (
-        <div key={name}>
-          <dt className="dim">{t(`fact.${name}`)}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
-  );
+  return <Facts facts={Object.entries(rows).map(([name, value]) => [t(`fact.${name}`), value])} />;
 }
 
 /** Why a connection is secure or not, and its certificate. */
@@ -167,7 +159,7 @@ export function SecurityDetails({ journey, address }: Props) {
         </p>
       )}
       {isShown && <Problems tls={tls} host={host} />}
-      {tls && <Facts tls={tls} />}
+      {tls && <Certificate tls={tls} />}
       {isShown && <Decisions tls={tls} address={address} />}
     </section>
   );

@@ -16,7 +16,7 @@ import './rollout.css';
 
 function Version({ name, isNew }: { name: string; isNew: boolean }) {
   return (
-    <code className={isNew ? 'rollout-version cut new' : 'rollout-version cut'} title={name}>
+    <code className={`version-chip rollout-version cut ${isNew ? 'new' : ''}`} title={name}>
       {name}
     </code>
   );

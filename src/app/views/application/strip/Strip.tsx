@@ -63,7 +63,7 @@ export function StripButton({ worded = false }: { worded?: boolean }) {
   return (
     <button
       type="button"
-      className={worded ? 'strip strip-short' : 'btn bare'}
+      className={worded ? 'strip surface flex-row side-text strip-short' : 'btn bare'}
       data-id="button/open-cluster"
       aria-label={name}
       title={name}
@@ -97,7 +97,7 @@ export function Strip({ width }: { width: number }) {
   const hasNames = names.length > 0 && room >= WORKER_PX;
   return (
     <section
-      className="strip"
+      className="strip surface flex-row side-text"
       aria-label={t('machines')}
       data-id="strip"
       data-down={!planeIsUp || undefined}

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parse } from 'yaml';
 import { objectYaml } from '../../../../kubectl/print/objectYaml.ts';
@@ -6,6 +6,7 @@ import type { Answers } from '../../../../protocol/questions.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { session } from '../../../base/session/session.ts';
+import { useAsked } from '../../../base/session/useAsked.ts';
 import './scheduler.css';
 
 type Moves = NonNullable<Answers['whoWouldMove']['moves']>;
@@ -71,21 +72,6 @@ async function take(text: string): Promise<Said> {
   }
 }
 
-/** The configuration in use, as the text to begin with. */
-function useText(): [string, (text: string) => void] {
-  const [text, setText] = useState('');
-  useEffect(() => {
-    let current = true;
-    void session.order({ ask: 'schedulerConfiguration' }).then((c) => {
-      if (current) setText(objectYaml(c));
-    });
-    return () => {
-      current = false;
-    };
-  }, []);
-  return [text, setText];
-}
-
 function Moved({ moves }: { moves: Moves }) {
   const { t } = useTranslation('inspector');
   return (
@@ -123,7 +109,10 @@ function Answer({ said }: { said: Said }) {
 /** Renders the live KubeSchedulerConfiguration editor: errors, Pods that would move, apply. */
 export function ConfigurationDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('inspector');
-  const [text, setText] = useText();
+  const { value: inUse } = useAsked({ ask: 'schedulerConfiguration' }, 0);
+  // The text begins as the configuration in use.
+  const [edited, setText] = useState<string>();
+  const text = edited ?? (inUse ? objectYaml(inUse) : '');
   const [said, say] = useState(SILENT);
   const begin = (other: string): void => {
     setText(other);

@@ -64,7 +64,7 @@ function Workload({ containers, versions }: WorkloadSummary) {
           <ul className="summary-list">
             {versions.map(({ version, updated, pods, ready }) => (
               <li key={version}>
-                <span className={updated ? 'summary-version new mono' : 'summary-version mono'}>
+                <span className={updated ? 'version-chip new mono' : 'version-chip mono'}>
                   {version}
                 </span>{' '}
                 {t(updated ? 'summary.new' : 'summary.old', { pods, ready })}

@@ -148,7 +148,7 @@ export function CellPane({ subject, place }: { subject: WhySubject; place: WhyPl
       {cell.facts.length > 0 && (
         <>
           <h3>{t('facts')}</h3>
-          <dl>
+          <dl className="facts">
             {facts.map((f, i) => (
               <FactLine
                 key={`${f.what} ${f.name} ${f.value}`}

@@ -67,7 +67,7 @@ function Rows({ walk, row, onChoose }: RowsProps) {
             onClick={() => onChoose(i)}
           >
             {r.plugin || t(ROW_NAMES[r.point] ?? 'total')}
-            {r.point !== 'score' && <small>{r.left}</small>}
+            {r.point !== 'score' && <small className="dim">{r.left}</small>}
           </Button>
         </li>
       ))}

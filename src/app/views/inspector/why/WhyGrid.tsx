@@ -206,7 +206,7 @@ export function WhyGrid({ m }: { m: WhyModel }) {
   const totals = m.columns.some((c) => c.total !== undefined);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys move between its buttons
-    <table ref={grid} className="why" onKeyDown={move} aria-label={t('table')}>
+    <table ref={grid} className="why ruled" onKeyDown={move} aria-label={t('table')}>
       <Head columns={m.columns} />
       <tbody>
         <tr className="group">

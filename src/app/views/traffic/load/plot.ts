@@ -1,4 +1,5 @@
 import type { LoadPeriod, Percentiles } from '../../../../protocol/load.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 
 /** The room around the curves, px. The top has the modes' names, the bottom the failures. */
 const MARGIN = { left: 58, right: 84, top: 70, bottom: 54 };
@@ -36,10 +37,7 @@ function levelsTo(most: number): readonly number[] {
 }
 
 /** Fits the scales to periods that all have points. */
-export function plotOf(
-  periods: readonly LoadPeriod[],
-  { width, height }: { readonly width: number; readonly height: number },
-): Plot {
+export function plotOf(periods: readonly LoadPeriod[], { width, height }: Size): Plot {
   const { left } = MARGIN;
   const right = width - (width < NARROW.width ? NARROW.right : MARGIN.right);
   const bottom = height - MARGIN.bottom;

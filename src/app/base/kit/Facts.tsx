@@ -1,3 +1,5 @@
+import { Fragment } from 'react';
+
 /** A name, its value, and whether the value is verbatim text. */
 export type Fact = readonly [name: string, value: string | number, type?: 'mono'];
 
@@ -6,10 +8,10 @@ export function Facts({ facts }: { facts: readonly Fact[] }) {
   return (
     <dl className="facts">
       {facts.map(([name, value, type]) => (
-        <div key={name} className="spaced">
+        <Fragment key={name}>
           <dt className="dim">{name}</dt>
           <dd className={type}>{value}</dd>
-        </div>
+        </Fragment>
       ))}
     </dl>
   );
