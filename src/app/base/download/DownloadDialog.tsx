@@ -42,7 +42,7 @@ export function DownloadDialog({
         {t('sent')} {t(`covers.${cause}`)}
       </p>
       <footer>
-        {['refuse', 'allow'].map((choice) => (
+        {(['refuse', 'allow'] as const).map((choice) => (
           <Button
             key={choice}
             look={choice === 'allow' ? 'primary' : 'outlined'}

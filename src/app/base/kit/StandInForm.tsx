@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from './Button.tsx';
+import { computedKey } from './translate.ts';
 import './fields.css';
 import './standInForm.css';
 
@@ -46,7 +47,9 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
     const words = wordsOf(form);
     const invalid = words.find((word) => !isValid(word))?.split('=')[0];
     if (invalid) form.querySelector<HTMLElement>(`[name=${invalid}]`)?.focus();
-    const failure = invalid ? t(`invalid.${invalid}`) : await onSave(words.join(' '));
+    const failure = invalid
+      ? t(computedKey(`images:invalid.${invalid}`))
+      : await onSave(words.join(' '));
     if (failure === undefined) close();
     else setError(failure);
   };
@@ -73,7 +76,7 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
         >
           {FIELDS.map(([name, example]) => (
             <label key={name} className="side-text">
-              {t(`field.${name}`)}
+              {t(computedKey(`images:field.${name}`))}
               <input
                 name={name}
                 defaultValue={[...initial.matchAll(/(\w+)=(\S+)/g)].find((m) => m[1] === name)?.[2]}

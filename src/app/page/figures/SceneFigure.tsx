@@ -2,6 +2,7 @@ import { ChevronLeft, ChevronRight, RotateCcw } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import { literals } from '../../../protocol/markup.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import { Segmented } from '../../base/kit/choices.tsx';
@@ -37,7 +38,7 @@ export function SceneFigure({
       label={t('variants')}
       values={Object.keys(variants)}
       value={chosen}
-      textOf={(variant) => t(`${name}:embed.${variant}`)}
+      textOf={(variant) => t(computedKey(`${name}:embed.${variant}`))}
       onChoose={choose}
     />
   );
@@ -65,7 +66,7 @@ export function SceneFigure({
   return (
     <Figure
       name={`scene-${name}`}
-      label={t(`${name}:embed.label`)}
+      label={t(computedKey(`${name}:embed.label`))}
       view="cluster"
       {...{ caption, error, control, steps }}
     >

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../base/kit/translate.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
@@ -26,7 +27,13 @@ function probeEvents(problems: readonly Finding[]): string | undefined {
   return problem?.pods[0]?.replace(/^Pod\/(.*)/, '$1.');
 }
 
-function Link({ source, name }: { readonly source: SceneSource; readonly name: string }) {
+function Link({
+  source,
+  name,
+}: {
+  readonly source: SceneSource;
+  readonly name: TextKeys['story'];
+}) {
   const { t } = useTranslation('story');
   const [isMissing, setMissing] = useState(false);
   const isReplayable = useCluster((s) => Boolean(s.past) && !s.large);

@@ -1,5 +1,6 @@
 import { OctagonX } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { Problem } from '../../../lessons/readDocument.ts';
 import { Button } from '../../base/kit/Button.tsx';
 
@@ -31,7 +32,7 @@ export function Problems({
               place && <b>{place}</b>
             )}
             <span className="grow">
-              {t(`problem.${code}`, { detail: detail.slice(0, DETAIL_MAX) })}
+              {t(computedKey(`lessons:problem.${code}`), { detail: detail.slice(0, DETAIL_MAX) })}
             </span>
           </p>
         );

@@ -2,6 +2,7 @@ import { Dices } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { hasText } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { Dialog } from '../../base/kit/Dialog.tsx';
 import { Button, CloseButton } from '../../base/kit/Button.tsx';
@@ -24,16 +25,16 @@ interface FaultsProps {
 }
 
 function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {
-  const { t, i18n } = useTranslation('breaking');
+  const { t } = useTranslation('breaking');
   const { titleOf } = useNames();
   const planes = useCluster((s) => Object.values(s.nodes).filter((n) => n.controlPlane).length);
   const isBroken = useProblems((all) => all.some((p) => p.component));
   const puzzles = faults.filter((fault) => !fault.isSilent);
-  const others = `others.${faults[0]!.component}`;
+  const others = `breaking:others.${faults[0]!.component}`;
   const isCarried = planes > (others === 'others.etcd' ? 2 : 1);
   return (
     <>
-      {isCarried && i18n.exists(others, { ns: 'breaking' }) && (
+      {isCarried && hasText(others) && (
         <p className="break-others warning-note">{t(others, { n: planes })}</p>
       )}
       {puzzles.length > 1 && (

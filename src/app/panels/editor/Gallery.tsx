@@ -1,6 +1,7 @@
 import { FilePlus } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { Template } from '../../../scenarios/templates.ts';
 import { TEMPLATES } from '../../../scenarios/templates.ts';
 import { openFile } from '../../base/stores/editorStore.ts';
@@ -71,7 +72,7 @@ export function Gallery({ onClose }: { onClose: () => void }) {
                       onClick={() => open(x)}
                       data-id={`template/${x.id}`}
                     >
-                      {t(`${x.id}.title`)}
+                      {t(computedKey(`templates:${x.id}.title`))}
                     </Button>
                   </li>
                 ))}
@@ -80,7 +81,7 @@ export function Gallery({ onClose }: { onClose: () => void }) {
           ))}
         </div>
         <div className="gallery-preview flex-column">
-          <p className="prose">{t(`${chosen.id}.about`)}</p>
+          <p className="prose">{t(computedKey(`templates:${chosen.id}.about`))}</p>
           {chosen.group !== 'large' && <Verbatim className="code-block">{text}</Verbatim>}
           <Button look="primary" onClick={() => open(chosen)}>
             {t(chosen.group === 'large' ? 'openCluster' : 'open')}

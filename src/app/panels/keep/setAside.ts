@@ -1,5 +1,5 @@
-import i18next from 'i18next';
 import revision from 'virtual:engine-revision';
+import { translate } from '../../base/kit/translate.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
@@ -9,7 +9,7 @@ import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { markRestored, offerOtherVisit } from '../../base/stores/visitStore.ts';
 import type { Work } from '../../base/stores/workStore.ts';
 import { forgetWorkIn, NO_WORK, setWork, useWork, workIn } from '../../base/stores/workStore.ts';
-import { OpenVisit, summaryOf } from './OpenVisit.ts';
+import { OpenVisit, shownContents, summaryOf } from './OpenVisit.ts';
 import type { VisitRow } from './PageStore.ts';
 import { listWork, removeVisits } from './savedWork.ts';
 import { newId } from './tab.ts';
@@ -28,6 +28,7 @@ function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<Visit
     touched: work.at > 0,
     work,
     summary: summaryOf(work, files),
+    contents: profile === useContextOf.getState().profile ? shownContents() : undefined,
     namespaces: { lab: own.namespaces[profile] ?? 'default' },
     ...more,
   };
@@ -80,7 +81,7 @@ export function setClusterAside(isForLink = false): Undo | undefined {
   const { profile } = useContextOf.getState();
   const [visit, names] = [OpenVisit.current, workIn(profile)];
   if (!visit)
-    return !names || window.confirm(i18next.t('faults:storage.replace')) ? nothing : undefined;
+    return !names || window.confirm(translate('faults:storage.replace')) ? nothing : undefined;
   if (profile === LESSON_PROFILE || profile === LECTURE_PROFILE) {
     setLessonWorkAside(profile);
     return nothing;

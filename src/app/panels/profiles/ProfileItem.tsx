@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { ProfileRow } from '../../../protocol/profiles.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { clockParts } from '../../base/kit/clock.ts';
@@ -27,7 +28,9 @@ function Namespaces({ profile }: { profile: ProfileRow }) {
             )}
             <b>{name}</b>
           </label>
-          <small className="fine-print">{INITIAL.has(name) && t(`note.${name}`)}</small>
+          <small className="fine-print">
+            {INITIAL.has(name) && t(computedKey(`profiles:note.${name}`))}
+          </small>
           <small className="count fine-print">{t('pods', { count: pods })}</small>
         </li>
       ))}

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CloseButton } from '../../base/kit/Button.tsx';
+import { computedKey } from '../../base/kit/translate.ts';
 import { objectYaml } from '../../../kubectl/print/objectYaml.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
@@ -32,7 +33,7 @@ function Body({ row, background }: { row: number; background: boolean }) {
   if (body?.hops) {
     return (
       <>
-        {body.end?.end !== undefined && <p>{say(`end.${body.end.end}`)}</p>}
+        {body.end?.end !== undefined && <p>{say(computedKey(`packetHops:end.${body.end.end}`))}</p>}
         <PacketHops hops={body.hops} />
       </>
     );

@@ -1,5 +1,6 @@
 import { Tabs } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
@@ -39,7 +40,7 @@ function OwnPod({ of: { binary, machine } }: { of: ComponentRow }) {
 export function Subject({ selected }: { selected: Selected }) {
   if (selected.type === 'component') {
     return (
-      <div className="subject">
+      <div>
         <Heading selected={selected} />
         <div className="inspector-pad">
           <ProblemsOf id={selected.row.id} />
@@ -52,13 +53,7 @@ export function Subject({ selected }: { selected: Selected }) {
       </div>
     );
   }
-  if (selected.type === 'node' && selected.row.isUnseen) {
-    return (
-      <div className="subject">
-        <Heading selected={selected} />
-      </div>
-    );
-  }
+  if (selected.type === 'node' && selected.row.isUnseen) return <Heading selected={selected} />;
   return <ObjectSubject key={selected.key} selected={selected} />;
 }
 
@@ -78,12 +73,12 @@ function ObjectSubject({ selected }: { selected: Exclude<Selected, { type: 'comp
     'history',
   ];
   return (
-    <Tabs.Root className="subject" defaultValue="summary">
+    <Tabs.Root defaultValue="summary">
       <Heading selected={selected} />
       <Tabs.List className="tabs subject-tabs" aria-label={t('views')}>
         {tabs.map((tab) => (
           <Tabs.Trigger key={tab} value={tab}>
-            {t(`tab.${tab}`)}
+            {t(computedKey(`inspector:tab.${tab}`))}
             {tab === 'events' && events.length > 0 && (
               <span className="count">{events.length}</span>
             )}

@@ -1,6 +1,7 @@
 import i18next from 'i18next';
 import { Play } from 'lucide-react';
 import type { Root } from 'react-dom/client';
+import { translate } from '../../../base/kit/translate.ts';
 import type { Setup } from '../../../views/scenes/Examples.ts';
 import { loadSetup } from '../../figures/setups.ts';
 import { Button } from '../../../base/kit/Button.tsx';
@@ -61,7 +62,7 @@ async function adaptTexts(lang: string, panels: readonly BlockPanel[]): Promise<
   ] as const;
   await loadTexts(lang, ['block', ...replaced.map(([namespace]) => namespace)]);
   for (const [namespace, key, own] of replaced) {
-    i18next.addResourceBundle(lang, namespace, { [key]: i18next.t(own, { ns: 'block' }) });
+    i18next.addResourceBundle(lang, namespace, { [key]: translate(own, { ns: 'block' }) });
   }
 }
 
@@ -119,7 +120,7 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
     root.render(
       <main className="block-poster empty-state">
         <Brand name />
-        <p>{i18next.t('about', { ns: 'block' })}</p>
+        <p>{translate('about', { ns: 'block' })}</p>
         <Button
           look="primary"
           size="large"
@@ -127,7 +128,7 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
           data-id="button/start"
           onClick={() => start()}
         >
-          {i18next.t('start', { ns: 'block' })}
+          {translate('start', { ns: 'block' })}
         </Button>
       </main>,
     );

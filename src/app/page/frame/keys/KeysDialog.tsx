@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { KeyPlace } from '../../../base/kit/keys.ts';
 import { KEYS } from '../../../base/kit/keys.ts';
 import { keyName } from '../../../base/kit/keyName.ts';
@@ -20,7 +21,7 @@ function Place({ place }: { place: KeyPlace }) {
                 <kbd key={k}>{keyName(k)}</kbd>
               ))}
             </dt>
-            <dd>{t(`${place}.${id}`)}</dd>
+            <dd>{t(computedKey(`keys:${place}.${id}`))}</dd>
           </div>
         ))}
       </dl>

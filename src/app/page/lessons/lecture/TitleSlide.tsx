@@ -96,7 +96,7 @@ export function RecapSlide({ step, language }: { step: StepOf<'recap'>; language
         ))}
       </ol>
       {link && (
-        <p className="surface flex-column">
+        <p className={`surface flex-column ${link.length <= QR_LINK_MAX ? 'scanned' : ''}`}>
           {link.length <= QR_LINK_MAX && <QrCode text={link} />}
           {t('forClass')}
           <a href={link} target="_blank" rel="noreferrer" data-id="lecture/link">

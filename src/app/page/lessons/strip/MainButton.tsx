@@ -1,5 +1,6 @@
 import { Lightbulb } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../../lessons/Progress.ts';
 import type { Entry } from '../catalogue.ts';
@@ -10,7 +11,7 @@ import { fastForward, nextTask, openLesson, resetTask, solveTask } from '../play
 import { usePlayer } from '../playerStore.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 
-type Action = readonly [id: string, run: () => unknown];
+type Action = readonly [id: KeyAfter<'lessons:do.'> | 'hint', run: () => unknown];
 
 function examAction(exam: ExamResult, { lesson }: Entry, { phase }: TaskStatus): Action {
   const at = exam.tasks.findIndex((t) => t.lesson === lesson.id);
@@ -57,7 +58,7 @@ export function MainButton({ entry, status, hint }: Props) {
       }}
     >
       {id === 'hint' && <Lightbulb size={14} aria-hidden />}
-      {hint?.label ?? t(`do.${id}`)}
+      {id === 'hint' ? hint?.label : t(`do.${id}`)}
     </Button>
   );
 }

@@ -1,6 +1,7 @@
 import { Check, Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { CloseButton } from '../../../base/kit/Button.tsx';
+import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
@@ -44,7 +45,7 @@ function LessonHead({ entry: { lesson } }: { entry: Entry }) {
 function StripMenu({ entry }: { entry: Entry }) {
   const { t } = useTranslation('lessons');
   const inExam = usePlayer((p) => p.exam !== undefined);
-  const item = (id: string, act: () => unknown): MenuEntry => ({
+  const item = (id: KeyAfter<'lessons:menu.'>, act: () => unknown): MenuEntry => ({
     id: `lesson/${id}`,
     label: t(`menu.${id}`),
     act,

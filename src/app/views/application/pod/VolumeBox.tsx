@@ -47,7 +47,7 @@ export function VolumeBox({ volume, place, named }: Props) {
   const about = node === '' ? detail : t(detail ? 'sizeOn' : 'on', { size: detail, node });
   return (
     <section
-      className={`inside-volume surface surface ${missing ? 'missing' : ''}`}
+      className={`inside-volume surface ${missing ? 'missing' : ''}`}
       style={place}
       aria-label={`${kind} ${source}`}
       data-id={`volume/${volume.name}`}

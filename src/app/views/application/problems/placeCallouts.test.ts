@@ -76,6 +76,6 @@ it('takes the form that fits beside the fault', () => {
 it('covers a full drawing only for the callout that the user opened', () => {
   const anchor = { x: 400, y: 300, w: 100, h: 40 };
   const wishes = [false, true].map((insists) => ({ anchors: [anchor], sizes: SIZES, insists }));
-  const spots = placeCallouts(wishes, [{ x: 0, y: 0, ...AREA }], AREA);
+  const spots = placeCallouts(wishes, [{ x: 0, y: 0, w: AREA.width, h: AREA.height }], AREA);
   expect(spots.map((spot) => spot?.covers)).toEqual([undefined, true]);
 });

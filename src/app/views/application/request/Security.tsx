@@ -1,5 +1,6 @@
 import { Lock, LockOpen, ShieldAlert } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, JourneyTls } from '../../../../protocol/journey.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
@@ -133,7 +134,14 @@ function Certificate({ tls: { chain, secret } }: { readonly tls: JourneyTls }) {
     until: timeText(until),
     secret: secret || t('none'),
   };
-  return <Facts facts={Object.entries(rows).map(([name, value]) => [t(`fact.${name}`), value])} />;
+  return (
+    <Facts
+      facts={Object.entries(rows).map(([name, value]) => [
+        t(computedKey(`security:fact.${name}`)),
+        value,
+      ])}
+    />
+  );
 }
 
 /** Why a connection is secure or not, and its certificate. */
