@@ -55,7 +55,7 @@ export function WhoLed({ view }: Props) {
   return (
     <section className="led surface" aria-label={t('led')} data-id="region/led">
       <header className="flex-spread">
-        <b>{t('led surface')}</b>
+        <b>{t('led')}</b>
         <output className="prose" data-id="led/change">
           {change?.is === 'since' &&
             t('led.since', { machine: change.machine, at: clock(change.at) })}
