@@ -1,6 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Segmented } from '../../base/kit/choices.tsx';
 import { PodCard, ServiceCard } from '../../base/draw/cards.tsx';
 import { NOT_READY, READY } from '../../base/draw/things.ts';
 import { automation } from '../../base/session/automation.ts';
@@ -78,7 +79,7 @@ function Probed({ pod: { name, ready, probes, traffic } }: { pod: ProbedPod }) {
         note={
           <>
             {t(ready ? 'probe.ready' : 'probe.unready')}
-            <span>
+            <span className="side-text flex-row">
               {t('probe.probes')} {results}
             </span>
           </>
@@ -92,7 +93,7 @@ function Chart({ totals }: Pick<ProbeFacts, 'totals'>) {
   const { t } = useTranslation('figures');
   const failed = totals.at(-1)?.failed ?? 0;
   return (
-    <div className="probe-chart">
+    <div className="probe-chart side-text">
       <p>
         {t('probe.chart', { seconds: SECONDS })}
         <b className={failed > 0 ? 'failed' : ''} data-id="figure/failed">
@@ -101,7 +102,7 @@ function Chart({ totals }: Pick<ProbeFacts, 'totals'>) {
       </p>
       <div aria-hidden>
         {barsOf(totals).map((bar) => (
-          <span key={bar.second} style={{ width: `${100 / SECONDS}%` }}>
+          <span key={bar.second} className="flex-column" style={{ width: `${100 / SECONDS}%` }}>
             <i className="failed" style={{ flexGrow: bar.failed }} />
             <i style={{ flexGrow: bar.good }} />
           </span>
@@ -120,19 +121,13 @@ export function ProbeFigure() {
   const pods = facts?.pods ?? [];
   const state = `${isBroken ? 'broken' : 'works'}.${pods[1]?.ready ? 'in' : 'out'}` as const;
   const control = (
-    <span className="seg" role="radiogroup" aria-label={VICTIM}>
-      {[false, true].map((value) => (
-        <label key={String(value)} className={value === isBroken ? 'on' : ''}>
-          <input
-            type="radio"
-            name="pod"
-            checked={value === isBroken}
-            onChange={() => choose(value)}
-          />
-          {t(value ? 'probe.break' : 'probe.mend', { pod: VICTIM })}
-        </label>
-      ))}
-    </span>
+    <Segmented
+      label={VICTIM}
+      values={[false, true]}
+      value={isBroken}
+      textOf={(breaks) => t(breaks ? 'probe.break' : 'probe.mend', { pod: VICTIM })}
+      onChoose={choose}
+    />
   );
   const caption = facts && t(`probe.${state}`, { pod: VICTIM, ...PROBE });
   return (

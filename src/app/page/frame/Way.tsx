@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { clockParts } from '../../base/kit/clock.ts';
 import { session } from '../../base/session/session.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
@@ -13,15 +14,15 @@ export function Way() {
   const { from, now, until } = progress;
   const share = Math.round(((now - from) / Math.max(until - from, 1)) * 100);
   return (
-    <span className="way-to">
-      <label>
+    <span className="way-to flex-row">
+      <label className="flex-row">
         {t('way', { time: clockParts(until)[0] })}
         <progress className="progress-bar" max={100} value={share} />
       </label>
       <span className="mono">{share} %</span>
-      <button type="button" className="btn" data-id="button/stop" onClick={() => session.pause()}>
+      <Button data-id="button/stop" onClick={() => session.pause()}>
         {t('way.stop')}
-      </button>
+      </Button>
     </span>
   );
 }

@@ -4,6 +4,7 @@ import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { KeyAfter } from '../../base/kit/translate.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { useHidesView } from '../../base/stores/useHidesView.ts';
 import { returnToMap, useView } from '../../base/stores/viewStore.ts';
@@ -85,12 +86,12 @@ function ClosedForExam() {
   const { t } = useTranslation('lessons');
   const hidesTask = useView((s) => s.inPlace === 'lessons');
   return (
-    <div className="lessons-closed lesson-row">
+    <div className="lessons-closed flex-wrap">
       <p className="dim">{t('exam.closed')}</p>
       {hidesTask && (
-        <button type="button" className="btn" data-id="exam/back" onClick={returnToMap}>
+        <Button data-id="exam/back" onClick={returnToMap}>
           {t('exam.back')}
-        </button>
+        </Button>
       )}
     </div>
   );
@@ -114,20 +115,14 @@ export function Lessons() {
     middle.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
   };
   const link = (id: KeyAfter<'lessons:page.'>, to: string = id, isCurrent = id === page) => (
-    <button
-      type="button"
-      className="btn"
-      data-id={`lessons/${id}`}
-      aria-current={isCurrent}
-      onClick={() => choose(to)}
-    >
+    <Button data-id={`lessons/${id}`} aria-current={isCurrent} onClick={() => choose(to)}>
       {t(`page.${id}`)}
-    </button>
+    </Button>
   );
   return (
     <div className="lessons">
       <div className="lessons-page">
-        <div className="lessons-head">
+        <div className="lessons-head flex-wrap">
           <h2>{t('title')}</h2>
           {link('courses', course.id, !PAGES.has(page))}
           {link('domains')}
@@ -135,12 +130,11 @@ export function Lessons() {
             {t('count', { done: all.filter((e) => isFinished(e, done)).length, all: all.length })}
           </p>
           {link('progress')}
-          <button type="button" className="btn" data-id="lessons/export" onClick={exportProgress}>
-            <Download size={14} aria-hidden />
+          <Button icon={Download} data-id="lessons/export" onClick={exportProgress}>
             {t('export')}
-          </button>
+          </Button>
         </div>
-        <nav aria-label={t('courses')}>
+        <nav className="surface flex-column" aria-label={t('courses')}>
           {courses.map((c) => (
             <CourseButton
               key={c.id}
@@ -150,7 +144,7 @@ export function Lessons() {
             />
           ))}
         </nav>
-        <div className="lessons-middle" ref={middle}>
+        <div className="lessons-middle surface" ref={middle}>
           <article key={page}>
             <Problems problems={problems} />
             {PAGES.get(page) ?? <CoursePage course={course} />}

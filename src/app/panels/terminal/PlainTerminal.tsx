@@ -2,6 +2,7 @@ import type { FormEvent, KeyboardEvent } from 'react';
 import { memo, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isOpen } from '../../../terminal/isOpen.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { inPageLanguage } from './inPageLanguage.ts';
 import { lastLines } from './lastLines.ts';
 import type { Entry, TerminalSession } from './TerminalSession.ts';
@@ -49,7 +50,7 @@ const Log = memo(function Log({ session }: { session: TerminalSession }) {
     log.current?.scrollTo(0, log.current.scrollHeight);
   });
   return (
-    <div className="log" role="log" ref={log} aria-label={t('output')} data-id="terminal/log">
+    <div className="log fills" role="log" ref={log} aria-label={t('output')} data-id="terminal/log">
       {lines.map((entry) => (
         <pre key={entry.id} className={toneOf(entry)}>
           {entry.prompt + inPageLanguage(entry).replace(ESCAPES, '')}
@@ -83,7 +84,7 @@ export function PlainTerminal({ session }: { session: TerminalSession }) {
   return (
     <div className="plain">
       <Log session={session} />
-      <form onSubmit={submit}>
+      <form className="flex-row" onSubmit={submit}>
         {isRunning && prompt && <code>{prompt}</code>}
         <textarea
           aria-label={t('input')}
@@ -94,16 +95,8 @@ export function PlainTerminal({ session }: { session: TerminalSession }) {
           onChange={(e) => setLine(e.target.value)}
           onKeyDown={onKeyDown}
         />
-        {isRunning && (
-          <button type="button" className="btn" onClick={() => session.stop()}>
-            {t('stop')}
-          </button>
-        )}
-        {prompt !== undefined && (
-          <button type="submit" className="btn">
-            {t('run')}
-          </button>
-        )}
+        {isRunning && <Button onClick={() => session.stop()}>{t('stop')}</Button>}
+        {prompt !== undefined && <Button type="submit">{t('run')}</Button>}
       </form>
     </div>
   );

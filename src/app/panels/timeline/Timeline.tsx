@@ -2,7 +2,7 @@ import { Minus, Plus } from 'lucide-react';
 import { memo, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../protocol/markup.ts';
-import { Button } from '../../base/kit/Button.tsx';
+import { Button, IconButton } from '../../base/kit/Button.tsx';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
 import { afterPaint } from '../../base/session/afterPaint.ts';
@@ -72,8 +72,8 @@ const Station = memo(function Station({ hop, x, y, state, open }: StationProps) 
   const say = useSay();
   const text = useMemo(() => plainText(say(hop)), [say, hop]);
   return (
-    <button
-      type="button"
+    <Button
+      look="plain"
       className={`station ${state} ${hop.failed ? 'fail' : ''}`}
       style={{ left: x, top: y }}
       title={text}
@@ -82,7 +82,7 @@ const Station = memo(function Station({ hop, x, y, state, open }: StationProps) 
       onClick={() => open(hop.n)}
     >
       {hop.n}
-    </button>
+    </Button>
   );
 });
 
@@ -123,18 +123,18 @@ function Lanes(props: { track: Track; hidden: ReadonlySet<Lane>; toggle: (l: Lan
   const { track, hidden, toggle } = props;
   const { t } = useTranslation('timeline');
   return (
-    <ul className="lanes" style={{ height: track.height }} aria-label={t('lanes')}>
+    <ul className="lanes side-text" style={{ height: track.height }} aria-label={t('lanes')}>
       {LANES.map((l) => (
         <li key={l} style={{ top: track.laneY(l) }}>
-          <button
-            type="button"
+          <Button
+            look="plain"
             className={hidden.has(l) ? 'off' : ''}
             aria-pressed={!hidden.has(l)}
             title={t('laneToggle')}
             onClick={() => toggle(l)}
           >
             {t(`lane.${l}`)}
-          </button>
+          </Button>
         </li>
       ))}
     </ul>
@@ -179,17 +179,20 @@ function Zoom({ at, set }: { at: number; set: (i: number) => void }) {
   const { t } = useTranslation('timeline');
   return (
     <fieldset className="zoom" aria-label={t('zoom')}>
-      <Button look="bare" aria-label={t('zoomOut')} disabled={at === 0} onClick={() => set(at - 1)}>
-        <Minus size={14} aria-hidden="true" />
-      </Button>
-      <Button
-        look="bare"
-        aria-label={t('zoomIn')}
+      <IconButton
+        size="small"
+        icon={Minus}
+        label={t('zoomOut')}
+        disabled={at === 0}
+        onClick={() => set(at - 1)}
+      />
+      <IconButton
+        size="small"
+        icon={Plus}
+        label={t('zoomIn')}
         disabled={at === ZOOMS.length - 1}
         onClick={() => set(at + 1)}
-      >
-        <Plus size={14} aria-hidden="true" />
-      </Button>
+      />
     </fieldset>
   );
 }
@@ -218,7 +221,7 @@ export function Timeline() {
   const past = spots.filter((s) => s.hop.n <= shown);
   return (
     <div className="timelines">
-      <div className="pane">
+      <div className="pane grow">
         <div className="timeline" ref={ref}>
           <Lanes track={track} hidden={hidden} toggle={toggle} />
           <div className="track" style={{ width: track.width, height: track.height }}>

@@ -1,4 +1,4 @@
-import { ExternalLink, RotateCcw, X } from 'lucide-react';
+import { ExternalLink, RotateCcw } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -20,6 +20,8 @@ import { DetailsSwitch } from '../DetailsSwitch.tsx';
 import { paceName } from '../paceName.ts';
 import { panelName } from '../panels.ts';
 import { Transport } from '../Transport.tsx';
+import { CloseButton, IconButton } from '../../../base/kit/Button.tsx';
+import { Select } from '../../../base/kit/choices.tsx';
 import { useMedia } from '../../../base/kit/useMedia.ts';
 import { BlockBody } from './BlockBody.tsx';
 import { FITS_CONTENT, IS_BARE } from './blockForm.ts';
@@ -38,17 +40,13 @@ function PaceSelect() {
   const { t } = useTranslation('frame');
   const pace = useView((s) => s.pace);
   return (
-    <select
-      aria-label={t('pace')}
+    <Select
+      label={t('pace')}
+      values={PACES}
       value={pace}
-      onChange={(e) => choosePace(PACES[e.target.selectedIndex]!)}
-    >
-      {PACES.map((p) => (
-        <option key={p} value={p}>
-          {paceName(p, t)}
-        </option>
-      ))}
-    </select>
+      textOf={(each) => paceName(each, t)}
+      onChoose={choosePace}
+    />
   );
 }
 
@@ -56,22 +54,24 @@ function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
   const { t } = useTranslation('block');
   const look = useView(useShallow(lookParameters));
   return (
-    <header className="block-bar">
+    <header className="block-bar flex-row">
       <Transport />
-      <button
-        type="button"
-        className="btn bare"
+      <IconButton
+        icon={RotateCcw}
+        label={t('restart')}
         data-id="button/restart"
-        aria-label={t('restart')}
-        title={t('restart')}
         onClick={restart}
-      >
-        <RotateCcw {...ICON} />
-      </button>
+      />
       <PaceSelect />
       <Clock short />
       {panels.includes('map') && <DetailsSwitch />}
-      <a href={wholePage(panels, look)} target="_blank" rel="noopener" data-id="link/open">
+      <a
+        className="flex-row"
+        href={wholePage(panels, look)}
+        target="_blank"
+        rel="noopener"
+        data-id="link/open"
+      >
         <span>{t('open')}</span> <ExternalLink {...ICON} size={14} />
       </a>
     </header>
@@ -129,7 +129,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
     <main className="block">
       {!IS_BARE && <Toolbar panels={panels} />}
       <LessonSlot />
-      <div className="block-panels">
+      <div className="block-panels fills">
         {own.includes('editor') && <div className="block-side">{body('editor')}</div>}
         <div className="block-middle">
           {own.includes('map') && body('map')}
@@ -151,17 +151,9 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
         {own.includes('inspector') && <div className="block-side">{body('inspector')}</div>}
         {extra && (extra !== 'inspector' || hasSelection) && (
           <div className="block-extra" data-panel={extra}>
-            <header>
+            <header className="flex-spread">
               <b>{nameOf(extra)}</b>
-              <button
-                type="button"
-                className="btn bare"
-                data-id="button/close-panel"
-                aria-label={t('close')}
-                onClick={closeExtra}
-              >
-                <X {...ICON} />
-              </button>
+              <CloseButton data-id="button/close-panel" onClick={closeExtra} />
             </header>
             {body(extra)}
           </div>

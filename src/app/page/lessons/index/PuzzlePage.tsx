@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TextKey, TextKeys } from '../../../base/kit/translate.ts';
 import { isAside } from '../../../base/graph/joining.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -42,16 +43,15 @@ export function PuzzlePage() {
         <h3>{t('page.puzzle')}</h3>
         <p className="dim">{t('puzzle.about')}</p>
       </header>
-      <div className="lesson-row">
-        <button
-          type="button"
-          className="btn primary"
+      <div className="flex-wrap">
+        <Button
+          look="primary"
           data-id="puzzle/start"
           disabled={isBusy || obstacle !== undefined}
           onClick={() => void start()}
         >
           {t('puzzle.start')}
-        </button>
+        </Button>
         {obstacle && !isBusy && <p>{t(obstacle)}</p>}
       </div>
       {errors && <Verbatim>{errors}</Verbatim>}

@@ -3,6 +3,7 @@ import type { RefObject } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Elapsed } from '../../../base/kit/Elapsed.tsx';
 import { Mirror } from '../../../base/kit/Mirror.tsx';
 import { OwnNotes } from '../../../base/kit/OwnNotes.tsx';
@@ -47,7 +48,7 @@ export function StepNotes({ open }: { open: OpenLecture }) {
         (field) =>
           step[field] && (
             <section key={field} className={`of-${field}`}>
-              <h2>{t(field)}</h2>
+              <h2 className="subheading">{t(field)}</h2>
               <p>
                 <LessonText text={step[field]} vars={vars} language={language} />
               </p>
@@ -55,7 +56,7 @@ export function StepNotes({ open }: { open: OpenLecture }) {
           ),
       )}
       <section className="of-next">
-        <h2>{t('next')}</h2>
+        <h2 className="subheading">{t('next')}</h2>
         <NextSlide open={open} />
         <p>{next ? <SlideText slide={next} language={language} /> : t('end')}</p>
       </section>
@@ -77,13 +78,13 @@ export function LectureNotes({ open, view, blank, onBlank }: Props) {
   const { title, language } = open.entry.lecture;
   return (
     <main className="notes lecture-notes">
-      <header>
+      <header className="flex-row">
         <b className="grow cut">
           <LessonText text={title} language={language} />
         </b>
         <Elapsed began={open.began} />
       </header>
-      <section className="audience">
+      <section className="flex-column">
         <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
         <Mirror of={view} />
         <OwnNotes />
@@ -91,17 +92,17 @@ export function LectureNotes({ open, view, blank, onBlank }: Props) {
       <section>
         <StepNotes open={open} />
       </section>
-      <footer>
-        <button type="button" className="btn" onClick={() => moveLecture(-1)}>
-          <StepBack {...ICON} /> {t('back')}
-        </button>
-        <button type="button" className="primary" onClick={() => moveLecture(1)}>
+      <footer className="flex-row">
+        <Button icon={StepBack} onClick={() => moveLecture(-1)}>
+          {t('back')}
+        </Button>
+        <Button look="primary" onClick={() => moveLecture(1)}>
           {t('forward')} <StepForward {...ICON} />
-        </button>
+        </Button>
         <span className="grow" />
-        <button type="button" className="btn" onClick={onBlank}>
+        <Button onClick={onBlank}>
           {t('blank')} <kbd>B</kbd>
-        </button>
+        </Button>
       </footer>
     </main>
   );

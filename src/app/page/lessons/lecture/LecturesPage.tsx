@@ -5,6 +5,7 @@ import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.t
 import { editLesson } from '../editor/draft.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import { LessonText } from '../LessonText.tsx';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { LectureEntry } from './lectureList.ts';
 import { isOwn, replaceLecture, useLectures } from './lectureList.ts';
 import { lectureAddress, openHandout, openLecture } from './lecturePlayer.ts';
@@ -26,7 +27,7 @@ function Card({ entry }: { entry: LectureEntry }) {
   };
   const minutes = Math.ceil(secondsOf(chapters) / 60);
   return (
-    <li>
+    <li className="flex-column">
       <a href={lectureAddress({ lecture: name })} data-id={`lecture/${name}`} onClick={open}>
         <Presentation size={20} aria-hidden />
         <b>
@@ -40,16 +41,16 @@ function Card({ entry }: { entry: LectureEntry }) {
         <span className="grow dim">
           {t('index.facts', { minutes, slides: lectureOutline(lecture).at(-1)!.last })}
         </span>
-        <button type="button" className="link" onClick={print}>
+        <Button look="link" onClick={print}>
           {t('index.handout')}
-        </button>
-        <button type="button" className="link" onClick={() => editLesson(source)}>
+        </Button>
+        <Button look="link" onClick={() => editLesson(source)}>
           {t('index.edit')}
-        </button>
+        </Button>
         {isOwn(entry) && (
-          <button type="button" className="link" onClick={() => replaceLecture(name)}>
+          <Button look="link" onClick={() => replaceLecture(name)}>
             {t('index.remove')}
-          </button>
+          </Button>
         )}
       </p>
     </li>
@@ -65,20 +66,15 @@ export function LecturesPage() {
         <h3>{t('index.title')}</h3>
         <p className="dim">{t('index.about')}</p>
       </header>
-      <ul className="lecture-cards">
+      <ul className="lecture-cards spaced">
         {useLectures().map((entry) => (
           <Card key={entry.name} entry={entry} />
         ))}
       </ul>
       <p>
-        <button
-          type="button"
-          className="btn"
-          data-id="lecture/write"
-          onClick={() => editLesson(EXAMPLE)}
-        >
-          <Pencil size={14} aria-hidden /> {t('index.write')}
-        </button>
+        <Button icon={Pencil} data-id="lecture/write" onClick={() => editLesson(EXAMPLE)}>
+          {t('index.write')}
+        </Button>
       </p>
     </>
   );

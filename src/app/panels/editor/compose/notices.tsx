@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { editVariables, forgetEdits } from './converting.ts';
 import type { Earlier } from './earlierEdits.ts';
@@ -8,13 +9,11 @@ export function Unset({ file, names }: { file: EditorFile; names: readonly strin
   const { t } = useTranslation('compose');
   if (names.length === 0) return null;
   return (
-    <p className="compare-notice warns" data-id="compose/unset">
+    <p className="compare-notice warns flex-spread" data-id="compose/unset">
       <span>
         <b>{t('unset', { count: names.length })}</b> <code>{names.join(', ')}</code>
       </span>
-      <button type="button" className="btn" onClick={() => editVariables(file, names)}>
-        {t('setInEnv')}
-      </button>
+      <Button onClick={() => editVariables(file, names)}>{t('setInEnv')}</Button>
     </p>
   );
 }
@@ -26,17 +25,15 @@ export function Edits({ earlier: { file, kept, lost, stays } }: { earlier: Earli
   return (
     <>
       {kept.length > 0 && (
-        <p className="compare-notice" data-id="compose/kept">
+        <p className="compare-notice flex-spread" data-id="compose/kept">
           <span>
             <b>{t('kept', { name })}</b> <code>{kept.join(', ')}</code>
           </span>
-          <button type="button" className="btn" onClick={forgetEdits}>
-            {t('withoutEdits')}
-          </button>
+          <Button onClick={forgetEdits}>{t('withoutEdits')}</Button>
         </p>
       )}
       {stays && (
-        <p className="compare-notice warns" data-id="compose/lost" role="alert">
+        <p className="compare-notice warns flex-spread" data-id="compose/lost" role="alert">
           <span>
             <b>{t(stays, { name })}</b> <code>{lost.join(', ')}</code>
             <br />

@@ -31,7 +31,7 @@ export function PodsAhead({ ahead }: { ahead: ObjectOutlook }) {
   return (
     <>
       {pods.length > 0 && (
-        <table className="pods-ahead" aria-label={t('pods')}>
+        <table className="ruled pods-ahead" aria-label={t('pods')}>
           <tbody>
             {pods.map((p) => (
               <PodAhead key={p.key} pod={p} />
@@ -43,7 +43,7 @@ export function PodsAhead({ ahead }: { ahead: ObjectOutlook }) {
         <p className="dim">{t('morePods', { count: podCount - pods.length })}</p>
       )}
       {warnings.length > 0 && (
-        <ul className="warnings-ahead" aria-label={t('warnings')}>
+        <ul className="warnings-ahead warning-note" aria-label={t('warnings')}>
           {warnings.map((w) => (
             <li key={w.reason}>
               <b>{w.reason}</b>

@@ -4,6 +4,7 @@ import type { Translate } from '../../../base/kit/translate.ts';
 import type { InsideContainer, InsideProbe, PodInside } from '../../../../protocol/podInside.ts';
 import { lookOf } from '../../../base/draw/things.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { wholeSeconds } from '../../../base/kit/clock.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { killContainer } from '../../../base/session/actions.ts';
@@ -31,7 +32,7 @@ function ProbeLine({ probe: { type, action, results } }: { probe: InsideProbe })
       {results.length === 0 ? (
         <span className="dim nowrap">{t('probe.none')}</span>
       ) : (
-        <span className="inside-beats" title={summary}>
+        <span className="inside-beats flex-row" title={summary}>
           <span className="sr">{summary}</span>
           {[...results.entries()].map(([i, passed]) =>
             passed ? <i key={i} /> : <Mark key={i} name="m-lost" size={12} />,
@@ -63,13 +64,13 @@ function Contents({ container: c }: Pick<Props, 'container'>) {
         </p>
       )}
       {c.lost.count > 0 && (
-        <div className="inside-own" data-id="files/lost">
+        <div className="inside-own flex-spread" data-id="files/lost">
           <Files files={c.lost} lost />
           <b>{t(ended ? 'own.ended' : 'own.lost')}</b>
         </div>
       )}
       {c.files.count > 0 && (
-        <div className="inside-own" data-id="files/own">
+        <div className="inside-own flex-spread" data-id="files/own">
           <Files files={c.files} />
           <span>{t('own.live')}</span>
         </div>
@@ -90,32 +91,29 @@ function Buttons({ pod, container: c }: Props) {
   const { t } = useTranslation('pod');
   const { logs, shell } = usePodCommands(pod, pod.containers.length > 1 ? c.name : undefined);
   const runs = (id: string, line: string) => ({
-    className: 'btn',
     'data-id': `container/${id}`,
     title: line,
     onClick: () => typeInTerminal(line),
   });
   return (
     <div className="inside-buttons">
-      <button type="button" {...runs('logs', logs)} disabled={!c.hasRun}>
-        <ScrollText size={14} aria-hidden />
+      <Button size="small" icon={ScrollText} {...runs('logs', logs)} disabled={!c.hasRun}>
         {t('logs')}
-      </button>
+      </Button>
       {c.running && (
         <>
-          <button type="button" {...runs('shell', shell)}>
-            <SquareTerminal size={14} aria-hidden />
+          <Button size="small" icon={SquareTerminal} {...runs('shell', shell)}>
             {t('shell')}
-          </button>
-          <button
-            type="button"
-            className="btn bare"
+          </Button>
+          <Button
+            look="bare"
+            size="small"
             data-id="container/kill"
             title={t('kill.about')}
             onClick={() => killContainer(pod.namespace, pod.name, c.name)}
           >
             {t('kill')}
-          </button>
+          </Button>
         </>
       )}
     </div>
@@ -173,7 +171,7 @@ export function ContainerBox({ pod, container: c }: Props) {
           </ul>
         )}
       </header>
-      <div className="inside-contents">{!hidden && <Contents container={c} />}</div>
+      <div className="inside-contents flex-column">{!hidden && <Contents container={c} />}</div>
       <Buttons pod={pod} container={c} />
     </section>
   );

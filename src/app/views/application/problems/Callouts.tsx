@@ -1,18 +1,18 @@
-import { X } from 'lucide-react';
 import { use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { rowKey } from '../../../../protocol/gateways.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
-import { rectStyle, type Rect } from '../../../base/kit/geometry.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import { rectAt, rectStyle, type Rect, type Size } from '../../../base/kit/geometry.ts';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { useApplication } from '../applicationStore.ts';
 import { gateKey, type Places } from '../Places.ts';
 import { Reveal } from '../Reveal.ts';
 import { goToProblem, leaveProblem, useCurrentProblem } from './currentProblem.ts';
-import type { Size, Spot } from './placeCallouts.ts';
+import type { Spot } from './placeCallouts.ts';
 import { placeBelow, placeCallouts } from './placeCallouts.ts';
 import { ProblemText } from './ProblemText.tsx';
 import { setSpareCallouts } from './SpareCallouts.tsx';
@@ -60,7 +60,7 @@ function sizesOf(callout: HTMLElement): readonly Size[] {
   const shown = callout.dataset['form']!;
   const sizes = FORMS.map((form) => {
     callout.dataset['form'] = form;
-    return { w: callout.offsetWidth, h: callout.offsetHeight };
+    return { width: callout.offsetWidth, height: callout.offsetHeight };
   });
   callout.dataset['form'] = shown;
   return sizes;
@@ -88,17 +88,16 @@ function Octagon({ item, before }: { item: Anchored; before: number }) {
   const anchor = item.anchors[0]!;
   const name = `${t('numbered', { n })} ${plainText(useWorded()(problem.says))}`;
   return (
-    <button
-      type="button"
+    <Button
+      look="disc"
+      label={name}
       className="problem-octagon"
       style={{ left: anchor.x + anchor.w - 6 - before * OCTAGON_STEP, top: anchor.y }}
       data-id={`problem/${n}`}
-      aria-label={name}
-      title={name}
       onClick={() => goToProblem(problem)}
     >
       <ProblemNumber n={n} tone={problem.tone} />
-    </button>
+    </Button>
   );
 }
 
@@ -147,8 +146,8 @@ export function Callouts({ places, height }: CalloutsProps) {
       sizes: sizesOf(callouts[i]!),
       insists: key === current.key,
     }));
-    const area = { w: places.width, h: Math.max(places.height, height) };
-    const below = { x: FRAME_X, y: places.height, w: area.w - FRAME_X, h: area.h - places.height };
+    const area = { width: places.width, height: Math.max(places.height, height) };
+    const below = rectAt(FRAME_X, places.height, area.width - FRAME_X, area.height - places.height);
     const placed = placeBelow(
       placeCallouts(wishes, places.taken, area),
       wishes.map((w) => w.sizes[0]!),
@@ -171,7 +170,7 @@ export function Callouts({ places, height }: CalloutsProps) {
   const evidence = all.find(({ key }) => key === current.key)?.anchors[0];
   const closed = all.filter(({ key }) => !spots.get(key)?.line[0]);
   return (
-    <div ref={layer} className="problem-layer">
+    <div ref={layer} className="problem-layer overlay">
       {evidence && <Evidence box={evidence} />}
       {closed.map((item, i) => {
         const { x, y } = item.anchors[0]!;
@@ -185,26 +184,19 @@ export function Callouts({ places, height }: CalloutsProps) {
         return (
           <div
             key={key}
-            className={`problem framed problem-callout ${problem.tone} ${key === current.key ? 'current' : ''}`}
+            className={`prose problem framed problem-callout ${problem.tone} ${key === current.key ? 'current' : ''}`}
             style={spot ? { left: spot.box.x, top: spot.box.y } : { visibility: 'hidden' }}
             data-form={FORMS[spot?.form ?? 0]}
             data-id={spot?.line[0] && `problem/${n}`}
           >
             <ProblemText problem={problem} onTake={leaveProblem} />
             {spot?.covers && (
-              <button
-                type="button"
-                className="problem-close"
-                aria-label={t('close')}
-                onClick={leaveProblem}
-              >
-                <X size={14} aria-hidden />
-              </button>
+              <CloseButton look="disc" className="problem-close" onClick={leaveProblem} />
             )}
           </div>
         );
       })}
-      <svg className="problem-pointers" aria-hidden>
+      <svg className="problem-pointers overlay" aria-hidden>
         {open.map(({ key, problem }) => {
           const spot = spots.get(key);
           return spot?.line[0] && <Pointer key={key} spot={spot} tone={problem.tone} />;

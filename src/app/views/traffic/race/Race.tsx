@@ -3,6 +3,8 @@ import type { CSSProperties } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Table } from '../../../base/kit/Table.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
@@ -19,6 +21,8 @@ import { useVerdict } from './useVerdict.ts';
 import './race.css';
 import './raceRow.css';
 
+const COLUMNS = ['mode', 'time', 'basis'] as const;
+
 /** The result for screen readers. */
 function ResultTable({ all, faults }: { all: readonly Runner[]; faults: Faults | undefined }) {
   const { t } = useTranslation('race');
@@ -28,26 +32,19 @@ function ResultTable({ all, faults }: { all: readonly Runner[]; faults: Faults |
   };
   return (
     <div className="sr">
-      <table aria-label={t('name')} data-id="table/race">
-        <thead>
-          <tr>
-            {(['mode', 'time', 'basis'] as const).map((column) => (
-              <th key={column} scope="col">
-                {t(`column.${column}`)}
-              </th>
-            ))}
+      <Table
+        aria-label={t('name')}
+        data-id="table/race"
+        columns={COLUMNS.map((id) => t(`column.${id}`))}
+      >
+        {all.map((runner) => (
+          <tr key={runner.mode}>
+            <th scope="row">{runner.mode}</th>
+            <td>{timeOf(runner)}</td>
+            <td>{t(`basis.${runner.basis}`)}</td>
           </tr>
-        </thead>
-        <tbody>
-          {all.map((runner) => (
-            <tr key={runner.mode}>
-              <th scope="row">{runner.mode}</th>
-              <td>{timeOf(runner)}</td>
-              <td>{t(`basis.${runner.basis}`)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </div>
   );
 }
@@ -79,13 +76,13 @@ export function Race({ inView = false, faults }: Props) {
   const verdict = useVerdict(all, services, running, faults);
   useCaption('race', inView ? verdict : undefined, start);
   return (
-    <div ref={root} className="surface race" data-id="race" data-failing={faults?.service}>
+    <div ref={root} className="surface race fills" data-id="race" data-failing={faults?.service}>
       <div className="race-board" style={{ ...ROWS, '--own': ownUs / axisUs } as CSSProperties}>
         <div className="race-drive">
           <ServiceSlider onMove={finish} />
-          <button type="button" className="primary" data-id="button/race" onClick={start}>
-            <Send size={18} aria-hidden="true" /> {t('go')}
-          </button>
+          <Button look="primary" size="large" icon={Send} data-id="button/race" onClick={start}>
+            {t('go')}
+          </Button>
         </div>
         {all.map((runner) => (
           <RaceRow key={runner.mode} grown={services > own} {...{ runner, axisUs, faults }} />
@@ -102,7 +99,7 @@ export function Race({ inView = false, faults }: Props) {
       </div>
       {inView && (
         <details onToggle={(e) => setDetails(e.currentTarget.open)}>
-          <summary>{t('details')}</summary>
+          <summary className="heading">{t('details')}</summary>
           {details && <RaceDetails services={services} />}
         </details>
       )}

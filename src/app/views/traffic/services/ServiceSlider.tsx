@@ -24,7 +24,7 @@ export function ServiceSlider({ onMove }: { onMove?: () => void }) {
   const at = (n: number): number => (n - own) / Math.max(1, SERVICES_MAX - own);
   return (
     <>
-      <p className="service-count" aria-hidden="true">
+      <p className="service-count prose" aria-hidden="true">
         <span>
           <RichText text={t('services.count', params)} />
         </span>
@@ -44,11 +44,10 @@ export function ServiceSlider({ onMove }: { onMove?: () => void }) {
         <div>
           {[own, ...STOPS.filter((n) => at(n) > START_ROOM)].map((n) => (
             <Button
-              look="plain"
               key={n}
-
-              tabIndex={-1}
+              look="plain"
               className={n === value ? 'on' : undefined}
+              tabIndex={-1}
               style={{ left: `${100 * at(n)}%` }}
               onClick={() => set(n)}
             >
