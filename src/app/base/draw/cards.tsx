@@ -1,10 +1,10 @@
 import { Split } from 'lucide-react';
 import type { HTMLAttributes, ReactNode } from 'react';
-import { podLabel } from '../graph/podLabel.ts';
 import { podMark } from '../graph/podMark.ts';
 import { Mark } from '../kit/Mark.tsx';
 import { WorkloadChip } from '../kit/WorkloadChip.tsx';
 import { workloadNamed } from '../stores/workloads.ts';
+import { PodName } from './PodName.tsx';
 import type { DrawnNode, DrawnPod, DrawnService } from './things.ts';
 import { lookOf, NODE_MARKS, podLook } from './things.ts';
 
@@ -28,16 +28,12 @@ interface PodProps extends HTMLAttributes<HTMLElement> {
 
 /** A Pod: its workload's chip, its short name, its children and the mark of its state. */
 export function PodCard({ pod, note, nameless, className = '', children, ...rest }: PodProps) {
-  const [stem, end] = podLabel(pod.name, pod.workload, NAME_MAX);
   return (
     <span {...podLook(pod.condition, `pod-card ${className}`)} {...rest}>
       <PodChip pod={pod} />
       {!nameless && (
         <span className="pod-lines">
-          <span className="fitting">
-            <b className="cut">{stem}</b>
-            <span className="end">{end}</span>
-          </span>
+          <PodName pod={pod} characters={NAME_MAX} />
           {note && <small>{note}</small>}
         </span>
       )}

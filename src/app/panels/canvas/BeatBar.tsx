@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { literals, plainText } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { director } from '../../base/stores/Director.ts';
 import type { Scene } from '../../base/stores/Scene.ts';
 
@@ -14,16 +15,16 @@ export function BeatBar({ scene, beat }: { scene: Scene; beat: number }) {
       data-in-picture={plainText(t(now.caption, literals(now.params)))}
     >
       {[...scene.beats.entries()].map(([i, { name, params }]) => (
-        <button
+        <Button
           key={i}
-          type="button"
+          look="plain"
           className={i > beat ? 'later' : undefined}
           data-id={`beat/${i + 1}`}
           aria-current={i === beat ? 'step' : undefined}
           onClick={() => director.captions.goTo(i)}
         >
           {t(name, params)}
-        </button>
+        </Button>
       ))}
     </nav>
   );

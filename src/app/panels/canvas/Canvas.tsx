@@ -13,7 +13,6 @@ import { can } from '../../base/stores/realStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { ApplyLine } from './ApplyLine.tsx';
-import { CameraTools } from './CameraTools.tsx';
 import { Explainer } from './explain/Explainer.tsx';
 import { Stage } from './Stage.tsx';
 import { useCamera } from './useCamera.ts';
@@ -26,6 +25,7 @@ import { handedIn } from '../../base/session/handedIn.ts';
 import { useSpatialKeys } from './useSpatialKeys.ts';
 import { useThingMenu } from './useThingMenu.tsx';
 
+const CameraTools = late(async () => (await import('./CameraTools.tsx')).CameraTools);
 const DotMap = late(async () => (await import('./DotMap.tsx')).DotMap);
 const InFlight = late(async () => (await import('./InFlight.tsx')).InFlight);
 const Legend = late(async () => (await import('./Legend.tsx')).Legend);

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Level } from '../../base/graph/layout.ts';
+import { Segmented } from '../../base/kit/choices.tsx';
 
 const LEVELS = ['auto', 'card', 'tile', 'dot'] as const;
 
@@ -12,21 +13,14 @@ interface Props {
 export function LevelChoice({ chosen, choose }: Props) {
   const { t } = useTranslation('canvas');
   return (
-    <div className="seg detail" role="radiogroup" aria-label={t('detail')}>
-      {LEVELS.map((x) => {
-        const on = x === (chosen ?? 'auto');
-        return (
-          <label key={x} className={on ? 'on' : ''} data-id={`detail/${x}`}>
-            <input
-              type="radio"
-              name="detail"
-              checked={on}
-              onChange={() => choose(x === 'auto' ? undefined : x)}
-            />
-            {t(`level.${x}`)}
-          </label>
-        );
-      })}
-    </div>
+    <Segmented
+      className="detail"
+      idPrefix="detail"
+      label={t('detail')}
+      values={LEVELS}
+      value={chosen ?? 'auto'}
+      textOf={(level) => t(`level.${level}`)}
+      onChoose={(level) => choose(level === 'auto' ? undefined : level)}
+    />
   );
 }

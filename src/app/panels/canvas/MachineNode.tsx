@@ -71,18 +71,16 @@ function Cni({ node, box }: { node: string; box: Rect }) {
 
 function EditButton({ name, head }: { name: string; head: Rect }) {
   const { t } = useTranslation('canvas');
-  const label = t('node.edit', { name });
   return (
     <MapButton
+      look="disc"
+      icon={Pencil}
       className="edit-node"
       style={{ top: head.y - 2 }}
       data-id={`button/edit-node/${name}`}
-      aria-label={label}
-      title={label}
+      label={t('node.edit', { name })}
       onClick={() => editNode(name)}
-    >
-      <Pencil size={13} aria-hidden />
-    </MapButton>
+    />
   );
 }
 

@@ -2,9 +2,9 @@ import { memo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Translate } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { PodName } from '../../base/draw/PodName.tsx';
 import { podLook } from '../../base/draw/things.ts';
 import type { PodSlot } from '../../base/graph/arrangePods.ts';
-import { podLabel } from '../../base/graph/podLabel.ts';
 import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { WorkloadChip } from '../../base/kit/WorkloadChip.tsx';
@@ -67,13 +67,12 @@ function wordOf(pod: PodRow, lost: boolean, roomy: boolean, t: Translate<'canvas
 interface TextProps extends Omit<PodSlot, 'uid' | 'size'> {
   readonly pod: PodRow;
   readonly size: keyof typeof PRINT;
-  readonly workload: string;
   readonly lost: boolean;
   readonly wait: PodRow['wait'];
 }
 
 /** Renders a Pod's name and, as far as there is room, its namespace and its status. */
-function PodText({ pod, size, w, h, workload, lost, wait }: TextProps) {
+function PodText({ pod, size, w, h, lost, wait }: TextProps) {
   const { t } = useTranslation('canvas');
   const chosen = useReal((s) => s?.namespace);
   const foreign = useContextOf((context) => (chosen || namespaceOf(context)) !== pod.namespace);
@@ -81,23 +80,18 @@ function PodText({ pod, size, w, h, workload, lost, wait }: TextProps) {
   const quiet = pod.class === 'good' && !lost;
   const roomy = size !== 'half' && w >= WORD_W;
   const characters = Math.floor((w - PRINT[size].taken) / PRINT[size].character);
-  const tagFits = workload.length + AROUND_TAG + pod.namespace.length <= characters;
+  const tagFits = pod.workload.length + AROUND_TAG + pod.namespace.length <= characters;
   const tagged = foreign && (two ? quiet || tagFits : roomy && quiet && !isSystem(pod.namespace));
   const word = wordOf(pod, lost, two && w >= NOTE_W && !(tagged && quiet), t);
   const worded = two || (!quiet && roomy && word.length * WORD_CHARACTER + NAME_LEAST_W <= w);
   const tagBelow = tagged && two && quiet;
   const beside =
     (tagged && !tagBelow ? pod.namespace.length + 1 : 0) + (worded && !two ? word.length : 0);
-  const most = characters - beside;
-  const [stem, end] = podLabel(pod.name, workload, Math.max(most, 8));
   const tag = <span className="ns cut">{pod.namespace}</span>;
   return (
     <span className={two ? 'text two' : 'text'}>
       <span className="line">
-        <span className="fitting" data-copies={stem + end === pod.name ? undefined : pod.name}>
-          <b className="cut">{stem}</b>
-          {end !== '' && <span className="end">{end}</span>}
-        </span>
+        <PodName pod={pod} characters={Math.max(characters - beside, 8)} />
         {tagged && !tagBelow && tag}
       </span>
       {worded && (
@@ -181,7 +175,7 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
           <WorkloadChip letter={chip.letter} hue={chip.hue} />
         )}
         {size !== 'chip' && (
-          <PodText {...{ pod, size, h, workload, lost, wait }} w={isTagged ? w - VERSION_W : w} />
+          <PodText {...{ pod, size, h, lost, wait }} w={isTagged ? w - VERSION_W : w} />
         )}
         {isTagged && <span className="version">{t(`version.${version}`)}</span>}
         {wait ? (

@@ -4,5 +4,5 @@ import { useScene } from '../../base/stores/sceneStore.ts';
 /** Renders the open scene on the map, if it plays there. */
 export function SceneOnMap({ layout }: { layout: Layout }) {
   const { scene, beat } = useScene();
-  return scene?.OnMap ? <scene.OnMap layout={layout} beat={beat} /> : null;
+  return scene?.OnMap ? <scene.OnMap l={layout} beat={beat} /> : null;
 }

@@ -4,12 +4,14 @@ import { computedKey } from '../../base/kit/translate.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { componentMark, withoutQuorum } from '../../base/graph/componentMark.ts';
+import { late } from '../../base/kit/late.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
-import { Detail } from './Detail.tsx';
 import { MapButton } from './MapButton.tsx';
+
+const Detail = late(async () => (await import('./Detail.tsx')).Detail);
 
 interface Props {
   readonly machine: string;

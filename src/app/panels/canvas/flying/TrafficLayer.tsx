@@ -41,11 +41,11 @@ export function TrafficLayer({ layout }: { layout: Layout }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const screen = useRef<TrafficScreen>(undefined);
   const flow = useStoreApi();
-  const layout = useRef(layout);
+  const latestLayout = useRef(layout);
   useEffect(() => {
     const el = canvas.current!;
     const motion = window.matchMedia('(prefers-reduced-motion: reduce)');
-    const s = new TrafficScreen(el, layout.current);
+    const s = new TrafficScreen(el, latestLayout.current);
     screen.current = s;
     const look = (): Sight => {
       const [x, y, zoom] = flow.getState().transform;
@@ -80,7 +80,7 @@ export function TrafficLayer({ layout }: { layout: Layout }) {
     };
   }, [flow]);
   useEffect(() => {
-    layout.current = layout;
+    latestLayout.current = layout;
     screen.current?.layOut(layout);
   }, [layout]);
   const { flag } = useLitWays(layout);
