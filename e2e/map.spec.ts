@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { axeFor } from './fixtures/axeFor.ts';
+import { diskUser } from './fixtures/diskUser.ts';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
@@ -74,7 +75,6 @@ test('the API line starts at Apply, also after either end has moved', async ({ p
     });
   await expect.poll(offsets).toEqual([0, 0, 0, 0]);
   await page.getByText('ubuntu.yaml', { exact: true }).click();
-  await expect(page.locator('.vacancy')).toHaveCount(0);
   await expect.poll(offsets).toEqual([0, 0, 0, 0]);
   await byId(page, 'cp-1/etcd').click();
   await expect(byId(page, 'Node/worker-1')).toHaveClass(/compact/);
@@ -103,7 +103,7 @@ test('without Details the map shows the user’s Pods wherever they are, and all
   await expect(byId(page, 'Pod/default/nowhere')).toContainText('Pending');
   await expect(byId(page, 'Deployment/default/frontend')).toContainText('3/3');
   await expect(cluster.node('worker-2')).toContainText('cordoned');
-  await expect(map).not.toContainText(/commit|watches|CNI|10\.0\.0|CPU/);
+  await expect(map).not.toContainText(/commit|watches|CNI|10\.0\.0/);
   await expect(map.locator('[data-id^="Pod/kube-system/"]')).toHaveCount(0);
   await expect.poll(() => cutTexts(page)).toEqual([]);
 
@@ -121,9 +121,34 @@ test('without Details the map shows the user’s Pods wherever they are, and all
   expect((await axe.analyze()).violations).toEqual([]);
 
   await page.getByRole('switch', { name: 'Details' }).click();
-  await expect(map).toContainText(/commit.*watch.*10\.0\.0.*CPU.*CNI/);
+  await expect(map).toContainText(/commit.*watch.*10\.0\.0.*CNI/);
   await expect(byId(page, 'cp-2/kubelet')).toBeVisible();
   await expect(map.getByRole('button', { name: 'Zoom in' })).toBeVisible();
+});
+
+test('a node shows its size, requests, zone, labels, taints and disk', async ({
+  page,
+  cluster,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto(`${CALM}&scenario=mixed`);
+  await run(page, ['label node worker-2 disktype=ssd'], '1s');
+  await page.evaluate((text) => window.kubarium.apply(text), diskUser('db'));
+  await run(page, ['taint node worker-3 gpu=true:NoSchedule'], '60s');
+  const node = cluster.node('worker-2');
+  await expect(node).toHaveAccessibleName('Node worker-2, Ready');
+  const head = node.getByRole('button', { name: /^worker-2/ });
+  await expect(head).toHaveAccessibleDescription(/zone-b.* of 6 CPUs .*db: 1\.5 CPU, 2 Gi/);
+  await expect(node.getByText('disktype=ssd')).toBeVisible();
+  await expect(cluster.node('worker-3').getByText('gpu=true:NoSchedule')).toBeVisible();
+  const disk = node.getByRole('button', { name: /^Local disk/ });
+  await expect(disk).toHaveAccessibleName(/10Gi, claim db-data, used by db$/);
+  await run(page, ['delete pod db --wait=false'], '40s');
+  await expect(disk).toHaveAccessibleName(/claim db-data$/);
+
+  await head.click({ button: 'right' });
+  for (const id of ['node/show', 'node/add'])
+    await expect(byId(page, id)).toBeInViewport({ ratio: 1 });
 });
 
 test('30 replicas keep their names, and the last hop does not stay lit', async ({ page }) => {

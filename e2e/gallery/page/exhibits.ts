@@ -21,6 +21,7 @@ import { Trial } from '../../../src/app/views/scenes/Trial.ts';
 import { loadActions } from '../../../src/app/views/traffic/view/loadActions.ts';
 import SERVICE from '../../../src/scenarios/templates/service.yaml?raw';
 import SHOP from '../../../src/scenarios/templates/shop.yaml?raw';
+import { diskUser } from '../../fixtures/diskUser.ts';
 import type { Opened } from '../Gallery.ts';
 import { until, untilStill } from './waiting.ts';
 
@@ -71,6 +72,34 @@ async function start(template: string, named: Named, view: ViewId): Promise<void
   await untilStill();
 }
 
+/** Gives the workers different sizes, labels, taints, a cordon and a local disk. */
+async function unequalNodes(named: Named): Promise<Exhibition> {
+  const name = named('big');
+  const node = {
+    name,
+    cpu: 8,
+    zone: named('zone-b'),
+    labels: { [named('team')]: 'shop', tier: 'gold' },
+  };
+  for (const command of [
+    { do: 'removeWorker', machine: 'worker-3' },
+    { do: 'resizeMachine', machine: 'worker-1', cpu: 2, memory: '4Gi' },
+    { do: 'addWorker', node },
+  ] as const)
+    await session.order({ ask: 'command', command });
+  await automation.advance('60s');
+  await automation.kubectl('kubectl label node worker-2 disktype=ssd');
+  await automation.apply(diskUser(named('db')));
+  await start(SERVICE, named, 'cluster');
+  await automation.kubectl(
+    `kubectl taint node ${name} ${named('gpu')}=true:NoSchedule spot:PreferNoSchedule`,
+  );
+  await automation.kubectl('kubectl cordon worker-1');
+  await automation.advance('30s');
+  await until(() => document.querySelector('.node-disk'));
+  return { ...STILL, places: ['page', 'present'] };
+}
+
 const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Open>>> = {
   cluster: (named) => ({
     start: () => Promise.resolve(STILL),
@@ -82,6 +111,7 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       return ON_MAP;
     },
     pods: () => start(SERVICE, named, 'cluster').then(() => ON_MAP),
+    nodes: () => unequalNodes(named),
     async controlPlane() {
       await automation.advance('10s');
       openTab('controlplane');

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Rect } from '../kit/geometry.ts';
 import { applyPath } from './applyPath.ts';
+import { cellWidths } from './cellWidths.ts';
 import { flagPlace } from './flagPlace.ts';
 import { fitted } from './focus.ts';
 import { namePlates } from './labels.ts';
@@ -17,6 +18,8 @@ function machines(masters: number, workers: number): MachineInput[] {
     ...Array.from({ length: workers }, (_, i) => ({
       name: `worker-${i + 1}`,
       controlPlane: false,
+      zone: `zone-${Math.floor(i / 2)}`,
+      cpuCells: 4 + 2 * (i % 3),
     })),
   ];
 }
@@ -127,6 +130,34 @@ describe.each(CLUSTERS)('layout of %i + %i as %s', (masters, workers, level) => 
       expect(JSON.stringify(all), room).not.toMatch(/NaN|Infinity/);
       expect([none.over, none.stops]).toEqual([[], []]);
       expect(all.over.filter((x) => x.kind === 'raft')).toHaveLength(masters - 1);
+    }
+  });
+});
+
+describe('workers that differ', () => {
+  it('widen with their CPUs, and stand on one tray for each zone', () => {
+    const l = layout(machines(0, 3), 'card');
+    const places = [...l.places.values()];
+    const steps = places.slice(1).map((p, i) => p.w - places[i]!.w);
+    expect(Math.min(...steps)).toBeGreaterThan(30);
+    expect(l.trays.map((tray) => places.filter((p) => holds(tray, p)).length)).toEqual([2, 1]);
+    expect(meet(l.trays[0]!, l.trays[1]!)).toBe(false);
+  });
+  it.each(PANELS)('keep cells, fittings and a row of Pods apart in %i × %i', (width, height) => {
+    const all = machines(3, 3).map((m, i) => ({
+      ...m,
+      cpuCells: [1, 4, 128][i % 3]!,
+      fittings: { tagWidth: 200, lids: i % 3, disks: [1, 2, 9][i % 3]! },
+    }));
+    const l = layout(all, 'card', { width, height });
+    for (const p of [...l.places.values()].slice(3)) {
+      const { stations, ...parts } = interiorOf(p, l);
+      const boxes = Object.entries(parts).filter(
+        (entry): entry is [string, Rect] => typeof entry[1] === 'object',
+      );
+      expect(overlaps({ ...Object.fromEntries(boxes), ...stations })).toEqual([]);
+      expect(parts.water.h).toBeGreaterThanOrEqual(22);
+      expect(cellWidths(l).cpu * p.cpuCells!).toBeLessThanOrEqual(parts.cells!.w);
     }
   });
 });
