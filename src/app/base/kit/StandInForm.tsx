@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from './Button.tsx';
 import { computedKey } from './translate.ts';
 import './fields.css';
 import './standInForm.css';
@@ -55,19 +56,18 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
   const isOpen = initial !== undefined;
   return (
     <>
-      <button
+      <Button
+        look="link"
         ref={opener}
-        type="button"
-        className="link"
         aria-expanded={isOpen}
         onClick={() => (isOpen ? close() : setInitial(read()))}
       >
         {t('describe')}
-      </button>
+      </Button>
       {isOpen && (
         <form
           ref={reveal}
-          className="stand-in-form fields"
+          className="stand-in-form fields spaced"
           aria-label={t('describe')}
           onSubmit={(e) => {
             e.preventDefault();
@@ -75,7 +75,7 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
           }}
         >
           {FIELDS.map(([name, example]) => (
-            <label key={name}>
+            <label key={name} className="side-text">
               {t(computedKey(`images:field.${name}`))}
               <input
                 name={name}
@@ -86,15 +86,17 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
               />
             </label>
           ))}
-          {error !== undefined && <p role="alert">{error}</p>}
-          <p>{effect}</p>
+          {error !== undefined && (
+            <p className="side-text" role="alert">
+              {error}
+            </p>
+          )}
+          <p className="side-text">{effect}</p>
           <div>
-            <button type="submit" className="primary">
+            <Button look="primary" type="submit">
               {t('save')}
-            </button>
-            <button type="button" onClick={close}>
-              {t('cancel')}
-            </button>
+            </Button>
+            <Button onClick={close}>{t('cancel')}</Button>
           </div>
         </form>
       )}

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useSay } from '../../base/stores/useSay.ts';
@@ -11,17 +12,16 @@ export function HopBar() {
   const hops = usePlayback((p) => p.story?.hops);
   const say = useSay();
   return (
-    <nav className="hop-bar" aria-label={t('hops')}>
+    <nav className="hop-bar grow" aria-label={t('hops')}>
       {hops?.map((h) => {
         const name = `${h.n}. ${plainText(say(h))}`;
         return (
-          <button
+          <Button
             key={h.n}
-            type="button"
-            className={`${h.n > lit ? 'later' : ''} ${h.failed ? 'failed' : ''}`}
+            look="plain"
+            label={name}
+            className={`grow ${h.n > lit ? 'later' : ''} ${h.failed ? 'failed' : ''}`}
             data-id={`hop/${h.n}`}
-            title={name}
-            aria-label={name}
             aria-current={h.n === lit ? 'step' : undefined}
             onClick={() => director.look(h.n)}
           />

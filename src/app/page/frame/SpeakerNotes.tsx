@@ -4,6 +4,7 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasText } from '../../base/kit/translate.ts';
 import { literals } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { Elapsed } from '../../base/kit/Elapsed.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { director } from '../../base/stores/Director.ts';
@@ -88,14 +89,14 @@ export function SpeakerNotes({ toggles, view, blank, began }: Props) {
   const icon = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
   return (
     <main className="notes">
-      <header>
+      <header className="flex-row">
         <b>Kubarium</b>
         <HopBar />
         <Elapsed began={began} />
       </header>
-      <section className="audience">
+      <section className="flex-column">
         <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
-        <p className="sees">
+        <p className="sees surface">
           <CaptionText hop={hop} idle={<RichText text={t('nothingYet')} />} />
         </p>
         <Mirror of={view} />
@@ -110,20 +111,20 @@ export function SpeakerNotes({ toggles, view, blank, began }: Props) {
         )}
         <OwnNotes />
       </section>
-      <footer>
-        <button type="button" className="btn" onClick={() => director.stepBack()}>
-          <StepBack {...icon} /> {t('back')}
-        </button>
-        <button type="button" className="primary" onClick={pressForward}>
+      <footer className="flex-row">
+        <Button icon={StepBack} onClick={() => director.stepBack()}>
+          {t('back')}
+        </Button>
+        <Button look="primary" onClick={pressForward}>
           {t('forward')} <StepForward {...icon} />
-        </button>
+        </Button>
         <span className="grow" />
-        <button type="button" className="btn" onClick={toggles.blank}>
+        <Button onClick={toggles.blank}>
           {t('blank')} <kbd>B</kbd>
-        </button>
-        <button type="button" className="btn" onClick={toggles.spot}>
+        </Button>
+        <Button onClick={toggles.spot}>
           {t('spot')} <kbd>L</kbd>
-        </button>
+        </Button>
       </footer>
     </main>
   );

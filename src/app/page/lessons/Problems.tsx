@@ -2,6 +2,7 @@ import { OctagonX } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../base/kit/translate.ts';
 import type { Problem } from '../../../lessons/readDocument.ts';
+import { Button } from '../../base/kit/Button.tsx';
 
 const SHOWN_MAX = 20;
 const DETAIL_MAX = 500;
@@ -17,20 +18,20 @@ export function Problems({
   const { t } = useTranslation('lessons');
   if (problems.length === 0) return null;
   return (
-    <div className="lesson-problems" role="alert">
+    <div className="lesson-problems error-note" role="alert">
       {problems.slice(0, SHOWN_MAX).map(({ file, line, code, detail }, i) => {
         const place = [file, line > 0 && t('line', { line })].filter(Boolean).join(', ');
         return (
           <p key={i}>
             <OctagonX size={16} className="ic" aria-hidden />
             {onLine ? (
-              <button type="button" className="link" onClick={() => onLine(line)}>
+              <Button look="link" onClick={() => onLine(line)}>
                 {place}
-              </button>
+              </Button>
             ) : (
               place && <b>{place}</b>
             )}
-            <span>
+            <span className="grow">
               {t(computedKey(`lessons:problem.${code}`), { detail: detail.slice(0, DETAIL_MAX) })}
             </span>
           </p>

@@ -21,14 +21,14 @@ export function Neighbours({ member, view }: Props) {
   const { t } = useTranslation('controlplane');
   const components = useCluster((s) => s.components);
   return (
-    <ul className="beside">
+    <ul className="beside side-text">
       {BINARIES.map((binary) => {
         const row = components[`${member.machine}/${binary}`];
         if (!row) return null;
         const serves = isReached(member) && !member.isLearner && hasMajority(view);
         const unready = binary === 'kube-apiserver' && row.state !== 'down' && !serves;
         return (
-          <li key={binary} className={unready ? 'unready' : row.state}>
+          <li key={binary} className={`flex-row ${unready ? 'unready' : row.state}`}>
             <Mark name={componentMark(binary, unready ? 'standby' : row.state)} size={14} />
             <span className="cut" title={binary}>
               {binary}

@@ -1,7 +1,6 @@
-import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { hasText } from '../../base/kit/translate.ts';
-import { Button } from '../../base/kit/Button.tsx';
 import { isAside } from '../../base/graph/joining.ts';
 import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -46,7 +45,7 @@ export function Heading({ selected }: { selected: Selected }) {
     <header className="subject-head">
       <KindIcon kind={kind} />
       <div>
-        <h2 className="cut" title={'name' in row ? row.name : row.id}>
+        <h2 className="cut heading" title={'name' in row ? row.name : row.id}>
           {'name' in row ? row.name : row.binary}
         </h2>
         <p className="dim">
@@ -62,16 +61,11 @@ export function Heading({ selected }: { selected: Selected }) {
           )}
         </p>
       </div>
-      <button
-        type="button"
-        className="btn bare subject-close"
+      <CloseButton
+        className="subject-close"
         data-id="button/close-inspector"
-        aria-label={t('close')}
-        title={t('close')}
         onClick={() => close(selected)}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      />
       <StateWord selected={selected} />
       <Purpose selected={selected} />
       <Actions>{selected.type === 'pod' && <PodButtons pod={selected.row} />}</Actions>

@@ -4,6 +4,7 @@ import type { Root } from 'react-dom/client';
 import { translate } from '../../../base/kit/translate.ts';
 import type { Setup } from '../../../views/scenes/Examples.ts';
 import { loadSetup } from '../../figures/setups.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
 import {
   encodeParameters,
@@ -117,12 +118,18 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
   await new Promise<void>((start) => {
     if (query.get('start') !== 'click') observeVisibility((visible) => visible && start());
     root.render(
-      <main className="block-poster">
+      <main className="block-poster empty-state">
         <Brand name />
         <p>{translate('about', { ns: 'block' })}</p>
-        <button type="button" className="primary" data-id="button/start" onClick={() => start()}>
-          <Play size={16} aria-hidden /> {translate('start', { ns: 'block' })}
-        </button>
+        <Button
+          look="primary"
+          size="large"
+          icon={Play}
+          data-id="button/start"
+          onClick={() => start()}
+        >
+          {translate('start', { ns: 'block' })}
+        </Button>
       </main>,
     );
   });

@@ -5,6 +5,7 @@ import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.t
 import type { Text } from '../../../../lessons/Lesson.ts';
 import { clockOf } from '../lecture/clockOf.ts';
 import { LessonText } from '../LessonText.tsx';
+import { Button } from '../../../base/kit/Button.tsx';
 
 /** Returns the texts that a step shows after its first one. */
 function laterTexts(step: LectureStep): readonly Text[] {
@@ -25,7 +26,7 @@ export function LecturePreview({ lecture, onTry }: Props) {
   const say = (text: Text | undefined) => <LessonText text={text} language={lecture.language} />;
   return (
     <>
-      <h3>{say(lecture.title)}</h3>
+      <h3 className="heading">{say(lecture.title)}</h3>
       <p>{say(lecture.about)}</p>
       <p className="dim">
         {t('minutes', { minutes: Math.ceil(secondsOf(lecture.chapters) / 60) })}
@@ -33,15 +34,14 @@ export function LecturePreview({ lecture, onTry }: Props) {
       <ol>
         {lectureOutline(lecture).map(({ step, chapter, begins }, i) => (
           <li key={step.id}>
-            <h4>
+            <h4 className="flex-spread">
               <span>
                 {clockOf(begins)} · {say(lecture.chapters[chapter]!.title)} ·{' '}
                 {t(`kind.${step.kind}`)}
               </span>
-              <button type="button" className="btn" data-id="editor/try" onClick={() => onTry(i)}>
-                <Play size={14} aria-hidden />
+              <Button icon={Play} data-id="editor/try" onClick={() => onTry(i)}>
                 {t('lessons:editor.try')}
-              </button>
+              </Button>
             </h4>
             <p>
               {say(step.text)}{' '}

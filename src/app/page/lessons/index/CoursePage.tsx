@@ -4,6 +4,7 @@ import type { Entry, ListedCourse } from '../catalogue.ts';
 import { entriesOf, removeCourse, taskKeys } from '../catalogue.ts';
 import { LessonText } from '../LessonText.tsx';
 import { useProgress } from '../progress.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { LessonLink } from './LessonLink.tsx';
 
 function Row({ entry, n, isNext }: { entry: Entry; n: number; isNext: boolean }) {
@@ -29,7 +30,7 @@ function Row({ entry, n, isNext }: { entry: Entry; n: number; isNext: boolean })
         <LessonText text={about} language={language} />
       </span>
       {isNext && (
-        <span className="lesson-next">
+        <span className="lesson-next flex-row">
           {t(n === 1 && done === 0 ? 'begin' : 'goOn')} <ArrowRight size={14} aria-hidden />
         </span>
       )}
@@ -54,9 +55,9 @@ export function CoursePage({ course }: { course: ListedCourse }) {
           <LessonText text={course.about} /> {t('about')}
         </p>
         {course.folder && (
-          <button type="button" className="link" onClick={() => removeCourse(course.id)}>
+          <Button look="link" onClick={() => removeCourse(course.id)}>
             {t('remove')}
-          </button>
+          </Button>
         )}
       </header>
       <ol className="lesson-cards">

@@ -16,7 +16,7 @@ export function DomainsPage() {
         <h3>{t('page.domains')}</h3>
         <p className="dim">{t('domains.about')}</p>
       </header>
-      <table>
+      <table className="ruled">
         <tbody>
           {DOMAIN_IDS.map((domain) => (
             <tr key={domain}>
@@ -28,7 +28,7 @@ export function DomainsPage() {
                   {entries
                     .filter((e) => e.lesson.domains.includes(domain))
                     .map((entry) => (
-                      <li key={`${entry.course}/${entry.lesson.id}`}>
+                      <li key={`${entry.course}/${entry.lesson.id}`} className="flex-row">
                         {taskKeys(entry).every((key) => done.includes(key)) && (
                           <Check size={14} className="passed" aria-label={t('isDone')} />
                         )}

@@ -1,5 +1,6 @@
-import { Check, Ellipsis, X } from 'lucide-react';
+import { Check, Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { CloseButton } from '../../../base/kit/Button.tsx';
 import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
@@ -64,16 +65,7 @@ function StripMenu({ entry }: { entry: Entry }) {
         <Ellipsis size={16} aria-hidden />
       </LazyMenu>
       {!inExam && (
-        <button
-          type="button"
-          className="btn bare"
-          data-id="lesson/leave"
-          aria-label={t('leave')}
-          title={t('leave')}
-          onClick={() => void leaveLesson()}
-        >
-          <X size={16} aria-hidden />
-        </button>
+        <CloseButton label={t('leave')} data-id="lesson/leave" onClick={() => void leaveLesson()} />
       )}
     </div>
   );
@@ -87,17 +79,17 @@ export function TaskStrip() {
   const phase = error ? 'failed' : (status?.phase ?? 'preparing');
   return (
     <section
-      className="task-strip"
+      className="task-strip flex-row"
       aria-label={t('strip')}
       data-id="region/task"
       data-phase={phase}
     >
       {exam ? <ExamHead exam={exam} lesson={entry.lesson.id} /> : <LessonHead entry={entry} />}
-      {phase === 'preparing' && <output className="task-text dim">{t('preparing')}</output>}
+      {phase === 'preparing' && <output className="task-text dim grow">{t('preparing')}</output>}
       {error && (
-        <div className="task-text" role="alert">
+        <div className="task-text grow" role="alert">
           <p className="task-warning">{t('failed')}</p>
-          <Verbatim>{error}</Verbatim>
+          <Verbatim className="code-block">{error}</Verbatim>
         </div>
       )}
       {!error && status && <TaskBody entry={entry} status={status} />}

@@ -2,6 +2,7 @@ import { Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Conversion } from '../../../../compose/Conversion.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { keyIn } from '../../../base/kit/keys.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
@@ -38,7 +39,7 @@ function Summary({
   return (
     <>
       <ServiceChip name={name} />
-      <output>
+      <output className="prose">
         <RichText text={t('becomes', { name, objects: list })} />{' '}
         {count > 0 ? t('left', { count }) : t('whole')}
       </output>
@@ -89,8 +90,8 @@ function Comparison({ file, conversion, earlier }: Props) {
     return () => window.removeEventListener('keydown', press, true);
   }, [services]);
   return (
-    <section ref={room} className="compare" aria-label={t('compare')}>
-      <div className="compare-both">
+    <section ref={room} className="compare flex-column fills" aria-label={t('compare')}>
+      <div className="compare-both fills">
         <SourcePane
           name={file.name}
           text={file.text}
@@ -108,11 +109,10 @@ function Comparison({ file, conversion, earlier }: Props) {
       </div>
       {earlier && <Edits earlier={earlier} />}
       <Unset file={file} names={conversion.unset} />
-      <div className="compare-foot">
+      <div className="compare-foot flex-row">
         <Summary conversion={conversion} followed={followed} />
         <span className="compare-hint">{t('notYet')}</span>
-        <button
-          type="button"
+        <Button
           className="apply-button due"
           data-id="button/apply"
           title="Ctrl+Enter"
@@ -121,7 +121,7 @@ function Comparison({ file, conversion, earlier }: Props) {
         >
           <Play size={14} fill="currentColor" aria-hidden />
           {t('editor:apply')}
-        </button>
+        </Button>
       </div>
     </section>
   );

@@ -14,6 +14,8 @@ import { PodHead } from './PodHead.tsx';
 import { VolumeBox } from './VolumeBox.tsx';
 import type { Wiring } from './wiring.ts';
 import { GAP, PADDING, PATH_MAX, wire } from './wiring.ts';
+import { podLook } from '../../../base/draw/things.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 
 /** The width of the Services beside the Pod, px. */
 const PLUGS_W = 112;
@@ -23,7 +25,7 @@ const COLUMN_W = 260;
 
 interface Parts {
   readonly pod: PodInside;
-  readonly letter: string;
+  readonly workload: Workload;
   readonly volumes: readonly InsideVolume[];
   readonly plugs: readonly Plug[];
 }
@@ -50,7 +52,7 @@ function Containers({ pod, style }: { pod: PodInside; style?: CSSProperties }) {
     <ol className="inside-containers" style={{ ...SPACING, ...style }} aria-label={t('containers')}>
       {all.map((c, i) => (
         <li key={c.name} className={i > 0 && i <= firstMain ? 'follows' : undefined}>
-          <p className="inside-role">
+          <p className="inside-role side-text">
             <b>
               {firstMain > 0 && c.role !== 'ephemeral' && `${Math.min(i, firstMain) + 1} `}
               {t(all.length === 1 ? 'role.only' : `role.${c.role}`)}
@@ -67,7 +69,7 @@ function Containers({ pod, style }: { pod: PodInside; style?: CSSProperties }) {
 function OutsideLabel({ style }: { style?: CSSProperties }) {
   const { t } = useTranslation('pod');
   return (
-    <p className="inside-outside-label" style={style}>
+    <p className="inside-outside-label side-text" style={style}>
       <span>
         <RichText text={t('outside')} />
       </span>
@@ -76,7 +78,7 @@ function OutsideLabel({ style }: { style?: CSSProperties }) {
 }
 
 /** The grid's rows are the head, the containers, the paths, the inner volumes, the edge, a label, the outer volumes. */
-function Wired({ pod, letter, volumes, plugs, wiring }: Parts & { wiring: Wiring }) {
+function Wired({ pod, workload, volumes, plugs, wiring }: Parts & { wiring: Wiring }) {
   const { width, containers, tethers, boxes, innerRows, rows } = wiring;
   const edge = 4 + innerRows;
   const rowOf = (volume: string): number => {
@@ -86,8 +88,8 @@ function Wired({ pod, letter, volumes, plugs, wiring }: Parts & { wiring: Wiring
   const columns = containers.map((w) => `${w}px`).join(' ');
   return (
     <div className="inside-wired" style={{ gridTemplateColumns: `${width}px auto` }}>
-      <div className="inside-frame" style={{ gridRow: `1 / ${edge + 1}` }} />
-      <PodHead pod={pod} letter={letter} />
+      <div {...podLook(pod, 'inside-frame')} style={{ gridRow: `1 / ${edge + 1}` }} />
+      <PodHead pod={pod} workload={workload} />
       <Containers pod={pod} style={{ gridTemplateColumns: columns }} />
       <Plugs pod={pod} plugs={plugs} />
       <div className="inside-edge" style={{ gridRow: edge }} />
@@ -100,7 +102,7 @@ function Wired({ pod, letter, volumes, plugs, wiring }: Parts & { wiring: Wiring
           style={{ marginLeft: x, gridRow: `3 / ${rowOf(volume)}` }}
           aria-hidden
         >
-          <span className="inside-path" title={path}>
+          <span className="inside-path surface" title={path}>
             {path.length > PATH_MAX ? `…${path.slice(1 - PATH_MAX)}` : path}
           </span>
         </div>
@@ -114,7 +116,7 @@ function Wired({ pod, letter, volumes, plugs, wiring }: Parts & { wiring: Wiring
   );
 }
 
-function Listed({ pod, letter, volumes, plugs, beside }: Parts & { beside: boolean }) {
+function Listed({ pod, workload, volumes, plugs, beside }: Parts & { beside: boolean }) {
   const list = (outside: boolean) => {
     const own = volumes.filter((v) => v.outlivesPod === outside);
     return (
@@ -130,8 +132,8 @@ function Listed({ pod, letter, volumes, plugs, beside }: Parts & { beside: boole
   };
   return (
     <div className={beside ? 'inside-listed beside' : 'inside-listed'}>
-      <div className="inside-frame">
-        <PodHead pod={pod} letter={letter} />
+      <div {...podLook(pod, 'inside-frame')}>
+        <PodHead pod={pod} workload={workload} />
         <Containers pod={pod} />
         {list(false)}
       </div>
@@ -144,7 +146,7 @@ function Listed({ pod, letter, volumes, plugs, beside }: Parts & { beside: boole
 interface Props {
   readonly pod: PodInside;
   readonly workload: Workload;
-  readonly size: { readonly width: number; readonly height: number };
+  readonly size: Size;
 }
 
 /** Draws a Pod with tethers from its containers to its volumes where there is room, else as nested lists. */
@@ -153,13 +155,13 @@ export function Drawing({ pod, workload, size }: Props) {
   const facts = useApplication((s) => s.facts);
   const plugs = hidden ? [] : plugsOf(facts, pod);
   const volumes = hidden ? [] : pod.volumes;
-  const parts = { pod, letter: workload.letter, volumes, plugs };
+  const parts = { pod, workload, volumes, plugs };
   const columns = pod.containers.length + new Set(volumes.map((v) => v.outlivesPod)).size;
   const beside = size.height < SHORT_H && volumes.length > 0 && columns * COLUMN_W <= size.width;
   const room = size.width - (plugs.length > 0 ? PLUGS_W : 0);
   const wiring = beside ? undefined : wire(pod.containers, volumes, room);
   return (
-    <div className="inside-drawing" style={{ '--hue': `var(--w${workload.hue})` } as CSSProperties}>
+    <div className="inside-drawing">
       {wiring ? <Wired {...parts} wiring={wiring} /> : <Listed {...parts} beside={beside} />}
     </div>
   );
