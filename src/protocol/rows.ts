@@ -66,6 +66,8 @@ export interface NodeRow {
   readonly powered: boolean;
   /** Value of `topology.kubernetes.io/zone`, or ''. */
   readonly zone: string;
+  /** The labels that Kubernetes and cloud providers do not set themselves, as sorted `key=value`. */
+  readonly labels: readonly string[];
   /** Taints as `key=value:effect`. */
   readonly taints: readonly string[];
   /** Allocatable: thousandths of a CPU, and bytes. */
@@ -119,10 +121,23 @@ export interface PodRow {
   /** Requests: thousandths of a CPU, and bytes. */
   readonly milliCPU: number;
   readonly memory: number;
+  /** Its phase is Succeeded or Failed, so its requests no longer count. */
+  readonly hasEnded?: true;
+  /** The names of the PersistentVolumeClaims that it uses; absent without any. */
+  readonly claims?: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
   readonly wait: PodWait | null;
   /** Secondary text beside the status: what keeps it Pending, an exit code, a limit; or ''. */
   readonly note: string;
+}
+
+/** A PersistentVolume that only one node can use. */
+export interface LocalDisk {
+  readonly node: string;
+  readonly bytes: number;
+  readonly phase: string;
+  /** Absent unless it is bound. */
+  readonly claim?: { readonly namespace: string; readonly name: string };
 }
 
 /** An object of any other kind. Counts are 0 where a kind has none. */
@@ -141,12 +156,16 @@ export interface ObjectRow {
   readonly old?: number;
   /** Names the template of a ReplicaSet, or the newest of a workload, as its Pods' owner or label does. */
   readonly revision?: string;
-  /** Secondary text: a Service's type and address, a rollout's revision. */
+  /** A Deployment's Pods of the newest template, and a Job's failed Pods. */
+  readonly updated?: number;
+  readonly failed?: number;
+  /** Secondary text that needs no translation: a Service's type and address, a schedule. */
   readonly detail: string;
   /** A Service's selector; null for other kinds and without one. */
   readonly selector: Readonly<Record<string, string>> | null;
   /** A PodDisruptionBudget's selector. */
   readonly podSelector?: LabelSelector;
+  readonly disk?: LocalDisk;
 }
 
 /** An event of the cluster (kind Event). */

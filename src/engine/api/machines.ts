@@ -14,7 +14,9 @@ export function firstMachineName(exists: (name: string) => boolean): string {
   return FIRST_MACHINE_NAMES.find(exists) ?? FIRST_MACHINE_NAMES[0];
 }
 
-const ZONES = ['a', 'b', 'c'];
+/** The zones that workers get in turn. */
+export const USUAL_ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
+
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
 /** The i-th control-plane machine, counted from 0, as kubeadm would set it up. */
@@ -30,16 +32,16 @@ export function controlPlaneMachine(i: number): MachineConfig {
   };
 }
 
-/** Returns the i-th worker, counted from 0; three zones in turn. */
-export function workerMachine(i: number): MachineConfig {
+/** Returns the i-th worker, counted from 0; three zones in turn, and 2Gi for each CPU. */
+export function workerMachine(i: number, cpu = 4): MachineConfig {
   const n = i + 1;
   const host = n + 20;
   return {
     name: `worker-${i + 1}`,
     ip: `10.0.${Math.floor(host / 250)}.${host % 250}`,
-    cpu: '4',
-    memory: '8Gi',
-    labels: { [ZONE_LABEL]: `zone-${ZONES[i % 3]}` },
+    cpu: String(cpu),
+    memory: `${cpu * 2}Gi`,
+    labels: { [ZONE_LABEL]: USUAL_ZONES[i % 3]! },
     taints: [],
     images: [],
   };

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { session } from '../../base/session/session.ts';
 import { setCrash, setSurvived, useCluster } from '../../base/stores/clusterStore.ts';
@@ -17,12 +18,12 @@ function CrashNote() {
   const crash = useCluster((s) => s.crash);
   if (crash === '') return null;
   return (
-    <div role="alert" className="crash">
+    <div role="alert" className="crash surface">
       <p>{t('crash')}</p>
       <pre>{crash}</pre>
-      <button type="button" className="primary" onClick={() => void recover()}>
+      <Button look="primary" onClick={() => void recover()}>
         {t('recover')}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -31,13 +32,13 @@ function SilentNote({ settings }: { readonly settings: Settings }) {
   const { t } = useTranslation('frame');
   const isKept = useVisit((s) => s.resume !== undefined);
   return (
-    <div role="alert" className="crash survived" data-id="notice/silent">
+    <div role="alert" className="crash survived surface" data-id="notice/silent">
       <p>
         <b>{t('silent')}</b> {t(isKept ? 'silent.kept' : 'silent.unkept')}
       </p>
-      <button type="button" className="primary" onClick={() => void restartCluster(settings)}>
+      <Button look="primary" onClick={() => void restartCluster(settings)}>
         {t(isKept ? 'recover' : 'silent.anew')}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -52,15 +53,13 @@ function ErrorNote({ kind, error, onClose }: ErrorNoteProps) {
   const { t } = useTranslation('faults');
   if (error === '') return null;
   return (
-    <output className="crash survived" data-id={`notice/${kind}`}>
+    <output className="crash survived surface" data-id={`notice/${kind}`}>
       <p>{t(kind)}</p>
       <details>
         <summary>{t('survivedWhat')}</summary>
         <pre>{error}</pre>
       </details>
-      <button type="button" onClick={onClose}>
-        {t('close')}
-      </button>
+      <Button onClick={onClose}>{t('close')}</Button>
     </output>
   );
 }

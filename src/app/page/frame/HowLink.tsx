@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TextKeys } from '../../base/kit/translate.ts';
 import type { Finding } from '../../../protocol/problems.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -45,14 +46,13 @@ function Link({
     return scene;
   };
   return (
-    <button
-      type="button"
-      className="btn show-how"
+    <Button
+      className="show-how"
       data-id="button/show-how"
       onClick={() => director.scenes.open(load)}
     >
       {t(name)}
-    </button>
+    </Button>
   );
 }
 

@@ -4,11 +4,14 @@ import { computedKey } from '../../base/kit/translate.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { componentMark, withoutQuorum } from '../../base/graph/componentMark.ts';
+import { late } from '../../base/kit/late.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
-import { Detail } from './Detail.tsx';
+import { MapButton } from './MapButton.tsx';
+
+const Detail = late(async () => (await import('./Detail.tsx')).Detail);
 
 interface Props {
   readonly machine: string;
@@ -51,11 +54,8 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
       aria-label={name}
       title={symptom && t(`symptom.${symptom}`)}
     >
-      <button
-        type="button"
-        className="nopan"
+      <MapButton
         data-part={binary}
-        tabIndex={-1}
         title={can('change') ? `${word}\n${t('menu.hint')}` : word}
         onClick={() => select(id)}
       >
@@ -67,7 +67,7 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
           )}
         </span>
         {counters && wide && <Detail id={id} />}
-      </button>
+      </MapButton>
     </li>
   );
 });

@@ -25,6 +25,7 @@ import { newStep, StepList } from './StepList.tsx';
 
 const SETTINGS = [
   'scenario',
+  'nodes',
   'seed',
   'panel',
   'select',
@@ -37,6 +38,7 @@ const SETTINGS = [
 ] as const;
 const BLOCK_SETTINGS = ['height', 'figure'] as const;
 const EXAMPLES: Readonly<Record<string, string>> = {
+  nodes: 'cpu=2;name=big,cpu=8',
   seed: '1',
   select: 'Pod/default/web',
   lesson: 'raft',
@@ -54,7 +56,7 @@ function firstDraft(): LinkDraft {
     page: pageAddress(),
     query: {
       ...Object.fromEntries(
-        ['scenario', 'seed', 'lesson'].map((name) => [name, own.get(name) ?? '']),
+        ['scenario', 'nodes', 'seed', 'lesson'].map((name) => [name, own.get(name) ?? '']),
       ),
       ...lookParameters(useView.getState()),
     },

@@ -24,15 +24,15 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
     { id: 'even' as const, load: loadEven },
   ];
   return (
-    <div className="scenes" data-no-picture>
+    <div className="scenes flex-wrap" data-no-picture>
       {scenes.map(({ id, load }) => (
         <Button
           key={id}
-
+          icon={Play}
           data-id={`button/scene-${id}`}
           onClick={() => director.scenes.open(load)}
         >
-          <Play size={14} aria-hidden /> {t(`scene.${id}`, { odd: even - 1, even })}
+          {t(`scene.${id}`, { odd: even - 1, even })}
         </Button>
       ))}
     </div>

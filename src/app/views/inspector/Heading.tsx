@@ -1,12 +1,12 @@
-import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { hasText } from '../../base/kit/translate.ts';
-import { Button } from '../../base/kit/Button.tsx';
 import { isAside } from '../../base/graph/joining.ts';
 import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { select } from '../../base/stores/viewStore.ts';
 import { KindIcon } from '../../base/kit/KindIcon.tsx';
+import { objectDetail } from '../../panels/canvas/objectDetail.ts';
 import { Actions } from './Actions.tsx';
 import { PodButtons } from './PodButtons.tsx';
 import { Replicas } from '../application/Replicas.tsx';
@@ -45,7 +45,7 @@ export function Heading({ selected }: { selected: Selected }) {
     <header className="subject-head">
       <KindIcon kind={kind} />
       <div>
-        <h2 className="cut" title={'name' in row ? row.name : row.id}>
+        <h2 className="cut heading" title={'name' in row ? row.name : row.id}>
           {'name' in row ? row.name : row.binary}
         </h2>
         <p className="dim">
@@ -61,16 +61,11 @@ export function Heading({ selected }: { selected: Selected }) {
           )}
         </p>
       </div>
-      <button
-        type="button"
-        className="btn bare subject-close"
+      <CloseButton
+        className="subject-close"
         data-id="button/close-inspector"
-        aria-label={t('close')}
-        title={t('close')}
         onClick={() => close(selected)}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      />
       <StateWord selected={selected} />
       <Purpose selected={selected} />
       <Actions>{selected.type === 'pod' && <PodButtons pod={selected.row} />}</Actions>
@@ -81,6 +76,7 @@ export function Heading({ selected }: { selected: Selected }) {
 
 function StateWord({ selected }: { selected: Selected }) {
   const { t } = useTranslation('inspector');
+  const { t: mapText } = useTranslation('canvas');
   switch (selected.type) {
     case 'pod': {
       const { row } = selected;
@@ -120,7 +116,9 @@ function StateWord({ selected }: { selected: Selected }) {
           {selected.row.version && ` · ${selected.row.version}`}
         </p>
       );
-    case 'object':
-      return selected.row.detail === '' ? null : <p className="state">{selected.row.detail}</p>;
+    case 'object': {
+      const detail = objectDetail(selected.row, mapText);
+      return detail === '' ? null : <p className="state">{detail}</p>;
+    }
   }
 }

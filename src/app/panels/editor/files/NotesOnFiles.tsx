@@ -1,10 +1,11 @@
-import { Play, Undo2, X } from 'lucide-react';
+import { Play, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
 import { applyAllFiles } from '../applying.ts';
 import { tally } from '../tally.ts';
 import { Refusal } from '../Verdicts.tsx';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import './files.css';
 import type { AppliedAll, Opened, Refused, Zipped } from './filesNotes.ts';
 import { setFilesNotes, useFilesNotes } from './filesNotes.ts';
@@ -28,19 +29,15 @@ function Note({ about, isBad = false, children }: NoteProps) {
   return (
     <div
       role={isBad ? 'alert' : 'status'}
-      className={isBad ? 'files-note bad' : 'files-note'}
+      className={`files-note prose ${isBad ? 'bad' : ''}`}
       data-id={`files/${about}`}
     >
-      <div>{children}</div>
-      <button
-        type="button"
-        className="btn bare"
-        aria-label={t('close')}
-        title={t('close')}
+      <div className="flex-column grow">{children}</div>
+      <CloseButton
+        size="small"
+        label={t('close')}
         onClick={() => setFilesNotes({ [about]: undefined })}
-      >
-        <X size={14} aria-hidden />
-      </button>
+      />
     </div>
   );
 }
@@ -56,9 +53,9 @@ function RefusedNote({ refused }: { refused: readonly Refused[] }) {
             {open && (
               <>
                 {' '}
-                <button type="button" className="link" onClick={open}>
+                <Button look="link" onClick={open}>
                   {t('open')}
-                </button>
+                </Button>
               </>
             )}
           </li>
@@ -78,23 +75,17 @@ function OpenedNote({ count, canApply, replaced, backups, undo }: Opened) {
       </p>
       {backups.length > 0 && <p>{t('backups', { names: listed(backups) })}</p>}
       {(canApply || undo) && (
-        <div className="files-actions">
+        <div className="flex-wrap">
           {canApply && (
-            <button
-              type="button"
-              className="primary"
-              data-id="button/apply-all"
-              onClick={() => void applyAllFiles()}
-            >
+            <Button look="primary" data-id="button/apply-all" onClick={() => void applyAllFiles()}>
               <Play size={12} fill="currentColor" aria-hidden />
               {t('menu.apply-all', { ns: 'editor' })}
-            </button>
+            </Button>
           )}
           {undo && (
-            <button type="button" data-id="button/undo-open" onClick={undo}>
-              <Undo2 size={14} aria-hidden />
+            <Button icon={Undo2} data-id="button/undo-open" onClick={undo}>
               {t('undo')}
-            </button>
+            </Button>
           )}
         </div>
       )}
@@ -145,7 +136,7 @@ function ZippedNote({ commands, renamed, leftOut }: Zipped) {
   return (
     <Note about="zipped">
       <p>{t(commands.length > 0 ? 'zipped' : 'zipped.nothing')}</p>
-      {shown.length > 0 && <pre>{shown.join('\n')}</pre>}
+      {shown.length > 0 && <pre className="code-block">{shown.join('\n')}</pre>}
       {renamed.length > 0 && (
         <p>{t('zipped.renamed', { names: listed(renamed.map((names) => names.join(' → '))) })}</p>
       )}

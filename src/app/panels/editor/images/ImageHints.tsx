@@ -5,6 +5,7 @@ import { shortImageName } from '../../../../engine/api/core/pod/ownCode.ts';
 import { isValidStandIn } from '../../../../engine/api/core/pod/standIn.ts';
 import type { ImageNote } from '../../../../protocol/imageAnswers.ts';
 import { literals } from '../../../../protocol/markup.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { StandInForm } from '../../../base/kit/StandInForm.tsx';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
@@ -47,14 +48,14 @@ function Hint({ file, at, note }: { file: EditorFile; at: number; note: Note }) 
     <li className="editor-note">
       <Lightbulb size={16} aria-hidden />
       <div className="image-hint">
-        <button type="button" className="link" onClick={() => revealLine(line)}>
+        <Button look="link" onClick={() => revealLine(line)}>
           {t('line', { ns: 'editor', line })}
-        </button>{' '}
+        </Button>{' '}
         <RichText text={t(`note.${kind}`, literals({ image, meant, program }))} />{' '}
         {corrected && !isOffered && (
-          <button type="button" className="fix" onClick={correct}>
+          <Button size="multiline" className="fix" onClick={correct}>
             {t('correct', { meant: corrected })}
-          </button>
+          </Button>
         )}
         {STAND_INS.has(kind) && (
           <StandInForm
@@ -110,7 +111,7 @@ export function ImageHints({ file, fields, notes }: Props) {
       <ul aria-label={t('hints')}>{hints(false)}</ul>
       {names.length > 0 && (
         <details className="stand-ins">
-          <summary data-id="editor/stand-ins" title={names.join(', ')}>
+          <summary className="flex-row" data-id="editor/stand-ins" title={names.join(', ')}>
             <ChevronRight size={14} aria-hidden />
             <span className="cut">
               {t(summary, { count: names.length })} <code>{names.join(', ')}</code>

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { PodInside as Inside } from '../../../../protocol/podInside.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
@@ -40,14 +41,9 @@ function Successor({ workload, of, follows }: { workload: string; of: string; fo
   }, [follows, key]);
   if (!next) return null;
   return (
-    <button
-      type="button"
-      className="btn"
-      data-id="inside/successor"
-      onClick={() => openPod(next.key)}
-    >
+    <Button data-id="inside/successor" onClick={() => openPod(next.key)}>
       {t('successor', { name: next.name })}
-    </button>
+    </Button>
   );
 }
 
@@ -56,18 +52,17 @@ function Crumbs({ pod, workload }: { pod: string; workload: string }) {
   const name = nameInKey(pod);
   const owner = workload === pod ? '' : nameInKey(workload);
   return (
-    <button
-      type="button"
-      className="btn inside-crumbs"
+    <Button
+      icon={ArrowLeft}
+      className="inside-crumbs"
       data-id="inside/back"
       title={t('back')}
       onClick={leavePod}
     >
-      <ArrowLeft size={16} className="ic" aria-hidden />
       <span className="sr">{t('back')}</span>
       <span className="cut">{[parseKey(pod).namespace, owner].filter(Boolean).join(' / ')} /</span>
       <b className="cut">{(owner && podNameEnd(name, owner)) || name}</b>
-    </button>
+    </Button>
   );
 }
 
@@ -102,7 +97,7 @@ function Opened({ id }: { id: string }) {
   return (
     <section
       ref={takeFocus}
-      className="inside"
+      className="inside flex-column"
       tabIndex={-1}
       aria-label={t('name', { name: nameInKey(id) })}
       data-id="region/pod"
@@ -110,7 +105,7 @@ function Opened({ id }: { id: string }) {
       <InViewBar slot="start">
         <Crumbs pod={id} workload={workload} />
       </InViewBar>
-      <div ref={setRoom} className="inside-room">
+      <div ref={setRoom} className="inside-room fills">
         {asking && <Loading />}
         {pod?.class === 'leaving' && (
           <div className="inside-leaving">
@@ -126,8 +121,8 @@ function Opened({ id }: { id: string }) {
         )}
         {pod && hidden && <HiddenNote about="details" />}
         {gone && (
-          <div className="inside-gone" data-id="inside/gone">
-            <h2>{t('gone', { name: nameInKey(id) })}</h2>
+          <div className="inside-gone empty-state" data-id="inside/gone">
+            <h2 className="heading">{t('gone', { name: nameInKey(id) })}</h2>
             <p>{t('gone.text')}</p>
             <Successor workload={workload} of={id} follows={inLesson} />
           </div>
