@@ -72,7 +72,9 @@ async function nodeHint({ transport }: Workstation, name: string, spec: PodSpec)
     .map((pair) => pair.join('='))
     .join();
   if (!nodeName && !labelSelector) return '';
-  const selector = nodeName ? { fieldSelector: `metadata.name=${nodeName}` } : { labelSelector };
+  const selector: Record<string, string> = nodeName
+    ? { fieldSelector: `metadata.name=${nodeName}` }
+    : { labelSelector };
   const query = { ...selector, limit: NODE_LIMIT };
   const { code, body } = await transport.request({ method: 'GET', path: '/api/v1/nodes', query });
   if (code !== 200) return '';
