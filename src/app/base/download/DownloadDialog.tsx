@@ -38,7 +38,7 @@ export function DownloadDialog({
           [t('file'), path.slice(1), 'mono'],
         ]}
       />
-      <p id="download-about">
+      <p id="download-about" className="prose">
         {t('sent')} {t(`covers.${cause}`)}
       </p>
       <footer>

@@ -87,7 +87,7 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
             </label>
           ))}
           {error !== undefined && (
-            <p className="side-text" role="alert">
+            <p className="side-text error-text" role="alert">
               {error}
             </p>
           )}

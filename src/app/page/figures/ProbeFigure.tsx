@@ -96,7 +96,7 @@ function Chart({ totals }: Pick<ProbeFacts, 'totals'>) {
     <div className="probe-chart side-text">
       <p>
         {t('probe.chart', { seconds: SECONDS })}
-        <b className={failed > 0 ? 'failed' : ''} data-id="figure/failed">
+        <b className={failed > 0 ? 'error-text' : ''} data-id="figure/failed">
           {t('probe.errors', { n: failed })}
         </b>
       </p>

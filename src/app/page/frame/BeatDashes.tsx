@@ -14,7 +14,7 @@ export function BeatDashes() {
     director.captions.goTo(i);
   };
   return (
-    <nav className="beat-dashes" aria-label={t('scene.beats')}>
+    <nav className="dashes beat-dashes" aria-label={t('scene.beats')}>
       {[...scene.beats.entries()].map(([i, { name, params }]) => (
         <Button
           key={i}

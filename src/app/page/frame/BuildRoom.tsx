@@ -25,7 +25,7 @@ export function BuildRoom({ machines, task, dock }: RoomProps) {
   const folded = useEditorFolded();
   const remember = useDockHeight(panel);
   return (
-    <div className="room">
+    <div className="room flex-column">
       <Place part={task} />
       <div className="sides" style={folded ? pxProperties({ folded: foldedWidth() }) : {}}>
         {folded && <EditorRail />}

@@ -12,7 +12,7 @@ export function HopBar() {
   const hops = usePlayback((p) => p.story?.hops);
   const say = useSay();
   return (
-    <nav className="hop-bar grow" aria-label={t('hops')}>
+    <nav className="dashes hop-bar grow" aria-label={t('hops')}>
       {hops?.map((h) => {
         const name = `${h.n}. ${plainText(say(h))}`;
         return (
@@ -20,7 +20,7 @@ export function HopBar() {
             key={h.n}
             look="plain"
             label={name}
-            className={`grow ${h.n > lit ? 'later' : ''} ${h.failed ? 'failed' : ''}`}
+            className={`${h.n > lit ? 'later' : ''} ${h.failed ? 'failed' : ''}`}
             data-id={`hop/${h.n}`}
             aria-current={h.n === lit ? 'step' : undefined}
             onClick={() => director.look(h.n)}

@@ -49,7 +49,7 @@ function Next() {
   }, [atEnd, lit]);
   return (
     <>
-      <h2>{t('next')}</h2>
+      <h2 className="subheading">{t('next')}</h2>
       <ol>
         {[...beats.entries()].map(([i, b]) => (
           <li key={`beat ${i}`}>
@@ -95,7 +95,7 @@ export function SpeakerNotes({ toggles, view, blank, began }: Props) {
         <Elapsed began={began} />
       </header>
       <section className="flex-column">
-        <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
+        <h2 className="subheading">{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
         <p className="sees surface">
           <CaptionText hop={hop} idle={<RichText text={t('nothingYet')} />} />
         </p>
@@ -103,7 +103,7 @@ export function SpeakerNotes({ toggles, view, blank, began }: Props) {
       </section>
       <section>
         <Next />
-        <h2>{t('title')}</h2>
+        <h2 className="subheading">{t('title')}</h2>
         {hint !== '' && (
           <p className="hint">
             <RichText text={hint} />

@@ -36,7 +36,7 @@ function BesideColumn({ machines, task, dock }: RoomProps) {
         minSize={360}
         groupResizeBehavior="preserve-pixel-size"
       >
-        <div className="room task-column">
+        <div className="room flex-column task-column">
           <Place part={task} />
           <SmallMapArea machines={machines} />
         </div>
@@ -55,8 +55,8 @@ export function TypeRoom(props: RoomProps) {
   const isBeside = useLessonOpen() && hasRoom;
   if (!useMedia(NO_COLUMN)) return <BesideColumn {...props} />;
   return (
-    <div className={isBeside ? 'slim-typing' : 'room'}>
-      <div className={isBeside ? 'room task-column' : 'movable'}>
+    <div className={isBeside ? 'slim-typing' : 'room flex-column'}>
+      <div className={isBeside ? 'room flex-column task-column' : 'movable'}>
         <Place part={props.task} />
         <div className="folded-map">
           <ViewBar isFolded onChosen={() => setJob('build')} />

@@ -73,7 +73,7 @@ function Watch({ onNamespace }: Props) {
   return (
     <main className="app real" data-contact={contact}>
       <RealBar onChoose={choose} onAsk={() => setChoosing(true)} />
-      <div className="room">
+      <div className="room flex-column">
         <RealNotes />
         <div className="real-picture">
           {isAsking && (

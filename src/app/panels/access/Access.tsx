@@ -150,9 +150,9 @@ export function Access() {
   });
   return (
     <div className="access">
-      <header className="fields">
+      <header className="fields flex-wrap">
         <h3>{t('title')}</h3>
-        <label>
+        <label className="flex-wrap">
           {t('verb')}{' '}
           <select {...bind('verb')}>
             {VERBS.map((verb) => (
@@ -160,7 +160,7 @@ export function Access() {
             ))}
           </select>
         </label>
-        <label>
+        <label className="flex-wrap">
           {t('resource')} <input list="access-resources" spellCheck={false} {...bind('resource')} />
         </label>
         <datalist id="access-resources">
@@ -168,11 +168,11 @@ export function Access() {
             <option key={r}>{r}</option>
           ))}
         </datalist>
-        <label>
+        <label className="flex-wrap">
           {t('name')}{' '}
           <input size={10} placeholder={t('any')} spellCheck={false} {...bind('name')} />
         </label>
-        <label>
+        <label className="flex-wrap">
           {t('namespace')}{' '}
           <select
             {...bind('namespace')}
@@ -185,7 +185,7 @@ export function Access() {
             ))}
           </select>
         </label>
-        <label>
+        <label className="flex-wrap">
           <input
             type="checkbox"
             checked={withComponents}

@@ -1,5 +1,7 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { At, Box, Disc, Line, Text } from '../../base/draw/shapes.tsx';
+import { rectAround } from '../../base/kit/geometry.ts';
 import { computedKey } from '../../base/kit/translate.ts';
 import { reveal } from '../../base/kit/reveal.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -12,8 +14,10 @@ import { StoryList } from './StoryList.tsx';
 
 const COLUMN = 136;
 const HEAD = 40;
+const PARTY = rectAround([0, 0], COLUMN - 16, 28);
 const STEP = 44;
 const NAMED = new Set(['etcd leader', 'etcd followers', 'kube-controller-manager']);
+const UNLIT = { fill: 'panel', tone: 'ink-3', width: 1.5 };
 const NONE: readonly Hop[] = [];
 
 function lineOf(h: Hop): 'api' | 'raft' | 'data' {
@@ -47,11 +51,12 @@ function Label({ hop, x, y, room }: { hop: Hop; x: number; y: number; room: numb
 
 function Arrow({ hop, x0, x1, y, lit }: ArrowProps) {
   const back = hop.kind === 'response' || hop.kind === 'watch';
-  const classes = `arrow w-${hop.failed ? 'fail' : lineOf(hop)} ${back ? 'back' : ''} ${lit ? 'lit' : ''}`;
+  const classes = lit ? 'arrow lit' : 'arrow';
+  const line = { tone: hop.failed ? 'fail' : lineOf(hop), width: lit ? 3 : 1.75, dashed: back };
   if (x0 === x1) {
     return (
       <g className={classes}>
-        <path d={`M${x0} ${y}h18q6 0 6 6t-6 6h-12`} />
+        <Line path={`M${x0} ${y}h18q6 0 6 6t-6 6h-12`} {...line} />
         <Label hop={hop} x={x0 + 30} y={y + 10} room={COLUMN - 34} />
       </g>
     );
@@ -59,14 +64,15 @@ function Arrow({ hop, x0, x1, y, lit }: ArrowProps) {
   const way = x1 > x0 ? 1 : -1;
   return (
     <g className={classes}>
-      <path d={`M${x0} ${y}H${x1 - way * 9}`} />
-      <path className="head" d={`M${x1} ${y}l${-way * 11} -5.5v11z`} />
+      <Line path={`M${x0} ${y}H${x1 - way * 9}`} {...line} />
+      <Line path={`M${x1} ${y}l${-way * 11} -5.5v11z`} fill={line.tone} />
       <Label hop={hop} x={x0 + way * 14} y={y - 6} room={way * (COLUMN - 20)} />
     </g>
   );
 }
 
-const partyClass = (party: string): string => `party p-${party.split(' ')[0]}`;
+const partyTone = (party: string): string =>
+  party.startsWith('etcd') ? 'raft' : party === 'containerd' ? 'data' : 'api';
 
 /** The names of the columns; they stay in view while the arrows scroll. */
 function Heads({ parties, width }: { parties: readonly string[]; width: number }) {
@@ -74,12 +80,12 @@ function Heads({ parties, width }: { parties: readonly string[]; width: number }
   return (
     <svg className="diagram heads" width={width} height={HEAD} aria-hidden="true">
       {parties.map((p, i) => (
-        <g key={p} className={partyClass(p)}>
-          <rect x={i * COLUMN + 8} y={10} width={COLUMN - 16} height={28} rx={6} />
-          <text x={COLUMN / 2 + i * COLUMN} y={28} textAnchor="middle">
+        <At key={p} at={[(i + 0.5) * COLUMN, 24]}>
+          <Box rect={PARTY} round={6} fill="panel" tone={partyTone(p)} width={1.5} />
+          <Text at={[0, 0]} align="middle" size={11}>
             {NAMED.has(p) ? t(computedKey(`sequence:party.${p}`)) : p}
-          </text>
-        </g>
+          </Text>
+        </At>
       ))}
     </svg>
   );
@@ -98,9 +104,11 @@ function Diagram({ hops, lit }: { hops: readonly Hop[]; lit: number }) {
       <Heads parties={parties} width={width} />
       <svg className="diagram" width={width} height={height} role="img" aria-label={t('diagram')}>
         {parties.map((p, i) => (
-          <g key={p} className={partyClass(p)}>
-            <path className="life" d={`M${COLUMN / 2 + i * COLUMN} 0V${height - 8}`} />
-          </g>
+          <Line
+            key={p}
+            path={`M${(i + 0.5) * COLUMN} 0V${height - 8}`}
+            tone={`${partyTone(p)} 45`}
+          />
         ))}
         {hops.map((h, i) => {
           const y = 32 + i * STEP;
@@ -116,10 +124,15 @@ function Diagram({ hops, lit }: { hops: readonly Hop[]; lit: number }) {
                 rx={5}
               />
               <Arrow hop={h} x0={x(h.from)} x1={x(h.to)} y={y} lit={h.n === lit} />
-              <circle className={`no ${h.n === lit ? 'lit' : ''}`} cx={x(h.from)} cy={y} r={9} />
-              <text className={`num ${h.n === lit ? 'lit' : ''}`} x={x(h.from)} y={y + 4}>
+              <Disc at={[x(h.from), y]} radius={9} {...(h.n === lit ? { fill: 'api' } : UNLIT)} />
+              <Text
+                at={[x(h.from), y]}
+                align="middle"
+                size={11}
+                tone={h.n === lit ? 'on-fill' : 'ink-1'}
+              >
                 {h.n}
-              </text>
+              </Text>
             </g>
           );
         })}

@@ -2,6 +2,8 @@ import { Minus, Plus } from 'lucide-react';
 import { memo, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../protocol/markup.ts';
+import { Line, Text } from '../../base/draw/shapes.tsx';
+import { lineThrough } from '../../base/kit/geometry.ts';
 import { Button, IconButton } from '../../base/kit/Button.tsx';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
@@ -42,6 +44,7 @@ function Opened() {
   return <HopMessage hop={hop!} onClose={close} />;
 }
 
+const TIME = { align: 'middle', size: 11, font: 'sans', tone: 'ink-3' } as const;
 const ZOOMS = [0.5, 1, 1.6, 2.5, 4];
 
 /** Space needed between a time label and a break's label, px. */
@@ -93,27 +96,31 @@ function Axis({ track, lit, shown }: { track: Track; lit: number; shown: number 
   return (
     <>
       {shown > 0 && <path className="future" d={`M${end} 4H${track.width}V${y + 8}H${end}z`} />}
-      {now && <path className="present" d={`M${now.x} 4V${y + 8}`} />}
-      {now && <path className="head" d={`M${now.x - 5.5} 2h11l-5.5 7z`} />}
+      {now && <Line path={`M${now.x} 4V${y + 8}`} tone="ink-1" width={1.5} />}
+      {now && <Line path={`M${now.x - 5.5} 2h11l-5.5 7z`} fill="ink-1" />}
       {track.breaks.map((b) => (
         <g key={b.x}>
-          <path className="break" d={`M${b.x - 4} ${y - 6}l-5 18M${b.x + 3} ${y - 6}l-5 18`} />
+          <Line
+            path={`M${b.x - 4} ${y - 6}l-5 18M${b.x + 3} ${y - 6}l-5 18`}
+            tone="ink-3"
+            width={1.5}
+          />
           {(!now || Math.abs(b.x - now.x) > BESIDE) && (
-            <text x={b.x} y={track.height - 8}>
+            <Text at={[b.x, track.height - 12]} {...TIME}>
               {duration(b.us)}
-            </text>
+            </Text>
           )}
         </g>
       ))}
       {labelled(track, lit).map((s) => (
-        <text
+        <Text
           key={s.hop.n}
-          x={Math.max(s.x, LABELS + HALF)}
-          y={track.height - 8}
-          className={s.hop.n === lit ? 'lit' : ''}
+          at={[Math.max(s.x, LABELS + HALF), track.height - 12]}
+          {...TIME}
+          {...(s.hop.n === lit && { font: 'bold', tone: 'ink-1' })}
         >
           {clockParts(s.hop.at).join('').slice(0, 12)}
-        </text>
+        </Text>
       ))}
     </>
   );
@@ -218,7 +225,8 @@ export function Timeline() {
     director.look(n);
   }, []);
   const spots = track.spots.filter((s) => !hidden.has(laneOfHop(s.hop)));
-  const past = spots.filter((s) => s.hop.n <= shown);
+  const rails = LANES.map((lane) => `M${LABELS} ${track.laneY(lane)}H${track.width}`);
+  const way = spots.filter((s) => s.hop.n <= shown).map(({ x, y }) => [x, y] as const);
   return (
     <div className="timelines">
       <div className="pane grow">
@@ -236,11 +244,9 @@ export function Timeline() {
               >
                 <path d="M0 0V8" stroke="var(--line-1)" strokeWidth="2" />
               </pattern>
-              {LANES.map((l) => (
-                <path key={l} className="rail" d={`M${LABELS} ${track.laneY(l)}H${track.width}`} />
-              ))}
+              <Line path={rails.join('')} tone="line-1" width={1} />
               <Axis track={track} lit={lit} shown={shown} />
-              <polyline className="way" points={past.map((s) => `${s.x},${s.y}`).join(' ')} />
+              <Line path={lineThrough(way, 0)} tone="api" />
             </svg>
             <EventMarks track={track} hidden={hidden} />
             {spots.map((s) => (

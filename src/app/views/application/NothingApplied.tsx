@@ -1,34 +1,35 @@
 import { useTranslation } from 'react-i18next';
+import { Box, Line, Text } from '../../base/draw/shapes.tsx';
+import { middleOf, rectAt } from '../../base/kit/geometry.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { can } from '../../base/stores/realStore.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { runShop } from './runShop.ts';
 
+const OUTLINE = { tone: 'line-3', width: 1.5, dashed: true };
+const WIRES = 'M72 46h28M172 46h14q6 0 6-6v-3q0-6 6-6h22M186 46q6 0 6 6v3q0 6 6 6h22';
+const THINGS = [
+  ['Ingress', rectAt(2, 28, 70, 36), 8],
+  ['Service', rectAt(100, 28, 72, 36), 18],
+  ['Pod', rectAt(220, 19, 66, 24), 6],
+  ['Pod', rectAt(220, 49, 66, 24), 6],
+] as const;
+
 /** The outline of an entrance, a Service and a workload with two Pods. */
 function Sketch() {
   return (
     <svg width="300" height="92" viewBox="0 0 300 92" aria-hidden="true">
-      <g className="nothing-wires">
-        <path d="M72 46h28M172 46h14q6 0 6-6v-3q0-6 6-6h22M186 46q6 0 6 6v3q0 6 6 6h22" />
-      </g>
-      <rect x="2" y="28" width="70" height="36" rx="8" />
-      <rect x="100" y="28" width="72" height="36" rx="18" />
-      <rect x="208" y="6" width="90" height="80" rx="10" className="nothing-card" />
-      <rect x="220" y="19" width="66" height="24" rx="6" />
-      <rect x="220" y="49" width="66" height="24" rx="6" />
-      <text x="37" y="50">
-        Ingress
-      </text>
-      <text x="136" y="50">
-        Service
-      </text>
-      <text x="253" y="35">
-        Pod
-      </text>
-      <text x="253" y="65">
-        Pod
-      </text>
+      <Line path={WIRES} tone="line-3" />
+      <Box rect={rectAt(208, 6, 90, 80)} {...OUTLINE} />
+      {THINGS.map(([name, rect, round]) => (
+        <g key={rect.x + rect.y}>
+          <Box rect={rect} round={round} fill="panel" {...OUTLINE} />
+          <Text at={middleOf(rect)} align="middle" size={12} tone="ink-3">
+            {name}
+          </Text>
+        </g>
+      ))}
     </svg>
   );
 }

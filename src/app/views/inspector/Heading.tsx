@@ -79,7 +79,7 @@ function StateWord({ selected }: { selected: Selected }) {
     case 'pod': {
       const { row } = selected;
       return (
-        <p className={`state ${row.class}`}>
+        <p className={`state flex-row prose ${row.class}`}>
           <Mark name={podMark(row)} /> <b>{row.status}</b>{' '}
           {t('podReady', { ready: row.ready, containers: row.containers })}
           {row.restarts > 0 && ` · ${t('restarts', { count: row.restarts })}`}
@@ -88,11 +88,13 @@ function StateWord({ selected }: { selected: Selected }) {
     }
     case 'node': {
       const { row } = selected;
-      if (row.isUnseen) return <p className="state">{t('unseenNode')}</p>;
-      if (row.powered && isAside(row)) return <p className="state">{t('aside')}</p>;
+      if (row.isUnseen) return <p className="state flex-row prose">{t('unseenNode')}</p>;
+      if (row.powered && isAside(row)) return <p className="state flex-row prose">{t('aside')}</p>;
       const word = row.powered ? row.status : t('off');
       return (
-        <p className={`state ${row.status === 'Ready' && row.powered ? 'good' : 'failed'}`}>
+        <p
+          className={`state flex-row prose ${row.status === 'Ready' && row.powered ? 'good' : 'failed'}`}
+        >
           <b>{word}</b>
           {!row.schedulable && ' · SchedulingDisabled'}
         </p>
@@ -101,20 +103,22 @@ function StateWord({ selected }: { selected: Selected }) {
     case 'component':
       if (selected.row.symptom) {
         return (
-          <p className="state failed">
+          <p className="state flex-row prose failed">
             <Mark name="error" />
             <b>{t(`canvas:symptom.${selected.row.symptom.kind}`)}</b>
           </p>
         );
       }
       return (
-        <p className="state">
+        <p className="state flex-row prose">
           <b>{t(`state.${selected.row.state}`)}</b>
           {selected.row.detail !== '' && ` · ${selected.row.detail}`}
           {selected.row.version && ` · ${selected.row.version}`}
         </p>
       );
     case 'object':
-      return selected.row.detail === '' ? null : <p className="state">{selected.row.detail}</p>;
+      return selected.row.detail === '' ? null : (
+        <p className="state flex-row prose">{selected.row.detail}</p>
+      );
   }
 }

@@ -67,7 +67,7 @@ export function Inspector() {
     if (hasStory) Subject.prefetch();
   }, [hasStory]);
   return (
-    <section className="inspector" aria-label={t('inspector')} inert={lags}>
+    <section className="inspector subheadings" aria-label={t('inspector')} inert={lags}>
       <Content />
     </section>
   );

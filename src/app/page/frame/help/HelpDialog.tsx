@@ -50,7 +50,7 @@ function Manual() {
           </div>
         ))}
       </dl>
-      <p className="dim">
+      <p className="fine-print">
         <RichText text={t('manual')} />
       </p>
     </section>
@@ -66,12 +66,12 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
     open();
   };
   return (
-    <Dialog className="help" title={t('title')} about={t('about')} onClose={onClose}>
+    <Dialog className="help prose" title={t('title')} about={t('about')} onClose={onClose}>
       <CloseButton className="dialog-corner" onClick={onClose} />
       <DownloadAnswers />
       <Manual />
       <footer>
-        <p className="dim help-version">{t('version', { version: PACKAGE_VERSION })}</p>
+        <p className="fine-print help-version">{t('version', { version: PACKAGE_VERSION })}</p>
         <Button data-id="help/keys" onClick={leaveFor(() => setKeysOpen(true))}>
           {t('keys', { ns: 'frame' })}
         </Button>

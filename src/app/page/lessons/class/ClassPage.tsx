@@ -62,7 +62,7 @@ export function ClassPage() {
   const hasStudents = students.length > 0;
   return (
     <div className="class-page flex-column">
-      <header>
+      <header className="flex-wrap">
         <h3>{t('title')}</h3>
         <p className="dim">{t('about')}</p>
         <FileButton dataId="class/add" accept=".json" multiple onFiles={openChosen}>

@@ -47,7 +47,7 @@ export function CoursePage({ course }: { course: ListedCourse }) {
   );
   return (
     <>
-      <header>
+      <header className="flex-wrap">
         <h3>
           <LessonText text={course.title} />
         </h3>

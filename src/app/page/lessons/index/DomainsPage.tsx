@@ -12,7 +12,7 @@ export function DomainsPage() {
   const done = useProgress((p) => p.done);
   return (
     <>
-      <header>
+      <header className="flex-wrap">
         <h3>{t('page.domains')}</h3>
         <p className="dim">{t('domains.about')}</p>
       </header>

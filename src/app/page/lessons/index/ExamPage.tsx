@@ -13,7 +13,7 @@ export function ExamPage() {
   const [seed, setSeed] = useState(() => String(1000 + Math.floor(Math.random() * 9000)));
   return (
     <>
-      <header>
+      <header className="flex-wrap">
         <h3>{t('page.exam')}</h3>
         <p className="dim">{t('exam.about', { ...EXAM })}</p>
       </header>

@@ -69,7 +69,7 @@ export function ProgressPage() {
   return (
     <>
       {imported ? (
-        <header>
+        <header className="flex-wrap">
           <h3>{t('progress.of', { name: imported.name || t('progress.unnamed') })}</h3>
           <p className="dim">{t('progress.apart')}</p>
           <Button
@@ -85,7 +85,7 @@ export function ProgressPage() {
           <Button onClick={closeImported}>{t('close')}</Button>
         </header>
       ) : (
-        <header className="fields">
+        <header className="fields flex-wrap">
           <h3>{t('page.progress')}</h3>
           <p className="dim">{t('progress.about')}</p>
           <label>

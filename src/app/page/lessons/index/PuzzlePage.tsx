@@ -39,7 +39,7 @@ export function PuzzlePage() {
   };
   return (
     <>
-      <header>
+      <header className="flex-wrap">
         <h3>{t('page.puzzle')}</h3>
         <p className="dim">{t('puzzle.about')}</p>
       </header>

@@ -85,7 +85,7 @@ export function LectureNotes({ open, view, blank, onBlank }: Props) {
         <Elapsed began={open.began} />
       </header>
       <section className="flex-column">
-        <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
+        <h2 className="subheading">{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
         <Mirror of={view} />
         <OwnNotes />
       </section>

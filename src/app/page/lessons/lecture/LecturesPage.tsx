@@ -62,7 +62,7 @@ export function LecturesPage() {
   const { t } = useTranslation('lecture');
   return (
     <>
-      <header>
+      <header className="flex-wrap">
         <h3>{t('index.title')}</h3>
         <p className="dim">{t('index.about')}</p>
       </header>

@@ -67,7 +67,7 @@ export function DocumentPreview({ diff, ahead, outcome, open: first, onClose }: 
           }}
         >
           <span className="mono diff-name">{name === '' ? t('line', { line }) : name}</span>{' '}
-          <span className={kind === 'failed' ? 'fail' : 'dim'}>{t(`kind.${kind}`)}</span>
+          <span className={kind === 'failed' ? 'error-text' : 'dim'}>{t(`kind.${kind}`)}</span>
           {foresees && outcome && (
             <span className={`outcome ${outcome.tone}`}>{t(outcome.text, outcome.params)}</span>
           )}
@@ -75,7 +75,7 @@ export function DocumentPreview({ diff, ahead, outcome, open: first, onClose }: 
         {open && (
           <div className="diff-body flex-column">
             {message !== '' && (
-              <p className="fail mono">
+              <p className="error-text pre-wrap mono">
                 <Button look="link" onClick={toLine}>
                   {t('line', { line })}
                 </Button>{' '}

@@ -67,7 +67,7 @@ function Message({ editor, question }: { editor: ViEditor; question: string | un
   const said = question ?? message;
   return (
     <output
-      className={isError && said === message && said ? 'fail' : undefined}
+      className={isError && said === message && said ? 'error-text' : undefined}
       data-id="vi/message"
     >
       {said || (mode && <b>-- {mode} --</b>)}

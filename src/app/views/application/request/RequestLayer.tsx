@@ -1,5 +1,6 @@
 import { use, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Disc, Line } from '../../../base/draw/shapes.tsx';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
@@ -40,10 +41,11 @@ function Cross({ point, tone }: { point: Point; tone: string }) {
       className={`request-cross ${tone}`}
       data-id="request/cross"
       style={at(point)}
+      width={26}
       viewBox="0 0 24 24"
     >
-      <circle cx="12" cy="12" r="11" />
-      <path d="M7.5 7.5l9 9M16.5 7.5l-9 9" />
+      <Disc at={[12, 12]} radius={11} fill="panel" tone="tone" width={1.5} />
+      <Line path="M7.5 7.5l9 9M16.5 7.5l-9 9" tone="tone" width={3} />
     </svg>
   );
 }

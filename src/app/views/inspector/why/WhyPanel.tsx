@@ -152,7 +152,7 @@ export function WhyPanel({ subject }: { subject: WhySubject }) {
   const onMap = view === 'map' && value !== undefined;
   return (
     <section
-      className={`why-panel flex-column overlay ${onMap ? 'walking' : ''}`}
+      className={`why-panel subheadings flex-column overlay ${onMap ? 'walking' : ''}`}
       aria-label={t('why')}
       data-id="region/why"
     >

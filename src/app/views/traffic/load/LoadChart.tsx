@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
 import type { LoadPeriod } from '../../../../protocol/load.ts';
+import { Line, Text } from '../../../base/draw/shapes.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
@@ -14,6 +15,9 @@ import './loadChart.css';
 
 /** The widths of a period from which it shows its mark, its name and median, and all texts, px. */
 const ROOM = { mark: 28, name: 96, all: 168 };
+
+const AXIS = { tone: 'ink-3', width: 1.5 };
+const LABEL = { size: 14, font: 'sans', tone: 'ink-3' } as const;
 
 interface PeriodProps {
   readonly period: LoadPeriod;
@@ -37,27 +41,27 @@ function Period({ period, plot, services }: PeriodProps) {
   const isAssumed = mode !== '' && basisOf(MEASURED, modeOf(period)) === 'assumed';
   const hasBand = median && plot.y(median.network) - plot.y(median.network + median.proxy) > 26;
   return (
-    <g className={room < ROOM.all ? 'load-period tight' : 'load-period'} data-id={`period/${mode}`}>
-      {median && median.rules >= 1 && <path className="rules" d={p50.area} />}
-      {median && median.proxy > 0 && <path className="proxy" d={belowRules.area} />}
-      <path className="network" d={common.area} />
-      <path className="p99" d={curveOf(period, plot, (x) => x.p99).line} />
-      <path className="p50" d={p50.line} />
-      {from > plot.left && <path className="switch" d={`M${from} 6V${plot.bottom + 6}`} />}
+    <g className="load-period" data-id={`period/${mode}`}>
+      {median && median.rules >= 1 && <Line path={p50.area} fill="wait-fill" />}
+      {median && median.proxy > 0 && <Line path={belowRules.area} fill="ink-1" />}
+      <Line path={common.area} fill="common" />
+      <Line path={curveOf(period, plot, (x) => x.p99).line} tone="ink-3" />
+      <Line path={p50.line} tone="ink-1" width={3} />
+      {from > plot.left && <Line path={`M${from} 6V${plot.bottom + 6}`} {...AXIS} dashed />}
       {room > ROOM.mark && (
         <g transform={`translate(${from + 7} 10)`}>
           <foreignObject width={20} height={20}>
             <ModeMark mode={modeOf(period)} size={20} />
           </foreignObject>
           {room > ROOM.name && (
-            <text className="name" x={25} y={10}>
+            <Text at={[25, 10]} size={room < ROOM.all ? 14 : 20}>
               {mode}
-            </text>
+            </Text>
           )}
           {room > ROOM.name && syncUs > 0 && (
-            <text x={2} y={36}>
+            <Text at={[2, 36]} {...LABEL}>
               {room < ROOM.all ? duration(syncUs) : t('written', { time: duration(syncUs) })}
-            </text>
+            </Text>
           )}
         </g>
       )}
@@ -66,6 +70,8 @@ function Period({ period, plot, services }: PeriodProps) {
           className={to - from < ROOM.all ? 'median tight' : 'median'}
           x={middle}
           y={plot.y(median.total) - 20}
+          textAnchor="middle"
+          dominantBaseline="central"
         >
           <tspan>{value}</tspan>
           {unit}
@@ -73,9 +79,14 @@ function Period({ period, plot, services }: PeriodProps) {
         </text>
       )}
       {hasBand && to - from > ROOM.name && (
-        <text className="band heading" x={middle} y={plot.y(median.network + median.proxy / 2)}>
+        <Text
+          at={[middle, plot.y(median.network + median.proxy / 2)]}
+          align="middle"
+          size={16}
+          tone="panel"
+        >
           kube-proxy
-        </text>
+        </Text>
       )}
     </g>
   );
@@ -85,29 +96,29 @@ function Axes({ plot, runs }: { plot: Plot; runs: boolean }) {
   const { t } = useTranslation('load');
   const { left, right, bottom, end } = plot;
   return (
-    <g className="load-axes">
-      <path d={`M${left} 6V${bottom}H${right}`} />
+    <g>
+      <Line path={`M${left} 6V${bottom}H${right}`} {...AXIS} />
       {plot.levels.map((us) => (
-        <text key={us} x={left - 6} y={plot.y(us)} textAnchor="end">
+        <Text key={us} at={[left - 6, plot.y(us)]} align="end" {...LABEL}>
           {us === 0 ? 0 : duration(us)}
-        </text>
+        </Text>
       ))}
       {plot.moments
         .filter(({ x }) => !runs || Math.abs(x - end) > 44)
         .map(({ x, text }) => (
-          <text key={text} x={x} y={bottom + 16} textAnchor="middle">
+          <Text key={text} at={[x, bottom + 16]} align="middle" {...LABEL}>
             {text}
-          </text>
+          </Text>
         ))}
       {runs && (
-        <text x={end} y={bottom + 16} textAnchor="middle">
+        <Text at={[end, bottom + 16]} align="middle" {...LABEL}>
           {t('now')}
-        </text>
+        </Text>
       )}
-      <text x={left - 6} y={bottom + 40} textAnchor="end">
+      <Text at={[left - 6, bottom + 40]} align="end" {...LABEL}>
         {t('failed')}
-      </text>
-      <path className="faint" d={`M${left} ${bottom + 40}H${right}`} />
+      </Text>
+      <Line path={`M${left} ${bottom + 40}H${right}`} {...AXIS} tone="line-2" />
     </g>
   );
 }
@@ -124,8 +135,12 @@ function CurveNames({ plot, last }: { plot: Plot; last: LoadPeriod }) {
   ] as const;
   return names.map(([name, about, y]) => (
     <g key={name} className="load-curve-name" transform={`translate(${plot.end + 8} ${y})`}>
-      <text y={-8}>{name}</text>
-      <text y={10}>{about}</text>
+      <Text at={[0, -8]} size={16}>
+        {name}
+      </Text>
+      <Text at={[0, 10]} {...LABEL} size={12}>
+        {about}
+      </Text>
     </g>
   ));
 }
@@ -155,8 +170,10 @@ export function LoadChart({ periods, services, runs }: Props) {
           <CurveNames plot={plot} last={shown.at(-1)!} />
           {failureMarks(shown, plot).map(({ x, count }) => (
             <g key={x} className="load-failure" transform={`translate(${x} ${plot.bottom + 40})`}>
-              <path d="M-5 -5l10 10m0 -10l-10 10" />
-              <text x={9}>{formatNumber(count)}</text>
+              <Line path="M-5 -5l10 10m0 -10l-10 10" tone="fail" width={3} />
+              <Text at={[9, 0]} size={14} tone="fail">
+                {formatNumber(count)}
+              </Text>
             </g>
           ))}
         </svg>

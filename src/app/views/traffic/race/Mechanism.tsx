@@ -2,10 +2,13 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { isKernelMode } from '../../../../engine/api/ProxyMode.ts';
+import { Box, Disc, Line } from '../../../base/draw/shapes.tsx';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import type { Runner } from './runners.ts';
 import { rungsFor } from './runners.ts';
 
+const RUNG = { round: 2, fill: 'wait-fill', tone: 'mode', width: 1 };
 const RUNG_GAP = 7;
 
 /** Up to this number, the rules that were read are called a few. */
@@ -16,10 +19,10 @@ function Ladder({ rungs }: { rungs: number }) {
   return (
     <svg className="race-ladder" viewBox="0 0 264 46">
       {Array.from({ length: rungs }, (_, i) => (
-        <rect key={i} x={8 + i * RUNG_GAP} y={1} width={4.5} height={44} rx={2} />
+        <Box key={i} rect={rectAt(8 + i * RUNG_GAP, 1, 4.5, 44)} {...RUNG} />
       ))}
-      <path className="race-way" d={`M2 23H${end}`} />
-      <path className="race-head" d={`M${end + 16} 23l-18 -11v22z`} />
+      <Line path={`M2 23H${end}`} tone="data" width={5} />
+      <Line path={`M${end + 16} 23l-18 -11v22z`} fill="data" />
     </svg>
   );
 }
@@ -27,8 +30,8 @@ function Ladder({ rungs }: { rungs: number }) {
 function Lookup({ children }: { children: ReactNode }) {
   return (
     <svg className="race-lookup" viewBox="0 0 104 52">
-      <path className="race-way" d="M2 34Q10 -6 40 10" />
-      <path className="race-head" d="M0 0L-18 -11V11z" transform="translate(54 19) rotate(34)" />
+      <Line path="M2 34Q10 -6 40 10" tone="data" width={5} />
+      <Line path="M54 19l-8.8 -19.2l-12.3 18.2z" fill="data" />
       {children}
     </svg>
   );
@@ -40,7 +43,7 @@ const PICTURES: Readonly<Record<ProxyMode, (compared: number) => ReactNode>> = {
   ipvs: () => (
     <Lookup>
       <g transform="translate(78 26) rotate(-30)">
-        <circle className="race-dial" r={23} />
+        <Disc at={[0, 0]} radius={23} fill="mode 14" tone="mode" width={4} />
         <circle r={6} />
         <path d="M0 -3H9V-7L19 0 9 7V3H0z" />
       </g>
@@ -49,9 +52,10 @@ const PICTURES: Readonly<Record<ProxyMode, (compared: number) => ReactNode>> = {
   nftables: () => (
     <Lookup>
       <rect x={56} y={4} width={46} height={44} rx={8} />
-      <path
-        className="race-keyhole"
-        d="M75 26a5.5 5.5 0 1 0 -11 0a5.5 5.5 0 1 0 11 0h18v6m-6 -6v6"
+      <Line
+        path="M75 26a5.5 5.5 0 1 0 -11 0a5.5 5.5 0 1 0 11 0h18v6m-6 -6v6"
+        tone="on-fill"
+        width={2.5}
       />
     </Lookup>
   ),

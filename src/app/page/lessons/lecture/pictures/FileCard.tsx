@@ -32,7 +32,7 @@ interface Props {
 export function FileCard({ name, text, lit, remarks }: Props) {
   const { first, lines, count } = linesInView(text, lit);
   return (
-    <Card as="figure" className="slide-card slide-file">
+    <Card as="figure" className="slide-card grow slide-file">
       <figcaption>
         {name}.yaml
         {count > lines.length && (

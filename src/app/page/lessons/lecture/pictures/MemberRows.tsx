@@ -13,7 +13,7 @@ interface Props {
 export function MemberRows({ runs, isBefore }: Props) {
   const { t } = useTranslation('lecture');
   return (
-    <Card as="table" className="slide-card slide-members" data-rows={runs.length}>
+    <Card as="table" className="slide-card grow slide-members" data-rows={runs.length}>
       <thead>
         <tr>
           <th colSpan={2}>{t('members.count')}</th>

@@ -36,7 +36,7 @@ export function PickRows({ requests, remarks, isBefore }: Props) {
     .sort((a, b) => a.ip.localeCompare(b.ip, 'en', { numeric: true }));
   const pods = [...new Set(backends.map((pod) => shortPodName(pod.name, pod.workload)))];
   return (
-    <Card className="slide-card slide-requests picks flex-column">
+    <Card className="slide-card grow slide-requests picks flex-column">
       {[...new Set(requests.map(pickerOf))].map((picker) => (
         <div key={picker}>
           <b>

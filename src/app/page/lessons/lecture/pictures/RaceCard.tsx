@@ -11,7 +11,7 @@ export function RaceCard({ services }: { services: number | undefined }) {
     return () => setServices(own);
   }, [services]);
   return (
-    <Card className="slide-card slide-race">
+    <Card className="slide-card grow slide-race">
       <Race key={services} />
     </Card>
   );

@@ -44,7 +44,7 @@ function Backends({ requests }: Pick<Props, 'requests'>) {
       {service && <ServiceCard service={service} />}→
       {backends.slice(0, BACKENDS_MAX).map((pod) => (
         <PodCard key={pod.name} pod={{ ...pod, condition: conditionOf(pod) }}>
-          {refusing.includes(pod.name) && <b className="failed">{t('backend.refuses')}</b>}
+          {refusing.includes(pod.name) && <b className="error-text">{t('backend.refuses')}</b>}
         </PodCard>
       ))}
       {backends.length > BACKENDS_MAX && `+${backends.length - BACKENDS_MAX}`}
@@ -63,7 +63,7 @@ export function RequestRows({ requests, isBefore }: Props) {
   const { t } = useTranslation('lecture');
   const modes = [...new Set(requests.map((r) => r.setting.mode))];
   return (
-    <Card className="slide-card slide-requests flex-column">
+    <Card className="slide-card grow slide-requests flex-column">
       <Backends requests={requests} />
       {modes.map((mode) => {
         const own = requests.filter((r) => r.setting.mode === mode).slice(0, SLOTS);
@@ -78,7 +78,7 @@ export function RequestRows({ requests, isBefore }: Props) {
                 <ResultMark key={r.id} result={resultOf(r)} size={48} />
               ),
             )}
-            <output className={failed > 0 && !isBefore ? 'failed' : undefined}>
+            <output className={failed > 0 && !isBefore ? 'error-text' : 'prose'}>
               {isBefore ? t('requests', { count: own.length }) : t('failures', { failed })}
             </output>
           </div>

@@ -14,7 +14,7 @@ export function TerminalCard({ output, lit }: { output: string; lit: readonly nu
   return (
     <Card
       as="pre"
-      className="slide-card slide-terminal pre-wrap"
+      className="slide-card grow slide-terminal pre-wrap"
       style={{ fontSize, lineHeight: LINE_HEIGHT }}
     >
       {[...lines.entries()].map(([i, line]) => (
