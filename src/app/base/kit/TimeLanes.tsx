@@ -92,7 +92,7 @@ export function TimeLanes({ times, lanes }: Props) {
           <LanePlot lane={lane} index={index} />
         </div>
       ))}
-      <p className="time-axis">
+      <p className="time-axis flex-spread">
         <span>{clock(0)}</span>
         {index < last && <b>{clock(index)}</b>}
         <span>{clock(last)}</span>

@@ -94,7 +94,7 @@ function Chart({ totals }: Pick<ProbeFacts, 'totals'>) {
   const failed = totals.at(-1)?.failed ?? 0;
   return (
     <div className="probe-chart side-text">
-      <p>
+      <p className="flex-spread">
         {t('probe.chart', { seconds: SECONDS })}
         <b className={failed > 0 ? 'error-text' : ''} data-id="figure/failed">
           {t('probe.errors', { n: failed })}

@@ -69,7 +69,7 @@ function Pad({ chosen, choose, seconds }: PadProps) {
           const limits = { maxSurge, maxUnavailable };
           const [id, isChosen] = [idOf(limits), idOf(limits) === idOf(chosen)];
           return (
-            <label key={id} className={isChosen ? 'holds-input on' : 'holds-input'}>
+            <label key={id} className={`holds-input centring ${isChosen ? 'on' : ''}`}>
               <input
                 type="radio"
                 className="covering-input"
@@ -91,7 +91,7 @@ function Pad({ chosen, choose, seconds }: PadProps) {
 function Legend() {
   const { t } = useTranslation('figures');
   return (
-    <p className="rollout-legend side-text">
+    <p className="rollout-legend side-text flex-wrap">
       {(['old', 'starting', 'updated'] as const).map((count) => (
         <span key={count}>
           <i className={`rollout-${count}`} /> {t(`rollout.${count}`)}

@@ -99,7 +99,7 @@ function LecturesButton() {
 function PresentKeys() {
   const { t } = useTranslation('keys');
   return (
-    <span className="keys">
+    <span className="keys flex-wrap">
       {NAMED.map((id) => (
         <span key={id}>
           <kbd>{keyName(KEYS.present[id][0])}</kbd> {t(`present.${id}`)}

@@ -54,7 +54,7 @@ export function AskNamespace({ onChoose, onCancel }: AskProps) {
           <samp>{error}</samp>
         </>
       )}
-      <div>
+      <div className="flex-row">
         <input
           className="grow"
           aria-label="Namespace"

@@ -68,7 +68,7 @@ export function Terminal() {
         <output className={waits || slow ? '' : 'keys-hint'}>
           {!editing && t(waits ? 'standing' : slow ? 'story' : 'hint')}
         </output>
-        <label>
+        <label className="flex-row nowrap">
           <input type="checkbox" checked={plain} onChange={(e) => choose(e.target.checked)} />
           {t('plain')}
         </label>

@@ -45,7 +45,7 @@ export function TerminalChoice() {
   const { all, shown } = useTerminals();
   const isEditing = useSyncExternalStore(shown.subscribe, () => shown.editing !== undefined);
   return (
-    <span className="terminal-choice">
+    <span className="terminal-choice flex-wrap">
       {all.map((session, i) => (
         <Choice key={i} session={session} n={i + 1} isShown={session === shown} />
       ))}

@@ -44,7 +44,7 @@ export function NothingApplied() {
     <div className="nothing-applied empty-state">
       <Sketch />
       <h2>{t(`${state}.title`)}</h2>
-      <p>{t(`${state}.text`)}</p>
+      <p className="prose">{t(`${state}.text`)}</p>
       {!inLesson && state === 'empty' && (
         <Button
           look="primary"

@@ -68,7 +68,7 @@ export function MemberCard({ member, view }: Props) {
         <span className="role">{t(name)}</span>
       </header>
       {!isStarted && <code className="cut">{member.peerUrl}</code>}
-      <dl>
+      <dl className="flex-row">
         <dt className="dim">{t('term')}</dt>
         <dd>{term}</dd>
         <dt className="dim">{t('commit')}</dt>

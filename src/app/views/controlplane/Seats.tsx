@@ -20,7 +20,7 @@ function Seat({ member }: { readonly member: MemberView }) {
 
 function Row({ members }: { readonly members: readonly MemberView[] }) {
   return (
-    <ul>
+    <ul className="flex-wrap">
       {members.map((m) => (
         <Seat key={m.key} member={m} />
       ))}
@@ -51,7 +51,7 @@ export function Seats({ view }: { readonly view: ControlPlaneView }) {
           </strong>
         </span>
       </header>
-      <div className="seats" aria-hidden>
+      <div className="seats flex-wrap" aria-hidden>
         <div className={`needed ${hasMajority(view) ? 'enough' : ''}`}>
           <Row members={seated.slice(0, quorum)} />
           <small>{t('seats.needed')}</small>

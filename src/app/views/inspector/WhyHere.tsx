@@ -17,7 +17,7 @@ export function WhyHere({ pod }: { pod: PodRow }) {
   const title = node === '' ? t('why.nowhere') : t('why.here', { node });
   return (
     <section aria-label={title}>
-      <h3 className="with-link">
+      <h3 className="with-link flex-spread">
         {title}
         <Button look="link" onClick={() => openWhy({ key }, key)}>
           {t('why.table')}

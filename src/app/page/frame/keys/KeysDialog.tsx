@@ -16,7 +16,7 @@ function Place({ place }: { place: KeyPlace }) {
       <dl>
         {Object.entries<readonly string[]>(KEYS[place]).map(([id, keys]) => (
           <div key={id}>
-            <dt>
+            <dt className="flex-wrap">
               {keys.map((k) => (
                 <kbd key={k}>{keyName(k)}</kbd>
               ))}

@@ -13,7 +13,7 @@ export function OpeningNote() {
   return (
     <div className="opening centring">
       <section className="surface" aria-label={t('opening')}>
-        <h2>{t('opening')}</h2>
+        <h2 className="heading">{t('opening')}</h2>
         <progress
           className="progress-bar"
           aria-label={t('opening')}

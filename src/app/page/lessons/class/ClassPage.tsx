@@ -24,8 +24,8 @@ function HardTask({ column }: { column: TaskColumn }) {
   return (
     <li className="error-note">
       <b>{entry ? <LessonLink entry={entry}>{title}</LessonLink> : title}</b>
-      <p>{taskName(column)}</p>
-      <p>
+      <p className="flex-wrap">{taskName(column)}</p>
+      <p className="flex-wrap">
         {(['stuck', 'helped'] as const)
           .filter((state) => counts[state] > 0)
           .map((state) => (
@@ -41,7 +41,7 @@ function HardTask({ column }: { column: TaskColumn }) {
 function Legend() {
   const { t } = useTranslation('class');
   return (
-    <p className="class-legend">
+    <p className="class-legend flex-wrap">
       {STATES.map((state) => (
         <span key={state}>
           <i className={`class-mark ${state}`} /> {t(state)}
@@ -83,7 +83,7 @@ export function ClassPage() {
           </>
         )}
       </header>
-      {!hasStudents && <p className="class-empty">{t('empty')}</p>}
+      {!hasStudents && <p className="class-empty empty-state">{t('empty')}</p>}
       <ClassNotes />
       {hardest.length > 0 && (
         <section className="class-hardest" aria-label={t('hardest')}>

@@ -18,7 +18,7 @@ function Row({ entry, n, isNext }: { entry: Entry; n: number; isNext: boolean })
   ];
   return (
     <LessonLink entry={entry}>
-      <span className="task-marks">
+      <span className="task-marks flex-wrap">
         <span className={finished ? 'done' : ''}>
           {finished ? <Check size={12} strokeWidth={3} aria-label={t('isDone')} /> : n}
         </span>

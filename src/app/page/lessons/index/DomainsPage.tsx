@@ -24,7 +24,7 @@ export function DomainsPage() {
                 {t(`domain.${domain}`)} <small>{DOMAINS[domain]}%</small>
               </th>
               <td>
-                <ul className="lesson-links">
+                <ul className="lesson-links flex-wrap">
                   {entries
                     .filter((e) => e.lesson.domains.includes(domain))
                     .map((entry) => (

@@ -17,7 +17,7 @@ export function ExamResults({ exams }: { exams: readonly ExamResult[] }) {
           {new Date(begun).toLocaleDateString(i18n.language)}
         </small>
       </h4>
-      <ol className="lesson-links">
+      <ol className="lesson-links flex-wrap">
         {tasks.map(({ lesson, passed }) => {
           const entry = findLesson(lesson);
           return (

@@ -42,12 +42,12 @@ export function OtherEntries({ page, onChoose }: Props) {
   );
   return (
     <div className="lessons-entries flex-column">
-      <h3>{t('entries.test')}</h3>
+      <h3 className="subheading">{t('entries.test')}</h3>
       <div className="surface flex-column">
         {entry('exam', Timer)}
         {entry('puzzle', Dices)}
       </div>
-      <h3>{t('entries.teach')}</h3>
+      <h3 className="subheading">{t('entries.teach')}</h3>
       <div className="surface flex-column">
         {entry('lectures', Presentation)}
         {entry('write', Pencil, t('write'), () => editLesson())}

@@ -88,7 +88,7 @@ function Choices({
         ))}
       </select>
       {(['answers', 'notes'] as const).map((name) => (
-        <label key={name}>
+        <label key={name} className="flex-row">
           <input
             type="checkbox"
             data-id={`handout/${name}`}

@@ -27,8 +27,13 @@ function Card({ entry }: { entry: LectureEntry }) {
   };
   const minutes = Math.ceil(secondsOf(chapters) / 60);
   return (
-    <li className="flex-column">
-      <a href={lectureAddress({ lecture: name })} data-id={`lecture/${name}`} onClick={open}>
+    <li className="flex-column surface">
+      <a
+        className="list-row side-text"
+        href={lectureAddress({ lecture: name })}
+        data-id={`lecture/${name}`}
+        onClick={open}
+      >
         <Presentation size={20} aria-hidden />
         <b>
           <LectureTitle entry={entry} />
@@ -37,7 +42,7 @@ function Card({ entry }: { entry: LectureEntry }) {
           <LessonText text={about} language={language} />
         </span>
       </a>
-      <p>
+      <p className="flex-row side-text">
         <span className="grow dim">
           {t('index.facts', { minutes, slides: lectureOutline(lecture).at(-1)!.last })}
         </span>

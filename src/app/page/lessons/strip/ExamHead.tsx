@@ -20,7 +20,7 @@ export function ExamHead({ exam, lesson }: { exam: ExamResult; lesson: string })
         {t('exam.number', { seed: String(exam.seed) })} ·{' '}
         <span role="timer">{t('exam.left', { time })}</span>
       </h2>
-      <div className="task-marks">
+      <div className="task-marks flex-wrap">
         {exam.tasks.map((task, i) => (
           <button
             key={task.lesson}

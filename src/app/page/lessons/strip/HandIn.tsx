@@ -43,6 +43,7 @@ export function HandIn() {
           onCloseAutoFocus={() => opener.current?.focus()}
         >
           <form
+            className="flex-wrap"
             onSubmit={(e) => {
               e.preventDefault();
               save();

@@ -20,7 +20,7 @@ export function Prediction({ lesson, status }: { lesson: Lesson; status: TaskSta
   };
   if (phase === 'done') {
     return (
-      <p className="prediction" data-id="lesson/result">
+      <p className="prediction flex-wrap" data-id="lesson/result">
         {asked}
         <b>
           {t('predict.result')} {observed ? label(observed) : t('predict.unknown')}
@@ -37,10 +37,10 @@ export function Prediction({ lesson, status }: { lesson: Lesson; status: TaskSta
     );
   }
   return (
-    <fieldset className="prediction" aria-label={t('predict')}>
+    <fieldset className="prediction flex-wrap" aria-label={t('predict')}>
       <b className="first">{t('predict')}</b>
       {asked}
-      <span className="options">
+      <span className="options flex-wrap">
         {question.options.map(({ value }) => (
           <button
             key={value}

@@ -1,5 +1,6 @@
 import { Check, Copy, Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
 import { Code } from '../../../base/kit/RichText.tsx';
 import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
@@ -17,15 +18,15 @@ export function TaskCommand({ text, use }: { text: string; use: 'run' | 'copy' }
   return (
     <span className="task-command">
       {use === 'run' ? (
-        <button
-          type="button"
+        <Button
+          look="plain"
           data-id="lesson/run"
           title={t('command.run')}
           onClick={() => typeInTerminal(text)}
         >
           <Play size={10} fill="currentColor" className="ic" aria-hidden />
           <Code text={text} />
-        </button>
+        </Button>
       ) : (
         <Code text={text} />
       )}

@@ -26,7 +26,10 @@ function LessonHead({ entry: { lesson } }: { entry: Entry }) {
       <h2>
         <LessonText text={lesson.title} language={lesson.language} />
       </h2>
-      <ol className="task-marks" aria-label={t('progress', { done, all: lesson.tasks.length })}>
+      <ol
+        className="task-marks flex-wrap"
+        aria-label={t('progress', { done, all: lesson.tasks.length })}
+      >
         {lesson.tasks.map(({ id }, i) => (
           <li
             key={id}

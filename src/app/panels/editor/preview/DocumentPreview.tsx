@@ -61,6 +61,7 @@ export function DocumentPreview({ diff, ahead, outcome, open: first, onClose }: 
     <li className="diff">
       <details open={open}>
         <summary
+          className="flex-wrap"
           onClick={(e) => {
             e.preventDefault();
             choose(!open);

@@ -35,7 +35,7 @@ export function KeyRow({ editor, file, ref, onSave, onVimKeys }: Props) {
   return (
     <div className="vi-keys flex-wrap" ref={ref}>
       {!(inExam && hasVimKeys) && (
-        <div className={hasVimKeys ? 'vi-hints with-vim' : 'vi-hints'}>
+        <div className={`vi-hints flex-row ${hasVimKeys ? 'with-vim' : ''}`}>
           {hasVimKeys &&
             (isNormal
               ? key('i', 'key.insert', () => editor.press('i'))

@@ -96,7 +96,7 @@ function Buttons({ pod, container: c }: Props) {
     onClick: () => typeInTerminal(line),
   });
   return (
-    <div className="inside-buttons">
+    <div className="inside-buttons flex-row">
       <Button size="small" icon={ScrollText} {...runs('logs', logs)} disabled={!c.hasRun}>
         {t('logs')}
       </Button>

@@ -10,7 +10,7 @@ export function Files({ files, lost = false }: { files: FileList; lost?: boolean
   const { t } = useTranslation('pod');
   const more = files.count - files.first.length;
   return (
-    <ul className="inside-files">
+    <ul className="inside-files flex-wrap">
       {files.first.map(({ path, bytes }) => (
         <li key={path} className="flex-row" title={path}>
           <File size={14} className="ic" aria-hidden />

@@ -63,7 +63,11 @@ export function VolumeBox({ volume, place, named }: Props) {
         )}
         <span className="dim">{[kind, about].filter(Boolean).join(' · ')}</span>
       </div>
-      {missing ? <p className="inside-files">{t('missing')}</p> : <Files files={volume.files} />}
+      {missing ? (
+        <p className="inside-files flex-wrap">{t('missing')}</p>
+      ) : (
+        <Files files={volume.files} />
+      )}
       {!missing && <Fate volume={volume} />}
       <ul className={place && mounts.length > 0 ? 'sr' : 'inside-mounts'} aria-label={t('mounts')}>
         {mounts.map(({ container, path }) => (

@@ -73,7 +73,12 @@ export function CellPanel({ namespace, from, to, onClose }: Props) {
     if (isFilled) panel.current?.scrollIntoView({ block: 'nearest' });
   }, [isFilled]);
   return (
-    <section ref={panel} tabIndex={-1} className="reach-panel" aria-label={t('panel', names)}>
+    <section
+      ref={panel}
+      tabIndex={-1}
+      className="reach-panel floating"
+      aria-label={t('panel', names)}
+    >
       <header>
         <h2 className="flex-wrap grow">
           <PartyName party={from} />

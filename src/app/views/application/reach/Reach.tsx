@@ -71,7 +71,7 @@ function NamespaceReach({ namespace }: { namespace: string }) {
       {from && to ? (
         <CellPanel key={`${from.key} ${to.key}`} {...{ namespace, from, to }} onClose={close} />
       ) : (
-        <p className="reach-hint">{t('hint')}</p>
+        <p className="reach-hint surface">{t('hint')}</p>
       )}
     </div>
   );

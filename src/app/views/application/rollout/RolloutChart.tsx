@@ -73,7 +73,11 @@ export function RolloutChart({ rollout: r, stuck, width = WIDTH }: Props) {
         />
       </div>
       <div className="rollout-foot">
-        <p className="rollout-axis" style={{ width: columns.length * pitch }} aria-hidden="true">
+        <p
+          className="rollout-axis flex-spread"
+          style={{ width: columns.length * pitch }}
+          aria-hidden="true"
+        >
           {columns.length > 1 && <span>{t(r.began > 0 ? 'start' : 'earlier')}</span>}
           <b>{t(r.endedAt > 0 ? 'end' : 'now')}</b>
         </p>

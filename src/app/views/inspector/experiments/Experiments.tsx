@@ -21,7 +21,7 @@ const SLOW_NODES = 1000;
 function Shares({ all, counts }: { all: number; counts: Readonly<Record<string, number>> }) {
   const { t } = useTranslation('experiments');
   return Object.entries(counts).map(([key, n]) => (
-    <label key={key} className="experiment-share">
+    <label key={key} className="experiment-share flex-spread">
       {t(computedKey(`experiments:count.${key}`))}
       <span>
         <b>{formatNumber(n)}</b> / {formatNumber(all)}

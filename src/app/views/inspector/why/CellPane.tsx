@@ -120,7 +120,9 @@ function Then({ cell }: { cell: WhyCell }) {
   const points = own?.normalized[d?.feasible.indexOf(cell.node) ?? -1];
   if (cell.point !== 'score' || points === undefined || points === cell.normalized) return null;
   return (
-    <p className="why-then side-text">{t('wasThen', { points: points * (own?.weight ?? 1) })}</p>
+    <p className="why-then side-text code-block">
+      {t('wasThen', { points: points * (own?.weight ?? 1) })}
+    </p>
   );
 }
 

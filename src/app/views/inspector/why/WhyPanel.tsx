@@ -156,7 +156,7 @@ export function WhyPanel({ subject }: { subject: WhySubject }) {
       aria-label={t('why')}
       data-id="region/why"
     >
-      <header>
+      <header className="flex-spread">
         <Title answer={value} pod={pod} />
         <CloseButton onClick={closeWhy} />
       </header>

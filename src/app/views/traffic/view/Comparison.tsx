@@ -49,7 +49,7 @@ function CaseNote() {
   );
   if (!adds(id)) return null;
   return (
-    <p className="traffic-note" data-id="case/note">
+    <p className="traffic-note side-text" data-id="case/note">
       {t(hasOwnPods(id) ? 'case.note.pods' : 'case.note', { name })}
     </p>
   );
@@ -64,7 +64,7 @@ function showRace(): void {
 export function Comparison() {
   const { t } = useTranslation('trafficView');
   return (
-    <div className="path-side">
+    <div className="path-side flex-column">
       <div className="path-services">
         <ServiceSlider />
       </div>

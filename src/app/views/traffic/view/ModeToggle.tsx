@@ -40,7 +40,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
   const about = `${t(`frame:mode.${mode}`)}${assumed ? `\n${t('time.assumed.why')}` : ''}`;
   return (
     <label
-      className={`mode-button${checked ? ' on' : ''}${assumed ? ' assumed' : ''}`}
+      className={`surface mode-button${checked ? ' on' : ''}${assumed ? ' assumed' : ''}`}
       data-id={`mode/${mode}`}
       title={offered ? about : t('mode.tooLarge')}
     >
@@ -99,7 +99,10 @@ export function ModeToggle({ current, times, note, later = false, onChoose }: Pr
   const { t } = useTranslation('trafficView');
   const offered = useCluster(() => offeredModes().join()).split(',');
   return (
-    <div className="mode-toggle" style={{ '--modes': PROXY_MODES.length } as CSSProperties}>
+    <div
+      className="mode-toggle flex-column fills"
+      style={{ '--modes': PROXY_MODES.length } as CSSProperties}
+    >
       <p className="mode-what">
         <b>{t('time')}</b> {note}
       </p>

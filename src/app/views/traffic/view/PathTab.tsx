@@ -61,9 +61,9 @@ function Picture({ size }: { size: PathSize }) {
 function SmallHead({ isBlock }: { isBlock: boolean }) {
   const mode = useTraffic((s) => s.nextMode ?? s.setting?.mode);
   return (
-    <div className="path-head-row">
+    <div className="path-head-row flex-row">
       {isBlock && mode && (
-        <h2>
+        <h2 className="flex-row">
           <ModeMark mode={mode} size={22} /> {mode}
         </h2>
       )}
@@ -84,11 +84,11 @@ export function PathTab({ size, isBlock }: { size: PathSize; isBlock: boolean })
   }, []);
   useEffect(() => player.setCount({ services, own }), [services, own]);
   return (
-    <div className={`path-tab ${large ? 'large' : 'small'}`}>
+    <div className={`fills path-tab ${large ? 'large' : 'small'}`}>
       {(large || !isBlock) && <Comparison />}
       {large ? <TimeStatus className="sr" /> : <SmallHead isBlock={isBlock} />}
       <div
-        className="traffic-stage"
+        className="traffic-stage grow"
         style={{ '--plan-width': width, '--plan-height': height } as CSSProperties}
       >
         <Picture size={size} />

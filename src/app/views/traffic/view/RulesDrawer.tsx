@@ -25,7 +25,7 @@ function OpenDrawer() {
   return (
     <aside
       ref={drawer}
-      className="rules-drawer"
+      className="rules-drawer floating"
       aria-label={t('frame:panel.rules')}
       data-lookup={mode && !MODE_TRAITS[mode].listsRules}
     >

@@ -33,7 +33,7 @@ export function FileCard({ name, text, lit, remarks }: Props) {
   const { first, lines, count } = linesInView(text, lit);
   return (
     <Card as="figure" className="slide-card grow slide-file">
-      <figcaption>
+      <figcaption className="flex-spread">
         {name}.yaml
         {count > lines.length && (
           <small>
