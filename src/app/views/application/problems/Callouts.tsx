@@ -121,7 +121,6 @@ interface CalloutsProps {
 
 /** Renders the problems over the diagram: the first as callouts in free room, the rest as octagons. */
 export function Callouts({ places, height }: CalloutsProps) {
-  const { t } = useTranslation('problems');
   const worded = useWorded();
   const problems = useProblems();
   const current = useCurrentProblem();
