@@ -94,9 +94,9 @@ function Chart({ totals }: Pick<ProbeFacts, 'totals'>) {
   const failed = totals.at(-1)?.failed ?? 0;
   return (
     <div className="probe-chart side-text">
-      <p>
+      <p className="flex-spread">
         {t('probe.chart', { seconds: SECONDS })}
-        <b className={failed > 0 ? 'failed' : ''} data-id="figure/failed">
+        <b className={failed > 0 ? 'error-text' : ''} data-id="figure/failed">
           {t('probe.errors', { n: failed })}
         </b>
       </p>

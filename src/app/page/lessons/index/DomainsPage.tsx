@@ -12,7 +12,7 @@ export function DomainsPage() {
   const done = useProgress((p) => p.done);
   return (
     <>
-      <header>
+      <header className="flex-wrap">
         <h3>{t('page.domains')}</h3>
         <p className="dim">{t('domains.about')}</p>
       </header>
@@ -24,7 +24,7 @@ export function DomainsPage() {
                 {t(`domain.${domain}`)} <small>{DOMAINS[domain]}%</small>
               </th>
               <td>
-                <ul className="lesson-links">
+                <ul className="lesson-links flex-wrap">
                   {entries
                     .filter((e) => e.lesson.domains.includes(domain))
                     .map((entry) => (

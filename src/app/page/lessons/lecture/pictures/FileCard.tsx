@@ -32,8 +32,8 @@ interface Props {
 export function FileCard({ name, text, lit, remarks }: Props) {
   const { first, lines, count } = linesInView(text, lit);
   return (
-    <Card as="figure" className="slide-card slide-file">
-      <figcaption>
+    <Card as="figure" className="slide-card grow slide-file">
+      <figcaption className="flex-spread">
         {name}.yaml
         {count > lines.length && (
           <small>
