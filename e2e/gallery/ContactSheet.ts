@@ -19,9 +19,11 @@ export class ContactSheet {
   async add(caption: string, hasFaults: boolean): Promise<void> {
     const { width, height } = this.#page.viewportSize()!;
     const clip = { x: 0, y: 0, width, height, scale: PICTURE_HEIGHT / height };
+    await this.#page.evaluate(() => window.gallery.setPainted(true));
     const { data } = await (
       await this.#session
     ).send('Page.captureScreenshot', { format: 'jpeg', clip, optimizeForSpeed: true });
+    await this.#page.evaluate(() => window.gallery.setPainted(false));
     this.#figures.push(
       `<figure style="margin: 0; border: 3px solid ${hasFaults ? 'red' : 'white'}; background: white">
         <img src="data:image/jpeg;base64,${data}"><figcaption>${caption}</figcaption></figure>`,

@@ -35,6 +35,8 @@ export interface Gallery {
   /** Shows a step of the example, and resolves once the picture stands still. */
   show(step: number, place?: Place, language?: 'en' | 'ko'): Promise<void>;
   measure(): readonly PictureFault[];
+  /** The page is painted only for a screenshot. */
+  setPainted(isPainted: boolean): void;
 }
 
 declare global {

@@ -137,6 +137,10 @@ export async function* picturesOf(
   for (const screen of screens.filter(({ place }) => places.includes(place))) {
     const [width = 0, height = 0] = screen.size.split('x').map(Number);
     await page.setViewportSize({ width, height });
+    // Panels take their widths two frames after the window has changed.
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    });
     for (let step = 0; step < steps; step++) {
       const faults = await page.evaluate(
         async (given) => {

@@ -11,7 +11,7 @@ const RESULTS = fileURLToPath(new URL('../../test-results/gallery/', import.meta
 
 const SCREENS: readonly Screen[] = (['page', 'present'] as const)
   .flatMap((place) =>
-    SIZES.flatMap((size) => LANGUAGES.map((language) => ({ place, size, language }))),
+    LANGUAGES.flatMap((language) => SIZES.map((size) => ({ place, size, language }))),
   )
   .filter(({ size, language, place }) =>
     `${size} ${language} ${place}`.match(process.env['KUBARIUM_SCREENS'] ?? ''),

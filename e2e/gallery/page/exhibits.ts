@@ -8,7 +8,7 @@ import { proxyModeOrder } from '../../../src/app/base/stores/proxyModes.ts';
 import { useScene } from '../../../src/app/base/stores/sceneStore.ts';
 import { showTraffic } from '../../../src/app/base/stores/trafficTab.ts';
 import type { ViewId } from '../../../src/app/base/stores/views.ts';
-import { openTab, showView } from '../../../src/app/base/stores/viewStore.ts';
+import { openTab, select, showView } from '../../../src/app/base/stores/viewStore.ts';
 import { applyActive } from '../../../src/app/panels/editor/applying.ts';
 import {
   setOpenedPod,
@@ -90,6 +90,11 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
   }),
   application: (named) => ({
     diagram: () => start(SHOP, named, 'application').then(() => STILL),
+    async inspector() {
+      await start(SHOP, named, 'application');
+      select(`Service/${named('bookshop')}/${named('web')}`);
+      return STILL;
+    },
     async pod() {
       await start(SHOP, named, 'application');
       const pod = [...readCluster().pods.values()].find(({ name }) => name.startsWith('stock'))!;

@@ -12,6 +12,11 @@ import { untilStill } from './waiting.ts';
 
 const LONG_ENDING = '-of-the-payment-gateway-production';
 
+// Hit tests must find everything that is drawn. Painting costs more than measuring, so the page is transparent.
+const sheet = new CSSStyleSheet();
+sheet.replaceSync('* { pointer-events: auto !important } html { opacity: 0 }');
+document.adoptedStyleSheets.push(sheet);
+
 let opened: Exhibition | undefined;
 
 function firstNode(): string | undefined {
@@ -48,4 +53,5 @@ window.gallery = {
     await untilStill();
   },
   measure,
+  setPainted: (isPainted) => void (document.documentElement.style.opacity = isPainted ? '1' : ''),
 };

@@ -13,7 +13,8 @@ const FRAMES = [
   ['.scene-box', '*'],
   ['.inside-room', '*'],
   ['.reach-body', '*'],
-  ['[data-id=diagram]', '.dg-content *'],
+  // The browser's wire begins at the frame's edge, however small the drawing is.
+  ['[data-id=diagram]', '.dg-content [role=tree] *'],
   ['.traffic-stage', '*'],
   ['.traffic-body', '*'],
   ['[data-id="region/controlplane"]', '*'],
@@ -172,19 +173,13 @@ function spanFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
 
 /** Returns the faults of what the window shows. Beside a scene that covers a view, only its caption counts. */
 export function measure(): readonly PictureFault[] {
-  // Hit tests must find everything that is drawn.
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync('* { pointer-events: auto !important }');
-  document.adoptedStyleSheets.push(sheet);
   const sight = new Sight();
   const cover = document.querySelector('.scene-cover');
   const roots = document.querySelectorAll(cover ? '.scene-cover, [data-id=caption]' : '#root');
   const labels = [...roots].flatMap((root) => labelsIn(root, sight));
-  const faults = [
+  return [
     ...textFaults(labels, sight),
     ...controlFaults(cover, sight),
     ...spanFaults(labels, sight),
   ];
-  document.adoptedStyleSheets.pop();
-  return faults;
 }

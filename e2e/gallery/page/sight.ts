@@ -49,9 +49,9 @@ export class Sight {
     let look = this.#looks.get(element);
     if (look) return look;
     const style = getComputedStyle(element);
-    const parent = element.parentElement
-      ? this.look(element.parentElement)
-      : { opacity: 1, scale: 1 };
+    // The gallery itself makes the root transparent.
+    if (!element.parentElement) return { style, opacity: 1, scale: 1 };
+    const parent = this.look(element.parentElement);
     // Such a path leaves a text to screen readers.
     const opacity = style.clipPath === 'inset(50%)' ? 0 : parent.opacity * Number(style.opacity);
     const toScreen = element instanceof SVGGraphicsElement && element.getScreenCTM();
@@ -120,7 +120,8 @@ export class Sight {
           ? new DOMRect(0, 0, innerWidth, innerHeight)
           : element.getBoundingClientRect();
         scrollsX ||= /auto|scroll/.test(overflowX);
-        scrollsY ||= /auto|scroll/.test(overflowY);
+        // A high diagram is dragged like a page is scrolled.
+        scrollsY ||= /auto|scroll/.test(overflowY) || element.matches('.app .dg .react-flow');
         const cutsX = seen.left < limit.left - SLACK || seen.right > limit.right + SLACK;
         const cutsY = seen.top < limit.top - SLACK || seen.bottom > limit.bottom + SLACK;
         // A row of fixed height drops the items that wrap, such as the tabs that a menu lists.

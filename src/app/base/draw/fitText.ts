@@ -29,6 +29,17 @@ export function fitText(
   return [text, share < 1 ? size * share : size];
 }
 
+/** No text on the screen should be smaller, px. */
+export const LEGIBLE_PX = 11;
+
+/** Returns the SVG attributes that enlarge a fitted text to `least`. Its letters become a little narrower if they must. */
+export function legible(text: string, size: number, font: Font, max: number, least: number) {
+  if (size >= least) return { fontSize: size };
+  const fitting = max / textWidth(text, 1, font);
+  const narrowed = fitting < least && { textLength: max, lengthAdjust: 'spacingAndGlyphs' };
+  return { fontSize: Math.min(least, fitting / SHRINK_MIN), ...narrowed };
+}
+
 /** Shortens a name in the middle until it fits a width, because names often differ only in their ends. */
 export function fitName(name: string, size: number, max: number): string {
   for (let most = name.length; most >= Math.min(name.length, MIDDLE_CUT_MIN); most--) {

@@ -1,7 +1,7 @@
-import type { CSSProperties, ReactNode } from 'react';
+import { createContext, type CSSProperties, type ReactNode, use } from 'react';
 import type { MarkName } from '../kit/marks.ts';
 import type { Workload } from '../stores/workloads.ts';
-import { fitText } from './fitText.ts';
+import { fitText, legible } from './fitText.ts';
 import type { Point, Rect } from '../kit/geometry.ts';
 import { between, rectAround } from '../kit/geometry.ts';
 import type { Font } from '../kit/textWidth.ts';
@@ -17,6 +17,9 @@ function paint(colour = 'none'): string {
     ? `color-mix(in srgb, var(--${token}) ${percent}%, var(--${ground}))`
     : `var(--${token})`;
 }
+
+/** The size of the smallest legible type, in the units of a picture that is scaled down. */
+export const LeastType = createContext(0);
 
 interface TextProps {
   /** Its start, middle or end, and the middle of its height. */
@@ -44,7 +47,7 @@ export function Text(props: TextProps) {
     : fitText(given, size, font, max);
   return (
     <text
-      {...{ x: at[0], y: at[1], fontSize }}
+      {...{ x: at[0], y: at[1], ...legible(text, fontSize, font, max, use(LeastType)) }}
       textAnchor={align}
       className={`draw-text draw-${font}${heavy ? ' draw-heavy' : ''}`}
       style={tone ? { fill: paint(tone) } : undefined}

@@ -1,11 +1,11 @@
 import { Box as Cube, Split } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import { shortPodName } from '../../../protocol/podName.ts';
 import { podMark } from '../graph/podMark.ts';
 import { workloadNamed } from '../stores/workloads.ts';
-import { fitName, fitPodName } from './fitText.ts';
+import { fitName, fitPodName, legible } from './fitText.ts';
 import type { Point, Rect } from '../kit/geometry.ts';
-import { At, Box, Chip, Disc, Sign, Text } from './shapes.tsx';
+import { At, Box, Chip, Disc, LeastType, Sign, Text } from './shapes.tsx';
 import { textWidth } from '../kit/textWidth.ts';
 import type { DrawnContainer, DrawnNode, DrawnPod, DrawnService } from './things.ts';
 import { lookOf, NODE_MARKS, podLook } from './things.ts';
@@ -40,11 +40,12 @@ export function PodTitle({ pod, at: [x, y], width, size }: TitleProps & { pod: D
   const fitting = Math.floor(max / textWidth(shortPodName(pod.name, pod.workload), 1));
   const fontSize = Math.min(size, Math.max(size * 0.85, fitting));
   const [stem, end] = fitPodName(pod, fontSize, max);
+  const type = legible(stem + end, fontSize, 'bold', max, use(LeastType));
   const workload = indent > 0 && workloadNamed(pod.namespace, pod.workload);
   return (
     <>
       {workload && <Chip at={[x + size * 0.625, y]} of={workload} size={size * 1.25} />}
-      <text className="draw-text" x={x + indent} y={y} fontSize={fontSize}>
+      <text className="draw-text" x={x + indent} y={y} {...type}>
         {stem}
         {end !== '' && <tspan className="draw-sans">{end}</tspan>}
       </text>

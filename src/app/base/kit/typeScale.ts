@@ -13,6 +13,9 @@ export function typeScaleFor(width: number, height: number): number {
 /** The scale of this window. Stylesheets read it as `--type-scale`. */
 export const useTypeScale = create(() => 1);
 
+/** Returns a length that grows with the type, px. */
+export const withType = (px: number): number => Math.round(px * useTypeScale.getState());
+
 /** Keeps the scale current. Called once. */
 export function followTypeScale(): void {
   const update = (): void => {

@@ -2,6 +2,7 @@ import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { pxProperties } from '../../base/kit/pxProperties.ts';
+import { useTypeScale } from '../../base/kit/typeScale.ts';
 import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { DetailsBar } from './DetailsBar.tsx';
 import { EditorRail, EditorSide } from './EditorSide.tsx';
@@ -22,6 +23,7 @@ export function BuildRoom({ machines, task, dock }: RoomProps) {
     if (open) panel.current?.expand();
     else panel.current?.collapse();
   }, [open, panel]);
+  const scale = useTypeScale();
   const folded = useEditorFolded();
   const remember = useDockHeight(panel);
   return (
@@ -50,14 +52,16 @@ export function BuildRoom({ machines, task, dock }: RoomProps) {
                 className="panel"
                 panelRef={panel}
                 defaultSize={dockHeight}
-                minSize={160}
+                minSize={160 * scale}
                 maxSize="75%"
                 collapsible
-                collapsedSize={DOCK_FOLDED}
+                collapsedSize={DOCK_FOLDED * scale}
                 groupResizeBehavior="preserve-pixel-size"
                 onResize={(s, _id, before) => {
-                  if (before && Math.abs(before.inPixels - s.inPixels) >= 1) remember(s.inPixels);
-                  const isOpen = s.inPixels > 40;
+                  // While the window grows, a folded dock is briefly higher than its tabs.
+                  const isOpen = panel.current?.isCollapsed() === false;
+                  if (before && Math.abs(before.inPixels - s.inPixels) >= 1)
+                    remember(isOpen ? s.inPixels : DOCK_FOLDED);
                   if (isOpen !== useView.getState().dockOpen) setDockOpen(isOpen);
                 }}
               >

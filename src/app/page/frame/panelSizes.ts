@@ -1,4 +1,5 @@
 import type { GroupProps } from 'react-resizable-panels';
+import { withType } from '../../base/kit/typeScale.ts';
 import { useEditorWidth } from '../../base/stores/editorWidth.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { rememberedSizes } from './rememberedSizes.ts';
@@ -8,14 +9,14 @@ export const DOCK_FOLDED = 36;
 
 function fittingWidths(): readonly [editor: number, inspector: number] {
   const { innerWidth: width } = window;
-  return width <= 1100 ? [300, 240] : width <= 1300 ? [360, 284] : [400, 328];
+  return width <= 1100 ? [300, 240] : width <= 1300 ? [360, 284] : [withType(400), withType(328)];
 }
 
 /** Returns the sizes with which the panels appear: the visitor's own, or those that fit the window. */
 export function firstSizes({ inspectorNeeded = false } = {}) {
   const [editor, inspector] = fittingWidths();
   const { details } = useView.getState();
-  const dock = details && window.innerHeight > 760 ? 172 : DOCK_FOLDED;
+  const dock = details && window.innerHeight > 760 ? withType(172) : DOCK_FOLDED;
   const sizes = { editor, inspector, dock, ...rememberedSizes.read() };
   return inspectorNeeded && sizes.inspector === 0 ? { ...sizes, inspector } : sizes;
 }
@@ -43,7 +44,7 @@ export function editorWidth(): number {
   const hasDiagram = useView.getState().view === 'application';
   if (own === 0 || hasDiagram || !widensEditor(characters)) return own;
   const needed = EDITOR.width + EDITOR.character * (characters - EDITOR.characters);
-  return Math.max(own, Math.min(needed, window.innerWidth - MAP_LEAST));
+  return Math.max(own, Math.min(withType(needed), window.innerWidth - MAP_LEAST));
 }
 
 /** The width of the folded editor, as in `app.css`, px. */
@@ -51,7 +52,7 @@ const RAIL = 40;
 
 /** Returns the width that the map gains when the editor folds. */
 export function foldedWidth(): number {
-  return Math.max(0, editorWidth() - RAIL);
+  return Math.max(0, editorWidth() - withType(RAIL));
 }
 
 /** The width of a terminal with 100 characters in its large type, px. */
@@ -59,7 +60,7 @@ const TERMINAL_WIDTH = 866;
 
 /** Returns the width of the column with task and map in the job Type. */
 export function columnWidth(): number {
-  const left = window.innerWidth - TERMINAL_WIDTH;
+  const left = window.innerWidth - withType(TERMINAL_WIDTH);
   return rememberedSizes.read().column ?? Math.max(400, Math.min(500, left));
 }
 

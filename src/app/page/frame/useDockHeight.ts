@@ -1,6 +1,7 @@
 import type { RefObject } from 'react';
 import { useCallback, useEffect, useRef } from 'react';
 import type { PanelImperativeHandle } from 'react-resizable-panels';
+import { withType } from '../../base/kit/typeScale.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { DOCK_FOLDED } from './panelSizes.ts';
@@ -15,7 +16,7 @@ const MAP_LEAST = 356;
 const APPLICATION_LEAST = 520;
 const DOCK_LEAST = 190;
 /** Up to this height the dock shows only its tabs. */
-const FOLDED = 40;
+const FOLDED = 60;
 /** The task strip grows by this much when it shows hints. */
 const HINTS = 44;
 const DETAILS_ROW = 33;
@@ -27,7 +28,7 @@ function tall(): number {
   const reserve =
     (useLessonOpen.getState() ? HINTS : 0) + (useView.getState().details ? DETAILS_ROW : 0);
   const least = useView.getState().view === 'application' ? APPLICATION_LEAST : MAP_LEAST;
-  return Math.max(DOCK_LEAST, Math.min(TALL, both - least - reserve));
+  return Math.max(DOCK_LEAST, Math.min(withType(TALL), both - least - reserve));
 }
 
 function needsTall({ dockOpen, tab, messageOpen }: View): boolean {
@@ -59,7 +60,7 @@ export function useDockHeight(
           dock.current?.resize(tall());
         } else if (now.dockOpen && own.current !== undefined) {
           // A dock that was folded before stays open for the timeline.
-          dock.current?.resize(own.current > FOLDED ? own.current : DOCK_LEAST);
+          dock.current?.resize(own.current > FOLDED ? own.current : withType(DOCK_LEAST));
           own.current = undefined;
         }
       }),

@@ -13,7 +13,8 @@ export function captionRefusal(verdicts: readonly Verdict[], root: number | unde
   const [first] = verdicts;
   if (!first || verdicts.some((v) => v.ok) || usePlayback.getState().story?.root !== root) return;
   director.scenes.close();
-  const text = i18next.t('editor:refused', { line: first.line });
+  const { line, file } = first;
+  const text = i18next.t(file ? 'editor:refused.file' : 'editor:refused', { line, file });
   const release = director.captions.claimNote('refusal', { text });
   const end = (): void => {
     release();

@@ -20,6 +20,7 @@ import { MapView } from '../MapView.tsx';
 import { PanelBody } from '../PanelBody.tsx';
 import { panelName } from '../panels.ts';
 import { useBegun } from '../useBegun.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
 import { useEditorFolded } from '../../../base/stores/useEditorFolded.ts';
 import { useFoldedControlPlane } from './useFoldedControlPlane.ts';
 
@@ -109,7 +110,9 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
     if ((target as Element).closest('.editor-text')) setTouched(true);
   };
   const covered = panel !== undefined && !SHORT.has(panel);
-  const folded = useEditorFolded() && !panel && selected === '';
+  // A scene that covers the map needs the editor's room too.
+  const hasCover = useScene(({ scene }) => !!scene?.Large && scene.kind !== 'schedule') && !touched;
+  const folded = (useEditorFolded() || hasCover) && !panel && selected === '';
   const [mayFold, unfold] = useFoldedControlPlane();
   const isLow = mayFold && view === 'cluster' && !panel && selected === '';
   const state = covered ? 'covered' : folded ? 'folded' : editing ? 'editing' : '';

@@ -6,9 +6,11 @@ import {
   setVerdicts,
   useEditor,
 } from '../../../base/stores/editorStore.ts';
+import { usePlayback } from '../../../base/stores/playback.ts';
 import type { Preparation } from '../applying.ts';
 import { applySeveral, markSent } from '../applying.ts';
 import { appliedOf, countDocuments, sendManifest } from '../applyManifest.ts';
+import { captionRefusal } from '../captionRefusal.ts';
 import { allContents } from '../fileContents.ts';
 import { subjectOf } from '../subjectOf.ts';
 import type { Contents } from './buildKustomization.ts';
@@ -52,6 +54,7 @@ async function applySteps(
   const documents = countDocuments(whole);
   return applySeveral(whole, async (signal, onProgress) => {
     await prepare?.(signal);
+    const root = usePlayback.getState().story?.root;
     const all: Verdict[] = [];
     let done = 0;
     const onResult = (): void => onProgress(++done, documents);
@@ -68,6 +71,7 @@ async function applySteps(
       if (file) setVerdicts(file.id, own);
     }
     setApplied(subjectOf(all.flatMap(({ object }) => object ?? [])));
+    if (!signal.aborted) captionRefusal(all, root);
     return all;
   });
 }

@@ -6,6 +6,7 @@ import { useSize } from '../../../base/kit/useSize.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
+import { ownNamespaces } from '../applicationStatus.ts';
 import { useApplication } from '../applicationStore.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
 import type { Places } from '../Places.ts';
@@ -16,6 +17,7 @@ import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
 import { FittedView } from './FittedView.tsx';
 import { FrameView } from './FrameView.tsx';
 import { SignView, WireView } from './figures.tsx';
+import { COLUMNS_MAX } from './layout/frames.ts';
 import { namespaceInKey } from './layout/keys.ts';
 import { bridgesOf, leadOf, type Placed, placesOf } from './layout/places.ts';
 import { ROOMS } from './layout/text.ts';
@@ -127,8 +129,9 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const selected = useView((s) => s.selected);
   const query = useDiagram((s) => s.query.trim());
   const found = useMemo(() => matchesOf(facts, query), [facts, query]);
-  // The inspector opens with a selection. The drawing then shrinks, but keeps its form.
-  const before = useHeld(panel.width, selected !== '');
+  // The inspector opens with a selection. A large application then shrinks, because small cards could hide the selected thing.
+  const isLarge = ownNamespaces(facts).some((ns) => ns.workloads.length > COLUMNS_MAX);
+  const before = useHeld(panel.width, isLarge && selected !== '');
   const width = panel.stacked ? panel.width : Math.max(before, panel.width);
   const { frames, room } = useFrames(facts, { ...panel, width }, hovered?.id, found);
   const places = useMemo(() => placesOf(frames), [frames]);

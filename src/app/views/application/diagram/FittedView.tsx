@@ -8,9 +8,6 @@ import { Reveal } from '../Reveal.ts';
 import { LEGIBLE } from './layout/scales.ts';
 import type { Panel } from './useFrames.ts';
 
-/** On the page, a drawing that would have to shrink below this zoom is dragged instead. */
-const WHOLE_FROM = 0.6;
-
 interface Props extends Size {
   readonly panel: Panel;
   readonly children: ReactNode;
@@ -20,8 +17,8 @@ interface Props extends Size {
 export function FittedView({ width, height, panel, children }: Props) {
   const picture = useMemo(() => ({ width, height }), [width, height]);
   const zoom = Math.min(panel.width / width, panel.height / height);
-  const isWhole = panel.alone || zoom >= WHOLE_FROM;
-  const leastZoom = isWhole ? undefined : Math.min(LEGIBLE, panel.width / width);
+  // On the page, a drawing that is too high to stay legible is dragged.
+  const leastZoom = panel.alone ? undefined : Math.min(LEGIBLE, panel.width / width);
   const camera = useCamera(picture, { leastZoom });
   const { setBox, reveal } = camera;
   const revealFocus = ({ target }: FocusEvent): void => {

@@ -1,8 +1,9 @@
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Membership, Probing } from '../../../../protocol/scenes.ts';
 import type { Point } from '../../../base/kit/geometry.ts';
 import { rectAround, rectAt } from '../../../base/kit/geometry.ts';
-import { Appear, Arrow, At, Box, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
+import { Appear, Arrow, At, Box, LeastType, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import { PodShape, PodTitle, ServiceShape } from '../../../base/draw/thingShapes.tsx';
 import { READY } from '../../../base/draw/things.ts';
@@ -242,11 +243,14 @@ function Requests({
 export function ProbePicture(props: Props) {
   const { facts, beat, upright } = props;
   const isServed = hasService(facts);
+  const scale = upright ? 0.9 : 1;
   return (
     <>
       <Reported {...props} />
-      <g transform={upright ? 'translate(12 346) scale(0.9)' : 'translate(400 130)'}>
-        <ProbedNode {...props} width={upright || isServed ? 640 : 832} />
+      <g transform={upright ? `translate(12 346) scale(${scale})` : 'translate(400 130)'}>
+        <LeastType value={use(LeastType) / scale}>
+          <ProbedNode {...props} width={upright || isServed ? 640 : 832} />
+        </LeastType>
       </g>
       <Report {...props} />
       {isServed && beat.membership && (

@@ -1,6 +1,9 @@
 import type { TFunction } from 'i18next';
 import type { ComponentType } from 'react';
 import { useTranslation } from 'react-i18next';
+import { LEGIBLE_PX } from '../../../base/draw/fitText.ts';
+import { LeastType } from '../../../base/draw/shapes.tsx';
+import { rectAt } from '../../../base/kit/geometry.ts';
 import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
 import type { SketchBeat } from './SketchBeat.ts';
 import { Stage } from './Stage.tsx';
@@ -28,7 +31,9 @@ interface Sketch<Facts, B> {
 const BEAT_MS = 5000;
 /** The upper edge of both arrangements, and the box of the wide one. */
 const TOP = 110;
-const WIDE = `40 ${TOP} 1200 526`;
+const WIDE = rectAt(40, TOP, 1200, 526);
+/** The pictures have room for their small labels up to this size. */
+const LEAST_TYPE_MAX = 21;
 
 /** Returns a scene whose beats are SVG pictures of a fixed size, scaled to their box. */
 export function sketchScene<Facts, B extends SketchBeat>(sketch: Sketch<Facts, B>): Scene {
@@ -37,16 +42,22 @@ export function sketchScene<Facts, B extends SketchBeat>(sketch: Sketch<Facts, B
     const { t } = useTranslation([kind, 'sketch']);
     return (
       <Stage label={t('label')} facts={table(beats[beat]!, t)}>
-        {({ width, height, upright }) => (
-          <svg
-            key={beat}
-            className="sketch"
-            {...{ width, height }}
-            viewBox={upright ? `0 ${TOP} 600 ${bottom - TOP}` : WIDE}
-          >
-            <Picture facts={facts} beat={beats[beat]!} upright={upright} />
-          </svg>
-        )}
+        {({ width, height, upright, scale }) => {
+          const { x, y, w, h } = upright ? rectAt(0, TOP, 600, bottom - TOP) : WIDE;
+          const least = LEGIBLE_PX / scale / Math.min(width / w, height / h);
+          return (
+            <svg
+              key={beat}
+              className="sketch"
+              {...{ width, height }}
+              viewBox={`${x} ${y} ${w} ${h}`}
+            >
+              <LeastType value={Math.min(least, LEAST_TYPE_MAX)}>
+                <Picture facts={facts} beat={beats[beat]!} upright={upright} />
+              </LeastType>
+            </svg>
+          );
+        }}
       </Stage>
     );
   }

@@ -1,8 +1,11 @@
 import type { ComponentType, CSSProperties, ReactNode } from 'react';
-import { Fragment } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { plainText } from '../../../../protocol/markup.ts';
+import { LEGIBLE_PX } from '../../../base/draw/fitText.ts';
+import { LeastType } from '../../../base/draw/shapes.tsx';
+import { useSize } from '../../../base/kit/useSize.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { Controls } from './Controls.tsx';
 import { Arch, Redirects } from './draw/Arch.tsx';
@@ -23,7 +26,7 @@ import { Drawing } from './drawing.ts';
 import { Facts } from './Facts.tsx';
 import { memoByValue } from './memoByValue.ts';
 import type { PathProps } from './PathProps.ts';
-import { PLANS } from './plans.ts';
+import { LEAST_TYPE_MAX, PLANS, slideIn } from './plans.ts';
 import { beatsOf } from './steps.ts';
 import './path.css';
 import './pathMotion.css';
@@ -72,9 +75,14 @@ const Ground = memoByValue(
 export function PathPicture(props: PathProps) {
   const { t } = useTranslation('path');
   const { setting, request, later, dimmed, menus, onBackend, onRule, openRule } = props;
-  const d = new Drawing(props);
+  const [figure, setFigure] = useState<HTMLElement | null>(null);
+  const box = useSize(figure);
+  const d = new Drawing(props.size === 'slide' ? { ...props, size: slideIn(box) } : props);
   const { mode, node, service } = d.setting;
   const { width, height, large } = d.plan;
+  const scale = Math.min(box.width / width, box.height / height) || 1;
+  // The box is measured in whole pixels, so the size is rounded up.
+  const least = Math.min(LEGIBLE_PX / scale + 0.02, LEAST_TYPE_MAX);
   const beats = request && !d.quick ? beatsOf({ ...request, setting: d.setting }, later) : [];
   const captions = beats.map((b) => plainText(t(b.caption, b.params)));
   const resting = t('resting', { node: node.name, mode, service: service.name });
@@ -82,6 +90,7 @@ export function PathPicture(props: PathProps) {
   const { colour, fill } = MODE_LOOKS[mode];
   return (
     <figure
+      ref={setFigure}
       className={`path-picture ${dimmed ? 'dimmed' : ''} ${large ? '' : 'compact'}`}
       aria-label={t('label')}
       data-id="path"
@@ -90,9 +99,11 @@ export function PathPicture(props: PathProps) {
       <div className="path-stage" style={{ '--ratio': width / height } as CSSProperties}>
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
         <div role="img" aria-label={captions[d.beat] ?? captions.at(-1) ?? resting}>
-          <Ground d={d} hasMenu={large && menus !== undefined} syncedAt={setting.syncedAt} />
+          <LeastType value={least}>
+            <Ground d={d} hasMenu={large && menus !== undefined} syncedAt={setting.syncedAt} />
+          </LeastType>
           {/* New elements start their animations anew. */}
-          <Fragment key={d.quick ? '' : `${request?.id} ${later}`}>
+          <LeastType value={least} key={d.quick ? '' : `${request?.id} ${later}`}>
             <Layer d={d}>
               <Trail d={d} />
             </Layer>
@@ -112,7 +123,7 @@ export function PathPicture(props: PathProps) {
               {d.quick ? <QuickPacket key={request?.id} d={d} /> : <Packet d={d} />}
               {Picker && d.isAt('pick') && <Picker d={d} />}
             </Layer>
-          </Fragment>
+          </LeastType>
         </div>
         {d.plan === PLANS.large && !dimmed && (
           <Controls {...{ d, menus, onBackend, onRule, openRule }} />

@@ -1,4 +1,5 @@
-import type { Point } from '../../../base/kit/geometry.ts';
+import { LEGIBLE_PX } from '../../../base/draw/fitText.ts';
+import type { Point, Size } from '../../../base/kit/geometry.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
 import type { Plan } from './Plan.ts';
 
@@ -207,3 +208,12 @@ const UPRIGHT: Plan = {
 export const PLANS = { large: LARGE, slide: SLIDE, wide: WIDE, upright: UPRIGHT } as const;
 
 export type PathSize = keyof typeof PLANS;
+
+/** Labels have room to grow to this size when the picture is scaled down. */
+export const LEAST_TYPE_MAX = 15.5;
+
+/** Returns the picture that takes the place of a slide in a box that is too narrow for its type. */
+export function slideIn({ width, height }: Size): PathSize {
+  if (width === 0 || width / SLIDE.width >= LEGIBLE_PX / LEAST_TYPE_MAX) return 'slide';
+  return width < Math.min(height, WIDE.width) ? 'upright' : 'wide';
+}

@@ -1,7 +1,7 @@
 import type { AppNamespace } from '../../../../../protocol/application.ts';
 import type { Form, GatewayPart, Setting } from './Drawing.ts';
 import { drawFull, type FullPlan, GUTTER } from './fullFrame.ts';
-import { type Cell, fill, inOneColumn, rank, type Ranking } from './grid.ts';
+import { bent, type Cell, fill, inOneColumn, rank, type Ranking } from './grid.ts';
 import { drawName } from './heads.ts';
 import { nameInKey, namespaceInKey } from './keys.ts';
 import { drawLinks } from './links.ts';
@@ -26,7 +26,7 @@ import {
 } from './units.ts';
 
 /** Above these numbers the cards are small. */
-const COLUMNS_MAX = 3;
+export const COLUMNS_MAX = 3;
 export const WORKLOADS_MAX = 6;
 /** Widths of a column without its gutter: the least, the usual and the most. */
 const FULL = { least: 190, usual: 250, most: 370, gutter: GUTTER };
@@ -248,7 +248,7 @@ function small(frame: Frame): Sheet {
   );
   const loose = looseCalls(setting, ns.name).map((call) => standIns([call.service]));
   const units = [...doors, ...frame.units, ...loose];
-  const ranking = rank(
+  const straight = rank(
     units,
     [...routed, ...setting.settled, ...asMeant(setting.settled.filter((c) => c.missing?.meant))],
     new Set([...doors, ...entered]),
@@ -257,6 +257,8 @@ function small(frame: Frame): Sheet {
   const names = [...ns.entrances, ...ns.workloads].map((o) => widthOf(span(o.name, 'label')));
   const wanted = clamp(SMALL.usual, Math.max(...names) + BESIDE_NAME + 2, SMALL.most);
   const room = frame.room - 6;
+  const fitting = room / (Math.max(SMALL.least, longestWord(straight.cells)) + SMALL.gutter);
+  const ranking = setting.stacked ? straight : bent(straight, Math.max(2, Math.floor(fitting)));
   const isCut = setting.stacked && ranking.columns * (SMALL.least + SMALL.gutter) > room;
   const isSingle = (isCut || setting.width < SINGLE_BELOW) && ranking.columns > 2;
   const count = isSingle
@@ -316,6 +318,8 @@ function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
     if (setting.width < SINGLE_BELOW) return whole(single(frame, ranking, true));
     const grid = largestGrid(frame, ranking);
     if (grid) return whole(fitted(frame, grid, true));
+    const narrow = units.length <= COLUMNS_MAX && largestGrid(frame, bent(ranking, 2));
+    if (narrow && isLowEnough(frame, narrow, 1)) return whole(fitted(frame, narrow, true));
   }
   const sheet = opened(frame);
   return sheet ? { sheet, isOpened: true } : whole(small(frame));

@@ -76,6 +76,15 @@ export function rank(
   return { cells, loose: sorted.filter((unit) => !isBound(unit)), columns: count };
 }
 
+/** Returns a chain of calls in at most so many columns: its end continues down the last one. */
+export function bent(ranking: Ranking, columns: number): Ranking {
+  if (ranking.columns <= columns || ranking.cells.some(({ row }) => row > 0)) return ranking;
+  const last = columns - 1;
+  const bend = (cell: Cell): Cell =>
+    cell.column > last ? { ...cell, column: last, row: cell.column - last } : cell;
+  return { ...ranking, columns, cells: ranking.cells.map(bend) };
+}
+
 /** Puts the loose units into the free cells from row `from` on. */
 export function fill({ cells, loose }: Ranking, columns: number, from: number): Cell[] {
   const taken = new Set(cells.map((cell) => cell.row * columns + cell.column));

@@ -339,6 +339,7 @@ describe('in its panel', () => {
   };
 
   it.each([
+    [487, 690, LEGIBLE],
     [656, 530, LEGIBLE],
     [742, 575, 1],
     [1280, 860, 1.3],

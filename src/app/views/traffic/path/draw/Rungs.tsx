@@ -24,7 +24,7 @@ const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, stat
   const { x, w: width } = box;
   const text = entry.address || 'NodePorts';
   const room = width - 40 - textWidth(text, size, 'mono');
-  const lines = entry.name === '' ? [] : nameLines(entry.name, 11, room);
+  const lines = entry.name === '' ? [] : nameLines(entry.name, 12, room);
   return (
     <g className={`path-rung ${state}`} data-part="rung">
       <path className="tie" d={`M${spine},${y}H${x}`} />
@@ -39,7 +39,7 @@ const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, stat
       {[...lines.entries()].map(([i, line]) => (
         <Text
           key={i}
-          at={[x + width - 7, y + 12 * i - 6 * (lines.length - 1)]}
+          at={[x + width - 7, y + 13 * i - 6.5 * (lines.length - 1)]}
           align="end"
           font="sans"
           size={lines.length > 1 ? 12 : Math.max(13, size - 3)}
