@@ -6,9 +6,10 @@ import { readCluster } from '../../../src/app/base/stores/clusterStore.ts';
 import { director } from '../../../src/app/base/stores/Director.ts';
 import { proxyModeOrder } from '../../../src/app/base/stores/proxyModes.ts';
 import { useScene } from '../../../src/app/base/stores/sceneStore.ts';
+import { selectWhenThere } from '../../../src/app/base/stores/selectWhenThere.ts';
 import { showTraffic } from '../../../src/app/base/stores/trafficTab.ts';
 import type { ViewId } from '../../../src/app/base/stores/views.ts';
-import { openTab, select, showView } from '../../../src/app/base/stores/viewStore.ts';
+import { openTab, showView } from '../../../src/app/base/stores/viewStore.ts';
 import { applyActive } from '../../../src/app/panels/editor/applying.ts';
 import {
   setOpenedPod,
@@ -92,7 +93,7 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
     diagram: () => start(SHOP, named, 'application').then(() => STILL),
     async inspector() {
       await start(SHOP, named, 'application');
-      select(`Service/${named('bookshop')}/${named('web')}`);
+      selectWhenThere(`Service/${named('bookshop')}/${named('web')}`);
       return STILL;
     },
     async pod() {

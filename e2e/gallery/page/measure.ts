@@ -1,6 +1,6 @@
 import type { PictureFault } from '../Gallery.ts';
 import type { Edges } from './sight.ts';
-import { hasArea, shared, Sight, SLACK } from './sight.ts';
+import { hasArea, shared, Sight, SLACK, touches } from './sight.ts';
 
 const TEXT_MIN_PX = 11;
 const SPAN_MIN = 0.7;
@@ -98,6 +98,35 @@ function clipping(label: Label, sight: Sight): { readonly how?: string; readonly
   return sticksOut ? { seen, how: `sticks out of ${nameOf(card)}` } : { seen };
 }
 
+/** Returns the labels that can have a fault. Only these get hit tests, which take most of a measurement's time. */
+function suspects(labels: readonly Label[], cover: Element | null, sight: Sight): Label[] {
+  const shapes = [...document.body.querySelectorAll(':not(g, text, tspan, use, .lucide *)')]
+    .filter((shape) => !isCovered(shape, cover) && shape.checkVisibility())
+    .map((shape) => ({ shape, box: sight.edgesOf(shape) }));
+  const mayEndIn = ({ element, ink }: Label, shape: Element, box: Edges): boolean => {
+    if (!touches(box, ink) || !sight.isOpaque(shape)) return false;
+    // A round shape can end within its box. In SVG, later elements lie on top.
+    const isLater = element.compareDocumentPosition(shape) & Node.DOCUMENT_POSITION_FOLLOWING;
+    if (isLater && shape instanceof SVGElement) return true;
+    const { left, top, right, bottom } = sight.clip(box, shape.parentElement).seen;
+    return left > ink.left || top > ink.top || right < ink.right || bottom < ink.bottom;
+  };
+  return labels.filter(
+    (label) =>
+      label.px < TEXT_MIN_PX ||
+      sight.clip(label.ink, label.element).cutBy ||
+      labels.some(
+        (other) =>
+          other !== label && touches(other.ink, label.ink) && hasArea(shared(other.ink, label.ink)),
+      ) ||
+      shapes.some(({ shape, box }) => mayEndIn(label, shape, box)),
+  );
+}
+
+function isCovered(element: Element, cover: Element | null): boolean {
+  return cover !== null && cover.parentElement!.contains(element) && !cover.contains(element);
+}
+
 function textFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
   const faults: PictureFault[] = [];
   const before: Label[] = [];
@@ -126,8 +155,8 @@ function controlFaults(cover: Element | null, sight: Sight): PictureFault[] {
     'button, a[href], input, select, summary, [role=button]',
   );
   return [...controls].flatMap((control) => {
-    const isCovered = cover?.parentElement!.contains(control) && !cover.contains(control);
-    if (isCovered || !sight.isVisible(control) || control.closest('[inert]')) return [];
+    if (isCovered(control, cover) || !sight.isVisible(control) || control.closest('[inert]'))
+      return [];
     const from =
       sight.look(control).style.position === 'fixed' ? document.body : control.parentElement;
     const { cutBy } = sight.clip(control.getBoundingClientRect(), from);
@@ -178,7 +207,7 @@ export function measure(): readonly PictureFault[] {
   const roots = document.querySelectorAll(cover ? '.scene-cover, [data-id=caption]' : '#root');
   const labels = [...roots].flatMap((root) => labelsIn(root, sight));
   return [
-    ...textFaults(labels, sight),
+    ...textFaults(suspects(labels, cover, sight), sight),
     ...controlFaults(cover, sight),
     ...spanFaults(labels, sight),
   ];

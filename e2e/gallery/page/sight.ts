@@ -23,6 +23,10 @@ export function shared(a: Edges, b: Edges): Edges {
   };
 }
 
+export function touches(a: Edges, b: Edges): boolean {
+  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+}
+
 export function hasArea({ left, top, right, bottom }: Edges): boolean {
   return right - left > SLACK && bottom - top > SLACK;
 }
@@ -31,6 +35,15 @@ export function hasArea({ left, top, right, bottom }: Edges): boolean {
 function alphaOf(color: string): number {
   if (color === 'none') return 0;
   return Number(/(?:^rgba\(.*,|\/)\s*([\d.]+)\)$/.exec(color)?.[1] ?? 1);
+}
+
+/** Returns a function that reads a fact of each element only once. */
+function remembered<Fact>(read: (element: Element) => Fact): (element: Element) => Fact {
+  const facts = new Map<Element, Fact>();
+  return (element) => {
+    if (!facts.has(element)) facts.set(element, read(element));
+    return facts.get(element)!;
+  };
 }
 
 /** How an element appears, with what it inherits from its ancestors. */
@@ -45,6 +58,22 @@ interface Look {
 export class Sight {
   readonly #looks = new Map<Element, Look>();
 
+  readonly edgesOf = remembered((element): Edges => {
+    const { left, top, right, bottom } = element.getBoundingClientRect();
+    return { left, top, right, bottom };
+  });
+
+  readonly isOpaque = remembered((element) => this.#fillOf(element) >= OPAQUE);
+
+  readonly #layoutOf = remembered((element) => {
+    const { overflowX, overflowY, position, display, flexWrap } = getComputedStyle(element);
+    // A high diagram is dragged, as a page is scrolled.
+    const isDragged = element.matches('.app .dg .react-flow');
+    return { overflowX, overflowY: isDragged ? 'auto' : overflowY, position, display, flexWrap };
+  });
+
+  readonly #screen: Edges = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
+
   look(element: Element): Look {
     let look = this.#looks.get(element);
     if (look) return look;
@@ -55,7 +84,8 @@ export class Sight {
     // Such a path leaves a text to screen readers.
     const opacity = style.clipPath === 'inset(50%)' ? 0 : parent.opacity * Number(style.opacity);
     const toScreen = element instanceof SVGGraphicsElement && element.getScreenCTM();
-    const { c, d } = toScreen || new DOMMatrix(style.transform);
+    const { c, d } =
+      toScreen || (style.transform === 'none' ? { c: 0, d: 1 } : new DOMMatrix(style.transform));
     const own = Number(style.scale.split(' ').at(-1)?.replace('none', '1')) * Number(style.zoom);
     look = { style, opacity, scale: Math.hypot(c, d) * (toScreen ? 1 : parent.scale * own) };
     this.#looks.set(element, look);
@@ -75,10 +105,6 @@ export class Sight {
     if (element instanceof HTMLElement) return opacity * alphaOf(style.backgroundColor);
     const isShape = element instanceof SVGGeometryElement;
     return isShape ? opacity * alphaOf(style.fill) * Number(style.fillOpacity) : 0;
-  }
-
-  isOpaque(element: Element): boolean {
-    return this.#fillOf(element) >= OPAQUE;
   }
 
   /** Returns whether an element shows as a box of its own on the one behind it. A mere mask for a line does not. */
@@ -109,19 +135,16 @@ export class Sight {
     let cutBy: Element | undefined;
     let [scrollsX, scrollsY] = [false, false];
     for (let element = from; element; element = element.parentElement) {
-      const { overflowX, overflowY, position, display, flexWrap } = this.look(element).style;
+      const { overflowX, overflowY, position, display, flexWrap } = this.#layoutOf(element);
       const isRoot = element === document.documentElement;
       const hasBox =
         element instanceof SVGSVGElement
           ? !element.ownerSVGElement
           : !/^(contents|inline)$/.test(display);
       if (isRoot || (overflowX !== 'visible' && hasBox)) {
-        const limit = isRoot
-          ? new DOMRect(0, 0, innerWidth, innerHeight)
-          : element.getBoundingClientRect();
+        const limit = isRoot ? this.#screen : this.edgesOf(element);
         scrollsX ||= /auto|scroll/.test(overflowX);
-        // A high diagram is dragged like a page is scrolled.
-        scrollsY ||= /auto|scroll/.test(overflowY) || element.matches('.app .dg .react-flow');
+        scrollsY ||= /auto|scroll/.test(overflowY);
         const cutsX = seen.left < limit.left - SLACK || seen.right > limit.right + SLACK;
         const cutsY = seen.top < limit.top - SLACK || seen.bottom > limit.bottom + SLACK;
         // A row of fixed height drops the items that wrap, such as the tabs that a menu lists.

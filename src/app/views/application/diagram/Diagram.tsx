@@ -2,6 +2,7 @@ import { memo, type MouseEvent, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
+import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { can } from '../../../base/stores/realStore.ts';
@@ -24,7 +25,7 @@ import { ROOMS } from './layout/text.ts';
 import { matchesOf } from './matches.ts';
 import { type Spot, thingAt } from './moves.ts';
 import { elementAt, goBack, press, pressKey, spotOf } from './presses.ts';
-import { type Panel, useFrames, useHeld } from './useFrames.ts';
+import { type Panel, useFrames } from './useFrames.ts';
 import './diagram.css';
 import './ink.css';
 

@@ -4,6 +4,7 @@ import type { Application } from '../../../../protocol/application.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
+import { useHeld } from '../../../base/kit/useHeld.ts';
 import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
@@ -26,13 +27,6 @@ export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & { readonly a
 const GROWTH = { page: 1.4, alone: 2 };
 
 const WITH_GATEWAYS = ['diagram', 'gateway'];
-
-/** Returns `value`, but while `held` the value from before. */
-export function useHeld<T>(value: T, held: boolean): T {
-  const [kept, keep] = useState(value);
-  if (!held && kept !== value) keep(value);
-  return held ? kept : value;
-}
 
 /** Returns the slots of all Pods. Gaps stay open while `held`. */
 function useSlots(facts: Application, held: boolean): Setting['slots'] {

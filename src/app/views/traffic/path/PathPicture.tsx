@@ -1,10 +1,12 @@
 import type { ComponentType, CSSProperties, ReactNode } from 'react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import { LEGIBLE_PX } from '../../../base/draw/fitText.ts';
 import { LeastType } from '../../../base/draw/shapes.tsx';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { Controls } from './Controls.tsx';
@@ -24,10 +26,11 @@ import { Trail } from './draw/Trail.tsx';
 import { Wires } from './draw/Wires.tsx';
 import { Drawing } from './drawing.ts';
 import { Facts } from './Facts.tsx';
+import { isStack } from './layout.ts';
 import { memoByValue } from './memoByValue.ts';
 import type { PathProps } from './PathProps.ts';
 import { LEAST_TYPE_MAX, PLANS, slideIn } from './plans.ts';
-import { beatsOf } from './steps.ts';
+import { beatsOf, QUICK_TRAVEL_MS } from './steps.ts';
 import './path.css';
 import './pathMotion.css';
 
@@ -52,6 +55,17 @@ function Layer({ d: { plan }, children }: Drawn & { children: ReactNode }) {
       {children}
     </svg>
   );
+}
+
+const SHARES = { pick: 0.4, arrival: 1, response: 1.2 };
+
+/** In a run of requests, its content changes only after a share of the packet's way. So no frame has all the work. */
+function After({ d, share, children }: Drawn & { share: number; children: ReactNode }) {
+  const id = d.quick ? d.request?.id : undefined;
+  const [shown, setShown] = useState(id);
+  useEffect(() => pageClock.after(share * QUICK_TRAVEL_MS, () => setShown(id)), [id, share]);
+  // Beside a stack, the cards themselves change with each request.
+  return useHeld(children, d.quick && shown !== id && !d.cards.some(isStack));
 }
 
 /** What lies below the trail. It does not change from one request to the next. */
@@ -108,16 +122,22 @@ export function PathPicture(props: PathProps) {
               <Trail d={d} />
             </Layer>
             <Layer d={d}>
-              <g className={d.bypasses ? 'unused' : undefined}>
-                <Mechanism d={d} />
-                {!d.traits.relays && <Gates d={d} />}
-              </g>
-              {d.traits.relays && <Arch d={d} />}
-              {large && <Conntrack d={d} />}
+              <After d={d} share={SHARES.pick}>
+                <g className={d.bypasses ? 'unused' : undefined}>
+                  <Mechanism d={d} />
+                  {!d.traits.relays && <Gates d={d} />}
+                </g>
+                {d.traits.relays && <Arch d={d} />}
+                {large && <Conntrack d={d} />}
+              </After>
             </Layer>
             <Layer d={d}>
-              <Client d={d} menus={large ? menus : undefined} />
-              <Backends d={d} />
+              <After d={d} share={SHARES.response}>
+                <Client d={d} menus={large ? menus : undefined} />
+              </After>
+              <After d={d} share={SHARES.arrival}>
+                <Backends d={d} />
+              </After>
             </Layer>
             <Layer d={d}>
               {d.quick ? <QuickPacket key={request?.id} d={d} /> : <Packet d={d} />}
@@ -129,7 +149,11 @@ export function PathPicture(props: PathProps) {
           <Controls {...{ d, menus, onBackend, onRule, openRule }} />
         )}
       </div>
-      {!dimmed && <Facts d={d} captions={captions} />}
+      {!dimmed && (
+        <After d={d} share={SHARES.response}>
+          <Facts d={d} captions={captions} />
+        </After>
+      )}
     </figure>
   );
 }

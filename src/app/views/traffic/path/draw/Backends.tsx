@@ -14,7 +14,7 @@ import type { Card } from '../layout.ts';
 import { isStack } from '../layout.ts';
 import { memoByValue } from '../memoByValue.ts';
 import { cardBox } from '../places.ts';
-import { ipOf, QUICK_TRAVEL_MS } from '../steps.ts';
+import { ipOf } from '../steps.ts';
 import { Counter } from './Counter.tsx';
 import type { Drawn } from './marks.tsx';
 import { Wall } from './marks.tsx';
@@ -85,7 +85,7 @@ function BackendCard({ d, card }: CardProps) {
     (s, i) => i <= d.beat && /arrive|miss/.test(s.kind) && d.cardOf(s.attempt) === card,
   );
   const reached = d.steps[step]?.attempt;
-  const when = d.quick && reached ? QUICK_TRAVEL_MS : d.moment(step);
+  const when = d.moment(step);
   const state = reached?.end === 'accepted' ? 'lit' : reached?.end === 'refused' ? 'failed' : '';
   const changesNote = state !== 'lit' || d.setting.client.at === 'outside';
   const walled = d.steps

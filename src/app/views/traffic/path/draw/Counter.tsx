@@ -3,7 +3,6 @@ import { When } from './marks.tsx';
 import type { Drawing, Moment } from '../drawing.ts';
 import type { Card } from '../layout.ts';
 import { cardBox } from '../places.ts';
-import { QUICK_TRAVEL_MS } from '../steps.ts';
 import type { Slot, Tally } from '../tally.ts';
 import { SLOTS } from '../tally.ts';
 import type { Drawn } from './marks.tsx';
@@ -12,7 +11,7 @@ const SLOT_STEP = 9;
 
 /** Returns the moment at which the request is counted. */
 function countedAt(d: Drawing): Moment {
-  if (d.quick) return QUICK_TRAVEL_MS;
+  if (d.quick) return true;
   if (d.indexOf('track') >= 0 && d.setting.service.by !== 'Headless') return true;
   const last = d.steps.findLastIndex((s) => s.kind === 'arrive' || s.kind === 'miss');
   const failsLater = d.steps[last]?.kind === 'arrive' && !d.request?.ok;
