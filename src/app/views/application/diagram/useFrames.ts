@@ -26,7 +26,7 @@ export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & { readonly a
 /** How much larger than the type around it a small application is drawn. */
 const GROWTH = { page: 1.4, alone: 2 };
 
-const WITH_GATEWAYS = ['diagram', 'gateway'];
+const WITH_GATEWAYS = ['diagram', 'gateway'] as const;
 
 /** Returns the slots of all Pods. Gaps stay open while `held`. */
 function useSlots(facts: Application, held: boolean): Setting['slots'] {
