@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from './Button.tsx';
 import './storageNotice.css';
 import { dismissStorageProblems, useStorageProblems } from './storage.ts';
 
@@ -8,20 +9,18 @@ export function StorageNotice({ onMakeRoom }: { onMakeRoom: () => void }) {
   const problems = useStorageProblems();
   if (problems.length === 0) return null;
   return (
-    <output className="storage-notice" data-id="notice/storage">
+    <output className="storage-notice toast flex-row" data-id="notice/storage">
       <div>
         {problems.map((p) => (
           <p key={p}>{t(`storage.${p}`)}</p>
         ))}
         {problems.includes('full') && (
-          <button type="button" className="primary" onClick={onMakeRoom}>
+          <Button look="primary" onClick={onMakeRoom}>
             {t('storage.makeRoom')}
-          </button>
+          </Button>
         )}
       </div>
-      <button type="button" onClick={dismissStorageProblems}>
-        {t('close')}
-      </button>
+      <Button onClick={dismissStorageProblems}>{t('close')}</Button>
     </output>
   );
 }

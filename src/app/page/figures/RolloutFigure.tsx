@@ -56,7 +56,7 @@ interface PadProps {
 function Pad({ chosen, choose, seconds }: PadProps) {
   const { t } = useTranslation('figures');
   return (
-    <div className="rollout-pad" role="radiogroup" aria-label={t('rollout.limits')}>
+    <div className="rollout-pad centring" role="radiogroup" aria-label={t('rollout.limits')}>
       <code className="across">maxSurge</code>
       <code className="down">maxUnavailable</code>
       <span />
@@ -69,9 +69,10 @@ function Pad({ chosen, choose, seconds }: PadProps) {
           const limits = { maxSurge, maxUnavailable };
           const [id, isChosen] = [idOf(limits), idOf(limits) === idOf(chosen)];
           return (
-            <label key={id} className={isChosen ? 'on' : ''}>
+            <label key={id} className={isChosen ? 'holds-input on' : 'holds-input'}>
               <input
                 type="radio"
+                className="covering-input"
                 name="limits"
                 aria-label={`maxSurge ${maxSurge}, maxUnavailable ${maxUnavailable}`}
                 checked={isChosen}
@@ -90,7 +91,7 @@ function Pad({ chosen, choose, seconds }: PadProps) {
 function Legend() {
   const { t } = useTranslation('figures');
   return (
-    <p className="rollout-legend">
+    <p className="rollout-legend side-text">
       {(['old', 'starting', 'updated'] as const).map((count) => (
         <span key={count}>
           <i className={`rollout-${count}`} /> {t(`rollout.${count}`)}
@@ -129,7 +130,7 @@ export function RolloutFigure() {
       <div className="rollout" ref={setBox}>
         {r && <RolloutChart rollout={r} stuck={false} width={width} />}
         {r && <Legend />}
-        {trial?.refusal && <samp>{trial.refusal}</samp>}
+        {trial?.refusal && <samp className="error-note spaced">{trial.refusal}</samp>}
       </div>
     </Figure>
   );

@@ -8,8 +8,11 @@ import { useAsked } from '../../base/session/useAsked.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { useRowsOf } from '../../base/stores/wanted.ts';
+import { Table } from '../../base/kit/Table.tsx';
 import '../../base/kit/fields.css';
 import './access.css';
+
+const COLUMNS = ['subject', 'binding', 'role', 'rule'] as const;
 
 type Grant = Answers['whoCan'][number];
 
@@ -147,9 +150,9 @@ export function Access() {
   });
   return (
     <div className="access">
-      <header className="fields">
+      <header className="fields flex-wrap">
         <h3>{t('title')}</h3>
-        <label>
+        <label className="flex-wrap">
           {t('verb')}{' '}
           <select {...bind('verb')}>
             {VERBS.map((verb) => (
@@ -157,7 +160,7 @@ export function Access() {
             ))}
           </select>
         </label>
-        <label>
+        <label className="flex-wrap">
           {t('resource')} <input list="access-resources" spellCheck={false} {...bind('resource')} />
         </label>
         <datalist id="access-resources">
@@ -165,11 +168,11 @@ export function Access() {
             <option key={r}>{r}</option>
           ))}
         </datalist>
-        <label>
+        <label className="flex-wrap">
           {t('name')}{' '}
           <input size={10} placeholder={t('any')} spellCheck={false} {...bind('name')} />
         </label>
-        <label>
+        <label className="flex-wrap">
           {t('namespace')}{' '}
           <select
             {...bind('namespace')}
@@ -182,7 +185,7 @@ export function Access() {
             ))}
           </select>
         </label>
-        <label>
+        <label className="flex-wrap">
           <input
             type="checkbox"
             checked={withComponents}
@@ -192,22 +195,11 @@ export function Access() {
         </label>
       </header>
       {!kind && target.group === '' && <p className="unknown">{t('unknown')}</p>}
-      <table className="ruled">
-        <thead>
-          <tr>
-            {(['subject', 'binding', 'role', 'rule'] as const).map((id) => (
-              <th key={id} scope="col">
-                {t(id)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {shown.map((grant, i) => (
-            <GrantRow key={i} grant={grant} asked={asked} />
-          ))}
-        </tbody>
-      </table>
+      <Table columns={COLUMNS.map((id) => t(id))}>
+        {shown.map((grant, i) => (
+          <GrantRow key={i} grant={grant} asked={asked} />
+        ))}
+      </Table>
       {!asking && shown.length === 0 && <p>{error || t('none')}</p>}
       <p className="dim">{t('note')}</p>
     </div>

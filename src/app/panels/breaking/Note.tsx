@@ -1,7 +1,6 @@
-import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../base/kit/Button.tsx';
+import { CloseButton } from '../../base/kit/Button.tsx';
 import './note.css';
 
 interface Props {
@@ -16,15 +15,17 @@ interface Props {
 export function Note({ id, icon, buttons, onClose, children }: Props) {
   const { t } = useTranslation('breaking');
   return (
-    <aside className="cluster-note" data-id={`cluster-note/${id}`} aria-label={t('note')}>
+    <aside
+      className="cluster-note prose flex-row surface"
+      data-id={`cluster-note/${id}`}
+      aria-label={t('note')}
+    >
       {icon}
-      <div aria-live="polite">{children}</div>
+      <div className="grow" aria-live="polite">
+        {children}
+      </div>
       <span className="cluster-note-buttons">{buttons}</span>
-      {onClose && (
-        <Button look="bare" aria-label={t('close')} onClick={onClose}>
-          <X size={16} aria-hidden />
-        </Button>
-      )}
+      {onClose && <CloseButton onClick={onClose} />}
     </aside>
   );
 }

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../base/kit/translate.ts';
 import type { ProfileRow } from '../../../protocol/profiles.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { clockParts } from '../../base/kit/clock.ts';
 import { chooseNamespace, namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 
@@ -15,7 +16,7 @@ function Namespaces({ profile }: { profile: ProfileRow }) {
     <ul aria-label={t('namespaces', { name: profile.name })}>
       {profile.namespaces.map(({ name, pods }) => (
         <li key={name}>
-          <label>
+          <label className="flex-row">
             {profile.open && (
               <input
                 type="radio"
@@ -27,8 +28,10 @@ function Namespaces({ profile }: { profile: ProfileRow }) {
             )}
             <b>{name}</b>
           </label>
-          <small>{INITIAL.has(name) && t(computedKey(`profiles:note.${name}`))}</small>
-          <small className="count">{t('pods', { count: pods })}</small>
+          <small className="fine-print">
+            {INITIAL.has(name) && t(computedKey(`profiles:note.${name}`))}
+          </small>
+          <small className="count fine-print">{t('pods', { count: pods })}</small>
         </li>
       ))}
     </ul>
@@ -48,7 +51,7 @@ export function ProfileItem({ profile, onOpen, onDelete }: Props) {
   const { name, open, controlPlanes, workers, now } = profile;
   return (
     <li data-id={`profile/${name}`} className={open ? 'open' : ''}>
-      <header>
+      <header className="flex-row">
         <h3>{name}</h3>
         <span>{t('nodes', { controlPlanes, workers })}</span>
         <code>{clockParts(now)[0]}</code>
@@ -56,16 +59,12 @@ export function ProfileItem({ profile, onOpen, onDelete }: Props) {
         <span className="grow" />
         {!open && (
           <>
-            <button
-              type="button"
-              className="danger"
-              onClick={sure ? onDelete : () => setSure(true)}
-            >
+            <Button className="danger" onClick={sure ? onDelete : () => setSure(true)}>
               {t(sure ? 'deleteSure' : 'delete')}
-            </button>
-            <button type="button" className="primary" onClick={onOpen}>
+            </Button>
+            <Button look="primary" onClick={onOpen}>
               {t('open')}
-            </button>
+            </Button>
           </>
         )}
       </header>

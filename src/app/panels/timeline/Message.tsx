@@ -1,8 +1,7 @@
-import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { CloseButton } from '../../base/kit/Button.tsx';
 import { computedKey } from '../../base/kit/translate.ts';
-import { Button } from '../../base/kit/Button.tsx';
 import { objectYaml } from '../../../kubectl/print/objectYaml.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
@@ -43,7 +42,9 @@ function Body({ row, background }: { row: number; background: boolean }) {
   return (
     <>
       {version !== undefined && <p className="mono">resourceVersion {version}</p>}
-      <Verbatim>{body === undefined ? t('noBody') : objectYaml(body)}</Verbatim>
+      <Verbatim className="code-block pre-wrap">
+        {body === undefined ? t('noBody') : objectYaml(body)}
+      </Verbatim>
     </>
   );
 }
@@ -64,14 +65,12 @@ export function Message({ message: m, row, sign, times = 1, kin, onClose }: Prop
   const hidden = useCausesHidden() && m.kind === 'lost';
   return (
     <section className="message" aria-label={t('message')}>
-      <div className="head">
+      <div className="head flex-row">
         {sign}
         <b className="cut">
           {m.verb} {m.object}
         </b>
-        <Button look="bare" aria-label={t('close')} onClick={onClose}>
-          <X size={14} aria-hidden="true" />
-        </Button>
+        <CloseButton size="small" onClick={onClose} />
       </div>
       <p>
         {m.from} → {m.to}

@@ -1,7 +1,6 @@
-import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { hasText } from '../../base/kit/translate.ts';
-import { Button } from '../../base/kit/Button.tsx';
 import { isAside } from '../../base/graph/joining.ts';
 import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -45,7 +44,7 @@ export function Heading({ selected }: { selected: Selected }) {
     <header className="subject-head">
       <KindIcon kind={kind} />
       <div>
-        <h2 className="cut" title={'name' in row ? row.name : row.id}>
+        <h2 className="cut heading" title={'name' in row ? row.name : row.id}>
           {'name' in row ? row.name : row.binary}
         </h2>
         <p className="dim">
@@ -61,16 +60,11 @@ export function Heading({ selected }: { selected: Selected }) {
           )}
         </p>
       </div>
-      <button
-        type="button"
-        className="btn bare subject-close"
+      <CloseButton
+        className="subject-close"
         data-id="button/close-inspector"
-        aria-label={t('close')}
-        title={t('close')}
         onClick={() => close(selected)}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      />
       <StateWord selected={selected} />
       <Purpose selected={selected} />
       <Actions>{selected.type === 'pod' && <PodButtons pod={selected.row} />}</Actions>
@@ -85,7 +79,7 @@ function StateWord({ selected }: { selected: Selected }) {
     case 'pod': {
       const { row } = selected;
       return (
-        <p className={`state ${row.class}`}>
+        <p className={`state flex-row prose ${row.class}`}>
           <Mark name={podMark(row)} /> <b>{row.status}</b>{' '}
           {t('podReady', { ready: row.ready, containers: row.containers })}
           {row.restarts > 0 && ` · ${t('restarts', { count: row.restarts })}`}
@@ -94,11 +88,13 @@ function StateWord({ selected }: { selected: Selected }) {
     }
     case 'node': {
       const { row } = selected;
-      if (row.isUnseen) return <p className="state">{t('unseenNode')}</p>;
-      if (row.powered && isAside(row)) return <p className="state">{t('aside')}</p>;
+      if (row.isUnseen) return <p className="state flex-row prose">{t('unseenNode')}</p>;
+      if (row.powered && isAside(row)) return <p className="state flex-row prose">{t('aside')}</p>;
       const word = row.powered ? row.status : t('off');
       return (
-        <p className={`state ${row.status === 'Ready' && row.powered ? 'good' : 'failed'}`}>
+        <p
+          className={`state flex-row prose ${row.status === 'Ready' && row.powered ? 'good' : 'failed'}`}
+        >
           <b>{word}</b>
           {!row.schedulable && ' · SchedulingDisabled'}
         </p>
@@ -107,20 +103,22 @@ function StateWord({ selected }: { selected: Selected }) {
     case 'component':
       if (selected.row.symptom) {
         return (
-          <p className="state failed">
+          <p className="state flex-row prose failed">
             <Mark name="error" />
             <b>{t(`canvas:symptom.${selected.row.symptom.kind}`)}</b>
           </p>
         );
       }
       return (
-        <p className="state">
+        <p className="state flex-row prose">
           <b>{t(`state.${selected.row.state}`)}</b>
           {selected.row.detail !== '' && ` · ${selected.row.detail}`}
           {selected.row.version && ` · ${selected.row.version}`}
         </p>
       );
     case 'object':
-      return selected.row.detail === '' ? null : <p className="state">{selected.row.detail}</p>;
+      return selected.row.detail === '' ? null : (
+        <p className="state flex-row prose">{selected.row.detail}</p>
+      );
   }
 }

@@ -36,7 +36,7 @@ function Empty() {
   const state = details ? 'empty' : 'gone';
   return (
     <div className="inspector-pad inspector-empty">
-      <h2>{t(`inspector.${state}.title`)}</h2>
+      <h2 className="heading">{t(`inspector.${state}.title`)}</h2>
       <p className="prose">{t(`inspector.${state}.text`)}</p>
       {details ? (
         <Button data-id="button/lessons" onClick={() => openTab('lessons')}>
@@ -67,7 +67,7 @@ export function Inspector() {
     if (hasStory) Subject.prefetch();
   }, [hasStory]);
   return (
-    <section className="inspector" aria-label={t('inspector')} inert={lags}>
+    <section className="inspector subheadings" aria-label={t('inspector')} inert={lags}>
       <Content />
     </section>
   );

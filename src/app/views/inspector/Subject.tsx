@@ -40,7 +40,7 @@ function OwnPod({ of: { binary, machine } }: { of: ComponentRow }) {
 export function Subject({ selected }: { selected: Selected }) {
   if (selected.type === 'component') {
     return (
-      <div className="subject">
+      <div>
         <Heading selected={selected} />
         <div className="inspector-pad">
           <ProblemsOf id={selected.row.id} />
@@ -53,13 +53,7 @@ export function Subject({ selected }: { selected: Selected }) {
       </div>
     );
   }
-  if (selected.type === 'node' && selected.row.isUnseen) {
-    return (
-      <div className="subject">
-        <Heading selected={selected} />
-      </div>
-    );
-  }
+  if (selected.type === 'node' && selected.row.isUnseen) return <Heading selected={selected} />;
   return <ObjectSubject key={selected.key} selected={selected} />;
 }
 
@@ -79,9 +73,9 @@ function ObjectSubject({ selected }: { selected: Exclude<Selected, { type: 'comp
     'history',
   ];
   return (
-    <Tabs.Root className="subject" defaultValue="summary">
+    <Tabs.Root defaultValue="summary">
       <Heading selected={selected} />
-      <Tabs.List className="subject-tabs" aria-label={t('views')}>
+      <Tabs.List className="tabs subject-tabs" aria-label={t('views')}>
         {tabs.map((tab) => (
           <Tabs.Trigger key={tab} value={tab}>
             {t(computedKey(`inspector:tab.${tab}`))}

@@ -7,6 +7,7 @@ import { findLesson, courseOutline, useCatalogue } from '../catalogue.ts';
 import { FileButton } from '../index/FileButton.tsx';
 import { LessonLink } from '../index/LessonLink.tsx';
 import { openChosen } from '../openFiles.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { ClassNotes } from './ClassNotes.tsx';
 import { setClass, useClass } from './classStore.ts';
 import { ClassTable, STATES } from './ClassTable.tsx';
@@ -21,7 +22,7 @@ function HardTask({ column }: { column: TaskColumn }) {
   const entry = findLesson(lesson.id, course.id);
   const title = `${plainTitle(lesson.title)} · ${t('task', { n })}`;
   return (
-    <li>
+    <li className="error-note">
       <b>{entry ? <LessonLink entry={entry}>{title}</LessonLink> : title}</b>
       <p>{taskName(column)}</p>
       <p>
@@ -60,8 +61,8 @@ export function ClassPage() {
   const hardest = hardestTasks(columns);
   const hasStudents = students.length > 0;
   return (
-    <div className="class-page">
-      <header>
+    <div className="class-page flex-column">
+      <header className="flex-wrap">
         <h3>{t('title')}</h3>
         <p className="dim">{t('about')}</p>
         <FileButton dataId="class/add" accept=".json" multiple onFiles={openChosen}>
@@ -69,18 +70,16 @@ export function ClassPage() {
         </FileButton>
         {hasStudents && (
           <>
-            <button
-              type="button"
-              className="btn"
+            <Button
+              icon={Download}
               data-id="class/csv"
               onClick={() => downloadClass(students, columns, t)}
             >
-              <Download size={14} aria-hidden />
               {t('csv')}
-            </button>
-            <button type="button" className="btn bare" onClick={() => setClass()}>
+            </Button>
+            <Button look="bare" onClick={() => setClass()}>
               {t('clear')}
-            </button>
+            </Button>
           </>
         )}
       </header>
@@ -89,7 +88,7 @@ export function ClassPage() {
       {hardest.length > 0 && (
         <section className="class-hardest" aria-label={t('hardest')}>
           <h4>{t('hardest')}</h4>
-          <ol>
+          <ol className="spaced">
             {hardest.map((column) => (
               <HardTask key={column.key} column={column} />
             ))}

@@ -8,7 +8,6 @@ import {
   KeyRound,
   Pencil,
   Split,
-  X,
 } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -20,6 +19,7 @@ import type {
 } from '../../../../compose/Conversion.ts';
 import { josa } from '../../../../protocol/josa.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { download } from '../../../base/kit/download.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
@@ -68,7 +68,7 @@ function Made({ object, tie, lines, notes }: MadeProps) {
         <h3>
           {word(kind)} {name}
         </h3>
-        <p>
+        <p className="side-text">
           <RichText text={josa(worded(purpose))} />
         </p>
       </div>
@@ -113,44 +113,29 @@ export function ManifestPane({
     return written[0] ? t('lines', { line: written[0].line, endLine }) : '';
   };
   return (
-    <section className="compare-pane compare-manifests" aria-label={t('manifests')}>
+    <section className="compare-pane compare-manifests flex-column" aria-label={t('manifests')}>
       <header>
         <h2>{name}</h2>
         <span className="compare-count">{t('objects', { count: objects.length })}</span>
-        <button
-          type="button"
-          className="btn bare"
-          aria-label={t('edit')}
-          onClick={() => editManifests()}
-        >
-          <Pencil size={16} strokeWidth={1.75} aria-hidden />
+        <Button look="bare" icon={Pencil} aria-label={t('edit')} onClick={() => editManifests()}>
           <span>{t('edit')}</span>
-        </button>
-        <button
-          type="button"
-          className="btn bare"
+        </Button>
+        <Button
+          look="bare"
+          icon={Download}
           aria-label={t('download')}
           onClick={() => download(name, manifests)}
         >
-          <Download size={16} strokeWidth={1.75} aria-hidden />
           <span>{t('download')}</span>
-        </button>
-        <button
-          type="button"
-          className="btn bare"
-          aria-label={t('close')}
-          title={t('close')}
-          onClick={stopComparing}
-        >
-          <X size={16} strokeWidth={1.75} aria-hidden />
-        </button>
+        </Button>
+        <CloseButton label={t('close')} onClick={stopComparing} />
       </header>
       <div className="compare-scroll">
         {services.map((service, i) => (
           <div key={service.name} className="compare-service">
-            <button
-              type="button"
-              className="compare-fold"
+            <Button
+              look="row"
+              className="compare-fold spaced"
               aria-label={t('follow', { name: service.name })}
               aria-expanded={i === followed}
               onClick={() => onFollow(i)}
@@ -163,8 +148,8 @@ export function ManifestPane({
                   .map((o) => word(o.kind))
                   .join(', ')}
               </span>
-              <small>{spanOf(service)}</small>
-            </button>
+              <small className="fine-print">{spanOf(service)}</small>
+            </Button>
             {i === followed && (
               <div className="compare-objects">
                 {madeBy(service).map((object, tie) => (

@@ -1,9 +1,10 @@
-import { Split } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../../protocol/application.ts';
 import type { PodInside } from '../../../../protocol/podInside.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { ServiceDisc } from '../../../base/draw/cards.tsx';
 
 /** A Service that selects the Pod. */
 export interface Plug {
@@ -28,7 +29,7 @@ export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }
   const last = pod.containers.at(-1)?.sockets.filter((s) => !s.loopback)[0]?.port;
   if (plugs.length === 0) return null;
   return (
-    <ul className="inside-plugs" aria-label={t('services')}>
+    <ul className="inside-plugs flex-column" aria-label={t('services')}>
       {plugs.map(({ key, name, ready, ports }, i) => {
         const closed =
           ports.length > 0 &&
@@ -41,19 +42,17 @@ export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }
             <span className="inside-wire">
               <span className="mono">{ports.join(', ')}</span>
             </span>
-            <button
-              type="button"
+            <Button
+              className="flex-column"
+              look="plain"
+              label={t(`plug.${state}`, { name, ports: ports.join(', ') })}
               data-id={key}
-              aria-label={t(`plug.${state}`, { name, ports: ports.join(', ') })}
-              title={t(`plug.${state}`, { name, ports: ports.join(', ') })}
               onClick={() => selectWhenThere(key)}
             >
-              <span className="inside-disc">
-                <Split size={18} aria-hidden />
-              </span>
+              <ServiceDisc />
               <b>{name}</b>
               <span className="dim">Service</span>
-            </button>
+            </Button>
           </li>
         );
       })}

@@ -3,6 +3,7 @@ import { Check, Database, FileText, Folder, HardDrive, KeyRound, X } from 'lucid
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { InsideVolume } from '../../../../protocol/podInside.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { Files } from './Files.tsx';
 
@@ -18,11 +19,11 @@ function Fate({ volume }: { volume: InsideVolume }) {
   const Last = volume.outlivesPod ? Check : X;
   return (
     <ul className="inside-fate">
-      <li className="kept">
+      <li className="flex-row kept">
         <Check size={14} className="ic" aria-hidden />
         {t('fate.restart')}
       </li>
-      <li className={volume.outlivesPod ? 'kept' : 'lost'}>
+      <li className={`flex-row ${volume.outlivesPod ? 'kept' : 'lost'}`}>
         <Last size={14} className="ic" aria-hidden />
         {t(volume.outlivesPod ? 'fate.kept' : 'fate.lost')}
       </li>
@@ -46,7 +47,7 @@ export function VolumeBox({ volume, place, named }: Props) {
   const about = node === '' ? detail : t(detail ? 'sizeOn' : 'on', { size: detail, node });
   return (
     <section
-      className={missing ? 'inside-volume missing' : 'inside-volume'}
+      className={`inside-volume surface ${missing ? 'missing' : ''}`}
       style={place}
       aria-label={`${kind} ${source}`}
       data-id={`volume/${volume.name}`}
@@ -54,9 +55,9 @@ export function VolumeBox({ volume, place, named }: Props) {
       <Icon size={20} strokeWidth={1.5} className="ic" aria-hidden />
       <div className="inside-volume-name">
         {object !== '' && !missing ? (
-          <button type="button" onClick={() => selectWhenThere(object)}>
+          <Button look="plain" onClick={() => selectWhenThere(object)}>
             {source}
-          </button>
+          </Button>
         ) : (
           <b>{source}</b>
         )}
@@ -68,7 +69,7 @@ export function VolumeBox({ volume, place, named }: Props) {
         {mounts.map(({ container, path }) => (
           <li key={`${container} ${path}`}>
             {named && <span className="dim">{container} </span>}
-            <span className="inside-path">
+            <span className="inside-path surface">
               {path.split(/(?=\/)/).flatMap((part, i) => [<wbr key={i} />, part])}
             </span>
           </li>

@@ -1,5 +1,6 @@
 import { use, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Disc, Line } from '../../../base/draw/shapes.tsx';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
@@ -40,10 +41,11 @@ function Cross({ point, tone }: { point: Point; tone: string }) {
       className={`request-cross ${tone}`}
       data-id="request/cross"
       style={at(point)}
+      width={26}
       viewBox="0 0 24 24"
     >
-      <circle cx="12" cy="12" r="11" />
-      <path d="M7.5 7.5l9 9M16.5 7.5l-9 9" />
+      <Disc at={[12, 12]} radius={11} fill="panel" tone="tone" width={1.5} />
+      <Line path="M7.5 7.5l9 9M16.5 7.5l-9 9" tone="tone" width={3} />
     </svg>
   );
 }
@@ -53,7 +55,7 @@ function Reached({ leg: { number, points, dot }, n }: { leg: Leg; n: number }) {
   const point = number ?? (dot ?? points).at(-1);
   if (!point) return null;
   return (
-    <i className="request-number" style={at(point)}>
+    <i className="request-number centring" style={at(point)}>
       {n}
     </i>
   );
@@ -91,7 +93,7 @@ function Dot({ journey, index, leg }: { journey: Journey; index: number; leg: Le
   return (
     <>
       <i
-        className={`request-dot ${stops[index]!.last ? 'ends' : look}`}
+        className={`centring request-dot ${stops[index]!.last ? 'ends' : look}`}
         data-id="request/dot"
         style={{ offsetPath: `path('${lineThrough(points)}')` }}
       >
@@ -121,7 +123,7 @@ function LooseEnd({ caller, name, places }: { caller: string; name: string; plac
       </svg>
       {label && (
         <p
-          className="request-unknown"
+          className="request-unknown flex-row"
           data-id="request/unknown"
           style={{ left: label.x, top: label.y, width: label.w }}
         >
@@ -203,7 +205,7 @@ export function RequestLayer({ places }: { readonly places: Places }) {
   const Drawing = useCausesHidden() ? Symptom : Trail;
   if (!journey) return null;
   return (
-    <div className="request-layer" aria-hidden="true">
+    <div className="request-layer overlay" aria-hidden="true">
       <Drawing key={journey.root} journey={journey} places={places} />
     </div>
   );

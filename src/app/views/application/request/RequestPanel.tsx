@@ -1,9 +1,10 @@
-import { CircleX, X } from 'lucide-react';
+import { CircleX } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, Loser } from '../../../../protocol/journey.ts';
 import { literals } from '../../../../protocol/markup.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
@@ -23,7 +24,7 @@ function targetOf({ client, host, path }: Journey): string {
 function LoserList({ losers }: { losers: readonly Loser[] }) {
   const { t } = useTranslation('request');
   return (
-    <div className="request-losers">
+    <div className="request-losers fine-print">
       {losers.map(({ at, why, params }) => (
         <p key={at}>
           {t('rule' in params ? 'title.route' : 'loser.listener', params)}:{' '}
@@ -46,35 +47,30 @@ function Stops({ journey }: { journey: Journey }) {
   }, [current]);
   const sender = journey.client ? `${journey.client} →` : journey.method;
   return (
-    <section className="request-stops" aria-label={t('stops')}>
-      <header>
-        <h3 className="mono cut" title={`${sender} ${journey.host}${journey.path}`}>
+    <section className="request-stops fine-print" aria-label={t('stops')}>
+      <header className="flex-spread">
+        <h3 className="mono cut subheading" title={`${sender} ${journey.host}${journey.path}`}>
           {sender} {targetOf(journey)}
         </h3>
-        <button
-          type="button"
-          aria-label={t('clear')}
-          title={t('clear')}
-          onClick={() => player.clear()}
-        >
-          <X size={14} strokeWidth={1.75} aria-hidden />
-        </button>
+        <CloseButton look="disc" label={t('clear')} onClick={() => player.clear()} />
       </header>
       <ol ref={list}>
         {[...journey.stops.entries()].map(([i, stop]) => (
           <li key={i} className={i > current ? 'later' : i === current ? 'now' : undefined}>
-            <button
-              type="button"
+            <Button
+              look="row"
               data-id={`stop/${i + 1}`}
               aria-current={i === current ? 'step' : undefined}
               onClick={() => player.goTo(i)}
             >
-              <i className={`request-number ${stop.last && i <= current ? ending : ''}`}>{i + 1}</i>
+              <i className={`centring request-number ${stop.last && i <= current ? ending : ''}`}>
+                {i + 1}
+              </i>
               <b>{t(titleOf(stop), stop.params)}</b>
               <span>
                 {i <= current && <RichText text={t(`short.${stop.code}`, literals(stop.params))} />}
               </span>
-            </button>
+            </Button>
             {i === current && stop.losers?.[0] && <LoserList losers={stop.losers} />}
           </li>
         ))}
@@ -91,7 +87,7 @@ function Tried({ journey, isHidden }: { journey: Journey; isHidden: boolean }) {
   const from = client ? t('from', { client }) : t('from.browser');
   const by = answer?.by && !isHidden ? t('answeredBy', { name: answer.by }) : '';
   return (
-    <li className={isPast ? 'request-past' : undefined}>
+    <li className={isPast ? 'result-row request-past' : 'result-row'}>
       {isDenied ? (
         <CircleX size={16} strokeWidth={1.75} aria-hidden />
       ) : (
@@ -123,8 +119,8 @@ export function RequestPanel() {
     <>
       {journey && !isHidden && <Stops journey={journey} />}
       {isListed && (
-        <section className="request-tried" data-id="browser/requests" aria-label={title}>
-          <h3>{title}</h3>
+        <section className="request-tried fine-print" data-id="browser/requests" aria-label={title}>
+          <h3 className="subheading">{title}</h3>
           <ul>
             {tried.map((j) => (
               <Tried key={j.root} journey={j} isHidden={isHidden} />

@@ -2,11 +2,13 @@ import { Lock, LockOpen, ShieldAlert } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, JourneyTls } from '../../../../protocol/journey.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { decide, exceptionOf, lacksTrust, useCertificates } from './certificateStore.ts';
 import { visit } from './sending.ts';
+import { Facts } from '../../../base/kit/Facts.tsx';
 import './security.css';
 
 const DETAILS = 'security-details';
@@ -37,12 +39,12 @@ export function SecurityButton({ journey }: Pick<Props, 'journey'>) {
   if (!state) return null;
   const Icon = ICONS[state];
   return (
-    <button
-      type="button"
+    <Button
+      look="disc"
+      icon={Icon}
+      label={t(state)}
       className={`security-button ${state}`}
       data-id="browser/lock"
-      aria-label={t(state)}
-      title={t(state)}
       popoverTarget={DETAILS}
       onClick={({ currentTarget }) => {
         const { left, bottom } = currentTarget.getBoundingClientRect();
@@ -51,9 +53,7 @@ export function SecurityButton({ journey }: Pick<Props, 'journey'>) {
         style?.setProperty('--left', `${left / zoom}px`);
         style?.setProperty('--top', `${bottom / zoom}px`);
       }}
-    >
-      <Icon size={14} strokeWidth={2} aria-hidden />
-    </button>
+    />
   );
 }
 
@@ -84,14 +84,14 @@ function Decisions({ tls, address }: { readonly tls: JourneyTls; readonly addres
     tls.result !== 'refused' && isDecided && 'forget',
   ] as const;
   return (
-    <p className="security-decisions">
+    <p className="security-decisions flex-wrap">
       {offered.map(
         (decision) =>
           decision && (
-            <button
+            <Button
               key={decision}
-              type="button"
-              className={decision === 'trust' ? 'btn' : 'btn bare'}
+              look={decision === 'trust' ? 'outlined' : 'bare'}
+              size="small"
               data-id={`certificate/${decision}`}
               onClick={({ currentTarget }) => {
                 // The button is about to go.
@@ -104,7 +104,7 @@ function Decisions({ tls, address }: { readonly tls: JourneyTls; readonly addres
               }}
             >
               {t(decision)}
-            </button>
+            </Button>
           ),
       )}
     </p>
@@ -123,7 +123,7 @@ export function CertificateWarning({ journey: { tls, host }, address }: Props) {
   );
 }
 
-function Facts({ tls: { chain, secret } }: { readonly tls: JourneyTls }) {
+function Certificate({ tls: { chain, secret } }: { readonly tls: JourneyTls }) {
   const { t } = useTranslation('security');
   const { subject, issuer, names, from, until } = chain[0]!;
   const rows = {
@@ -135,14 +135,12 @@ function Facts({ tls: { chain, secret } }: { readonly tls: JourneyTls }) {
     secret: secret || t('none'),
   };
   return (
-    <dl>
-      {Object.entries(rows).map(([name, value]) => (
-        <div key={name}>
-          <dt>{t(computedKey(`security:fact.${name}`))}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
+    <Facts
+      facts={Object.entries(rows).map(([name, value]) => [
+        t(computedKey(`security:fact.${name}`)),
+        value,
+      ])}
+    />
   );
 }
 
@@ -158,7 +156,7 @@ export function SecurityDetails({ journey, address }: Props) {
     <section
       id={DETAILS}
       popover="auto"
-      className="security-details"
+      className="security-details surface"
       data-id="browser/certificate"
       aria-label={t('details')}
     >
@@ -169,7 +167,7 @@ export function SecurityDetails({ journey, address }: Props) {
         </p>
       )}
       {isShown && <Problems tls={tls} host={host} />}
-      {tls && <Facts tls={tls} />}
+      {tls && <Certificate tls={tls} />}
       {isShown && <Decisions tls={tls} address={address} />}
     </section>
   );

@@ -2,6 +2,7 @@ import { ChevronRight, Server } from 'lucide-react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -62,7 +63,7 @@ export function StripButton({ worded = false }: { worded?: boolean }) {
   return (
     <button
       type="button"
-      className={worded ? 'strip strip-short' : 'btn bare'}
+      className={worded ? 'strip surface flex-row side-text strip-short' : 'btn bare'}
       data-id="button/open-cluster"
       aria-label={name}
       title={name}
@@ -96,7 +97,7 @@ export function Strip({ width }: { width: number }) {
   const hasNames = names.length > 0 && room >= WORKER_PX;
   return (
     <section
-      className="strip"
+      className="strip surface flex-row side-text"
       aria-label={t('machines')}
       data-id="strip"
       data-down={!planeIsUp || undefined}
@@ -104,7 +105,7 @@ export function Strip({ width }: { width: number }) {
       <BlinkingMark isHealthy={planeIsUp} />
       <b>{t('plane')}</b>
       <span
-        className="strip-parts cut"
+        className="strip-parts cut grow"
         title={planeIsUp ? PARTS.map((part) => t(`part.${part}`)).join(' · ') : plane}
       >
         {planeIsUp
@@ -128,13 +129,13 @@ export function Strip({ width }: { width: number }) {
           />
         ))
       ) : (
-        <span className="strip-worker">
+        <span className="strip-worker flex-row">
           <Mark name={healthMark(workersAreUp)} /> {workers}
         </span>
       )}
-      <button type="button" className="link" data-id="button/open-cluster" onClick={openCluster}>
+      <Button look="link" data-id="button/open-cluster" onClick={openCluster}>
         {t('openCluster')}
-      </button>
+      </Button>
     </section>
   );
 }
