@@ -98,3 +98,16 @@ test('files are opened and applied with one Undo, and a saved run opens beside t
   await expect(tabs).toHaveText([...Object.keys(files), 'nginx.yaml', 'ubuntu.yaml']);
   expect(await maps()).toContain('configmap/dev-a\nconfigmap/dev-c\n');
 });
+
+test('the caption names the file when kubectl refuses everything of Apply all', async ({
+  page,
+}) => {
+  await page.goto('/?lang=en');
+  await page.evaluate(() => window.kubarium.ready);
+  await dropFiles(page.getByRole('main'), [
+    ['a.yaml', 'apiVersion: v1\nkind: pod\nmetadata: { name: a }\n'],
+    ['b.yaml', 'apiVersion: v1\nkind: pod\nmetadata: { name: b }\n'],
+  ]);
+  await page.getByRole('button', { name: 'Apply all' }).click();
+  await expect(page.locator('[data-id="caption"]')).toContainText(/Nothing was applied.*a\.yaml/);
+});

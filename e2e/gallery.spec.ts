@@ -103,14 +103,16 @@ const SAMPLE: readonly (readonly [
   ['election', 'powerOff', 'default', LAPTOP, HALL, PHONE],
   ['even', 'four', 'default', LAPTOP, HALL, PHONE],
   ['schedule', 'three', 'default', LAPTOP, HALL, PHONE],
-  ['lease', 'powerOff', 'default', LAPTOP, HALL],
-  ['write', 'majority', 'default', LAPTOP, HALL],
-  ['gates', 'invalid', 'small', LAPTOP, HALL],
-  ['reconcile', 'replace', 'lesson', LAPTOP, HALL],
-  ['probe', 'readiness', 'small', LAPTOP, HALL],
+  ['lease', 'powerOff', 'default', LAPTOP, HALL, PHONE],
+  ['write', 'majority', 'default', LAPTOP, HALL, PHONE],
+  ['gates', 'invalid', 'small', LAPTOP, HALL, PHONE],
+  ['reconcile', 'replace', 'lesson', LAPTOP, HALL, PHONE],
+  ['probe', 'readiness', 'small', LAPTOP, HALL, PHONE],
+  ['request', 'userspace', 'default', LAPTOP, PHONE],
+  ['application', 'diagram', 'default', LAPTOP, PHONE],
   ['cluster', 'offers', 'default', LAPTOP, PHONE],
   ['application', 'pod', 'default', LAPTOP, PHONE],
-  ['traffic', 'iptables', 'default', LAPTOP, HALL],
+  ['traffic', 'iptables', 'default', LAPTOP, HALL, PHONE],
 ];
 
 for (const [subject, variant, scenario, ...screens] of SAMPLE) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fitName, fitPodName, fitText, nameLines, wrapText } from './fitText.ts';
+import { fitName, fitPodName, fitText, wrapText, legible } from './fitText.ts';
 import { textWidth } from '../kit/textWidth.ts';
 
 it.each([
@@ -34,7 +34,13 @@ it.each([
 });
 
 it('names break at a hyphen, and sentences between words', () => {
-  expect(nameLines('metrics-server-web', 10, 70)).toEqual(['metrics-', 'server-web']);
   expect(wrapText('one two three', 10, textWidth('one two', 10))).toEqual(['one two', 'three']);
   expect(wrapText('', 10, 50)).toEqual([]);
+});
+
+it('enlarges a small text, and narrows its letters by a fifth at most', () => {
+  const within = (max: number) => legible('1234', 8, 'mono', max, 12);
+  expect(within(24)).toEqual({ fontSize: 12 });
+  expect(within(20)).toMatchObject({ fontSize: 12, textLength: 20 });
+  expect(within(16)).toMatchObject({ fontSize: 10, textLength: 16 });
 });

@@ -62,17 +62,6 @@ export function fitPodName(
   return [cutEnd(workload, size, 'bold', max - textWidth(end.slice(1), size)).slice(0, -1), end];
 }
 
-/** Returns a name in one line, or in two that break at the hyphen nearest to its middle. */
-export function nameLines(name: string, size: number, max: number): readonly string[] {
-  const offCentre = (at: number): number => Math.abs(at - name.length / 2);
-  const [at] = [...name.matchAll(/-/g)]
-    .map((hyphen) => hyphen.index + 1)
-    .sort((first, second) => offCentre(first) - offCentre(second));
-  const isOne = at === undefined || textWidth(name, size) <= max;
-  const lines = isOne ? [name] : [name.slice(0, at), name.slice(at)];
-  return lines.map((line) => fitName(line, size, max));
-}
-
 /** Breaks a sentence between its words into lines that fit a width. */
 export function wrapText(text: string, size: number, max: number): readonly string[] {
   const lines: string[] = [];

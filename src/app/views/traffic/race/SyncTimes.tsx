@@ -7,7 +7,7 @@ import { Select } from '../../../base/kit/choices.tsx';
 import { Table } from '../../../base/kit/Table.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { useKept } from '../../../base/kit/useKept.ts';
+import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { SyncSources } from './sourceTables.tsx';
 import '../figureTable.css';
@@ -44,7 +44,8 @@ function Row({ row }: { row: Answers['labSyncs'][number] }) {
 export function SyncTimes({ services }: { services: number }) {
   const { t } = useTranslation('race');
   const [model, setModel] = useState<(typeof MODELS)[number]>('published');
-  const rows = useKept(useAsked({ ask: 'labSyncs', model, services }, 0).value) ?? [];
+  const { value } = useAsked({ ask: 'labSyncs', model, services }, 0);
+  const rows = useHeld(value, !value) ?? [];
   return (
     <>
       <Select

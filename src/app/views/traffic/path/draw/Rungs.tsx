@@ -1,4 +1,4 @@
-import { nameLines } from '../../../../base/draw/fitText.ts';
+import { fitName } from '../../../../base/draw/fitText.ts';
 import { middleOf, rectAround } from '../../../../base/kit/geometry.ts';
 import { Box, Text } from '../../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
@@ -24,7 +24,6 @@ const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, stat
   const { x, w: width } = box;
   const text = entry.address || 'NodePorts';
   const room = width - 40 - textWidth(text, size, 'mono');
-  const lines = entry.name === '' ? [] : nameLines(entry.name, 12, room);
   return (
     <g className={`path-rung ${state}`} data-part="rung">
       <path className="tie" d={`M${spine},${y}H${x}`} />
@@ -36,19 +35,18 @@ const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, stat
       <Text at={[x + 28, y]} font="mono" heavy={state === 'matched'} size={size}>
         {text}
       </Text>
-      {[...lines.entries()].map(([i, line]) => (
+      {entry.name !== '' && (
         <Text
-          key={i}
-          at={[x + width - 7, y + 13 * i - 6.5 * (lines.length - 1)]}
+          at={[x + width - 7, y]}
           align="end"
           font="sans"
-          size={lines.length > 1 ? 12 : Math.max(13, size - 3)}
+          size={Math.max(13, size - 3)}
           max={room}
           whole
         >
-          {line}
+          {fitName(entry.name, 12, room)}
         </Text>
-      ))}
+      )}
     </g>
   );
 });
