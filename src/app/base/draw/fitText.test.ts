@@ -33,7 +33,7 @@ it.each([
   expect(fitPodName({ name, workload }, 10, max)).toEqual(parts);
 });
 
-it('names break at a hyphen, and sentences between words', () => {
+it('sentences break between words', () => {
   expect(wrapText('one two three', 10, textWidth('one two', 10))).toEqual(['one two', 'three']);
   expect(wrapText('', 10, 50)).toEqual([]);
 });
