@@ -51,6 +51,8 @@ function Crumbs({ pod, workload }: { pod: string; workload: string }) {
   const { t } = useTranslation('pod');
   const name = nameInKey(pod);
   const owner = workload === pod ? '' : nameInKey(workload);
+  const path = `${[parseKey(pod).namespace, owner].filter(Boolean).join(' / ')} /`;
+  const end = owner && podNameEnd(name, owner);
   return (
     <Button
       icon={ArrowLeft}
@@ -60,8 +62,12 @@ function Crumbs({ pod, workload }: { pod: string; workload: string }) {
       onClick={leavePod}
     >
       <span className="sr">{t('back')}</span>
-      <span className="cut">{[parseKey(pod).namespace, owner].filter(Boolean).join(' / ')} /</span>
-      <b className="cut">{(owner && podNameEnd(name, owner)) || name}</b>
+      <span className="cut" title={path}>
+        {path}
+      </span>
+      <b className={end ? undefined : 'cut'} title={name}>
+        {end || name}
+      </b>
     </Button>
   );
 }
