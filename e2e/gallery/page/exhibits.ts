@@ -6,6 +6,7 @@ import { readCluster } from '../../../src/app/base/stores/clusterStore.ts';
 import { director } from '../../../src/app/base/stores/Director.ts';
 import { proxyModeOrder } from '../../../src/app/base/stores/proxyModes.ts';
 import { useScene } from '../../../src/app/base/stores/sceneStore.ts';
+import { selectWhenThere } from '../../../src/app/base/stores/selectWhenThere.ts';
 import { showTraffic } from '../../../src/app/base/stores/trafficTab.ts';
 import type { ViewId } from '../../../src/app/base/stores/views.ts';
 import { openTab, showView } from '../../../src/app/base/stores/viewStore.ts';
@@ -120,6 +121,11 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
   }),
   application: (named) => ({
     diagram: () => start(SHOP, named, 'application').then(() => STILL),
+    async inspector() {
+      await start(SHOP, named, 'application');
+      selectWhenThere(`Service/${named('bookshop')}/${named('web')}`);
+      return STILL;
+    },
     async pod() {
       await start(SHOP, named, 'application');
       const pod = [...readCluster().pods.values()].find(({ name }) => name.startsWith('stock'))!;

@@ -1,6 +1,6 @@
 import type { PictureFault } from '../Gallery.ts';
 import type { Edges } from './sight.ts';
-import { hasArea, shared, Sight, SLACK } from './sight.ts';
+import { hasArea, shared, Sight, SLACK, touches } from './sight.ts';
 
 const TEXT_MIN_PX = 11;
 const SPAN_MIN = 0.7;
@@ -13,7 +13,8 @@ const FRAMES = [
   ['.scene-box', '*'],
   ['.inside-room', '*'],
   ['.reach-body', '*'],
-  ['[data-id=diagram]', '.dg-content *'],
+  // The browser's wire begins at the frame's edge, however small the drawing is.
+  ['[data-id=diagram]', '.dg-content [role=tree] *'],
   ['.traffic-stage', '*'],
   ['.traffic-body', '*'],
   ['[data-id="region/controlplane"]', '*'],
@@ -97,6 +98,35 @@ function clipping(label: Label, sight: Sight): { readonly how?: string; readonly
   return sticksOut ? { seen, how: `sticks out of ${nameOf(card)}` } : { seen };
 }
 
+/** Returns the labels that can have a fault. Only these get hit tests, which take most of a measurement's time. */
+function suspects(labels: readonly Label[], cover: Element | null, sight: Sight): Label[] {
+  const shapes = [...document.body.querySelectorAll(':not(g, text, tspan, use, .lucide *)')]
+    .filter((shape) => !isCovered(shape, cover) && shape.checkVisibility())
+    .map((shape) => ({ shape, box: sight.edgesOf(shape) }));
+  const mayEndIn = ({ element, ink }: Label, shape: Element, box: Edges): boolean => {
+    if (!touches(box, ink) || !sight.isOpaque(shape)) return false;
+    // A round shape can end within its box. In SVG, later elements lie on top.
+    const isLater = element.compareDocumentPosition(shape) & Node.DOCUMENT_POSITION_FOLLOWING;
+    if (isLater && shape instanceof SVGElement) return true;
+    const { left, top, right, bottom } = sight.clip(box, shape.parentElement).seen;
+    return left > ink.left || top > ink.top || right < ink.right || bottom < ink.bottom;
+  };
+  return labels.filter(
+    (label) =>
+      label.px < TEXT_MIN_PX ||
+      sight.clip(label.ink, label.element).cutBy ||
+      labels.some(
+        (other) =>
+          other !== label && touches(other.ink, label.ink) && hasArea(shared(other.ink, label.ink)),
+      ) ||
+      shapes.some(({ shape, box }) => mayEndIn(label, shape, box)),
+  );
+}
+
+function isCovered(element: Element, cover: Element | null): boolean {
+  return cover !== null && cover.parentElement!.contains(element) && !cover.contains(element);
+}
+
 function textFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
   const faults: PictureFault[] = [];
   const before: Label[] = [];
@@ -125,8 +155,8 @@ function controlFaults(cover: Element | null, sight: Sight): PictureFault[] {
     'button, a[href], input, select, summary, [role=button]',
   );
   return [...controls].flatMap((control) => {
-    const isCovered = cover?.parentElement!.contains(control) && !cover.contains(control);
-    if (isCovered || !sight.isVisible(control) || control.closest('[inert]')) return [];
+    if (isCovered(control, cover) || !sight.isVisible(control) || control.closest('[inert]'))
+      return [];
     const from =
       sight.look(control).style.position === 'fixed' ? document.body : control.parentElement;
     const { cutBy } = sight.clip(control.getBoundingClientRect(), from);
@@ -172,19 +202,13 @@ function spanFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
 
 /** Returns the faults of what the window shows. Beside a scene that covers a view, only its caption counts. */
 export function measure(): readonly PictureFault[] {
-  // Hit tests must find everything that is drawn.
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync('* { pointer-events: auto !important }');
-  document.adoptedStyleSheets.push(sheet);
   const sight = new Sight();
   const cover = document.querySelector('.scene-cover');
   const roots = document.querySelectorAll(cover ? '.scene-cover, [data-id=caption]' : '#root');
   const labels = [...roots].flatMap((root) => labelsIn(root, sight));
-  const faults = [
-    ...textFaults(labels, sight),
+  return [
+    ...textFaults(suspects(labels, cover, sight), sight),
     ...controlFaults(cover, sight),
     ...spanFaults(labels, sight),
   ];
-  document.adoptedStyleSheets.pop();
-  return faults;
 }

@@ -29,6 +29,17 @@ export function fitText(
   return [text, share < 1 ? size * share : size];
 }
 
+/** No text on the screen should be smaller, px. */
+export const LEGIBLE_PX = 11;
+
+/** Returns the SVG attributes that enlarge a fitted text to `least`. Its letters become a little narrower if they must. */
+export function legible(text: string, size: number, font: Font, max: number, least: number) {
+  if (size >= least) return { fontSize: size };
+  const fitting = max / textWidth(text, 1, font);
+  const narrowed = fitting < least && { textLength: max, lengthAdjust: 'spacingAndGlyphs' };
+  return { fontSize: Math.min(least, fitting / SHRINK_MIN), ...narrowed };
+}
+
 /** Shortens a name in the middle until it fits a width, because names often differ only in their ends. */
 export function fitName(name: string, size: number, max: number): string {
   for (let most = name.length; most >= Math.min(name.length, MIDDLE_CUT_MIN); most--) {
@@ -49,17 +60,6 @@ export function fitPodName(
     return [workload, short.slice(workload.length)];
   if (end === '') return [fitName(name, size, max), ''];
   return [cutEnd(workload, size, 'bold', max - textWidth(end.slice(1), size)).slice(0, -1), end];
-}
-
-/** Returns a name in one line, or in two that break at the hyphen nearest to its middle. */
-export function nameLines(name: string, size: number, max: number): readonly string[] {
-  const offCentre = (at: number): number => Math.abs(at - name.length / 2);
-  const [at] = [...name.matchAll(/-/g)]
-    .map((hyphen) => hyphen.index + 1)
-    .sort((first, second) => offCentre(first) - offCentre(second));
-  const isOne = at === undefined || textWidth(name, size) <= max;
-  const lines = isOne ? [name] : [name.slice(0, at), name.slice(at)];
-  return lines.map((line) => fitName(line, size, max));
 }
 
 /** Breaks a sentence between its words into lines that fit a width. */

@@ -1,8 +1,13 @@
 import type { ComponentType, CSSProperties, ReactNode } from 'react';
-import { Fragment } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { plainText } from '../../../../protocol/markup.ts';
+import { LEGIBLE_PX } from '../../../base/draw/fitText.ts';
+import { LeastType } from '../../../base/draw/shapes.tsx';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { useHeld } from '../../../base/kit/useHeld.ts';
+import { useSize } from '../../../base/kit/useSize.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { Controls } from './Controls.tsx';
 import { Arch, Redirects } from './draw/Arch.tsx';
@@ -21,10 +26,11 @@ import { Trail } from './draw/Trail.tsx';
 import { Wires } from './draw/Wires.tsx';
 import { Drawing } from './drawing.ts';
 import { Facts } from './Facts.tsx';
+import { isStack } from './layout.ts';
 import { memoByValue } from './memoByValue.ts';
 import type { PathProps } from './PathProps.ts';
-import { PLANS } from './plans.ts';
-import { beatsOf } from './steps.ts';
+import { LEAST_TYPE_MAX, PLANS, slideIn } from './plans.ts';
+import { beatsOf, QUICK_TRAVEL_MS } from './steps.ts';
 import './path.css';
 import './pathMotion.css';
 
@@ -51,6 +57,17 @@ function Layer({ d: { plan }, children }: Drawn & { children: ReactNode }) {
   );
 }
 
+const SHARES = { pick: 0.4, arrival: 1, response: 1.2 };
+
+/** In a run of requests, its content changes only after a share of the packet's way. So no frame has all the work. */
+function After({ d, share, children }: Drawn & { share: number; children: ReactNode }) {
+  const id = d.quick ? d.request?.id : undefined;
+  const [shown, setShown] = useState(id);
+  useEffect(() => pageClock.after(share * QUICK_TRAVEL_MS, () => setShown(id)), [id, share]);
+  // Beside a stack, the cards themselves change with each request.
+  return useHeld(children, d.quick && shown !== id && !d.cards.some(isStack));
+}
+
 /** What lies below the trail. It does not change from one request to the next. */
 const Ground = memoByValue(
   function Ground({ d, hasMenu, syncedAt }: Drawn & { hasMenu: boolean; syncedAt: number }) {
@@ -72,9 +89,14 @@ const Ground = memoByValue(
 export function PathPicture(props: PathProps) {
   const { t } = useTranslation('path');
   const { setting, request, later, dimmed, menus, onBackend, onRule, openRule } = props;
-  const d = new Drawing(props);
+  const [figure, setFigure] = useState<HTMLElement | null>(null);
+  const box = useSize(figure);
+  const d = new Drawing(props.size === 'slide' ? { ...props, size: slideIn(box) } : props);
   const { mode, node, service } = d.setting;
   const { width, height, large } = d.plan;
+  const scale = Math.min(box.width / width, box.height / height) || 1;
+  // The box is measured in whole pixels, so the size is rounded up.
+  const least = Math.min(LEGIBLE_PX / scale + 0.02, LEAST_TYPE_MAX);
   const beats = request && !d.quick ? beatsOf({ ...request, setting: d.setting }, later) : [];
   const captions = beats.map((b) => plainText(t(b.caption, b.params)));
   const resting = t('resting', { node: node.name, mode, service: service.name });
@@ -82,6 +104,7 @@ export function PathPicture(props: PathProps) {
   const { colour, fill } = MODE_LOOKS[mode];
   return (
     <figure
+      ref={setFigure}
       className={`path-picture ${dimmed ? 'dimmed' : ''} ${large ? '' : 'compact'}`}
       aria-label={t('label')}
       data-id="path"
@@ -90,35 +113,47 @@ export function PathPicture(props: PathProps) {
       <div className="path-stage" style={{ '--ratio': width / height } as CSSProperties}>
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
         <div role="img" aria-label={captions[d.beat] ?? captions.at(-1) ?? resting}>
-          <Ground d={d} hasMenu={large && menus !== undefined} syncedAt={setting.syncedAt} />
+          <LeastType value={least}>
+            <Ground d={d} hasMenu={large && menus !== undefined} syncedAt={setting.syncedAt} />
+          </LeastType>
           {/* New elements start their animations anew. */}
-          <Fragment key={d.quick ? '' : `${request?.id} ${later}`}>
+          <LeastType value={least} key={d.quick ? '' : `${request?.id} ${later}`}>
             <Layer d={d}>
               <Trail d={d} />
             </Layer>
             <Layer d={d}>
-              <g className={d.bypasses ? 'unused' : undefined}>
-                <Mechanism d={d} />
-                {!d.traits.relays && <Gates d={d} />}
-              </g>
-              {d.traits.relays && <Arch d={d} />}
-              {large && <Conntrack d={d} />}
+              <After d={d} share={SHARES.pick}>
+                <g className={d.bypasses ? 'unused' : undefined}>
+                  <Mechanism d={d} />
+                  {!d.traits.relays && <Gates d={d} />}
+                </g>
+                {d.traits.relays && <Arch d={d} />}
+                {large && <Conntrack d={d} />}
+              </After>
             </Layer>
             <Layer d={d}>
-              <Client d={d} menus={large ? menus : undefined} />
-              <Backends d={d} />
+              <After d={d} share={SHARES.response}>
+                <Client d={d} menus={large ? menus : undefined} />
+              </After>
+              <After d={d} share={SHARES.arrival}>
+                <Backends d={d} />
+              </After>
             </Layer>
             <Layer d={d}>
               {d.quick ? <QuickPacket key={request?.id} d={d} /> : <Packet d={d} />}
               {Picker && d.isAt('pick') && <Picker d={d} />}
             </Layer>
-          </Fragment>
+          </LeastType>
         </div>
         {d.plan === PLANS.large && !dimmed && (
           <Controls {...{ d, menus, onBackend, onRule, openRule }} />
         )}
       </div>
-      {!dimmed && <Facts d={d} captions={captions} />}
+      {!dimmed && (
+        <After d={d} share={SHARES.response}>
+          <Facts d={d} captions={captions} />
+        </After>
+      )}
     </figure>
   );
 }

@@ -128,7 +128,9 @@ function OtherNodes({ d }: Drawn) {
 function Spaces({ d: { plan, setting, traits } }: Drawn) {
   const { t } = useTranslation('path');
   const { border, large, upright, width, arch } = plan;
-  const end = upright && !traits.relays ? width - 8 : arch.down - 8;
+  const end = upright && !traits.relays ? width - 8 : arch.down - 20;
+  // Upright, the packets at kube-proxy's two connections leave no room between them.
+  const upper = upright && traits.relays ? arch.box.x + 26 : undefined;
   const [x, gap, size] = large ? [16, 14, plan.type.text] : [end, 10, 13];
   const look = { size, tone: 'ink-3', align: large ? 'start' : 'end' } as const;
   return (
@@ -138,7 +140,7 @@ function Spaces({ d: { plan, setting, traits } }: Drawn) {
           {t('outside')}
         </Text>
       ) : (
-        <Text at={[x, border - gap]} {...look}>
+        <Text at={[upper ?? x, border - gap]} {...look}>
           {t('userSpace')}
         </Text>
       )}
