@@ -10,7 +10,8 @@ export function nodePatchNote({ kind, verb, object, body }: TraceRow): string | 
   if (kind !== 'request' || verb !== 'PATCH' || !/^\/api\/v1\/nodes\/[^/]+$/.test(object))
     return undefined;
   const { metadata, spec } = (body ?? {}) as Node;
-  if (spec?.unschedulable !== undefined) return `unschedulable ${spec.unschedulable === true}`;
+  if (spec?.unschedulable !== undefined)
+    return `unschedulable ${spec.unschedulable ? 'true' : 'false'}`;
   if (spec?.taints !== undefined) {
     const all = [spec.taints].flat();
     const first = all.find((taint) => typeof taint?.key === 'string' && !isCondition(taint));
