@@ -3,14 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { undo } from './undo.ts';
+import { hasUndoable } from '../../base/stores/hasCommands.ts';
 
 /** Renders Undo, which drops the last change. */
 export function UndoButton({ labelled = false }: { labelled?: boolean }) {
   const { t } = useTranslation('frame');
-  const nothing = useCluster((s) => {
-    const { past } = s;
-    return !past || !past.branches.some((b) => b.id === past.branch && b.commands > 0);
-  });
+  const nothing = !useCluster(hasUndoable);
   return (
     <Button
       look="bare"
