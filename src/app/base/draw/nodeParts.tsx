@@ -1,4 +1,4 @@
-import type { TFunction } from 'i18next';
+import type { Translate } from '../kit/translate.ts';
 import { Ban, Database, Lock, LockOpen, Tag } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { formatMemory } from '../kit/formatUsage.ts';
@@ -8,7 +8,7 @@ import './nodeParts.css';
 
 // A node's labels, taints, cordon and disks. Each takes its size from its parent.
 
-type Texts = TFunction<'canvas'>;
+type Texts = Translate<'canvas'>;
 
 /** The first of a list, and how many follow. Screen readers get all. */
 function FirstOf({ list: [first, ...others] }: { list: readonly string[] }) {

@@ -37,7 +37,8 @@ export function flagPlace(l: Layout, r: Route, { text, machine, waiting }: Flagg
   const w = Math.ceil(textWidth(text, FONT_SIZE) + PADDING);
   const trunk = trunkOf(l, r);
   const p = l.places.get(machine);
-  const head = p && interiorOf(p, l).head;
+  // A machine's labels may be beside its name.
+  const head = p && !p.fittings?.tagWidth && interiorOf(p, l).head;
   if (trunk === undefined && p && head && head.w - NAME_W >= Math.max(w, ADDRESS_W)) {
     const covering = l.details ? Math.max(w, ADDRESS_W) : w;
     return { x: p.x + head.x + head.w - covering, y: p.y + head.y + 1, w: covering, h: HEIGHT };

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fitted, focusOn, roomIn } from './focus.ts';
+import { fitted, roomIn } from './focus.ts';
+import { focusOn } from './focusOn.ts';
 import { layout } from './layout.ts';
 import { bodyOf, stationOf } from './stations.ts';
 

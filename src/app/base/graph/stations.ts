@@ -110,8 +110,8 @@ function worker(p: Place, { details, apiOnly }: Layout): Interior {
     head,
     ...parts,
     stations: {
-      kubelet: around(p.w * 0.27, 0, p.compact ? 60 : 70, portH),
-      'kube-proxy': around(p.w * 0.71, 0, p.compact ? 80 : 94, portH),
+      kubelet: around(Math.min(p.w * 0.27, 52), 0, p.compact ? 60 : 70, portH),
+      'kube-proxy': around(Math.max(p.w * 0.71, p.w - 57), 0, p.compact ? 80 : 94, portH),
       ...runtime,
       cni: around(p.w / 2, p.h, hasCni ? 124 : 0, hasCni ? 16 : 0),
     },

@@ -119,6 +119,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
     place.aside ? 'aside' : '',
     node && isUnfinished(node) ? 'unfinished' : '',
     present && !node.schedulable ? 'cordon' : '',
+    parts.lids ? 'lidded' : '',
     node?.powered === false ? 'off' : '',
     selected ? 'sel' : '',
     isSubject ? 'subject' : '',

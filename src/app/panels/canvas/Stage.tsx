@@ -19,8 +19,6 @@ import { AddNode } from './AddNode.tsx';
 import { Bands, CellLegend } from './Bands.tsx';
 import { CameraView, type ViewCamera } from './CameraView.tsx';
 import { ClientNode } from './ClientNode.tsx';
-import { TrafficLayer } from './flying/TrafficLayer.tsx';
-import { LitHop } from './LitHop.tsx';
 import { MachineNode } from './MachineNode.tsx';
 import { Plates } from './Plates.tsx';
 import { SceneOnMap } from './SceneOnMap.tsx';
@@ -30,6 +28,7 @@ import { WireLayer } from './WireLayer.tsx';
 const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
 const Fittings = late(async () => (await import('./NodeFittings.tsx')).NodeFittings);
 const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
+const Messages = late(async () => (await import('./Messages.tsx')).Messages);
 const Shelf = late(async () => (await import('./Shelf.tsx')).Shelf);
 const TileMarks = late(async () => (await import('./tiles/TileMarks.tsx')).TileMarks);
 const Tags = late(withTexts(['tags'], async () => (await import('./tags/Tags.tsx')).Tags));
@@ -121,6 +120,7 @@ interface Props {
 /** Renders the diagram: cards, lines, highlights and moving messages. */
 export const Stage = memo(function Stage({ layout, camera, bare = false }: Props) {
   const nodes = useNodes(layout, !bare && can('change'));
+  const isRunning = useCluster((s) => s.machines.length > 0);
   const hasLogin = useLogin((machine) => machine !== '');
   const isTagged = useCluster(hasTags) || hasLogin;
   const explainsPod = useWhy((s) => s.answer !== undefined);
@@ -135,7 +135,6 @@ export const Stage = memo(function Stage({ layout, camera, bare = false }: Props
       <ViewportPortal>
         <Bands layout={layout} />
         <WireLayer layout={layout} />
-        <LitHop layout={layout} />
         <Plates layout={layout} />
         {bare ? <CellLegend layout={layout} /> : <ShelfInUse layout={layout} />}
         {!bare && <AddNode layout={layout} />}
@@ -146,7 +145,7 @@ export const Stage = memo(function Stage({ layout, camera, bare = false }: Props
         <SceneOnMap layout={layout} />
       </ViewportPortal>
       {layout.level === 'tile' && <TileMarks layout={layout} />}
-      {!layout.apiOnly && <TrafficLayer layout={layout} />}
+      {isRunning && <Messages layout={layout} />}
     </CameraView>
   );
 });

@@ -1,8 +1,8 @@
-import type { TFunction } from 'i18next';
+import type { Translate } from '../../base/kit/translate.ts';
 import type { ObjectRow } from '../../../protocol/rows.ts';
 
 /** Returns the secondary text of an object in the page's language, or ''. */
-export function objectDetail(row: ObjectRow, t: TFunction<'canvas'>): string {
+export function objectDetail(row: ObjectRow, t: Translate<'canvas'>): string {
   const { kind, detail, revision, updated, failed } = row;
   const isNumbered = kind === 'Deployment' || kind === 'ReplicaSet';
   return [
