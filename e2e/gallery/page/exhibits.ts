@@ -103,6 +103,7 @@ async function unequalNodes(named: Named): Promise<Exhibition> {
 const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Open>>> = {
   cluster: (named) => ({
     start: () => Promise.resolve(STILL),
+    nodes: () => unequalNodes(named),
     async offers() {
       await automation.play(100);
       await applyActive();
@@ -111,7 +112,6 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       return ON_MAP;
     },
     pods: () => start(SERVICE, named, 'cluster').then(() => ON_MAP),
-    nodes: () => unequalNodes(named),
     async controlPlane() {
       await automation.advance('10s');
       openTab('controlplane');

@@ -69,6 +69,7 @@ function Cni({ node, box }: { node: string; box: Rect }) {
   );
 }
 
+/** Its label leaves out the node's name, by which scripts find the node's own button. */
 function EditButton({ name, head }: { name: string; head: Rect }) {
   const { t } = useTranslation('canvas');
   return (
@@ -78,7 +79,7 @@ function EditButton({ name, head }: { name: string; head: Rect }) {
       className="edit-node"
       style={{ top: head.y - 2 }}
       data-id={`button/edit-node/${name}`}
-      label={t('node.edit', { name })}
+      label={t('node.edit')}
       onClick={() => editNode(name)}
     />
   );
