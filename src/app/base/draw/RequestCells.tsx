@@ -6,7 +6,7 @@ import './nodeParts.css';
 
 /** Slimmer cells merge into one bar, and a slimmer share has no letter. */
 const CELL_LEAST_W = 5;
-const LETTER_W = 10;
+const LETTER_W = 12;
 
 interface Requests {
   readonly node: Resources;

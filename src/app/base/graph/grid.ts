@@ -136,7 +136,7 @@ function downIn(height: number): Down {
   return {
     top: size(2, 2, 2, 2, 10),
     above: pad,
-    master: size(102, 106, 145, 150, 200),
+    master: size(102, 102, 145, 150, 200),
     pad,
     toApi: size(18, 19, 28, 34, 42),
     aboveWorkers: size(8, 9, 13, 18, 24),
