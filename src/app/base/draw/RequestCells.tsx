@@ -87,10 +87,10 @@ export function RequestCells({ node, shares, waiting, cellWidths, form, ...rest 
   const lines = [summary, ...(shares ?? []).concat(waiting ?? []).map(lineOf)];
   const requests = { node, shares, waiting };
   return (
-    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing made of elements
     <div
       className="node-cells"
       data-form={form}
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing made of elements
       role="img"
       aria-label={lines.join('; ')}
       title={lines.join('\n')}

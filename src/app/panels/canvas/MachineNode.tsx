@@ -92,6 +92,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   const { name, controlPlane } = place;
   const parts = interiorOf(place, layout);
   const { head, cells, water, floor, stations } = parts;
+  const stateId = useId();
   const factsId = useId();
   const volumes = volumesOn(name, useCluster(localVolumes));
   const node = useCluster((s) => s.nodes[name]);
@@ -135,7 +136,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
         place={place}
         parts={parts}
         zone={layout.trays.length === 0 ? place.zone : ''}
-        describedBy={factsId}
+        describedBy={`${stateId} ${factsId}`}
       >
         {fittings && <Fittings {...fittings} inHead />}
       </MachineHead>
@@ -162,7 +163,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
         />
       )}
       <div className="tank-facts" id={factsId}>
-        <span hidden>
+        <span hidden id={stateId}>
           {status} {node?.zone}
         </span>
         {hasTank && cells && model && model.milliCPU > 0 && (

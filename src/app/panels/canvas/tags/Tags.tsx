@@ -3,7 +3,7 @@ import type { ComponentRow, NodeRow } from '../../../../protocol/rows.ts';
 import { rectStyle } from '../../../base/kit/geometry.ts';
 import { isAside } from '../../../base/graph/joining.ts';
 import type { Layout, Place } from '../../../base/graph/layout.ts';
-import { bodyOf, interiorOf, stationOf } from '../../../base/graph/stations.ts';
+import { bodyOf, stationOf } from '../../../base/graph/stations.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
