@@ -73,6 +73,12 @@ async function start(template: string, named: Named, view: ViewId): Promise<void
   await untilStill();
 }
 
+/** Present zooms in on a hop, which leaves the rest of the map outside on purpose. */
+function turnOffSpotlight(): void {
+  const press = new KeyboardEvent('keydown', { key: 'l', code: 'KeyL', bubbles: true });
+  document.querySelector('.canvas.spot')?.dispatchEvent(press);
+}
+
 /** Gives the workers different sizes, labels, taints, a cordon and a local disk. */
 async function unequalNodes(named: Named): Promise<Exhibition> {
   const name = named('big');
@@ -98,12 +104,13 @@ async function unequalNodes(named: Named): Promise<Exhibition> {
   await automation.kubectl('kubectl cordon worker-1');
   await automation.advance('30s');
   await until(() => document.querySelector('.node-disk'));
-  return { ...STILL, places: ['page', 'present'] };
+  return { steps: 1, places: ['page', 'present'], show: turnOffSpotlight };
 }
 
 const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Open>>> = {
   cluster: (named) => ({
     start: () => Promise.resolve(STILL),
+    nodes: () => unequalNodes(named),
     async offers() {
       await automation.play(100);
       await applyActive();
@@ -112,7 +119,6 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       return ON_MAP;
     },
     pods: () => start(SERVICE, named, 'cluster').then(() => ON_MAP),
-    nodes: () => unequalNodes(named),
     async controlPlane() {
       await automation.advance('10s');
       openTab('controlplane');

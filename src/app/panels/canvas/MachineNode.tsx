@@ -69,6 +69,7 @@ function Cni({ node, box }: { node: string; box: Rect }) {
   );
 }
 
+/** Its label leaves out the node's name, by which scripts find the node's own button. */
 function EditButton({ name, head }: { name: string; head: Rect }) {
   const { t } = useTranslation('canvas');
   return (
@@ -78,7 +79,7 @@ function EditButton({ name, head }: { name: string; head: Rect }) {
       className="edit-node"
       style={{ top: head.y - 2 }}
       data-id={`button/edit-node/${name}`}
-      label={t('node.edit', { name })}
+      label={t('node.edit')}
       onClick={() => editNode(name)}
     />
   );
@@ -91,6 +92,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   const { name, controlPlane } = place;
   const parts = interiorOf(place, layout);
   const { head, cells, water, floor, stations } = parts;
+  const stateId = useId();
   const factsId = useId();
   const volumes = volumesOn(name, useCluster(localVolumes));
   const node = useCluster((s) => s.nodes[name]);
@@ -119,6 +121,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
     place.aside ? 'aside' : '',
     node && isUnfinished(node) ? 'unfinished' : '',
     present && !node.schedulable ? 'cordon' : '',
+    parts.lids ? 'lidded' : '',
     node?.powered === false ? 'off' : '',
     selected ? 'sel' : '',
     isSubject ? 'subject' : '',
@@ -133,7 +136,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
         place={place}
         parts={parts}
         zone={layout.trays.length === 0 ? place.zone : ''}
-        describedBy={factsId}
+        describedBy={`${stateId} ${factsId}`}
       >
         {fittings && <Fittings {...fittings} inHead />}
       </MachineHead>
@@ -160,7 +163,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
         />
       )}
       <div className="tank-facts" id={factsId}>
-        <span hidden>
+        <span hidden id={stateId}>
           {status} {node?.zone}
         </span>
         {hasTank && cells && model && model.milliCPU > 0 && (
