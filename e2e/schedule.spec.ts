@@ -117,7 +117,7 @@ test('a presentation shows each beat of scheduling with one key press, in large 
   }
   await expect(caption).toContainText('The scheduler rules out 3 of 6 nodes.');
   await expect.poll(() => scene.locator('.sched-facts').evaluateAll(cutOff)).toEqual([0, 0, 0]);
-  for (const text of ['It scores the 3 nodes', 'A draw at 450.', 'picked at random']) {
+  for (const text of ['It scores the 3 nodes', 'A tie at 450 points.', 'picked at random']) {
     await page.keyboard.press('PageDown');
     await expect(caption).toContainText(text);
   }
@@ -128,7 +128,7 @@ test('a presentation shows each beat of scheduling with one key press, in large 
     .evaluateAll((all) => all.map((e) => parseFloat(getComputedStyle(e).fontSize)));
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(20);
   await page.keyboard.press('PageUp');
-  await expect(caption).toContainText('A draw at 450.');
+  await expect(caption).toContainText('A tie at 450 points.');
 });
 
 test('a node that a long affinity rules out shows the whole value of its label', async ({

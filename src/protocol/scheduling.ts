@@ -1,10 +1,13 @@
 import type { Decision } from '../engine/scheduler/Decision.ts';
 import type { PluginStatus } from '../engine/scheduler/framework/PluginStatus.ts';
 import type { Counterfactual } from '../engine/scheduler/why/counterfactuals.ts';
-import type { Finding, PodRef, Room } from '../engine/scheduler/why/Finding.ts';
+import type { CpuAndMemory, Finding, PodRef, Room, ScoreFacts } from '../engine/scheduler/why/Finding.ts';
 
 /** Decisions within this time after the first are shown together, µs. */
 export const BATCH_US = 1_000_000;
+
+/** From this number of nodes on, they are grouped by reason. */
+export const GROUPED_NODES_MIN = 10;
 
 /** Selects a Pod's decision: its last one, or the one of a story's hop. */
 export interface SchedulingQuestion {
@@ -24,8 +27,9 @@ export interface NodeAtDecision {
   readonly name: string;
   readonly controlPlane: boolean;
   readonly refusal?: { readonly status: PluginStatus; readonly finding: Finding<ShownPod> };
-  /** Set for a node that fits. */
+  /** This and `facts` are set for the best nodes that fit. */
   readonly room?: Room<ShownPod>;
+  readonly facts?: ScoreFacts<ShownPod>;
 }
 
 /** A decision with the facts that it was made from. */
@@ -37,8 +41,11 @@ export interface DecisionView {
   readonly nodes: readonly NodeAtDecision[];
   /** Undefined for a Pod that a gate keeps out of the queue. */
   readonly decision: Decision | undefined;
-  /** Paths of the Pod's requests. */
-  readonly requestFields: readonly string[];
+  readonly requests: CpuAndMemory;
+  /** Paths of the Pod's requests and preferences. */
+  readonly scoredFields: readonly string[];
+  /** The Pod's profile does not prefer empty nodes. */
+  readonly packs: boolean;
   /** The Pods that are preempted for it. */
   readonly victims: readonly ShownPod[];
 }
@@ -60,4 +67,10 @@ export interface SchedulingAnswer {
   readonly waiting: number;
   /** Changes after which the waiting Pod fits, and the Pod that they refer to. */
   readonly help?: { readonly pod: unknown; readonly changes: readonly Counterfactual[] };
+}
+
+/** Returns the indices of a decision's feasible nodes: the winner's first, then by total. */
+export function rankingOf({ feasible, total, node }: Decision): number[] {
+  const rank = (i: number): number => (feasible[i] === node ? Infinity : total[i]!);
+  return [...feasible.keys()].sort((i, j) => rank(j) - rank(i));
 }

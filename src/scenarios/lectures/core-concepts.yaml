@@ -284,7 +284,7 @@ chapters:
 
   - title: { en: '3 API, scheduler', ko: 3 API·스케줄러 }
     start:
-      cluster: default
+      cluster: mixed
       steps: [apply: neighbours, wait: 30s]
     steps:
       - id: api-server
@@ -325,13 +325,13 @@ chapters:
           en: '**kubectl sends the Pod to an API server.** It is an ordinary HTTP request.'
           ko: '**kubectl이 Pod를 API 서버로 보냅니다.** 평범한 HTTP 요청입니다.'
         notes:
-          en: Two workers already have a Pod. That will matter when the scheduler chooses.
-          ko: 워커 2대에는 이미 Pod가 있습니다. 스케줄러가 노드를 고를 때 이것이 영향을 줍니다.
+          en: The workers have 4, 6 and 8 CPUs, and db almost fills the smallest. That will matter when the scheduler chooses.
+          ko: 워커의 CPU는 4개, 6개, 8개이고, 가장 작은 워커는 db가 거의 채우고 있습니다. 스케줄러가 노드를 고를 때 이것이 영향을 줍니다.
       - id: gates
         kind: scene
         scene: gates
         beats: [who, may, fill, valid, limits, stored]
-        takes: 70s
+        takes: 60s
         text:
           en: The API server checks the request
           ko: API 서버가 요청을 검사하는 순서
@@ -374,14 +374,14 @@ chapters:
       - id: schedule
         kind: scene
         scene: schedule
-        takes: 75s
+        takes: 55s
         beats: [filter, score, choose, bind]
         text:
-          en: 'A moment before: how the scheduler chose'
-          ko: '조금 전: 스케줄러가 노드를 고른 과정'
+          en: 'A moment before: the scheduler chose by size'
+          ko: '조금 전: 스케줄러가 크기로 노드를 고른 과정'
         notes:
-          en: First it rules nodes out, then it ranks the rest. A taint keeps ordinary Pods off the control plane, worker-1 is too full, and of the other two the emptier one wins. It counts what Pods have requested, not what they use.
-          ko: 먼저 조건에 맞지 않는 노드를 거르고, 남은 노드에 점수를 매깁니다. 컨트롤 플레인은 taint 때문에, worker-1은 자리가 없어서 제외되고, 나머지 둘 중 더 한가한 노드가 뽑힙니다. 실제 사용량이 아니라 Pod의 요청량으로 계산합니다.
+          en: First it rules nodes out, then it ranks the rest. A taint keeps ordinary Pods off the control plane, worker-1 is too full, and of the other two the larger one wins. It counts what Pods have requested, not what they use.
+          ko: 먼저 조건에 맞지 않는 노드를 거르고, 남은 노드에 점수를 매깁니다. 컨트롤 플레인은 taint 때문에, worker-1은 자리가 없어서 제외되고, 나머지 둘 중 더 큰 노드가 뽑힙니다. 실제 사용량이 아니라 Pod의 요청량으로 계산합니다.
       - id: start-pod
         kind: tour
         hop: assign
@@ -437,6 +437,22 @@ chapters:
         notes:
           en: A refused request ends at its gate, and etcd never sees it.
           ko: 거부된 요청은 그 검사에서 끝나고, etcd까지 가지 않습니다.
+      - id: by-load
+        kind: scene
+        scene: schedule
+        takes: 20s
+        do:
+          - apply: cache
+          - wait: 10s
+          - apply: api
+          - wait: 10s
+        beats: [choose]
+        text:
+          en: 'A choice by load: the largest node is now busy'
+          ko: '부하에 따른 선택: 가장 큰 노드가 붐빌 때'
+        notes:
+          en: The Pod cache now requests half of worker-3. The next Pod is as large as nginx, but goes to the smaller worker-2, because a larger share of that node stays free.
+          ko: 이제 cache Pod가 worker-3의 절반을 요청하고 있습니다. 다음 Pod는 nginx와 요청량이 같지만 더 작은 worker-2에 배정됩니다. 남는 자원의 비율이 더 높기 때문입니다.
       - id: picky
         kind: file
         file: pending
@@ -457,7 +473,7 @@ chapters:
       - id: pending
         kind: scene
         scene: schedule
-        takes: 30s
+        takes: 20s
         do:
           - apply: pending
           - wait: 3s
@@ -466,8 +482,22 @@ chapters:
           en: When no node fits
           ko: 조건에 맞는 노드가 없을 때
         notes:
-          en: 'The Pod is stored and stays Pending. To show the rest live, press Esc and run `kubectl label node worker-2 disktype=ssd`; Page Down returns here.'
-          ko: 'Pod는 저장된 채 Pending으로 남습니다. Esc를 누르고 `kubectl label node worker-2 disktype=ssd`를 실행하면 배정되는 모습을 볼 수 있습니다. Page Down으로 돌아옵니다.'
+          en: The Pod is stored and stays Pending. The scheduler tries again when a node changes.
+          ko: Pod는 저장된 채 Pending으로 남습니다. 노드가 바뀌면 스케줄러가 다시 시도합니다.
+      - id: by-label
+        kind: scene
+        scene: schedule
+        takes: 20s
+        do:
+          - run: kubectl label node worker-1 disktype=ssd
+          - wait: 10s
+        beats: [filter, bind]
+        text:
+          en: 'A choice by label: worker-1 gets disktype=ssd'
+          ko: '레이블에 따른 선택: worker-1에 disktype=ssd 추가'
+        notes:
+          en: We ran `kubectl label node worker-1 disktype=ssd`. The smallest and fullest node gets the Pod, because filters come before scores.
+          ko: '`kubectl label node worker-1 disktype=ssd`를 실행했습니다. 점수보다 필터가 먼저이므로 가장 작고 가장 붐비는 노드에 배정됩니다.'
 
   - title: { en: 4 Controllers, ko: 4 컨트롤러 }
     start: { cluster: default }
@@ -1127,20 +1157,29 @@ files:
           resources: {requests: {cpu: 3500m, memory: 4Gi}}
     ---
     apiVersion: v1
-    kind: Pod
-    metadata: {name: cache}
-    spec:
-      nodeName: worker-2
-      containers:
-        - name: cache
-          image: redis:7
-          resources: {requests: {cpu: 1, memory: 1Gi}}
-    ---
-    apiVersion: v1
     kind: ResourceQuota
     metadata: {name: pods}
     spec:
-      hard: {pods: 5}
+      hard: {pods: 10}
+  cache: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: cache}
+    spec:
+      nodeName: worker-3
+      containers:
+        - name: cache
+          image: redis:7
+          resources: {requests: {cpu: 4, memory: 8Gi}}
+  api: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: api}
+    spec:
+      containers:
+        - name: api
+          image: nginx:1.27
+          resources: {requests: {cpu: 1, memory: 1Gi}}
   pending: |
     apiVersion: v1
     kind: Pod

@@ -50,3 +50,24 @@ export interface Finding<Pod = PodRef> {
   /** Pods that hold the resource or port, or that must be avoided. */
   readonly pods?: readonly Pod[];
 }
+
+/** Something that a plugin counts when it scores a node. */
+export interface ScoreCause<Pod = PodRef> {
+  readonly plugin: string;
+  readonly pod?: Pod;
+  /** A label, taint or image. For a Pod on another node, the domain that both nodes are in. */
+  readonly text?: string;
+}
+
+/** Millicores and bytes. */
+export type CpuAndMemory = Readonly<Record<'cpu' | 'memory', number>>;
+
+/** The facts behind the scores of a node that fits. */
+export interface ScoreFacts<Pod = PodRef> {
+  readonly allocatable: CpuAndMemory;
+  /** Its Pods with their requests, the largest first. */
+  readonly requests: readonly (CpuAndMemory & { readonly pod: Pod })[];
+  /** Its labels that the Pod requires. */
+  readonly requiredLabels: readonly string[];
+  readonly causes: readonly ScoreCause<Pod>[];
+}

@@ -11,19 +11,22 @@ import type { Constraint } from '../plugins/podTopologySpread/constraints.ts';
 import { constraintsOf } from '../plugins/podTopologySpread/constraints.ts';
 import { HardState } from '../plugins/podTopologySpread/hardState.ts';
 import { taintText } from './cell/nodeFacts.ts';
-import type { Finding, Room } from './Finding.ts';
+import { argsFor } from './cell/explainCell.ts';
+import { defaultsOf } from './cell/spread.ts';
+import type { Finding, Room, ScoreFacts } from './Finding.ts';
 import { podRef, requestFields, roomOf } from './rooms.ts';
+import { scoreFacts } from './scoreFacts.ts';
 import type { ForkSource } from './SchedulerFork.ts';
 import { SchedulerFork } from './SchedulerFork.ts';
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const INSUFFICIENT = 'Insufficient ';
-/** In a larger cluster the Pods that a Pod must avoid are not searched for. */
+/** In a larger cluster a domain's other nodes are not searched for Pods. */
 const SEARCHED_NODES_MAX = 200;
 const AVOIDED_MAX = 3;
 const OTHER: Finding = { kind: 'other', subject: '', fields: [] };
 
-/** Finds the facts behind the refusals of one Pod, with that Pod taken off its node. Read-only. */
+/** Finds the facts behind the refusals and scores of one Pod, with that Pod taken off its node. Read-only. */
 export class Findings {
   readonly #source: ForkSource;
   readonly #pod: PodInfo;
@@ -41,9 +44,36 @@ export class Findings {
     return this.#cache.nodes.map((n) => n.name);
   }
 
-  /** The paths of the Pod's requests for CPU and memory, which are scored. */
-  get requestFields(): readonly string[] {
-    return ['cpu', 'memory'].flatMap((resource) => requestFields(this.#pod, resource));
+  /** The paths of the Pod's fields that are scored: its requests for CPU and memory, and its preferences. */
+  get scoredFields(): readonly string[] {
+    const { affinity } = this.#pod.pod.spec ?? {};
+    return [
+      ...['cpu', 'memory'].flatMap((resource) => requestFields(this.#pod, resource)),
+      ...(['nodeAffinity', 'podAffinity', 'podAntiAffinity'] as const)
+        .filter((field) => affinity?.[field]?.preferredDuringSchedulingIgnoredDuringExecution)
+        .map((field) => `spec.affinity.${field}`),
+    ];
+  }
+
+  /** Whether the Pod's profile scores resources by another strategy than "the emptiest node wins". */
+  get packs(): boolean {
+    const args = argsFor(this.#source.configuration, this.#pod);
+    return args.NodeResourcesFit.scoringStrategy.type !== 'LeastAllocated';
+  }
+
+  /** Returns the facts behind a node's scores. Unlike filters, scores ignore nominated Pods. */
+  scoreFacts(name: string): ScoreFacts {
+    const [pod, node] = [this.#pod, this.#cache.node(name)!];
+    const { configuration, listers } = this.#source;
+    const defaults = defaultsOf({ args: argsFor(configuration, pod).PodTopologySpread });
+    return scoreFacts({
+      pod,
+      node,
+      allNodes: this.#cache.nodes.length,
+      softConstraints: constraintsOf(pod, 'ScheduleAnyway', defaults, listers),
+      podsNear: (key) => this.#podsNear(node, key),
+      means: (term, other) => this.#means(term, other),
+    });
   }
 
   /** Returns a node's CPU, or its memory if the Pod requests a larger share of that. */
@@ -132,7 +162,8 @@ export class Findings {
   /** Returns the Pods on all nodes that share a label's value with this node. */
   #podsNear(node: NodeInfo, key: string): readonly PodInfo[] {
     const { nodes } = this.#cache;
-    if (nodes.length > SEARCHED_NODES_MAX || node.labels[key] === undefined) return [];
+    if (node.labels[key] === undefined) return [];
+    if (nodes.length > SEARCHED_NODES_MAX) return node.pods;
     return nodes.filter((n) => n.labels[key] === node.labels[key]).flatMap((n) => n.pods);
   }
 

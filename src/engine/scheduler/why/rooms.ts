@@ -1,13 +1,18 @@
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 import type { Resource } from '../framework/Resource.ts';
-import type { PodRef, Room } from './Finding.ts';
+import type { CpuAndMemory, PodRef, Room } from './Finding.ts';
 
 const HOLDERS_MAX = 3;
 
 /** Returns a reference to a Pod. */
 export function podRef({ key, pod }: PodInfo): PodRef {
   return { key, owner: pod.metadata?.ownerReferences?.find((r) => r.controller)?.uid ?? '' };
+}
+
+/** Returns the two resources that are scored by default. */
+export function cpuAndMemory({ milliCPU, memory }: Resource): CpuAndMemory {
+  return { cpu: milliCPU, memory };
 }
 
 function amountOf(r: Resource, resource: string): number {

@@ -1,10 +1,11 @@
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Decision } from '../../../engine/scheduler/Decision.ts';
 import type { PluginStatus } from '../../../engine/scheduler/framework/PluginStatus.ts';
-import type { Finding, PodRef } from '../../../engine/scheduler/why/Finding.ts';
-import { podRef } from '../../../engine/scheduler/why/rooms.ts';
+import type { Finding, PodRef, ScoreFacts } from '../../../engine/scheduler/why/Finding.ts';
+import { cpuAndMemory, podRef } from '../../../engine/scheduler/why/rooms.ts';
 import { whyOf } from '../../../engine/scheduler/why/SchedulerWhy.ts';
 import type { DecisionView, NodeAtDecision, ShownPod } from '../../../protocol/scheduling.ts';
+import { GROUPED_NODES_MIN, rankingOf } from '../../../protocol/scheduling.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { shownPod } from './shownPod.ts';
 
@@ -18,6 +19,19 @@ function refusals(d: Decision): (node: string) => PluginStatus | undefined {
 /** Drops what was read from the node, because it may have changed since the decision. */
 function withoutNodeFacts({ kind, subject, fields }: Finding): Finding<never> {
   return { kind, subject: kind === 'taint' ? '' : subject, fields };
+}
+
+/** Returns as many of the best nodes as can have a card of their own. */
+function bestNodes(decision: Decision): string[] {
+ return rankingOf(decision).slice(0, GROUPED_NODES_MIN).map((i) => decision.feasible[i]!);
+}
+
+function withShownPods(facts: ScoreFacts, shown: (pod: PodRef) => ShownPod): ScoreFacts<ShownPod> {
+  return {
+    ...facts,
+    requests: facts.requests.map((request) => ({ ...request, pod: shown(request.pod) })),
+    causes: facts.causes.map(({ pod, ...cause }) => (pod ? { ...cause, pod: shown(pod) } : cause)),
+  };
 }
 
 /**
@@ -38,15 +52,17 @@ export function decisionView(
   if (decision ? decision.outcome === 'error' : !gate) return undefined;
   const findings = whyOf(scheduler).findings(pod.pod);
   const statusOf = decision ? refusals(decision) : () => gate;
-  const feasible = new Set(decision?.feasible);
+  const detailed = new Set(decision && unchanged ? bestNodes(decision) : []);
   const objects = storedObjects(cluster);
   const shown = (ref: PodRef): ShownPod => shownPod(objects, ref);
   const nodeOf = (name: string): NodeAtDecision => {
     const node = { name, controlPlane: cluster.isControlPlane(name) };
     const status = statusOf(name);
     if (!status) {
-      const room = unchanged && feasible.has(name) && findings.room(name);
-      return room ? { ...node, room: { ...room, pods: room.pods.map(shown) } } : node;
+      if (!detailed.has(name)) return node;
+      const room = findings.room(name);
+      const facts = withShownPods(findings.scoreFacts(name), shown);
+      return { ...node, facts, room: { ...room, pods: room.pods.map(shown) } };
     }
     const { pods, ...facts } = findings.of(name, status);
     const finding = unchanged
@@ -64,7 +80,9 @@ export function decisionView(
     scheduler: actor.machine,
     nodes: findings.nodes.map(nodeOf),
     decision,
-    requestFields: findings.requestFields,
+    requests: cpuAndMemory(pod.requests),
+ scoredFields: findings.scoredFields,
+ packs: findings.packs,
     victims,
   };
 }

@@ -107,6 +107,18 @@ describe('the lecture core-concepts', () => {
     expect(beatsOf('no-retry')).toEqual(['path:miss.refused', 'path:fail.refused']);
   });
 
+  it('shows a choice by size, by load and by label', () => {
+    const saidAt = (id: string, slide: number) => {
+      const { of, beat } = slides[id]![slide]!.scene!;
+      return of.beats[beat]!.params;
+    };
+    expect([saidAt('schedule', 2), saidAt('by-load', 0), saidAt('by-label', 0)]).toMatchObject([
+      { pod: 'nginx', node: 'worker-3', other: 'worker-2', why: 'mostRoom' },
+      { pod: 'api', node: 'worker-2', other: 'worker-3', why: 'mostRoom' },
+      { pod: 'picky', node: 'worker-1', kind: 'selector' },
+    ]);
+  });
+
   it('shows the hops and outputs that its texts describe', () => {
     expect(slides['odd']![0]!.losses!.map(survivedBy)).toEqual([0, 0, 1, 1, 2, 2]);
     const ends = (id: string): string[] =>

@@ -1,9 +1,7 @@
 import type { CSSProperties } from 'react';
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
 
-/** From this number of nodes on, they are grouped by reason. */
-export const GROUPED_NODES_MIN = 10;
-/** The number of nodes that then get bars. */
+/** The number of nodes that get a card where there is no room for all. */
 export const BEST = 3;
 
 /** The tray's width and padding, and the width of the slot at its right end, em. */
@@ -12,7 +10,7 @@ export const TRAY_EM = { width: 32, padding: 0.5, slot: 11.6 };
 /** A node's card. */
 export interface Card {
   readonly box: Rect;
-  /** The area for pictures and bars. The verdict or total is written above its right end. */
+  /** The area below its name. */
   readonly body: Rect;
   /** Where a single Pod lands. */
   readonly berth: Point;
@@ -22,11 +20,11 @@ export interface Card {
   readonly ports: readonly Rect[];
 }
 
-/** The geometry on which the scene is drawn: that of the map, or its own in a presentation. */
+/** The geometry of the map on which the scene is drawn. */
 export interface Board {
   readonly width: number;
   /** The x from which the API line is free for the tray: right of kubectl. */
-  readonly freeFrom?: number;
+  readonly freeFrom: number;
   /** The font size, which is the unit of all drawings. */
   readonly em: number;
   readonly cards: ReadonlyMap<string, Card>;

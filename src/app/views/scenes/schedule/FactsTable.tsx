@@ -1,8 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import { BEST, GROUPED_NODES_MIN } from './Board.ts';
+import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
+import { BEST } from './Board.ts';
 import type { NodeResult, Picture } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
 import { podName } from './podName.ts';
+import type { Score } from './scores.ts';
 
 /** Returns one row for each node; for many nodes, the best ones and one row for each group of the others. */
 function rowsOf(picture: Picture): readonly (readonly NodeResult[])[] {
@@ -23,12 +25,14 @@ export function FactsTable({ picture }: { picture: Picture }) {
     const parts = [...status.reasons, subject, victims, ...n.victims.map((v) => podName(v))];
     return parts.filter(Boolean).join(', ');
   };
+  const partsOf = ({ rows, same }: Score): string =>
+    [...rows.map((row) => `${t(`topic.${row.topic}`)} ${row.points}`), `${t('same')} ${same}`].join(', ');
   return (
     <div className="sr">
       <table>
         <thead>
           <tr>
-            {['node', 'verdict', 'score'].map((column) => (
+            {(['node', 'verdict', 'score', 'parts'] as const).map((column) => (
               <th key={column} scope="col">
                 {t(`column.${column}`)}
               </th>
@@ -42,7 +46,8 @@ export function FactsTable({ picture }: { picture: Picture }) {
                 {others.length > 0 ? t('nodes', { count: others.length + 1 }) : node!.name}
               </th>
               <td>{verdictOf(node!)}</td>
-              <td>{others.length === 0 && node!.total}</td>
+              <td>{others.length === 0 && node!.score?.total}</td>
+<td>{others.length === 0 && node!.score && partsOf(node!.score)}</td>
             </tr>
           ))}
         </tbody>

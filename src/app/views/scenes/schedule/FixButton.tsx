@@ -2,6 +2,7 @@ import type { RefObject } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { changedValue } from '../../inspector/why/changePod.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import type { Fix } from './fixesOf.ts';
 
@@ -43,16 +44,16 @@ export function FixButton({ fix, main }: { fix: Fix; main: boolean }) {
     <div className="sched-fix">
       {change.command && !error && <code>{change.command}</code>}
       {error && <samp role="alert">{error}</samp>}
-      <button
+      <Button
         ref={button}
-        type="button"
-        className={main ? 'main nopan' : 'nopan'}
+        look={main ? 'primary' : 'outlined'}
+        className="nopan"
         data-id={`fix/${change.what}`}
         aria-busy={busy}
         onClick={take}
       >
         {label}
-      </button>
+      </Button>
     </div>
   );
 }

@@ -1,26 +1,28 @@
-import { Check, Equal, EyeOff } from 'lucide-react';
+import { Check, EyeOff } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NodeCard, PodChip } from '../../../base/draw/cards.tsx';
 import { PendingPod } from './PendingPod.tsx';
 import { drawnPod } from './podName.ts';
+import { Card } from '../../../base/kit/Card.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { BEST, variables } from './Board.ts';
 import { FixButton } from './FixButton.tsx';
 import { arrivals } from './Flights.tsx';
-import { NodeBody, NodeFacts, NodeRings, NodeScore, nodeState } from './NodeBody.tsx';
-import { needsBody } from './OnBoard.tsx';
+import { Candidate, NodeFacts } from './Candidate.tsx';
 import type { NodeGroup, NodeResult } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
 import type { ShowProps } from './Show.ts';
-import { isFiltering, pictureAt } from './Show.ts';
+import { isFiltering, needsBody, pictureAt } from './Show.ts';
 import { Stamp } from './Stamp.tsx';
-import { Tray } from './Tray.tsx';
 
 /** Up to this number tiles have names; beyond the second, the count says the rest. */
-const NAMED_MAX = { open: 24, closed: 5 };
+const NAMED_MAX = { open: 24, closed: 3 };
 const TILES_MAX = 300;
 const CHIPS_MAX = 12;
 const TARGETS_MAX = 30;
+/** The least width of a card that shows a refusal and its fix, em. */
+const CARD_EM = 13;
 
 function GroupHead({ nodes }: { nodes: readonly NodeResult[] }) {
   const { t } = useTranslation('schedule');
@@ -64,8 +66,9 @@ function Group({
   const { fixes } = p.show;
   const { amounts, actual, pods } = node.refusal?.finding ?? {};
   const isOwn = (amounts ?? actual ?? pods?.[0]) !== undefined;
+  const Box = open ? Card : 'div';
   return (
-    <div
+    <Box
       className="sched-group"
       data-verdict={node.verdict}
       data-count={nodes.length}
@@ -84,45 +87,7 @@ function Group({
         .map((fix) => (
           <FixButton key={fix.node} fix={fix} main={fix === fixes[0]} />
         ))}
-    </div>
-  );
-}
-
-/** The best nodes with their bars, in the order of their names. */
-function Best(p: ShowProps) {
-  const { nodes, ranked, tied, winner, pod } = pictureAt(p);
-  const shown = new Set(ranked.slice(0, BEST));
-  const best = nodes.filter((n) => shown.has(n));
-  const among = best.map((n) => n.name).filter((name) => tied.includes(name));
-  const ties = p.step === 'choose' || p.step === 'bind';
-  return (
-    <div className="sched-best">
-      {best.map((node, i) => (
-        <NodeCard
-          key={node.name}
-          node={{ name: node.name }}
-          aside={<NodeScore {...p} node={node} />}
-          className="sched-node"
-          {...nodeState({ ...p, node })}
-        >
-          <NodeRings {...p} node={node} among={among} />
-
-          <div className="sched-body">
-            <NodeBody {...p} node={node} labels="words" />
-          </div>
-          {ties && among.includes(node.name) && among.includes(best[i - 1]?.name ?? '') && (
-            <i className="sched-equal">
-              <Equal />
-            </i>
-          )}
-          {p.step === 'bind' && node === winner && (
-            <span className="sched-drop" aria-hidden="true">
-              <PendingPod pod={pod} />
-            </span>
-          )}
-        </NodeCard>
-      ))}
-    </div>
+    </Box>
   );
 }
 
@@ -140,7 +105,7 @@ function Targets(p: ShowProps) {
           <NodeCard key={name} node={{ name }} data-node={name} data-count={own.length}>
             {own.slice(0, CHIPS_MAX).map((a) => (
               <span key={a.pod.key} style={variables({ part: all.indexOf(a) / all.length })}>
-                <PodChip pod={drawnPod(a.pod)} />
+                {all.length <= BEST ? <PendingPod pod={a.pod} /> : <PodChip pod={drawnPod(a.pod)} />}
               </span>
             ))}
             {own.length > CHIPS_MAX && `× ${own.length}`}
@@ -152,31 +117,52 @@ function Targets(p: ShowProps) {
   );
 }
 
-/** Draws a step for many nodes or little room: one stamp for each reason, and bars for the best nodes. */
-export function Grouped({ closable, ...p }: ShowProps & { closable: boolean }) {
-  const filtering = isFiltering(p.step);
-  const picture = pictureAt(p);
-  const { nodes, ranked } = picture;
-  const few = ranked.length > 0 && ranked.length <= BEST;
-  // A few nodes that fit have their cards from the start, unless a refusal needs the room.
-  const withCards = !filtering || (few && !nodes.some((n) => n.refusal && needsBody(n, p.show)));
-  const groups = groupsOf(picture).filter(
-    (g) => p.step !== 'rest' && !(withCards && few && g.nodes[0]!.verdict === 'fits'),
-  );
-  const isOpen = (g: NodeGroup): boolean => !withCards && g.nodes.some((n) => needsBody(n, p.show));
-  const list = (open: boolean) => (
-    <div className={open ? 'sched-groups open nowheel' : 'sched-groups'}>
-      {groups.map(
-        (group, order) =>
-          isOpen(group) === open && <Group key={group.key} {...{ ...p, group, open, order }} />,
-      )}
-    </div>
-  );
+/** Returns the nodes that get a card: all workers if there is room, else the best. */
+function carded(p: ShowProps, width: number): readonly NodeResult[] {
+  const { nodes, ranked } = pictureAt(p);
+  const all = nodes.filter((node) => needsBody(node, p.show));
+  if (all.length * CARD_EM <= width) return all;
+  // The groups need the room while they explain refusals, or count the nodes that fit.
+  if (isFiltering(p.step) && (all.length > BEST || all.length > ranked.length)) return [];
+  const best = ranked.slice(0, BEST);
+  return all.filter((node) => best.includes(node));
+}
+
+/** Draws a step without the map, in a `width` of so many em. Nodes without a card share a stamp for each reason. */
+export function Grouped({ head, width, ...p }: ShowProps & { head: ReactNode; width: number }) {
+  const { t } = useTranslation('schedule');
+  const { nodes, ranked, winner, pod } = pictureAt(p);
+  const cards = carded(p, width);
+  const more = ranked.filter((node) => !cards.includes(node));
+  const others = nodes.filter((n) => cards.length === 0 || (n.verdict !== 'fits' && !cards.includes(n)));
+  const groups = p.step === 'rest' ? [] : groupsOf({ nodes: others });
+  const isOpen = (g: NodeGroup): boolean => cards.length === 0 && g.nodes.some((n) => needsBody(n, p.show));
+  const list = (open: boolean) =>
+    groups.map((group, order) => isOpen(group) === open && <Group key={group.key} {...{ ...p, group, open, order }} />);
   return (
     <div className="sched-grouped">
-      <Tray {...p} closable={closable} />
-      {list(false)}
-      {!withCards ? list(true) : p.step === 'rest' ? <Targets {...p} /> : <Best {...p} />}
+      <div className="sched-groups">
+        {head}
+        {list(false)}
+      </div>
+      {p.step === 'rest' && <Targets {...p} />}
+      {cards.length === 0 && <div className="sched-groups open nowheel">{list(true)}</div>}
+      {cards.length > 0 && p.step !== 'rest' && (
+        <>
+          <div className="sched-best">
+            {cards.map((node, order) => (
+              <Candidate key={node.name} {...p} node={node} style={variables({ order })}>
+                {p.step === 'bind' && node === winner && (
+                  <span className="sched-drop" aria-hidden="true">
+                    <PendingPod pod={pod} />
+                  </span>
+                )}
+              </Candidate>
+            ))}
+          </div>
+          {more[0]?.score && <p>{t('moreNodes', { count: more.length, total: more[0].score.total })}</p>}
+        </>
+      )}
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { mapBoard } from './mapBoard.ts';
 import { OnBoard } from './OnBoard.tsx';
 import { SceneGroup } from './SceneGroup.tsx';
 import type { ShowProps } from './Show.ts';
+import { Tray } from './Tray.tsx';
 
 /** The font size of the grouped form, px, on a phone and on other maps. */
 const SHEET_EM = { narrow: 12, wide: 14 };
@@ -48,7 +49,7 @@ export function OnMap({ l, ...p }: ShowProps & { l: Layout }) {
   const style = { width: l.width, height: l.height, fontSize };
   return (
     <SceneGroup {...p} className={board ? 'on-map' : 'sheet'} style={style}>
-      {board ? <OnBoard {...p} board={board} tray /> : <Grouped {...p} closable />}
+      {board ? <OnBoard {...p} board={board} /> : <Grouped {...p} width={l.width / fontSize} head={<Tray {...p} />} />}
     </SceneGroup>
   );
 }

@@ -1,16 +1,15 @@
-import type { LucideIcon } from 'lucide-react';
 import { Hand, HardDrive, Link, Lock, Pin, Plug, Tag, Unlink } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Amounts } from '../../../../engine/scheduler/why/Finding.ts';
 import type { ShownPod } from '../../../../protocol/scheduling.ts';
 import { PodCard, PodChip } from '../../../base/draw/cards.tsx';
-import { drawnPod } from './podName.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
-import { namespaceIn } from './podName.ts';
+import { drawnPod, namespaceIn } from './podName.ts';
 import { RoomTray } from './RoomTray.tsx';
 import type { Refusal } from './Stamp.tsx';
 import { withoutDomain } from './Stamp.tsx';
+import { Token } from './Token.tsx';
 
 const SQUARES_MAX = 7;
 /** The sentences for the volume filters, by words of their reasons. */
@@ -22,17 +21,6 @@ const VOLUME_REASONS = [
   ['volume zone', 'elsewhere'],
   ['ReadWriteOncePod', 'used'],
 ] as const;
-
-/** A label, taint, port or claim. One that is `missing` is dashed. */
-function Token(p: { icon: LucideIcon; text: string; missing?: boolean }) {
-  if (p.text === '') return null;
-  return (
-    <code className={p.missing ? 'sched-token missing' : 'sched-token'}>
-      <p.icon />
-      <span>{p.text}</span>
-    </code>
-  );
-}
 
 /** The matching Pods of a domain as squares, with the new one beyond the limit. */
 function Squares({ amounts: { taken, asks } }: { amounts: Amounts }) {

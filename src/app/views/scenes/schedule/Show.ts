@@ -2,11 +2,11 @@ import type { Assignment, SchedulingAnswer } from '../../../../protocol/scheduli
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { Fix } from './fixesOf.ts';
 import { fixesOf } from './fixesOf.ts';
-import type { Picture } from './Picture.ts';
+import type { NodeResult, Picture } from './Picture.ts';
 import { pictureOf } from './Picture.ts';
 import { namespaceIn } from './podName.ts';
 
-/** A beat of the scene. `second` has the next replica's bars; in `rest` Pods fly together. */
+/** A beat of the scene. `second` has the next replica's scores; in `rest` Pods fly together. */
 export type Step =
   | 'filter'
   | 'score'
@@ -35,6 +35,11 @@ export interface ShowProps {
   readonly step: Step;
 }
 
+/** The props of a node's drawing. */
+export interface NodeProps extends ShowProps {
+  readonly node: NodeResult;
+}
+
 /** What a scene leaves out. */
 interface ShowOptions {
   /** The Pods only fly. */
@@ -57,9 +62,9 @@ export function showOf(answer: SchedulingAnswer, { brief, withFixes }: ShowOptio
   }
   const second = answer.second && pictureOf(answer.second);
   const steps: Step[] = ['filter'];
-  if (first.winner.total !== undefined) steps.push('score', 'choose');
+  if (first.winner.score) steps.push('score', 'choose');
   steps.push('bind');
-  if (second?.winner?.total !== undefined) steps.push('second');
+  if (second?.winner?.score) steps.push('second');
   if (later.length > 0) steps.push('rest');
   return { ...show, steps, second, flights: later };
 }
@@ -72,4 +77,10 @@ export function pictureAt({ show, step }: ShowProps): Picture {
 /** Whether a step shows the filters' verdicts in full, and no scores. */
 export function isFiltering(step: Step): boolean {
   return step === 'filter' || step === 'pending' || step === 'preempt';
+}
+
+/** Whether a node is drawn in full. A control-plane node that is only ruled out gets a stamp. */
+export function needsBody(node: NodeResult, { fixes }: Show): boolean {
+  const involved = node.victims.length > 0 || fixes.some((f) => f.node === node.name);
+  return !node.controlPlane || node.verdict === 'fits' || involved;
 }

@@ -1,4 +1,4 @@
-import { ChevronRight, X } from 'lucide-react';
+import { ArrowRight, ChevronRight, X } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -8,6 +8,7 @@ import { PendingPod } from './PendingPod.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { select } from '../../../base/stores/viewStore.ts';
+import { amountText } from './amountText.ts';
 import type { ShowProps, Step } from './Show.ts';
 import { pictureAt } from './Show.ts';
 
@@ -25,9 +26,9 @@ const STAGE_OF: Readonly<Record<Step, number>> = {
 
 function useResults(p: ShowProps): readonly string[] {
   const { t } = useTranslation('schedule');
-  const { nodes, ranked, tied, winner } = pictureAt(p);
+  const { nodes, ranked, winner } = pictureAt(p);
   if (p.step === 'rest') return ['', '', `× ${p.show.flights.length}`];
-  const score = tied.length > 0 ? t('draw') : String(winner?.total ?? '–');
+  const score = winner?.score?.lead === 0 ? t('tie') : String(winner?.score?.total ?? '–');
   return [
     `${formatNumber(nodes.length)} → ${formatNumber(ranked.length)}`,
     STAGE_OF[p.step] > 0 && p.step !== 'score' ? score : '',
@@ -36,7 +37,7 @@ function useResults(p: ShowProps): readonly string[] {
 }
 
 /** The Pod that waits for its turn, or its empty slot once it has left. */
-export function Slot(p: ShowProps) {
+function Slot(p: ShowProps) {
   const { pod, uid } = pictureAt(p);
   const left = p.step === 'bind' || p.step === 'rest';
   return (
@@ -50,8 +51,30 @@ export function Slot(p: ShowProps) {
   );
 }
 
-/** The scheduler's three stages with their results, and the Pod. `closable` adds a button to one that waits. */
-export function Tray(p: ShowProps & { closable: boolean; style?: CSSProperties }) {
+/** Without the map: the Pod with its requests, and then the way by which its node learns of it. */
+export function Subject(p: ShowProps) {
+  const { t } = useTranslation('schedule');
+  const { cpu, memory } = pictureAt(p).requests;
+  const amounts = [cpu > 0 && `${amountText('cpu', cpu)} CPU`, memory > 0 && amountText('memory', memory)];
+  const amount = amounts.filter(Boolean).join(', ');
+  return STAGES[STAGE_OF[p.step]] === 'bind' ? (
+    <div className="sched-subject" aria-hidden="true">
+      <Card>{t('scheduler')}</Card>
+      <ArrowRight />
+      <Card>kube-apiserver</Card>
+      <ArrowRight />
+      <Card>kubelet</Card>
+    </div>
+  ) : (
+    <div className="sched-subject">
+      <Slot {...p} />
+      {amount ? t('asks', { amount }) : t('asksNothing')}
+    </div>
+  );
+}
+
+/** The scheduler's three stages with their results, and the Pod. It can be closed while the Pod waits. */
+export function Tray(p: ShowProps & { style?: CSSProperties }) {
   const { t } = useTranslation(['schedule', 'story']);
   const results = useResults(p);
   const now = STAGE_OF[p.step];
@@ -70,16 +93,15 @@ export function Tray(p: ShowProps & { closable: boolean; style?: CSSProperties }
         </Fragment>
       ))}
       <Slot {...p} />
-      {p.closable && !p.show.first.winner && (
-        <button
-          type="button"
-          className="sched-close nopan"
+      {!p.show.first.winner && (
+        <Button
+ className="sched-close nopan"
           data-id="button/close-scene"
           aria-label={t('story:scene.close')}
           onClick={() => director.scenes.close()}
         >
           <X />
-        </button>
+        </Button>
       )}
     </Card>
   );

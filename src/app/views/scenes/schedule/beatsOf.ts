@@ -4,13 +4,14 @@ import { amountText, resourceName } from './amountText.ts';
 import type { NodeResult, Picture } from './Picture.ts';
 import { groupsOf, isReserved, shortfall } from './Picture.ts';
 import { shownName } from './podName.ts';
+import { winningReason } from './scores.ts';
 import type { Show, Step } from './Show.ts';
 
 const MS: Readonly<Record<Step, number>> = {
-  filter: 2800,
-  score: 2200,
-  choose: 2000,
-  bind: 2500,
+  filter: 2600,
+  score: 1800,
+  choose: 2800,
+  bind: 2300,
   second: 3200,
   rest: 2200,
   pending: 3200,
@@ -40,23 +41,21 @@ function filterSentence(picture: Picture): Sentence {
   return ['filter', { out, nodes: nodes.length, kind: mainReason(picture) }];
 }
 
-function chooseSentence({ ranked: [winner, next], tied }: Picture): Sentence {
-  const total = winner?.total ?? 0;
-  if (tied.length > 0) return ['choose.tie', { total }];
-  return ['choose', { total, other: next?.name ?? '', by: total - (next?.total ?? 0) }];
+function chooseSentence({ ranked: [winner, next] }: Picture): Sentence {
+  const { total, lead, reason } = winner!.score!;
+  if (!reason) return ['choose.tie', { total }];
+  return ['choose', { count: lead, other: next?.name ?? '', why: winningReason(reason) }];
 }
 
-function bindSentence({ winner, tied }: Picture): Sentence {
-  if (winner?.total === undefined) return ['bind.only'];
-  return [tied.length > 0 ? 'bind.drawn' : 'bind'];
+function bindSentence({ winner }: Picture): Sentence {
+  if (!winner?.score) return ['bind.only'];
+  return [winner.score.reason ? 'bind' : 'bind.drawn'];
 }
 
 /** Names spreading only if it gave the first Pod's node fewer points than the winner. */
 function secondSentence(first: Picture, { nodes, winner }: Picture): Sentence {
-  const spread = (n: NodeResult | undefined): number =>
-    n?.bars.find((bar) => bar.plugin === 'PodTopologySpread')?.points ?? 0;
   const used = nodes.find((n) => n.name === first.winner?.name);
-  const spreads = used?.verdict === 'fits' && spread(used) < spread(winner);
+  const spreads = used?.score?.rows.some(({ topic, lead }) => topic === 'spread' && lead < 0) && used !== winner;
   return [spreads ? 'second.spread' : 'second', { next: winner?.name ?? '' }];
 }
 

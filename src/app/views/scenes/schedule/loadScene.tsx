@@ -1,5 +1,6 @@
 import i18next from 'i18next';
 import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
+import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
 import { session } from '../../../base/session/session.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
@@ -9,7 +10,6 @@ import type { Scene } from '../../../base/stores/Scene.ts';
 import { select } from '../../../base/stores/viewStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { beatsOf } from './beatsOf.ts';
-import { GROUPED_NODES_MIN } from './Board.ts';
 import { Large } from './Large.tsx';
 import { OnMap } from './OnMap.tsx';
 import './schedule.css';

@@ -5,8 +5,9 @@ import { bodyOf, interiorOf, stationOf } from '../../../base/graph/stations.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { Board, Card } from './Board.ts';
-import { needsBody } from './OnBoard.tsx';
+import { scoresHeight } from './ScoreRows.tsx';
 import type { Show } from './Show.ts';
+import { needsBody } from './Show.ts';
 
 /** Font sizes, px, and the least size of a card's body, em. */
 const EMS = [14, 13, 12];
@@ -49,8 +50,9 @@ export function mapBoard(show: Show, l: Layout): Board | undefined {
     });
   }
   const bodies = nodes.flatMap((n) => (needsBody(n, show) && cards.get(n.name)?.body) || []);
+  const height = Math.max(BODY_MIN.h, scoresHeight(show));
   const em = EMS.find((px) =>
-    bodies.every((b) => b.w >= BODY_MIN.w * px && b.h >= BODY_MIN.h * px),
+    bodies.every((b) => b.w >= BODY_MIN.w * px && b.h >= height * px),
   );
   if (em === undefined) return undefined;
   const junction: Point = [server.lineX, l.apiY];

@@ -5,6 +5,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { initReactI18next } from 'react-i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import type { Decision } from '../../../../engine/scheduler/Decision.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
 import type { SchedulingAnswer } from '../../../../protocol/scheduling.ts';
 import { pass } from '../../../../testing/failover.ts';
@@ -30,6 +31,8 @@ import { showOf } from './Show.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
+const LARGE_IMAGE = { image: 'postgres:16' };
 const SMALL = { cpu: '100m' };
 const SSD = { nodeSelector: { disk: 'ssd' } };
 
@@ -46,8 +49,8 @@ const words = (html: string): string => html.replace(/<[^>]*>/g, ' ').replace(/\
 /** Renders a step on a wide map, and returns the markup of each node by name. */
 function drawn(show: Show, step: Step): Record<string, string> {
   const board = mapBoard(show, layout(show.first.nodes, 'card', { width: 2000, height: 900 }))!;
-  const html = renderToStaticMarkup(createElement(OnBoard, { show, step, board, tray: true }));
-  const parts = html.split('<div class="sched-node"').slice(1);
+  const html = renderToStaticMarkup(createElement(OnBoard, { show, step, board }));
+  const parts = html.split(/(?=data-node=)/).slice(1);
   return Object.fromEntries(parts.map((part) => [/data-node="(.*?)"/.exec(part)![1]!, part]));
 }
 
@@ -66,25 +69,72 @@ beforeAll(async () => {
   i18next.services.formatter?.add('grouped', String);
 });
 
+const prefers = (field: string, app: string, topologyKey = HOSTNAME) => ({
+  affinity: { [field]: { [PREFERRED]: [{ weight: 50, podAffinityTerm: { ...term(app)[0], topologyKey } }] } },
+});
+const preference = { matchExpressions: [{ key: 'disk', operator: 'Exists' }] };
+const PREFERS_DISK = { affinity: { nodeAffinity: { [PREFERRED]: [{ weight: 50, preference }] } } };
+const spreadsFrom = (app: string) => ({
+  topologySpreadConstraints: [{ ...term(app)[0], maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }],
+});
+
 function randomSpec(r: Prng): object {
   const requests = { cpu: `${100 + 300 * r.int(8)}m`, memory: `${256 * (1 + r.int(8))}Mi` };
-  const preference = { matchExpressions: [{ key: 'disk', operator: 'Exists' }] };
-  const preferredDuringSchedulingIgnoredDuringExecution = [{ weight: 50, preference }];
   const extras = [
-    {},
     {},
     SSD,
     avoids('a'),
     { tolerations: [{ operator: 'Exists' }] },
-    { affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution } } },
+    PREFERS_DISK,
+    prefers('podAffinity', 'a'),
+    prefers('podAntiAffinity', 'b'),
+    spreadsFrom('a'),
   ];
   return specWith(requests, extras[r.int(extras.length)]);
+}
+
+/** The words in which a winner may state the lead of each plugin. */
+const STATED: Readonly<Record<string, RegExp>> = {
+  NodeResourcesFit: /(most|more) room left/,
+  NodeResourcesBalancedAllocation: /more even use/,
+  NodeAffinity: /has a preferred label/,
+  InterPodAffinity: /near preferred Pods|away from Pods to avoid/,
+  PodTopologySpread: /spreads the replicas/,
+  TaintToleration: /avoids a soft taint/,
+  tie: /picked at random/,
+};
+
+/** Compares the markup of the scored nodes with the scheduler's record, and returns the stated reason. */
+function expectScores(d: Decision, nodes: Record<string, string>): string {
+  const pointsOf = (plugin: string, node: string): number => {
+    const { normalized, weight } = d.scores.find((s) => s.plugin === plugin)!;
+    return normalized[d.feasible.indexOf(node)]! * weight;
+  };
+  const all = (node: string, pattern: RegExp) => [...nodes[node]!.matchAll(pattern)].map((m) => m[1]!);
+  const winner = d.node!;
+  const plugins = all(winner, /data-plugin="(\w+)"/g);
+  const differing = d.scores.filter((s) => new Set(s.normalized).size > 1);
+  expect(plugins.toSorted()).toEqual(differing.map((s) => s.plugin).sort());
+  for (const [i, node] of d.feasible.entries()) {
+    const [total, ...rows] = all(node, /<b>(\d+)<\/b>(?=<\/span><\/div><div class="sched-body|<span class="cut| same)/g).map(Number);
+    expect(rows.slice(0, -1)).toEqual(plugins.map((plugin) => pointsOf(plugin, node)));
+    expect([total, rows.reduce((sum, points) => sum + points)]).toEqual([d.total[i], d.total[i]]);
+    expect(nodes[node]!.includes('data-won')).toBe(node === winner);
+  }
+  const reason = d.tie ? 'tie' : plugins[0]!;
+  expect(words(nodes[winner]!)).toMatch(STATED[reason]!);
+  if (d.tie) return reason;
+  const [rival = ''] = all(winner, /vs\. ([\w-]+)/g);
+  expect(d.total[d.feasible.indexOf(rival)]).toBe(d.total.toSorted((x, y) => y - x)[1]);
+  const leads = plugins.map((plugin) => pointsOf(plugin, winner) - pointsOf(plugin, rival));
+  expect(leads).toEqual(leads.toSorted((x, y) => y - x));
+  return reason;
 }
 
 function randomLab(r: Prng, seed: number): SchedulingLab {
   const effects = ['NoSchedule', 'PreferNoSchedule'] as const;
   const workers = Array.from({ length: 2 + r.int(4) }, () => ({
-    cpu: String(2 + 2 * r.int(2)),
+    cpu: String(2 + 2 * r.int(4)),
     labels: r.int(2) === 0 ? SSD.nodeSelector : {},
     taints: r.int(4) === 0 ? [{ key: 'team', effect: effects[r.int(2)]! }] : [],
   }));
@@ -92,13 +142,12 @@ function randomLab(r: Prng, seed: number): SchedulingLab {
 }
 
 describe('the scheduling scene', () => {
-  it('[SY4] draws the table and the pick of the scheduler, for random Pods and clusters', () => {
+  it('[SY4] draws the table and the pick of the scheduler, for random Pods on 200 random clusters', () => {
     const seen = new Set<string>();
-    for (let seed = 1; seed <= 12; seed++) {
+    for (let seed = 1; seed <= 200; seed++) {
       const r = new Prng(seed);
       const lab = randomLab(r, seed);
-      pass(lab.run, 20);
-      for (let i = 0; i < 7; i++) {
+      for (let i = 0; i < 3; i++) {
         const question = lab.create(podWith(`p${i}`, randomSpec(r), 'ab'[r.int(2)]));
         const d = QUESTIONS.decision(lab.run, question)!;
         const show = shown(lab.ask(question));
@@ -112,22 +161,33 @@ describe('the scheduling scene', () => {
             expect(shortfall(refusal?.finding) > 0).toBe(status.plugin === 'NodeResourcesFit');
           }
         }
-        for (const [n, name] of d.feasible.entries()) {
-          const bars = [...nodes[name]!.matchAll(/data-plugin="(\w+)" data-points="(\d+)"/g)];
-          const points = d.scores.map((s) => `${s.plugin} ${s.normalized[n]! * s.weight}`);
-          expect(bars.map((m) => `${m[1]} ${m[2]}`).sort()).toEqual(
-            points.filter((p) => !p.endsWith(' 0')).sort(),
-          );
-          expect(bars.reduce((sum, m) => sum + Number(m[2]), 0)).toBe(d.total[n] ?? 0);
-          expect(nodes[name]!.includes('data-won')).toBe(name === d.node);
-          expect(nodes[name]!.includes('lucide-dice')).toBe(name === d.node && !!d.tie);
-        }
-        expect(captions(show).join()).not.toMatch(/\{\{|\$t|say\.|means\./);
-        seen.add(d.tie ? 'tie' : d.feasible.length > 1 ? 'won' : `${d.feasible.length} left`);
-        pass(lab.run, 1);
+        expect(captions(show).join()).not.toMatch(/\{\{|\$t|say\.|means\.|because\./);
+        seen.add(d.feasible.length > 1 ? expectScores(d, nodes) : `${d.feasible.length} left`);
+        pass(lab.run, 0.1);
       }
     }
-    expect([...seen].sort()).toEqual(['0 left', '1 left', 'tie', 'won']);
+    expect([...seen].sort()).toEqual(['0 left', '1 left', ...Object.keys(STATED)].sort());
+  }, 240_000);
+
+  const db = onWorker('db', SMALL);
+  const rack = 'kubectl label node worker-1 worker-2 rack=r1';
+  /** What is there, the new Pod's spec, the cause and verdict on worker-1, and words of the caption. */
+  const CAUSES: [readonly (object | string)[], object, string, string][] = [
+    [[onWorker('db', { cpu: '2' })], {}, 'db less room left', 'the most room left'],
+    [['kubectl label node worker-1 disk=ssd'], PREFERS_DISK, 'disk=ssd has a preferred label', 'those of worker-2'],
+    [[db], prefers('podAffinity', 'db'), 'db near preferred Pods', 'Pod affinity'],
+    [[db], prefers('podAntiAffinity', 'db'), 'db near a Pod to avoid', 'near worker-1'],
+    [[db], spreadsFrom('db'), 'db crowds the replicas', 'than worker-1'],
+    [['kubectl taint node worker-1 old:PreferNoSchedule'], {}, 'old:PreferNoSchedule has a soft taint', 'wins by 300 points'],
+    [[onWorker('db', { cpu: '1m', memory: '1Mi' }, {}, LARGE_IMAGE)], specWith(SMALL, {}, LARGE_IMAGE), 'postgres:16 already has the image', 'worker-2 would have to pull'],
+    [[rack, onWorker('db', SMALL, { nodeName: 'worker-2' })], { ...prefers('podAffinity', 'db', 'rack'), tolerations: [{ operator: 'Exists' }] }, 'r1: db', 'worker-1 wins'],
+  ];
+  it.each(CAUSES)('[SY4] shows what causes a difference: case %#', async (given, spec, text, caption) => {
+    const lab = await new SchedulingLab(1, 2).given(...given);
+    pass(lab.run, 60);
+    const show = shown(lab.ask(lab.create(podWith('x', specWith(SMALL, spec)))));
+    expect(words(drawn(show, 'choose')['worker-1']!)).toContain(text);
+    expect(captions(show)[2]).toContain(caption);
   });
 
   it('[SY4] shows the facts of the decision after the cluster has changed, and changes nothing', async () => {
@@ -142,7 +202,7 @@ describe('the scheduling scene', () => {
     expect(ms).toBe(9500);
   });
 
-  it('shows the first of 30 replicas, the bars of the second, and where the others really go', () => {
+  it('shows the first of 30 replicas, the scores of the second, and where the others really go', () => {
     const lab = new SchedulingLab();
     const question = lab.create(workloadWith('web', 30, specWith(SMALL)));
     const answer = lab.ask(question);
@@ -209,7 +269,7 @@ describe('the scheduling scene', () => {
     expect(show.fixes).toEqual([]);
   });
 
-  it('groups 100 and more nodes by reason, with bars for three and a count of those not looked at', () => {
+  it('groups 100 and more nodes by reason, with scores for three and a count of those not looked at', () => {
     const taints = [{ key: 'gpu', effect: 'NoSchedule' as const }];
     const workers = Array.from({ length: 120 }, (_, i) => (i % 12 === 0 ? { taints } : {}));
     const lab = new SchedulingLab(1, workers);
@@ -224,9 +284,10 @@ describe('the scheduling scene', () => {
     expect([counts('fits'), counts('unseen')]).toEqual([[100], [d.notSampled]]);
     expect(counts('refused').length).toBeLessThanOrEqual(2);
     const html = renderToStaticMarkup(
-      createElement(Grouped, { show, step: 'bind', closable: false }),
+      createElement(Grouped, { show, step: 'bind', head: null, width: 53 }),
     );
-    expect(html.match(/sched-bars/g)).toHaveLength(3);
+    expect(html.match(/sched-scores/g)).toHaveLength(3);
+expect(words(html)).toContain('97 more, with');
     expect(html).toContain(`data-node="${d.node}" data-verdict="fits" data-won`);
     expect(words(html)).toContain(`not looked at × ${d.notSampled}`);
   });

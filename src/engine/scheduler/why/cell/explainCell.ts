@@ -34,7 +34,7 @@ interface Sight {
 type Args = typeof DEFAULT_ARGS;
 
 /** Returns the arguments of the Pod's profile. */
-function argsFor(c: KubeSchedulerConfiguration, pod: PodInfo): Args {
+export function argsFor(c: KubeSchedulerConfiguration, pod: PodInfo): Args {
   const name = pod.pod.spec?.schedulerName ?? 'default-scheduler';
   const profile = c.profiles.find((p) => p.schedulerName === name);
   return { ...DEFAULT_ARGS, ...(profile ? argsOf(profile) : {}) } as Args;

@@ -21,7 +21,8 @@ export interface SpreadSource {
   readonly args: PodTopologySpreadArgs;
 }
 
-function defaultsOf({ args }: SpreadSource) {
+/** Returns the constraints of Pods that have none of their own. */
+export function defaultsOf({ args }: Pick<SpreadSource, 'args'>) {
   return args.defaultingType === 'System' ? SYSTEM_DEFAULTS : args.defaultConstraints;
 }
 

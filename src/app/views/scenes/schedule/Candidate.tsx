@@ -1,0 +1,112 @@
+import { Check, Tag, X } from 'lucide-react';
+import type { CSSProperties, ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { NodeCard, PodCard } from '../../../base/draw/cards.tsx';
+import { variables } from './Board.ts';
+import { FixButton } from './FixButton.tsx';
+import { drawnPod } from './podName.ts';
+import { RefusalPicture } from './RefusalPicture.tsx';
+import { Requested } from './Requested.tsx';
+import { ScoreRows } from './ScoreRows.tsx';
+import type { NodeProps } from './Show.ts';
+import { isFiltering, pictureAt } from './Show.ts';
+import { Stamp, withoutDomain } from './Stamp.tsx';
+import { Token } from './Token.tsx';
+
+const VICTIMS_MAX = 3;
+
+function Victims({ node: { victims } }: NodeProps) {
+  const { t } = useTranslation('schedule');
+  const listed = victims.length > VICTIMS_MAX ? victims.slice(0, VICTIMS_MAX - 1) : victims;
+  return (
+    <>
+      <b className="sched-heading">{t('victims', { count: victims.length })}</b>
+      {listed.map((pod, i) => (
+        <PodCard
+          key={pod.key}
+          pod={drawnPod(pod)}
+          className="sched-victim"
+          style={variables({ i })}
+        >
+          <X />
+        </PodCard>
+      ))}
+      {listed.length < victims.length && (
+        <p className="sched-line">{t('more', { count: victims.length - listed.length })}</p>
+      )}
+    </>
+  );
+}
+
+function Passed({ node }: NodeProps) {
+  const { t } = useTranslation('schedule');
+  const [label = ''] = node.facts?.requiredLabels ?? [];
+  return (
+    <>
+      <Token icon={Tag} text={withoutDomain(label)} />
+      {(['room', 'taint'] as const).map((check) => (
+        <p key={check} className="sched-line">
+          <Check className="ok" />
+          {t(`passed.${check}`)}
+        </p>
+      ))}
+    </>
+  );
+}
+
+/** What the filters found on a node. With `stamped`, a refusal begins with its stamp. */
+export function NodeFacts(p: NodeProps & { stamped: boolean }) {
+  const { t } = useTranslation('schedule');
+  const { node, step } = p;
+  const preempts = step === 'preempt' && node.victims.length > 0;
+  return (
+    <div key={String(preempts)} className="sched-facts" aria-hidden="true">
+      {preempts && <Victims {...p} />}
+      {!preempts && node.refusal && p.stamped && <Stamp refusal={node.refusal} />}
+      {!preempts && node.refusal && (
+        <RefusalPicture refusal={node.refusal} pod={pictureAt(p).pod} />
+      )}
+      {node.verdict === 'fits' && <Passed {...p} />}
+      {node.verdict === 'unseen' && <p className="sched-line">{t('verdict.unseen')}</p>}
+    </div>
+  );
+}
+
+/** A node's card: its scores once it has them, else what the filters found and its fix. */
+export function Candidate({ style, children, ...p }: NodeProps & { style: CSSProperties; children?: ReactNode }) {
+  const { t } = useTranslation('schedule');
+  const { node, show, step } = p;
+  const score = isFiltering(step) ? undefined : node.score;
+  const isDecided = !isFiltering(step) && step !== 'score';
+  const fix = show.fixes.find((f) => f.node === node.name);
+  const result = score ? (
+    <span className="sched-total" aria-hidden="true">
+      {isDecided && score.lead >= 0 && <small>{t(score.lead > 0 ? 'wins' : 'tie')}</small>}
+      <b>{score.total}</b>
+    </span>
+  ) : (
+    <b className="sched-fits" aria-hidden="true">
+      <Check />
+      {t('verdict.fits')}
+    </b>
+  );
+  return (
+    <NodeCard
+      node={{ name: node.name }}
+      aside={node.verdict === 'fits' && result}
+      className="sched-node"
+      style={style}
+      title={node.name}
+      data-node={node.name}
+      data-verdict={step === 'preempt' && node.victims.length > 0 ? 'preempts' : node.verdict}
+      data-won={(isDecided && node === pictureAt(p).winner) || undefined}
+    >
+      <div key={String(step === 'second')} className="sched-body">
+        <Requested {...p} />
+        {score ? <ScoreRows {...p} score={score} /> : <NodeFacts {...p} stamped />}
+        {fix && <FixButton fix={fix} main={fix === show.fixes[0]} />}
+      </div>
+      {children}
+    </NodeCard>
+  );
+}
