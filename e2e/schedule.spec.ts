@@ -125,7 +125,9 @@ test('a presentation shows each beat of scheduling with one key press, in large 
   await expect(caption).toContainText(`nginx goes to ${winner}`);
   const sizes = await scene
     .locator('b, span, small')
-    .evaluateAll((all) => all.map((e) => parseFloat(getComputedStyle(e).fontSize)));
+    .evaluateAll((all) =>
+      all.map((e) => parseFloat(getComputedStyle(e).fontSize) * e.currentCSSZoom),
+    );
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(20);
   await page.keyboard.press('PageUp');
   await expect(caption).toContainText('A tie at 450 points.');

@@ -1,7 +1,13 @@
 import type { Decision } from '../engine/scheduler/Decision.ts';
 import type { PluginStatus } from '../engine/scheduler/framework/PluginStatus.ts';
 import type { Counterfactual } from '../engine/scheduler/why/counterfactuals.ts';
-import type { CpuAndMemory, Finding, PodRef, Room, ScoreFacts } from '../engine/scheduler/why/Finding.ts';
+import type {
+  CpuAndMemory,
+  Finding,
+  PodRef,
+  Room,
+  ScoreFacts,
+} from '../engine/scheduler/why/Finding.ts';
 
 /** Decisions within this time after the first are shown together, µs. */
 export const BATCH_US = 1_000_000;

@@ -38,7 +38,9 @@ export function nodeModel(row: NodeRow): NodeModel {
 }
 
 /** Adds up the requests of Pods by workload, as the scheduler counts them. The system Pods come first. */
-export function sharesOf(pods: readonly PodRow[]): Share[] {
+export function sharesOf(
+  pods: readonly (Resources & Pick<PodRow, 'namespace' | 'workload' | 'hasEnded'>)[],
+): Share[] {
   const shares = new Map<string, Share>([['', { milliCPU: 0, memory: 0 }]]);
   for (const { namespace, workload, milliCPU, memory, hasEnded } of pods) {
     if (hasEnded) continue;

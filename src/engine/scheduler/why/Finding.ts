@@ -60,7 +60,7 @@ export interface ScoreCause<Pod = PodRef> {
 }
 
 /** Millicores and bytes. */
-export type CpuAndMemory = Readonly<Record<'cpu' | 'memory', number>>;
+export type CpuAndMemory = Readonly<Record<'milliCPU' | 'memory', number>>;
 
 /** The facts behind the scores of a node that fits. */
 export interface ScoreFacts<Pod = PodRef> {

@@ -12,7 +12,7 @@ export function podRef({ key, pod }: PodInfo): PodRef {
 
 /** Returns the two resources that are scored by default. */
 export function cpuAndMemory({ milliCPU, memory }: Resource): CpuAndMemory {
-  return { cpu: milliCPU, memory };
+  return { milliCPU, memory };
 }
 
 function amountOf(r: Resource, resource: string): number {

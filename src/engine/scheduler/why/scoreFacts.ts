@@ -45,7 +45,10 @@ function countedPods(
 
 function podCauses(placement: Placement): ScoreCause[] {
   const { pod, softConstraints, means } = placement;
-  const preferred = ({ terms }: PodInfo) => [...terms.preferredAffinity, ...terms.preferredAntiAffinity];
+  const preferred = ({ terms }: PodInfo) => [
+    ...terms.preferredAffinity,
+    ...terms.preferredAntiAffinity,
+  ];
   const isNeighbor = (other: PodInfo, key: string): boolean =>
     preferred(pod).some((term) => term.topologyKey === key && means(term, other)) ||
     [...preferred(other), ...other.terms.requiredAffinity].some(
@@ -55,7 +58,8 @@ function podCauses(placement: Placement): ScoreCause[] {
     other.namespace === pod.namespace &&
     !other.pod.metadata?.deletionTimestamp &&
     softConstraints.some(
-      ({ topologyKey, selector }) => topologyKey === key && !selector.empty && selector.matches(other.labels),
+      ({ topologyKey, selector }) =>
+        topologyKey === key && !selector.empty && selector.matches(other.labels),
     );
   return [
     ...countedPods(placement, 'InterPodAffinity', isNeighbor),
@@ -71,17 +75,23 @@ export function scoreFacts(placement: Placement): ScoreFacts {
     requiredDuringSchedulingIgnoredDuringExecution: required,
     preferredDuringSchedulingIgnoredDuringExecution: preferred = [],
   } = affinity?.nodeAffinity ?? {};
-  const requiredKeys = [...Object.keys(nodeSelector), ...(required?.nodeSelectorTerms ?? []).flatMap(keysOf)];
+  const requiredKeys = [
+    ...Object.keys(nodeSelector),
+    ...(required?.nodeSelectorTerms ?? []).flatMap(keysOf),
+  ];
   const preferredKeys = preferred.flatMap((term) => keysOf(term.preference));
   const images = imageScore(pod, node, allNodes).facts.filter(({ what }) => what === 'imageSize');
   return {
     allocatable: cpuAndMemory(node.allocatable),
     requests: node.pods
       .map((other) => ({ pod: podRef(other), ...cpuAndMemory(other.requests) }))
-      .sort((x, y) => y.cpu - x.cpu || y.memory - x.memory),
+      .sort((x, y) => y.milliCPU - x.milliCPU || y.memory - x.memory),
     requiredLabels: labelTexts(node, requiredKeys),
     causes: [
-      ...taintScore(pod, node).facts.map(({ value }) => ({ plugin: 'TaintToleration', text: value })),
+      ...taintScore(pod, node).facts.map(({ value }) => ({
+        plugin: 'TaintToleration',
+        text: value,
+      })),
       ...labelTexts(node, preferredKeys).map((text) => ({ plugin: 'NodeAffinity', text })),
       ...images.map(({ name }) => ({ plugin: 'ImageLocality', text: name })),
       ...podCauses(placement),

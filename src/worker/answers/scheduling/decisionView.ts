@@ -23,7 +23,9 @@ function withoutNodeFacts({ kind, subject, fields }: Finding): Finding<never> {
 
 /** Returns as many of the best nodes as can have a card of their own. */
 function bestNodes(decision: Decision): string[] {
- return rankingOf(decision).slice(0, GROUPED_NODES_MIN).map((i) => decision.feasible[i]!);
+  return rankingOf(decision)
+    .slice(0, GROUPED_NODES_MIN)
+    .map((i) => decision.feasible[i]!);
 }
 
 function withShownPods(facts: ScoreFacts, shown: (pod: PodRef) => ShownPod): ScoreFacts<ShownPod> {
@@ -81,8 +83,8 @@ export function decisionView(
     nodes: findings.nodes.map(nodeOf),
     decision,
     requests: cpuAndMemory(pod.requests),
- scoredFields: findings.scoredFields,
- packs: findings.packs,
+    scoredFields: findings.scoredFields,
+    packs: findings.packs,
     victims,
   };
 }

@@ -6,6 +6,7 @@ import { variables } from './Board.ts';
 import { FixButton } from './FixButton.tsx';
 import { drawnPod } from './podName.ts';
 import { RefusalPicture } from './RefusalPicture.tsx';
+import type { Measures } from './Requested.tsx';
 import { Requested } from './Requested.tsx';
 import { ScoreRows } from './ScoreRows.tsx';
 import type { NodeProps } from './Show.ts';
@@ -72,8 +73,14 @@ export function NodeFacts(p: NodeProps & { stamped: boolean }) {
   );
 }
 
+interface Props extends NodeProps {
+  readonly measures: Measures;
+  readonly style: CSSProperties;
+  readonly children?: ReactNode;
+}
+
 /** A node's card: its scores once it has them, else what the filters found and its fix. */
-export function Candidate({ style, children, ...p }: NodeProps & { style: CSSProperties; children?: ReactNode }) {
+export function Candidate({ style, children, ...p }: Props) {
   const { t } = useTranslation('schedule');
   const { node, show, step } = p;
   const score = isFiltering(step) ? undefined : node.score;

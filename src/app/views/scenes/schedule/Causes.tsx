@@ -1,5 +1,5 @@
 import type { LucideIcon } from 'lucide-react';
-import { Hand, Layers, MapPin, Tag } from 'lucide-react';
+import { Layers, LockOpen, MapPin, Tag } from 'lucide-react';
 import type { ScoreCause } from '../../../../engine/scheduler/why/Finding.ts';
 import type { ShownPod } from '../../../../protocol/scheduling.ts';
 import { PodCard } from '../../../base/draw/cards.tsx';
@@ -10,7 +10,10 @@ import { withoutDomain } from './Stamp.tsx';
 import { Token } from './Token.tsx';
 
 const SHOWN_MAX = 3;
-const ICONS: Readonly<Record<string, LucideIcon>> = { TaintToleration: Hand, ImageLocality: Layers };
+const ICONS: Readonly<Record<string, LucideIcon>> = {
+  TaintToleration: LockOpen,
+  ImageLocality: Layers,
+};
 
 /** Returns the Pods, labels, taints and images behind a node's rows, those of the largest difference first. */
 export function causesOf({ facts, score }: NodeResult): ScoreCause<ShownPod>[] {
@@ -32,7 +35,8 @@ export function Causes({ node }: { node: NodeResult }) {
   return (
     <div className="sched-causes">
       {causes.slice(0, SHOWN_MAX).map(({ plugin, pod, text = '' }, i) => {
-        if (!pod) return <Token key={text} icon={ICONS[plugin] ?? Tag} text={withoutDomain(text)} />;
+        if (!pod)
+          return <Token key={text} icon={ICONS[plugin] ?? Tag} text={withoutDomain(text)} />;
         if (text) return <Token key={pod.key} icon={MapPin} text={`${text}: ${pod.workload}`} />;
         return <PodCard key={pod.key} pod={drawnPod(pod)} title={podName(pod)} nameless={i > 0} />;
       })}

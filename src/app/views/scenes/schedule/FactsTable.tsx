@@ -26,7 +26,9 @@ export function FactsTable({ picture }: { picture: Picture }) {
     return parts.filter(Boolean).join(', ');
   };
   const partsOf = ({ rows, same }: Score): string =>
-    [...rows.map((row) => `${t(`topic.${row.topic}`)} ${row.points}`), `${t('same')} ${same}`].join(', ');
+    [...rows.map((row) => `${t(`topic.${row.topic}`)} ${row.points}`), `${t('same')} ${same}`].join(
+      ', ',
+    );
   return (
     <div className="sr">
       <table>
@@ -47,7 +49,7 @@ export function FactsTable({ picture }: { picture: Picture }) {
               </th>
               <td>{verdictOf(node!)}</td>
               <td>{others.length === 0 && node!.score?.total}</td>
-<td>{others.length === 0 && node!.score && partsOf(node!.score)}</td>
+              <td>{others.length === 0 && node!.score && partsOf(node!.score)}</td>
             </tr>
           ))}
         </tbody>

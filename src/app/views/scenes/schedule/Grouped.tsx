@@ -21,8 +21,8 @@ const NAMED_MAX = { open: 24, closed: 3 };
 const TILES_MAX = 300;
 const CHIPS_MAX = 12;
 const TARGETS_MAX = 30;
-/** The least width of a card that shows a refusal and its fix, em. */
-const CARD_EM = 13;
+/** The widths of a card, em: the least for a refusal and its fix, the most, and its gap and padding. */
+const CARD_EM = { least: 13, most: 24, around: 1.8 };
 
 function GroupHead({ nodes }: { nodes: readonly NodeResult[] }) {
   const { t } = useTranslation('schedule');
@@ -105,7 +105,11 @@ function Targets(p: ShowProps) {
           <NodeCard key={name} node={{ name }} data-node={name} data-count={own.length}>
             {own.slice(0, CHIPS_MAX).map((a) => (
               <span key={a.pod.key} style={variables({ part: all.indexOf(a) / all.length })}>
-                {all.length <= BEST ? <PendingPod pod={a.pod} /> : <PodChip pod={drawnPod(a.pod)} />}
+                {all.length <= BEST ? (
+                  <PendingPod pod={a.pod} />
+                ) : (
+                  <PodChip pod={drawnPod(a.pod)} />
+                )}
               </span>
             ))}
             {own.length > CHIPS_MAX && `× ${own.length}`}
@@ -121,24 +125,36 @@ function Targets(p: ShowProps) {
 function carded(p: ShowProps, width: number): readonly NodeResult[] {
   const { nodes, ranked } = pictureAt(p);
   const all = nodes.filter((node) => needsBody(node, p.show));
-  if (all.length * CARD_EM <= width) return all;
+  if (all.length * CARD_EM.least <= width) return all;
   // The groups need the room while they explain refusals, or count the nodes that fit.
   if (isFiltering(p.step) && (all.length > BEST || all.length > ranked.length)) return [];
   const best = ranked.slice(0, BEST);
   return all.filter((node) => best.includes(node));
 }
 
-/** Draws a step without the map, in a `width` of so many em. Nodes without a card share a stamp for each reason. */
-export function Grouped({ head, width, ...p }: ShowProps & { head: ReactNode; width: number }) {
+/** Draws a step without the map. Nodes without a card share a stamp for each reason. */
+export function Grouped({
+  head,
+  width,
+  em,
+  ...p
+}: ShowProps & { head: ReactNode; width: number; em: number }) {
   const { t } = useTranslation('schedule');
   const { nodes, ranked, winner, pod } = pictureAt(p);
-  const cards = carded(p, width);
+  const cards = carded(p, width / em);
+  const widthOf = () => Math.min(width / cards.length, CARD_EM.most * em) - CARD_EM.around * em;
   const more = ranked.filter((node) => !cards.includes(node));
-  const others = nodes.filter((n) => cards.length === 0 || (n.verdict !== 'fits' && !cards.includes(n)));
+  const others = nodes.filter(
+    (n) => cards.length === 0 || (n.verdict !== 'fits' && !cards.includes(n)),
+  );
   const groups = p.step === 'rest' ? [] : groupsOf({ nodes: others });
-  const isOpen = (g: NodeGroup): boolean => cards.length === 0 && g.nodes.some((n) => needsBody(n, p.show));
+  const isOpen = (g: NodeGroup): boolean =>
+    cards.length === 0 && g.nodes.some((n) => needsBody(n, p.show));
   const list = (open: boolean) =>
-    groups.map((group, order) => isOpen(group) === open && <Group key={group.key} {...{ ...p, group, open, order }} />);
+    groups.map(
+      (group, order) =>
+        isOpen(group) === open && <Group key={group.key} {...{ ...p, group, open, order }} />,
+    );
   return (
     <div className="sched-grouped">
       <div className="sched-groups">
@@ -151,7 +167,13 @@ export function Grouped({ head, width, ...p }: ShowProps & { head: ReactNode; wi
         <>
           <div className="sched-best">
             {cards.map((node, order) => (
-              <Candidate key={node.name} {...p} node={node} style={variables({ order })}>
+              <Candidate
+                key={node.name}
+                {...p}
+                node={node}
+                measures={{ em, widthOf }}
+                style={{ flexBasis: CARD_EM.most * em, ...variables({ order }) }}
+              >
                 {p.step === 'bind' && node === winner && (
                   <span className="sched-drop" aria-hidden="true">
                     <PendingPod pod={pod} />
@@ -160,7 +182,9 @@ export function Grouped({ head, width, ...p }: ShowProps & { head: ReactNode; wi
               </Candidate>
             ))}
           </div>
-          {more[0]?.score && <p>{t('moreNodes', { count: more.length, total: more[0].score.total })}</p>}
+          {more[0]?.score && (
+            <p>{t('moreNodes', { count: more.length, total: more[0].score.total })}</p>
+          )}
         </>
       )}
     </div>

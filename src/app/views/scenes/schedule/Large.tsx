@@ -22,7 +22,7 @@ export function Large(p: ShowProps) {
     <div className="sched-large" ref={setBox}>
       {width > 0 && (
         <SceneGroup {...p} className="large" style={{ fontSize }}>
-          <Grouped {...p} width={width / fontSize} head={<Subject {...p} />} />
+          <Grouped {...p} width={width} em={fontSize} head={<Subject {...p} />} />
         </SceneGroup>
       )}
     </div>

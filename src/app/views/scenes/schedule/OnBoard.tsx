@@ -3,6 +3,7 @@ import type { Board, Card } from './Board.ts';
 import { TRAY_EM, variables } from './Board.ts';
 import { Candidate } from './Candidate.tsx';
 import { Flights } from './Flights.tsx';
+import type { Measures } from './Requested.tsx';
 import type { NodeProps, ShowProps } from './Show.ts';
 import { needsBody, pictureAt } from './Show.ts';
 import { Stamp } from './Stamp.tsx';
@@ -17,7 +18,11 @@ function aroundPorts({ box, ports }: Card): string {
   return `path(evenodd, 'M-4 -4H${box.w + 4}V${box.h + 4}H-4z${holes.join('')}')`;
 }
 
-function NodeOnBoard({ card, order, ...p }: NodeProps & { card: Card; order: number }) {
+function NodeOnBoard({
+  card,
+  order,
+  ...p
+}: NodeProps & { card: Card; order: number; measures: Measures }) {
   const { name, refusal } = p.node;
   const style = { ...rectStyle(card.box), ...variables({ order }) };
   if (needsBody(p.node, p.show))
@@ -37,13 +42,22 @@ export function OnBoard({ board, ...p }: ShowProps & { board: Board }) {
     em,
     Math.min(Math.max(freeFrom + em / 2, junction[0] - SLOT_EM * em), width - TRAY_EM.width * em),
   );
-  const narrowest = Math.min(width, ...ranked.map(({ name }) => cards.get(name)?.body.w ?? width));
+  const widthOf = (name: string): number => cards.get(name)?.body.w ?? width;
+  const narrowest = Math.min(width, ...ranked.map(({ name }) => widthOf(name)));
   return (
     <div style={variables({ narrowest: `${narrowest}px` })}>
       {p.step !== 'rest' &&
         nodes.map((node, order) => {
           const card = cards.get(node.name);
-          return card && <NodeOnBoard key={node.name} {...{ ...p, node, card, order }} />;
+          return (
+            card && (
+              <NodeOnBoard
+                key={node.name}
+                {...{ ...p, node, card, order }}
+                measures={{ em, widthOf }}
+              />
+            )
+          );
         })}
       <Flights {...p} board={board} from={[left + SLOT_EM * em, junction[1]]} />
       <Tray {...p} style={{ left, top: junction[1] }} />

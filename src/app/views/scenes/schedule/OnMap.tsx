@@ -49,7 +49,11 @@ export function OnMap({ l, ...p }: ShowProps & { l: Layout }) {
   const style = { width: l.width, height: l.height, fontSize };
   return (
     <SceneGroup {...p} className={board ? 'on-map' : 'sheet'} style={style}>
-      {board ? <OnBoard {...p} board={board} /> : <Grouped {...p} width={l.width / fontSize} head={<Tray {...p} />} />}
+      {board ? (
+        <OnBoard {...p} board={board} />
+      ) : (
+        <Grouped {...p} width={l.width} em={fontSize} head={<Tray {...p} />} />
+      )}
     </SceneGroup>
   );
 }

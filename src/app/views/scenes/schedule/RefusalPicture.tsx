@@ -1,4 +1,4 @@
-import { Hand, HardDrive, Link, Lock, Pin, Plug, Tag, Unlink } from 'lucide-react';
+import { HardDrive, Link, Lock, Pin, Plug, Tag, Unlink } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Amounts } from '../../../../engine/scheduler/why/Finding.ts';
@@ -39,7 +39,7 @@ function drawingOf({ finding }: Refusal, pod: ShownPod): ReactNode {
   const { kind, subject, amounts, pods: [other] = [] } = finding;
   switch (kind) {
     case 'taint':
-      return <Token icon={Hand} text={withoutDomain(subject)} />;
+      return <Token icon={Lock} text={withoutDomain(subject)} />;
     case 'cordon':
       return <i className="sched-barrier" />;
     case 'selector':

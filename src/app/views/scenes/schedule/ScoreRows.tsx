@@ -11,12 +11,14 @@ import { pictureAt } from './Show.ts';
 /** The least heights in a scored node's body, em. `rest` has the cells, the reason and the folded line. */
 const HEIGHTS = { rest: 6.2, causes: 1.8, row: 1.55 };
 
-const hasCauses = ({ ranked }: Picture): boolean => ranked.some((node) => causesOf(node).length > 0);
+const hasCauses = ({ ranked }: Picture): boolean =>
+  ranked.some((node) => causesOf(node).length > 0);
 
 /** Returns the height that a node's body needs for the scores of a scene, em. */
 export function scoresHeight({ first, second = first, steps }: Show): number {
   const heightOf = (picture: Picture): number =>
-    (picture.winner?.score?.rows.length ?? 0) * HEIGHTS.row + (hasCauses(picture) ? HEIGHTS.causes : 0);
+    (picture.winner?.score?.rows.length ?? 0) * HEIGHTS.row +
+    (hasCauses(picture) ? HEIGHTS.causes : 0);
   return steps.includes('score') ? HEIGHTS.rest + Math.max(heightOf(first), heightOf(second)) : 0;
 }
 
@@ -32,7 +34,8 @@ function Row({ row, rival }: { row: ScoreRow; rival: string | undefined }) {
       <p style={variables(shares)} title={`${words}: ${plugin}, ${points / weight} × ${weight}`}>
         <b>{points}</b>
         <span className="cut">
-          {words} <small className="cut">{plugin.replace('NodeResourcesBalanced', 'Balanced')}</small>
+          {words}{' '}
+          <small className="cut">{plugin.replace('NodeResourcesBalanced', 'Balanced')}</small>
         </span>
       </p>
       {lead !== 0 && (

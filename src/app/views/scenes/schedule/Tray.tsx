@@ -54,8 +54,11 @@ function Slot(p: ShowProps) {
 /** Without the map: the Pod with its requests, and then the way by which its node learns of it. */
 export function Subject(p: ShowProps) {
   const { t } = useTranslation('schedule');
-  const { cpu, memory } = pictureAt(p).requests;
-  const amounts = [cpu > 0 && `${amountText('cpu', cpu)} CPU`, memory > 0 && amountText('memory', memory)];
+  const { milliCPU: cpu, memory } = pictureAt(p).requests;
+  const amounts = [
+    cpu > 0 && `${amountText('cpu', cpu)} CPU`,
+    memory > 0 && amountText('memory', memory),
+  ];
   const amount = amounts.filter(Boolean).join(', ');
   return STAGES[STAGE_OF[p.step]] === 'bind' ? (
     <div className="sched-subject" aria-hidden="true">
@@ -95,7 +98,7 @@ export function Tray(p: ShowProps & { style?: CSSProperties }) {
       <Slot {...p} />
       {!p.show.first.winner && (
         <Button
- className="sched-close nopan"
+          className="sched-close nopan"
           data-id="button/close-scene"
           aria-label={t('story:scene.close')}
           onClick={() => director.scenes.close()}

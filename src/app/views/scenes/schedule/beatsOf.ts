@@ -55,7 +55,8 @@ function bindSentence({ winner }: Picture): Sentence {
 /** Names spreading only if it gave the first Pod's node fewer points than the winner. */
 function secondSentence(first: Picture, { nodes, winner }: Picture): Sentence {
   const used = nodes.find((n) => n.name === first.winner?.name);
-  const spreads = used?.score?.rows.some(({ topic, lead }) => topic === 'spread' && lead < 0) && used !== winner;
+  const spreads =
+    used?.score?.rows.some(({ topic, lead }) => topic === 'spread' && lead < 0) && used !== winner;
   return [spreads ? 'second.spread' : 'second', { next: winner?.name ?? '' }];
 }
 

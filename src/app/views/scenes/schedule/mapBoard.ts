@@ -12,8 +12,8 @@ import { needsBody } from './Show.ts';
 /** Font sizes, px, and the least size of a card's body, em. */
 const EMS = [14, 13, 12];
 const BODY_MIN = { w: 12.5, h: 9.5 };
-const BELOW_HEAD = 6;
-const ABOVE_EDGE = 10;
+const BELOW_HEAD = 2;
+const ABOVE_EDGE = 7;
 /** On a node that has Pods, the middle of a new one is this far above the body's lower edge. */
 const ABOVE_BOTTOM = 23;
 
@@ -51,9 +51,7 @@ export function mapBoard(show: Show, l: Layout): Board | undefined {
   }
   const bodies = nodes.flatMap((n) => (needsBody(n, show) && cards.get(n.name)?.body) || []);
   const height = Math.max(BODY_MIN.h, scoresHeight(show));
-  const em = EMS.find((px) =>
-    bodies.every((b) => b.w >= BODY_MIN.w * px && b.h >= height * px),
-  );
+  const em = EMS.find((px) => bodies.every((b) => b.w >= BODY_MIN.w * px && b.h >= height * px));
   if (em === undefined) return undefined;
   const junction: Point = [server.lineX, l.apiY];
   const toServer = server.y > own.y ? `M${own.lineX} ${own.y + own.h}V${server.y}` : '';

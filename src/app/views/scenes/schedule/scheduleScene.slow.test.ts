@@ -70,7 +70,9 @@ beforeAll(async () => {
 });
 
 const prefers = (field: string, app: string, topologyKey = HOSTNAME) => ({
-  affinity: { [field]: { [PREFERRED]: [{ weight: 50, podAffinityTerm: { ...term(app)[0], topologyKey } }] } },
+  affinity: {
+    [field]: { [PREFERRED]: [{ weight: 50, podAffinityTerm: { ...term(app)[0], topologyKey } }] },
+  },
 });
 const preference = { matchExpressions: [{ key: 'disk', operator: 'Exists' }] };
 const PREFERS_DISK = { affinity: { nodeAffinity: { [PREFERRED]: [{ weight: 50, preference }] } } };
@@ -110,13 +112,17 @@ function expectScores(d: Decision, nodes: Record<string, string>): string {
     const { normalized, weight } = d.scores.find((s) => s.plugin === plugin)!;
     return normalized[d.feasible.indexOf(node)]! * weight;
   };
-  const all = (node: string, pattern: RegExp) => [...nodes[node]!.matchAll(pattern)].map((m) => m[1]!);
+  const all = (node: string, pattern: RegExp) =>
+    [...nodes[node]!.matchAll(pattern)].map((m) => m[1]!);
   const winner = d.node!;
   const plugins = all(winner, /data-plugin="(\w+)"/g);
   const differing = d.scores.filter((s) => new Set(s.normalized).size > 1);
   expect(plugins.toSorted()).toEqual(differing.map((s) => s.plugin).sort());
   for (const [i, node] of d.feasible.entries()) {
-    const [total, ...rows] = all(node, /<b>(\d+)<\/b>(?=<\/span><\/div><div class="sched-body|<span class="cut| same)/g).map(Number);
+    const [total, ...rows] = all(
+      node,
+      /<b>(\d+)<\/b>(?=<\/span><\/div><div class="sched-body|<span class="cut| same)/g,
+    ).map(Number);
     expect(rows.slice(0, -1)).toEqual(plugins.map((plugin) => pointsOf(plugin, node)));
     expect([total, rows.reduce((sum, points) => sum + points)]).toEqual([d.total[i], d.total[i]]);
     expect(nodes[node]!.includes('data-won')).toBe(node === winner);
@@ -174,21 +180,44 @@ describe('the scheduling scene', () => {
   /** What is there, the new Pod's spec, the cause and verdict on worker-1, and words of the caption. */
   const CAUSES: [readonly (object | string)[], object, string, string][] = [
     [[onWorker('db', { cpu: '2' })], {}, 'db less room left', 'the most room left'],
-    [['kubectl label node worker-1 disk=ssd'], PREFERS_DISK, 'disk=ssd has a preferred label', 'those of worker-2'],
+    [
+      ['kubectl label node worker-1 disk=ssd'],
+      PREFERS_DISK,
+      'disk=ssd has a preferred label',
+      'those of worker-2',
+    ],
     [[db], prefers('podAffinity', 'db'), 'db near preferred Pods', 'Pod affinity'],
     [[db], prefers('podAntiAffinity', 'db'), 'db near a Pod to avoid', 'near worker-1'],
     [[db], spreadsFrom('db'), 'db crowds the replicas', 'than worker-1'],
-    [['kubectl taint node worker-1 old:PreferNoSchedule'], {}, 'old:PreferNoSchedule has a soft taint', 'wins by 300 points'],
-    [[onWorker('db', { cpu: '1m', memory: '1Mi' }, {}, LARGE_IMAGE)], specWith(SMALL, {}, LARGE_IMAGE), 'postgres:16 already has the image', 'worker-2 would have to pull'],
-    [[rack, onWorker('db', SMALL, { nodeName: 'worker-2' })], { ...prefers('podAffinity', 'db', 'rack'), tolerations: [{ operator: 'Exists' }] }, 'r1: db', 'worker-1 wins'],
+    [
+      ['kubectl taint node worker-1 old:PreferNoSchedule'],
+      {},
+      'old:PreferNoSchedule has a soft taint',
+      'wins by 300 points',
+    ],
+    [
+      [onWorker('db', { cpu: '1m', memory: '1Mi' }, {}, LARGE_IMAGE)],
+      specWith(SMALL, {}, LARGE_IMAGE),
+      'postgres:16 already has the image',
+      'worker-2 would have to pull',
+    ],
+    [
+      [rack, onWorker('db', SMALL, { nodeName: 'worker-2' })],
+      { ...prefers('podAffinity', 'db', 'rack'), tolerations: [{ operator: 'Exists' }] },
+      'r1: db',
+      'worker-1 wins',
+    ],
   ];
-  it.each(CAUSES)('[SY4] shows what causes a difference: case %#', async (given, spec, text, caption) => {
-    const lab = await new SchedulingLab(1, 2).given(...given);
-    pass(lab.run, 60);
-    const show = shown(lab.ask(lab.create(podWith('x', specWith(SMALL, spec)))));
-    expect(words(drawn(show, 'choose')['worker-1']!)).toContain(text);
-    expect(captions(show)[2]).toContain(caption);
-  });
+  it.each(CAUSES)(
+    '[SY4] shows what causes a difference: case %#',
+    async (given, spec, text, caption) => {
+      const lab = await new SchedulingLab(1, 2).given(...given);
+      pass(lab.run, 60);
+      const show = shown(lab.ask(lab.create(podWith('x', specWith(SMALL, spec)))));
+      expect(words(drawn(show, 'choose')['worker-1']!)).toContain(text);
+      expect(captions(show)[2]).toContain(caption);
+    },
+  );
 
   it('[SY4] shows the facts of the decision after the cluster has changed, and changes nothing', async () => {
     const lab = new SchedulingLab();
@@ -284,10 +313,10 @@ describe('the scheduling scene', () => {
     expect([counts('fits'), counts('unseen')]).toEqual([[100], [d.notSampled]]);
     expect(counts('refused').length).toBeLessThanOrEqual(2);
     const html = renderToStaticMarkup(
-      createElement(Grouped, { show, step: 'bind', head: null, width: 53 }),
+      createElement(Grouped, { show, step: 'bind', head: null, width: 1000, em: 14 }),
     );
     expect(html.match(/sched-scores/g)).toHaveLength(3);
-expect(words(html)).toContain('97 more, with');
+    expect(words(html)).toContain('97 more, with');
     expect(html).toContain(`data-node="${d.node}" data-verdict="fits" data-won`);
     expect(words(html)).toContain(`not looked at × ${d.notSampled}`);
   });

@@ -54,13 +54,22 @@ export function scoresOf(decision: Decision, ranking: readonly number[], packs: 
     const [lead, range] = [all[winner]! - all[runnerUp]!, highest - Math.min(...all)];
     return { ...column, topic: topicOf(column, packs), all, second, lead, range };
   });
-  const differing = columns.filter((c) => c.range > 0).sort((x, y) => y.lead - x.lead || y.range - x.range);
+  const differing = columns
+    .filter((c) => c.range > 0)
+    .sort((x, y) => y.lead - x.lead || y.range - x.range);
   const same = columns.reduce((sum, c) => (c.range > 0 ? sum : sum + c.all[0]!), 0);
   return decision.total.map((total, i) => {
     const rival = i === winner ? runnerUp : winner;
     const rows = differing.map(({ plugin, topic, weight, all, second }) => {
       const points = all[i]!;
-      return { plugin, topic, weight, points, lead: points - all[rival]!, isHighest: points > second };
+      return {
+        plugin,
+        topic,
+        weight,
+        points,
+        lead: points - all[rival]!,
+        isHighest: points > second,
+      };
     });
     const lead = total - decision.total[rival]!;
     const [reason] = lead === 0 ? [] : rows.toSorted((x, y) => (y.lead - x.lead) * lead);

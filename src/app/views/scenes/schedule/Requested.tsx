@@ -1,0 +1,50 @@
+import type { CpuAndMemory } from '../../../../engine/scheduler/why/Finding.ts';
+import type { ShownPod } from '../../../../protocol/scheduling.ts';
+import { CELL, sharesOf } from '../../../base/draw/nodeModel.ts';
+import { RequestCells } from '../../../base/draw/RequestCells.tsx';
+import { drawnPod } from './podName.ts';
+import type { NodeProps } from './Show.ts';
+import { pictureAt } from './Show.ts';
+
+/** The font size for which the map's cells are drawn, the widest cell, and the room for figures, px. */
+const CELLS = { font: 13, widest: 34, figures: { full: 90, slim: 64 } };
+const FULL_FROM_W = 150;
+
+/** The font size, and the width of each node's body, px. */
+export interface Measures {
+  readonly em: number;
+  readonly widthOf: (node: string) => number;
+}
+
+const rowOf = ({ pod, ...requests }: CpuAndMemory & { pod: ShownPod }) => ({
+  ...drawnPod(pod),
+  ...requests,
+});
+
+/** A node's cells as they were at the decision, with the new Pod dashed. They are equally wide on all nodes. */
+export function Requested({ measures: { em, widthOf }, ...p }: NodeProps & { measures: Measures }) {
+  const { facts } = p.node;
+  if (!facts) return null;
+  const picture = pictureAt(p);
+  const zoom = Math.max(1, em / CELLS.font);
+  const all = picture.ranked.flatMap((n) =>
+    n.facts ? { ...n.facts.allocatable, width: widthOf(n.name) / zoom } : [],
+  );
+  const form = all.every(({ width }) => width >= FULL_FROM_W) ? 'full' : 'slim';
+  const fitting = (resource: keyof CpuAndMemory, most: number): number =>
+    Math.min(
+      most,
+      ...all.map((n) => ((n.width - CELLS.figures[form]) * CELL[resource]) / n[resource]),
+    );
+  const cpu = fitting('milliCPU', CELLS.widest);
+  return (
+    <RequestCells
+      node={facts.allocatable}
+      shares={sharesOf(facts.requests.map(rowOf))}
+      waiting={sharesOf([rowOf({ pod: picture.pod, ...picture.requests })])[0]}
+      cellWidths={{ cpu, memory: fitting('memory', cpu) }}
+      form={form}
+      style={{ zoom }}
+    />
+  );
+}
