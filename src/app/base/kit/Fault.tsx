@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from './Button.tsx';
 import { CopyButton } from './CopyButton.tsx';
 import './fault.css';
 
@@ -30,25 +31,21 @@ export function Fault({ what, error, onAgain, onClose }: Props) {
   const { t } = useTranslation('faults');
   const words = what === 'strip' ? 'panel' : what;
   return (
-    <section role="alert" className={`fault of-${what}`}>
-      <h2>{t(`${words}.title`)}</h2>
-      <p>{t(`${words}.text`)}</p>
-      <pre>{what === 'late' ? reasonOf(error) : textOf(error)}</pre>
-      <div className="fault-do">
+    <section role="alert" className={`flex-column fault of-${what}`}>
+      <h2 className="heading">{t(`${words}.title`)}</h2>
+      <p className="prose">{t(`${words}.text`)}</p>
+      <pre className="code-block pre-wrap">{what === 'late' ? reasonOf(error) : textOf(error)}</pre>
+      <div className="fault-do flex-wrap">
         {onAgain && (
-          <button type="button" className="primary" data-id="button/again" onClick={onAgain}>
+          <Button look="primary" data-id="button/again" onClick={onAgain}>
             {t('again')}
-          </button>
+          </Button>
         )}
-        <button type="button" data-id="button/reload" onClick={() => window.location.reload()}>
+        <Button data-id="button/reload" onClick={() => window.location.reload()}>
           {t('reload')}
-        </button>
+        </Button>
         <CopyButton text={textOf(error)}>{(copied) => t(copied ? 'copied' : 'copy')}</CopyButton>
-        {onClose && (
-          <button type="button" onClick={onClose}>
-            {t('close')}
-          </button>
-        )}
+        {onClose && <Button onClick={onClose}>{t('close')}</Button>}
       </div>
     </section>
   );

@@ -1,5 +1,7 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from './Button.tsx';
+import { computedKey } from './translate.ts';
 import './fields.css';
 import './standInForm.css';
 
@@ -45,26 +47,27 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
     const words = wordsOf(form);
     const invalid = words.find((word) => !isValid(word))?.split('=')[0];
     if (invalid) form.querySelector<HTMLElement>(`[name=${invalid}]`)?.focus();
-    const failure = invalid ? t(`invalid.${invalid}`) : await onSave(words.join(' '));
+    const failure = invalid
+      ? t(computedKey(`images:invalid.${invalid}`))
+      : await onSave(words.join(' '));
     if (failure === undefined) close();
     else setError(failure);
   };
   const isOpen = initial !== undefined;
   return (
     <>
-      <button
+      <Button
+        look="link"
         ref={opener}
-        type="button"
-        className="link"
         aria-expanded={isOpen}
         onClick={() => (isOpen ? close() : setInitial(read()))}
       >
         {t('describe')}
-      </button>
+      </Button>
       {isOpen && (
         <form
           ref={reveal}
-          className="stand-in-form fields"
+          className="stand-in-form fields spaced"
           aria-label={t('describe')}
           onSubmit={(e) => {
             e.preventDefault();
@@ -72,8 +75,8 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
           }}
         >
           {FIELDS.map(([name, example]) => (
-            <label key={name}>
-              {t(`field.${name}`)}
+            <label key={name} className="side-text">
+              {t(computedKey(`images:field.${name}`))}
               <input
                 name={name}
                 defaultValue={[...initial.matchAll(/(\w+)=(\S+)/g)].find((m) => m[1] === name)?.[2]}
@@ -83,15 +86,17 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
               />
             </label>
           ))}
-          {error !== undefined && <p role="alert">{error}</p>}
-          <p>{effect}</p>
+          {error !== undefined && (
+            <p className="side-text" role="alert">
+              {error}
+            </p>
+          )}
+          <p className="side-text">{effect}</p>
           <div>
-            <button type="submit" className="primary">
+            <Button look="primary" type="submit">
               {t('save')}
-            </button>
-            <button type="button" onClick={close}>
-              {t('cancel')}
-            </button>
+            </Button>
+            <Button onClick={close}>{t('cancel')}</Button>
           </div>
         </form>
       )}

@@ -1,6 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKeys } from '../../base/kit/translate.ts';
 import type { Finding } from '../../../protocol/problems.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -25,7 +27,13 @@ function probeEvents(problems: readonly Finding[]): string | undefined {
   return problem?.pods[0]?.replace(/^Pod\/(.*)/, '$1.');
 }
 
-function Link({ source, name }: { readonly source: SceneSource; readonly name: string }) {
+function Link({
+  source,
+  name,
+}: {
+  readonly source: SceneSource;
+  readonly name: TextKeys['story'];
+}) {
   const { t } = useTranslation('story');
   const [isMissing, setMissing] = useState(false);
   const isReplayable = useCluster((s) => Boolean(s.past) && !s.large);
@@ -38,14 +46,13 @@ function Link({ source, name }: { readonly source: SceneSource; readonly name: s
     return scene;
   };
   return (
-    <button
-      type="button"
-      className="btn show-how"
+    <Button
+      className="show-how"
       data-id="button/show-how"
       onClick={() => director.scenes.open(load)}
     >
       {t(name)}
-    </button>
+    </Button>
   );
 }
 

@@ -2,7 +2,9 @@ import { StepBack, StepForward } from 'lucide-react';
 import type { RefObject } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { hasText } from '../../base/kit/translate.ts';
 import { literals } from '../../../protocol/markup.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { Elapsed } from '../../base/kit/Elapsed.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { director } from '../../base/stores/Director.ts';
@@ -23,10 +25,10 @@ const NONE: readonly Hop[] = [];
 
 /** Returns the most specific speaker hint for a hop: a question and what to point at. */
 function useHint(hop: Hop | undefined): string {
-  const { t, i18n } = useTranslation('notes');
+  const { t } = useTranslation('notes');
   const codes = hop ? [hop.code, hop.code.split('.')[0]!] : ['idle'];
-  const known = codes.find((c) => i18n.exists(`hint.${c}`, { ns: 'notes' }));
-  return known === undefined ? '' : t(`hint.${known}`);
+  const known = codes.map((code) => `notes:hint.${code}`).find(hasText);
+  return known === undefined ? '' : t(known);
 }
 
 function Next() {
@@ -87,14 +89,14 @@ export function SpeakerNotes({ toggles, view, blank, began }: Props) {
   const icon = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
   return (
     <main className="notes">
-      <header>
+      <header className="flex-row">
         <b>Kubarium</b>
         <HopBar />
         <Elapsed began={began} />
       </header>
-      <section className="audience">
+      <section className="flex-column">
         <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
-        <p className="sees">
+        <p className="sees surface">
           <CaptionText hop={hop} idle={<RichText text={t('nothingYet')} />} />
         </p>
         <Mirror of={view} />
@@ -109,20 +111,20 @@ export function SpeakerNotes({ toggles, view, blank, began }: Props) {
         )}
         <OwnNotes />
       </section>
-      <footer>
-        <button type="button" className="btn" onClick={() => director.stepBack()}>
-          <StepBack {...icon} /> {t('back')}
-        </button>
-        <button type="button" className="primary" onClick={pressForward}>
+      <footer className="flex-row">
+        <Button icon={StepBack} onClick={() => director.stepBack()}>
+          {t('back')}
+        </Button>
+        <Button look="primary" onClick={pressForward}>
           {t('forward')} <StepForward {...icon} />
-        </button>
+        </Button>
         <span className="grow" />
-        <button type="button" className="btn" onClick={toggles.blank}>
+        <Button onClick={toggles.blank}>
           {t('blank')} <kbd>B</kbd>
-        </button>
-        <button type="button" className="btn" onClick={toggles.spot}>
+        </Button>
+        <Button onClick={toggles.spot}>
           {t('spot')} <kbd>L</kbd>
-        </button>
+        </Button>
       </footer>
     </main>
   );

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { lookOf } from '../../base/draw/things.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { startFirstSteps } from '../lessons/startFirstSteps.ts';
 import { Bubble } from './Bubble.tsx';
@@ -47,27 +48,27 @@ export function OfferCards({ pods, left, onTake, onClose }: Props) {
   return (
     <Bubble name={t('name')} pods={pods} onClose={onClose}>
       {left.map((offer) => (
-        <button
+        <Button
           key={offer}
-          type="button"
-          className="offer"
+          look="plain"
+          className="offer side-text"
           data-id={`offer/${offer}`}
           onClick={() => onTake(offer)}
         >
-          <span className="offer-picture" aria-hidden>
+          <span className="offer-picture flex-row" aria-hidden>
             {PICTURES[offer]}
           </span>
-          <b>{t(offer)}</b> {t(`${offer}.how`)}
-        </button>
+          <b className="heading">{t(offer)}</b> {t(`${offer}.how`)}
+        </Button>
       ))}
-      <button
-        type="button"
-        className="link offer-course"
+      <Button
+        look="link"
+        className="offer-course"
         data-id="button/first-steps"
         onClick={() => void startFirstSteps()}
       >
         {t('course.invite')}
-      </button>
+      </Button>
     </Bubble>
   );
 }

@@ -1,14 +1,17 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { componentMark, withoutQuorum } from '../../base/graph/componentMark.ts';
+import { late } from '../../base/kit/late.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
-import { Detail } from './Detail.tsx';
 import { MapButton } from './MapButton.tsx';
+
+const Detail = late(async () => (await import('./Detail.tsx')).Detail);
 
 interface Props {
   readonly machine: string;
@@ -58,7 +61,7 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
       >
         <span className="t">
           <Mark name={mark} size={15} />
-          <span className="name">{wide ? binary : t(`short.${binary}`)}</span>
+          <span className="name">{wide ? binary : t(computedKey(`canvas:short.${binary}`))}</span>
           {binary === 'etcd' && (counters || (state === 'leader' && !lost)) && (
             <span className="role">{word}</span>
           )}

@@ -1,7 +1,9 @@
-import { ChevronDown, Play, X } from 'lucide-react';
+import { ChevronDown, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
+import type { TextKey } from '../../base/kit/translate.ts';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
@@ -38,8 +40,7 @@ function ApplyButton({ first }: { first: boolean }) {
     return !s.verdicts[id] || (sent[id] ?? text) !== text;
   });
   return (
-    <button
-      type="button"
+    <Button
       className={`apply-button ${due ? 'due' : ''} ${first ? 'first' : ''}`}
       data-id="button/apply"
       title="Ctrl+Enter"
@@ -48,7 +49,7 @@ function ApplyButton({ first }: { first: boolean }) {
     >
       <Play size={14} fill="currentColor" aria-hidden />
       {t('apply')}
-    </button>
+    </Button>
   );
 }
 
@@ -58,9 +59,9 @@ function ProgressText({ stopped, done, documents }: Progress) {
     <p>
       {t(stopped ? 'stopped' : 'applying', { done, documents })}{' '}
       {!stopped && (
-        <button type="button" className="link" onClick={stopApplying}>
+        <Button look="link" onClick={stopApplying}>
           {t('stop')}
-        </button>
+        </Button>
       )}
     </p>
   );
@@ -79,20 +80,12 @@ function Prompt({ first }: { first: boolean }) {
   );
 }
 
-function CommandNote({ command, why }: { command: string; why: string }) {
+function CommandNote({ command, why }: { command: string; why: TextKey }) {
   const { t } = useTranslation('editor');
   return (
     <p className="command-note" data-id="editor/command">
-      <button
-        type="button"
-        className="btn bare"
-        aria-label={t('closeNote')}
-        title={t('closeNote')}
-        onClick={clearCommandNote}
-      >
-        <X size={14} aria-hidden />
-      </button>
-      <RichText text={t(why)} /> <code>{command}</code>
+      <CloseButton size="small" label={t('closeNote')} onClick={clearCommandNote} />
+      <RichText text={t(why)} /> <code className="code-block pre-wrap">{command}</code>
     </p>
   );
 }
@@ -113,18 +106,19 @@ function Summary({ verdicts, open, onToggle }: SummaryProps) {
       {only ? <code>{only}</code> : t(`${i === 0 ? 'objects' : 'more'}.${verb}`, { count })}
     </span>
   ));
-  if (counts.every((c) => c.verb === 'failed')) return <p className="answer-tally">{parts}</p>;
+  if (counts.every((c) => c.verb === 'failed'))
+    return <p className="answer-tally flex-row">{parts}</p>;
   return (
-    <button
-      type="button"
-      className="answer-tally"
+    <Button
+      look="plain"
+      className="answer-tally flex-row"
       data-id="button/answers"
       aria-expanded={open}
       onClick={onToggle}
     >
       <span>{parts}</span>
       <ChevronDown size={14} aria-hidden />
-    </button>
+    </Button>
   );
 }
 
@@ -151,15 +145,15 @@ export function Outcome() {
   };
   return (
     <>
-      <div className="apply-row">
-        <div>
+      <div className="apply-row flex-row">
+        <div className="grow">
           <div aria-live={verdicts.length > 0 || pending ? 'polite' : 'off'}>{result()}</div>
           {troubled && !hidden && <FileProblems />}
         </div>
         <ApplyButton first={first} />
       </div>
       <div id={AFTER_APPLY} />
-      <div className={open ? 'editor-notes unfolded' : 'editor-notes'}>
+      <div className={open ? 'editor-notes prose unfolded' : 'editor-notes prose'}>
         {pending && <StandingClock />}
         <div aria-live="polite">
           {note && <CommandNote {...note} />}

@@ -1,4 +1,4 @@
-import i18next from 'i18next';
+import { translate } from '../../base/kit/translate.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { Verdict } from '../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
@@ -14,7 +14,7 @@ export function captionRefusal(verdicts: readonly Verdict[], root: number | unde
   if (!first || verdicts.some((v) => v.ok) || usePlayback.getState().story?.root !== root) return;
   director.scenes.close();
   const { line, file } = first;
-  const text = i18next.t(file ? 'editor:refused.file' : 'editor:refused', { line, file });
+  const text = translate(file ? 'editor:refused.file' : 'editor:refused', { line, file });
   const release = director.captions.claimNote('refusal', { text });
   const end = (): void => {
     release();

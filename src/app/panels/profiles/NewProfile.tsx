@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProfileSize } from '../../../terminal/Clusters.ts';
 import { SCENARIOS } from '../../../scenarios/scenarios.ts';
+import { Button } from '../../base/kit/Button.tsx';
 
 const SIZES: readonly ProfileSize[] = SCENARIOS.map((s) => ({
   controlPlanes: s.controlPlanes.length,
@@ -25,7 +26,7 @@ export function NewProfile({ onCreate }: Props) {
   };
   return (
     <form
-      className="fields"
+      className="fields flex-row"
       aria-label={t('new')}
       onSubmit={(e) => {
         e.preventDefault();
@@ -34,6 +35,7 @@ export function NewProfile({ onCreate }: Props) {
     >
       <b>{t('new')}</b>
       <input
+        className="grow"
         required
         aria-label={t('name')}
         placeholder="dev"
@@ -47,9 +49,9 @@ export function NewProfile({ onCreate }: Props) {
           </option>
         ))}
       </select>
-      <button type="submit" disabled={busy}>
+      <Button type="submit" disabled={busy}>
         {busy ? t('creating', { name }) : t('create')}
-      </button>
+      </Button>
     </form>
   );
 }

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
 import { can } from '../../base/stores/realStore.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
@@ -39,19 +40,19 @@ export function NothingApplied() {
   const idle = can('change') ? 'empty' : 'none';
   const state = useApplying((s) => (s.pending ? 'applying' : idle));
   return (
-    <div className="nothing-applied">
+    <div className="nothing-applied empty-state">
       <Sketch />
       <h2>{t(`${state}.title`)}</h2>
       <p>{t(`${state}.text`)}</p>
       {!inLesson && state === 'empty' && (
-        <button
-          type="button"
-          className="primary"
+        <Button
+          look="primary"
+          size="large"
           data-id="button/run-shop"
           onClick={() => void runShop()}
         >
           {t('empty.shop')}
-        </button>
+        </Button>
       )}
     </div>
   );

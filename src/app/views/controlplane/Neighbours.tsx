@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../base/kit/translate.ts';
 import type { ControlPlaneView, MemberView } from '../../../protocol/controlPlane.ts';
 import { componentMark } from '../../base/graph/componentMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -20,20 +21,20 @@ export function Neighbours({ member, view }: Props) {
   const { t } = useTranslation('controlplane');
   const components = useCluster((s) => s.components);
   return (
-    <ul className="beside">
+    <ul className="beside side-text">
       {BINARIES.map((binary) => {
         const row = components[`${member.machine}/${binary}`];
         if (!row) return null;
         const serves = isReached(member) && !member.isLearner && hasMajority(view);
         const unready = binary === 'kube-apiserver' && row.state !== 'down' && !serves;
         return (
-          <li key={binary} className={unready ? 'unready' : row.state}>
+          <li key={binary} className={`flex-row ${unready ? 'unready' : row.state}`}>
             <Mark name={componentMark(binary, unready ? 'standby' : row.state)} size={14} />
             <span className="cut" title={binary}>
               {binary}
             </span>
             <b title={unready ? t('beside.unready.why') : undefined}>
-              {t(unready ? 'beside.unready' : `beside.${row.state}`)}
+              {t(unready ? 'beside.unready' : computedKey(`controlplane:beside.${row.state}`))}
             </b>
           </li>
         );

@@ -17,20 +17,22 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
   const taken = lastTakeover(view, since);
   const even = evenFor(view.voters);
   const scenes = [
-    ...(elected === undefined ? [] : [{ id: 'election', load: () => loadElection(elected) }]),
-    ...(taken === undefined ? [] : [{ id: 'lease', load: () => loadLease(taken) }]),
-    { id: 'even', load: loadEven },
+    ...(elected === undefined
+      ? []
+      : [{ id: 'election' as const, load: () => loadElection(elected) }]),
+    ...(taken === undefined ? [] : [{ id: 'lease' as const, load: () => loadLease(taken) }]),
+    { id: 'even' as const, load: loadEven },
   ];
   return (
-    <div className="scenes" data-no-picture>
+    <div className="scenes flex-wrap" data-no-picture>
       {scenes.map(({ id, load }) => (
         <Button
           key={id}
-
+          icon={Play}
           data-id={`button/scene-${id}`}
           onClick={() => director.scenes.open(load)}
         >
-          <Play size={14} aria-hidden /> {t(`scene.${id}`, { odd: even - 1, even })}
+          {t(`scene.${id}`, { odd: even - 1, even })}
         </Button>
       ))}
     </div>

@@ -1,6 +1,6 @@
-import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../base/kit/Button.tsx';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
+import { hasText } from '../../base/kit/translate.ts';
 import { isAside } from '../../base/graph/joining.ts';
 import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -27,10 +27,11 @@ function close(selected: Selected): void {
 
 /** Says what the selected thing does. */
 function Purpose({ selected }: { selected: Selected }) {
-  const { t, i18n } = useTranslation('kinds');
-  const key =
+  const { t } = useTranslation('kinds');
+  const kind =
     selected.type === 'node' && selected.row.controlPlane ? 'ControlPlaneNode' : kindOf(selected);
-  return i18n.exists(key, { ns: 'kinds' }) && <p className="prose">{t(key)}</p>;
+  const key = `kinds:${kind}`;
+  return hasText(key) && <p className="prose">{t(key)}</p>;
 }
 
 /** Name, kind, namespace and place of the selected thing, and its state in one word. */
@@ -44,7 +45,7 @@ export function Heading({ selected }: { selected: Selected }) {
     <header className="subject-head">
       <KindIcon kind={kind} />
       <div>
-        <h2 className="cut" title={'name' in row ? row.name : row.id}>
+        <h2 className="cut heading" title={'name' in row ? row.name : row.id}>
           {'name' in row ? row.name : row.binary}
         </h2>
         <p className="dim">
@@ -60,16 +61,11 @@ export function Heading({ selected }: { selected: Selected }) {
           )}
         </p>
       </div>
-      <button
-        type="button"
-        className="btn bare subject-close"
+      <CloseButton
+        className="subject-close"
         data-id="button/close-inspector"
-        aria-label={t('close')}
-        title={t('close')}
         onClick={() => close(selected)}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      />
       <StateWord selected={selected} />
       <Purpose selected={selected} />
       <Actions>{selected.type === 'pod' && <PodButtons pod={selected.row} />}</Actions>

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Reply } from '../../../protocol/messages.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { Select } from '../../base/kit/choices.tsx';
 import { Switch } from '../../base/kit/Switch.tsx';
 import { Verbatim } from '../../base/kit/Verbatim.tsx';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
@@ -36,7 +37,7 @@ function Log({
   if (text === '') return <p className="dim">{t('logs.empty')}</p>;
   return (
     <div className="subject-log">
-      <Verbatim className="subject-yaml">{text.replace(COLOURS, '')}</Verbatim>
+      <Verbatim className="subject-yaml code-block pre-wrap">{text.replace(COLOURS, '')}</Verbatim>
     </div>
   );
 }
@@ -54,17 +55,9 @@ export function LogsTab({ pod, object }: { pod: PodRow; object: Loose | undefine
   const path = `/api/v1/namespaces/${pod.namespace}/pods/${pod.name}/log`;
   return (
     <>
-      <p className="subject-tools">
+      <p className="flex-row">
         {names.length > 1 && (
-          <select
-            aria-label={t('containers')}
-            value={container}
-            onChange={(e) => choose(e.target.value)}
-          >
-            {names.map((name) => (
-              <option key={name}>{name}</option>
-            ))}
-          </select>
+          <Select label={t('containers')} values={names} value={container} onChoose={choose} />
         )}
         {pod.restarts > 0 && (
           <Switch isOn={previous} onClick={() => setPrevious(!previous)}>

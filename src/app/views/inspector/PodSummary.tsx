@@ -4,7 +4,7 @@ import { Explained } from '../../base/kit/Explained.tsx';
 import { Explanation } from '../../base/kit/Explanation.tsx';
 import { can } from '../../base/stores/realStore.ts';
 import { ContainerImage } from './ContainerImage.tsx';
-import { Facts } from './Facts.tsx';
+import { Facts } from '../../base/kit/Facts.tsx';
 import type { ContainerSpec, ContainerStatus, Loose } from './looseObject.ts';
 import { PodTrack } from './PodTrack.tsx';
 import { ProbeNotes } from './ProbeNotes.tsx';
@@ -70,7 +70,7 @@ function Containers({
   return (
     <section aria-label={title}>
       <h3>{title}</h3>
-      <ul className="containers">
+      <ul className="containers divided">
         {specs.map((c) => (
           <Container key={c.name} {...of} c={c} status={statuses.find((s) => s.name === c.name)} />
         ))}

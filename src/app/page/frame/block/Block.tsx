@@ -1,8 +1,9 @@
-import { ExternalLink, RotateCcw, X } from 'lucide-react';
+import { ExternalLink, RotateCcw } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
 import type { BlockPanel } from '../../../base/link/blockPanels.ts';
@@ -19,6 +20,8 @@ import { DetailsSwitch } from '../DetailsSwitch.tsx';
 import { paceName } from '../paceName.ts';
 import { panelName } from '../panels.ts';
 import { Transport } from '../Transport.tsx';
+import { CloseButton, IconButton } from '../../../base/kit/Button.tsx';
+import { Select } from '../../../base/kit/choices.tsx';
 import { useMedia } from '../../../base/kit/useMedia.ts';
 import { BlockBody } from './BlockBody.tsx';
 import { FITS_CONTENT, IS_BARE } from './blockForm.ts';
@@ -37,17 +40,13 @@ function PaceSelect() {
   const { t } = useTranslation('frame');
   const pace = useView((s) => s.pace);
   return (
-    <select
-      aria-label={t('pace')}
+    <Select
+      label={t('pace')}
+      values={PACES}
       value={pace}
-      onChange={(e) => choosePace(PACES[e.target.selectedIndex]!)}
-    >
-      {PACES.map((p) => (
-        <option key={p} value={p}>
-          {paceName(p, t)}
-        </option>
-      ))}
-    </select>
+      textOf={(each) => paceName(each, t)}
+      onChoose={choosePace}
+    />
   );
 }
 
@@ -55,22 +54,24 @@ function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
   const { t } = useTranslation('block');
   const look = useView(useShallow(lookParameters));
   return (
-    <header className="block-bar">
+    <header className="block-bar flex-row">
       <Transport />
-      <button
-        type="button"
-        className="btn bare"
+      <IconButton
+        icon={RotateCcw}
+        label={t('restart')}
         data-id="button/restart"
-        aria-label={t('restart')}
-        title={t('restart')}
         onClick={restart}
-      >
-        <RotateCcw {...ICON} />
-      </button>
+      />
       <PaceSelect />
       <Clock short />
       {panels.includes('map') && <DetailsSwitch />}
-      <a href={wholePage(panels, look)} target="_blank" rel="noopener" data-id="link/open">
+      <a
+        className="flex-row"
+        href={wholePage(panels, look)}
+        target="_blank"
+        rel="noopener"
+        data-id="link/open"
+      >
         <span>{t('open')}</span> <ExternalLink {...ICON} size={14} />
       </a>
     </header>
@@ -120,7 +121,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
   };
   const nameOf = (panel: BlockPanel): string => {
     const docked = PANELS.find((id) => id === panel);
-    return docked ? panelName(docked, i18n.language) : t(`panel.${panel}`);
+    return docked ? panelName(docked, i18n.language) : t(computedKey(`block:panel.${panel}`));
   };
   const body = (panel: BlockPanel) => <BlockBody panel={panel} machines={machines} />;
   const tab = tabs.find((p) => p === chosen) ?? tabs[0];
@@ -128,7 +129,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
     <main className="block">
       {!IS_BARE && <Toolbar panels={panels} />}
       <LessonSlot />
-      <div className="block-panels">
+      <div className="block-panels fills">
         {own.includes('editor') && <div className="block-side">{body('editor')}</div>}
         <div className="block-middle">
           {own.includes('map') && body('map')}
@@ -150,17 +151,9 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
         {own.includes('inspector') && <div className="block-side">{body('inspector')}</div>}
         {extra && (extra !== 'inspector' || hasSelection) && (
           <div className="block-extra" data-panel={extra}>
-            <header>
+            <header className="flex-spread">
               <b>{nameOf(extra)}</b>
-              <button
-                type="button"
-                className="btn bare"
-                data-id="button/close-panel"
-                aria-label={t('close')}
-                onClick={closeExtra}
-              >
-                <X {...ICON} />
-              </button>
+              <CloseButton data-id="button/close-panel" onClick={closeExtra} />
             </header>
             {body(extra)}
           </div>

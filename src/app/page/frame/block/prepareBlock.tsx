@@ -1,8 +1,10 @@
 import i18next from 'i18next';
 import { Play } from 'lucide-react';
 import type { Root } from 'react-dom/client';
+import { translate } from '../../../base/kit/translate.ts';
 import type { Setup } from '../../../views/scenes/Examples.ts';
 import { loadSetup } from '../../figures/setups.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
 import {
   encodeParameters,
@@ -60,7 +62,7 @@ async function adaptTexts(lang: string, panels: readonly BlockPanel[]): Promise<
   ] as const;
   await loadTexts(lang, ['block', ...replaced.map(([namespace]) => namespace)]);
   for (const [namespace, key, own] of replaced) {
-    i18next.addResourceBundle(lang, namespace, { [key]: i18next.t(own, { ns: 'block' }) });
+    i18next.addResourceBundle(lang, namespace, { [key]: translate(own, { ns: 'block' }) });
   }
 }
 
@@ -116,12 +118,18 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
   await new Promise<void>((start) => {
     if (query.get('start') !== 'click') observeVisibility((visible) => visible && start());
     root.render(
-      <main className="block-poster">
+      <main className="block-poster empty-state">
         <Brand name />
-        <p>{i18next.t('about', { ns: 'block' })}</p>
-        <button type="button" className="primary" data-id="button/start" onClick={() => start()}>
-          <Play size={16} aria-hidden /> {i18next.t('start', { ns: 'block' })}
-        </button>
+        <p>{translate('about', { ns: 'block' })}</p>
+        <Button
+          look="primary"
+          size="large"
+          icon={Play}
+          data-id="button/start"
+          onClick={() => start()}
+        >
+          {translate('start', { ns: 'block' })}
+        </Button>
       </main>,
     );
   });

@@ -11,8 +11,8 @@ export function OpeningNote() {
   if (!opening)
     return <NoteBar name="opening" text={t('noRoom')} isAlert onClose={() => setNoRoom(false)} />;
   return (
-    <div className="opening">
-      <section aria-label={t('opening')}>
+    <div className="opening centring">
+      <section className="surface" aria-label={t('opening')}>
         <h2>{t('opening')}</h2>
         <progress
           className="progress-bar"
@@ -20,7 +20,7 @@ export function OpeningNote() {
           max={100}
           value={opening.percent}
         />
-        <p className="opening-stage">
+        <p className="flex-spread">
           <output>{t(`opening.${opening.stage}`)}</output>
           <span className="mono">{opening.percent} %</span>
         </p>

@@ -4,6 +4,7 @@ import type { Lesson, Text } from '../../../../lessons/Lesson.ts';
 import { checkLabel } from '../conditionTexts.ts';
 import { LessonText } from '../LessonText.tsx';
 import { solutionLines } from '../solutionLines.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 
 /** All texts of a lesson in the order in which a learner gets them. Each task can be played. */
 export function LessonPreview({
@@ -17,18 +18,17 @@ export function LessonPreview({
   const say = (text: Text | undefined) => <LessonText text={text} language={lesson.language} />;
   return (
     <>
-      <h3>{say(lesson.title)}</h3>
+      <h3 className="heading">{say(lesson.title)}</h3>
       <p>{say(lesson.about)}</p>
       <p className="dim">{lesson.domains.map((d) => t(`domain.${d}`)).join(' · ')}</p>
       <ol>
         {lesson.tasks.map((task, i) => (
           <li key={task.id}>
-            <h4>
+            <h4 className="flex-spread">
               {t('task', { n: i + 1 })}
-              <button type="button" className="btn" data-id="editor/try" onClick={() => onTry(i)}>
-                <Play size={14} aria-hidden />
+              <Button icon={Play} data-id="editor/try" onClick={() => onTry(i)}>
                 {t('editor.try')}
-              </button>
+              </Button>
             </h4>
             <p>{say(task.text)}</p>
             {task.question && (
@@ -51,7 +51,9 @@ export function LessonPreview({
                 <b>{t('hint.label', { n: n + 1 })}</b> {say(hint)}
               </p>
             ))}
-            {task.solution.length > 0 && <pre>{solutionLines(task, lesson, t).join('\n')}</pre>}
+            {task.solution.length > 0 && (
+              <pre className="code-block">{solutionLines(task, lesson, t).join('\n')}</pre>
+            )}
             <p>
               <b>{t('done')}</b> {say(task.after)}
             </p>

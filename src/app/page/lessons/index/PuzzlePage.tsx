@@ -1,6 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { TextKey, TextKeys } from '../../../base/kit/translate.ts';
 import { isAside } from '../../../base/graph/joining.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -10,7 +12,7 @@ import { showView } from '../../../base/stores/viewStore.ts';
 import { breakIt, faultsOn, oneOf } from '../../../panels/breaking/breakIt.ts';
 
 /** Returns the key of the text that says why no puzzle can begin, if so. */
-function useObstacle(hasMachine: boolean): string | undefined {
+function useObstacle(hasMachine: boolean): TextKeys['lessons'] | TextKey | undefined {
   const inLesson = useLessonOpen();
   const isOpen = usePuzzle(isSecret);
   const isBroken = useProblems((all) => all.some((p) => p.component));
@@ -41,16 +43,15 @@ export function PuzzlePage() {
         <h3>{t('page.puzzle')}</h3>
         <p className="dim">{t('puzzle.about')}</p>
       </header>
-      <div className="lesson-row">
-        <button
-          type="button"
-          className="btn primary"
+      <div className="flex-wrap">
+        <Button
+          look="primary"
           data-id="puzzle/start"
           disabled={isBusy || obstacle !== undefined}
           onClick={() => void start()}
         >
           {t('puzzle.start')}
-        </button>
+        </Button>
         {obstacle && !isBusy && <p>{t(obstacle)}</p>}
       </div>
       {errors && <Verbatim>{errors}</Verbatim>}

@@ -1,5 +1,6 @@
 import { Lightbulb } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../../lessons/Progress.ts';
 import type { Entry } from '../catalogue.ts';
@@ -8,8 +9,9 @@ import { editLesson } from '../editor/draft.ts';
 import { finishExam, openExamTask } from '../exam.ts';
 import { fastForward, nextTask, openLesson, resetTask, solveTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 
-type Action = readonly [id: string, run: () => unknown];
+type Action = readonly [id: KeyAfter<'lessons:do.'> | 'hint', run: () => unknown];
 
 function examAction(exam: ExamResult, { lesson }: Entry, { phase }: TaskStatus): Action {
   const at = exam.tasks.findIndex((t) => t.lesson === lesson.id);
@@ -46,9 +48,8 @@ export function MainButton({ entry, status, hint }: Props) {
   const busy = (id === 'help' && solving) || (id === 'forward' && forwarding);
   const primary = status.phase === 'done' || status.phase === 'stuck';
   return (
-    <button
-      type="button"
-      className={primary ? 'btn primary' : 'btn'}
+    <Button
+      look={primary ? 'primary' : 'outlined'}
       data-id={`lesson/${id}`}
       aria-disabled={busy}
       onClick={(e) => {
@@ -57,7 +58,7 @@ export function MainButton({ entry, status, hint }: Props) {
       }}
     >
       {id === 'hint' && <Lightbulb size={14} aria-hidden />}
-      {hint?.label ?? t(`do.${id}`)}
-    </button>
+      {id === 'hint' ? hint?.label : t(`do.${id}`)}
+    </Button>
   );
 }

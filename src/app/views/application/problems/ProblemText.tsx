@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/problems.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -61,18 +62,18 @@ export function ProblemText({ problem, onTake, children }: Props) {
         <RichText text={worded(problem.says)} />
       </p>
       {problem.component && <Quote {...problem.component} />}
-      <div className="problem-buttons">
+      <div className="problem-buttons flex-wrap">
         {can('change') ? (
-          <button
-            type="button"
-            className="primary"
+          <Button
+            look="primary"
+            size="multiline"
             data-id={`remedy/${problem.id}`}
             aria-describedby={sentence}
             aria-disabled={busy}
             onClick={take}
           >
             <RichText text={worded(problem.button)} />
-          </button>
+          </Button>
         ) : (
           <RemedyCommand problem={problem} />
         )}

@@ -1,7 +1,9 @@
 import type { CSSProperties, KeyboardEvent } from 'react';
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { ReachCell, ReachMatrix, ReachParty } from '../../../../protocol/reach.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { PartyName } from './PartyName.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
 import type { CellKeys } from './reachStore.ts';
@@ -54,7 +56,7 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
       <th scope="row" title={[from.name, ...from.labels].join('\n')}>
         <PartyName party={from} />
         <span className="reach-sub">
-          {!isPlain && t(`role.${from.role}`)}
+          {!isPlain && t(computedKey(`reach:role.${from.role}`))}
           {isPlain && from.namespace !== namespace && t('role.foreign', { ...from })}
           {isPlain && from.namespace === namespace && <code>{from.labels[0]}</code>}
         </span>
@@ -68,18 +70,17 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
         const label = t('cell', { from: partyName(t, from), to: partyName(t, to), result });
         return (
           <td key={to.key} aria-selected={p.chosen === to.key}>
-            <button
-              type="button"
-              className={`reach-cell ${cell.passage}`}
+            <Button
+              look="plain"
+              label={label}
+              className={`flex-row reach-cell ${cell.passage}`}
               tabIndex={p.stop === to.key ? 0 : -1}
-              aria-label={label}
-              title={label}
               onClick={() => showMatrix(namespace, keys)}
               onFocus={() => p.onFocus(keys)}
             >
               <PassageIcon passage={cell.passage} />
               <span>{cellText(t, cell)}</span>
-            </button>
+            </Button>
           </td>
         );
       })}
@@ -111,7 +112,7 @@ export function Matrix({ matrix: { rows, columns, cells }, namespace, chosen }: 
       >
         <thead>
           <tr>
-            <th scope="col" className="reach-corner">
+            <th scope="col" className="reach-corner fine-print">
               {t('corner')}
             </th>
             {columns.map((to) => (

@@ -1,8 +1,10 @@
 import { ArrowRight, Globe } from 'lucide-react';
 import { useEffect, useId } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import { kindAndName } from '../../../../protocol/keys.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -28,7 +30,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
   const addresses = useRequest((s) => s.addresses);
   return (
     <form
-      className="browser-address"
+      className="browser-address holds-input"
       onSubmit={(e) => {
         e.preventDefault();
         // The keyboard of a phone would cover the dot, and a clicker's keys would go to the input.
@@ -39,6 +41,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
     >
       {journey && <SecurityButton journey={journey} />}
       <input
+        className="grow"
         data-id="browser/address"
         aria-label={t('address')}
         placeholder={t('address')}
@@ -59,9 +62,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
           </option>
         ))}
       </datalist>
-      <button type="submit" data-id="visit/open" aria-label={t('open')} title={t('open')}>
-        <ArrowRight {...ICON} size={14} />
-      </button>
+      <Button look="disc" icon={ArrowRight} label={t('open')} type="submit" data-id="visit/open" />
     </form>
   );
 }
@@ -77,17 +78,14 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
     return (
       <>
         <p className="dim">
-          {t(`past.${past}`, { result: answer?.status ?? t(`result.${outcome}`) })}
+          {t(`past.${past}`, {
+            result: answer?.status ?? t(computedKey(`request:result.${outcome}`)),
+          })}
         </p>
         {past === 'changed' && (
-          <button
-            type="button"
-            className="btn"
-            data-id="visit/again"
-            onClick={() => void visit(visited.address)}
-          >
+          <Button size="small" data-id="visit/again" onClick={() => void visit(visited.address)}>
             {t('again')}
-          </button>
+          </Button>
         )}
       </>
     );
@@ -139,7 +137,7 @@ export function Browser() {
   useEffect(() => player.attach(), []);
   useEffect(followTerminal, []);
   return (
-    <section className="browser-window" data-id="browser" aria-label={t('browser.name')}>
+    <section className="browser-window surface" data-id="browser" aria-label={t('browser.name')}>
       <header>
         <p>
           <Globe {...ICON} />

@@ -1,5 +1,6 @@
 import { use, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { lineThrough, type Point } from '../../../base/kit/geometry.ts';
@@ -52,7 +53,7 @@ function Reached({ leg: { number, points, dot }, n }: { leg: Leg; n: number }) {
   const point = number ?? (dot ?? points).at(-1);
   if (!point) return null;
   return (
-    <i className="request-number" style={at(point)}>
+    <i className="request-number centring" style={at(point)}>
       {n}
     </i>
   );
@@ -90,7 +91,7 @@ function Dot({ journey, index, leg }: { journey: Journey; index: number; leg: Le
   return (
     <>
       <i
-        className={`request-dot ${stops[index]!.last ? 'ends' : look}`}
+        className={`centring request-dot ${stops[index]!.last ? 'ends' : look}`}
         data-id="request/dot"
         style={{ offsetPath: `path('${lineThrough(points)}')` }}
       >
@@ -120,7 +121,7 @@ function LooseEnd({ caller, name, places }: { caller: string; name: string; plac
       </svg>
       {label && (
         <p
-          className="request-unknown"
+          className="request-unknown flex-row"
           data-id="request/unknown"
           style={{ left: label.x, top: label.y, width: label.w }}
         >
@@ -188,7 +189,8 @@ function Symptom({ journey, places }: Drawn) {
         <Cross point={way.middle} tone="failed" />
       ) : (
         <b className="request-symptom" style={{ ...at(way.middle), translate }}>
-          {answer?.status ?? t('somewhere', { result: t(`result.${outcome}`) })}
+          {answer?.status ??
+            t('somewhere', { result: t(computedKey(`request:result.${outcome}`)) })}
         </b>
       )}
     </>
@@ -201,7 +203,7 @@ export function RequestLayer({ places }: { readonly places: Places }) {
   const Drawing = useCausesHidden() ? Symptom : Trail;
   if (!journey) return null;
   return (
-    <div className="request-layer" aria-hidden="true">
+    <div className="request-layer overlay" aria-hidden="true">
       <Drawing key={journey.root} journey={journey} places={places} />
     </div>
   );

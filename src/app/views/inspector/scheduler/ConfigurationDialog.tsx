@@ -1,11 +1,12 @@
-import { Dialog } from 'radix-ui';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parse } from 'yaml';
 import { objectYaml } from '../../../../kubectl/print/objectYaml.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
-import '../../../base/kit/dialog.css';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { session } from '../../../base/session/session.ts';
+import { useAsked } from '../../../base/session/useAsked.ts';
 import './scheduler.css';
 
 type Moves = NonNullable<Answers['whoWouldMove']['moves']>;
@@ -71,28 +72,13 @@ async function take(text: string): Promise<Said> {
   }
 }
 
-/** The configuration in use, as the text to begin with. */
-function useText(): [string, (text: string) => void] {
-  const [text, setText] = useState('');
-  useEffect(() => {
-    let current = true;
-    void session.order({ ask: 'schedulerConfiguration' }).then((c) => {
-      if (current) setText(objectYaml(c));
-    });
-    return () => {
-      current = false;
-    };
-  }, []);
-  return [text, setText];
-}
-
 function Moved({ moves }: { moves: Moves }) {
   const { t } = useTranslation('inspector');
   return (
     <>
       <p>{t('scheduler.moves', { count: moves.moves.length, tried: moves.tried })}</p>
       {moves.left > 0 && <p className="dim">{t('scheduler.left', { count: moves.left })}</p>}
-      <ul className="moves">
+      <ul className="moves divided">
         {moves.moves.slice(0, 200).map((m) => (
           <li key={m.key}>
             <b>{m.key}</b> {m.from} → {m.to.length > 0 ? m.to.join(', ') : t('scheduler.nowhere')}
@@ -108,7 +94,7 @@ function Answer({ said }: { said: Said }) {
   return (
     <div className="scheduler-said" aria-live="polite">
       {said.mistakes.length > 0 && (
-        <ul className="mono bad">
+        <ul className="mono bad error-text">
           {said.mistakes.map((m) => (
             <li key={m}>{m}</li>
           ))}
@@ -123,43 +109,39 @@ function Answer({ said }: { said: Said }) {
 /** Renders the live KubeSchedulerConfiguration editor: errors, Pods that would move, apply. */
 export function ConfigurationDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('inspector');
-  const [text, setText] = useText();
+  const { value: inUse } = useAsked({ ask: 'schedulerConfiguration' }, 0);
+  // The text begins as the configuration in use.
+  const [edited, setText] = useState<string>();
+  const text = edited ?? (inUse ? objectYaml(inUse) : '');
   const [said, say] = useState(SILENT);
   const begin = (other: string): void => {
     setText(other);
     say(SILENT);
   };
   return (
-    <Dialog.Root open onOpenChange={(o) => !o && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog scheduler" aria-describedby={undefined}>
-          <Dialog.Title>{t('scheduler.title')}</Dialog.Title>
-          <p className="dim">{t('scheduler.about')}</p>
-          <textarea
-            aria-label="KubeSchedulerConfiguration"
-            spellCheck={false}
-            value={text}
-            onChange={(e) => setText(e.currentTarget.value)}
-          />
-          <Answer said={said} />
-          <div className="scheduler-tools">
-            <button type="button" onClick={() => begin(BARE)}>
-              {t('scheduler.default')}
-            </button>
-            <button type="button" onClick={() => begin(PACKING)}>
-              {t('scheduler.packing')}
-            </button>
-            <span className="grow" />
-            <button type="button" onClick={() => void compare(text).then(say)}>
-              {t('scheduler.compare')}
-            </button>
-            <button type="button" className="primary" onClick={() => void take(text).then(say)}>
-              {t('scheduler.take')}
-            </button>
-          </div>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog
+      className="scheduler"
+      title={t('scheduler.title')}
+      about={t('scheduler.about')}
+      onClose={onClose}
+    >
+      <textarea
+        className="code-block"
+        aria-label="KubeSchedulerConfiguration"
+        spellCheck={false}
+        value={text}
+        onChange={(e) => setText(e.currentTarget.value)}
+      />
+      <Answer said={said} />
+      <footer>
+        <Button onClick={() => begin(BARE)}>{t('scheduler.default')}</Button>
+        <Button onClick={() => begin(PACKING)}>{t('scheduler.packing')}</Button>
+        <span className="grow" />
+        <Button onClick={() => void compare(text).then(say)}>{t('scheduler.compare')}</Button>
+        <Button look="primary" onClick={() => void take(text).then(say)}>
+          {t('scheduler.take')}
+        </Button>
+      </footer>
+    </Dialog>
   );
 }

@@ -46,8 +46,8 @@ function Cell({ row, at, column, plugin, point, name, children }: CellProps) {
   );
   return (
     <td className={column.chosen ? 'win' : ''}>
-      <button
-        type="button"
+      <Button
+        look="plain"
         className="why-cell"
         data-row={row}
         data-column={at}
@@ -57,7 +57,7 @@ function Cell({ row, at, column, plugin, point, name, children }: CellProps) {
         onClick={() => openWhyCell(open ? undefined : { node, plugin, point })}
       >
         {children}
-      </button>
+      </Button>
     </td>
   );
 }
@@ -206,11 +206,11 @@ export function WhyGrid({ m }: { m: WhyModel }) {
   const totals = m.columns.some((c) => c.total !== undefined);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys move between its buttons
-    <table ref={grid} className="why" onKeyDown={move} aria-label={t('table')}>
+    <table ref={grid} className="why ruled" onKeyDown={move} aria-label={t('table')}>
       <Head columns={m.columns} />
       <tbody>
         <tr className="group">
-          <th colSpan={span} scope="colgroup">
+          <th className="side-text" colSpan={span} scope="colgroup">
             {t('filter', { nodes: m.nodes - m.notSampled, feasible: m.feasible })}
           </th>
         </tr>
@@ -218,7 +218,7 @@ export function WhyGrid({ m }: { m: WhyModel }) {
         {m.columns.some((c) => c.reason !== '') && <Reasons m={m} />}
         {m.scores.length > 0 && (
           <tr className="group">
-            <th colSpan={span} scope="colgroup">
+            <th className="side-text" colSpan={span} scope="colgroup">
               {t('score')}
             </th>
           </tr>

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
 import { BEST } from './Board.ts';
 import type { NodeResult, Picture } from './Picture.ts';
@@ -18,7 +19,10 @@ function rowsOf(picture: Picture): readonly (readonly NodeResult[])[] {
 export function FactsTable({ picture }: { picture: Picture }) {
   const { t } = useTranslation('schedule');
   const verdictOf = (n: NodeResult): string => {
-    if (!n.refusal) return t(n === picture.winner ? 'verdict.chosen' : `verdict.${n.verdict}`);
+    if (!n.refusal)
+      return t(
+        n === picture.winner ? 'verdict.chosen' : computedKey(`schedule:verdict.${n.verdict}`),
+      );
     const { status, finding } = n.refusal;
     const subject = finding.kind === 'resources' ? '' : finding.subject;
     const victims = n.victims.length > 0 && t('victims', { count: n.victims.length });

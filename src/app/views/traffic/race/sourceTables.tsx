@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type {
   Constant,
   LatencyModel,
@@ -6,9 +7,10 @@ import type {
 } from '../../../../engine/network/latency/LatencyModel.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { SYNC_MODELS } from '../../../../engine/network/latency/syncModels.ts';
+import { Table } from '../../../base/kit/Table.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { FigureTable } from '../FigureTable.tsx';
+import '../figureTable.css';
 
 type Format = (x: number, y: number) => string;
 
@@ -31,19 +33,19 @@ function Sources({ of, constants }: Props) {
   return (
     <details>
       <summary>{t(`sources.${of}`)}</summary>
-      <FigureTable
-        name={t('sources')}
-        columns={['constant', 'value', 'basis', 'source'].map((c) => t(`column.${c}`))}
+      <Table
+        caption={t('sources')}
+        columns={(['constant', 'value', 'basis', 'source'] as const).map((c) => t(`column.${c}`))}
       >
         {Object.entries(constants).map(([name, { value, basis, source }]) => (
           <tr key={name}>
-            <th scope="row">{t(`constant.${name}`)}</th>
+            <th scope="row">{t(computedKey(`race:constant.${name}`))}</th>
             <td>{value}</td>
             <td>{t(`basis.${basis}`)}</td>
-            <td>{t(`source.${source}`)}</td>
+            <td>{t(computedKey(`race:source.${source}`))}</td>
           </tr>
         ))}
-      </FigureTable>
+      </Table>
     </details>
   );
 }

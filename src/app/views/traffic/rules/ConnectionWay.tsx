@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
 import type { ExplainedGroup, JudgedRow } from '../../../../protocol/networkAnswers.ts';
 import { RuleLine } from './RuleLine.tsx';
 import type { Line } from './wayLines.ts';
@@ -29,7 +30,7 @@ export function ConnectionWay({ judged, groups, followed, onFollow, chosen }: Pr
   const rest = lines.filter((l) => !shown.includes(l));
   return (
     <section className="rule-way" aria-label={t('way')}>
-      <p className="fields">
+      <p className="fields flex-row">
         <select
           aria-label={t('way.of')}
           value={followed.asked}
@@ -41,7 +42,7 @@ export function ConnectionWay({ judged, groups, followed, onFollow, chosen }: Pr
             </option>
           ))}
         </select>
-        <span className="dim">{t(`end.${followed.end}`)}</span>
+        <span className="dim">{t(computedKey(`kernel:end.${followed.end}`))}</span>
       </p>
       <ol>
         {shown.map((line, i) => (
