@@ -47,6 +47,7 @@ export function FixButton({ fix, main }: { fix: Fix; main: boolean }) {
       <Button
         ref={button}
         look={main ? 'primary' : 'outlined'}
+        size="multiline"
         className="nopan"
         data-id={`fix/${change.what}`}
         aria-busy={busy}

@@ -7,7 +7,9 @@ import type { NodeProps } from './Show.ts';
 import { pictureAt } from './Show.ts';
 
 /** The font size for which the map's cells are drawn, the widest cell, and the room for figures, px. */
-const CELLS = { font: 13, widest: 34, figures: { full: 90, slim: 64 } };
+const CELLS = { font: 12, widest: 34, figures: { full: 90, slim: 64 } };
+/** Up to this font size the cells are those of the map. */
+const MAP_EM = 14;
 const FULL_FROM_W = 150;
 
 /** The font size, and the width of each node's body, px. */
@@ -26,7 +28,7 @@ export function Requested({ measures: { em, widthOf }, ...p }: NodeProps & { mea
   const { facts } = p.node;
   if (!facts) return null;
   const picture = pictureAt(p);
-  const zoom = Math.max(1, em / CELLS.font);
+  const zoom = em > MAP_EM ? em / CELLS.font : 1;
   const all = picture.ranked.flatMap((n) =>
     n.facts ? { ...n.facts.allocatable, width: widthOf(n.name) / zoom } : [],
   );

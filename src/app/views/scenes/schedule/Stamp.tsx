@@ -30,9 +30,9 @@ function stampTitle({ status, finding }: Refusal): string {
   return TITLES[finding.kind] ?? status.plugin;
 }
 
-/** Returns a taint or label without the domain of its key, which would take the room of its value. */
+/** Returns a taint, label or image without its domain, which would take the room of its value. */
 export function withoutDomain(text: string): string {
-  return text.replace(/^[\w.-]+\//, '');
+  return text.replace(/^(?:[\w.-]+\/)+/, '');
 }
 
 /** A refusal as a stamp. `detailed` adds its subject. The control plane's taint is no error. */

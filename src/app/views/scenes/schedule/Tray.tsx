@@ -98,13 +98,13 @@ export function Tray(p: ShowProps & { style?: CSSProperties }) {
       <Slot {...p} />
       {!p.show.first.winner && (
         <Button
+          look="disc"
+          icon={X}
           className="sched-close nopan"
           data-id="button/close-scene"
-          aria-label={t('story:scene.close')}
+          label={t('story:scene.close')}
           onClick={() => director.scenes.close()}
-        >
-          <X />
-        </Button>
+        />
       )}
     </Card>
   );

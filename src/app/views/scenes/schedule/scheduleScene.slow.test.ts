@@ -33,7 +33,7 @@ import { showOf } from './Show.ts';
 const HOSTNAME = 'kubernetes.io/hostname';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
-const LARGE_IMAGE = { image: 'postgres:16' };
+const LARGE_IMAGE = { image: 'docker.io/library/postgres:16' };
 const SMALL = { cpu: '100m' };
 const SSD = { nodeSelector: { disk: 'ssd' } };
 
@@ -150,14 +150,14 @@ function randomLab(r: Prng, seed: number): SchedulingLab {
 
 describe('the scheduling scene', () => {
   it('[SY4] draws the table and the pick of the scheduler, for random Pods on 200 random clusters', () => {
-    const seen = new Set<string>();
+    const seen: string[] = [];
     for (let seed = 1; seed <= 200; seed++) {
       const r = new Prng(seed);
       const lab = randomLab(r, seed);
       for (let i = 0; i < 3; i++) {
         const question = lab.create(podWith(`p${i}`, randomSpec(r), 'ab'[r.int(2)]));
         const d = QUESTIONS.decision(lab.run, question)!;
-        const show = shown(lab.ask(question));
+        const show = shown(lab.ask({ key: question.key }));
         const nodes = drawn(show, show.steps.at(-1)!);
         expect(Object.keys(nodes)).toHaveLength(d.nodes);
         for (const { status, nodes: names } of d.refused) {
@@ -169,11 +169,12 @@ describe('the scheduling scene', () => {
           }
         }
         expect(captions(show).join()).not.toMatch(/\{\{|\$t|say\.|means\.|because\./);
-        seen.add(d.feasible.length > 1 ? expectScores(d, nodes) : `${d.feasible.length} left`);
+        seen.push(d.feasible.length > 1 ? expectScores(d, nodes) : `${d.feasible.length} left`);
         pass(lab.run, 0.1);
       }
     }
-    expect([...seen].sort()).toEqual(['0 left', '1 left', ...Object.keys(STATED)].sort());
+    expect(seen.filter((outcome) => outcome in STATED).length).toBeGreaterThan(400);
+    expect([...new Set(seen)].sort()).toEqual(['0 left', '1 left', ...Object.keys(STATED)].sort());
   }, 240_000);
 
   const db = onWorker('db', SMALL);
