@@ -45,7 +45,7 @@ function Passed({ node }: NodeProps) {
   return (
     <>
       <Token icon={Tag} text={withoutDomain(label)} />
-      {(['room', 'taint'] as const).map((check) => (
+      {(['cpu', 'memory', 'taint'] as const).map((check) => (
         <p key={check} className="sched-line">
           <Check className="ok" />
           {t(`passed.${check}`)}

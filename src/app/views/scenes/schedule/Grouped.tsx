@@ -13,6 +13,7 @@ import { arrivals } from './Flights.tsx';
 import { Candidate, NodeFacts } from './Candidate.tsx';
 import type { NodeGroup, NodeResult } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
+import { scoresHeight } from './ScoreRows.tsx';
 import type { ShowProps } from './Show.ts';
 import { isFiltering, needsBody, pictureAt } from './Show.ts';
 import { Stamp } from './Stamp.tsx';
@@ -24,6 +25,7 @@ const CHIPS_MAX = 12;
 const TARGETS_MAX = 30;
 /** The widths of a card, em: the least for a refusal and its fix, the most, and its gap and padding. */
 const CARD_EM = { least: 13, most: 24, around: 1.8 };
+const CARD_HEAD_EM = 3.4;
 
 function GroupHead({ nodes }: { nodes: readonly NodeResult[] }) {
   const { t } = useTranslation('schedule');
@@ -104,16 +106,18 @@ function Targets(p: ShowProps) {
         const own = all.filter((a) => a.node === name);
         return (
           <NodeCard key={name} node={{ name }} data-node={name} data-count={own.length}>
-            {own.slice(0, CHIPS_MAX).map((a) => (
-              <span key={a.pod.key} style={variables({ part: all.indexOf(a) / all.length })}>
-                {all.length <= BEST ? (
-                  <PendingPod pod={a.pod} />
-                ) : (
-                  <PodChip pod={drawnPod(a.pod)} />
-                )}
-              </span>
-            ))}
-            {own.length > CHIPS_MAX && `× ${own.length}`}
+            <div className="sched-water">
+              {own.slice(0, CHIPS_MAX).map((a) => (
+                <span key={a.pod.key} style={variables({ part: all.indexOf(a) / all.length })}>
+                  {all.length <= BEST ? (
+                    <PendingPod pod={a.pod} />
+                  ) : (
+                    <PodChip pod={drawnPod(a.pod)} />
+                  )}
+                </span>
+              ))}
+              {own.length > CHIPS_MAX && `× ${own.length}`}
+            </div>
           </NodeCard>
         );
       })}
@@ -157,16 +161,19 @@ export function Grouped({
         isOpen(group) === open && <Group key={group.key} {...{ ...p, group, open, order }} />,
     );
   return (
-    <div className="sched-grouped">
+    <div className="sched-grouped nowheel nopan">
       <div className="sched-groups">
         {head}
         {list(false)}
       </div>
       {p.step === 'rest' && <Targets {...p} />}
-      {cards.length === 0 && <div className="sched-groups open nowheel">{list(true)}</div>}
+      {cards.length === 0 && <div className="sched-groups open">{list(true)}</div>}
       {cards.length > 0 && p.step !== 'rest' && (
         <>
-          <div className="sched-best">
+          <div
+            className="sched-best"
+            style={{ minHeight: (scoresHeight(p.show) + CARD_HEAD_EM) * em }}
+          >
             {cards.map((node, order) => (
               <Candidate
                 key={node.name}
