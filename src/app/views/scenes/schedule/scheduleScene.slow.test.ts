@@ -198,7 +198,7 @@ describe('the scheduling scene', () => {
       'wins by 300 points',
     ],
     [
-      [onWorker('db', { cpu: '1m', memory: '1Mi' }, {}, LARGE_IMAGE)],
+      [onWorker('db', { cpu: '1m', memory: '8Mi' }, {}, LARGE_IMAGE)],
       specWith(SMALL, {}, LARGE_IMAGE),
       'postgres:16 already has the image',
       'worker-2 would have to pull',
