@@ -1,9 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
-import { BEST, GROUPED_NODES_MIN } from './Board.ts';
+import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
+import { BEST } from './Board.ts';
 import type { NodeResult, Picture } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
 import { podName } from './podName.ts';
+import type { Score } from './scores.ts';
 
 /** Returns one row for each node; for many nodes, the best ones and one row for each group of the others. */
 function rowsOf(picture: Picture): readonly (readonly NodeResult[])[] {
@@ -27,12 +29,16 @@ export function FactsTable({ picture }: { picture: Picture }) {
     const parts = [...status.reasons, subject, victims, ...n.victims.map((v) => podName(v))];
     return parts.filter(Boolean).join(', ');
   };
+  const partsOf = ({ rows, same }: Score): string =>
+    [...rows.map((row) => `${t(`topic.${row.topic}`)} ${row.points}`), `${t('same')} ${same}`].join(
+      ', ',
+    );
   return (
     <div className="sr">
       <table>
         <thead>
           <tr>
-            {(['node', 'verdict', 'score'] as const).map((column) => (
+            {(['node', 'verdict', 'score', 'parts'] as const).map((column) => (
               <th key={column} scope="col">
                 {t(`column.${column}`)}
               </th>
@@ -46,7 +52,8 @@ export function FactsTable({ picture }: { picture: Picture }) {
                 {others.length > 0 ? t('nodes', { count: others.length + 1 }) : node!.name}
               </th>
               <td>{verdictOf(node!)}</td>
-              <td>{others.length === 0 && node!.total}</td>
+              <td>{others.length === 0 && node!.score?.total}</td>
+              <td>{others.length === 0 && node!.score && partsOf(node!.score)}</td>
             </tr>
           ))}
         </tbody>
