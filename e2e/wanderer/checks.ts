@@ -80,7 +80,7 @@ function reach(control: Element): Target | Element | undefined {
 function coveredControls(): string[] {
   // These open above the page on purpose, and close with Escape.
   const layers =
-    'dialog, [role=dialog], [role=menu], .settings, .scene-cover, .callout, .rules-drawer, [data-id="region/why"]';
+    'dialog, [role=dialog], [role=menu], .settings, .scene-cover, .sched-grouped, .sched-scores, .callout, .rules-drawer, [data-id="region/why"]';
   return all('button, a[href], input, select, summary').flatMap((control) => {
     const found = reach(control);
     if (!(found instanceof Element)) return [];

@@ -122,6 +122,8 @@ export class Containerd implements Part {
     hostAnswered: (d: Finished<CriAsked>) => onHostAnswer(this.#actor, this, d),
     project: (p: Projection) => this.files.project(p.id, p.volume, p.files),
     removeHostPath: (path: string) => this.files.disk.removeAll(AREA.host + path),
+    removeVolume: (handle: string) =>
+      this.files.diskOf(AREA.remote).removeAll(AREA.remote + handle),
     upstream: (d: Finished<Waiting>) => this.listeners.onUpstream(d),
     dialled: (d: Finished<Waiting>) => this.listeners.onDialled(d),
     ran: (d: { waiting: Waiting; ran: CommandResult }) =>

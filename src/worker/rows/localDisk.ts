@@ -1,13 +1,13 @@
+import { HOSTNAME_LABEL } from '../../engine/api/nodes/wantedNode.ts';
 import type { PersistentVolume } from '../../engine/api/core/persistentvolume/fields.ts';
 import { quantityValue } from '../../engine/api/quantity.ts';
-import { HOSTNAME } from '../../engine/scheduler/plugins/podTopologySpread/constraints.ts';
 import type { LocalDisk } from '../../protocol/rows.ts';
 
 /** Returns a volume as a local disk if its node affinity names exactly one node. */
 export function localDisk({ spec, status }: PersistentVolume): LocalDisk | undefined {
   const [term, ...alternatives] = spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   const rule = [...(term?.matchExpressions ?? []), ...(term?.matchFields ?? [])].find(
-    ({ key, operator }) => operator === 'In' && (key === HOSTNAME || key === 'metadata.name'),
+    ({ key, operator }) => operator === 'In' && (key === HOSTNAME_LABEL || key === 'metadata.name'),
   );
   if (rule?.values?.length !== 1 || alternatives.length > 0) return undefined;
   const { namespace = '', name = '' } = spec?.claimRef ?? {};

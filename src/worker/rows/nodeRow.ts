@@ -1,3 +1,4 @@
+import { taintSpec } from '../../engine/api/helpers/taintSpec.ts';
 import { milliValue, quantityValue } from '../../engine/api/quantity.ts';
 import type { MachineConfig } from '../../engine/api/ClusterConfig.ts';
 import type { Node } from '../../engine/api/core/node/fields.ts';
@@ -8,7 +9,8 @@ import type { NodeRow } from '../../protocol/rows.ts';
 export const ZONE = 'topology.kubernetes.io/zone';
 
 /** Matches the keys of the labels that Kubernetes, its installers and cloud providers put on nodes. */
-const BUILT_IN = /(?:^|\.)(?:(?:kubernetes|k8s|k3s|gke)\.io|k8s\.aws|(?:amazonaws|aws|azure|google)\.com)\//;
+const BUILT_IN =
+  /(?:^|\.)(?:(?:kubernetes|k8s|k3s|gke)\.io|k8s\.aws|(?:amazonaws|aws|azure|google)\.com)\//;
 /** Matches the keys under `kubernetes.io` that administrators set. */
 const SET_BY_HAND = /^node-(?:restriction|role)\.kubernetes\.io\/(?!control-plane$|master$)/;
 
@@ -54,7 +56,7 @@ export function nodeFields(node: Node | undefined) {
     schedulable: node?.spec?.unschedulable !== true,
     zone: node?.metadata?.labels?.[ZONE] ?? '',
     labels: userLabels(node),
-    taints: taints.map((t) => `${t.key}${t.value ? `=${t.value}` : ''}:${t.effect}`),
+    taints: taints.map(taintSpec),
     milliCPU: milliValue(cpu),
     memory: quantityValue(memory),
     pressure: pressuresOf(node),

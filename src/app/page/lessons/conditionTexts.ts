@@ -1,9 +1,10 @@
-import type { Translate } from '../../base/kit/translate.ts';
-import { computedKey } from '../../base/kit/translate.ts';
+import type { KeyAfter, Translate } from '../../base/kit/translate.ts';
 import type { CheckResult } from '../../../lessons/checks.ts';
 import type { Check, Text } from '../../../lessons/Lesson.ts';
 import { variablesIn } from '../../../lessons/variables.ts';
 import { literal, literals } from '../../../protocol/markup.ts';
+
+type Label = KeyAfter<'lessons:label.'>;
 
 const COMPARISONS = ['equals', 'contains', 'matches', 'atLeast', 'atMost'] as const;
 
@@ -18,14 +19,14 @@ function objectsPhrase(check: Check, name: string, t: Translate<'lessons'>): str
   if (labels.length > 0)
     target = t('label.labelled', { target, labels: literal(labels.join(',')) });
   if (namespace) target = t('label.inNamespace', { target, namespace: literal(namespace) });
-  const [one, many] = ready
+  const [one, many]: readonly [Label, Label] = ready
     ? fails
       ? ['unready', 'unready']
       : ['ready', 'allReady']
     : fails
       ? ['gone', 'noneLeft']
       : ['exists', 'any'];
-  return t(computedKey(`lessons:label.${name.includes('/') ? one : many}`), { target });
+  return t(`label.${name.includes('/') ? one : many}`, { target });
 }
 
 /** Returns what a check expects of its source, or '' when it has none. */

@@ -105,6 +105,11 @@ export class VolumeProvisioner implements Part {
     const runtime = this.#actor.sim.find(`${term?.matchExpressions?.[0]?.values?.[0]}/containerd`);
     const path = v.spec.hostPath?.path;
     if (runtime && path) this.#actor.send(runtime, 'containerd.removeHostPath', path);
+    const handle = v.spec.csi?.volumeHandle;
+    // Every runtime reaches the shared storage.
+    const any =
+      handle && this.#actor.sim.actors.find((a) => a.up && a.name.endsWith('/containerd'));
+    if (any) this.#actor.send(any, 'containerd.removeVolume', handle);
     this.#api.delete(`${VOLUMES}/${v.metadata?.name}`, {}, 'provisioner.gone', undefined);
   }
 

@@ -1,3 +1,4 @@
+import { PROVISIONED_BY } from '../../api/storage/provisioners.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { defaultStorageClassOf } from '../../api/storage/storageclass/defaultStorageClassOf.ts';
@@ -26,7 +27,7 @@ import {
   modesDiffer,
   unboundVolume,
 } from './match.ts';
-import { PROVISIONED_BY, reclaimStep, recyclerName } from './reclaim.ts';
+import { reclaimStep, recyclerName } from './reclaim.ts';
 
 /** Resync period of unbound claims and volumes. Models: PVClaimBinderSyncPeriod */
 const RESYNC_US = 15 * SECOND;

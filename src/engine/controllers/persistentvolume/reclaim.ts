@@ -1,8 +1,6 @@
+import { PROVISIONED_BY } from '../../api/storage/provisioners.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Volume } from './match.ts';
-
-/** The annotation that names the provisioner of a volume. */
-export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
 
 /** The next step for a released volume. */
 type Reclaim =

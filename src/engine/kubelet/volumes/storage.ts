@@ -1,3 +1,4 @@
+import { PROVISIONED_BY } from '../../api/storage/provisioners.ts';
 import type { PersistentVolume } from '../../api/core/persistentvolume/fields.ts';
 import type { Volume } from '../../api/core/pod/containerFields.ts';
 import { quantityValue } from '../../api/quantity.ts';
@@ -42,7 +43,7 @@ export function hostKey(path: string | undefined): string {
 
 /** Returns whether a provisioner has created a volume, and with it its directory. */
 export function isProvisioned(volume: PersistentVolume | undefined): boolean {
-  return volume?.metadata?.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined;
+  return volume?.metadata?.annotations?.[PROVISIONED_BY] !== undefined;
 }
 
 /** Returns the size of an emptyDir in memory. Models: pkg/volume/emptydir calculateEmptyDirMemorySize */

@@ -115,6 +115,9 @@ export class Kernel implements Part {
     if (how !== 'power') return;
     this.state.listening.clear();
     this.state.ipForward = this.state.bridgeNetfilter = true;
+    // The terminal outlives the machine, and would wait for its packets forever.
+    for (const { reader } of this.state.captures)
+      if (reader?.what === 'kubectl.fetched') this.captures.answer(reader);
     this.state.captures = [];
     this.state.rules = null;
     this.state.source = undefined;

@@ -83,6 +83,5 @@ export function rulesCount(r: NodeRules): number {
 
 /** Returns whether an address is bound to kube-ipvs0, so that packets to it never leave the node. */
 export function bindsAddress(r: NodeRules | null, ip: string): boolean {
-  if (!r || r.mode === 'nftables') return false;
-  return (r.mode === 'ipvs' ? r.ipvs : r.left)?.addresses[ip] === true;
+  return ipvsOf(r)?.addresses[ip] === true;
 }

@@ -1,3 +1,4 @@
+import { taintSpec } from '../../api/helpers/taintSpec.ts';
 import { selectorText } from '../../api/helpers/labelSelector.ts';
 import { meets, requirementOf } from '../../api/helpers/Requirement.ts';
 import { untoleratedTaint } from '../../api/helpers/tolerates.ts';
@@ -10,7 +11,6 @@ import type { PodInfo } from '../framework/PodInfo.ts';
 import type { Constraint } from '../plugins/podTopologySpread/constraints.ts';
 import { constraintsOf } from '../plugins/podTopologySpread/constraints.ts';
 import { HardState } from '../plugins/podTopologySpread/hardState.ts';
-import { taintText } from './cell/nodeFacts.ts';
 import { argsFor } from './cell/explainCell.ts';
 import { defaultsOf } from './cell/spread.ts';
 import type { Finding, Room, ScoreFacts } from './Finding.ts';
@@ -91,7 +91,7 @@ export class Findings {
         return this.#resources(node, reason);
       case 'TaintToleration': {
         const taint = untoleratedTaint(node.taints, this.#pod.pod.spec?.tolerations);
-        return { kind: 'taint', subject: taint ? taintText(taint) : '', fields: [] };
+        return { kind: 'taint', subject: taint ? taintSpec(taint) : '', fields: [] };
       }
       case 'NodeUnschedulable':
         return { kind: 'cordon', subject: '', fields: [] };

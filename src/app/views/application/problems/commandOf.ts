@@ -51,6 +51,7 @@ export function commandOf({ remedy, object }: Finding, login: Login): string {
         ? kubectl() + remedy.line.slice('kubectl'.length)
         : on(object, 'describe');
     case 'line':
+    case 'addNode':
     case 'why':
       return on(object, IMMUTABLE.test(object) ? 'describe' : 'edit');
     default:

@@ -64,10 +64,10 @@ export function explainVirtualServer({ spec, realServers }: VirtualServer): Expl
   const params = {
     to: `${spec.protocol} ${hostPort(spec.address, spec.port)}`,
     scheduler: spec.scheduler,
-    n: realServers.length,
+    n: realServers.filter(({ weight }) => weight > 0).length,
     seconds: spec.timeout,
   };
-  if (realServers.length === 0) return explained('virtual.empty', params);
+  if (params.n === 0) return explained('virtual.empty', params);
   return explained(spec.persistent ? 'virtual.sticky' : 'virtual.server', params);
 }
 

@@ -1,15 +1,10 @@
+import { taintSpec } from '../../../api/helpers/taintSpec.ts';
 import { tolerates, untoleratedTaint } from '../../../api/helpers/tolerates.ts';
 import type { NodeInfo } from '../../framework/NodeInfo.ts';
 import { PreferredNodeAffinity } from '../../../api/helpers/nodeAffinity.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
-import type { Taint } from '../../../api/core/node/fields.ts';
 import type { Working } from './WhyCell.ts';
 import { NO_WORKING, WorkingBuilder } from './WhyCell.ts';
-
-/** Formats a taint as kubectl does. */
-export function taintText(t: Taint): string {
-  return `${t.key}${t.value ? `=${t.value}` : ''}:${t.effect}`;
-}
 
 /** TaintToleration's filter: each hard taint and whether something tolerates it. */
 export function taintFilter(pod: PodInfo, { node }: NodeInfo): Working {
@@ -17,7 +12,7 @@ export function taintFilter(pod: PodInfo, { node }: NodeInfo): Working {
   const tolerations = pod.pod.spec?.tolerations;
   for (const taint of node.spec?.taints ?? []) {
     if (taint.effect === 'PreferNoSchedule') continue;
-    const value = taintText(taint);
+    const value = taintSpec(taint);
     const token = w.fact({ value, of: 'node', what: 'taint', field: 'spec.taints' });
     const covered = untoleratedTaint([taint], tolerations) === undefined;
     w.line('taint', [token], covered ? '✓' : '✗');
@@ -32,7 +27,7 @@ export function taintScore(pod: PodInfo, { node }: NodeInfo): Working {
   const own = pod.pod.spec?.tolerations ?? [];
   const open = soft.filter((taint) => !own.some((t) => tolerates(t, taint)));
   for (const taint of open) {
-    const value = taintText(taint);
+    const value = taintSpec(taint);
     w.line('taint', [w.fact({ value, of: 'node', what: 'taint', field: 'spec.taints' })], 1);
   }
   w.line('untolerated', ['PreferNoSchedule'], open.length);
