@@ -2,7 +2,6 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { At, Box, Disc, Line, Text } from '../../base/draw/shapes.tsx';
 import { rectAround } from '../../base/kit/geometry.ts';
-import { computedKey } from '../../base/kit/translate.ts';
 import { reveal } from '../../base/kit/reveal.ts';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
@@ -16,7 +15,7 @@ const COLUMN = 136;
 const HEAD = 40;
 const PARTY = rectAround([0, 0], COLUMN - 16, 28);
 const STEP = 44;
-const NAMED = new Set(['etcd leader', 'etcd followers', 'kube-controller-manager']);
+const NAMED = ['etcd leader', 'etcd followers', 'kube-controller-manager'] as const;
 const UNLIT = { fill: 'panel', tone: 'ink-3', width: 1.5 };
 const NONE: readonly Hop[] = [];
 
@@ -77,13 +76,17 @@ const partyTone = (party: string): string =>
 /** The names of the columns; they stay in view while the arrows scroll. */
 function Heads({ parties, width }: { parties: readonly string[]; width: number }) {
   const { t } = useTranslation('sequence');
+  const titleOf = (party: string): string => {
+    const named = NAMED.find((name) => name === party);
+    return named ? t(`party.${named}`) : party;
+  };
   return (
     <svg className="diagram heads" width={width} height={HEAD} aria-hidden="true">
       {parties.map((p, i) => (
         <At key={p} at={[(i + 0.5) * COLUMN, 24]}>
           <Box rect={PARTY} round={6} fill="panel" tone={partyTone(p)} width={1.5} />
           <Text at={[0, 0]} align="middle" size={11}>
-            {NAMED.has(p) ? t(computedKey(`sequence:party.${p}`)) : p}
+            {titleOf(p)}
           </Text>
         </At>
       ))}
