@@ -71,7 +71,7 @@ const NARROW_DOWN: Down = {
   master: NARROW_MASTER_H,
   pad: 4,
   toApi: 15,
-  aboveWorkers: 26,
+  aboveWorkers: 24,
   toData: 9,
   foot: 12,
 };

@@ -119,7 +119,7 @@ function worker(p: Place, { details, apiOnly }: Layout): Interior {
 }
 
 function narrowWorker(p: Place): Interior {
-  const { parts, runtime } = workerTank(p, { x: 5, y: 56, w: p.w - 10, h: p.h - 60 }, 16);
+  const { parts, runtime } = workerTank(p, { x: 5, y: 55, w: p.w - 10, h: p.h - 58 }, 14);
   return {
     head: { x: 21, y: 1, w: p.w - 28, h: 22 },
     ...parts,
