@@ -184,11 +184,14 @@ test('an endpoint leaves while connections are open; ipvs spreads by its schedul
   const standing = page.locator('[data-id="scene/standing"]');
   await expect(standing).toContainText(/[1-4] connections? to web/);
   await keepAlive.uncheck();
+  await advance(page, '15s');
+  await expect(standing).toContainText('0 connections to web');
+  // Until the removed endpoint has drained, sh could hash the client to it.
+  await advance(page, '170s');
   const scheduler = page.getByRole('combobox', { name: 'Scheduler of ipvs' });
   await scheduler.selectOption('sh');
   await expect(scheduler).toHaveValue('sh');
   await advance(page, '15s');
-  await expect(standing).toContainText('0 connections to web');
   await expect(page.getByRole('list', { name: 'Answered by' }).getByRole('listitem')).toHaveText([
     /100 %/,
   ]);
