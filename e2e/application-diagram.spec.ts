@@ -107,7 +107,6 @@ test('three tiers are drawn in full in an embed of 720 px', async ({ page }) => 
     await window.kubarium.apply(text);
     await window.kubarium.advance('60s');
   }, THREE_TIERS);
-  await page.screenshot({ path: '/tmp/scratch/fit/s/embed.jpg' });
   await expect(item(page, /^Pod /)).toHaveCount(5);
   for (const pod of await item(page, /^Pod /).all()) await expect(pod).toBeInViewport();
 });

@@ -110,7 +110,7 @@ const SAMPLE: readonly (readonly [
   ['probe', 'readiness', 'small', LAPTOP, HALL, PHONE],
   ['request', 'userspace', 'default', LAPTOP, PHONE],
   ['application', 'diagram', 'default', LAPTOP, PHONE],
-  ['cluster', 'offers', 'default', LAPTOP, PHONE],
+  ['cluster', 'offers', 'default', LAPTOP, { ...HALL, place: 'page' }, PHONE],
   ['application', 'pod', 'default', LAPTOP, PHONE],
   ['traffic', 'iptables', 'default', LAPTOP, HALL, PHONE],
 ];

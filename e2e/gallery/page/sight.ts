@@ -68,7 +68,7 @@ export class Sight {
   readonly #layoutOf = remembered((element) => {
     const { overflowX, overflowY, position, display, flexWrap } = getComputedStyle(element);
     // A high diagram is dragged, as a page is scrolled.
-    const isDragged = element.matches(':is(.app, .narrow) .dg .react-flow');
+    const isDragged = element.matches(':is(.app, .narrow) .dg:has(.camera-tools) .react-flow');
     return { overflowX, overflowY: isDragged ? 'auto' : overflowY, position, display, flexWrap };
   });
 

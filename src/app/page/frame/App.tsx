@@ -6,7 +6,7 @@ import {
 } from '../lessons/lecture/followLectureLink.ts';
 import { followLessonLink, useLessonAwaited } from '../lessons/followLessonLink.ts';
 import { scenarioOf } from '../../../scenarios/scenarios.ts';
-import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { guardApplies } from '../../panels/editor/applying.ts';
 import { acceptDrops } from '../../panels/editor/incoming.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { useEscape } from '../../base/kit/useEscape.ts';

@@ -117,7 +117,7 @@ export function Dock() {
         )}
       </div>
       {open && (
-        <div className="flex-column fills" id={form && 'panel-history'}>
+        <div className="dock-body flex-column fills" id={form && 'panel-history'}>
           <PanelBody tab={tab} />
         </div>
       )}

@@ -3,7 +3,7 @@ import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { BySize } from '../../panels/canvas/BySize.tsx';
 import { Canvas } from '../../panels/canvas/Canvas.tsx';
-import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import type { ViewId } from '../../base/stores/views.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';

@@ -8,7 +8,7 @@ import { PresentMap } from '../../panels/canvas/PresentMap.tsx';
 import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { leavePresent } from './presenting.tsx';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
-import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { KEYS } from '../../base/kit/keys.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';

@@ -1,4 +1,4 @@
-import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 
 /** What the layout of a job arranges. The task strip and the dock are movable parts. */
 export interface RoomProps {

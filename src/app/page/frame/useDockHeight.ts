@@ -39,7 +39,9 @@ function needsTall({ dockOpen, tab, messageOpen }: View): boolean {
 export function firstDockHeight(stored: number): number {
   const view = useView.getState();
   if (!view.dockOpen) return DOCK_FOLDED;
-  return stored > FOLDED && !(needsTall(view) && stored < DOCK_LEAST) ? stored : DOCK_LEAST;
+  return stored > FOLDED && !(needsTall(view) && stored < DOCK_LEAST)
+    ? stored
+    : withType(DOCK_LEAST);
 }
 
 /**

@@ -31,7 +31,7 @@ function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {
   const isBroken = useProblems((all) => all.some((p) => p.component));
   const puzzles = faults.filter((fault) => !fault.isSilent);
   const others = `breaking:others.${faults[0]!.component}`;
-  const isCarried = planes > (others === 'others.etcd' ? 2 : 1);
+  const isCarried = planes > (faults[0]!.component === 'etcd' ? 2 : 1);
   return (
     <>
       {isCarried && hasText(others) && (

@@ -16,7 +16,7 @@ import { ApplyLine } from './ApplyLine.tsx';
 import { Explainer } from './explain/Explainer.tsx';
 import { Stage } from './Stage.tsx';
 import { useCamera } from './useCamera.ts';
-import type { ExpectedMachines } from './useLayout.ts';
+import type { ExpectedMachines } from './machineInputs.ts';
 import { useLayout } from './useLayout.ts';
 import { anchored, useLevel } from './useLevel.ts';
 import { useProbeTicks } from './useProbeTicks.ts';

@@ -8,7 +8,7 @@ import { litHop, usePlayback } from '../../base/stores/playback.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { faultOf, isFaultOn } from './faultSubject.ts';
 import { Stage } from './Stage.tsx';
-import type { ExpectedMachines } from './useLayout.ts';
+import type { ExpectedMachines } from './machineInputs.ts';
 import { useLayout } from './useLayout.ts';
 import { useSize } from '../../base/kit/useSize.ts';
 

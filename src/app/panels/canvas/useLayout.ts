@@ -9,8 +9,6 @@ import type { ExpectedMachines } from './machineInputs.ts';
 import { machineInputs } from './machineInputs.ts';
 import { hasGuests } from './shownPods.ts';
 
-export type { ExpectedMachines };
-
 /** Whether the frame shows the control plane as one line above the map. */
 export const ControlPlaneFolded = createContext(false);
 

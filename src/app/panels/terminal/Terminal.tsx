@@ -16,7 +16,7 @@ import type { TerminalSession } from './TerminalSession.ts';
 
 function Loading() {
   const { t } = useTranslation('terminal');
-  return <output className="screen" aria-label={t('loading')} />;
+  return <output className="screen fills" aria-label={t('loading')} />;
 }
 
 const ScreenTerminal = late(

@@ -10,7 +10,8 @@ export function useRevealed(): RefObject<HTMLDivElement | null> {
   useEffect(() => {
     const box = content.current!.closest('details')!.parentElement!;
     const below = content.current!.getBoundingClientRect().top - box.getBoundingClientRect().top;
-    box.scrollBy({ top: below - box.clientHeight / 3 });
+    const zoom = box.getBoundingClientRect().height / box.offsetHeight;
+    box.scrollBy({ top: below / zoom - box.clientHeight / 3 });
   }, []);
   return content;
 }

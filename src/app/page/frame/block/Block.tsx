@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { computedKey } from '../../../base/kit/translate.ts';
-import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
 import type { BlockPanel } from '../../../base/link/blockPanels.ts';
 import { blockPanels, embedNames } from '../../../base/link/blockPanels.ts';

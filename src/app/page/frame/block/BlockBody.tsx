@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { LateApplicationView } from '../../../views/application/LateApplicationView.ts';
-import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { Editor } from '../../../panels/editor/Editor.tsx';
 import { Inspector } from '../../../views/inspector/Inspector.tsx';
 import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';

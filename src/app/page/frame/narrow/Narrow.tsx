@@ -1,4 +1,4 @@
-import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { LateCompare } from '../../../panels/editor/compose/lateCompose.ts';
 import { Headline } from '../../../panels/editor/Headline.tsx';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';

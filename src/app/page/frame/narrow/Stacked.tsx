@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { ControlPlaneFolded } from '../../../panels/canvas/useLayout.ts';
 import { Editor } from '../../../panels/editor/Editor.tsx';
 import { Inspector } from '../../../views/inspector/Inspector.tsx';

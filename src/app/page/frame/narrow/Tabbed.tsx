@@ -2,7 +2,7 @@ import type { LucideIcon } from 'lucide-react';
 import { Box, Ellipsis, FileCode2, ListOrdered, Network, Route, Workflow } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
+import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { Editor } from '../../../panels/editor/Editor.tsx';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Inspector } from '../../../views/inspector/Inspector.tsx';

@@ -63,7 +63,7 @@ export function RaceDetails({ services }: { services: number }) {
   const percentiles = PERCENTILES.map((p) => `p${p}`);
   return (
     <div ref={useRevealed()} className="traffic-figures">
-      <div className="figures-choice flex-wrap">
+      <div className="flex-wrap">
         <BackEndChoice />
         <p>{t('about.backEnd')}</p>
       </div>
