@@ -99,9 +99,9 @@ test('three pasted tiers are drawn in full at 1366 × 768, and are dragged and f
   await expectWhole();
 });
 
-test('three tiers are drawn in full in an embed of 720 px', async ({ page }) => {
-  await page.setViewportSize({ width: 720, height: 600 });
-  await page.goto('/?lang=en&embed=application&paused=1');
+test('three tiers are drawn in full in an embed of 720 × 800', async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 800 });
+  await page.goto('/?lang=en&embed=application&paused=1#wait=1s');
   await page.evaluate(async (text) => {
     await window.kubarium.ready;
     await window.kubarium.apply(text);

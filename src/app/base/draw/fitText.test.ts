@@ -39,8 +39,7 @@ it('sentences break between words', () => {
 });
 
 it('enlarges a small text, and narrows its letters by a fifth at most', () => {
-  const within = (max: number) => legible('1234', 8, 'mono', max, 12);
-  expect(within(24)).toEqual({ fontSize: 12 });
-  expect(within(20)).toMatchObject({ fontSize: 12, textLength: 20 });
-  expect(within(16)).toMatchObject({ fontSize: 10, textLength: 16 });
+  expect(legible(36, 8, 12, 12)).toEqual({ x: 36, fontSize: 12 });
+  expect(legible(36, 8, 9, 10)).toEqual({ x: 40, fontSize: 10, transform: 'scale(0.9 1)' });
+  expect(legible(36, 8, 8, 12)).toEqual({ x: 45, fontSize: 10, transform: 'scale(0.8 1)' });
 });

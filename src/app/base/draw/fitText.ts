@@ -32,12 +32,12 @@ export function fitText(
 /** No text on the screen should be smaller, px. */
 export const LEGIBLE_PX = 11;
 
-/** Returns the SVG attributes that enlarge a fitted text to `least`. Its letters become a little narrower if they must. */
-export function legible(text: string, size: number, font: Font, max: number, least: number) {
-  if (size >= least) return { fontSize: size };
-  const fitting = max / textWidth(text, 1, font);
-  const narrowed = fitting < least && { textLength: max, lengthAdjust: 'spacingAndGlyphs' };
-  return { fontSize: Math.min(least, fitting / SHRINK_MIN), ...narrowed };
+/** Returns the SVG attributes that enlarge a text at `x` to `least`. Above the size that is `fitting`, its letters become narrower. */
+export function legible(x: number, size: number, fitting: number, least: number) {
+  if (size >= least || fitting >= least) return { x, fontSize: Math.max(size, least) };
+  const fontSize = Math.max(size, Math.min(least, fitting / SHRINK_MIN));
+  const share = Math.max(SHRINK_MIN, fitting / fontSize);
+  return { x: x / share, fontSize, transform: `scale(${share} 1)` };
 }
 
 /** Shortens a name in the middle until it fits a width, because names often differ only in their ends. */

@@ -47,7 +47,8 @@ export function Text(props: TextProps) {
     : fitText(given, size, font, max);
   return (
     <text
-      {...{ x: at[0], y: at[1], ...legible(text, fontSize, font, max, use(LeastType)) }}
+      {...legible(at[0], fontSize, max / (textWidth(text, 1, font) || 1), use(LeastType))}
+      y={at[1]}
       textAnchor={align}
       className={`draw-text draw-${font}${heavy ? ' draw-heavy' : ''}`}
       style={tone ? { fill: paint(tone) } : undefined}

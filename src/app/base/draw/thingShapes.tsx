@@ -38,14 +38,15 @@ export function PodTitle({ pod, at: [x, y], width, size }: TitleProps & { pod: D
   const max = width - indent - (condition ? mark : 0);
   // A name of wide letters shrinks a little, so that the Pods of one workload are named alike.
   const fitting = Math.floor(max / textWidth(shortPodName(pod.name, pod.workload), 1));
-  const fontSize = Math.min(size, Math.max(size * 0.85, fitting));
+  const least = use(LeastType);
+  const fontSize = Math.min(size, Math.max(size * 0.85, least * 0.85, fitting));
   const [stem, end] = fitPodName(pod, fontSize, max);
-  const type = legible(stem + end, fontSize, 'bold', max, use(LeastType));
+  const type = legible(x + indent, fontSize, max / textWidth(stem + end, 1), least);
   const workload = indent > 0 && workloadNamed(pod.namespace, pod.workload);
   return (
     <>
       {workload && <Chip at={[x + size * 0.625, y]} of={workload} size={size * 1.25} />}
-      <text className="draw-text" x={x + indent} y={y} {...type}>
+      <text className="draw-text" y={y} {...type}>
         {stem}
         {end !== '' && <tspan className="draw-sans">{end}</tspan>}
       </text>

@@ -44,7 +44,7 @@ const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, stat
           max={room}
           whole
         >
-          {fitName(entry.name, 12, room)}
+          {fitName(entry.name, 13, room)}
         </Text>
       )}
     </g>
