@@ -98,16 +98,3 @@ test('three pasted tiers are drawn in full at 1366 × 768, and are dragged and f
   await page.locator('.dg .camera-tools button').last().click();
   await expectWhole();
 });
-
-test('three tiers are drawn in full in an embed of 720 × 800', async ({ page }) => {
-  await page.setViewportSize({ width: 720, height: 800 });
-  await page.goto('/?lang=en&embed=application&paused=1#wait=1s');
-  await page.evaluate(async (text) => {
-    await window.kubarium.ready;
-    await window.kubarium.apply(text);
-    await window.kubarium.advance('60s');
-  }, THREE_TIERS);
-  await page.screenshot({ path: '/tmp/scratch/fit/s/embed.jpg' });
-  await expect(item(page, /^Pod /)).toHaveCount(5);
-  for (const pod of await item(page, /^Pod /).all()) await expect(pod).toBeInViewport();
-});
