@@ -155,6 +155,16 @@ test('a watched link does not hide work, which the list opens, renames and delet
   await expect(saved.dialog).toContainText('Nothing else is saved yet');
 });
 
+test('a cluster that was only watched is not announced as saved work', async ({
+  page,
+  cluster,
+}) => {
+  await open(page, '/?lang=en&details=0&scenario=small#template=nginx&wait=20s');
+  await expect(cluster.pod('default/nginx', 'Running')).toBeVisible();
+  await new SavedWork(page).choose('scenario/default');
+  await expect(page.locator('[data-id="note/keep"]')).toContainText('You made no changes');
+});
+
 test("a reload keeps the terminal's kubeconfig and its files outside of the editor", async ({
   page,
 }) => {

@@ -74,7 +74,8 @@ test('a task hides the causes until it is done, and the whole shop is in view', 
     byId(page, 'diagram')
       .getByRole('treeitem', { name: /ConfigMap/ })
       .last(),
-  ).toBeInViewport({ ratio: 1 });
+    // The diagram's zoom leaves a rounding error.
+  ).toBeInViewport({ ratio: 0.999 });
 });
 
 test(

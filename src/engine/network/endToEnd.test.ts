@@ -233,9 +233,7 @@ describe('from a Pod to a Service by name', () => {
     expect(JSON.stringify(run(pod!, ['curl', 'http://web']).body)).toContain(
       'executable file not found in $PATH',
     );
-    expect(JSON.stringify(run('shell', ['nmap']).body)).toContain(
-      'not modelled: program nmap',
-    );
+    expect(JSON.stringify(run('shell', ['nmap']).body)).toContain('not modelled: program nmap');
     expect(exec(c, 'shell', ['curl', '--http3', 'web']).stderr).toContain(
       'curl: not modelled: option --http3',
     );

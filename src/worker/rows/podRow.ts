@@ -89,7 +89,9 @@ export function podState(pod: Pod): Pick<PodRow, 'status' | 'class' | 'ready'> {
 
 function claimsOf({ metadata, spec }: Pod): string[] {
   return (spec?.volumes ?? []).flatMap((volume) =>
-    volume.ephemeral ? `${metadata?.name}-${volume.name}` : (volume.persistentVolumeClaim?.claimName ?? []),
+    volume.ephemeral
+      ? `${metadata?.name}-${volume.name}`
+      : (volume.persistentVolumeClaim?.claimName ?? []),
   );
 }
 

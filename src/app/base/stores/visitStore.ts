@@ -19,8 +19,10 @@ export interface SavedWork {
 interface Visit {
   /** When the restored clusters were last written, ms; 0 for new clusters. */
   readonly restored: number;
-  /** Clusters of another visit that can be gone back to, and when they were written last. */
-  readonly other: { readonly id: string; readonly at: number } | undefined;
+  /** Clusters of another visit that can be gone back to, and when they were written last. Only `touched` ones are listed as work. */
+  readonly other:
+    | { readonly id: string; readonly at: number; readonly touched: boolean }
+    | undefined;
   /** The visitor has read the note about these. */
   readonly closed: boolean;
   /** The work in visits that no tab has open, newest first. Undefined where nothing is stored. */

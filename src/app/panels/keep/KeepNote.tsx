@@ -36,9 +36,10 @@ export function KeepNote() {
   if (closed) return null;
   const kept = restored > 0 ? undefined : other;
   const at = savedAt(kept?.at ?? restored, i18n.language);
+  const sentence = kept ? (kept.touched ? 'other' : 'watched') : 'restored';
   const action = kept ? 'back' : 'afresh';
   return (
-    <NoteBar name="keep" text={t(kept ? 'other' : 'restored', { at })} onClose={closeVisitNote}>
+    <NoteBar name="keep" text={t(sentence, { at })} onClose={closeVisitNote}>
       <Button
         look="link"
         data-id={`button/${action}`}

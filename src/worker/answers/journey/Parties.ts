@@ -104,8 +104,14 @@ export class Parties {
   }
 
   /** Returns the Service that has a packet's destination, and the kind of that address. */
-  serviceAt(to: Tuple): { readonly service: Service; readonly by: ServiceAddressKind } | undefined {
-    const toNode = this.cluster.fabric.byNodeIP(to.dst) !== undefined;
+  serviceAt(
+    to: Tuple,
+    wasTranslated = false,
+  ): { readonly service: Service; readonly by: ServiceAddressKind } | undefined {
+    // Only some modes serve node ports on loopback, and only for the node's own processes.
+    const toNode =
+      (wasTranslated && to.dst.startsWith('127.')) ||
+      this.cluster.fabric.byNodeIP(to.dst) !== undefined;
     for (const service of this.directory.services()) {
       const by = addressKind(service, to, toNode);
       if (by) return { service, by };

@@ -241,6 +241,10 @@ it('knows every kind of Service, and a Pod’s own address', async () => {
   expect(ingress).toBe('books.example.com/');
   expect(await outside(balancer!)).toBe('service.balancer pod.answers answer.back');
   expect(await outside(nodePort!)).toBe('service.nodePort pod.answers answer.back');
+  const onLoopback = nodePort!.replace(/^[\d.]+/, '127.0.0.1');
+  expect(codes(await curl({ at: 'node', name: 'worker-1' }, onLoopback))).toContain(
+    'service.nodePort',
+  );
   expect(await outside(nodePort!.replace(/:\d+/, ':81'))).toBe('node.closed!');
   expect(codes(await call('stock', 'pods'))).toBe(
     'caller.named service.headless pod.answers answer.back',

@@ -59,7 +59,7 @@ export function translationOf(
   server: Server | undefined,
 ): Translation | undefined {
   const { sent } = connection;
-  const found = parties.serviceAt(sent);
+  const found = parties.serviceAt(sent, server !== undefined);
   if (!found) return undefined;
   const { service, by } = found;
   const ports = service.spec?.ports ?? [];

@@ -5,7 +5,7 @@ import { baseName } from '../../../../engine/shell/paths.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
-import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { activeFile, openFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { applyAllFiles } from '../applying.ts';
 import { chooseFiles } from '../incoming.ts';
 
@@ -29,6 +29,7 @@ export function FilesMenu() {
   const entries = (): readonly MenuEntry[] => [
     entry('open', () => chooseFiles('files')),
     entry('open-folder', () => chooseFiles('folder')),
+    entry('new', () => openFile('new', '')),
     entry('apply-all', () => void applyAllFiles(), { apart: true }),
     entry('download', () => void save('downloadActive'), {
       apart: true,
