@@ -57,8 +57,11 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
   await page.getByRole('button', { name: 'Editor', exact: true }).click();
   await expect(editor.apply).toBeInViewport({ ratio: 1 });
 
+  await page.evaluate(() => window.kubarium.keep());
   await page.goto('/?lang=en&lesson=broken-kubelet');
   await expect.poll(widthOf(strip.region)).toBe(500);
+  // The note about the earlier work takes a row until it is closed.
+  await byId(page, 'note/keep').getByRole('button', { name: 'Close' }).click();
   await expect(cluster.node('worker-3')).toBeInViewport({ ratio: 1 });
   const room = await terminal.region.boundingBox();
   await expect(strip.region.getByRole('button', { name: 'Do it for me' })).toHaveText('');

@@ -51,7 +51,7 @@ test('a node that a Pod selects by name can be added, and removed again', async 
 }) => {
   const selector = 'nodeSelector: { kubernetes.io/hostname: k8s-node1 }';
   await page.goto(`/?lang=en&details=0&pace=10#apply=${pod(selector, 1)}`);
-  await page.getByRole('button', { name: '1 problem' }).click();
+  await page.locator('[data-id="button/problems"]').click();
   await page.getByRole('button', { name: 'Add the node k8s-node1' }).first().click();
   const name = page
     .getByRole('dialog', { name: 'Add a node' })

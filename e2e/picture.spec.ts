@@ -98,7 +98,7 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   const slide = page.locator('.lecture-stage .lecture-slide');
   await slide.locator('svg text').first().waitFor();
   await page.mouse.move(640, 700);
-  await expectPicture(page, page.locator(`.lecture-tools ${button}`), slide, 'slide-81');
+  await expectPicture(page, page.locator(`.lecture-tools ${button}`), slide, 'slide-84');
 });
 
 test('a picture is saved when its fonts cannot be fetched again', async ({ page, guard }) => {

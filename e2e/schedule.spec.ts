@@ -123,12 +123,15 @@ test('a presentation shows each beat of scheduling with one key press, in large 
   }
   const winner = await scene.locator('[data-won]').getAttribute('data-node');
   await expect(caption).toContainText(`nginx goes to ${winner}`);
-  const sizes = await scene
-    .locator('b, span, small')
+  // A workload's chip is an icon beside the name.
+  const smallPrint = await scene
+    .locator('b, span:not(.workload-chip), small')
     .evaluateAll((all) =>
-      all.map((e) => parseFloat(getComputedStyle(e).fontSize) * e.currentCSSZoom),
+      all
+        .filter((e) => parseFloat(getComputedStyle(e).fontSize) * e.currentCSSZoom < 20)
+        .map((e) => e.outerHTML),
     );
-  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(20);
+  expect(smallPrint).toEqual([]);
   await page.keyboard.press('PageUp');
   await expect(caption).toContainText('A tie at 450 points.');
 });
