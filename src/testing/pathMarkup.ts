@@ -90,8 +90,11 @@ function labelsOf(
   const font = (['mono', 'sans'] as const).find((name) => hasClass(s, `draw-${name}`));
   const anchor = s.attributes['text-anchor'];
   const size = Number(s.attributes['font-size']);
-  const width = textWidth(text, size, font);
-  const left = dx + Number(x) - width * (anchor === 'end' ? 1 : anchor === 'middle' ? 0.5 : 0);
+  // A label that may not get smaller has narrower letters instead.
+  const narrowing = Number(/^scale\((\S+) 1\)$/.exec(transform)?.[1] ?? 1);
+  const width = textWidth(text, size, font) * narrowing;
+  const left =
+    dx + Number(x) * narrowing - width * (anchor === 'end' ? 1 : anchor === 'middle' ? 0.5 : 0);
   const top = dy + Number(y) - size * 0.42;
   const box = { left, right: left + width, top, bottom: top + size * 0.84 };
   return text === '' ? [] : [{ text, ...box, onFlag }];
