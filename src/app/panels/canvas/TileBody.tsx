@@ -47,7 +47,7 @@ function uidsShown(node: string): readonly string[] {
   return tilesOn(node).map((p) => p.uid);
 }
 
-/** Returns how many Pods a tile stands for, and the CPUs that all of the node's Pods request. */
+/** Returns how many Pods a tile represents, and the CPUs that all of the node's Pods request. */
 function countsOn(node: string): readonly number[] {
   const running = podsOn(node).filter((pod) => !pod.hasEnded);
   return [shownOn(node).length, totalOf(running, 'milliCPU') / CELL.milliCPU];

@@ -19,7 +19,7 @@ function leavingPod(fabric: Fabric, hop: Hop, flight: Flight): readonly Sighting
   const m = fabric.byName(hop.machine)!;
   const { src, dst } = hop.packet;
   const isDirect = isOnBridge(m, dst);
-  // Nobody answers the Pod's ARP request, so the packet is never sent.
+  // The Pod's ARP request gets no reply, so the packet is never sent.
   if (isDirect && flight.end.end === 'unreachable') return [];
   const frame = frameOf(
     hop,
@@ -71,7 +71,7 @@ function onWire(fabric: Fabric, hop: Hop, arrives: boolean): readonly Sighting[]
 
 /**
  * Returns the interfaces that a packet passed, in order, with its addresses and time to live at
- * each. It follows from the recorded flight, so it costs nothing until somebody looks.
+ * each. It follows from the recorded flight, so it costs nothing until it is read.
  */
 export function passageOf(fabric: Fabric, flight: Flight): readonly Sighting[] {
   const { hops, end, packet } = flight;
