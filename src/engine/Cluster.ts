@@ -45,6 +45,7 @@ import { bringsEtcd, fileError, writeFile } from './operations/machineFiles.ts';
 import { runUntilBooted } from './operations/runUntilBooted.ts';
 import { newWorker, newWorkerError } from './operations/newWorker.ts';
 import { resizeMachine, sizeError } from './operations/resizeMachine.ts';
+import { changePodNetwork, podNetworkError } from './operations/podNetwork.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize extends Pick<ClusterConfig, 'seed' | 'prepared' | 'version'> {
@@ -137,13 +138,14 @@ export class Cluster {
     this.controllerManagers = planes.managers;
     this.schedulers = planes.schedulers;
     this.kubeadm = new KubeadmRuns(this, planes);
-    this.fabric = new ClusterFabric(
-      () => this.kubeadm.podCIDR || podCIDR,
-      () =>
+    this.fabric = new ClusterFabric({
+      podNetwork: () => this.kubeadm.podCIDR || podCIDR,
+      backend: () => this.outside.kernel.state.backend ?? 'routes',
+      machines: () =>
         this.#machines.all.filter((m) => !this.#removed.includes(m.config.name)).map(netMachineOf),
-      (from, to) => wireUs(this.sim.network.link(from, to), this.sim.prng),
-      (p) => this.cloud?.balancers.machineFor(p),
-    );
+      wire: (from, to) => wireUs(this.sim.network.link(from, to), this.sim.prng),
+      gateway: (p) => this.cloud?.balancers.machineFor(p),
+    });
     this.#context = {
       sim: this.sim,
       cluster: this.config,
@@ -278,6 +280,9 @@ export class Cluster {
       }
       case 'proxyMode':
         return proxyModeError(this, c);
+      case 'podNetwork':
+      case 'tunnelPort':
+        return podNetworkError(this.fabric, c);
       default:
         return undefined;
     }
@@ -346,6 +351,10 @@ export class Cluster {
         break;
       case 'removeWorker':
         this.#remove(c.machine, root);
+        break;
+      case 'podNetwork':
+      case 'tunnelPort':
+        changePodNetwork(this.outside, c);
         break;
       case 'proxyMode':
         switchProxyMode(this.proxies, this.apiServers, c);

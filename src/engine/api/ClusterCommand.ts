@@ -67,6 +67,9 @@ export const IPVS_SCHEDULERS = ['rr', 'wrr', 'lc', 'wlc', 'sed', 'nq', 'sh', 'dh
 /** A scheduler of the ipvs mode. */
 export type IpvsScheduler = (typeof IPVS_SCHEDULERS)[number];
 
+/** How packets reach the Pods of another node: unchanged, or wrapped in UDP. */
+export type PodNetworkBackend = 'routes' | 'vxlan';
+
 /** Where a client program runs: in a Pod (`namespace/name`), on a machine, or outside of the cluster. */
 export type TrafficFrom =
   | { readonly at: 'pod' | 'node'; readonly name: string }
@@ -152,6 +155,10 @@ export type ClusterCommand =
       NodeDescription,
       'cpu' | 'memory'
     >)
+  /** Switches the Pod network of all nodes at once. */
+  | { readonly do: 'podNetwork'; readonly backend: PodNetworkBackend }
+  /** Adds or deletes a firewall rule that drops the VXLAN packets that a machine receives. */
+  | { readonly do: 'tunnelPort'; readonly machine: string; readonly isBlocked: boolean }
   /** Deletes the Node object and removes the machine permanently. */
   | { readonly do: 'removeWorker'; readonly machine: string }
   /**

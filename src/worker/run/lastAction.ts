@@ -24,6 +24,7 @@ function named(c: ClusterCommand): Named {
   if (c.do === 'request') return ofRequest(c);
   if (c.do === 'fault') return { what: c.fault.kind, subject: c.fault.target };
   if (c.do === 'writeFile') return { what: c.do, subject: `${c.machine}:${c.path}` };
+  if (c.do === 'podNetwork') return { what: c.do, subject: c.backend };
   if (c.do === 'proxyMode') return { what: c.do, subject: c.mode };
   return { what: c.do, subject: 'machine' in c && typeof c.machine === 'string' ? c.machine : '' };
 }

@@ -65,6 +65,8 @@ const DOES = new Set([
   'removeWorker',
   'resizeMachine',
   'proxyMode',
+  'podNetwork',
+  'tunnelPort',
   'traffic',
   'load',
   'stopLoad',

@@ -67,12 +67,14 @@ export function offerToCaptures(
   now: number,
 ): void {
   for (const sighting of passageOf(fabric, flight)) {
-    const summary = summaryOf(sighting.packet, content).slice(0, SUMMARY_MAX);
+    const { packet: sent, ttl, macs } = sighting.inner ?? sighting;
+    const summary = summaryOf(sent, content).slice(0, SUMMARY_MAX);
     // The error for a closed UDP port travels as a reply of its flow.
-    const isError = content.why && sighting.packet.protocol === 'udp';
-    const packet: Tuple = isError ? { ...sighting.packet, protocol: 'icmp' } : sighting.packet;
+    const isError = content.why && sent.protocol === 'udp';
+    const packet: Tuple = isError ? { ...sent, protocol: 'icmp' } : sent;
+    const seen = sighting.inner ? { inner: { packet, ttl, macs } } : { packet };
     const at = now + Math.round(sighting.at);
-    fabric.byName(sighting.machine)!.kernel.captures.add({ ...sighting, at, packet, summary });
+    fabric.byName(sighting.machine)!.kernel.captures.add({ ...sighting, ...seen, at, summary });
   }
 }
 

@@ -32,7 +32,7 @@ import type { HttpRequest, KernelRequest, TaskRequest } from './NetRequest.ts';
 import type { Asked, Finding, Heard, NetTask, Outcome, Source } from './NetTask.ts';
 import { icmpErrorFor } from './icmpErrorFor.ts';
 import { requestLine } from './requestLine.ts';
-import { arrivedAt, FIRST_PACKETS, firstData, tcp, verdictOf } from './taskPackets.ts';
+import { arrivedAt, FIRST_PACKETS, firstData, routedFrom, tcp, verdictOf } from './taskPackets.ts';
 import type { Then } from './Then.ts';
 import { clusterKeys } from '../../api/core/serviceaccount/token.ts';
 import { ipv4Number } from '../../../go/ip.ts';
@@ -240,7 +240,8 @@ export class NetClients implements Part {
   #question(id: number, t: NetTask, question: DnsQuestion): void {
     const { server: dst, sport, source, request } = t;
     const dport = 'server' in request ? request.port : DNS_PORT;
-    const packet = { protocol: 'udp' as const, src: source.ip, sport, dst, dport };
+    const src = routedFrom(this.#sender.fabric, t, dst) ?? source.ip;
+    const packet = { protocol: 'udp' as const, src, sport, dst, dport };
     const verb = `${question.type}? ${question.name}`;
     const client = this.#ref(id, t);
     const arrived = (f: Flight): DnsArrived => ({ ...arrivedAt(f, client), question });
@@ -296,7 +297,9 @@ export class NetClients implements Part {
     return this.#connect(id, { ...t, ip, resolvedUs: at - t.startedAt });
   }
 
-  #connect(id: number, old: NetTask): void {
+  #connect(id: number, resolved: NetTask): void {
+    const from = routedFrom(this.#sender.fabric, resolved, resolved.ip);
+    const old = from ? { ...resolved, routedFrom: from } : resolved;
     const { request } = old;
     const sport = ('host' in request && request.local?.port) || this.#kernel.port();
     if ('connectsOnly' in request) return this.#end(id, { ...old, phase: 'connect', sport }, 'ok');
@@ -464,7 +467,7 @@ export class NetClients implements Part {
       ...(t.unanswered && { unanswered: t.unanswered }),
       server: t.server,
       ip: t.ip,
-      localIP: t.source.ip,
+      localIP: t.routedFrom ?? t.source.ip,
       localPort: t.sport,
       ...(response && (response.status === 0 ? { rawReply: response.body } : { response })),
       ...(t.icmp && { icmp: t.icmp }),

@@ -123,6 +123,8 @@ export interface NetTask {
   /** IP at which its first packet arrived. */
   readonly endpoint?: string;
   readonly sport: number;
+  /** The source address of a node's connection that leaves by the bridge or the tunnel. */
+  readonly routedFrom?: string;
   readonly icmp?: IcmpReply;
   readonly handshake?: Handshake;
   readonly resolvedUs: number;

@@ -1,7 +1,7 @@
-import { gatewayOf } from '../cni/hostLocal.ts';
 import type { Fabric } from '../path/Fabric.ts';
 import type { Flight, RoutingFailure } from '../path/Flight.ts';
 import type { IcmpError, NetTask } from './NetTask.ts';
+import { sourceAddress } from '../path/ownAddresses.ts';
 
 /** Time for three unanswered ARP requests, after which the host is unreachable. */
 const ARP_US = 3_060_000;
@@ -21,7 +21,7 @@ export function icmpErrorFor(
   const isNear = end.machine === source.machine;
   const isOwn = isNear && source.from === 'host';
   if (!m || (!isOwn && !m.kernel.mayTell(source.ip))) return undefined;
-  const router = (isNear && gatewayOf(m.cni.state.podCIDR)) || m.ip;
+  const router = sourceAddress(fabric, m, isOwn ? packet.dst : packet.src);
   const us = 2 * flight.us;
   if (hasExpired) return { reason: 'ttl', us, from: router };
   if (end.end === 'rejected')

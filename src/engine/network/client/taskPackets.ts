@@ -2,6 +2,8 @@ import type { Tuple } from '../kernel/Conntrack.ts';
 import type { Flight } from '../path/Flight.ts';
 import type { Arrived, ClientRef } from '../sockets/messages.ts';
 import type { NetTask } from './NetTask.ts';
+import type { Fabric } from '../path/Fabric.ts';
+import { sourceAddress } from '../path/ownAddresses.ts';
 
 const SYN = { protocol: 'tcp', verb: 'SYN', step: 'sockets.syn' } as const;
 
@@ -19,10 +21,17 @@ export function firstData({ request }: NetTask) {
   return request.kind === 'echo' ? { echo: request.echo } : undefined;
 }
 
+/** Returns the source address that a node's route gives its own client, if it is not the node's address. */
+export function routedFrom(fabric: Fabric, { source }: NetTask, to: string): string | undefined {
+  const m = source.from === 'host' ? fabric.byName(source.machine) : undefined;
+  const address = m && sourceAddress(fabric, m, to);
+  return address === m?.ip ? undefined : address;
+}
+
 /** Returns a packet of a client's connection. */
 export function tcp(t: NetTask, dport: number): Tuple {
   const usual = t.source.from === 'host' && t.ip.startsWith('127.') ? '127.0.0.1' : t.source.ip;
-  const src = ('host' in t.request && t.request.local?.ip) || usual;
+  const src = ('host' in t.request && t.request.local?.ip) || (t.routedFrom ?? usual);
   return { protocol: 'tcp', src, sport: t.sport, dst: t.ip, dport };
 }
 

@@ -4,7 +4,7 @@ import { inRange } from '../netfilter/ranges.ts';
 export interface Device {
   readonly index: number;
   readonly name: string;
-  readonly kind: 'loopback' | 'ethernet' | 'bridge' | 'veth' | 'dummy';
+  readonly kind: 'loopback' | 'ethernet' | 'bridge' | 'veth' | 'dummy' | 'vxlan';
   readonly mac: string;
   readonly mtu: number;
   readonly addresses: readonly { readonly ip: string; readonly bits: number }[];
@@ -30,7 +30,9 @@ export interface Neighbour {
   readonly ip: string;
   readonly device: string;
   readonly mac: string;
-  readonly state: 'REACHABLE' | 'STALE';
+  readonly state: 'REACHABLE' | 'STALE' | 'PERMANENT';
+  /** For another node's VXLAN device: the address of that node. */
+  readonly remote?: string;
 }
 
 /** A socket that waits for connections or datagrams. */

@@ -1,7 +1,14 @@
 import type { Tuple } from '../kernel/Conntrack.ts';
 
+/** The headers of a packet on a link. */
+export interface Frame {
+  readonly packet: Tuple;
+  readonly ttl: number;
+  readonly macs: readonly [source: string, destination: string];
+}
+
 /** A packet at one interface. */
-export interface Sighting {
+export interface Sighting extends Frame {
   /** µs since it was sent. */
   readonly at: number;
   readonly machine: string;
@@ -12,7 +19,6 @@ export interface Sighting {
   readonly direction: 'In' | 'Out' | 'P';
   /** The bridge passes it from port to port, so its own interface sees it only when promiscuous. */
   readonly isSwitched?: boolean;
-  readonly packet: Tuple;
-  readonly ttl: number;
-  readonly macs: readonly [source: string, destination: string];
+  /** The frame inside a VXLAN packet. */
+  readonly inner?: Frame;
 }

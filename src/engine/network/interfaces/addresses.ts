@@ -1,4 +1,6 @@
 import { canonicalIPv6, ipv4Number, ipv4Text } from '../../../go/ip.ts';
+import type { PodNetworkBackend } from '../../api/ClusterCommand.ts';
+import { memoize } from '../../sim/memoize.ts';
 
 // Real names and MAC addresses are random. These follow from the IP address, so they need no state.
 
@@ -9,6 +11,22 @@ export const NO_MAC = '00:00:00:00:00:00';
 export const MTU = 1500;
 export const LOOPBACK_MTU = 65_536;
 
+/** The VXLAN device, with Flannel's name, UDP port and network identifier. */
+export const TUNNEL = 'flannel.1';
+export const TUNNEL_PORT = 8472;
+export const TUNNEL_ID = 1;
+
+/** The inner Ethernet header, and those of VXLAN, UDP and IP. */
+const TUNNEL_BYTES = 50;
+
+/** Returns the MTU of the Pods, their bridge and the tunnel. */
+export function podMtu(backend: PodNetworkBackend): number {
+  return backend === 'vxlan' ? MTU - TUNNEL_BYTES : MTU;
+}
+
+/** Returns the address of a node's VXLAN device: the first one of its Pod range. */
+export const tunnelAddress = memoize((podCIDR) => podCIDR.split('/')[0]!);
+
 function hexBytes(ip: string): readonly string[] {
   return ip.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'));
 }
@@ -18,7 +36,13 @@ export function vethName(podIP: string): string {
   return `veth${hexBytes(podIP).join('')}`;
 }
 
-const MAC_PREFIXES = { pod: '0a:58', veth: '6e:00:00:00', node: '52:54:00', dummy: 'be:97' };
+const MAC_PREFIXES = {
+  pod: '0a:58',
+  veth: '6e:00:00:00',
+  node: '52:54:00',
+  dummy: 'be:97',
+  tunnel: '0e:f1',
+};
 
 /** Returns a MAC address that ends with an IP address. A bridge has the kind of its Pods. */
 export function macOf(kind: keyof typeof MAC_PREFIXES, ip: string): string {

@@ -12,7 +12,11 @@ import {
   macOf,
   MTU,
   NO_MAC,
+  podMtu,
   subnetOf,
+  TUNNEL,
+  TUNNEL_PORT,
+  tunnelAddress,
   vethName,
 } from './addresses.ts';
 import type { Device, Neighbour, NetworkNamespace, Route } from './NetworkNamespace.ts';
@@ -25,7 +29,9 @@ const REACHABLE_US = 30 * SECOND;
 
 const ANYWHERE = '0.0.0.0/0';
 const ETHERNET_INDEX = 2;
-const BRIDGE_INDEX = 3;
+
+/** The tunnel is created before the bridge. */
+const bridgeIndex = ({ backend }: Fabric): number => ETHERNET_INDEX + (backend === 'vxlan' ? 2 : 1);
 
 const LOOPBACK: Device = {
   index: 1,
@@ -45,40 +51,54 @@ function route(cidr: string, { name, addresses }: Device, via?: string): Route {
 }
 
 /** Returns the node's end of a Pod's veth pair. Its index grows with the address, as both do on a new node. */
-function vethOf(podCIDR: string, ip: string): Device {
+function vethOf(fabric: Fabric, podCIDR: string, ip: string): Device {
   const offset = ipv4Number(ip) - ipv4Number(gatewayOf(podCIDR));
   return {
-    index: BRIDGE_INDEX + offset,
+    index: bridgeIndex(fabric) + offset,
     name: vethName(ip),
     kind: 'veth',
     mac: macOf('veth', ip),
-    mtu: MTU,
+    mtu: podMtu(fabric.backend),
     addresses: [],
     peer: { index: ETHERNET_INDEX, namespace: offset - 1, mac: macOf('pod', ip) },
     master: BRIDGE,
   };
 }
 
-function podWiring({ podNetwork }: Fabric, { cni }: NetMachine, ip: string): Wiring {
+function podWiring(fabric: Fabric, { cni }: NetMachine, ip: string): Wiring {
   // Docker's containers have addresses outside of the node's range.
   const range = inRange(cni.state.podCIDR, ip) ? cni.state.podCIDR : `${ip}/24`;
-  const { index, mac } = vethOf(range, ip);
+  const { index, mac, mtu } = vethOf(fabric, range, ip);
   const ethernet: Device = {
     index: ETHERNET_INDEX,
     name: ETHERNET,
     kind: 'veth',
     mac: macOf('pod', ip),
-    mtu: MTU,
+    mtu,
     addresses: [{ ip, bits: bitsOf(range) }],
     peer: { index, namespace: 0, mac },
   };
-  const routed = [ANYWHERE, podNetwork].map((cidr) => route(cidr, ethernet, gatewayOf(range)));
+  const routed = [ANYWHERE, fabric.podNetwork].map((cidr) =>
+    route(cidr, ethernet, gatewayOf(range)),
+  );
   return { devices: [LOOPBACK, ethernet], routes: [...routed, route(range, ethernet)] };
 }
 
 /** Returns the prefix length of the one network that all machines are on. */
 function machineBits(machines: readonly NetMachine[], ip: string): number {
   return [24, 16].find((bits) => machines.every((m) => inRange(`${ip}/${bits}`, m.ip))) ?? 8;
+}
+
+function tunnelOf({ backend }: Fabric, ip: string, podCIDR: string): Device | undefined {
+  if (backend !== 'vxlan' || podCIDR === '') return undefined;
+  return {
+    index: ETHERNET_INDEX + 1,
+    name: TUNNEL,
+    kind: 'vxlan',
+    mac: macOf('tunnel', ip),
+    mtu: podMtu(backend),
+    addresses: [{ ip: tunnelAddress(podCIDR), bits: 32 }],
+  };
 }
 
 function nodeWiring(fabric: Fabric, { ip, cni, kernel }: NetMachine): Wiring {
@@ -92,33 +112,35 @@ function nodeWiring(fabric: Fabric, { ip, cni, kernel }: NetMachine): Wiring {
     mtu: MTU,
     addresses: [{ ip, bits }],
   };
-  const devices = [LOOPBACK, ethernet];
+  const { podCIDR, leases } = cni.state;
+  const tunnel = tunnelOf(fabric, ip, podCIDR);
+  const devices = [LOOPBACK, ethernet, ...(tunnel ? [tunnel] : [])];
   const routes = [
     route(ANYWHERE, ethernet, gatewayOf(`${ip}/${bits}`)),
     route(`${ip}/${bits}`, ethernet),
   ];
   for (const other of machines) {
     const range = other.cni.state.podCIDR;
-    if (range !== '' && other.ip !== ip) routes.push(route(range, ethernet, other.ip));
+    if (range === '' || other.ip === ip) continue;
+    routes.push(route(range, tunnel ?? ethernet, tunnel ? tunnelAddress(range) : other.ip));
   }
-  const { podCIDR, leases } = cni.state;
   if (podCIDR !== '') {
     const gateway = gatewayOf(podCIDR);
     const bridge: Device = {
-      index: BRIDGE_INDEX,
+      index: bridgeIndex(fabric),
       name: BRIDGE,
       kind: 'bridge',
       mac: macOf('pod', gateway),
-      mtu: MTU,
+      mtu: podMtu(fabric.backend),
       addresses: [{ ip: gateway, bits: bitsOf(podCIDR) }],
     };
-    devices.push(bridge, ...leases.keys().map((pod) => vethOf(podCIDR, pod)));
+    devices.push(bridge, ...leases.keys().map((pod) => vethOf(fabric, podCIDR, pod)));
     routes.push(route(podCIDR, bridge));
   }
   const virtual = ipvsOf(kernel.state.rules)?.addresses;
   if (virtual) {
     devices.push({
-      index: BRIDGE_INDEX + (podCIDR === '' ? 0 : 2 ** (32 - bitsOf(podCIDR))),
+      index: bridgeIndex(fabric) + (podCIDR === '' ? 0 : 2 ** (32 - bitsOf(podCIDR))),
       name: 'kube-ipvs0',
       kind: 'dummy',
       mac: macOf('dummy', ip),
@@ -144,7 +166,8 @@ export function wiringOf(fabric: Fabric, m: NetMachine, podIP: string): Wiring {
 function peersOf({ kernel, cni }: NetMachine, podIP: string, now: number): Map<string, number> {
   const peers = new Map<string, number>();
   for (const c of kernel.conntrack.list(now)) {
-    if (c.state === 'SYN_SENT' || c.state === 'UNREPLIED') continue;
+    const isUnanswered = c.state === 'SYN_SENT' || c.state === 'UNREPLIED';
+    if (isUnanswered && c.original.dport !== TUNNEL_PORT) continue;
     for (const { src, dst } of [c.original, c.reply]) {
       const isOwn =
         podIP === ''
@@ -171,6 +194,10 @@ export function namespaceOf(
     const { via: ip = peer, device } = routeTo(routes, peer);
     const mac = macOf(podIP === '' && device === ETHERNET ? 'node' : 'pod', ip);
     neighbours.set(ip, { ip, device, mac, state: now - at < REACHABLE_US ? 'REACHABLE' : 'STALE' });
+  }
+  for (const { network: ip, device } of routes.filter((r) => r.device === TUNNEL)) {
+    const remote = fabric.byPodIP(ip)!.ip;
+    neighbours.set(ip, { ip, device, mac: macOf('tunnel', remote), state: 'PERMANENT', remote });
   }
   return { devices, routes, neighbours: [...neighbours.values()] };
 }

@@ -1,9 +1,10 @@
 import { gatewayOf } from '../cni/hostLocal.ts';
 import type { Fabric } from '../path/Fabric.ts';
 import type { Flight, Hop } from '../path/Flight.ts';
+import { DEFAULT_TTL } from '../path/Flight.ts';
 import { isOnBridge } from '../path/forwarding.ts';
-import { BRIDGE, ETHERNET, macOf, NO_MAC, vethName } from './addresses.ts';
-import type { Sighting } from './Sighting.ts';
+import { BRIDGE, ETHERNET, macOf, NO_MAC, TUNNEL, vethName } from './addresses.ts';
+import type { Frame, Sighting } from './Sighting.ts';
 
 function frameOf({ at, machine, packet, ttl }: Hop, source: string, destination: string) {
   return { at, machine, pod: '', packet, ttl, macs: [source, destination] } as const;
@@ -59,12 +60,23 @@ function enteringPod(fabric: Fabric, hop: Hop, flight: Flight): readonly Sightin
   ];
 }
 
+function innerFrame({ packet, ttl, outer }: Hop): Frame {
+  return { packet, ttl, macs: [macOf('tunnel', outer!.src), macOf('tunnel', outer!.dst)] };
+}
+
+function inTunnel({ at, machine, what }: Hop, wire: Hop): readonly Sighting[] {
+  if (what === 'DROP') return [];
+  const direction = what === 'wrap' ? 'Out' : 'In';
+  return [{ ...innerFrame(wire), at, machine, pod: '', device: TUNNEL, direction }];
+}
+
 /** A side that is no machine of the cluster is behind the default gateway. */
 function onWire(fabric: Fabric, hop: Hop, arrives: boolean): readonly Sighting[] {
   const [from, to] = [fabric.byName(hop.machine), fabric.byName(hop.what)];
   const gateway = gatewayOf(`${(from ?? to)!.ip}/16`);
   const frame = frameOf(hop, macOf('node', from?.ip ?? gateway), macOf('node', to?.ip ?? gateway));
-  const out: Sighting = { ...frame, device: ETHERNET, direction: 'Out' };
+  const wrapped = hop.outer && { packet: hop.outer, ttl: DEFAULT_TTL, inner: innerFrame(hop) };
+  const out: Sighting = { ...frame, ...wrapped, device: ETHERNET, direction: 'Out' };
   const into: Sighting = { ...out, at: hop.at + hop.costUs, machine: hop.what, direction: 'In' };
   return [...(from ? [out] : []), ...(to && arrives ? [into] : [])];
 }
@@ -77,7 +89,8 @@ export function passageOf(fabric: Fabric, flight: Flight): readonly Sighting[] {
   const { hops, end, packet } = flight;
   const last = hops.at(-1);
   if (!last) return [];
-  const passage = hops.flatMap((hop) => {
+  const passage = hops.flatMap((hop, i) => {
+    if (hop.place === 'tunnel') return inTunnel(hop, hops[hop.what === 'wrap' ? i + 1 : i - 1]!);
     if (hop.place === 'wire') return onWire(fabric, hop, hop !== last || end.end !== 'lost');
     if (hop.place !== 'veth') return [];
     return (hop.what === 'out' ? leavingPod : enteringPod)(fabric, hop, flight);

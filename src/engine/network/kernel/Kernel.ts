@@ -28,7 +28,7 @@ const ICMP_US = SECOND;
 const ICMP_BURST = 6;
 
 /** net.ipv4.ip_local_port_range */
-const PORTS: readonly [number, number] = [32_768, 60_999];
+export const LOCAL_PORTS: readonly [number, number] = [32_768, 60_999];
 
 interface IcmpCredit {
   readonly us: number;
@@ -69,7 +69,7 @@ export class Kernel implements Part {
     /** Time at which a session affinity list last recorded an address, by `list address`. */
     recent: new PMap<string, number>(),
     icmp: new PMap<string, IcmpCredit>(),
-    nextPort: PORTS[0],
+    nextPort: LOCAL_PORTS[0],
     /** State of the IPVS schedulers. */
     ipvsLast: new PMap<string, string>(),
     ipvsTotals: new PMap<string, number>(),
@@ -78,6 +78,10 @@ export class Kernel implements Part {
     /** See `KERNEL_SWITCHES`. */
     ipForward: true,
     bridgeNetfilter: true,
+    /** A rule of the user drops the VXLAN packets that arrive. */
+    dropsTunnel: undefined as true | undefined,
+    /** A setting of the whole cluster, so the kernel outside of its machines holds it. */
+    backend: undefined as 'vxlan' | undefined,
     captures: [] as readonly Capture[],
   };
   readonly handlers = { deliverCaptures: () => this.captures.deliver() };
@@ -115,6 +119,7 @@ export class Kernel implements Part {
     if (how !== 'power') return;
     this.state.listening.clear();
     this.state.ipForward = this.state.bridgeNetfilter = true;
+    this.state.dropsTunnel = undefined;
     // The terminal outlives the machine, and would wait for its packets forever.
     for (const { reader } of this.state.captures)
       if (reader?.what === 'kubectl.fetched') this.captures.answer(reader);
@@ -204,7 +209,7 @@ export class Kernel implements Part {
   /** Returns a free local port for a connection that its process does not bind. */
   port(): number {
     const port = this.state.nextPort;
-    this.state.nextPort = port >= PORTS[1] ? PORTS[0] : port + 1;
+    this.state.nextPort = port >= LOCAL_PORTS[1] ? LOCAL_PORTS[0] : port + 1;
     return port;
   }
 

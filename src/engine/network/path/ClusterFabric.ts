@@ -10,33 +10,36 @@ function networkOf(ip: string, bits: number): number {
   return Math.floor(ipv4Number(ip) / size) * size;
 }
 
+interface FabricSource extends Pick<Fabric, 'machines' | 'wire'> {
+  podNetwork(): string;
+  backend(): Fabric['backend'];
+  /** Names the machine that addresses of load balancers and the like lead to. */
+  gateway(p: Tuple): string | undefined;
+}
+
 /** The machines of a cluster, found by address. Everything here is derived. */
 export class ClusterFabric implements Fabric {
   readonly listeners: ClientListener[] = [];
-  readonly #podNetwork: () => string;
-  readonly machines: () => readonly NetMachine[];
-  readonly #wire: Fabric['wire'];
-  readonly #gateway: (p: Tuple) => string | undefined;
+  readonly #source: FabricSource;
   #byName = new Map<string, NetMachine>();
   #byIP = new Map<string, NetMachine>();
   #byRange = new Map<number, NetMachine>();
   #bits = 24;
 
-  /** `gateway` names the machine that addresses of load balancers and the like lead to. */
-  constructor(
-    podNetwork: () => string,
-    machines: () => readonly NetMachine[],
-    wire: Fabric['wire'],
-    gateway: (p: Tuple) => string | undefined,
-  ) {
-    this.#podNetwork = podNetwork;
-    this.machines = machines;
-    this.#wire = wire;
-    this.#gateway = gateway;
+  constructor(source: FabricSource) {
+    this.#source = source;
   }
 
   get podNetwork(): string {
-    return this.#podNetwork();
+    return this.#source.podNetwork();
+  }
+
+  get backend(): Fabric['backend'] {
+    return this.#source.backend();
+  }
+
+  machines(): readonly NetMachine[] {
+    return this.#source.machines();
   }
 
   byName(machine: string): NetMachine | undefined {
@@ -60,12 +63,12 @@ export class ClusterFabric implements Fabric {
   }
 
   gateway(p: Tuple): NetMachine | undefined {
-    const machine = this.#gateway(p);
+    const machine = this.#source.gateway(p);
     return machine === undefined ? undefined : this.byName(machine);
   }
 
   wire(from: string, to: string): number {
-    return this.#wire(from, to);
+    return this.#source.wire(from, to);
   }
 
   /** Clears the indexes after machines were added or removed, or a keyframe was loaded. */

@@ -3,6 +3,7 @@ import type { Cni } from '../cni/Cni.ts';
 import type { PodFirewall } from '../cni/policy/PodFirewall.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
+import type { PodNetworkBackend } from '../../api/ClusterCommand.ts';
 
 /** The machine that represents all clients outside of the cluster. */
 export const OUTSIDE = 'client';
@@ -26,6 +27,7 @@ export interface NetMachine {
 export interface Fabric {
   /** The range of all Pods; packets that leave it are masqueraded with the node's address. */
   readonly podNetwork: string;
+  readonly backend: PodNetworkBackend;
   readonly listeners: readonly ClientListener[];
   machines(): readonly NetMachine[];
   byName(machine: string): NetMachine | undefined;

@@ -21,12 +21,14 @@ export interface Hop {
   readonly at: number;
   readonly costUs: number;
   readonly machine: string;
-  /** `veth`, `route`, `wire`, `conntrack`, a hook such as `PREROUTING`, or `socket`. */
+  /** `veth`, `route`, `tunnel`, `wire`, `conntrack`, a hook such as `PREROUTING`, or `socket`. */
   readonly place: string;
   /** The action: `DNAT`, `MASQUERADE`, `route`, `ACCEPT`, `REJECT`, `DROP`, `NAT` … */
   readonly what: string;
   /** Addresses after this hop. */
   readonly packet: Tuple;
+  /** On the wire: the VXLAN packet that carries it. */
+  readonly outer?: Tuple;
   /** The time to live after this hop. */
   readonly ttl: number;
   /** Number of rules evaluated. */

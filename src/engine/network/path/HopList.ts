@@ -48,6 +48,15 @@ export class HopList {
     this.#add({ machine: from, place: 'wire', what: to, packet, costUs: us });
   }
 
+  tunnel(machine: string, packet: Tuple, what: 'wrap' | 'unwrap' | 'DROP'): void {
+    this.#add({ machine, place: 'tunnel', what, packet, costUs: 0 });
+  }
+
+  /** Records that the packet made its last hop inside another. */
+  wrapLast(outer: Tuple): void {
+    this.#hops.push({ ...this.#hops.pop()!, outer });
+  }
+
   socket(machine: string, packet: Tuple): void {
     this.#add({ machine, place: 'socket', what: 'in', packet, costUs: 0 });
   }

@@ -15,6 +15,8 @@ import { forwarding, isOnBridge } from './forwarding.ts';
 import { HopList } from './HopList.ts';
 import type { HopCosts } from './HopList.ts';
 import { withHostPorts } from '../cni/portmap.ts';
+import { isOwn, isTunnelled, sourceAddress } from './ownAddresses.ts';
+import { outerPacket, trackOuter } from './tunnel.ts';
 
 /** A packet's role in its connection. */
 export type Flag = 'open' | 'answer' | 'data' | 'reset' | 'close';
@@ -39,13 +41,6 @@ const PORT_ATTEMPTS = 128;
 
 /** A UDP flow that is used for longer is kept for longer. Models: linux nf_conntrack_proto_udp.c */
 const UDP_STREAM_US = 2 * SECOND;
-
-/** Whether an address is one of a machine's own: loopback, its wire, its bridge. */
-export function isOwn(m: NetMachine, ip: string): boolean {
-  if (ip === m.ip || ip.startsWith('127.')) return true;
-  const { podCIDR } = m.cni.state;
-  return podCIDR !== '' && ip === gatewayOf(podCIDR);
-}
 
 interface Passed {
   readonly packet: Tuple;
@@ -117,13 +112,37 @@ export class Walker {
       if (end) return hops.end(end, packet);
       const next = this.#fabric.byPodIP(packet.dst) ?? this.#fabric.byNodeIP(packet.dst);
       if (!next) return this.#leaves(m, packet, flag, hops);
-      const us = next.up ? this.#fabric.wire(m.name, next.name) : -1;
-      hops.wire(m.name, next.name, packet, Math.max(0, us));
-      if (us < 0) return hops.end({ end: 'lost', machine: next.name }, packet);
+      const failure = this.#cross(m, next, packet, hops);
+      if (failure) return hops.end({ end: failure, machine: next.name }, packet);
       m = next;
       inInterface = 'eth0';
     }
     return hops.end({ end: 'lost', machine: m.name }, packet);
+  }
+
+  /** Takes a packet to another machine. Returns how it ends if it does not get in. */
+  #cross(
+    from: NetMachine,
+    to: NetMachine,
+    p: Tuple,
+    hops: HopList,
+  ): 'lost' | 'dropped' | undefined {
+    const outer = isTunnelled(this.#fabric, from, p.dst) ? outerPacket(from, to, p) : undefined;
+    if (outer) {
+      trackOuter(from, outer, this.#now);
+      hops.tunnel(from.name, p, 'wrap');
+    }
+    const us = to.up ? this.#fabric.wire(from.name, to.name) : -1;
+    hops.wire(from.name, to.name, p, Math.max(0, us));
+    if (outer) hops.wrapLast(outer);
+    if (us < 0) return 'lost';
+    if (!outer) return undefined;
+    const { captures, dropsTunnel } = to.kernel.state;
+    this.isWatched ||= captures.length > 0;
+    hops.tunnel(to.name, p, dropsTunnel ? 'DROP' : 'unwrap');
+    if (dropsTunnel) return 'dropped';
+    trackOuter(to, outer, this.#now);
+    return undefined;
   }
 
   /** Handles loopback and the Pod's own address, which never leave its network namespace. */
@@ -266,7 +285,7 @@ export class Walker {
     };
     const { podCIDR, hostPorts } = m.cni.state;
     const redirectTo = inInterface === 'cni0' ? gatewayOf(podCIDR) : m.ip;
-    const env = m.kernel.env((ip) => isOwn(m, ip), redirectTo);
+    const env = m.kernel.env((ip) => isOwn(this.#fabric, m, ip), redirectTo);
     const rules = m.kernel.netfilterFor(packet);
     return judgeAtNode(hostPorts.length > 0 ? withHostPorts(rules, hostPorts) : rules, packet, env);
   }
@@ -284,9 +303,7 @@ export class Walker {
   #translated(m: NetMachine, p: Tuple, j: NodeJudgement, leaves: boolean): Tuple {
     const to = j.to ? withDestination(p, j.to) : p;
     if (!j.masquerade && !leaves) return this.#unique(m, to);
-    const { podCIDR } = m.cni.state;
-    const inside = podCIDR !== '' && inRange(podCIDR, to.dst);
-    const src = inside ? gatewayOf(podCIDR) : m.ip;
+    const src = sourceAddress(this.#fabric, m, to.dst);
     return this.#unique(m, withSource(to, src, this.#freePort()));
   }
 

@@ -4,7 +4,7 @@ import type { Listening } from '../../network/client/tools/NetAccess.ts';
 import { resolverConfig } from '../../network/dns/ResolverConfig.ts';
 import type { KernelActor } from '../../network/kernel/KernelActor.ts';
 import type { LoadRequest } from '../../network/load/parseFortio.ts';
-import { isOwn } from '../../network/path/Walker.ts';
+import { isOwn } from '../../network/path/ownAddresses.ts';
 import type { HttpRequestLine } from '../../network/sockets/PodServers.ts';
 import type { FileSystem } from '../../shell/FileSystem.ts';
 import { System } from '../../shell/system/System.ts';
@@ -223,8 +223,9 @@ export class ContainerHost implements SystemHost, Container {
 
   hasAddress(ip: string): boolean {
     if (this.facts.ip !== '') return ip === this.facts.ip;
-    const machine = this.#kernel().fabric.byName(this.#parts.actor.machine);
-    return machine !== undefined && isOwn(machine, ip);
+    const { fabric } = this.#kernel();
+    const machine = fabric.byName(this.#parts.actor.machine);
+    return machine !== undefined && isOwn(fabric, machine, ip);
   }
 
   serve(pid: number, server: Parameters<Container['serve']>[1]): boolean {

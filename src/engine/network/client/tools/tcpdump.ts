@@ -1,12 +1,13 @@
 import type { Tool, ToolContext } from '../../../shell/Tool.ts';
-import { ToolError } from '../../../shell/ToolError.ts';
+import { NotModelled, ToolError } from '../../../shell/ToolError.ts';
 import type { Options } from '../../../shell/tools/options.ts';
 import { parseOptions } from '../../../shell/tools/options.ts';
 import { rfc3339 } from '../../../sim/rfc3339.ts';
 import { SECOND } from '../../../sim/time.ts';
 import type { CapturedPacket } from '../../capture/Capture.ts';
 import { parseFilter } from '../../capture/PacketFilter.ts';
-import { ETHERNET } from '../../interfaces/addresses.ts';
+import { ETHERNET, TUNNEL_ID } from '../../interfaces/addresses.ts';
+import type { Frame } from '../../interfaces/Sighting.ts';
 import { PROTOCOL_NUMBERS } from '../../kernel/conntrackText.ts';
 import { portName } from '../../sockets/portName.ts';
 import type { Finding } from '../NetTask.ts';
@@ -23,18 +24,31 @@ const NOTHING: Counts = { printed: 0, received: 0, dropped: 0 };
 const LEFT_OUT =
   "ARP, bare ACKs, routers' ICMP errors, sequence numbers, sizes, and the traffic of kubelets and the control plane";
 
-function packetLine(p: CapturedPacket, o: Options): string {
-  const { protocol, src, sport, dst, dport } = p.packet;
-  const isAny = o.value('i') === 'any';
+function headers({ packet, ttl, macs }: Frame, o: Options, isCooked: boolean): string {
+  const { protocol, src, sport, dst, dport } = packet;
   const end = (ip: string, port: number): string =>
     protocol === 'icmp' ? ip : `${ip}.${portName(port, o.has('n'))}`;
   const parts = [
+    o.has('e') ? `${isCooked ? macs[0] : `${macs.join(' > ')},`} ethertype IPv4 (0x0800):` : 'IP',
+    o.has('v') &&
+      `(tos 0x0, ttl ${ttl}, proto ${protocol.toUpperCase()} (${PROTOCOL_NUMBERS[protocol]}))\n   `,
+    `${end(src, sport)} > ${end(dst, dport)}:`,
+  ];
+  return parts.filter(Boolean).join(' ');
+}
+
+function packetLine(p: CapturedPacket, o: Options): string {
+  const isAny = o.value('i') === 'any';
+  // Linux's port for VXLAN is registered for another protocol.
+  const tunnel = o.has('T')
+    ? 'VXLAN, flags [I] (0x08), vni'
+    : 'OTV, flags [I] (0x08), overlay 0, instance';
+  const parts = [
     !o.has('t') && `${rfc3339(p.at).slice(11, 19)}.${String(p.at % SECOND).padStart(6, '0')}`,
     isAny && `${p.device.padEnd(5)} ${p.direction.padEnd(3)}`,
-    o.has('e') ? `${isAny ? p.macs[0] : `${p.macs.join(' > ')},`} ethertype IPv4 (0x0800):` : 'IP',
-    o.has('v') &&
-      `(tos 0x0, ttl ${p.ttl}, proto ${protocol.toUpperCase()} (${PROTOCOL_NUMBERS[protocol]}))\n   `,
-    `${end(src, sport)} > ${end(dst, dport)}: ${p.summary}\n`,
+    headers(p, o, isAny),
+    p.inner && `${tunnel} ${TUNNEL_ID}\n${headers(p.inner, o, false)}`,
+    `${p.summary}\n`,
   ];
   return parts.filter(Boolean).join(' ');
 }
@@ -64,7 +78,8 @@ function printCounts(c: ToolContext, { printed, received, dropped }: Counts): nu
 /** Returns `tcpdump`. It prints the packets that the engine sends, and only the fields that they have. */
 export function tcpdump(net: NetAccess): Tool<Counts> {
   return (c) => {
-    const o = parseOptions(c.args, 'i|interface= c= n e v t l p|no-promiscuous-mode');
+    const o = parseOptions(c.args, 'i|interface= c= T= n e v t l p|no-promiscuous-mode');
+    if (o.has('T') && o.value('T') !== 'vxlan') throw new NotModelled(`-T ${o.value('T')}`);
     const device = o.value('i') ?? ETHERNET;
     const filter = parseFilter(o.operands.join(' '));
     if (!/^[1-9]\d*$/.test(o.value('c') ?? '1'))

@@ -47,10 +47,16 @@ export const arp: NamespaceReader = ({ args, namespace, busybox }) => {
   const found = namespace.neighbours.filter(({ ip }) => ip === (wanted ?? ip));
   if (found.length === 0) return wanted ? [`${wanted} (${wanted}) -- no entry`] : [];
   if (busybox || o.has('a'))
-    return found.map((n) => `? (${n.ip}) at ${n.mac} [ether] ${busybox ? ' ' : ''}on ${n.device}`);
+    return found.map(
+      (n) =>
+        `? (${n.ip}) at ${n.mac} [ether] ${busybox ? ' ' : ''}${n.remote ? 'PERM ' : ''}on ${n.device}`,
+    );
   return [
     'Address                  HWtype  HWaddress           Flags Mask            Iface',
-    ...found.map((n) => `${n.ip.padEnd(25)}ether   ${n.mac}   ${'C'.padEnd(22)}${n.device}`),
+    ...found.map(
+      (n) =>
+        `${n.ip.padEnd(25)}ether   ${n.mac}   ${(n.remote ? 'CM' : 'C').padEnd(22)}${n.device}`,
+    ),
   ];
 };
 
@@ -65,7 +71,11 @@ function configuration(d: Device, busybox: boolean): string {
   const isLoopback = d.kind === 'loopback';
   const [bits, flags] = flagsOf(d);
   const [first] = d.addresses;
-  const inet = first && { ...first, ...subnetOf(first.ip, first.bits) };
+  const inet = first && {
+    ...first,
+    ...subnetOf(first.ip, first.bits),
+    ...(first.bits === 32 && { broadcast: '0.0.0.0' }),
+  };
   const hasIPv6 = d.kind !== 'dummy';
   const lines = busybox
     ? [
@@ -84,7 +94,7 @@ function configuration(d: Device, busybox: boolean): string {
           `inet6 ${isLoopback ? '::1  prefixlen 128  scopeid 0x10<host>' : `${linkLocalAddress(d.mac)}  prefixlen 64  scopeid 0x20<link>`}`,
         isLoopback
           ? 'loop  txqueuelen 1000  (Local Loopback)'
-          : `ether ${d.mac}  txqueuelen 1000  (Ethernet)`,
+          : `ether ${d.mac}  txqueuelen ${d.kind === 'vxlan' ? 0 : 1000}  (Ethernet)`,
       ];
   return `${lines.filter((line) => typeof line === 'string').join(`\n${' '.repeat(busybox ? 10 : 8)}`)}\n`;
 }

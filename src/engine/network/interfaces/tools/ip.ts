@@ -1,6 +1,6 @@
 import { isIPv4 } from '../../../../go/ip.ts';
 import { NotModelled, ToolError } from '../../../shell/ToolError.ts';
-import { linkLocalAddress, subnetOf } from '../addresses.ts';
+import { linkLocalAddress, subnetOf, TUNNEL } from '../addresses.ts';
 import type { Device, Route } from '../NetworkNamespace.ts';
 import { isLocal, routeTo } from '../NetworkNamespace.ts';
 import type { NamespaceReader, Reading } from './NamespaceReader.ts';
@@ -18,7 +18,7 @@ interface IpCall extends Reading {
 function statusOf({ kind }: Device): readonly [flags: string, qdisc: string, state: string] {
   if (kind === 'loopback') return ['LOOPBACK,UP,LOWER_UP', 'noqueue', 'UNKNOWN'];
   if (kind === 'dummy') return ['BROADCAST,NOARP', 'noop', 'DOWN'];
-  return ['BROADCAST,MULTICAST,UP,LOWER_UP', 'noqueue', 'UP'];
+  return ['BROADCAST,MULTICAST,UP,LOWER_UP', 'noqueue', kind === 'vxlan' ? 'UNKNOWN' : 'UP'];
 }
 
 const labelOf = ({ name, peer }: Device): string => (peer ? `${name}@if${peer.index}` : name);
@@ -59,7 +59,7 @@ function linkLines(d: Device, busybox: boolean, mode: string): readonly string[]
       ? `loopback ${d.mac} brd ${d.mac}`
       : `ether ${d.mac} brd ff:ff:ff:ff:ff:ff`;
   return [
-    `${d.index}: ${labelOf(d)}: <${flags}${peerFlag}> mtu ${d.mtu} qdisc ${qdisc} ${master}${details}qlen 1000`,
+    `${d.index}: ${labelOf(d)}: <${flags}${peerFlag}> mtu ${d.mtu} qdisc ${qdisc} ${master}${details}${d.kind === 'vxlan' ? '' : 'qlen 1000'}`,
     `    link/${link}${d.peer && !busybox ? ` link-netnsid ${d.peer.namespace}` : ''}`,
   ];
 }
@@ -134,7 +134,8 @@ function showRoutes(call: IpCall): readonly string[] {
   const scope = call.busybox ? 'scope link ' : 'proto kernel scope link';
   const lines = call.namespace.routes.map((r) => {
     const destination = r.bits === 0 ? 'default' : `${r.network}/${r.bits}`;
-    return `${destination} ${nextHop(r)}${r.via ? '' : `${scope} src ${r.source} `}`;
+    const flags = r.device === TUNNEL ? 'onlink ' : '';
+    return `${destination} ${nextHop(r)}${r.via ? flags : `${scope} src ${r.source} `}`;
   });
   return selectedLines(call, lines);
 }
@@ -182,13 +183,17 @@ export const ip: NamespaceReader = (reading) => {
 };
 
 /** `bridge link`, and `bridge fdb` without its multicast addresses. */
-export const bridge: NamespaceReader = ({ args, namespace: { devices } }) => {
+export const bridge: NamespaceReader = ({ args, namespace: { devices, neighbours } }) => {
   const [, object] = /^(link|fdb)(?: show)?$/.exec(args.join(' ')) ?? [];
   if (!object) throw new NotModelled(`bridge ${args.join(' ')} (use bridge link or bridge fdb)`);
   return devices.flatMap((d) => {
     const { name, master, peer } = d;
     const entry = (mac: string): string => `${mac} dev ${name} master ${master ?? name} `;
     if (object === 'fdb' && d.kind === 'bridge') return `${entry(d.mac)}permanent`;
+    if (object === 'fdb' && d.kind === 'vxlan')
+      return neighbours.flatMap(({ mac, remote }) =>
+        remote ? `${mac} dev ${name} dst ${remote} self permanent` : [],
+      );
     if (!master || !peer) return [];
     if (object === 'fdb') return [entry(peer.mac), `${entry(d.mac)}permanent`];
     // The real tool, too, looks up the peer's index in the node's namespace.
