@@ -31,6 +31,7 @@ interface TextFiles {
   lessons: typeof import('./page/lessons/lessons.en.json');
   link: typeof import('./base/link/link.en.json');
   live: typeof import('./panels/live/live.en.json');
+  legs: typeof import('./views/traffic/legs/legs.en.json');
   load: typeof import('./views/traffic/load/load.en.json');
   loadResults: typeof import('./panels/load/loadResults.en.json');
   nodeEditor: typeof import('./panels/nodeEditor/nodeEditor.en.json');

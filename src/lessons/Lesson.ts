@@ -168,6 +168,7 @@ const task = v.strictObject({
   ),
   select: v.optional(words),
   view: v.optional(v.picklist(['cluster', 'application', 'traffic', 'race'])),
+  leg: v.optional(v.picklist(['name', 'service', 'network'])),
   inside: v.optional(words),
   visit: v.optional(words),
   causes: v.optional(v.picklist(['shown', 'hidden'])),

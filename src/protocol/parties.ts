@@ -1,3 +1,5 @@
+import type { PodNetworkBackend } from '../engine/api/ClusterCommand.ts';
+
 /** Names the client outside of the cluster, among Pods (`default/client`). */
 export const OUTSIDE_CLIENT = 'outside';
 
@@ -45,4 +47,7 @@ export interface Parties extends Choice {
   readonly entry: { readonly name: string; readonly ip: string } | undefined;
   /** Whether the kube-proxies of the client's node and of `entry` have no sync pending. */
   readonly synced: boolean;
+  /** The cluster has a DNS Service, so a Pod can call a name. */
+  readonly hasDns: boolean;
+  readonly podNetwork: PodNetworkBackend;
 }

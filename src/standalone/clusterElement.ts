@@ -23,6 +23,7 @@ const PARAMETERS = [
   'start',
   'view',
   'show',
+  'leg',
   'details',
 ];
 

@@ -28,6 +28,7 @@ import { partiesAnswer } from './answers/traffic/partiesAnswer.ts';
 import { nodeField } from './answers/overview/nodeField.ts';
 import { overview } from './answers/overview/overview.ts';
 import { restingPath } from './answers/path/pathSetting.ts';
+import { wholeRequests } from './answers/path/wholeRequests.ts';
 import { requestPaths } from './answers/path/requestPaths.ts';
 import {
   beginFork,
@@ -208,6 +209,9 @@ export const QUESTIONS = {
   /** The requests to Services that a command caused, each with its path. */
   requestPaths: ({ cluster }: Run, q: { readonly root: number; readonly sender?: string }) =>
     requestPaths(cluster, q.root, q.sender),
+  /** All requests of a command's client, each with its lookup, its path and its interfaces. */
+  wholeRequests: ({ cluster }: Run, q: { readonly root: number; readonly sender?: string }) =>
+    wholeRequests(cluster, q.root, q.sender),
   /** The stops of a command's request through the application. */
   journey: ({ cluster }: Run, q: { readonly root: number }) => journeyOf(cluster, q.root),
   /** The newest command of the terminal that has sent packets. */

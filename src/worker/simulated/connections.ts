@@ -23,12 +23,13 @@ export interface Connection {
   readonly replies: Packet[];
 }
 
-const TCP = /^tcp (.+):(\d+) > (.+):(\d+)$/;
+const TUPLE = /^(\w+) (.+):(\d+) > (.+):(\d+)$/;
 
-function sentAs({ object }: TraceRow): Tuple | undefined {
-  const [, src, sport, dst, dport] = TCP.exec(object) ?? [];
-  if (src === undefined || dst === undefined) return undefined;
-  return { protocol: 'tcp', src, sport: Number(sport), dst, dport: Number(dport) };
+/** Returns the addresses with which a row's packet was sent, if it has the protocol. */
+export function sentAs({ object }: TraceRow, protocol: 'tcp' | 'udp' = 'tcp'): Tuple | undefined {
+  const [, own, src, sport, dst, dport] = TUPLE.exec(object) ?? [];
+  if (own !== protocol || src === undefined || dst === undefined) return undefined;
+  return { protocol, src, sport: Number(sport), dst, dport: Number(dport) };
 }
 
 /** Groups trace rows into connections, in the order of their first packets. */

@@ -23,6 +23,7 @@ export interface FirstLook {
   readonly details: boolean | undefined;
   readonly view: ViewId;
   readonly show: string;
+  readonly leg: string | undefined;
   /** The inspector is open and ubuntu.yaml is in front. */
   readonly scripted: boolean;
 }
@@ -33,7 +34,7 @@ function isScripted({ search, hash }: Address): boolean {
   return isSelectionOrRun || names.some((name) => SCRIPT_NAMES.has(name));
 }
 
-/** Reads `details`, `view` and `show`. Without `details`, any parameter of a script turns Details on, except in a figure. */
+/** Reads `details`, `view`, `show` and `leg`. Without `details`, any parameter of a script turns Details on, except in a figure. */
 export function firstLook(address: Address): FirstLook {
   const query = queryParameters(address.search);
   const asked = query.get('details') ?? (query.get('figure') === '1' ? '0' : null);
@@ -46,6 +47,7 @@ export function firstLook(address: Address): FirstLook {
     view:
       VIEWS.find((id) => id === query.get('view')) ?? (isApplication ? 'application' : VIEWS[0]),
     show,
+    leg: query.get('leg') ?? undefined,
     scripted,
   };
 }

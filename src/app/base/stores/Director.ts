@@ -168,7 +168,7 @@ export class Director {
       this.pause();
       return own === 0 || own === shown ? this.captions.goTo(beat - 1) : this.look(own, beat - 1);
     }
-    if (own === 0) return this.scenes.close();
+    if (own === 0) return scene?.onBack ? scene.onBack() : this.scenes.close();
     const lit = own ?? (this.#seeks.targetHop || shown);
     if (story && lit > 1) this.look(this.scenes.coveredBy(story, lit - 1) || lit - 1, -1);
     else if (!useView.getState().presenting)

@@ -40,6 +40,8 @@ export interface Scene {
   readonly staysWhile?: (cluster: ClusterView) => boolean;
   /** Called when the user closes the scene with Escape, before it closes. */
   readonly onEscape?: () => void;
+  /** Handles Step back at the first beat. */
+  readonly onBack?: () => void;
   /** A link at the end of the caption. */
   readonly link?: { readonly text: TextKey; readonly act: () => void };
 }

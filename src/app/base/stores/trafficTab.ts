@@ -7,8 +7,14 @@ export const TRAFFIC_TABS = ['path', 'race', 'load'] as const;
 
 export type TrafficTab = (typeof TRAFFIC_TABS)[number];
 
+/** The parts of a request that Path draws, in their order. */
+export const REQUEST_LEGS = ['name', 'service', 'network'] as const;
+
+export type RequestLeg = (typeof REQUEST_LEGS)[number];
+
 interface TrafficChoice {
   readonly tab: TrafficTab;
+  readonly leg: RequestLeg;
   /** The number of Services that Path and Race assume; undefined for the cluster's own. */
   readonly services: number | undefined;
   /** The drawer Rules while it is open, with the rule that opened it. */
@@ -18,6 +24,7 @@ interface TrafficChoice {
 /** What the view Traffic shows. Nothing here changes the cluster. */
 export const useTrafficTab = create<TrafficChoice>(() => ({
   tab: 'path',
+  leg: 'service',
   services: undefined,
   rules: undefined,
 }));
@@ -33,15 +40,26 @@ export function showTraffic(tab: TrafficTab): void {
   showView('traffic');
 }
 
-/** Leads from a kube-proxy to the path. The inspector closes, which would take the picture's room. */
-export function compareModes(): void {
+/** Chooses the leg that Path shows; Service for any other value. */
+export function setLeg(value: unknown): void {
+  useTrafficTab.setState({ leg: REQUEST_LEGS.find((leg) => leg === value) ?? 'service' });
+}
+
+/** Leads from a part of the map to its leg. The inspector closes, which would take the picture's room. */
+export function showLeg(leg: RequestLeg): void {
   select('');
+  setLeg(leg);
   showTraffic('path');
+}
+
+/** Leads from a kube-proxy to its rules. */
+export function compareModes(): void {
+  showLeg('service');
 }
 
 /** Opens the drawer Rules over the path, at a rule's line if one is given. */
 export function openRules(rule?: PathRule): void {
-  useTrafficTab.setState({ tab: 'path', rules: { rule } });
+  useTrafficTab.setState({ tab: 'path', leg: 'service', rules: { rule } });
 }
 
 /** Closes the drawer Rules. */

@@ -2,6 +2,7 @@ import { isReload } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { firstLook, lookParameters } from '../../base/link/firstLook.ts';
 import { activateFileNamed } from '../../base/stores/editorStore.ts';
+import { setLeg } from '../../base/stores/trafficTab.ts';
 import {
   setDetails,
   setDockOpen,
@@ -42,10 +43,11 @@ export function keepLookInAddress(): void {
 
 /** Sets Details, the view, the dock and the first file from the address or the last visit. Called once. */
 export function startLook(isBlock: boolean): void {
-  const { details, view, show, scripted } = firstLook(window.location);
+  const { details, view, show, leg, scripted } = firstLook(window.location);
   const remembered = !isBlock && rememberedDetails();
   setDetails(details ?? remembered);
   setLinkedShow(show);
+  setLeg(leg);
   showView(view);
   const hasDock = !isBlock && !window.matchMedia(NARROW).matches;
   setDockOpen(hasDock && firstSizes().dock > DOCK_FOLDED);

@@ -18,7 +18,7 @@ import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { setTaskLine } from '../../base/stores/taskLine.ts';
 import { setAccessShown } from '../../base/stores/accessShown.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
-import { setTrafficTab } from '../../base/stores/trafficTab.ts';
+import { setLeg, setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping, openPanel } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
@@ -51,6 +51,7 @@ function openView(attempt: Attempt, index: number): void {
   const named = taskView(attempt.lesson, index);
   if (!named && attempt.records.length > 1) return;
   setAccessShown(false);
+  setLeg(attempt.lesson.tasks.slice(0, index + 1).findLast((task) => task.leg)?.leg);
   setTrafficTab(named === 'race' ? 'race' : 'path');
   showView(named === 'race' ? 'traffic' : (named ?? 'cluster'));
 }

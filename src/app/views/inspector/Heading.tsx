@@ -6,6 +6,7 @@ import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { select } from '../../base/stores/viewStore.ts';
 import { KindIcon } from '../../base/kit/KindIcon.tsx';
+import { LegLink } from '../../panels/canvas/explain/LegLink.tsx';
 import { objectDetail } from '../../panels/canvas/objectDetail.ts';
 import { Actions } from './Actions.tsx';
 import { PodButtons } from './PodButtons.tsx';
@@ -25,12 +26,16 @@ function close(selected: Selected): void {
   select('');
 }
 
+function isCoreDns({ type, row }: Selected): boolean {
+  return type === 'pod' && row.namespace === 'kube-system' && row.workload === 'coredns';
+}
+
 /** Says what the selected thing does. */
 function Purpose({ selected }: { selected: Selected }) {
   const { t } = useTranslation('kinds');
   const kind =
     selected.type === 'node' && selected.row.controlPlane ? 'ControlPlaneNode' : kindOf(selected);
-  const key = `kinds:${kind}`;
+  const key = `kinds:${isCoreDns(selected) ? 'coredns' : kind}`;
   return hasText(key) && <p className="prose">{t(key)}</p>;
 }
 
@@ -68,6 +73,11 @@ export function Heading({ selected }: { selected: Selected }) {
       />
       <StateWord selected={selected} />
       <Purpose selected={selected} />
+      {isCoreDns(selected) && (
+        <p className="prose">
+          <LegLink leg="name" />
+        </p>
+      )}
       <Actions>{selected.type === 'pod' && <PodButtons pod={selected.row} />}</Actions>
       {selected.type === 'object' && <Replicas row={selected.row} />}
     </header>

@@ -1,5 +1,6 @@
 import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { CueOf, Scene } from '../../base/stores/Scene.ts';
+import type { RequestLeg } from '../../base/stores/trafficTab.ts';
 import type { ViewId } from '../../base/stores/views.ts';
 import type { Hop, Story } from '../../base/story/Hop.ts';
 
@@ -20,6 +21,8 @@ export interface Happened {
 export interface SceneEntry {
   /** The view that has the scene's subject. A lecture opens it when it goes live. */
   readonly view?: ViewId;
+  /** Its leg in the view Traffic, if that is not Service. */
+  readonly leg?: RequestLeg;
   /** Opens the scene at a hop, at Story pace. With a `view`, only while that view is shown. */
   readonly cue?: CueOf;
   /** Offers the scene under Show how. `hasOwner` is asked about a deleted Pod. */

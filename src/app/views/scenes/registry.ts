@@ -5,7 +5,7 @@ import { gates } from './gates/entry.ts';
 import { lease } from './lease/entry.ts';
 import { probe } from './probe/entry.ts';
 import { reconcile } from './reconcile/entry.ts';
-import { request } from './request/entry.ts';
+import { legEntry, request } from './request/entry.ts';
 import { schedule } from './schedule/entry.ts';
 import { write } from './write/entry.ts';
 import type { SceneEntry } from './SceneEntry.ts';
@@ -16,7 +16,9 @@ export const SCENES: Readonly<Record<SceneName, SceneEntry>> = {
   lease,
   even,
   schedule,
+  lookup: legEntry('name'),
   request,
+  network: legEntry('network'),
   write,
   gates,
   reconcile,

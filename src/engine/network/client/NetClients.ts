@@ -25,6 +25,7 @@ import {
   lookupEnd,
   queriedNames,
   questionsOf,
+  searchOf,
 } from './dnsQuestions.ts';
 import type { HostFetch } from './hostFetch.ts';
 import { hostTask } from './hostFetch.ts';
@@ -216,7 +217,7 @@ export class NetClients implements Part {
     return { kernel: this.#actor.id, task: id, round: t.round, costs: t.costs, ...verdictOf(t) };
   }
 
-  #outgoing(t: NetTask, o: Pick<Outgoing, 'packet' | 'flag' | 'verb' | 'ttl'>): Outgoing {
+  #outgoing(t: NetTask, o: Omit<Outgoing, 'origin' | 'costs'>): Outgoing {
     const { from, machine } = t.source;
     const origin: Origin = from === 'outside' ? { from } : { from, machine };
     return { ...o, origin, costs: t.costs };
@@ -246,7 +247,7 @@ export class NetClients implements Part {
     const client = this.#ref(id, t);
     const arrived = (f: Flight): DnsArrived => ({ ...arrivedAt(f, client), question });
     const f = this.#sender.send(
-      this.#outgoing(t, { packet, flag: 'open', verb }),
+      this.#outgoing(t, { packet, flag: 'open', verb, search: searchOf(t) }),
       'sockets.udp',
       arrived,
     );

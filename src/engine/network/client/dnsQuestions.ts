@@ -1,6 +1,6 @@
 import { SECOND } from '../../sim/time.ts';
 import type { DnsQuestion, DnsType } from '../dns/Dns.ts';
-import type { ResolverConfig } from '../dns/ResolverConfig.ts';
+import type { NameSearch, ResolverConfig } from '../dns/ResolverConfig.ts';
 import { withoutDot } from '../dns/Dns.ts';
 import { candidates } from '../dns/ResolverConfig.ts';
 import type { TaskRequest } from './NetRequest.ts';
@@ -42,6 +42,14 @@ export function queriedNames(r: TaskRequest, c: ResolverConfig): readonly string
   if (!r.search) return whole;
   if (r.tool !== 'busybox') return candidates(r.name, { ...c, ndots: r.ndots ?? c.ndots });
   return search.length > 0 ? search.map((s) => `${r.name}.${s}`) : whole;
+}
+
+/** Returns what the trace records of a program's search. A name server that forwards has none. */
+export function searchOf({ request: r, resolver }: NetTask): NameSearch | undefined {
+  const { search, ndots } = resolver;
+  if ('host' in r) return { name: r.host, search, ndots };
+  if (r.kind === 'relay') return undefined;
+  return { name: r.name, search: r.search ? search : [], ndots: r.ndots ?? ndots };
 }
 
 /** The name server of one attempt, and the time that it gets. */

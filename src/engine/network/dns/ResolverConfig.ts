@@ -13,6 +13,11 @@ export interface ResolverConfig {
   readonly hosts: Readonly<Record<string, string>>;
 }
 
+/** A name as a program was given it, and the settings that turn it into queries. */
+export interface NameSearch extends Pick<ResolverConfig, 'search' | 'ndots'> {
+  readonly name: string;
+}
+
 /** Returns the words of each line of `/etc/resolv.conf` or `/etc/hosts`, without comments. */
 export function configLines(text: string): readonly (readonly string[])[] {
   return text
@@ -54,7 +59,7 @@ export function resolverConfig(resolvConf: string, hostsFile: string): ResolverC
 }
 
 /** Returns the full names to query, in order. Models: resolv.conf(5) ndots, search */
-export function candidates(name: string, c: ResolverConfig): readonly string[] {
+export function candidates(name: string, c: Omit<NameSearch, 'name'>): readonly string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
   const dots = name.split('.').length - 1;
   const searched = c.search.map((s) => withoutDot(`${name}.${s === '.' ? '' : s}`));

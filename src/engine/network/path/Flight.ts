@@ -1,3 +1,4 @@
+import type { NameSearch } from '../dns/ResolverConfig.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 
 /** net.ipv4.ip_default_ttl */
@@ -70,4 +71,6 @@ export interface Flight {
 /** The body of a packet's trace row. Only packets that a command caused have their `payload`. */
 export interface RecordedFlight extends Flight {
   readonly payload?: unknown;
+  /** The search that a DNS query is part of. */
+  readonly search?: NameSearch | undefined;
 }

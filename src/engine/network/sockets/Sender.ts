@@ -11,7 +11,7 @@ import type { Flag, Origin } from '../path/Walker.ts';
 import { Walker } from '../path/Walker.ts';
 
 /** A packet to be sent. */
-export interface Outgoing {
+export interface Outgoing extends Pick<RecordedFlight, 'search'> {
   readonly origin: Origin;
   readonly packet: Tuple;
   readonly flag: Flag;
@@ -64,7 +64,8 @@ export class Sender {
     const seq = got ? sim.schedule(to, at, what, payload) : sim.current.seq;
     const kind: TraceKind = got || end.end === 'rejected' ? 'packet' : 'lost';
     const { cause, root } = sim;
-    const body: RecordedFlight = root === 0 ? flight : { hops, us, end, packet, atBridge, payload };
+    const body: RecordedFlight =
+      root === 0 ? flight : { hops, us, end, packet, atBridge, payload, search: o.search };
     const info = { kind, verb: o.verb, object: textOf(o.packet), body };
     sim.trace.add({ seq, cause, root, from: this.#actor.id, to: to.id }, sim.now, at, info);
     if (walker.isWatched)

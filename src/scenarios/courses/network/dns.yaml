@@ -20,7 +20,8 @@ tasks:
     text:
       en: 'The Service `cart` is in the namespace `shop`. Call it by name from `default`: `kubectl exec client -- curl -sS NAME`'
       ko: 'Service `cart`는 네임스페이스 `shop`에 있습니다. `default`에서 이름으로 호출하세요: `kubectl exec client -- curl -sS NAME`'
-    view: application
+    view: traffic
+    leg: name
     panel: terminal
     question:
       text:

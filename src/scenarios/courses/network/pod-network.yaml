@@ -22,6 +22,8 @@ tasks:
     text:
       en: 'Call the Pod of `web`, on another node, by its address: `kubectl exec client -- curl -s ${{ ip }}`'
       ko: '다른 노드에 있는 `web`의 Pod를 IP로 호출하세요: `kubectl exec client -- curl -s ${{ ip }}`'
+    view: traffic
+    leg: network
     panel: terminal
     let:
       ip:
@@ -74,6 +76,8 @@ tasks:
     text:
       en: "Delete the server's Pod and wait for its replacement: `kubectl delete pod -l app=web`"
       ko: '서버 Pod를 삭제하고 새 Pod를 기다리세요: `kubectl delete pod -l app=web`'
+    view: cluster
+    panel: terminal
     let:
       old:
         get: pods

@@ -1,6 +1,7 @@
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { EndpointSlice } from '../../../engine/api/discovery/endpointslice/fields.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
+import { isOwn } from '../../../engine/network/path/ownAddresses.ts';
 import { SERVICE_NAME } from '../../../engine/network/rules/model/EndpointInfo.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import type { PathBackend, PathNode, PathParty } from '../../../protocol/requestPath.ts';
@@ -34,6 +35,13 @@ export class Directory {
     const { status } = (this.#objects.get(`Node/${name}`) ?? {}) as Conditioned;
     const ready = status?.conditions?.find((c) => c.type === 'Ready')?.status === 'True';
     return { name, ip: this.#cluster.fabric.byName(name)?.ip ?? '', ready };
+  }
+
+  /** Returns whether an address is that of one of a node's own interfaces. */
+  isOfNode(node: string, ip: string): boolean {
+    const { fabric } = this.#cluster;
+    const machine = fabric.byName(node);
+    return machine !== undefined && isOwn(fabric, machine, ip);
   }
 
   /** Returns the Pod `namespace/name`, and its node. */

@@ -27,12 +27,12 @@ import type { Target } from './pathSetting.ts';
 import { isHeadless, nodeClient, OUTSIDE_CLIENT, settingOf } from './pathSetting.ts';
 
 /** Number of a command's newest requests that are returned. */
-const REQUESTS_MAX = 48;
+export const REQUESTS_MAX = 48;
 
 /** Earlier connections are read too, because a userspace kube-proxy may still dial for them. */
 const EARLIER_US = 10 * SECOND;
 
-function packetOf(t: Tuple): PathPacket {
+export function packetOf(t: Tuple): PathPacket {
   return { from: hostPort(t.src, t.sport), to: hostPort(t.dst, t.dport) };
 }
 
@@ -88,13 +88,19 @@ export function addressKind(
   return undefined;
 }
 
+/** Returns the client that sends from an IP on a machine. */
+export function clientAt(d: Directory, machine: string, ip: string): Target['client'] {
+  if (machine === OUTSIDE) return OUTSIDE_CLIENT;
+  return d.isOfNode(machine, ip)
+    ? nodeClient(machine, ip)
+    : { ...d.partyAt(machine, ip), at: 'pod' };
+}
+
 /** `names` are those that the command looked up; a headless Service is found by them. */
 function targetOf(cluster: Cluster, d: Directory, c: Connection, names: readonly string[]) {
   const { src, dst: ip, dport: port } = c.sent;
   const node = nodeOf(c);
-  const inside = (): Target['client'] =>
-    src === d.node(node).ip ? nodeClient(node, src) : { ...d.partyAt(node, src), at: 'pod' };
-  const client = c.machine === OUTSIDE ? OUTSIDE_CLIENT : inside();
+  const client = clientAt(d, c.machine, src);
   const seat = { client, node, ip, port, takenBy: modeOf(matchedBy(c)) };
   const toNode = cluster.fabric.byNodeIP(ip) !== undefined;
   const services = d.services();
@@ -150,6 +156,16 @@ function outcomeOf(cluster: Cluster, c: Connection, status: number): RequestPath
   return told && end === 'unreachable' ? 'unreachable' : 'timeout';
 }
 
+/** Returns what the client of a connection got. */
+export function resultOf(cluster: Cluster, c: Connection) {
+  const reply = c.replies.find((r) => /^\d+$/.test(r.verb) && hasArrived(r.flight));
+  const gaveUp = cluster.traffic.result(c.root)?.finding.outcome === 'timeout';
+  const status = gaveUp ? 0 : Number(reply?.verb ?? 0);
+  const outcome = outcomeOf(cluster, c, status);
+  const answer = status > 0 ? `${status} ${reasonPhrase(status)}`.trim() : '';
+  return { outcome, status, answer, ok: verdictOf(outcome, status) === 'good' };
+}
+
 function isSticky(setting: PathSetting, matched: readonly HopRule[]): boolean {
   if (!MODE_TRAITS[setting.mode].picksByRules) return setting.service.affinity;
   return matched.some((r) => /--rcheck|@affinity-\S+ goto/.test(r.text));
@@ -175,11 +191,14 @@ interface Recorded {
   readonly setting: PathSetting;
 }
 
-function requestOf(
-  cluster: Cluster,
-  d: Directory,
-  { client, all, setting }: Recorded,
-): RequestPath {
+/** A client's connection. One to a Service has a path, and in userspace mode kube-proxy's last connection. */
+export interface Opened {
+  readonly connection: Connection;
+  readonly path?: RequestPath;
+  readonly dial?: Connection | undefined;
+}
+
+function requestOf(cluster: Cluster, d: Directory, { client, all, setting }: Recorded): Opened {
   const backends = [...setting.backends];
   const indexOf = (to: string): number => {
     const ip = to.slice(0, to.lastIndexOf(':'));
@@ -196,14 +215,11 @@ function requestOf(
   const own = attemptOf(client);
   const isSent = own.translated.to !== own.sent.to || setting.service.by === 'Headless';
   const first = { ...own, backend: isSent && !proxied ? indexOf(own.translated.to) : -1 };
-  const reply = client.replies.find((r) => /^\d+$/.test(r.verb) && hasArrived(r.flight));
-  const gaveUp = cluster.traffic.result(client.root)?.finding.outcome === 'timeout';
-  const status = gaveUp ? 0 : Number(reply?.verb ?? 0);
   const later = client.data[0]?.flight.hops.find((h) => h.place === 'conntrack');
   const { at } = client.syns[0]!;
-  const outcome = outcomeOf(cluster, client, status);
+  const result = resultOf(cluster, client);
   const isEarly = first.end === 'rejected' && !isSent && backends.some((b) => b.eligible);
-  return {
+  const path = {
     id: `${at} ${own.sent.from}`,
     at,
     setting: isEarly ? beforeEndpoints(setting) : { ...setting, backends },
@@ -212,12 +228,10 @@ function requestOf(
     retriedUs: (dialled.at(-1)?.syns[0]!.at ?? 0) - (dialled[0]?.syns[0]!.at ?? 0),
     sticky: isSticky(setting, matched),
     ...(later && { laterTo: packetOf(later.packet).to }),
-    outcome,
-    status,
-    answer: status > 0 ? `${status} ${reasonPhrase(status)}`.trim() : '',
-    ok: verdictOf(outcome, status) === 'good',
-    answeredBy: status > 0 ? (dials.at(-1) ?? first).backend : -1,
+    ...result,
+    answeredBy: result.status > 0 ? (dials.at(-1) ?? first).backend : -1,
   };
+  return { connection: client, path, dial: dialled.at(-1) };
 }
 
 /** Returns whether the node's rules are no longer those that a connection matched. */
@@ -228,15 +242,11 @@ function isOutdated(setting: PathSetting, matched: readonly HopRule[]): boolean 
 }
 
 /**
- * Returns the requests that a command's client sent to Services, oldest first. The rules around
+ * Returns the connections that a command's client opened, oldest first. The rules around
  * those that matched are read now, so a request is left out once its rules have been replaced.
  * `sender` is the IP of another client in the command's chain, such as a proxy.
  */
-export function requestPaths(
-  cluster: Cluster,
-  root: number,
-  sender?: string,
-): readonly RequestPath[] {
+export function openedBy(cluster: Cluster, root: number, sender?: string): readonly Opened[] {
   const packets = cluster.sim.trace
     .caused(0)
     .filter((r) => r.kind === 'packet' || r.kind === 'lost');
@@ -249,16 +259,26 @@ export function requestPaths(
   const names = own.flatMap((r) => (r.verb.startsWith('A? ') ? r.verb.slice(3) : []));
   const opened = all.filter((c) => c.root === root);
   const d = new Directory(cluster);
-  const settings = new Map<string, PathSetting | undefined>();
+  const settings = new Map<string, PathSetting | 'direct' | undefined>();
   const requests = opened.filter((c) => c.sent.src === (sender ?? opened[0]!.sent.src));
   return requests.slice(-REQUESTS_MAX).flatMap((client) => {
     const key = `${nodeOf(client)} ${packetOf(client.sent).to}`;
     if (!settings.has(key)) {
       const target = targetOf(cluster, d, client, names);
-      settings.set(key, target && settingOf(cluster, d, target));
+      settings.set(key, target ? settingOf(cluster, d, target) : 'direct');
     }
     const setting = settings.get(key);
+    if (setting === 'direct') return { connection: client };
     if (!setting || isOutdated(setting, matchedBy(client))) return [];
     return requestOf(cluster, d, { client, all, setting });
   });
+}
+
+/** Returns the paths of those connections that went to Services. */
+export function requestPaths(
+  cluster: Cluster,
+  root: number,
+  sender?: string,
+): readonly RequestPath[] {
+  return openedBy(cluster, root, sender).flatMap(({ path }) => path ?? []);
 }

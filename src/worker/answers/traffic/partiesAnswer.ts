@@ -123,6 +123,8 @@ export function partiesAnswer(cluster: Cluster, choice: Choice): Parties {
     client: clients.includes(choice.client) ? choice.client : (clients[0] ?? ''),
     target,
     entry: entry && { name: entry.name, ip: entry.ip },
+    hasDns: objects.get('Service/kube-system/kube-dns') !== undefined,
+    podNetwork: cluster.fabric.backend,
     synced: cluster.proxies
       .filter((p) => p.up && nodes.includes(p.machine))
       .every(({ proxier: { state } }) => !state.busy && state.runAt === 0),

@@ -1,6 +1,6 @@
 import type { Lecture, LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
-import { setServices, showTraffic } from '../../../base/stores/trafficTab.ts';
+import { setLeg, setServices, showTraffic } from '../../../base/stores/trafficTab.ts';
 import { showView } from '../../../base/stores/viewStore.ts';
 import { SCENES } from '../../../views/scenes/registry.ts';
 
@@ -10,7 +10,8 @@ const IN_TRAFFIC = new Set(['requests', 'picks']);
 /** Opens the view of the page that has the subject of a step's picture. */
 export function showViewOf(step: LectureStep): void {
   const picture = 'view' in step ? step.view : '';
-  const view = step.kind === 'scene' ? SCENES[step.scene].view : undefined;
+  const { view, leg } = step.kind === 'scene' ? SCENES[step.scene] : {};
+  setLeg(leg);
   if (view === 'application' || IN_APPLICATION.has(picture)) showView('application');
   if (view === 'traffic' || IN_TRAFFIC.has(picture)) showTraffic('path');
   if (!('view' in step) || picture !== 'race') return;

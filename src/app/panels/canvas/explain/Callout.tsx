@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { watchPlace } from '../watchPlace.ts';
+import { LegLink } from './LegLink.tsx';
 import './callout.css';
 
 /** Distances from the part, and from the map's edges. */
@@ -48,10 +49,19 @@ export function Callout({ button, map, layout }: Props) {
     // A new layout changes the map's size, and a new language the callout's.
     // oxlint-disable-next-line react-hooks/exhaustive-deps
   }, [button, map, layout, t]);
+  useLayoutEffect(() => {
+    const own = callout.current;
+    // Any key on the map closes the callout, so Tab could not reach its button.
+    own?.querySelector('button')?.focus({ preventScroll: true });
+    return () => {
+      if (own?.contains(document.activeElement)) button.focus();
+    };
+  }, [button]);
   const { part = '' } = button.dataset;
   return (
     <div className="callout" data-id="callout" ref={callout}>
       <p>{t(computedKey(`kinds:${part}`))}</p>
+      {['data', 'cni'].includes(part) && <LegLink leg="network" />}
       {button.closest('.band') && <p className="callout-hint">{tMap('menu.bandHint')}</p>}
     </div>
   );

@@ -21,13 +21,15 @@ function useClickedPart(map: HTMLElement, covered: boolean): HTMLElement | undef
       const button = (e.target as Element).closest<HTMLElement>('[data-part]');
       if (button && !isInspected(button)) setClicked(button);
     };
-    const close = (): void => setClicked(undefined);
+    const close = ({ target }: Event): void => {
+      if (!(target instanceof Element && target.closest('.callout'))) setClicked(undefined);
+    };
     const listening = new AbortController();
     const options = { signal: listening.signal, capture: true, passive: true };
     map.addEventListener('click', open, options);
     map.addEventListener('wheel', close, options);
     window.addEventListener('pointerdown', close, options);
-    window.addEventListener('keydown', (e) => e.key !== 'Escape' && close(), options);
+    window.addEventListener('keydown', (e) => e.key !== 'Escape' && close(e), options);
     return () => listening.abort();
   }, [map]);
   return clicked;

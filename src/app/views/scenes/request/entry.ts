@@ -7,3 +7,14 @@ export const request: SceneEntry = {
   view: 'traffic',
   find: async ({ requests }) => (await code()).requestScene(requests),
 };
+
+const legCode = withTexts(['path', 'legs'], () => import('./legScene.tsx'));
+
+/** Returns the entry of the leg before or after the Service. */
+export function legEntry(leg: 'name' | 'network'): SceneEntry {
+  return {
+    view: 'traffic',
+    leg,
+    find: async (happened) => (await legCode()).legScene(leg, happened),
+  };
+}

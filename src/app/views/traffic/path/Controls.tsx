@@ -1,5 +1,4 @@
 import { Popover } from 'radix-ui';
-import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Rect } from '../../../base/kit/geometry.ts';
@@ -8,29 +7,11 @@ import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import type { Drawing } from './drawing.ts';
 import { isStack } from './layout.ts';
 import { memoByValue } from './memoByValue.ts';
+import { Over } from './Over.tsx';
 import type { PathProps } from './PathProps.ts';
 import { cardBox, plateBox, policyBox } from './places.ts';
-import { PLANS } from './plans.ts';
 import { ruleSpots } from './ruleSpots.ts';
 import { termSpots } from './termSpots.ts';
-
-const percent = (part: number, whole: number): string => `${((100 * part) / whole).toFixed(2)}%`;
-
-/** Lays a control over a part of the picture. */
-function Over({ box, children }: { box: Rect; children: ReactNode }) {
-  const { width, height } = PLANS.large;
-  const style = {
-    left: percent(box.x, width),
-    top: percent(box.y, height),
-    width: percent(box.w, width),
-    height: percent(box.h, height),
-  };
-  return (
-    <span className="path-over" style={style}>
-      {children}
-    </span>
-  );
-}
 
 function TermSpot({ id, box }: { id: string; box: Rect }) {
   const { t } = useTranslation('path');

@@ -40,6 +40,7 @@ export interface Step {
 /** A hop travels, and then rests, ms. */
 export const TRAVEL_MS = 1200;
 const REST_MS = 800;
+export const BEAT_MS = TRAVEL_MS + REST_MS;
 
 /** The time of a whole request that is shown without captions, ms. */
 export const QUICK_MS = 600;
@@ -258,7 +259,7 @@ export function beatsOf(request: RequestPath, later = false): readonly Beat[] {
     name: `path:step.${kind}`,
     caption: computedKey(`path:${caption}`),
     params: paramsOf(request, attempt),
-    ms: TRAVEL_MS + REST_MS,
+    ms: BEAT_MS,
     ...(result && { result }),
   }));
 }

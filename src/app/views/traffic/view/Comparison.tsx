@@ -1,9 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { Button } from '../../../base/kit/Button.tsx';
-import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { setServices, setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { memoByValue } from '../path/memoByValue.ts';
-import { requestTime } from '../path/requestTime.ts';
+import { requestTime, settingTime } from '../path/requestTime.ts';
+import { SERVICES_MAX } from '../services/serviceCount.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { chooseMode } from './actions.ts';
@@ -55,6 +57,33 @@ function CaseNote() {
   );
 }
 
+function assumeMany(): void {
+  setServices(SERVICES_MAX);
+  passFocus('slider/services');
+}
+
+/** Says why the kernel's modes have the same time, while they do. */
+function EqualNote() {
+  const { t } = useTranslation('trafficView');
+  const { services } = useServices();
+  const isEqual = useTraffic(
+    ({ setting, later, parties }) =>
+      setting !== undefined &&
+      !later &&
+      parties?.target?.case === '' &&
+      settingTime({ ...setting, mode: 'iptables' }, services).rules < 0.5,
+  );
+  if (!isEqual) return null;
+  return (
+    <p className="traffic-note side-text mode-equal" data-id="mode/equal">
+      {t('time.equal')}{' '}
+      <Button look="link" onClick={assumeMany}>
+        {t('time.differ', { services: formatNumber(SERVICES_MAX) })}
+      </Button>
+    </p>
+  );
+}
+
 function showRace(): void {
   setTrafficTab('race');
   passFocus('button/race');
@@ -69,6 +98,7 @@ export function Comparison() {
         <ServiceSlider />
       </div>
       <KeptTimes />
+      <EqualNote />
       <CaseNote />
       <Button look="link" data-id="button/race-all" onClick={showRace}>
         {t('race')}

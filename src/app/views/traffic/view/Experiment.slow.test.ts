@@ -31,7 +31,7 @@ function stored(page: HostPage): readonly string[] {
     .map((key) => `${key} ${page.order({ ask: 'object', key })?.history[0]?.resourceVersion}`);
 }
 
-const shown = async (e: Experiment): Promise<RequestPath> => (await e.demonstrate()).at(-1)!;
+const shown = async (e: Experiment): Promise<RequestPath> => (await e.demonstrate()).at(-1)!.path!;
 
 const outside = (by: string, local: boolean) => ({
   ok: true,

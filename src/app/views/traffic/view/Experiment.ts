@@ -1,4 +1,8 @@
-import type { IpvsScheduler, TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
+import type {
+  IpvsScheduler,
+  PodNetworkBackend,
+  TrafficFrom,
+} from '../../../../engine/api/ClusterCommand.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { KubeRequest, KubeResponse } from '../../../../kubectl/client/Transport.ts';
@@ -6,6 +10,7 @@ import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Choice, Parties, Target } from '../../../../protocol/parties.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
 import type { PathQuestion, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import { proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 import type { AddingCase } from './cases.ts';
 import { adds, caseObjects, isFromOutside } from './cases.ts';
@@ -75,15 +80,26 @@ function isOutside({ client, target }: Parties): boolean {
   return client === OUTSIDE_CLIENT || isFromOutside(target?.case ?? '');
 }
 
-/** Returns the host and port at which a Pod calls a Service. */
-export function addressOf({ name, namespace, clusterIP, port, targetPort }: Target): string {
-  if (clusterIP) return `${clusterIP}:${port}`;
+/** Returns the host and port at which a Pod calls a Service, by a name or else by its ClusterIP. */
+export function addressOf(target: Target, host = target.clusterIP): string {
+  const { name, namespace, clusterIP, port, targetPort } = target;
   // No rule translates the port of a headless Service.
-  return `${name}.${namespace}:${typeof targetPort === 'number' ? targetPort : port}`;
+  const called = !clusterIP && typeof targetPort === 'number' ? targetPort : port;
+  return `${host || `${name}.${namespace}`}:${called}`;
 }
 
-/** Returns who sends a request, and the host and port that it calls. */
-function callOf(parties: Parties): { from: TrafficFrom; address: string } {
+/** Who sends a request, and the host and port that it calls. */
+export interface Call {
+  readonly from: TrafficFrom;
+  readonly address: string;
+}
+
+/** Returns whether a request went from one node to another, or would have. */
+export function crossesNodes({ crossing }: WholeRequest): boolean {
+  return new Set(crossing?.nodes.map(({ name }) => name).filter(Boolean)).size > 1;
+}
+
+function callOf(parties: Parties): Call {
   const { target, client, entry } = parties;
   if (!target || client === '') throw new Obstacle('noClient');
   const { port, balancerIP, nodePort } = target;
@@ -91,7 +107,8 @@ function callOf(parties: Parties): { from: TrafficFrom; address: string } {
     const address = balancerIP ? `${balancerIP}:${port}` : `${entry?.ip}:${nodePort}`;
     return { from: { at: 'outside' }, address };
   }
-  return { from: { at: 'pod', name: client }, address: addressOf(target) };
+  const host = parties.hasDns ? `${target.name}.${target.namespace}` : undefined;
+  return { from: { at: 'pod', name: client }, address: addressOf(target, host) };
 }
 
 /** Without a client, a node takes its place, and without a Service the cluster's DNS. */
@@ -116,6 +133,8 @@ const SHOWS: Readonly<Record<string, (request: RequestPath, n: number) => boolea
  */
 export class Experiment {
   choice: Choice = { service: '', client: '' };
+  /** What is sent instead of a request to the chosen Service's name. */
+  call: Call | undefined;
   /** The root of the last request that was sent. */
   lastRoot = 0;
   /** The request to draw when the view opens, instead of the newest. */
@@ -146,6 +165,7 @@ export class Experiment {
 
   /** Adds a client in the namespace of the Service. It prefers the node of the first rule's Pod. */
   async addClient(): Promise<void> {
+    this.call = undefined;
     const parties = await this.parties();
     const namespace = parties.target?.namespace ?? 'default';
     const backends = (await this.setting(parties))?.backends ?? [];
@@ -163,6 +183,11 @@ export class Experiment {
     // The rules that the last mode left behind would still take the case's node port.
     const open = MODE_TRAITS[mode].relays ? (await this.parties()).target?.case : undefined;
     if (open && adds(open) && isFromOutside(open)) await this.enter(open);
+  }
+
+  /** Switches the way between all nodes. */
+  async setPodNetwork(backend: PodNetworkBackend): Promise<void> {
+    await this.#port.order({ ask: 'command', command: { do: 'podNetwork', backend } });
   }
 
   /** Runs the clock until the Service has a ready endpoint. */
@@ -196,6 +221,7 @@ export class Experiment {
 
   /** Deletes the Service of the open case. The garbage collector deletes its other objects. */
   async leave(): Promise<void> {
+    this.call = undefined;
     const { target, service } = await this.parties();
     if (!target?.case) return;
     this.choice = { ...this.choice, service };
@@ -208,24 +234,28 @@ export class Experiment {
   }
 
   /** Sends one request and runs the clock until it has ended. */
-  async send(): Promise<RequestPath> {
-    const { from, address } = callOf(await this.parties());
+  async send(): Promise<WholeRequest> {
+    const { from, address } = this.call ?? callOf(await this.parties());
     const command = ['curl', '-sS', '-m', String(CURL_SECONDS), `http://${address}/`];
     const { order } = this.#port;
     const root = await order({ ask: 'command', command: { do: 'traffic', from, command } });
     this.lastRoot = root;
     await this.#wait('noPath', async () => (await order({ ask: 'traffic', root })) !== undefined);
-    const [request] = await order({ ask: 'requestPaths', root });
+    const [request] = await order({ ask: 'wholeRequests', root });
     if (request) return request;
     throw new Obstacle('noPath', (await order({ ask: 'traffic', root }))?.stderr.trim());
   }
 
-  /** Waits for the rules, and sends requests until one shows what the open case is about. */
-  async demonstrate(): Promise<readonly RequestPath[]> {
+  /** Waits for the rules, and sends requests until one shows what the open case is about, or else is wanted. */
+  async demonstrate(
+    isWanted?: (request: WholeRequest) => boolean,
+  ): Promise<readonly WholeRequest[]> {
     await this.settle();
-    const shows = SHOWS[(await this.parties()).target?.case ?? ''] ?? (() => true);
+    const shows = SHOWS[(await this.parties()).target?.case ?? ''];
     const requests = [await this.send()];
-    while (!shows(requests.at(-1)!, requests.length) && requests.length < TRIES_MAX)
+    const isLast = (request: WholeRequest): boolean =>
+      !request.path || (shows?.(request.path, requests.length) ?? isWanted?.(request) ?? true);
+    while (!isLast(requests.at(-1)!) && requests.length < TRIES_MAX)
       requests.push(await this.send());
     return requests;
   }

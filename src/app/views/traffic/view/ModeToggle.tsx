@@ -37,7 +37,8 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
   const [us, unit] = typeof time === 'object' ? timeText(time.total) : [undefined, 'µs'];
   const assumed = us !== undefined && basisOf(MEASURED, mode) === 'assumed';
   const said = us ? `${us} ${unit}${assumed ? `, ${t('time.assumed')}` : ''}` : undefined;
-  const about = `${t(`frame:mode.${mode}`)}${assumed ? `\n${t('time.assumed.why')}` : ''}`;
+  const future = mode === 'ipvs' || mode === 'nftables' ? ` ${t(`future.${mode}`)}` : '';
+  const about = `${t(`frame:mode.${mode}`)}${future}${assumed ? `\n${t('time.assumed.why')}` : ''}`;
   return (
     <label
       className={`surface mode-button${checked ? ' on' : ''}${assumed ? ' assumed' : ''}`}

@@ -18,14 +18,20 @@ async function showYaml(): Promise<void> {
 }
 
 /** Offers to add what a request needs. */
-export function Offer({ missing }: { missing: 'service' | 'client' }) {
+export function Offer({
+  missing,
+  leg,
+}: {
+  missing: 'service' | 'client';
+  leg?: 'name' | 'network';
+}) {
   const { t } = useTranslation('trafficView');
   const busy = useTraffic((s) => s.busy > 0);
   const service = useTraffic((s) => s.parties?.target?.name);
   return (
     <Card floating className="traffic-offer">
-      <h2>{t(`offer.${missing}.title`, { service })}</h2>
-      <p>{t(`offer.${missing}.text`)}</p>
+      <h2>{leg ? t(`legs:invite.${leg}`) : t(`offer.${missing}.title`, { service })}</h2>
+      <p>{t(leg ? 'legs:invite.text' : `offer.${missing}.text`)}</p>
       <Button
         look="primary"
         size="large"

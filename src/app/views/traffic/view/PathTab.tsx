@@ -13,6 +13,8 @@ import { PLANS } from '../path/plans.ts';
 import { useServices } from '../services/useServices.ts';
 import { player } from './actions.ts';
 import { Comparison } from './Comparison.tsx';
+import { LegBody } from './LegBody.tsx';
+import { LegStrip } from './LegStrip.tsx';
 import { menusOf } from './menus.ts';
 import { Offer } from './Offer.tsx';
 import { RulesDrawer } from './RulesDrawer.tsx';
@@ -23,6 +25,14 @@ import './pathTab.css';
 
 function selectBackend({ namespace, name }: PathBackend): void {
   if (namespace !== '') selectWhenThere(`Pod/${namespace}/${name}`);
+}
+
+/** Lets a reload, or a copy of the URL, open the same leg. */
+function keepLegInAddress(leg: string): void {
+  const url = new URL(window.location.href);
+  if (leg === (url.searchParams.get('leg') ?? 'service')) return;
+  url.searchParams.set('leg', leg);
+  window.history.replaceState(null, '', url);
 }
 
 function Picture({ size }: { size: PathSize }) {
@@ -77,22 +87,29 @@ function SmallHead({ isBlock }: { isBlock: boolean }) {
 export function PathTab({ size, isBlock }: { size: PathSize; isBlock: boolean }) {
   const { services, own } = useServices();
   const { large, width, height } = PLANS[size];
+  const hasLegs = large || !isBlock;
+  const leg = useTrafficTab((s) => s.leg);
+  const showsRules = useTraffic((s) => !s.whole || s.request !== undefined) && leg === 'service';
+  useEffect(() => keepLegInAddress(leg), [leg]);
   // As soon as the picture is on the screen, a key must reach its caption and not the story.
   useLayoutEffect(() => {
-    player.setVisible(true);
+    player.setVisible(true, hasLegs);
     return () => player.setVisible(false);
-  }, []);
+  }, [hasLegs]);
   useEffect(() => player.setCount({ services, own }), [services, own]);
   return (
     <div className={`fills path-tab ${large ? 'large' : 'small'}`}>
-      {(large || !isBlock) && <Comparison />}
+      {hasLegs && <Comparison />}
       {large ? <TimeStatus className="sr" /> : <SmallHead isBlock={isBlock} />}
-      <div
-        className="traffic-stage grow"
-        style={{ '--plan-width': width, '--plan-height': height } as CSSProperties}
-      >
-        <Picture size={size} />
-        <RulesDrawer />
+      <div className="path-main grow">
+        <LegStrip hasLegs={hasLegs} />
+        <div
+          className={`traffic-stage ${showsRules ? '' : `leg-stage ${size}`}`}
+          style={{ '--plan-width': width, '--plan-height': height } as CSSProperties}
+        >
+          {showsRules ? <Picture size={size} /> : <LegBody {...{ leg, hasLegs }} />}
+          <RulesDrawer />
+        </div>
       </div>
     </div>
   );

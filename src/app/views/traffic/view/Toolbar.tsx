@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Select } from '../../../base/kit/choices.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { SLOTS } from '../path/tally.ts';
-import { chooseCase, send, sendDozen } from './actions.ts';
+import { chooseCase, experiment, send, sendDozen } from './actions.ts';
 import { adds, CASES } from './cases.ts';
 import { missingOf, useTraffic } from './trafficStore.ts';
 
@@ -34,7 +34,9 @@ function CaseChoice() {
 /** The controls that send requests. The cases need the large picture, and a block has only Send. */
 export function Toolbar({ hasCases, hasDozen }: { hasCases: boolean; hasDozen: boolean }) {
   const { t } = useTranslation('trafficView');
-  const disabled = useCannotSend();
+  // A request from the terminal can be repeated without a Service.
+  const repeats = useTraffic((s) => s.whole !== undefined && experiment.call !== undefined);
+  const disabled = useCannotSend() && !repeats;
   return (
     <div className="traffic-tools flex-row">
       {hasCases && <CaseChoice />}

@@ -35,7 +35,9 @@ function sizeFor(width: number): PathSize {
 
 /** A clicked button must not take the focus in a presentation: the clicker would press it again. */
 function keepFocus(e: MouseEvent): void {
-  const isKept = (e.target as Element).closest('.traffic-head button, .path-side button');
+  const isKept = (e.target as Element).closest(
+    '.traffic-head button, .path-side button, .leg-picture button',
+  );
   if (useView.getState().presenting && isKept) e.preventDefault();
 }
 

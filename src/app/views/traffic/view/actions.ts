@@ -1,8 +1,9 @@
 import type { KeyAfter } from '../../../base/kit/translate.ts';
-import type { IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
+import type { IpvsScheduler, PodNetworkBackend } from '../../../../engine/api/ClusterCommand.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { Choice } from '../../../../protocol/parties.ts';
+import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import { session } from '../../../base/session/session.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { director } from '../../../base/stores/Director.ts';
@@ -10,21 +11,24 @@ import { reportFailure, wasLeft } from '../../../base/stores/failureStore.ts';
 import { offeredModes } from '../../../base/stores/proxyModes.ts';
 import {
   openRules,
+  setLeg,
   setTrafficTab,
   showTraffic,
   useTrafficTab,
 } from '../../../base/stores/trafficTab.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import { setCaptionLink } from '../captionLink.ts';
+import { drawnLegs } from '../legs/legStates.ts';
 import { SLOTS } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
 import { adds, isFromOutside } from './cases.ts';
-import type { WantedRequest } from './Experiment.ts';
-import { Experiment, Obstacle } from './Experiment.ts';
+import type { Call, WantedRequest } from './Experiment.ts';
+import { crossesNodes, Experiment, Obstacle } from './Experiment.ts';
 import { note, RequestPlayer } from './RequestPlayer.ts';
 import {
   awaitCase,
   awaitMode,
+  awaitPodNetwork,
   beginAction,
   drawLaterPacket,
   endAction,
@@ -65,6 +69,8 @@ const refresh = (): Promise<void> => readPicture().then(showPicture);
 /** Shows the picture without a request, and says what can be done. */
 export function rest(): void {
   const { parties, setting } = useTraffic.getState();
+  experiment.call = undefined;
+  if (useTrafficTab.getState().leg !== 'service') return player.say(note('noRequest', 'progress'));
   const missing = missingOf(parties);
   const service = parties?.target?.name ?? '';
   const ready = setting?.backends.length === 0 ? 'noEndpoints' : 'ready';
@@ -72,7 +78,15 @@ export function rest(): void {
   player.say(note(key, key === 'ready' ? 'good' : 'waiting', { service }));
 }
 
+useTrafficTab.subscribe(({ leg }, was) => {
+  if (leg === was.leg) return;
+  const { whole, busy } = useTraffic.getState();
+  if (whole) player.replay();
+  else if (busy === 0) rest();
+});
+
 function explain(error: unknown): void {
+  experiment.call = undefined;
   if (wasLeft(error)) return rest();
   const reason = error instanceof Obstacle ? error.reason : 'refused';
   const message = error instanceof Error ? error.message : String(error);
@@ -101,11 +115,19 @@ function act(
   return queue;
 }
 
-/** Shows the result of a change: the request that makes the point of the open case. */
-async function demonstrate(): Promise<void> {
+/** The leg Network is about the way between nodes, so it prefers a Pod on another node. */
+function suitsLeg(request: WholeRequest): boolean {
+  const { path, ok } = request;
+  if (useTrafficTab.getState().leg !== 'network' || !ok || !path || path.sticky) return true;
+  const { backends, node } = path.setting;
+  return crossesNodes(request) || backends.every((b) => !b.eligible || b.node.name === node.name);
+}
+
+/** Shows the result of a change: the request that makes the point of the open case or leg. */
+async function demonstrate(isWanted = suitsLeg): Promise<void> {
   await refresh();
-  if (missingOf(useTraffic.getState().parties)) return rest();
-  const requests = await experiment.demonstrate();
+  if (!experiment.call && missingOf(useTraffic.getState().parties)) return rest();
+  const requests = await experiment.demonstrate(isWanted);
   for (const earlier of requests.slice(0, -1)) player.count(earlier);
   player.play(requests.at(-1)!);
 }
@@ -114,20 +136,24 @@ async function demonstrate(): Promise<void> {
 export function send(): Promise<boolean> {
   return act(undefined, async () => {
     const before = useTraffic.getState();
-    if (before.later && before.request?.ok) return player.play(before.request);
+    if (before.later && before.whole?.path?.ok) return player.play(before.whole);
     await experiment.awaitRules();
     const request = await experiment.send();
     player.play(request);
-    if (shownKept(before).requests[request.setting.mode]?.ok !== request.ok) withholdResult();
+    const { path } = request;
+    if (path && shownKept(before).requests[path.setting.mode]?.ok !== path.ok) withholdResult();
   });
 }
 
-/** Handles a press after the last beat. The next request waits at its first beat. */
+/** Handles a press after the last leg. The next request waits at its first beat. */
 async function next(): Promise<void> {
-  const { busy, parties } = useTraffic.getState();
+  const { busy, parties, whole: before } = useTraffic.getState();
   if (busy > 0) return;
-  const missing = missingOf(parties);
-  if (await (missing ? addMissing(missing) : send())) director.captions.goTo(0);
+  const missing = experiment.call ? undefined : missingOf(parties);
+  if (!(await (missing ? addMissing(missing) : send()))) return;
+  const { whole } = useTraffic.getState();
+  if (before && whole && player.hasLegs) setLeg(drawnLegs(whole)[0]);
+  director.captions.goTo(0);
 }
 
 /** Sends twelve requests, which are counted from zero. */
@@ -160,6 +186,24 @@ export function chooseMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
   });
 }
 
+/** Switches the way between nodes, and calls the same Pod again so that only that way differs. */
+export function choosePodNetwork(backend: PodNetworkBackend): void {
+  awaitPodNetwork(backend);
+  void act(undefined, async () => {
+    const server = useTraffic.getState().whole?.crossing?.server.ip;
+    await experiment.setPodNetwork(backend);
+    await demonstrate(server ? (r) => (r.crossing?.server.ip ?? server) === server : suitsLeg);
+  });
+}
+
+/** Calls another name or address of the Service, or one of its Pods. */
+export function chooseCall(call: Call): void {
+  void act(undefined, async () => {
+    experiment.call = call;
+    await demonstrate();
+  });
+}
+
 export function chooseCase(id: CaseId): void {
   awaitCase(id);
   void act('case', async () => {
@@ -177,6 +221,7 @@ export function chooseParty(choice: Partial<Choice>): void {
     const open = useTraffic.getState().parties?.target?.case ?? '';
     if (choice.service !== undefined || isFromOutside(open)) await experiment.leave();
     experiment.choice = { ...experiment.choice, ...choice };
+    experiment.call = undefined;
     await demonstrate();
   });
 }
@@ -199,12 +244,13 @@ export async function prepareClient(service: string): Promise<string> {
 export function showRequest(wanted: WantedRequest, link: NonNullable<Scene['link']>): void {
   setCaptionLink(link);
   experiment.wanted = wanted;
+  setLeg('service');
   showTraffic('path');
 }
 
-/** Sends the first request of a block that has a Service. It adds a client if there is none. */
+/** Sends the first request, if there is a Service. It adds a client if there is none. */
 export function showStart(): void {
-  if (useTraffic.getState().request) return;
+  if (useTraffic.getState().whole) return;
   void act('send', async () => {
     if (missingOf(await experiment.parties()) === 'client') await experiment.addClient();
     await demonstrate();

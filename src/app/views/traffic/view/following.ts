@@ -1,15 +1,16 @@
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
-import type { RequestPath } from '../../../../protocol/requestPath.ts';
+import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import type { Asking } from '../../../base/session/repeatAsking.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { closeRules, useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { closeRules, setLeg, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { setCaptionLink } from '../captionLink.ts';
+import { drawnLegs, failedLeg, hasPicture } from '../legs/legStates.ts';
 import type { Picture } from './actions.ts';
 import { endCase, experiment, player, readPicture, rest, showPicture } from './actions.ts';
-import type { WantedRequest } from './Experiment.ts';
+import type { Call, WantedRequest } from './Experiment.ts';
 import { seriesOf } from './RequestPlayer.ts';
 import { drawLaterPacket, forgetRequest, useTraffic } from './trafficStore.ts';
 
@@ -20,7 +21,23 @@ interface Reading {
   /** The root of the newest command that sent packets. */
   readonly root: number;
   readonly wanted?: WantedRequest;
-  readonly requests: readonly RequestPath[];
+  readonly requests: readonly WholeRequest[];
+}
+
+/** Returns a command's requests. Of those that an application sends by itself, only those to Services count. */
+async function requestsOf(root: number): Promise<readonly WholeRequest[]> {
+  const requests = await session.order({ ask: 'wholeRequests', root });
+  if (requests.every(({ path }) => path)) return requests;
+  const typed = await session.order({ ask: 'typedRequest', since: 0, after: root - 1 });
+  return typed.root === root ? requests : requests.filter(({ path }) => path);
+}
+
+/** Returns the call that repeats a request, unless choosing its client and Service does that. */
+function repeatOf({ client, address, path }: WholeRequest): Call | undefined {
+  const { at, namespace, name } = client;
+  if (at === 'pod')
+    return namespace ? { from: { at, name: `${namespace}/${name}` }, address } : undefined;
+  return path ? undefined : { from: at === 'node' ? { at, name } : { at }, address };
 }
 
 /** Keeps the open view up to date with changes and requests that come from elsewhere. */
@@ -33,7 +50,7 @@ class Following {
   #series = '';
   #drewRequests = false;
   /** The outcomes of the requests from elsewhere that were drawn, by id. */
-  #drawn = new Map<string, RequestPath['outcome']>();
+  #drawn = new Map<string, WholeRequest['outcome']>();
 
   constructor() {
     if (this.#mayDraw) this.#forget();
@@ -59,6 +76,7 @@ class Following {
 
   #forget(): void {
     experiment.lastRoot = 0;
+    experiment.call = undefined;
     this.#drawn.clear();
     player.startSeries(undefined);
     forgetRequest();
@@ -71,11 +89,11 @@ class Following {
     const root = row?.root ?? 0;
     const { wanted } = experiment;
     if (wanted)
-      return { root, wanted, requests: await session.order({ ask: 'requestPaths', ...wanted }) };
+      return { root, wanted, requests: await session.order({ ask: 'wholeRequests', ...wanted }) };
     const isDrawn = useTrafficTab.getState().tab === 'path';
     const isForeign =
       isDrawn && root > (readCluster().epoch === this.#epoch ? experiment.lastRoot : 0);
-    return { root, requests: isForeign ? await session.order({ ask: 'requestPaths', root }) : [] };
+    return { root, requests: isForeign ? await requestsOf(root) : [] };
   }
 
   #takeRequests({ root, wanted, requests }: Reading): void {
@@ -99,28 +117,36 @@ class Following {
     const drewRequests = this.#drewRequests;
     this.#drewRequests = false;
     showPicture(picture);
-    const { parties, setting, request } = useTraffic.getState();
+    const { parties, setting, request, whole } = useTraffic.getState();
     const series = setting ? seriesOf(setting) : '';
     const changed = series !== this.#series || parties?.client !== before?.client;
     this.#series = series;
     const isCurrent =
-      request && (drewRequests || request.setting.leftover || seriesOf(request.setting) === series);
+      whole &&
+      (!request ||
+        drewRequests ||
+        request.setting.leftover ||
+        seriesOf(request.setting) === series);
     if (isCurrent || (!changed && (request || player.explainsFailure))) return;
     player.startSeries(setting);
     rest();
   }
 
-  #draw(requests: readonly RequestPath[]): void {
+  #draw(requests: readonly WholeRequest[]): void {
     const last = requests.at(-1);
     if (!last) return;
     this.#drewRequests = true;
-    const { service, client } = last.setting;
+    const { client, path } = last;
+    const service = path?.setting.service;
+    experiment.call = repeatOf(last);
     experiment.choice = {
-      service: `${service.namespace}/${service.name}`,
+      service: service ? `${service.namespace}/${service.name}` : experiment.choice.service,
       client: client.at === 'outside' ? OUTSIDE_CLIENT : `${client.namespace}/${client.name}`,
     };
     drawLaterPacket(false);
-    if (requests.length > 1) player.run(requests);
+    if (player.hasLegs && !hasPicture(last, useTrafficTab.getState().leg))
+      setLeg(failedLeg(last) ?? drawnLegs(last).at(-1));
+    if (requests.length > 1 && last.outcome !== 'resolved') player.run(requests);
     else player.play(last);
   }
 }

@@ -3,4 +3,4 @@ import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 
 /** Loads the actions of the view Traffic for code outside of it. Resolves to undefined on failure. */
 export const loadActions = () =>
-  fetchClicked(withTexts(['trafficView', 'path'], () => import('./actions.ts')));
+  fetchClicked(withTexts(['trafficView', 'path', 'legs'], () => import('./actions.ts')));

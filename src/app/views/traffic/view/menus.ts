@@ -1,12 +1,17 @@
 import type { Translate } from '../../../base/kit/translate.ts';
 import type { Parties } from '../../../../protocol/parties.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
-import type { ServiceAddressKind } from '../../../../protocol/requestPath.ts';
+import type { PathSetting, ServiceAddressKind } from '../../../../protocol/requestPath.ts';
+import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { IPVS_SCHEDULERS } from '../../../../engine/api/ClusterCommand.ts';
 import type { PathProps } from '../path/PathProps.ts';
-import { addMissing, chooseCase, chooseMode, chooseParty } from './actions.ts';
+import { addMissing, chooseCall, chooseCase, chooseMode, chooseParty } from './actions.ts';
 import { isFromOutside } from './cases.ts';
+import { addressOf } from './Experiment.ts';
+
+/** The number of a Service's Pods that the menu of addresses offers. */
+const PODS_MAX = 6;
 
 const short = (key: string): string => key.replace(/^default\//, '');
 
@@ -66,5 +71,36 @@ export function menusOf(
         act: () => chooseMode('ipvs', scheduler),
       })),
     policy: () => policies(setting),
+  };
+}
+
+/** Returns the menus of Name and Network: the clients, and the names and addresses that a client Pod can call. */
+export function legMenusOf(
+  parties: Parties | undefined,
+  setting: PathSetting | undefined,
+  drawn: WholeRequest,
+  t: Translate<'trafficView'>,
+) {
+  if (!parties?.target) return { client: undefined, address: undefined };
+  const { target } = parties;
+  const { name, namespace, clusterIP } = target;
+  const entry = (address: string, hint?: string): MenuEntry => ({
+    id: `address/${address}`,
+    label: address.replace(/:80$/, ''),
+    ...(hint && { hint }),
+    checked: address === drawn.address,
+    act: () => chooseCall({ from: { at: 'pod', name: parties.client }, address }),
+  });
+  const names = [name, `${name}.${namespace}`, `${name}.${namespace}.svc.cluster.local`];
+  const addresses = () => [
+    ...names.map((host) => entry(addressOf(target, host))),
+    ...(clusterIP ? [{ ...entry(addressOf(target), 'ClusterIP'), apart: true }] : []),
+    ...(setting?.backends ?? [])
+      .slice(0, PODS_MAX)
+      .map((pod) => entry(pod.address, t('legs:menu.pod', { node: pod.node.name }))),
+  ];
+  return {
+    client: () => clients(parties, t),
+    address: setting?.client.at === 'pod' ? addresses : undefined,
   };
 }

@@ -1,6 +1,8 @@
 import { create } from 'zustand';
+import type { PodNetworkBackend } from '../../../../engine/api/ClusterCommand.ts';
 import type { Parties } from '../../../../protocol/parties.ts';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import type { Tally } from '../path/tally.ts';
 import { NO_TALLY, tallied } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
@@ -13,7 +15,8 @@ interface TrafficState {
   readonly parties: Parties | undefined;
   /** The picture before a request. */
   readonly setting: PathSetting | undefined;
-  /** The request that is drawn, and whether it is one of many, without captions. */
+  /** The request that is drawn, its leg Service, and whether it is one of many, without captions. */
+  readonly whole: WholeRequest | undefined;
   readonly request: RequestPath | undefined;
   readonly quick: boolean;
   /** The request's second packet is drawn instead of its first. */
@@ -22,24 +25,26 @@ interface TrafficState {
   readonly kept: Kept;
   /** The id of a request whose button shows its result only at its last step. */
   readonly withheld: string;
-  /** Number of actions that have not ended, and the mode and case that they lead to. */
+  /** Number of actions that have not ended, and the mode, case and Pod network that they lead to. */
   readonly busy: number;
   readonly nextMode: string | undefined;
   readonly nextCase: CaseId | undefined;
+  readonly nextPodNetwork: PodNetworkBackend | undefined;
 }
+
+const IDLE = { busy: 0, nextMode: undefined, nextCase: undefined, nextPodNetwork: undefined };
 
 export const useTraffic = create<TrafficState>(() => ({
   parties: undefined,
   setting: undefined,
+  whole: undefined,
   request: undefined,
   quick: false,
   later: false,
   tally: NO_TALLY,
   kept: NOTHING_KEPT,
   withheld: '',
-  busy: 0,
-  nextMode: undefined,
-  nextCase: undefined,
+  ...IDLE,
 }));
 
 /** Returns what has to be added before a request can be sent, if anything. */
@@ -60,18 +65,18 @@ export function setParties(parties: Parties | undefined, setting: PathSetting | 
 }
 
 /** Draws a request with captions; undefined for none. */
-export function drawRequest(request: RequestPath | undefined): void {
-  useTraffic.setState({ request, quick: false });
+export function drawRequest(whole: WholeRequest | undefined): void {
+  useTraffic.setState({ whole, request: whole?.path, quick: false });
 }
 
 /** Draws the first packet of one of many requests, without captions. */
-export function drawQuickRequest(request: RequestPath): void {
-  useTraffic.setState({ request, quick: true, later: false });
+export function drawQuickRequest(whole: WholeRequest): void {
+  useTraffic.setState({ whole, request: whole.path, quick: true, later: false });
 }
 
 /** Removes the request of a cluster that was replaced. */
 export function forgetRequest(): void {
-  useTraffic.setState({ request: undefined, later: false, kept: NOTHING_KEPT });
+  useTraffic.setState({ whole: undefined, request: undefined, later: false, kept: NOTHING_KEPT });
 }
 
 /** Chooses whether a request's second packet is drawn instead of its first. */
@@ -104,9 +109,7 @@ export function beginAction(): void {
 
 /** Records that an action has ended. After the last one no mode or case is awaited. */
 export function endAction(): void {
-  useTraffic.setState(({ busy }) =>
-    busy > 1 ? { busy: busy - 1 } : { busy: 0, nextMode: undefined, nextCase: undefined },
-  );
+  useTraffic.setState(({ busy }) => (busy > 1 ? { busy: busy - 1 } : IDLE));
 }
 
 /** Shows the mode that the actions lead to. */
@@ -117,4 +120,9 @@ export function awaitMode(nextMode: string): void {
 /** Shows the case that the actions lead to. The kept times were of another. */
 export function awaitCase(nextCase: CaseId): void {
   useTraffic.setState({ nextCase, kept: NOTHING_KEPT });
+}
+
+/** Shows the Pod network that the actions lead to. */
+export function awaitPodNetwork(nextPodNetwork: PodNetworkBackend): void {
+  useTraffic.setState({ nextPodNetwork });
 }

@@ -130,13 +130,16 @@ function selectedLines(call: IpCall, all: readonly string[]): readonly string[] 
 
 const nextHop = ({ via, device }: Route): string => `${via ? `via ${via} ` : ''}dev ${device} `;
 
+/** Returns a route as `ip route` prints it. */
+export function routeLine(r: Route, busybox = false): string {
+  const scope = busybox ? 'scope link ' : 'proto kernel scope link';
+  const destination = r.bits === 0 ? 'default' : `${r.network}/${r.bits}`;
+  const flags = r.device === TUNNEL ? 'onlink ' : '';
+  return `${destination} ${nextHop(r)}${r.via ? flags : `${scope} src ${r.source} `}`;
+}
+
 function showRoutes(call: IpCall): readonly string[] {
-  const scope = call.busybox ? 'scope link ' : 'proto kernel scope link';
-  const lines = call.namespace.routes.map((r) => {
-    const destination = r.bits === 0 ? 'default' : `${r.network}/${r.bits}`;
-    const flags = r.device === TUNNEL ? 'onlink ' : '';
-    return `${destination} ${nextHop(r)}${r.via ? flags : `${scope} src ${r.source} `}`;
-  });
+  const lines = call.namespace.routes.map((r) => routeLine(r, call.busybox));
   return selectedLines(call, lines);
 }
 

@@ -1,0 +1,78 @@
+import type { CSSProperties, ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { plainText } from '../../../../protocol/markup.ts';
+import { LEGIBLE_PX } from '../../../base/draw/fitText.ts';
+import { LeastType } from '../../../base/draw/shapes.tsx';
+import type { Size } from '../../../base/kit/geometry.ts';
+import { useSize } from '../../../base/kit/useSize.ts';
+import type { Beat } from '../../../base/stores/Scene.ts';
+import { UPRIGHT_BELOW } from './measures.ts';
+import '../path/path.css';
+import '../path/pathMotion.css';
+import './legs.css';
+
+/** Larger labels would overlap, in the picture's units. */
+const LEAST_TYPE_MAX = 22;
+
+interface Content {
+  readonly size: Size;
+  readonly shapes: ReactNode;
+  /** Is drawn in an SVG of its own, so that the rest is not painted again while it moves. */
+  readonly moving: ReactNode;
+  /** Covers what moves. */
+  readonly above?: ReactNode;
+  readonly controls: ReactNode;
+}
+
+interface Props {
+  readonly leg: 'name' | 'network';
+  readonly beats: readonly Beat[];
+  readonly beat: number;
+  readonly draw: (isUpright: boolean) => Content;
+}
+
+/** Scales a leg's drawing to its room, and gives screen readers its captions. */
+export function LegFrame({ leg, beats, beat, draw }: Props) {
+  const { t } = useTranslation('legs');
+  const [figure, setFigure] = useState<HTMLElement | null>(null);
+  const room = useSize(figure);
+  const isUpright = room.width > 0 && room.width < UPRIGHT_BELOW;
+  const { size, shapes, moving, above, controls } = draw(isUpright);
+  const scale = Math.min(room.width / size.width, isUpright ? 1 : room.height / size.height) || 1;
+  const captions = beats.map(({ caption, params }) => plainText(t(caption, params)));
+  const viewBox = `0 0 ${size.width} ${size.height}`;
+  return (
+    <figure
+      ref={setFigure}
+      className={`path-picture leg-picture ${isUpright ? 'upright' : ''}`}
+      aria-label={t(`picture.${leg}`)}
+      data-id={`leg-picture/${leg}`}
+    >
+      <div className="path-stage" style={{ '--ratio': size.width / size.height } as CSSProperties}>
+        <LeastType value={Math.min(LEGIBLE_PX / scale + 0.05, LEAST_TYPE_MAX)}>
+          {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
+          <div role="img" aria-label={captions[beat]}>
+            <svg viewBox={viewBox} aria-hidden="true">
+              {shapes}
+            </svg>
+            <svg viewBox={viewBox} aria-hidden="true">
+              {moving}
+            </svg>
+            {above && (
+              <svg viewBox={viewBox} aria-hidden="true">
+                {above}
+              </svg>
+            )}
+          </div>
+          {controls}
+        </LeastType>
+      </div>
+      <ol className="sr" aria-label={t('path:steps')}>
+        {captions.map((caption, i) => (
+          <li key={i}>{caption}</li>
+        ))}
+      </ol>
+    </figure>
+  );
+}

@@ -1,0 +1,25 @@
+import type { NameLookup, NameQuery } from '../../../../../protocol/wholeRequest.ts';
+
+/** Up to this many misses are drawn in full, and the picture has this many rows. */
+const MISSES_MAX = 2;
+const ROWS_MAX = 4;
+
+/** A row of the search list: a query with its response, several earlier misses, or what comes after the last. */
+export interface NameRow {
+  readonly form: 'exchange' | 'folded' | 'later';
+  readonly query: NameQuery;
+  /** The number of names that it stands for. */
+  readonly count: number;
+}
+
+export function nameRows({ queries, last }: NameLookup): readonly NameRow[] {
+  const folded = last > MISSES_MAX ? last - 1 : 0;
+  const rows: NameRow[] = folded > 0 ? [{ form: 'folded', query: queries[0]!, count: folded }] : [];
+  for (const query of queries.slice(folded, last + 1))
+    rows.push({ form: 'exchange', query, count: 1 });
+  const later = queries.slice(last + 1);
+  const room = ROWS_MAX - rows.length;
+  for (const [i, query] of later.slice(0, room).entries())
+    rows.push({ form: 'later', query, count: i === room - 1 ? later.length - i : 1 });
+  return rows;
+}

@@ -1,0 +1,253 @@
+import { Fragment, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Crossing } from '../../../../../protocol/wholeRequest.ts';
+import { Box, Line, Sign, Text } from '../../../../base/draw/shapes.tsx';
+import type { Rect } from '../../../../base/kit/geometry.ts';
+import { lineThrough, middleOf, rectAround } from '../../../../base/kit/geometry.ts';
+import { Over } from '../../path/Over.tsx';
+import { ipOf } from '../../path/steps.ts';
+import { LegFrame } from '../LegFrame.tsx';
+import type { LegProps } from '../LegProps.ts';
+import { MenuSpot } from '../parts.tsx';
+import { Ends, NodeTank } from './Ends.tsx';
+import type { NetworkLayout } from './networkLayout.ts';
+import { networkLayout } from './networkLayout.ts';
+import type { NetworkStep } from './networkSteps.ts';
+import { networkSteps, packetAt, responseEnd, wireIndex } from './networkSteps.ts';
+import { PacketCard } from './PacketCard.tsx';
+import { ReadoutCard, readoutHeight } from './ReadoutCard.tsx';
+import { readoutOf } from './readoutOf.ts';
+import { FaultBox, Lens, StationShape } from './StationShape.tsx';
+import { Trail, Wiring } from './Wiring.tsx';
+
+interface Laid extends LegProps {
+  readonly crossing: Crossing;
+  readonly layout: NetworkLayout;
+  readonly step: NetworkStep;
+  /** The index of the station whose readout is open, or -1. */
+  readonly open: number;
+}
+
+/** The least height of a control on a phone. */
+const TARGET_HEIGHT = 44;
+
+/** Names each station so that it keeps its readout and the focus in the next request. */
+function keysOf({ stations }: Crossing): readonly string[] {
+  return stations.map(
+    ({ kind }, i) => `${kind} ${stations.slice(0, i).filter((s) => s.kind === kind).length}`,
+  );
+}
+
+/** The packet as it is now. At the end it is shown as it was on the wire. */
+function Packet({ request: { client }, crossing, layout, step }: Laid) {
+  const { t } = useTranslation('legs');
+  const { stations, server } = crossing;
+  const wire = wireIndex(crossing);
+  const isOver = step.motion !== 'out' || step.beat.result !== undefined;
+  const isOnWire = stations[wire]?.packet !== undefined && (isOver || step.reach === wire);
+  const isWrapping = stations[step.reach]?.kind === 'tunnel' && step.reach < wire;
+  const packet = packetAt(crossing, isOnWire || isWrapping ? wire : step.reach);
+  const isBetweenPods =
+    client.at === 'pod' &&
+    server.namespace !== '' &&
+    ipOf(packet.from) === client.ip &&
+    ipOf(packet.to) === server.ip;
+  const rect = layout.packet;
+  const points = !layout.isUpright && (isOnWire || (isOver && wire < 0));
+  return (
+    <>
+      <PacketCard {...{ packet, rect, isBetweenPods, points }} />
+      {points && isOnWire && !packet.outer && (
+        <Text at={[middleOf(rect)[0], rect.y - 22]} align="middle" size={20} tone="ink-2">
+          {t('notWrapped')}
+        </Text>
+      )}
+    </>
+  );
+}
+
+function Stations({ crossing, layout, step, controls, open }: Laid) {
+  const { t } = useTranslation('legs');
+  const hasEnded = step.beat.result !== undefined;
+  const shared = { crossing, hasEnded, opens: controls !== undefined };
+  const current =
+    step.motion === 'out' && !hasEnded && step.reach !== wireIndex(crossing)
+      ? layout.places[step.reach]?.rect
+      : undefined;
+  const fault = hasEnded ? crossing.responseFault : undefined;
+  const end = layout.places[responseEnd(crossing)]?.rect;
+  return (
+    <>
+      {keysOf(crossing).map((key, index) => {
+        const { rect } = layout.places[index]!;
+        return (
+          rect && (
+            <StationShape
+              key={key}
+              {...shared}
+              {...{ index, rect }}
+              isReached={index <= step.reach}
+            />
+          )
+        );
+      })}
+      {current && (
+        <Box
+          key={step.reach}
+          rect={current}
+          round={8}
+          tone="data"
+          width={4}
+          className="leg-arrives"
+        />
+      )}
+      {fault && end && (
+        <g className="leg-arrives">
+          <Box rect={end} round={8} tone="fail" width={4} />
+          <Sign name="m-lost" at={[end.x + end.w, end.y]} size={22} ground="panel" />
+        </g>
+      )}
+      {fault && (open < 0 || layout.isUpright) && (
+        <FaultBox fault={fault} rect={layout.responseFault} title={t('responseFailed')} />
+      )}
+    </>
+  );
+}
+
+/** The line from an open station to its readout, or the hint that there are readouts. */
+function Leader({ layout: { readout, places }, open }: Laid) {
+  const { t } = useTranslation('legs');
+  const rect = places[open]?.rect;
+  const top = readout.y + 22;
+  if (!rect) {
+    return (
+      <>
+        <Lens x={readout.x + 62} y={top} />
+        <Text at={[readout.x + 78, top]} size={18} font="sans" tone="ink-3" max={310}>
+          {t('readout.hint')}
+        </Text>
+      </>
+    );
+  }
+  const [edge, side] =
+    rect.x > readout.x + readout.w ? [readout.x + readout.w, 1] : [readout.x, -1];
+  const [gutter, y] = [edge + 12 * side, rect.y + 5];
+  return (
+    <Line
+      path={lineThrough([
+        [middleOf(rect)[0], y],
+        [gutter, y],
+        [gutter, top],
+        [edge, top],
+      ])}
+      tone="select"
+    />
+  );
+}
+
+/** The buttons over the stations, in travel order. A readout follows its button. */
+function Spots(props: Laid & { onOpen: (key: string) => void }) {
+  const { t } = useTranslation('legs');
+  const { request, controls, crossing, layout, open, onOpen } = props;
+  const opener = useRef<HTMLButtonElement>(null);
+  const within = layout.size;
+  const titleOf = (card: Rect): Rect => ({ ...card, y: card.y + 6, h: TARGET_HEIGHT });
+  const close = (): void => {
+    opener.current?.focus();
+    onOpen('');
+  };
+  const spots = keysOf(crossing).map((key, i) => {
+    const { rect } = layout.places[i]!;
+    const { kind } = crossing.stations[i]!;
+    const readout = readoutOf(request, i);
+    if (rect && controls?.openService && (kind === 'nat' || kind === 'proxy')) {
+      const box = layout.isUpright ? rectAround(middleOf(rect), rect.w, TARGET_HEIGHT) : rect;
+      return (
+        <Over key={key} {...{ box, within }}>
+          <button
+            type="button"
+            className="path-spot"
+            aria-label={t(`mark.${kind}`)}
+            title={t('open.service')}
+            onClick={controls.openService}
+          />
+        </Over>
+      );
+    }
+    if (!rect || !readout) return null;
+    const label = `${readout.tool}: ${readout.host} ${readout.subject}`;
+    const isOpen = i === open;
+    return (
+      <Fragment key={key}>
+        <Over box={rect} within={within}>
+          <button
+            ref={isOpen ? opener : null}
+            type="button"
+            className="path-spot"
+            aria-label={label}
+            title={label}
+            aria-expanded={isOpen}
+            onClick={() => onOpen(isOpen ? '' : key)}
+          />
+        </Over>
+        {isOpen && (
+          <Over box={layout.readout} within={within}>
+            <ReadoutCard
+              readout={readout}
+              rect={layout.readout}
+              tries={crossing.tries}
+              onClose={close}
+            />
+          </Over>
+        )}
+      </Fragment>
+    );
+  });
+  return (
+    <>
+      <MenuSpot {...props} id="client" box={titleOf(layout.client)} within={within} />
+      {spots}
+      <MenuSpot {...props} id="address" box={titleOf(layout.server)} within={within} />
+    </>
+  );
+}
+
+/** The leg Network: a connection's first packet on its way through interfaces and routes. */
+export function NetworkPicture(props: LegProps) {
+  const { request, controls } = props;
+  const crossing = request.crossing!;
+  const [openKey, setOpenKey] = useState('');
+  const open = keysOf(crossing).indexOf(openKey);
+  const readout = readoutOf(request, open);
+  const steps = networkSteps(request);
+  const beat = Math.min(props.beat ?? Infinity, steps.length - 1);
+  const draw = (isUpright: boolean) => {
+    const unfolded = readout && { index: open, height: readoutHeight(readout) };
+    const layout = networkLayout(crossing, isUpright, unfolded);
+    const laid = { ...props, crossing, layout, open, step: steps[beat]! };
+    return {
+      size: layout.size,
+      shapes: (
+        <>
+          {layout.frames.map((frame) => (
+            <NodeTank key={frame.title.join()} {...{ frame, isUpright }} />
+          ))}
+          <Wiring {...laid} />
+        </>
+      ),
+      moving: (
+        <Trail key={`${request.id} ${beat}`} {...laid} start={steps[beat - 1]?.reach ?? -1} />
+      ),
+      above: (
+        <>
+          <Ends {...laid} />
+          {controls && !isUpright && <Leader {...laid} />}
+          <Stations {...laid} />
+          <Packet {...laid} />
+        </>
+      ),
+      controls: controls && <Spots {...laid} onOpen={setOpenKey} />,
+    };
+  };
+  return <LegFrame leg="network" beats={steps.map((step) => step.beat)} {...{ beat, draw }} />;
+}
