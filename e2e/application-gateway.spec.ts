@@ -44,6 +44,10 @@ test('without the add-on the editor checks a Gateway, Apply offers to enable it,
   await expect(editor.region.locator('.explanation')).toHaveText(/^Gateway API is an add-on/);
   await byId(page, 'button/enable-gateway').click();
   await expect(byId(page, 'problem/1')).toContainText('No controller serves the class nginx');
+  // The callout moves while the add-on's objects appear, which can happen in the middle of a click.
+  await byId(page, 'problem/1').evaluate((callout) =>
+    callout.addEventListener('mousedown', () => (callout.style.translate = '0 150px')),
+  );
   await byId(page, 'problem/1').getByRole('button', { name: 'Use kubarium' }).click();
   await expect(byId(page, 'Gateway/default/edge')).toContainText('203.0.113.');
 });

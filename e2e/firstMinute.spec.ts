@@ -78,6 +78,33 @@ test('each offer works after the others, in Korean and at another pace', async (
   expect(await kubectl(page, pods)).toMatch(/^nginx +1\/1 .*\n$/);
 });
 
+const CPUS = 'get node worker-1 worker-2 worker-3 -o jsonpath={..capacity.cpu}';
+
+test('a first visit has workers of three sizes, uses them all and keeps them', async ({
+  page,
+  editor,
+}) => {
+  await page.goto('/?lang=en&utm_source=class');
+  await editor.apply.click();
+  await expect(byId(page, 'caption')).toContainText('nginx is running on worker-3.');
+  await byId(page, 'offer/three').click();
+  await expect(byId(page, 'caption')).toContainText(RESULTS.three);
+  await page.evaluate(() => window.kubarium.keep());
+  await page.reload();
+  expect(await kubectl(page, CPUS)).toBe('4 6 8');
+  const nodes = await kubectl(page, 'get pods -l app=nginx -o jsonpath={..nodeName}');
+  expect(new Set(nodes.split(' ')).size).toBe(3);
+});
+
+test('a script that comes first gets the default cluster, also after a reload', async ({
+  page,
+}) => {
+  await page.goto('/?lang=en');
+  await page.evaluate(() => window.kubarium.ready.then(window.kubarium.keep));
+  await page.reload();
+  expect(await kubectl(page, CPUS)).toBe('4 4 4');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 

@@ -10,9 +10,10 @@ import { repairLocale } from './app/base/i18n/repairLocale.ts';
 import { startI18n } from './app/base/i18n/startI18n.ts';
 import { listenForEscape } from './app/base/kit/escapeStack.ts';
 import { Guard } from './app/base/kit/Guard.tsx';
+import { holdPresses } from './app/base/kit/holdPresses.ts';
 import { pageClock } from './app/base/kit/pageClock.ts';
 import { followTypeScale } from './app/base/kit/typeScale.ts';
-import { linkSteps } from './app/base/link/address.ts';
+import { isPlainUrl, linkSteps } from './app/base/link/address.ts';
 import { readSettings } from './app/base/link/readSettings.ts';
 import { codeInAddress } from './app/base/link/shareAddress.ts';
 import { App } from './app/page/frame/App.tsx';
@@ -22,16 +23,22 @@ import { startCluster } from './app/page/frame/startCluster.ts';
 import { startLook } from './app/page/frame/startLook.ts';
 import { session } from './app/base/session/session.ts';
 import { ignoreSavedFiles } from './app/base/stores/editorStore.ts';
+import { MIXED } from './scenarios/scenarios.ts';
 
 repairLocale();
-const settings = readSettings(window.location.search);
+const isPlain = isPlainUrl(window.location);
+const settings = {
+  ...readSettings(window.location.search),
+  ...(isPlain && { scenario: MIXED.id }),
+};
 document.documentElement.dataset['theme'] = settings.theme;
 handInParts(settings.embed !== '');
-if (settings.real === '') installAutomation();
+if (settings.real === '') installAutomation(isPlain);
 const isLink = linkSteps(window.location).length > 0 || codeInAddress(window.location.hash);
 if (settings.embed !== '' || isLink) ignoreSavedFiles();
 startLook(settings.embed !== '');
 listenForEscape(window);
+holdPresses(window);
 followTypeScale();
 
 /** The first render waits this long at most for the browser's database, ms. */

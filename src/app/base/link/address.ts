@@ -15,6 +15,14 @@ export function queryParameters(search: string): URLSearchParams {
   return new URLSearchParams(search.replace(/&(?:amp(?:;|%3B))+/gi, '&'));
 }
 
+/** Parameters that leave a URL plain: the look of the page, and what sites add to links to count clicks. */
+const INCIDENTAL = /^(?:lang|theme|utm_\w+|\w+clid)$/;
+
+/** Returns whether a URL asks for nothing but the page. */
+export function isPlainUrl({ search, hash }: Address): boolean {
+  return hash === '' && [...queryParameters(search).keys()].every((name) => INCIDENTAL.test(name));
+}
+
 /** Returns whether a fragment is a list of parameters, and not a selection or a share code. */
 export function hasParameters(hash: string): boolean {
   return /^#(?!run=)[&?]?[\w-]+=/.test(hash);

@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { hasMixedWorkers } from '../../base/stores/hasMixedWorkers.ts';
 import { computedKey } from '../../base/kit/translate.ts';
 import type { Scenario } from '../../../scenarios/scenarios.ts';
 import {
@@ -44,20 +45,20 @@ export function useScenarios(): { title: string; entries: () => readonly MenuEnt
   const title = t('scenarioNodes', useSize());
   const saved = useSavedWorkEntries();
   const sizes = (): readonly MenuEntry[] =>
-    [...SCENARIOS, ...PRESETS].map((s) => {
-      const label = t('scenarioNodes', sizeOf(s));
+    [MIXED, ...SCENARIOS, ...PRESETS].map((s) => {
+      const size = t('scenarioNodes', sizeOf(s));
       const act = (): void => void startScenario(s.id);
       return {
         id: `scenario/${s.id}`,
-        label,
-        heading: s === SCENARIOS[0] ? t('scenario.heading') : undefined,
-        checked: label === title,
+        label: s === MIXED ? t('scenario.mixed') : size,
+        heading: s === MIXED ? t('scenario.heading') : undefined,
+        checked: size === title && (s === MIXED) === hasMixedWorkers(),
         act,
-        apart: s === PRESETS[0] || (s === SCENARIOS[0] && saved.length > 0),
+        apart: s === PRESETS[0] || (s === MIXED && saved.length > 0),
       };
     });
   const forExercises = (): readonly MenuEntry[] =>
-    [MIXED, ...KUBEADM_SCENARIOS].map(({ id }, i) => ({
+    KUBEADM_SCENARIOS.map(({ id }, i) => ({
       id: `scenario/${id}`,
       label: t(computedKey(`frame:scenario.${id}`)),
       heading: i === 0 ? t('scenario.kubeadm') : undefined,

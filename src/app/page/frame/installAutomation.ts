@@ -1,3 +1,11 @@
+import { isChange } from '../../../protocol/isChange.ts';
+import { MIXED, scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { linkOf } from '../../panels/keep/tab.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { workIn } from '../../base/stores/workStore.ts';
+import { useContextOf } from '../../base/stores/contextStore.ts';
+import { session } from '../../base/session/session.ts';
 import type { Kubarium } from '../../../protocol/Kubarium.ts';
 import { linkOpened } from '../../base/link/linkStore.ts';
 import { automation } from '../../base/session/automation.ts';
@@ -8,7 +16,36 @@ declare global {
   }
 }
 
+/** Replaces the first visit's cluster with the scenario `default`, unless it has been used or chosen. */
+async function openDefault(): Promise<void> {
+  await session.started;
+  const { profile } = useContextOf.getState();
+  if (profile !== useContextOf.getInitialState().profile || workIn(profile)) return;
+  if (linkOf(window.location) !== '') return;
+  const { config, commands } = await session.order({ ask: 'input' });
+  const isMixed = JSON.stringify(config) === JSON.stringify(scenarioConfig(MIXED.id, config.seed));
+  if (!isMixed || commands.some(({ command }) => isChange(command))) return;
+  const paused = !usePlayback.getState().playing;
+  // It is not awaited, so that a script's `pause()` reaches the worker before the clock moves.
+  session
+    .order({ ask: 'start', config: scenarioConfig('default', config.seed), paused })
+    .catch(reportFailure);
+}
+
+/** Scripts rely on workers of equal size, so their calls wait, in order, for that cluster. */
+function onDefaultCluster(): Kubarium {
+  let opened: Promise<void> | undefined;
+  const { ready, shown, keep, ...calls } = automation;
+  const waiting = Object.entries<(...values: never[]) => unknown>(calls).map(([name, call]) => [
+    name,
+    (...values: never[]) =>
+      (opened ??= openDefault().catch(reportFailure)).then(() => call(...values)),
+  ]);
+  return { ready, shown, keep, ...(Object.fromEntries(waiting) as typeof calls) };
+}
+
 /** Puts the automation contract onto the window. */
-export function installAutomation(): void {
-  window.kubarium = { ...automation, ready: automation.ready.then(() => linkOpened) };
+export function installAutomation(isPlainVisit: boolean): void {
+  const calls = isPlainVisit ? onDefaultCluster() : automation;
+  window.kubarium = { ...calls, ready: automation.ready.then(() => linkOpened) };
 }

@@ -3,6 +3,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { create } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import { MIXED } from '../../../scenarios/scenarios.ts';
+import { hasMixedWorkers } from '../../base/stores/hasMixedWorkers.ts';
 import type { KeyAfter } from '../../base/kit/translate.ts';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { queryParameters, linkSteps } from '../../base/link/address.ts';
@@ -51,6 +53,7 @@ const useEdits = create<Partial<LinkDraft> & { readonly panels?: readonly string
 /** Returns the page's own link, or one that applies the manifest in the editor. */
 function firstDraft(): LinkDraft {
   const own = queryParameters(window.location.search);
+  if (!own.has('scenario') && !own.has('nodes') && hasMixedWorkers()) own.set('scenario', MIXED.id);
   const steps = linkSteps(window.location);
   return {
     page: pageAddress(),

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { reportFailure } from '../../../base/stores/failureStore.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
@@ -52,7 +53,8 @@ export function ProblemText({ problem, onTake, children }: Props) {
     const done = (): void => setBusy(false);
     fetchClicked(() => import('./takeRemedy.ts'))
       .then((code) => code?.takeRemedy(problem))
-      .then(done, done);
+      .catch(reportFailure)
+      .finally(done);
   };
   return (
     <>
