@@ -41,6 +41,8 @@ export interface Internals {
   /** The address at which a client outside reaches NodePorts. */
   readonly nodePortIP: string;
   machines(): readonly Machine[];
+  /** Returns the names that a new machine cannot have. */
+  takenNames(): readonly string[];
   /** Returns undefined if there is no such machine. */
   nodeRow(name: string, node: Node | undefined): NodeRow | undefined;
   waitOf(pod: Pod): PodWait | null;

@@ -10,7 +10,7 @@ export function traceRowView(sim: Simulation, row: TraceRow): TraceRowView {
   const from = sim.actor(r.from)?.name ?? '';
   return {
     ...r,
-    note: (from === 'client/kubectl' && nodePatchNote(row)) || traceNote(row),
+    note: (from === 'client/kubectl' && nodePatchNote(sim.trace, row)) || traceNote(row),
     from,
     to: sim.actor(r.to)?.name ?? '',
   };

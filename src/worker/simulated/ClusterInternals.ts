@@ -1,3 +1,4 @@
+import { takenNames } from '../../engine/operations/newWorker.ts';
 import { IngressControllerActor } from '../../engine/addons/ingress/IngressControllerActor.ts';
 import type { Node } from '../../engine/api/core/node/fields.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
@@ -34,6 +35,10 @@ export class ClusterInternals implements Internals {
   get nodePortIP(): string {
     const machines = this.#cluster.present();
     return (machines[this.#cluster.config.controlPlanes.length] ?? machines[0]!).ip;
+  }
+
+  takenNames(): readonly string[] {
+    return takenNames(this.#cluster);
   }
 
   machines(): readonly Machine[] {

@@ -189,11 +189,15 @@ export class StoryReader {
       this.#event(request, put);
       return;
     }
+    const isResized =
+      this.#growing[0]?.hop.verb === 'MachineResized' && ref.subresource === 'status';
+    // The restarted kubelet also reports Pods about which there is nothing to say.
+    if (isResized && ref.resource === 'pods' && request.note === '') return;
     const params = { name: fullName(objectRef(put.object)) };
     this.#effect(request, put);
     const failed = ref.subresource === 'status' && STUCK.test(request.note);
     const words: HopParams = failed ? { note: '', message: request.note } : {};
-    const code = requestCode(request, ref);
+    const code = isResized && ref.resource === 'nodes' ? 'node.resized' : requestCode(request, ref);
     this.#addRow(request, code, { ...params, ...words, ...this.#further(request) }, failed);
     if (!this.#write && isClient(request.from)) {
       this.#write = { put, index: 0, done: false };

@@ -1,3 +1,4 @@
+import { HOSTNAME_LABEL } from '../../api/nodes/wantedNode.ts';
 import type { Pod, Toleration } from '../../api/core/pod/fields.ts';
 import { TOLERATION } from '../../api/core/pod/fields.ts';
 import { NAMESPACE } from '../../api/core/namespace/namespace.ts';
@@ -10,8 +11,6 @@ import { Refusal } from './Admission.ts';
 import { podOf } from './pods.ts';
 
 // Plugins that run only when `--enable-admission-plugins` names them.
-
-const HOSTNAME = 'kubernetes.io/hostname';
 
 const containersOf = ({ spec }: Pod) => [
   ...(spec?.initContainers ?? []),
@@ -73,10 +72,10 @@ export const limitAntiAffinity: AdmissionPlugin = {
   validate(a) {
     const rules = podOf(a)?.spec?.affinity?.podAntiAffinity;
     const wide = rules?.requiredDuringSchedulingIgnoredDuringExecution?.find(
-      (term) => term.topologyKey !== HOSTNAME,
+      (term) => term.topologyKey !== HOSTNAME_LABEL,
     );
     if (!wide) return undefined;
-    const why = `affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey ${wide.topologyKey} but only key ${HOSTNAME} is allowed`;
+    const why = `affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey ${wide.topologyKey} but only key ${HOSTNAME_LABEL} is allowed`;
     return new Refusal(forbiddenBy(a.kind, a.name, why));
   },
 };

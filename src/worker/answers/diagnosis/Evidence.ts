@@ -122,6 +122,13 @@ export class Evidence implements ObjectLookup {
     return machines.objects.list('nodes') as readonly Node[];
   }
 
+  /** Returns whether a machine has or had a name, so that no node can be added with it. */
+  isTaken(name: string): boolean {
+    const read = () => this.#moment.machines.internals?.takenNames().includes(name) === true;
+    this.#watch(`taken ${name}`, read);
+    return read();
+  }
+
   /** Returns the Pods of one of `nodes`. */
   podsOn({ metadata }: Node): readonly Pod[] {
     return this.#moment.machines.podsOn(metadata?.name ?? '') as readonly Pod[];

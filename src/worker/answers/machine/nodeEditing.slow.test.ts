@@ -145,6 +145,8 @@ it('captions the effect of each kubectl command on a node', async () => {
     'label node one a-': 'node.unlabeled one a',
     'taint node one a=b:NoSchedule --dry-run=server': 'answered.unchanged one ',
     'taint node one a=b:NoSchedule': 'node.NoSchedule one a=b:NoSchedule',
+    'taint node one c:PreferNoSchedule': 'node.PreferNoSchedule one c:PreferNoSchedule',
+    'taint node one c-': 'node.untainted one []',
     'cordon one': 'node.cordoned one true',
     'taint node one a-': 'node.untainted one []',
     'uncordon one': 'node.uncordoned one false',
@@ -154,4 +156,23 @@ it('captions the effect of each kubectl command on a node', async () => {
   expect(await captions('drain one --ignore-daemonsets --force')).toContain(
     'answered.eviction default/a ',
   );
+});
+
+it('captions a resize, and the size that the kubelet reports', async () => {
+  const { world, command } = await start();
+  await command({ ...RESIZE, cpu: 8 });
+  const stories = new Stories();
+  stories.push(await world.order({ ask: 'trace', limit: 20_000 }));
+  const codes = stories.newest!.hops.flatMap(({ role, code }) => (role === 'head' ? code : []));
+  expect([codes[0], codes.at(-1)]).toEqual(['work.MachineResized', 'node.resized']);
+});
+
+it('does not offer to add a node whose name a removed machine had', async () => {
+  const { world, command, addPod } = await start();
+  await command({ do: 'removeWorker', machine: 'one' });
+  for (const name of ['one', 'other'])
+    await addPod(name, {}, { nodeSelector: { 'kubernetes.io/hostname': name } });
+  await command({ do: 'addWorker' });
+  const problems = JSON.stringify(await world.order({ ask: 'problems' }));
+  expect(problems.match(/Add the node \w+/g)).toEqual(['Add the node other']);
 });

@@ -1,3 +1,4 @@
+import { takenNames } from '../../../engine/operations/newWorker.ts';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { WhyCell } from '../../../engine/scheduler/why/cell/WhyCell.ts';
@@ -67,7 +68,9 @@ export function whyCell(
 export function whatWouldHelp(cluster: Cluster, of: WhySubject): readonly Counterfactual[] {
   const pod = podOf(cluster, of);
   const scheduler = schedulerOf(cluster);
-  return (pod && scheduler && whyOf(scheduler).counterfactuals(pod)) ?? [];
+  const found = (pod && scheduler && whyOf(scheduler).counterfactuals(pod)) ?? [];
+  const taken = takenNames(cluster);
+  return found.filter(({ what, node }) => what !== 'missingNode' || !taken.includes(node));
 }
 
 /** Handles `schedulerConfiguration`: returns the configuration in its file format. */

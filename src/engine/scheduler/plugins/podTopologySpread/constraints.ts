@@ -1,3 +1,4 @@
+import { HOSTNAME_LABEL } from '../../../api/nodes/wantedNode.ts';
 import type { Pod } from '../../../api/core/pod/fields.ts';
 import type { Labels } from '../../../api/helpers/Requirement.ts';
 import type { LabelSelector } from '../../../api/meta/ObjectMeta.ts';
@@ -8,8 +9,6 @@ import type { Snapshot } from '../../framework/Snapshot.ts';
 import type { SelectorTally } from '../../framework/TopologyTally.ts';
 import { equalities, Selector, selectorOf } from '../../../api/helpers/Selector.ts';
 import { untoleratedTaint } from '../../../api/helpers/tolerates.ts';
-
-export const HOSTNAME = 'kubernetes.io/hostname';
 
 /** Hard constraints filter, soft ones score. */
 export type WhenUnsatisfiable = 'DoNotSchedule' | 'ScheduleAnyway';
@@ -40,7 +39,7 @@ export interface Constraint {
 
 /** The scheduler's default constraints for Pods without their own. */
 export const SYSTEM_DEFAULTS: readonly WrittenConstraint[] = [
-  { topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
+  { topologyKey: HOSTNAME_LABEL, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
   {
     topologyKey: 'topology.kubernetes.io/zone',
     whenUnsatisfiable: 'ScheduleAnyway',

@@ -1,10 +1,11 @@
+import { HOSTNAME_LABEL } from '../../../api/nodes/wantedNode.ts';
 import { ln } from '../../../sim/ln.ts';
 import type { NodeInfo } from '../../framework/NodeInfo.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
 import type { Snapshot } from '../../framework/Snapshot.ts';
 import type { SelectorTally } from '../../framework/TopologyTally.ts';
 import type { Constraint } from './constraints.ts';
-import { allNodesCount, counted, hasAllKeys, HOSTNAME, tallyOf } from './constraints.ts';
+import { allNodesCount, counted, hasAllKeys, tallyOf } from './constraints.ts';
 
 /** The state for scoring by soft constraints. Models: podtopologyspread/scoring.go preScoreState */
 export interface SoftState {
@@ -26,7 +27,7 @@ function domainsOf(
 ): Map<string, number>[] {
   return constraints.map((c) => {
     const domains = new Map<string, number>();
-    if (c.topologyKey === HOSTNAME) return domains;
+    if (c.topologyKey === HOSTNAME_LABEL) return domains;
     for (const n of nodes) {
       if (!ignored.has(n)) domains.set(n.labels[c.topologyKey] ?? '', 0);
     }
@@ -40,7 +41,9 @@ function countOneByOne(
   s: Omit<SoftState, 'weights'>,
   allKeys: boolean,
 ): void {
-  const zonal = s.constraints.flatMap((c, i) => (c.topologyKey === HOSTNAME ? [] : [{ c, i }]));
+  const zonal = s.constraints.flatMap((c, i) =>
+    c.topologyKey === HOSTNAME_LABEL ? [] : [{ c, i }],
+  );
   for (const n of zonal.length === 0 ? [] : snapshot.nodes) {
     if (allKeys && !hasAllKeys(n.labels, s.constraints)) continue;
     for (const { c, i } of zonal) {
@@ -73,13 +76,14 @@ export function softState(
     countOneByOne(snapshot, pod, state, allKeys);
   } else {
     constraints.forEach((c, i) => {
-      if (c.topologyKey === HOSTNAME) return;
+      if (c.topologyKey === HOSTNAME_LABEL) return;
       const live = tallies[i]?.by(c.topologyKey, true).values;
       for (const value of counts[i]!.keys()) counts[i]!.set(value, live?.get(value) ?? 0);
     });
   }
   const weights = constraints.map((c, i) => {
-    const size = c.topologyKey === HOSTNAME ? feasible.length - ignored.size : counts[i]!.size;
+    const size =
+      c.topologyKey === HOSTNAME_LABEL ? feasible.length - ignored.size : counts[i]!.size;
     return ln(size + 2);
   });
   return { ...state, weights };
@@ -94,7 +98,9 @@ export function softScore(s: SoftState, n: NodeInfo): number {
     const value = n.labels[c.topologyKey];
     if (value === undefined) continue;
     const count =
-      c.topologyKey === HOSTNAME ? (s.tallies[i]?.liveOn(n) ?? 0) : (s.counts[i]!.get(value) ?? 0);
+      c.topologyKey === HOSTNAME_LABEL
+        ? (s.tallies[i]?.liveOn(n) ?? 0)
+        : (s.counts[i]!.get(value) ?? 0);
     score += count * s.weights[i]! + (c.maxSkew - 1);
   }
   return Math.round(score);

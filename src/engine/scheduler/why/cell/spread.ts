@@ -1,3 +1,4 @@
+import { HOSTNAME_LABEL } from '../../../api/nodes/wantedNode.ts';
 import type { PodTopologySpreadArgs } from '../../config/pluginArgs.ts';
 import type { Listers } from '../../framework/Listers.ts';
 import type { NodeInfo } from '../../framework/NodeInfo.ts';
@@ -5,7 +6,6 @@ import type { PodInfo } from '../../framework/PodInfo.ts';
 import type { Snapshot } from '../../framework/Snapshot.ts';
 import {
   constraintsOf,
-  HOSTNAME,
   ownConstraints,
   SYSTEM_DEFAULTS,
 } from '../../plugins/podTopologySpread/constraints.ts';
@@ -68,7 +68,7 @@ export function spreadScore(
   soft.forEach((c, i) => {
     const domain = node.labels[c.topologyKey];
     if (domain === undefined) return;
-    const host = c.topologyKey === HOSTNAME;
+    const host = c.topologyKey === HOSTNAME_LABEL;
     const tally = state.tallies[i]?.liveOn(node) ?? 0;
     const count = host ? tally : (state.counts[i]!.get(domain) ?? 0);
     const name = c.topologyKey;

@@ -132,8 +132,8 @@ function noScheduler(evidence: Evidence, { spec, status, metadata }: Pod): Reaso
 }
 
 /** Returns the button that adds a node, if a machine can have that name. */
-function addNode(name: string | undefined): Action | undefined {
-  if (name === undefined || !isWorkerName(name)) return undefined;
+function addNode(evidence: Evidence, name: string | undefined): Action | undefined {
+  if (name === undefined || !isWorkerName(name) || evidence.isTaken(name)) return undefined;
   const button = { en: `Add the node ${name}`, ko: `${name} 노드 추가` };
   return { button, remedy: { do: 'addNode', name } };
 }
@@ -155,7 +155,15 @@ function unknownNodeName(w: WorkloadSubject): readonly Fault[] {
     en: `**There is no node named ${code(name)}.**${en}`,
     ko: `**${code(name)} 노드가 없습니다.**${ko}`,
   };
-  return [{ field: [...w.field, 'nodeName'], says, pods, identity: w.key, action: addNode(name) }];
+  return [
+    {
+      field: [...w.field, 'nodeName'],
+      says,
+      pods,
+      identity: w.key,
+      action: addNode(w.evidence, name),
+    },
+  ];
 }
 
 export const noNodeFits: Rule<'workload'> = {
@@ -175,7 +183,7 @@ export const noNodeFits: Rule<'workload'> = {
     if (!found) return [];
     const isUnmatched = message.includes('affinity/selector') && !w.evidence.hides('Node');
     const missing = isUnmatched ? missingNodeName(pod, w.evidence.nodes()) : undefined;
-    const action: Action = addNode(missing) ?? {
+    const action: Action = addNode(w.evidence, missing) ?? {
       button: { en: 'Why?', ko: '이유 보기' },
       remedy: { do: 'why', object: objectKey(pod) },
     };
