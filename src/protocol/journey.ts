@@ -18,6 +18,8 @@ export type StopCode =
   | `service.${'lists' | 'picks' | 'nodePort' | 'balancer' | 'headless' | 'alias'}`
   | 'service.draining'
   | 'pod.notForwarded'
+  | 'pod.tunnelBlocked'
+  | 'pod.bridgeSkipsNat'
   | `service.${'aliasOutside' | 'listsNone' | 'empty' | 'noPort' | 'noRules' | 'notLocal'}`
   | `gate.${'in' | 'out' | 'dropsIn' | 'dropsOut' | 'dropsDns'}`
   | `pod.${'passes' | 'answers' | 'accepts' | 'refuses' | 'loopback' | 'gone' | 'silent'}`

@@ -1,6 +1,7 @@
 import type { Connection } from '../engine/network/kernel/Conntrack.ts';
 import type { NodeRules } from '../engine/network/kernel/NodeRules.ts';
 import type { ProxyMode } from '../engine/api/ProxyMode.ts';
+import type { IpvsCounters } from '../engine/network/netfilter/IpvsCounters.ts';
 
 /** Rules of a node's kernel. */
 export interface RulesAnswer {
@@ -118,8 +119,10 @@ export interface KernelTables {
   /** The number of Services whose rules are left out. */
   readonly omitted: number;
   readonly connections: readonly Connection[];
-  /** All connections so far, by the key of each virtual and each real server. */
-  readonly totals: Readonly<Record<string, number>>;
+  /** By the key of each virtual and each real server. */
+  readonly totals: Readonly<Record<string, IpvsCounters>>;
+  readonly matched: RulesAnswer['matched'];
+  readonly dropsTunnel?: true | undefined;
   /** When session affinity last saw a client, by `list address`. */
   readonly recent: Readonly<Record<string, number>>;
 }

@@ -43,6 +43,7 @@ export type ProblemId =
   | 'manifest-missing'
   | 'etcd-no-majority'
   | 'kernel-parameter-off'
+  | 'tunnel-port-blocked'
   | 'ingress-no-controller'
   | 'ingress-no-rule'
   | 'ingress-service-missing'

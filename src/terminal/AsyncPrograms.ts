@@ -27,6 +27,7 @@ interface Running {
 export class AsyncPrograms {
   readonly #running = new Map<number, Running>();
   readonly #waiting = new Map<number, AbortController>();
+  readonly #cleanUps = new Map<number, () => void>();
   readonly #wake: (pid: number, result?: unknown) => void;
 
   /** `wake` must give the process another step. */
@@ -62,6 +63,11 @@ export class AsyncPrograms {
     work(stop.signal).then(resume, resume);
   }
 
+  /** Sets what happens when a process ends, however it does. */
+  atExit(pid: number, cleanUp: () => void): void {
+    this.#cleanUps.set(pid, cleanUp);
+  }
+
   /** Cancels the program of a process that has ended. */
   exited(pid: number): void {
     const running = this.#running.get(pid);
@@ -70,6 +76,8 @@ export class AsyncPrograms {
     this.#running.delete(pid);
     this.#waiting.get(pid)?.abort();
     this.#waiting.delete(pid);
+    this.#cleanUps.get(pid)?.();
+    this.#cleanUps.delete(pid);
   }
 
   #start(c: ToolContext, program: AsyncProgram): Running {

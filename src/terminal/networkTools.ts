@@ -285,16 +285,26 @@ async function lookUp(w: Workstation, name: string): Promise<Hinted> {
   return { ...NO_TIMES, ip: data, outcome: 'ok', asked };
 }
 
+function readCapture(
+  c: ToolContext,
+  w: Workstation,
+  request: CaptureRequest,
+  programs: AsyncPrograms,
+) {
+  const task = { request, node: w.node?.name ?? firstNode(w), hosts: '' };
+  // Closing fails when the node is off, and then the capture has ended anyway.
+  const close = () => fetchRemote(w, { ...task, request: { ...request, closes: true } });
+  if (request.id !== 0) programs.atExit(c.pid, () => void close().catch(() => undefined));
+  else if (!w.node) c.err(firstNodeHint(w, c.name));
+  return fetchRemote(w, task);
+}
+
 function send(
   c: ToolContext,
   w: Workstation,
-  request: Addressed | LookupRequest | CaptureRequest,
+  request: Addressed | LookupRequest,
   signal: AbortSignal,
 ): Promise<Hinted> {
-  if (request.kind === 'capture') {
-    if (!w.node && request.id === 0) c.err(firstNodeHint(w, c.name));
-    return fetchRemote(w, { request, node: w.node?.name ?? firstNode(w), hosts: '' });
-  }
   if (request.kind === 'lookup')
     return /^(?:dig|nslookup)$/.test(c.name) ? askNameServer(w, request) : lookUp(w, request.name);
   const [node = '', hosts = ''] = [w.node?.name, c.files.find('/etc/hosts')?.text];
@@ -346,7 +356,9 @@ export function networkTools(w: Workstation, programs: AsyncPrograms): Record<st
       hasClientCertificates: true,
       send: (pid, request) =>
         programs.resumeWith(pid, (signal) =>
-          send(c, w, request as Addressed | LookupRequest | CaptureRequest, signal),
+          request.kind === 'capture'
+            ? readCapture(c, w, request, programs)
+            : send(c, w, request as Addressed | LookupRequest, signal),
         ),
     })(c);
   };

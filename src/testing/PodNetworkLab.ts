@@ -29,7 +29,7 @@ export class PodNetworkLab extends TerminalLab {
     if (hasThird) pods.push(['web-3', 'cp-1']);
     for (const pod of pods) await lab.#start(pod, port);
     await lab.run(
-      `kubectl create service clusterip web --tcp=80:${port} --clusterip=${WEB_IP}; sleep 3`,
+      `kubectl expose pod web-1 --name=web --selector=app=web --port=80 --target-port=${port} --cluster-ip=${WEB_IP}; sleep 3`,
     );
     return lab;
   }
@@ -40,7 +40,10 @@ export class PodNetworkLab extends TerminalLab {
 
   /** Returns the line that runs a command on a node or in a Pod. */
   lineFor(host: string, command: string): string {
-    if (/^(worker|cp)-/.test(host)) return `ssh ${host} ${shellWord(command)}`;
+    const isNode = /^(worker|cp)-/.test(host);
+    if (isNode && command.startsWith('busybox '))
+      return `kubectl debug node/${host} -q -i --image=busybox -- ${command} 2> /dev/null`;
+    if (isNode) return `ssh ${host} ${shellWord(command)}`;
     const container = command.startsWith('busybox ') ? 'busybox' : 'debian';
     return `kubectl exec ${host} -c ${container} -- sh -c ${shellWord(command)}`;
   }

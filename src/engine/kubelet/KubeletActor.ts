@@ -28,7 +28,7 @@ import { ClientCertificate } from './start/ClientCertificate.ts';
 import { KubeletConnection } from './start/KubeletConnection.ts';
 
 interface KubeletOptions extends Pick<KubeletServerOptions, 'componentLog'>, KubeletSite {
-  readonly servers: () => readonly Actor[];
+  readonly servers: (machine?: string) => readonly Actor[];
   readonly staticPods: MachineFacts['staticPods'];
   /** Is called while the kubelet waits for a new certificate. */
   readonly announceRequest?: () => void;
@@ -50,7 +50,7 @@ export class KubeletActor extends Actor implements UnitProgram {
   readonly #configuration: Configuration;
   readonly #journal: KubeletOptions['journal'];
 
-  /** `servers` returns the API servers behind the cluster's address. */
+  /** `servers` returns the API servers behind the cluster's address, or behind that of a machine. */
   constructor(sim: Simulation, machine: string, options: KubeletOptions) {
     super(sim, machine, 'kubelet');
     const { runtime, componentLog } = options;

@@ -66,11 +66,11 @@ export class KubeProxyActor extends Actor implements AddonProgram {
   readonly userspace: UserspaceMode;
   readonly #configuration: ProxyConfiguration;
 
-  /** `servers` returns the API servers behind the cluster's address. */
+  /** `servers` returns the API servers behind the cluster's address, or behind that of a machine. */
   constructor(
     sim: Simulation,
     machine: string,
-    servers: () => readonly Actor[],
+    servers: (machine?: string) => readonly Actor[],
     facts: KubeProxyFacts,
   ) {
     super(sim, machine, 'kube-proxy');
@@ -80,7 +80,7 @@ export class KubeProxyActor extends Actor implements AddonProgram {
       user,
       userAgent: 'kube-proxy',
       host: () => ENDPOINT_IP,
-      servers: () => this.#configuration.reachable(servers()),
+      servers: () => this.#configuration.reachable(servers),
       onAnswer: (step, response) => this.#configuration.onAnswer(step, response),
     });
     const services = new Informer<Service>(this, 'services', api, {

@@ -97,11 +97,14 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   runtime.containerd.programs.objects = context.objects;
   const system = cluster.addons ? systemImages(cluster.version) : [];
   runtime.containerd.preload([...config.images, ...system]);
-  // A node that has bound the API's address connects to itself instead of the load balancer.
-  const balanced = (): readonly Actor[] =>
-    bindsAddress(kernel.kernel.state.rules, ENDPOINT_IP) ? [] : servers();
+  // A node that has bound the address that a kubeconfig names connects to itself instead.
+  const reachable = (machine?: string): readonly Actor[] => {
+    const ip = machine ? context.fabric.byName(machine)?.ip : ENDPOINT_IP;
+    if (ip && machine !== name && bindsAddress(kernel.kernel.state.rules, ip)) return [];
+    return machine ? servers().filter((s) => s.machine === machine) : servers();
+  };
   const kubelet = new KubeletActor(sim, name, {
-    servers: balanced,
+    servers: reachable,
     runtime: () => runtime.containerd,
     // After a reset it no longer registers as the node that it was at the boot.
     get machine() {
@@ -121,7 +124,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     cluster.prepared?.includes(config) ?? false,
   );
   const inside = (program: string) => runtime.daemonContainer(program);
-  const proxy = new KubeProxyActor(sim, name, balanced, {
+  const proxy = new KubeProxyActor(sim, name, reachable, {
     ip: config.ip,
     clusterCIDR: () => context.fabric.podNetwork,
     cores: Math.max(1, Math.floor(milliValue(config.cpu) / 1000)),

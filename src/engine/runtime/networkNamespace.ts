@@ -3,6 +3,8 @@ import type { ListeningSocket, NetworkNamespace } from '../network/interfaces/Ne
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
 import { componentSockets } from '../network/sockets/componentSockets.ts';
 import type { Server } from './programs/Program.ts';
+import { TUNNEL, TUNNEL_PORT } from '../network/interfaces/addresses.ts';
+import { connectedSockets } from '../network/sockets/connectedSockets.ts';
 
 const ANY = '0.0.0.0';
 
@@ -44,8 +46,12 @@ export function networkNamespace(
 ): NetworkNamespace {
   const { fabric, machine, now } = actor;
   const contained = servers.flatMap(socketsOf);
+  const namespace = namespaceOf(fabric, fabric.byName(machine)!, podIP, now);
+  if (namespace.devices.some(({ name }) => name === TUNNEL))
+    contained.push({ protocol: 'udp', host: ANY, port: TUNNEL_PORT, program: '' });
   return {
-    ...namespaceOf(fabric, fabric.byName(machine)!, podIP, now),
+    ...namespace,
+    connections: connectedSockets(actor, podIP),
     sockets: podIP === '' ? nodeSockets(actor, contained) : contained,
   };
 }

@@ -8,6 +8,8 @@ export interface UsualFault {
   readonly title: { readonly en: string; readonly ko: string };
   /** The role of the machine that `{node}` must name. */
   readonly on: 'control-plane' | 'worker';
+  /** The fault has an effect only with this Pod network, so the cluster is switched to it first. */
+  readonly backend?: 'vxlan';
   readonly breaks: readonly string[];
   readonly mends: readonly string[];
   readonly symptom: {

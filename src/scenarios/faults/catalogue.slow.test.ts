@@ -45,6 +45,8 @@ describe('the usual faults', () => {
         );
       const causes = () => lab.failures().map((f) => f.kind);
 
+      const { backend } = fault;
+      if (backend) lab.driver.run.cluster.command({ do: 'podNetwork', backend });
       for (const line of fault.breaks) expect(await run(line), line).not.toContain('[exit');
       expect(await symptom(true)).toContain(shows);
       const { cause } = fault;

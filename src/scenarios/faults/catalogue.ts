@@ -7,6 +7,7 @@ import { KUBE_PROXY_FAULTS } from './kubeProxy.ts';
 import { ETCD_FAULTS } from './etcd.ts';
 import { SCHEDULER_FAULTS } from './scheduler.ts';
 import type { UsualFault } from './UsualFault.ts';
+import { POD_NETWORK_FAULTS } from './podNetwork.ts';
 
 /** The usual faults of all components. */
 export const USUAL_FAULTS: readonly UsualFault[] = [
@@ -19,4 +20,5 @@ export const USUAL_FAULTS: readonly UsualFault[] = [
   KUBE_PROXY_FAULTS,
   ETCD_FAULTS,
   SCHEDULER_FAULTS,
+  POD_NETWORK_FAULTS,
 ].flat();

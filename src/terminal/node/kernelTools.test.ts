@@ -17,7 +17,15 @@ function recorded(name: string, command: string): string {
 }
 
 function print(reader: KernelReader, line: string, rules: NodeRules | null): string {
-  const tables = { now: 0, rules, omitted: 0, connections: [], totals: {}, recent: {} };
+  const tables = {
+    now: 0,
+    rules,
+    omitted: 0,
+    connections: [],
+    totals: {},
+    matched: {},
+    recent: {},
+  };
   return reader(line.split(' '), tables, () => undefined)
     .join('\n')
     .trimEnd();
@@ -58,7 +66,6 @@ describe('[NW74] iptables -L', () => {
   });
 
   it.each([
-    ['-nvL', 'not modelled: option -v'],
     ['-F', 'not modelled: option -F'],
     ['-t raw -L', 'not modelled: the table raw'],
     ['-L constructor', 'No chain/target/match by that name.'],

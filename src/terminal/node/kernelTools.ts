@@ -1,18 +1,13 @@
 import type { NamespaceReader } from '../../engine/network/interfaces/tools/NamespaceReader.ts';
 import { NAMESPACE_READERS } from '../../engine/network/interfaces/tools/namespaceReaders.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
-import { parseOptions } from '../../engine/shell/tools/options.ts';
+import { changeFirewall, CHANGES_RULE } from './kernel/changeFirewall.ts';
 import { conntrack } from './kernel/conntrack.ts';
 import { ipset } from './kernel/ipset.ts';
-import { iptables } from './kernel/iptables.ts';
+import { iptables, iptablesSave } from './kernel/iptables.ts';
 import { ipvsadm } from './kernel/ipvsadm.ts';
 import type { KernelReader } from './kernel/KernelReader.ts';
-import type { NodeRun, NodeTool } from './NodeTool.ts';
-
-async function tableText({ order, machine }: NodeRun, names: readonly string[]): Promise<string> {
-  const { tables = [] } = (await order({ ask: 'rules', node: machine.name })) ?? {};
-  return tables.map((t) => (names.includes(t.table) ? t.text : '')).join('');
-}
+import type { NodeTool } from './NodeTool.ts';
 
 function reading(reader: KernelReader): NodeTool {
   return async ({ args, order, machine, out, err, drained }) => {
@@ -41,16 +36,15 @@ export const KERNEL_TOOLS: Readonly<Record<string, NodeTool>> = {
   ...Object.fromEntries(
     NAMESPACE_READERS.map(([name, reader]) => [name, readingNamespace(name, reader)]),
   ),
-  iptables: reading(iptables),
-  async 'iptables-save'(run) {
-    const o = parseOptions(run.args, 't|table=');
-    run.out(await tableText(run, o.has('t') ? o.values('t') : ['nat', 'filter']));
-  },
+  iptables: (run) =>
+    (run.args.some((arg) => CHANGES_RULE.test(arg)) ? changeFirewall : reading(iptables))(run),
+  'iptables-save': reading(iptablesSave),
   async nft(run) {
     const command = run.args.join(' ');
     if (!/^list (?:ruleset|tables|table (?:ip )?kube-proxy)$/.test(command))
       throw new NotModelled('arguments other than list ruleset');
-    const text = await tableText(run, ['kube-proxy']);
+    const rules = await run.order({ ask: 'rules', node: run.machine.name });
+    const text = rules?.tables.find(({ table }) => table === 'kube-proxy')?.text ?? '';
     run.out(command === 'list tables' ? text.replace(/ \{.*/s, '\n') : text);
   },
   ipvsadm: reading(ipvsadm),

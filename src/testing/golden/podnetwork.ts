@@ -15,6 +15,7 @@ async function replayCommands(
   blocks: readonly Block[],
 ): Promise<readonly Replayed[]> {
   const lab = await (shared ??= PodNetworkLab.create());
+  lab.cluster.command({ do: 'podNetwork', backend: name.startsWith('vxlan') ? 'vxlan' : 'routes' });
   await lab.serveBy(/same-node|hairpin/.test(name) ? 'web-1' : 'web-2');
   lab.flushConnections();
   if (/\/(worker|pod)-/.test(name)) {
@@ -22,6 +23,8 @@ async function replayCommands(
     await lab.on('client', `curl 10.244.5.3; curl ${WEB_IP}`);
     await lab.on('web-1', `curl ${WEB_IP}`);
   }
+  // The recorder wrote the rules again, which resets their counters.
+  for (const { kernel } of lab.cluster.kernels) kernel.log.clear();
   const captures = blocks.filter(isCapture);
   const starts = captures.map(
     ({ host, command }, i) =>

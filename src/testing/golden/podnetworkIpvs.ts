@@ -45,8 +45,10 @@ class IpvsReplay {
     if (title.includes('weight 0')) await this.#lab.run('kubectl label pod web-3 app-; sleep 3');
     if (/one each|the same/.test(title))
       return OTHER_CLIENTS.map((ip) => this.#connect(ip)).join(' ');
+    const [, many, port] = /(\d+) from port (\d+)/.exec(title) ?? [];
+    if (port) this.#port = Number(port);
     const count = isSticky ? 3 : title.includes('after') ? 4 : title.includes('seven') ? 7 : 9;
-    const picks = this.#series(count, title.includes('stays open'));
+    const picks = this.#series(Number(many ?? count), title.includes('stays open'));
     await this.#lab.run(`sleep ${title.includes('seven') ? 3 : 0.1}`);
     return picks;
   }

@@ -56,6 +56,7 @@ function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {
           <li key={fault.id}>
             <b id={fault.id}>{titleOf(fault)}</b>
             <Commands lines={fault.breaks} machine={machine} />
+            {fault.backend && <p className="dim">{t('switchesToVxlan')}</p>}
             <Button
               className="danger"
               data-id={`break/${fault.id}`}

@@ -49,12 +49,13 @@ export async function reveal({ fault, machine }: Pick<Puzzle, 'fault' | 'machine
 
 /** Causes a fault as one step of Undo. Resolves to the errors of a command that has failed. */
 export async function breakIt(
-  { id, breaks }: UsualFault,
+  { id, breaks, backend }: UsualFault,
   machine: string,
   isPuzzle: boolean,
 ): Promise<string | undefined> {
   await mark(isPuzzle ? 'puzzle' : 'begin', id, machine);
   await followPuzzle();
+  if (backend) await session.order({ ask: 'command', command: { do: 'podNetwork', backend } });
   const lines = breaks.map((line) => forNode(line, machine));
   const errors = await runAll(lines, isPuzzle).finally(() => mark('end', id, machine));
   if (errors !== undefined && isPuzzle) await reveal({ fault: id, machine });

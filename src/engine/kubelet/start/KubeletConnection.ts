@@ -8,13 +8,13 @@ import type { Configuration } from './Configuration.ts';
 export class KubeletConnection implements ApiClientOptions {
   readonly userAgent = 'kubelet';
   readonly #configuration: Configuration;
-  readonly #all: () => readonly Actor[];
+  readonly #all: (machine?: string) => readonly Actor[];
   readonly #certificate: ClientCertificate;
 
-  /** `all` returns the API servers behind the cluster's address. */
+  /** `all` returns the API servers behind the cluster's address, or behind that of a machine. */
   constructor(
     configuration: Configuration,
-    all: () => readonly Actor[],
+    all: (machine?: string) => readonly Actor[],
     certificate: ClientCertificate,
   ) {
     this.#configuration = configuration;
@@ -40,6 +40,6 @@ export class KubeletConnection implements ApiClientOptions {
   servers(): readonly Actor[] {
     const { reach } = this.#configuration.settings;
     if ('error' in reach) return [];
-    return reach.machine ? this.#all().filter((s) => s.machine === reach.machine) : this.#all();
+    return this.#all(reach.machine);
   }
 }

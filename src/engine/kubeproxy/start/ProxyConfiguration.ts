@@ -60,11 +60,11 @@ export class ProxyConfiguration implements Part {
     return maxPerCore && Math.max(min, maxPerCore * cores);
   }
 
-  /** Returns those of the servers behind the cluster's address that it can reach. */
-  reachable(servers: readonly Actor[]): readonly Actor[] {
+  /** Returns the API servers that its kubeconfig leads to. */
+  reachable(servers: (machine?: string) => readonly Actor[]): readonly Actor[] {
     const route = this.#route();
     if (route && 'error' in route) return [];
-    return route?.machine ? servers.filter((s) => s.machine === route.machine) : servers;
+    return servers(route?.machine);
   }
 
   /** Reports a list that fails for its kubeconfig or its rights. */

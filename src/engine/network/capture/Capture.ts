@@ -21,6 +21,8 @@ export interface Capture extends Captured {
   readonly request: CaptureRequest;
   /** The address of the Pod in which it runs; '' on the node. */
   readonly pod: string;
+  /** The process that has started it. */
+  readonly owner: Then;
   /** The process that waits for packets. */
   readonly reader: Then | null;
   /** When the reader gets the buffer. Without a reader the capture ends then. */

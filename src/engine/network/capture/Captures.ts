@@ -47,7 +47,21 @@ export class Captures {
   read(request: CaptureRequest, pod: string, reader: Then, newId: number): void {
     const known = this.#state.captures.find(({ id }) => id === request.id);
     if (known) this.#wait({ ...known, reader }, known.packets.length > 0 ? BATCH_US : IDLE_US);
-    else this.#wait({ id: newId, packets: [], dropped: 0, request, pod, reader, dueAt: 0 }, 0);
+    else
+      this.#wait(
+        { id: newId, packets: [], dropped: 0, request, pod, reader, owner: reader, dueAt: 0 },
+        0,
+      );
+  }
+
+  /** Ends the captures whose process or machine has ended. */
+  close(hasEnded: (capture: Capture) => boolean): void {
+    for (const capture of this.#state.captures.filter(hasEnded)) {
+      this.#actor.sim.changes(this.#actor);
+      this.#state.captures = this.#state.captures.filter((other) => other !== capture);
+      // The terminal outlives both, and would wait for its response forever.
+      if (capture.reader?.what === 'kubectl.fetched') this.answer(capture.reader);
+    }
   }
 
   /** Offers a packet to all captures. */

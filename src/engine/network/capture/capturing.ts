@@ -87,9 +87,11 @@ export function readCapture(
 ): number {
   const m = fabric.byName(source.machine)!;
   const pod = source.from === 'pod' ? source.ip : '';
-  const { device } = request;
-  if (device === 'any' || wiringOf(fabric, m, pod).devices.some(({ name }) => name === device))
-    m.kernel.captures.read(request, pod, then, id);
+  const { device, closes } = request;
+  const exists =
+    device === 'any' || wiringOf(fabric, m, pod).devices.some((d) => d.name === device);
+  if (closes) m.kernel.captures.close((capture) => capture.id === request.id);
+  if (exists && !closes) m.kernel.captures.read(request, pod, then, id);
   else m.kernel.captures.answer(then);
   return id;
 }

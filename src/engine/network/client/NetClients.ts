@@ -36,6 +36,7 @@ import { arrivedAt, FIRST_PACKETS, firstData, routedFrom, tcp, verdictOf } from 
 import type { Then } from './Then.ts';
 import { clusterKeys } from '../../api/core/serviceaccount/token.ts';
 import { ipv4Number } from '../../../go/ip.ts';
+import { exceededMtu } from './exceededMtu.ts';
 
 /**
  * Retransmission timeouts of a SYN: the kernel's default gives up after 135 s.
@@ -302,6 +303,8 @@ export class NetClients implements Part {
     const old = from ? { ...resolved, routedFrom: from } : resolved;
     const { request } = old;
     const sport = ('host' in request && request.local?.port) || this.#kernel.port();
+    const mtu = exceededMtu(this.#sender.fabric, old);
+    if (mtu) return this.#end(id, { ...old, icmp: { mtu } }, 'unreachable');
     if ('connectsOnly' in request) return this.#end(id, { ...old, phase: 'connect', sport }, 'ok');
     if (!limitsLookup(request)) this.#startTimeouts(id, request);
     return this.#syn(id, { ...old, phase: 'connect', tries: 0, sport });

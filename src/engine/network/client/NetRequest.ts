@@ -123,6 +123,8 @@ export interface EchoRequest extends Pick<
 > {
   readonly kind: 'echo';
   readonly ttl?: number;
+  /** The size of an IP packet that must not be fragmented. */
+  readonly unfragmented?: number;
   readonly echo?: Echo;
 }
 
@@ -141,6 +143,8 @@ export interface CaptureRequest {
   readonly id: number;
   /** An interface, or `any`. */
   readonly device: string;
+  /** Ends the capture instead of reading it. */
+  readonly closes?: true;
   readonly isPromiscuous: boolean;
   readonly filter: PacketFilter;
 }

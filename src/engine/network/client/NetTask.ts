@@ -68,6 +68,9 @@ export interface IcmpError {
 interface IcmpReply {
   /** The time to live of an echo reply. */
   readonly ttl?: number;
+  /** The MTU that kept the request from being sent. */
+  readonly mtu?: number;
+
   readonly error?: IcmpError;
 }
 

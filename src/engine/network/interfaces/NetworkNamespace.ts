@@ -40,9 +40,18 @@ export interface ListeningSocket {
   readonly protocol: string;
   readonly host: string;
   readonly port: number;
+  /** '' for a socket of the kernel. */
   readonly program: string;
   /** Absent or 0 if the process has no id here. */
   readonly pid?: number;
+}
+
+/** One end of a TCP connection. */
+export interface ConnectedSocket {
+  readonly host: string;
+  readonly port: number;
+  readonly peer: { readonly host: string; readonly port: number };
+  readonly state: 'SYN_SENT' | 'ESTABLISHED';
 }
 
 /** The network of a node or a Pod, as its tools see it. Derived, plain data. */
@@ -52,6 +61,7 @@ export interface NetworkNamespace {
   readonly routes: readonly Route[];
   readonly neighbours: readonly Neighbour[];
   readonly sockets: readonly ListeningSocket[];
+  readonly connections: readonly ConnectedSocket[];
 }
 
 /** Returns the route with the longest prefix that matches an address. */

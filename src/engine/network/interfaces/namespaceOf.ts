@@ -186,7 +186,7 @@ export function namespaceOf(
   m: NetMachine,
   podIP: string,
   now: number,
-): Omit<NetworkNamespace, 'sockets'> {
+): Omit<NetworkNamespace, 'sockets' | 'connections'> {
   const { devices, routes } = wiringOf(fabric, m, podIP);
   const neighbours = new Map<string, Neighbour>();
   for (const [peer, at] of [...peersOf(m, podIP, now)].sort((a, b) => a[1] - b[1])) {

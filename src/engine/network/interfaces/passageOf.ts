@@ -42,6 +42,7 @@ function leavingPod(fabric: Fabric, hop: Hop, flight: Flight): readonly Sighting
       direction: isDirect ? 'P' : 'In',
       packet,
       isSwitched,
+      ...(isSwitched && { macs: [frame.macs[0], macOf('pod', packet.dst)] as const }),
     },
   ];
 }

@@ -24,7 +24,7 @@ export function ipvsExpiry(c: Connection): SimTime {
 }
 
 /** Returns the `realServerKey` of a connection. */
-export function realServerOf({ original, reply }: Connection): string {
+export function realServerOf({ original, reply }: Pick<Connection, 'original' | 'reply'>): string {
   const server = `${original.protocol.toUpperCase()} ${hostPort(original.dst, original.dport)}`;
   return realServerKey(server, { address: reply.src, port: reply.sport });
 }

@@ -19,6 +19,7 @@ import type { LoadOf } from '../rules/ipvs/IpvsKernel.ts';
 import { netfilterOf } from '../netfilter/netfilterOf.ts';
 import type { RuleSource } from './proxyRules/RuleSource.ts';
 import { sourceNetfilter } from './proxyRules/sourceRules.ts';
+import type { IpvsCounters } from '../netfilter/IpvsCounters.ts';
 
 /**
  * Rate limit of ICMP errors to one address: one per second, with a burst of six.
@@ -72,7 +73,7 @@ export class Kernel implements Part {
     nextPort: LOCAL_PORTS[0],
     /** State of the IPVS schedulers. */
     ipvsLast: new PMap<string, string>(),
-    ipvsTotals: new PMap<string, number>(),
+    ipvsTotals: new PMap<string, IpvsCounters>(),
     /** Programs of the node that listen beside its containers, by `tcp 34567`. */
     listening: new PMap<string, string>(),
     /** See `KERNEL_SWITCHES`. */
@@ -120,10 +121,7 @@ export class Kernel implements Part {
     this.state.listening.clear();
     this.state.ipForward = this.state.bridgeNetfilter = true;
     this.state.dropsTunnel = undefined;
-    // The terminal outlives the machine, and would wait for its packets forever.
-    for (const { reader } of this.state.captures)
-      if (reader?.what === 'kubectl.fetched') this.captures.answer(reader);
-    this.state.captures = [];
+    this.captures.close(() => true);
     this.state.rules = null;
     this.state.source = undefined;
     this.log.clear();

@@ -39,6 +39,13 @@ function addLines(lines: string[], { table, chain, index, entry }: RuleHit): str
   return lines;
 }
 
+/** Returns the ids of the lines that a packet matched, in order. */
+export function matchedLines({ steps }: NodeJudgement): readonly string[] {
+  const lines: string[] = [];
+  for (const { result } of steps) for (const hit of result.hits) addLines(lines, hit);
+  return lines;
+}
+
 /** Returns the match that rejected the packet, otherwise the one that set its destination. */
 function decidingHit({ steps }: NodeJudgement): RuleHit | undefined {
   const refused = steps.find((s) => s.result.verdict !== 'ACCEPT');
@@ -62,12 +69,15 @@ export class RuleLog {
     this.#state.judged = [];
   }
 
-  note(at: SimTime, asked: Tuple, sent: Tuple, j: NodeJudgement): void {
-    const lines: string[] = [];
-    for (const { result } of j.steps) for (const hit of result.hits) addLines(lines, hit);
-    if (lines.length === 0) return;
+  count(lines: readonly string[]): void {
     const { matched } = this.#state;
     for (const id of lines) matched.set(id, (matched.get(id) ?? 0) + 1);
+  }
+
+  note(at: SimTime, asked: Tuple, sent: Tuple, j: NodeJudgement): void {
+    const lines = matchedLines(j);
+    if (lines.length === 0) return;
+    this.count(lines);
     const decided = decidingHit(j);
     const judged: Judged = {
       at,

@@ -3,7 +3,9 @@ import { NO_LOAD, realServerKey } from '../rules/ipvs/IpvsKernel.ts';
 import type { Load, LoadOf, RealServer, VirtualServer } from '../rules/ipvs/IpvsKernel.ts';
 import { hostPort } from '../rules/model/ipFamily.ts';
 import type { HookPacket } from './Netfilter.ts';
-import { addressHash, hash32, maglevTable } from './ipvsHash.ts';
+import { addressHash, maglevBucket, maglevTable } from './ipvsHash.ts';
+import type { Counted, IpvsCounters } from './IpvsCounters.ts';
+import { withCounted } from './IpvsCounters.ts';
 
 const TABLE_BITS = 8;
 const TABLE_SIZE = 1 << TABLE_BITS;
@@ -15,14 +17,14 @@ const ACTIVE_WEIGHT = 256;
 export interface BalancerState {
   /** Address of the real server that was chosen last, by virtual server. */
   readonly last: PMap<string, string>;
-  /** All connections so far, by the key of each virtual and each real server. */
-  readonly totals: PMap<string, number>;
+  /** By the key of each virtual and each real server. */
+  readonly totals: PMap<string, IpvsCounters>;
 }
 
 /**
  * IPVS schedulers, one for all virtual servers of a node. New real servers come first in a
  * kernel's list. Reduced: lblc and lblcr are not modelled (they suit caches, and kube-proxy gives
- * every address its own server); mh hashes with our own function, not siphash.
+ * every address its own server).
  * Models: linux/net/netfilter/ipvs/ip_vs_{rr,wrr,lc,wlc,sed,nq,sh,dh,mh}.c
  */
 export class IpvsBalancer {
@@ -61,17 +63,18 @@ export class IpvsBalancer {
         return unlessDraining(byTable(all, addressHash(p.dst, 0, TABLE_BITS)));
       case 'mh':
         return unlessDraining(
-          maglev(all, `${p.src}${server.spec.sourceHash ? `:${p.sport}` : ''}`),
+          all[maglevTable(all)[maglevBucket(p.src, server.spec.sourceHash ? p.sport : 0)]!]!,
         );
       default:
         return this.#next(key, all);
     }
   }
 
-  /** Counts a new connection. */
-  count(key: string, real: RealServer): void {
+  /** Counts for a real server, given by its `realServerKey`, and for its virtual server. */
+  count(real: string, what: Counted, now: number): void {
     const { totals } = this.state;
-    for (const at of [key, realServerKey(key, real)]) totals.set(at, (totals.get(at) ?? 0) + 1);
+    for (const at of [real.slice(0, real.indexOf('/')), real])
+      totals.set(at, withCounted(totals.get(at), what, now));
   }
 
   /** Forgets the totals of all other servers. */
@@ -119,9 +122,4 @@ function unlessDraining(real: RealServer): RealServer | undefined {
 /** The kernel's table of buckets is filled with the servers in turn. */
 function byTable(all: readonly RealServer[], bucket: number): RealServer {
   return all[(bucket % TABLE_SIZE) % all.length]!;
-}
-
-function maglev(all: readonly RealServer[], client: string): RealServer {
-  const table = maglevTable(all.map((r) => hostPort(r.address, r.port)));
-  return all[table[hash32(client, 0) % table.length]!]!;
 }

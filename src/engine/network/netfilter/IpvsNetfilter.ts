@@ -146,7 +146,6 @@ class IpvsJudge implements Netfilter {
       : undefined;
     const chosen =
       known ?? (this.#balancer ? this.#balancer.pick(key, server, p) : drawn(ready, env));
-    if (chosen) this.#balancer?.count(key, chosen);
     if (chosen && persistent) env.recent.note(list(chosen), p.src);
     return chosen;
   }

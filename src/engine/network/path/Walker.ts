@@ -16,7 +16,10 @@ import { HopList } from './HopList.ts';
 import type { HopCosts } from './HopList.ts';
 import { withHostPorts } from '../cni/portmap.ts';
 import { isOwn, isTunnelled, sourceAddress } from './ownAddresses.ts';
-import { outerPacket, trackOuter } from './tunnel.ts';
+import { outerPacket } from './outerPacket.ts';
+import { realServerOf } from '../kernel/IpvsLoads.ts';
+import { TUNNEL_RULE_ID } from '../kernel/tunnelRule.ts';
+import { matchedLines } from '../kernel/RuleLog.ts';
 
 /** A packet's role in its connection. */
 export type Flag = 'open' | 'answer' | 'data' | 'reset' | 'close';
@@ -129,7 +132,7 @@ export class Walker {
   ): 'lost' | 'dropped' | undefined {
     const outer = isTunnelled(this.#fabric, from, p.dst) ? outerPacket(from, to, p) : undefined;
     if (outer) {
-      trackOuter(from, outer, this.#now);
+      this.#passOuter(from, outer, '');
       hops.tunnel(from.name, p, 'wrap');
     }
     const us = to.up ? this.#fabric.wire(from.name, to.name) : -1;
@@ -140,9 +143,19 @@ export class Walker {
     const { captures, dropsTunnel } = to.kernel.state;
     this.isWatched ||= captures.length > 0;
     hops.tunnel(to.name, p, dropsTunnel ? 'DROP' : 'unwrap');
-    if (dropsTunnel) return 'dropped';
-    trackOuter(to, outer, this.#now);
-    return undefined;
+    to.kernel.touched();
+    if (dropsTunnel) to.kernel.log.count([TUNNEL_RULE_ID]);
+    else this.#passOuter(to, outer, 'eth0');
+    return dropsTunnel && 'dropped';
+  }
+
+  /** Counts and tracks a VXLAN packet. Its flow never gets a reply, because both directions go to the tunnel's port. */
+  #passOuter(m: NetMachine, outer: Tuple, inInterface: string): void {
+    const { conntrack, log } = m.kernel;
+    const known = conntrack.find(outer, this.#now);
+    if (known) return conntrack.note(known.connection, 'UNREPLIED', this.#now);
+    log.count(matchedLines(this.#judge(m, outer, inInterface, 'NEW')));
+    conntrack.confirm(outer, reversed(outer), this.#now);
   }
 
   /** Handles loopback and the Pod's own address, which never leave its network namespace. */
@@ -209,6 +222,11 @@ export class Walker {
     if (leaves) hops.leftPodNetwork(m.name, m.cni.state.podCIDR, this.#fabric.podNetwork, out);
     if (state === 'NEW') m.kernel.log.note(this.#now, p, out, judged);
     if (judged.end === 'REJECT' || judged.end === 'DROP') return { packet: p, end: judged.end };
+    if (isVirtual) {
+      const real = realServerOf({ original: p, reply: reversed(out) });
+      m.kernel.balancer.count(real, 'connection', this.#now);
+      m.kernel.balancer.count(real, 'in', this.#now);
+    }
     const forwarded = judged.end === 'FORWARD' && inInterface !== '';
     if (forwarded && this.#isRefused(m, unmasked, hops)) {
       // IPVS has its own table, in which the connection stays although its packet is dropped.
@@ -257,6 +275,8 @@ export class Walker {
     const out = reversed(known.reply ? c.original : c.reply);
     const state = stateAfter(flag, known, this.#now);
     m.kernel.conntrack.note(c, state, this.#now);
+    if (c.isVirtual)
+      m.kernel.balancer.count(realServerOf(c), known.reply ? 'out' : 'in', this.#now);
     const judged = this.#judge(m, withSource(out, p.src, out.sport), inInterface, 'ESTABLISHED');
     const isVirtual = !known.reply && c.isVirtual === true;
     if (!this.#forwards(m, p, { judged, out, isVirtual }, passage))

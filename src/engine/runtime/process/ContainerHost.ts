@@ -33,6 +33,7 @@ import type { MachineResources } from './machineSize.ts';
 import { sizeFiles } from './machineSize.ts';
 import { sysctlFiles } from '../../shell/kernelParameters.ts';
 import { currentLabel, deniesWrite } from '../appArmor.ts';
+import type { Then } from '../../network/client/Then.ts';
 
 /** The parts of the runtime that a container's processes use. */
 export interface ProcessRuntime {
@@ -177,10 +178,10 @@ export class ContainerHost implements SystemHost, Container {
     runtime.programs.release(this.#id, pid);
     const kernel = this.#kernelActor();
     if (hadPorts) kernel?.sockets.closeEnded(this.facts.spec.podUid);
-    kernel?.loads.cancel(
-      (then) =>
-        then.what === 'processes.answered' && then.data.id === this.#id && then.data.pid === pid,
-    );
+    const isOfProcess = (then: Then): boolean =>
+      then.what === 'processes.answered' && then.data.id === this.#id && then.data.pid === pid;
+    kernel?.loads.cancel(isOfProcess);
+    kernel?.kernel.captures.close(({ owner }) => isOfProcess(owner));
     for (const key of sessions.keysOf(this.#id, pid)) sessions.end(key, code);
     if (pid === 1) this.exitCode = code;
   }

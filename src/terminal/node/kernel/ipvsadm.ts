@@ -17,40 +17,30 @@ import { parseOptions } from '../../../engine/shell/tools/options.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { KernelTables } from '../../../protocol/networkAnswers.ts';
 import type { KernelReader } from './KernelReader.ts';
+import { countersAt } from '../../../engine/network/netfilter/IpvsCounters.ts';
 
 const OPTIONS =
   'L|l|list S|save n|numeric c|connection t|tcp-service= u|udp-service= stats rate timeout exact sort';
 
-const STATS = ['Conns', 'InPkts', 'OutPkts', 'InBytes', 'OutBytes'];
-const RATES = ['CPS', 'InPPS', 'OutPPS', 'InBPS', 'OutBPS'];
-
-/** Every two seconds a rate moves a quarter of the way to the newest value. Models: linux ip_vs_est.c */
-const ESTIMATOR = { seconds: 2, gain: 0.25 };
-
-function connectionRates({ connections, now }: KernelTables): KernelTables['totals'] {
-  const { seconds, gain } = ESTIMATOR;
-  const tickOf = (us: number): number => Math.floor(us / (seconds * SECOND));
-  const rates: Record<string, number> = {};
-  for (const c of connections) {
-    const ticks = tickOf(now) - tickOf(c.since);
-    if (!c.isVirtual || ticks === 0) continue;
-    const real = realServerOf(c);
-    for (const key of [real, real.split('/')[0]!])
-      rates[key] = (rates[key] ?? 0) + (gain / seconds) * (1 - gain) ** (ticks - 1);
-  }
-  return rates;
-}
+const TITLES = {
+  totals: ['Conns', 'InPkts', 'OutPkts', 'InBytes', 'OutBytes'],
+  rates: ['CPS', 'InPPS', 'OutPPS', 'InBPS', 'OutBPS'],
+};
 
 function counterTable(
   servers: readonly VirtualServer[],
-  titles: readonly string[],
-  counts: KernelTables['totals'],
+  kind: keyof typeof TITLES,
+  { totals, now }: KernelTables,
 ): readonly string[] {
   const row = (name: string, cells: readonly string[]): string =>
     name.padEnd(33) + cells.map((cell) => cell.padStart(9)).join('');
-  const cellsOf = (key: string) => [`${Math.round(counts[key] ?? 0)}`, '-', '-', '-', '-'];
+  const cellsOf = (key: string) => [
+    ...countersAt(totals[key], now)[kind].map((n) => `${Math.round(n)}`),
+    '-',
+    '-',
+  ];
   return [
-    row('Prot LocalAddress:Port', titles),
+    row('Prot LocalAddress:Port', TITLES[kind]),
     '  -> RemoteAddress:Port',
     ...servers.flatMap(({ spec, realServers }) => {
       const key = virtualServerKey(spec);
@@ -127,11 +117,8 @@ export const ipvsadm: KernelReader = (args, tables, note) => {
   if (o.has('S')) return servers.flatMap(savedLines);
   const head = wanted ? [] : [IPVS_VERSION];
   if (o.has('stats') || o.has('rate')) {
-    note('ipvsadm: not modelled: counters of packets and bytes');
-    const [titles, counts] = o.has('stats')
-      ? [STATS, tables.totals]
-      : [RATES, connectionRates(tables)];
-    return [...head, ...counterTable(servers, titles, counts)];
+    note('ipvsadm: not modelled: bytes, and bare ACKs in the packet counts');
+    return [...head, ...counterTable(servers, o.has('stats') ? 'totals' : 'rates', tables)];
   }
   const loads = new IpvsLoads(tables.connections);
   return [...head, ...serverTable(servers, (key) => loads.of(key, tables.now))];

@@ -77,8 +77,8 @@ function targetText(t: IptablesTarget): readonly [name: string, details?: string
   }
 }
 
-/** Formats a line of `iptables -L`, as version 1.8.9 does. */
-export function listedRule(rule: IptablesRule, isNumeric: boolean): string {
+/** Formats a line of `iptables -L`, as version 1.8.9 does; with `counters`, one of `-v`. */
+export function listedRule(rule: IptablesRule, isNumeric: boolean, counters = ''): string {
   const { matches } = rule;
   const address = (side: 'source' | 'destination'): string => {
     const m = matches.filter((other) => 'cidr' in other).find(({ is }) => is === side);
@@ -90,7 +90,11 @@ export function listedRule(rule: IptablesRule, isNumeric: boolean): string {
     ? `${name ? PROTOCOL_NUMBERS[name as Transport] : 0}`
     : (name ?? 'all');
   const [target, details] = targetText(rule.target);
-  const columns = `${target.padEnd(9)}  ${protocol.padEnd(5)}-- ${address('source')}${address('destination')}`;
+  const any = isNumeric ? '*' : 'any';
+  const from = matches.find((m) => m.is === 'in');
+  const devices =
+    counters && `${from?.not ? '!' : ' '}${(from?.name ?? any).padEnd(6)} ${any.padEnd(6)} `;
+  const columns = `${counters}${target.padEnd(9)}  ${protocol.padEnd(5)}-- ${devices}${address('source')}${address('destination')}`;
   return [columns, ...matches.map((m) => matchText(m, rule, isNumeric)), details]
     .filter(Boolean)
     .join(' ');

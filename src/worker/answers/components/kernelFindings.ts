@@ -3,6 +3,8 @@ import { KERNEL_SWITCHES } from '../../../engine/network/kernel/kernelSwitches.t
 import type { Finding } from '../../../protocol/problems.ts';
 import { code } from '../diagnosis/wording.ts';
 import { findingOf, typed } from './componentFindings.ts';
+import { TUNNEL_PORT } from '../../../engine/network/interfaces/addresses.ts';
+import { TUNNEL_RULE_TEXT } from '../../../engine/network/kernel/tunnelRule.ts';
 
 const EFFECTS = {
   ipForward: {
@@ -16,7 +18,7 @@ const EFFECTS = {
 };
 
 /** Returns a finding for each kernel parameter that the Pod network needs and that is off. */
-export function kernelFindings({ kernels }: Cluster): readonly Finding[] {
+function parametersOff({ kernels }: Cluster): readonly Finding[] {
   return KERNEL_SWITCHES.flatMap(({ name, field }) =>
     kernels
       .filter(({ up, kernel }) => up && !kernel.state[field])
@@ -32,4 +34,23 @@ export function kernelFindings({ kernels }: Cluster): readonly Finding[] {
         other: `${machine}/${name}`,
       })),
   );
+}
+
+function tunnelBlocked(machine: string): Finding {
+  return findingOf(`${machine}/kernel`, [], {
+    id: 'tunnel-port-blocked',
+    says: {
+      en: `**A firewall rule drops UDP port ${TUNNEL_PORT} on ${machine}.** VXLAN uses this port, so no packet from another node reaches its Pods.`,
+      ko: `**${machine}의 방화벽 규칙이 UDP ${TUNNEL_PORT} 포트를 차단합니다.** VXLAN이 쓰는 포트이므로 다른 노드에서 온 패킷이 이 노드의 Pod에 닿지 못합니다.`,
+    },
+    action: typed(`ssh ${machine} iptables -D ${TUNNEL_RULE_TEXT}`, 'Delete the rule', '규칙 삭제'),
+  });
+}
+
+/** Returns the settings of the nodes' kernels that break the Pod network. */
+export function kernelFindings(cluster: Cluster): readonly Finding[] {
+  const { kernels, fabric } = cluster;
+  const blocked =
+    fabric.backend === 'vxlan' ? kernels.filter((k) => k.up && k.kernel.state.dropsTunnel) : [];
+  return [...parametersOff(cluster), ...blocked.map(({ machine }) => tunnelBlocked(machine))];
 }

@@ -15,6 +15,7 @@ import { Directory } from '../path/Directory.ts';
 import { addressKind } from '../path/requestPaths.ts';
 import { targetSocket } from '../../../engine/runtime/images/Image.ts';
 import { shortPodName } from '../../../protocol/podName.ts';
+import { isOwn } from '../../../engine/network/path/ownAddresses.ts';
 
 /** A Pod, or an address without one, whose `key` is ''. */
 export interface Party {
@@ -64,8 +65,10 @@ export class Parties {
 
   /** Returns the Pod or node that has an IP. */
   at(ip: string): Party {
-    const node = this.cluster.fabric.byNodeIP(ip)?.name;
-    if (node) return { key: '', name: node, workload: node, ip };
+    const { fabric } = this.cluster;
+    const node = fabric.byNodeIP(ip) ?? fabric.byPodIP(ip);
+    if (node && isOwn(fabric, node, ip))
+      return { key: '', name: node.name, workload: node.name, ip };
     return partyOf(this.directory.backendAt(`${ip}:0`));
   }
 

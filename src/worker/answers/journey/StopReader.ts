@@ -15,6 +15,7 @@ import type { Parties, Party, Server } from './Parties.ts';
 import { proxySetting } from './proxySetting.ts';
 import { aliasStop, headlessStop, translationOf } from './serviceStops.ts';
 import { tlsStop } from './tlsStops.ts';
+import { networkFault } from './networkFault.ts';
 
 /** Limits a journey through proxies that call each other. */
 const STOPS_MAX = 40;
@@ -263,10 +264,10 @@ export class StopReader {
       const field = !server.loopback && targetPort && { field: targetPort };
       return void this.stops.push({ ...stop, ...field, code, last: true });
     }
-    const hop = synOf(c).hops.at(-1);
-    if (hop?.place === 'route') {
-      const params = { ...stop.params, node: hop.machine };
-      return void this.stops.push({ ...stop, params, code: 'pod.notForwarded', last: true });
+    const fault = networkFault(c, synOf(c));
+    if (fault) {
+      const params = { ...stop.params, node: fault.node };
+      return void this.stops.push({ ...stop, params, code: fault.code, last: true });
     }
     if (end !== 'accepted') return void this.stops.push({ ...stop, code: 'pod.gone', last: true });
     if (!isAccepted(c) || !this.#add(tlsStop(this.#parties, server, c))) return;

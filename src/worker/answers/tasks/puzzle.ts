@@ -9,6 +9,7 @@ import { isChange } from '../../../protocol/isChange.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 import { statusOf } from '../../rows/nodeRow.ts';
 import type { Run } from '../../run/Run.ts';
+import { kernelFindings } from '../components/kernelFindings.ts';
 
 /** A fault shows again within this time after a restart. */
 const SETTLED_US = 10 * SECOND;
@@ -21,6 +22,7 @@ function isWell(c: Cluster, machine: string): boolean {
   const isOwn = (key: string): boolean => key.includes('/kube-system/');
   return (
     kubelet.statics.state.supervised.values().every((s) => s.started) &&
+    !kernelFindings(c).some(({ at }) => at === `${machine}/kernel`) &&
     !ailmentsOf(c).some(
       (a) => a.site.machine === machine || runsInContainer(c.sim.find(a.id) ?? kubelet),
     ) &&

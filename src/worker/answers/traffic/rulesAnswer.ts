@@ -13,6 +13,7 @@ import { rulesChange } from './rulesChange.ts';
 import { syncRows } from './syncRows.ts';
 import type { Kernel } from '../../../engine/network/kernel/Kernel.ts';
 import { firstRules } from '../../../engine/network/kernel/proxyRules/sourceRules.ts';
+import type { PMap } from '../../../engine/sim/PMap.ts';
 
 /** Maximum number of connections returned. */
 const ROWS_MAX = 500;
@@ -29,6 +30,10 @@ function omittedServices({ state }: Kernel): number {
   return Math.max(0, (state.source?.services.length ?? 0) - SERVICES_MAX);
 }
 
+function recordOf<V>(map: PMap<string, V>): Record<string, V> {
+  return Object.fromEntries(map.keys().map((key) => [key, map.get(key)!]));
+}
+
 function wayOf(t: Tuple): string {
   return `${t.src}:${t.sport} > ${t.dst}:${t.dport}`;
 }
@@ -42,8 +47,6 @@ export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
   const { matched, judged } = kernel.state;
   const rules = shownRules(kernel.state);
   const { fullSyncs, partialSyncs, syncs, replaced, replacedSource } = proxy.proxier.state;
-  const counts: Record<string, number> = {};
-  matched.forEach((n, id) => void (counts[id] = n));
   return {
     mode: rules?.mode ?? '',
     tables: rules ? rulesTextOf(rules, kernel.loadOf) : [],
@@ -53,7 +56,7 @@ export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
     partialSyncs,
     syncs: syncRows(syncs, proxy.proxier.config),
     change: rulesChange(shownRules({ rules: replaced, source: replacedSource }), rules),
-    matched: counts,
+    matched: recordOf(matched),
     judged: judged.map(({ asked, sent, end, lines, decided }) => ({
       asked: wayOf(asked),
       sent: wayOf(sent),
@@ -102,13 +105,15 @@ export function kernelTables(c: Cluster, node: string): KernelTables | undefined
   const kernel = c.fabric.byName(node)?.kernel;
   if (!kernel) return undefined;
   const { now } = c.sim;
-  const { ipvsTotals, recent } = kernel.state;
+  const { ipvsTotals, recent, matched, dropsTunnel } = kernel.state;
   return {
     now,
     rules: shownRules(kernel.state),
     omitted: omittedServices(kernel),
     connections: kernel.conntrack.list(now),
-    totals: Object.fromEntries(ipvsTotals.keys().map((key) => [key, ipvsTotals.get(key)!])),
-    recent: Object.fromEntries(recent.keys().map((key) => [key, recent.get(key)!])),
+    totals: recordOf(ipvsTotals),
+    recent: recordOf(recent),
+    matched: recordOf(matched),
+    dropsTunnel,
   };
 }

@@ -2,7 +2,6 @@ import type { Tool, ToolContext } from '../../../shell/Tool.ts';
 import { ToolError } from '../../../shell/ToolError.ts';
 import { parseOptions } from '../../../shell/tools/options.ts';
 import { MS } from '../../../sim/time.ts';
-import { LOOPBACK_MTU, MTU } from '../../interfaces/addresses.ts';
 import { DEFAULT_TTL } from '../../path/Flight.ts';
 import type { Finding } from '../NetTask.ts';
 import { secondsOption } from '../parseFetch.ts';
@@ -110,24 +109,24 @@ export function ping(net: NetAccess, hasIputils = false): Tool<Pinging> {
     const count = o.number('c', Infinity);
     const leftUs = s.since + (secondsOption(o, 'w') || Infinity) - c.now;
     const finding = c.result as Finding | undefined;
+    if (finding?.icmp?.mtu) {
+      c.err(`ping: local error: message too long, mtu=${finding.icmp.mtu}\n`);
+      s.errors = (s.errors ?? 0) + 1;
+      return { until: c.now + intervalUs };
+    }
     const lines = finding && takeResult(c, s, finding, { bytes, busybox });
     if (lines && !o.has('q')) c.out(lines);
     if (c.takeSignal() || s.sent >= count || leftUs <= 0) return summary(c, host, s, busybox);
     if (finding) return { until: Math.max(c.now, s.since + s.sent * intervalUs) };
     const waitUs = ++s.sent < count ? intervalUs : secondsOption(o, 'W', 10) || intervalUs;
     s.lastSentAt = c.now;
-    const mtu = s.ip.startsWith('127.') || net.hasAddress?.(s.ip) ? LOOPBACK_MTU : MTU;
-    if (o.value('M') === 'do' && bytes + IP_HEADER > mtu) {
-      c.err(`ping: local error: message too long, mtu=${mtu}\n`);
-      s.errors = (s.errors ?? 0) + 1;
-      return { until: c.now + intervalUs };
-    }
     net.send(c.pid, {
       kind: 'echo',
       host: s.ip,
       port: 0,
       local: { port: s.id ?? 0 },
       ttl,
+      ...(o.value('M') === 'do' && { unfragmented: bytes + IP_HEADER }),
       echo: { sequence: busybox ? s.sent - 1 : s.sent, bytes },
       connectTimeoutUs: Math.min(waitUs, leftUs),
     });

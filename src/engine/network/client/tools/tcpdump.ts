@@ -86,7 +86,10 @@ export function tcpdump(net: NetAccess): Tool<Counts> {
       throw new ToolError(`invalid packet count ${o.value('c')}`);
     const count = o.number('c', Infinity);
     const captured = (c.result as Finding | undefined)?.captured;
-    if (c.result && !captured) throw new ToolError(`${device}: No such device exists`);
+    if (c.result && !captured)
+      throw new ToolError(
+        c.state ? 'pcap_loop: The interface disappeared' : `${device}: No such device exists`,
+      );
     if (captured) {
       if (!c.state) printHead(c, device, o.has('v'));
       const { printed, received, dropped } = c.state ?? NOTHING;

@@ -1,13 +1,20 @@
 import { isIPv4 } from '../../../../go/ip.ts';
 import { NotModelled, ToolError } from '../../../shell/ToolError.ts';
-import { linkLocalAddress, subnetOf, TUNNEL } from '../addresses.ts';
+import {
+  linkLocalAddress,
+  subnetOf,
+  ETHERNET,
+  TUNNEL,
+  TUNNEL_ID,
+  TUNNEL_PORT,
+} from '../addresses.ts';
 import type { Device, Route } from '../NetworkNamespace.ts';
 import { isLocal, routeTo } from '../NetworkNamespace.ts';
 import type { NamespaceReader, Reading } from './NamespaceReader.ts';
 
 /** An abbreviation means the first word that begins with it. */
 const OBJECTS = ['address', 'route', 'neighbor', 'neighbour', 'link'] as const;
-const OPTIONS = ['-4', '-oneline', '-brief', '-color'] as const;
+const OPTIONS = ['-4', '-oneline', '-brief', '-color', '-details'] as const;
 
 interface IpCall extends Reading {
   readonly options: ReadonlySet<(typeof OPTIONS)[number]>;
@@ -102,10 +109,22 @@ function showAddresses(call: IpCall): readonly string[] {
   });
 }
 
+function detailLines({ kind, master }: Device, call: IpCall): readonly string[] {
+  if (!call.options.has('-details') || kind === 'loopback' || kind === 'ethernet') return [];
+  if (master)
+    return ['    veth ', '    bridge_slave state forwarding priority 32 cost 2 hairpin on '];
+  if (kind !== 'vxlan') return [`    ${kind} `];
+  const local = deviceNamed(call, ETHERNET).addresses[0]!.ip;
+  return [
+    `    vxlan id ${TUNNEL_ID} local ${local} dev ${ETHERNET} srcport 0 0 dstport ${TUNNEL_PORT} nolearning `,
+  ];
+}
+
 function showLinks(call: IpCall): readonly string[] {
+  if (call.options.has('-details')) call.omits('the timers, queues and offloads of a device');
   return selectedDevices(call).flatMap((d) => {
     if (call.options.has('-brief')) return briefLine(d, [d.mac, `<${statusOf(d)[0]}>`]);
-    const lines = linkLines(d, call.busybox, 'mode DEFAULT ');
+    const lines = [...linkLines(d, call.busybox, 'mode DEFAULT '), ...detailLines(d, call)];
     return call.options.has('-oneline') ? lines.join('\\') : lines;
   });
 }
@@ -174,6 +193,8 @@ export const ip: NamespaceReader = (reading) => {
   if (!name) throw new ToolError('usage: ip [-4] [-o] [-br] address|link|route|neigh [show]', 255);
   const object = OBJECTS.find((word) => word.startsWith(name));
   const call = { ...reading, options: new Set(options), words };
+  if (call.options.has('-details') && (object !== 'link' || call.busybox))
+    throw new NotModelled('option -d');
   if (object === 'route' && 'get'.startsWith(command)) return getRoute(call);
   if (!object || !['show', 'list', 'lst'].some((word) => word.startsWith(command)))
     throw new NotModelled(`ip ${args.slice(at, at + 2).join(' ')}`);

@@ -1,7 +1,6 @@
 import { hashValue } from '../../sim/hash.ts';
 import { TUNNEL_PORT } from '../interfaces/addresses.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
-import { reversed } from '../kernel/Conntrack.ts';
 import { LOCAL_PORTS } from '../kernel/Kernel.ts';
 import type { NetMachine } from './Fabric.ts';
 
@@ -10,12 +9,4 @@ export function outerPacket(from: NetMachine, to: NetMachine, inner: Tuple): Tup
   const [first, last] = LOCAL_PORTS;
   const sport = first + ((hashValue(inner).a >>> 0) % (last - first));
   return { protocol: 'udp', src: from.ip, sport, dst: to.ip, dport: TUNNEL_PORT };
-}
-
-/** Tracks an outer packet. Its flow never gets a reply, because both directions go to the tunnel's port. */
-export function trackOuter({ kernel }: NetMachine, outer: Tuple, now: number): void {
-  kernel.touched();
-  const known = kernel.conntrack.find(outer, now);
-  if (known) kernel.conntrack.note(known.connection, 'UNREPLIED', now);
-  else kernel.conntrack.confirm(outer, reversed(outer), now);
 }
