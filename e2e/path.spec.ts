@@ -98,7 +98,13 @@ test(
     await expect(hops(page)).toContainText('The address is the key');
     await page.keyboard.press('PageDown');
     await expect(byId(page, 'caption')).toContainText('The address is the key');
-    await page.keyboard.press('End');
+    for (const first of ['leaves the Pod', 'first search domain', 'calls the ClusterIP']) {
+      await page.keyboard.press('End');
+      await page.keyboard.press('PageDown');
+      await expect(byId(page, 'caption')).toContainText(first);
+    }
+    await page.keyboard.press('PageUp');
+    await expect(byId(page, 'caption')).toContainText('This name exists');
     await page.keyboard.press('PageDown');
     await expect(byId(page, 'caption')).toContainText('The client calls the ClusterIP');
     await page.keyboard.press('r');

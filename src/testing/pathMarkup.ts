@@ -1,4 +1,5 @@
 import i18next from 'i18next';
+import type { ReactNode } from 'react';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { initReactI18next } from 'react-i18next';
@@ -30,7 +31,12 @@ await i18next.init({
 /** Renders the picture and returns its elements. */
 export function drawPath(props: Omit<PathProps, 'count'> & Partial<PathProps>): Shape {
   const count = { services: 4, own: 4 };
-  const markup = renderToStaticMarkup(createElement(PathPicture, { count, ...props }));
+  return shapesOf(createElement(PathPicture, { count, ...props }));
+}
+
+/** Renders any picture and returns its elements. */
+export function shapesOf(picture: ReactNode): Shape {
+  const markup = renderToStaticMarkup(picture);
   const open: Shape[] = [{ tag: '', attributes: {}, children: [], text: '' }];
   for (const [, closes, tag, rest = '', text] of markup.matchAll(/<(\/?)(\w+)([^>]*)>|([^<]+)/g)) {
     if (text !== undefined) open.at(-1)!.text += text;

@@ -7,7 +7,7 @@ import { director } from '../../../src/app/base/stores/Director.ts';
 import { proxyModeOrder } from '../../../src/app/base/stores/proxyModes.ts';
 import { useScene } from '../../../src/app/base/stores/sceneStore.ts';
 import { selectWhenThere } from '../../../src/app/base/stores/selectWhenThere.ts';
-import { showTraffic } from '../../../src/app/base/stores/trafficTab.ts';
+import { setLeg, showTraffic } from '../../../src/app/base/stores/trafficTab.ts';
 import type { ViewId } from '../../../src/app/base/stores/views.ts';
 import { openTab, showView } from '../../../src/app/base/stores/viewStore.ts';
 import { applyActive } from '../../../src/app/panels/editor/applying.ts';
@@ -107,6 +107,14 @@ async function unequalNodes(named: Named): Promise<Exhibition> {
   return { steps: 1, places: ['page', 'present'], show: turnOffSpotlight };
 }
 
+async function legOfRequest(leg: 'name' | 'network', named: Named): Promise<Exhibition> {
+  await session.order({ ask: 'command', command: { do: 'podNetwork', backend: 'vxlan' } });
+  setLeg(leg);
+  await start(SERVICE, named, 'traffic');
+  await (await loadActions())!.addMissing('client');
+  return ofBeats();
+}
+
 const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Open>>> = {
   cluster: (named) => ({
     start: () => Promise.resolve(STILL),
@@ -152,6 +160,8 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       await (await loadActions())!.send();
       return ofBeats();
     }),
+    name: () => legOfRequest('name', named),
+    network: () => legOfRequest('network', named),
     async race() {
       await start(SERVICE, named, 'traffic');
       showTraffic('race');

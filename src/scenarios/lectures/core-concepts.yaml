@@ -702,7 +702,7 @@ chapters:
       - id: userspace
         kind: scene
         scene: request
-        takes: 75s
+        takes: 65s
         do:
           - mode: userspace
           - wait: 3s
@@ -721,7 +721,7 @@ chapters:
       - id: iptables
         kind: scene
         scene: request
-        takes: 75s
+        takes: 65s
         do: [mode: iptables, wait: 3s, *request]
         beats: [send, find, pick, dnat, arrive, reply]
         text:
@@ -743,8 +743,8 @@ chapters:
           en: 'ipvs: a load balancer in the kernel'
           ko: 'ipvs 모드: 커널의 L4 로드 밸런서'
         notes:
-          en: One lookup finds the Service. ipvs is faster only with many Services, and deprecated since 1.35.
-          ko: 한 번의 조회로 Service를 찾습니다. ipvs는 Service가 많을 때만 더 빠르며, 1.35부터 사용 중단 예정입니다.
+          en: One lookup finds the Service. ipvs is faster only with many Services, and deprecated since 1.35; its removal is planned (KEP-5495).
+          ko: 한 번의 조회로 Service를 찾습니다. ipvs는 Service가 많을 때만 더 빠르며, 1.35부터 사용 중단 예정이고 앞으로 제거됩니다(KEP-5495).
       - id: algorithms
         kind: lab
         view: picks
@@ -781,8 +781,8 @@ chapters:
           en: 'nftables: the successor of both'
           ko: 'nftables 모드: iptables와 ipvs의 후속'
         notes:
-          en: Older introductions end with ipvs. Kubernetes has since moved on to nftables, which keeps all Services in one map.
-          ko: 예전 자료는 ipvs에서 끝나지만, 그 뒤 쿠버네티스는 nftables로 방향을 잡았습니다. 모든 Service를 맵 하나에 담습니다.
+          en: Older introductions end with ipvs. Kubernetes has since moved on to nftables, which keeps all Services in one map and is planned as the default (KEP-5343).
+          ko: 예전 자료는 ipvs에서 끝나지만, 그 뒤 쿠버네티스는 nftables로 방향을 잡았습니다. 모든 Service를 맵 하나에 담으며, 기본 모드가 될 계획입니다(KEP-5343).
       - id: tries-again
         kind: question
         view: requests
@@ -861,6 +861,35 @@ chapters:
         notes:
           en: This is why ipvs and later nftables were added. userspace finds its Service through iptables rules too, so it grows as well.
           ko: ipvs가, 그리고 뒤이어 nftables가 나온 이유입니다. userspace도 iptables 규칙으로 Service를 찾기 때문에 함께 느려집니다.
+      - id: name-lookup
+        kind: scene
+        scene: lookup
+        beats: [miss, answer]
+        takes: 20s
+        do:
+          - run: kubectl exec client -- dig +search +short web.default
+        text:
+          en: 'Before the Service: from a name to its address'
+          ko: 'Service 앞 구간: 이름에서 주소로'
+        notes:
+          en: The client looks up `web.default`. It appends each search domain in turn, and the second name exists.
+          ko: 클라이언트가 `web.default`를 조회합니다. 검색 도메인을 하나씩 붙여 보다가 두 번째 이름에서 주소를 얻습니다.
+      - id: pod-network
+        kind: scene
+        scene: network
+        beats: [leave, wire, arrive]
+        takes: 30s
+        let:
+          pod:
+            run: kubectl get pods -l pod-template-hash --field-selector spec.nodeName=worker-1 -o 'jsonpath={.items[0].status.podIP}'
+        do:
+          - run: kubectl exec client -- curl -s ${{ pod }}
+        text:
+          en: 'After the Service: from Pod to Pod'
+          ko: 'Service 뒤 구간: Pod에서 Pod로'
+        notes:
+          en: kube-proxy only picks the Pod. The network plugin provides the veth pairs, the bridge and the routes that carry the packet there.
+          ko: kube-proxy는 Pod를 고를 뿐입니다. 패킷을 나르는 veth 쌍, 브리지, 라우트는 네트워크 플러그인이 만듭니다.
 
   - title: { en: 7 Objects, ko: 7 오브젝트 }
     start:

@@ -191,11 +191,11 @@ interface Recorded {
   readonly setting: PathSetting;
 }
 
-/** A client's connection. One to a Service has a path, and in userspace mode kube-proxy's last connection. */
+/** A client's connection. One to a Service has a path, and in userspace mode kube-proxy's connections. */
 export interface Opened {
   readonly connection: Connection;
   readonly path?: RequestPath;
-  readonly dial?: Connection | undefined;
+  readonly dials?: readonly Connection[];
 }
 
 function requestOf(cluster: Cluster, d: Directory, { client, all, setting }: Recorded): Opened {
@@ -231,7 +231,7 @@ function requestOf(cluster: Cluster, d: Directory, { client, all, setting }: Rec
     ...result,
     answeredBy: result.status > 0 ? (dials.at(-1) ?? first).backend : -1,
   };
-  return { connection: client, path, dial: dialled.at(-1) };
+  return { connection: client, path, dials: dialled };
 }
 
 /** Returns whether the node's rules are no longer those that a connection matched. */
@@ -261,7 +261,7 @@ export function openedBy(cluster: Cluster, root: number, sender?: string): reado
   const d = new Directory(cluster);
   const settings = new Map<string, PathSetting | 'direct' | undefined>();
   const requests = opened.filter((c) => c.sent.src === (sender ?? opened[0]!.sent.src));
-  return requests.slice(-REQUESTS_MAX).flatMap((client) => {
+  const found = requests.slice(-REQUESTS_MAX).flatMap((client): Opened | [] => {
     const key = `${nodeOf(client)} ${packetOf(client.sent).to}`;
     if (!settings.has(key)) {
       const target = targetOf(cluster, d, client, names);
@@ -272,6 +272,9 @@ export function openedBy(cluster: Cluster, root: number, sender?: string): reado
     if (!setting || isOutdated(setting, matchedBy(client))) return [];
     return requestOf(cluster, d, { client, all, setting });
   });
+  // kube-proxy has the same address as a client on its node.
+  const relayed = new Set(found.flatMap(({ dials = [] }) => dials));
+  return found.filter(({ connection }) => !relayed.has(connection));
 }
 
 /** Returns the paths of those connections that went to Services. */

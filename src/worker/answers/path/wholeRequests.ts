@@ -30,7 +30,8 @@ class RequestReader {
   }
 
   connected(opened: Opened, queries: readonly SentQuery[] | undefined): WholeRequest | undefined {
-    const { connection, dial, path } = opened;
+    const { connection, dials, path } = opened;
+    const dial = dials?.at(-1);
     if (![connection, dial].every((c) => !c || this.#crossings.isCurrent(c))) return undefined;
     const lookup = queries && nameLookup(this.#cluster, this.#directory, queries);
     const { sent, machine } = connection;

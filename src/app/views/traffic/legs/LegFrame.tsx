@@ -1,5 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
 import { LEGIBLE_PX } from '../../../base/draw/fitText.ts';
@@ -17,6 +17,8 @@ const LEAST_TYPE_MAX = 22;
 
 interface Content {
   readonly size: Size;
+  /** The place of the beat, which stays in sight where the picture scrolls. */
+  readonly focusY: number;
   readonly shapes: ReactNode;
   /** Is drawn in an SVG of its own, so that the rest is not painted again while it moves. */
   readonly moving: ReactNode;
@@ -38,8 +40,12 @@ export function LegFrame({ leg, beats, beat, draw }: Props) {
   const [figure, setFigure] = useState<HTMLElement | null>(null);
   const room = useSize(figure);
   const isUpright = room.width > 0 && room.width < UPRIGHT_BELOW;
-  const { size, shapes, moving, above, controls } = draw(isUpright);
+  const { size, focusY, shapes, moving, above, controls } = draw(isUpright);
   const scale = Math.min(room.width / size.width, isUpright ? 1 : room.height / size.height) || 1;
+  const share = focusY / size.height;
+  useEffect(() => {
+    if (isUpright) figure?.scrollTo({ top: share * figure.scrollHeight - figure.clientHeight / 2 });
+  }, [figure, isUpright, share]);
   const captions = beats.map(({ caption, params }) => plainText(t(caption, params)));
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return (

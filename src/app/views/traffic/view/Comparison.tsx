@@ -57,28 +57,22 @@ function CaseNote() {
   );
 }
 
-function assumeMany(): void {
-  setServices(SERVICES_MAX);
-  passFocus('slider/services');
-}
-
-/** Says why the kernel's modes have the same time, while they do. */
+/** Says why the kernel's modes have the same time, and leads to a size at which they differ and back. */
 function EqualNote() {
   const { t } = useTranslation('trafficView');
-  const { services } = useServices();
-  const isEqual = useTraffic(
-    ({ setting, later, parties }) =>
-      setting !== undefined &&
-      !later &&
-      parties?.target?.case === '' &&
-      settingTime({ ...setting, mode: 'iptables' }, services).rules < 0.5,
+  const { services, own } = useServices();
+  const setting = useTraffic((s) =>
+    !s.later && s.parties?.target?.case === '' ? s.setting : undefined,
   );
-  if (!isEqual) return null;
+  if (!setting) return null;
+  const isEqual = Math.round(settingTime({ ...setting, mode: 'iptables' }, services).rules) === 0;
+  if (!isEqual && services === own) return null;
+  const state = isEqual ? 'equal' : 'unequal';
   return (
-    <p className="traffic-note side-text mode-equal" data-id="mode/equal">
-      {t('time.equal')}{' '}
-      <Button look="link" onClick={assumeMany}>
-        {t('time.differ', { services: formatNumber(SERVICES_MAX) })}
+    <p className="traffic-note mode-equal" data-id="mode/equal">
+      {t(`time.${state}`)}{' '}
+      <Button look="link" onClick={() => setServices(isEqual ? SERVICES_MAX : undefined)}>
+        {t(`time.${state}.link`, { services: formatNumber(SERVICES_MAX) })}
       </Button>
     </p>
   );

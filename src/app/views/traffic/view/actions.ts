@@ -70,7 +70,7 @@ const refresh = (): Promise<void> => readPicture().then(showPicture);
 export function rest(): void {
   const { parties, setting } = useTraffic.getState();
   experiment.call = undefined;
-  if (useTrafficTab.getState().leg !== 'service') return player.say(note('noRequest', 'progress'));
+  if (useTrafficTab.getState().leg !== 'service') return player.say(note('noRequest', 'waiting'));
   const missing = missingOf(parties);
   const service = parties?.target?.name ?? '';
   const ready = setting?.backends.length === 0 ? 'noEndpoints' : 'ready';

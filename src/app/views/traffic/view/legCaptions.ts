@@ -18,7 +18,8 @@ export function legBeats(
     return leg === 'service'
       ? viewBeats(request.path!, later, count)
       : LEG_PICTURES[leg].beatsOf(request);
-  const result = failedLeg(request) ? 'failed' : 'progress';
+  const ended = request.ok ? 'good' : 'failed';
+  const result = request.outcome === 'pending' ? 'waiting' : ended;
   return [{ name: `legs:leg.${leg}`, caption: absenceOf(request, leg), params: {}, ms: 0, result }];
 }
 

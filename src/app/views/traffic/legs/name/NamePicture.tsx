@@ -7,7 +7,7 @@ import { Chevron } from '../../path/draw/marks.tsx';
 import { LegFrame } from '../LegFrame.tsx';
 import type { LegProps } from '../LegProps.ts';
 import { MenuSpot, Stretch, Tip } from '../parts.tsx';
-import { Question, Reply } from './Exchange.tsx';
+import { Question, Reply } from './exchangeParts.tsx';
 import type { NameLayout } from './nameLayout.ts';
 import { nameLayout } from './nameLayout.ts';
 import type { NameRow } from './nameRows.ts';
@@ -110,7 +110,7 @@ function Domain({ row: { form, query, count }, layout, y, state, hasEnded }: Dom
   const right = layout.typed.x + layout.typed.w;
   const height = form === 'later' ? 34 : 42;
   const isUnasked = hasEnded && query.result === 'unasked';
-  const several = t(form === 'folded' ? 'names.earlier' : 'names.more', { names: count });
+  const several = t('names.more', { names: count });
   const x = form === 'later' && layout.isUpright ? 66 : 92;
   return (
     <>
@@ -175,7 +175,7 @@ function SearchList({ lookup, layout, step, moves }: Laid & { step: NameStep; mo
           <Question {...shared} isNew={isNew && !step.isResponse} />
         )}
         {form === 'exchange' && isAnswered && <Reply {...shared} isNew={isNew} />}
-        {form === 'folded' && !layout.isUpright && <Folded {...shared} />}
+        {form === 'folded' && isAsked && !layout.isUpright && <Folded {...shared} />}
         <Domain {...shared} state={isAnswered ? result : open} hasEnded={hasEnded} />
       </g>
     );
@@ -199,6 +199,7 @@ export function NamePicture(props: LegProps) {
     const laid = { lookup, layout };
     return {
       size: layout.size,
+      focusY: layout.rows[steps[beat]!.row]! + 50,
       shapes: (
         <>
           <Client {...props} {...laid} />

@@ -4,7 +4,7 @@ import type { NameLookup, NameQuery } from '../../../../../protocol/wholeRequest
 const MISSES_MAX = 2;
 const ROWS_MAX = 4;
 
-/** A row of the search list: a query with its response, several earlier misses, or what comes after the last. */
+/** A row of the search list: a query with its response, several misses, or what comes after the last. */
 export interface NameRow {
   readonly form: 'exchange' | 'folded' | 'later';
   readonly query: NameQuery;
@@ -13,10 +13,12 @@ export interface NameRow {
 }
 
 export function nameRows({ queries, last }: NameLookup): readonly NameRow[] {
-  const folded = last > MISSES_MAX ? last - 1 : 0;
-  const rows: NameRow[] = folded > 0 ? [{ form: 'folded', query: queries[0]!, count: folded }] : [];
-  for (const query of queries.slice(folded, last + 1))
-    rows.push({ form: 'exchange', query, count: 1 });
+  const rows = queries
+    .slice(0, last + 1)
+    .map((query): NameRow => ({ form: 'exchange', query, count: 1 }));
+  // The first miss stays, because it shows that a short name is tried in the client's own namespace.
+  if (last > MISSES_MAX)
+    rows.splice(1, last - 1, { form: 'folded', query: queries[1]!, count: last - 1 });
   const later = queries.slice(last + 1);
   const room = ROWS_MAX - rows.length;
   for (const [i, query] of later.slice(0, room).entries())

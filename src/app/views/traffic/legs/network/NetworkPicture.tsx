@@ -227,6 +227,7 @@ export function NetworkPicture(props: LegProps) {
     const laid = { ...props, crossing, layout, open, step: steps[beat]! };
     return {
       size: layout.size,
+      focusY: layout.places[laid.step.reach]?.rect?.y ?? 0,
       shapes: (
         <>
           {layout.frames.map((frame) => (

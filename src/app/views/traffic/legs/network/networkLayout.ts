@@ -80,7 +80,7 @@ function rowOf({ stations }: Crossing, i: number, turn: number): number {
     case 'proxy':
       if (i > turn) return beforeTunnel;
       if (stations[i - 1]?.kind !== 'bridge')
-        return ROWS.nat + (stations[i - 1]?.kind === 'veth' ? 0 : 30);
+        return ROWS.nat + (stations[i - 1]?.kind === 'ethernet' ? 30 : 0);
       return hasWire ? 274 : ROWS.route;
     case 'bridge':
       return hasWire && translates(stations[i + 1]) ? 230 : ROWS.bridge;
