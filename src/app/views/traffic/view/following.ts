@@ -138,7 +138,6 @@ class Following {
     this.#drewRequests = true;
     const { client, path } = last;
     const service = path?.setting.service;
-    experiment.call = repeatOf(last);
     experiment.choice = {
       service: service ? `${service.namespace}/${service.name}` : experiment.choice.service,
       client: client.at === 'outside' ? OUTSIDE_CLIENT : `${client.namespace}/${client.name}`,
@@ -148,6 +147,7 @@ class Following {
       setLeg(failedLeg(last) ?? drawnLegs(last).at(-1));
     if (requests.length > 1 && last.outcome !== 'resolved') player.run(requests);
     else player.play(last);
+    experiment.call = repeatOf(last);
   }
 }
 
