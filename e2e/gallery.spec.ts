@@ -109,6 +109,8 @@ const SAMPLE: readonly (readonly [
   ['reconcile', 'replace', 'lesson', LAPTOP, HALL, PHONE],
   ['probe', 'readiness', 'small', LAPTOP, HALL, PHONE],
   ['request', 'userspace', 'default', LAPTOP, PHONE],
+  ['lookup', 'found', 'small', LAPTOP, PHONE],
+  ['network', 'blocked', 'default', LAPTOP, PHONE],
   ['application', 'diagram', 'default', LAPTOP, PHONE],
   ['cluster', 'offers', 'default', LAPTOP, { ...HALL, place: 'page' }, PHONE],
   ['application', 'pod', 'default', LAPTOP, PHONE],

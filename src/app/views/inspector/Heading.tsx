@@ -27,7 +27,8 @@ function close(selected: Selected): void {
 }
 
 function isCoreDns({ type, row }: Selected): boolean {
-  return type === 'pod' && row.namespace === 'kube-system' && row.workload === 'coredns';
+  if (type === 'node' || type === 'component' || row.namespace !== 'kube-system') return false;
+  return ['coredns', 'kube-dns'].includes(type === 'pod' ? row.workload : row.name);
 }
 
 /** Says what the selected thing does. */
@@ -35,7 +36,7 @@ function Purpose({ selected }: { selected: Selected }) {
   const { t } = useTranslation('kinds');
   const kind =
     selected.type === 'node' && selected.row.controlPlane ? 'ControlPlaneNode' : kindOf(selected);
-  const key = `kinds:${isCoreDns(selected) ? 'coredns' : kind}`;
+  const key = `kinds:${kind === 'Pod' && isCoreDns(selected) ? 'coredns' : kind}`;
   return hasText(key) && <p className="prose">{t(key)}</p>;
 }
 

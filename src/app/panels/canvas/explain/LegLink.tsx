@@ -9,7 +9,7 @@ export function LegLink({ leg }: { leg: 'name' | 'network' }) {
   const { t } = useTranslation('kinds');
   if (useTrafficHidden() || !can('request')) return null;
   return (
-    <Button data-id="button/open-leg" onClick={() => showLeg(leg)}>
+    <Button data-id={`button/open-${leg}`} onClick={() => showLeg(leg)}>
       {t(`open.${leg}`)}
     </Button>
   );
