@@ -15,6 +15,6 @@ export function legEntry(leg: 'name' | 'network'): SceneEntry {
   return {
     view: 'traffic',
     leg,
-    find: async (happened) => (await legCode()).legScene(leg, happened),
+    find: async () => (await legCode()).legScene(leg),
   };
 }
