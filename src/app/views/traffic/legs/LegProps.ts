@@ -10,7 +10,7 @@ export interface LegProps {
   readonly controls?: LegControls | undefined;
 }
 
-export interface LegControls {
+interface LegControls {
   readonly client: (() => readonly MenuEntry[]) | undefined;
   readonly address: (() => readonly MenuEntry[]) | undefined;
   readonly openService: (() => void) | undefined;

@@ -3,7 +3,7 @@ import type { RequestLeg } from '../../../base/stores/trafficTab.ts';
 import { REQUEST_LEGS } from '../../../base/stores/trafficTab.ts';
 import { ipOf } from '../path/steps.ts';
 
-export type LegState = 'passed' | 'failed' | 'skipped' | 'unreached';
+type LegState = 'passed' | 'failed' | 'skipped' | 'unreached';
 
 /** Returns the leg that has the cause of a request's failure. An HTTP error has none. */
 export function failedLeg({

@@ -145,9 +145,10 @@ class Following {
     drawLaterPacket(false);
     if (player.hasLegs && !hasPicture(last, useTrafficTab.getState().leg))
       setLeg(failedLeg(last) ?? drawnLegs(last).at(-1));
+    // Opening a leg without a request forgets the call, so it is set afterwards.
+    experiment.call = repeatOf(last);
     if (requests.length > 1 && last.outcome !== 'resolved') player.run(requests);
     else player.play(last);
-    experiment.call = repeatOf(last);
   }
 }
 

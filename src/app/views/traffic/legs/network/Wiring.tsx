@@ -50,14 +50,22 @@ export function Wiring({ crossing, layout }: Laid) {
 }
 
 /** An arrowhead on each stretch that has room for one. */
-function Tips({ way, layout }: { way: readonly Point[]; layout: NetworkLayout }) {
+function Tips({
+  way,
+  layout,
+  tone,
+}: {
+  way: readonly Point[];
+  tone: string;
+  layout: NetworkLayout;
+}) {
   return way.slice(1).map((to, i) => {
     const from = way[i]!;
     const length = distance(from, to);
     const room = rectAround(between(from, to, 0.5), 30);
     if (length < 60 || layout.places.some(({ rect }) => rect && overlaps(rect, room))) return null;
     const turn = (Math.atan2(to[1] - from[1], to[0] - from[0]) * 180) / Math.PI;
-    return <Tip key={to.join()} at={between(from, to, 0.5 + 9 / length)} turn={turn} />;
+    return <Tip key={to.join()} at={between(from, to, 0.5 + 9 / length)} {...{ turn, tone }} />;
   });
 }
 
@@ -79,11 +87,13 @@ export function Trail({
       : wayBetween(layout, responseEnd(crossing), reach).toReversed();
   const path = lineThrough(way);
   const wire = wireIndex(crossing);
-  const tone = motion === 'out' ? 'data' : responseFault ? 'fail' : 'ok';
+  const tone = motion !== 'back' ? 'data' : responseFault ? 'fail' : 'ok';
   return (
     <>
-      <Stretch path={lineThrough(past)} />
-      <Tips way={past} layout={layout} />
+      <g className={motion === 'back' ? 'path-past' : undefined}>
+        <Stretch path={lineThrough(past)} />
+      </g>
+      <Tips way={motion === 'back' ? way : past} {...{ layout, tone }} />
       {motion === 'out' && <Stretch path={path} isNew />}
       {step.beat.result && stations[wire]?.packet && (
         <Box rect={layout.places[wire]!.rect!} round={4} fill="data" />

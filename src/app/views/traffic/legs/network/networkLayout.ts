@@ -35,7 +35,7 @@ export interface NetworkLayout {
 }
 
 /** The station whose readout is open, and the readout's height. */
-export interface Unfolded {
+interface Unfolded {
   readonly index: number;
   readonly height: number;
 }
