@@ -58,8 +58,8 @@ class IpvsReplay {
       this.#send(NODE, this.#open, 'close');
       this.#open = undefined;
     }
-    const run =
-      host === 'client' ? this.#lab.on(host, `busybox ${command}`) : this.#lab.on(NODE, command);
+    const line = command.replace(/^ping/, 'busybox ping');
+    const run = this.#lab.on(host === 'client' ? host : NODE, line);
     // This recording has no exit codes.
     return (await run).replace(/\[exit \d+\]$/, '');
   }

@@ -34,6 +34,7 @@ import { sizeFiles } from './machineSize.ts';
 import { sysctlFiles } from '../../shell/kernelParameters.ts';
 import { currentLabel, deniesWrite } from '../appArmor.ts';
 import type { Then } from '../../network/client/Then.ts';
+import { deviceFiles } from '../../network/interfaces/deviceFiles.ts';
 
 /** The parts of the runtime that a container's processes use. */
 export interface ProcessRuntime {
@@ -123,7 +124,8 @@ export class ContainerHost implements SystemHost, Container {
 
   kernelFiles(): Readonly<Record<string, string>> {
     const { runtime } = this.#parts;
-    const { spec } = this.facts;
+    const { spec, ip } = this.facts;
+    const kernel = this.#kernelActor();
     const cgroup = Object.entries(runtime.cgroups.files(this.#id));
     const last = Math.ceil(runtime.cgroups.cores) - 1;
     const cpus = last === 0 ? '0\n' : `0-${last}\n`;
@@ -132,6 +134,7 @@ export class ContainerHost implements SystemHost, Container {
       [`${CGROUP_ROOT}/cpuset.cpus.effective`]: cpus,
       ...sizeFiles(runtime.cgroups),
       ...sysctlFiles(spec.sysctls),
+      ...(kernel && deviceFiles(kernel.fabric, kernel.machine, ip)),
       '/proc/self/attr/current': currentLabel(spec, runtime.files.disk),
       '/proc/self/cgroup': '0::/\n',
       '/proc/self/oom_score_adj': `${oomScoreAdjustment(spec)}\n`,
