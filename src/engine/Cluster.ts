@@ -293,10 +293,7 @@ export class Cluster {
     const root = this.sim.command();
     switch (c.do) {
       case 'request':
-        if (c.background) this.sim.endCommand();
-        if (c.path === NETWORK_PATH) beginTerminalTask(this, c.body, root);
-        else if (c.path === KUBEADM_PATH) this.kubeadm.submit(c.body as KubeadmRequest, root);
-        else this.kubectl.submit(clientRequestOf(c), root);
+        this.#request(c, root);
         break;
       case 'open':
         if (c.request.background) this.sim.endCommand();
@@ -361,6 +358,13 @@ export class Cluster {
     }
     this.sim.endCommand();
     return root;
+  }
+
+  #request(c: Extract<ClusterCommand, { do: 'request' }>, root: number): void {
+    if (c.background) this.sim.endCommand();
+    if (c.path === NETWORK_PATH) beginTerminalTask(this, c.body, root);
+    else if (c.path === KUBEADM_PATH) this.kubeadm.submit(c.body as KubeadmRequest, root);
+    else this.kubectl.submit(clientRequestOf(c), root);
   }
 
   #compact(): void {

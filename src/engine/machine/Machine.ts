@@ -82,6 +82,20 @@ function serverMachine({ sim, fabric }: MachineContext, host: string): ServerMac
   return { name, ip, apiPort: sim.find(`${name}/kube-apiserver`) && API_PORT };
 }
 
+/**
+ * Returns the API servers behind the address of a machine, or else of the cluster. A node that has
+ * bound this address for a Service connects to itself instead.
+ */
+function reachableServers(
+  { fabric, servers }: MachineContext,
+  from: KernelActor,
+  machine?: string,
+): readonly Actor[] {
+  const ip = machine ? fabric.byName(machine)?.ip : ENDPOINT_IP;
+  if (ip && machine !== from.machine && bindsAddress(from.kernel.state.rules, ip)) return [];
+  return machine ? servers().filter((s) => s.machine === machine) : servers();
+}
+
 /** Constructs a machine's processes. Keyframes depend on their order. */
 export function createMachine(config: MachineConfig, context: MachineContext): Machine {
   const { sim, cluster, servers } = context;
@@ -97,12 +111,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   runtime.containerd.programs.objects = context.objects;
   const system = cluster.addons ? systemImages(cluster.version) : [];
   runtime.containerd.preload([...config.images, ...system]);
-  // A node that has bound the address that a kubeconfig names connects to itself instead.
-  const reachable = (machine?: string): readonly Actor[] => {
-    const ip = machine ? context.fabric.byName(machine)?.ip : ENDPOINT_IP;
-    if (ip && machine !== name && bindsAddress(kernel.kernel.state.rules, ip)) return [];
-    return machine ? servers().filter((s) => s.machine === machine) : servers();
-  };
+  const reachable = (machine?: string) => reachableServers(context, kernel, machine);
   const kubelet = new KubeletActor(sim, name, {
     servers: reachable,
     runtime: () => runtime.containerd,

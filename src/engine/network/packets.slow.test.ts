@@ -17,7 +17,7 @@ import { judgeAtNode } from './netfilter/judgeAtNode.ts';
 import type { HookPacket } from './netfilter/Netfilter.ts';
 import { NO_RECENT } from './netfilter/RecentList.ts';
 import type { Flight } from './path/Flight.ts';
-import { isOwn } from './path/Walker.ts';
+import { isOwn } from './path/ownAddresses.ts';
 
 const MODES = ['iptables', 'nftables', 'ipvs', 'userspace'] as const;
 const WAYS = [...MODES.map((m) => ({ name: m, modes: [m] })), { name: 'all four', modes: MODES }];
@@ -66,7 +66,7 @@ function verdict(c: Cluster, rules: NodeRules, p: Probe): string {
   const packet: HookPacket = { ...p.packet, inInterface, mark: 0, state: 'NEW', dnat: false };
   const prng = new Prng(p.packet.sport);
   const chance = (of: number): boolean => prng.int(of) === 0;
-  const env = { isLocal: (ip: string) => isOwn(m, ip), chance, recent: NO_RECENT };
+  const env = { isLocal: (ip: string) => isOwn(c.fabric, m, ip), chance, recent: NO_RECENT };
   const { end, to, masquerade } = judgeAtNode(n, packet, { ...env, redirectTo: m.ip });
   return JSON.stringify({ end, to, masquerade });
 }
