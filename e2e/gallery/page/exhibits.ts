@@ -73,12 +73,6 @@ async function start(template: string, named: Named, view: ViewId): Promise<void
   await untilStill();
 }
 
-/** Present zooms in on a hop, which leaves the rest of the map outside on purpose. */
-function turnOffSpotlight(): void {
-  const press = new KeyboardEvent('keydown', { key: 'l', code: 'KeyL', bubbles: true });
-  document.querySelector('.canvas.spot')?.dispatchEvent(press);
-}
-
 /** Gives the workers different sizes, labels, taints, a cordon and a local disk. */
 async function unequalNodes(named: Named): Promise<Exhibition> {
   const name = named('big');
@@ -104,7 +98,7 @@ async function unequalNodes(named: Named): Promise<Exhibition> {
   await automation.kubectl('kubectl cordon worker-1');
   await automation.advance('30s');
   await until(() => document.querySelector('.node-disk'));
-  return { steps: 1, places: ['page', 'present'], show: turnOffSpotlight };
+  return { ...STILL, places: ['page', 'present'] };
 }
 
 const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Open>>> = {

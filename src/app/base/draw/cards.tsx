@@ -24,16 +24,26 @@ interface PodProps extends HTMLAttributes<HTMLElement> {
   readonly note?: ReactNode;
   /** Leaves out its name, where many stand in a row. */
   readonly nameless?: boolean;
+  /** The longest name that is not shortened in the middle. A card of fixed width cuts the end itself. */
+  readonly characters?: number;
 }
 
 /** A Pod: its workload's chip, its short name, its children and the mark of its state. */
-export function PodCard({ pod, note, nameless, className = '', children, ...rest }: PodProps) {
+export function PodCard({
+  pod,
+  note,
+  nameless,
+  characters = NAME_MAX,
+  className = '',
+  children,
+  ...rest
+}: PodProps) {
   return (
     <span {...podLook(pod.condition, `pod-card ${className}`)} {...rest}>
       <PodChip pod={pod} />
       {!nameless && (
         <span className="pod-lines">
-          <PodName pod={pod} characters={NAME_MAX} />
+          <PodName pod={pod} characters={characters} />
           {note && <small>{note}</small>}
         </span>
       )}

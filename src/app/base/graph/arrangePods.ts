@@ -112,6 +112,7 @@ export function arrangePods(pods: readonly PodRow[], tank: Tank): Arrangement {
   );
   for (const [well, troubled] of SIZES) {
     if (well === 'card' && tank.w < CARD_LEAST_W) continue;
+    if (troubled !== 'chip' && tank.w < 2 * CHIP_W) continue;
     const slots = sorted.map((p) => slotOf(p, isTroubled(p) ? troubled : well, tank));
     if (countFitting(slots, tank) < slots.length) continue;
     if (slots.length > 1) return { slots, more: 0 };

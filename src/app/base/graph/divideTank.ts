@@ -1,6 +1,7 @@
 import type { Rect } from '../kit/geometry.ts';
 import { textWidth } from '../kit/textWidth.ts';
-import type { Fittings, Place } from './layout.ts';
+import type { Place } from './layout.ts';
+import { FITTING_H, NO_FITTINGS } from './MachineInput.ts';
 
 /** The parts below a machine's name, from top to bottom. A fitting without a box is a mark beside the name. */
 export interface TankParts {
@@ -13,11 +14,9 @@ export interface TankParts {
   readonly floor?: Rect | undefined;
 }
 
-const NO_FITTINGS: Fittings = { tagWidth: 0, lids: 0, disks: 0 };
 /** The heights of the cells: with a line of figures for each resource, with one line, and with none. */
 export const CELLS_H = { full: 30, slim: 16, bare: 5 } as const;
-/** The height of a tag, a lid or a disk with its gap, and of a disk that has a line for its claim. */
-export const FITTING_H = 18;
+/** The height of a fitting in a roomy tank, and of a disk that has a line for its claim. */
 const ROOMY_FITTING_H = 24;
 export const TALL_DISK_H = 46;
 /** The water for one row of Pods, and for two. */
@@ -66,5 +65,23 @@ export function divideTank(place: Place, body: Rect, cellsHeight: number): TankP
     lids: box(top + tagH, lidsH),
     water: { ...body, y, h: left },
     floor: box(y + left, floorH),
+  };
+}
+
+/** Divides a low, wide tank: cells, labels and lids are below its `head`, and the water is beside them. */
+export function divideSideways(place: Place, head: Rect, isBar: boolean): TankParts {
+  const { tagWidth, lids, disks } = (!isBar && place.fittings) || NO_FITTINGS;
+  const x = head.x + head.w + 4;
+  const water = { x, y: 3, w: place.w - x - 3, h: place.h - 6 - (disks && FITTING_H) };
+  const cells = { ...head, y: head.y + head.h, h: CELLS_H[isBar ? 'bare' : 'slim'] };
+  const below = (box: Rect, gap: number, rows: number) =>
+    rows > 0 ? { ...box, y: box.y + box.h + gap, h: rows * FITTING_H } : undefined;
+  const tag = below(cells, 2, Math.sign(tagWidth));
+  return {
+    water,
+    cells,
+    tag,
+    lids: below(cells, 2 + (tag?.h ?? 0), lids),
+    floor: below(water, 0, Math.sign(disks)),
   };
 }

@@ -23,9 +23,12 @@ interface Flagged {
   readonly waiting: number;
 }
 
+/** The branches of packed workers have no room for a flag. */
+const roomyRows = (l: Layout): Layout['rows'] => (l.packing ? [] : l.rows);
+
 /** Returns the height of the trunk that a route takes, if it takes one. */
 export function trunkOf(l: Layout, r: Route): number | undefined {
-  const trunks = [l, ...l.rows].map((row) => (r.kind === 'data' ? row.dataY : row.apiY));
+  const trunks = [l, ...roomyRows(l)].map((row) => (r.kind === 'data' ? row.dataY : row.apiY));
   return r.points.find(([, y]) => trunks.includes(y))?.[1];
 }
 
@@ -46,6 +49,6 @@ export function flagPlace(l: Layout, r: Route, { text, machine, waiting }: Flagg
   const { api, data } = namePlates(l);
   const before = r.kind === 'data' ? data : queueOf(l, waiting);
   const wanted = Math.max(along(r, 0.5)[0] - w / 2, before.x + before.w + GAP);
-  const y = trunk ?? l.rows[p?.row ?? 0]?.apiY ?? l.apiY;
+  const y = trunk ?? roomyRows(l)[p?.row ?? 0]?.apiY ?? l.apiY;
   return { x: Math.round(Math.min(wanted, api.x - GAP - w)), y: y - HEIGHT / 2, w, h: HEIGHT };
 }

@@ -1,17 +1,21 @@
 import { graded } from './graded.ts';
+import type { MachineInput } from './MachineInput.ts';
+import type { Packing } from './packing.ts';
+import { packedHeight, PACKINGS } from './packing.ts';
+import type { WorkerRows } from './workerRows.ts';
+import { splitsZone, workerRows } from './workerRows.ts';
 
 /** What has to be placed, and the panel's size. */
 export interface Demand {
   readonly masters: number;
-  readonly workers: number;
+  readonly workers: readonly MachineInput[];
+  readonly packing: Packing | undefined;
   /** Workers are tiles of a fixed size. */
   readonly tiles: boolean;
   /** Control-plane cards need a row for Pods. */
   readonly guests: boolean;
   /** The narrow form has no band for the control plane. */
   readonly folded: boolean;
-  /** Some workers are in a zone. */
-  readonly zones: boolean;
   readonly details: boolean;
   readonly width: number;
   readonly height: number;
@@ -32,12 +36,14 @@ type Down = Readonly<
 export interface Grid {
   readonly narrow: boolean;
   readonly columns: number;
-  readonly rows: number;
+  readonly rows: WorkerRows;
+  readonly packing: Packing | undefined;
+  readonly leastHeight: number;
   readonly width: number;
   readonly height: number;
   readonly across: Across;
   readonly down: Down;
-  /** The height of a zone's name below its cards; 0 if zones have no trays. */
+  /** The height of a zone's name below its cards; 0 if it is not there. */
   readonly trayFoot: number;
 }
 
@@ -59,7 +65,11 @@ const HEIGHTS = [256, 330, 463, 535, 700] as const;
 const TRAYS_FROM_H = 300;
 /** The least height of the first row with the control plane, where more rows follow. */
 const FIRST_ROW_H = 335;
-const NARROW_H = 372;
+const NARROW_H = 378;
+/** The part of those two heights that is left for packed workers. */
+const PACKED_H = { wide: 154, narrow: 159 };
+/** Of two arrangements with the same print, the one that splits no zone wins. */
+const SPLIT_PENALTY = 0.999;
 const ROW_H = TILE.h + BETWEEN_ROWS;
 
 const TIGHT: Across = { left: 10, right: 6, gutter: 104, pad: 6, gap: 8 };
@@ -70,52 +80,61 @@ const NARROW_DOWN: Down = {
   above: 24,
   master: NARROW_MASTER_H,
   pad: 4,
-  toApi: 15,
+  toApi: 14,
   aboveWorkers: 24,
-  toData: 9,
-  foot: 12,
+  toData: 8,
+  foot: 11,
 };
 
 function widthOf(a: Across, cards: number, card: number): number {
   return a.left + a.gutter + cards * (card + a.gap) - a.gap + a.pad + a.right;
 }
 
-function leastWidth(d: Demand, narrow: boolean, rows: number): number {
+function columnsOf(rows: WorkerRows): number {
+  return Math.max(0, ...rows.map((row) => row.length));
+}
+
+function leastWidth(d: Demand, narrow: boolean, rows: WorkerRows): number {
   const across = narrow ? NARROW_ACROSS : TIGHT;
-  const card = narrow ? NARROW_LEAST : CARD_LEAST;
-  const masters = widthOf(across, d.masters, d.masters > 3 ? NARROW_LEAST : card);
-  const workers = widthOf(across, Math.ceil(d.workers / rows), d.tiles ? TILE.w : card);
-  const risers = rows > 1 ? RISERS_W : 0;
-  return Math.max(masters + (narrow ? risers : 0), workers + risers);
+  const masters = widthOf(across, d.masters, narrow || d.masters > 3 ? NARROW_LEAST : CARD_LEAST);
+  const card = d.packing ? PACKINGS[d.packing].w[0] : d.tiles ? TILE.w : CARD_LEAST;
+  const risers = d.packing || rows.length > 1 ? RISERS_W : 0;
+  return Math.max(masters, widthOf(across, columnsOf(rows), card) + risers);
 }
 
-/** Returns the height beyond that of a picture with one row of workers and no guests. */
-function extraHeight(d: Demand, rows: number): number {
-  return (rows - 1) * ROW_H + (d.guests ? GUESTS_H : 0);
+/** Returns the height beyond that of a picture with one row of tanks and no guests. */
+function extraHeight(d: Demand, narrow: boolean, rows: WorkerRows): number {
+  const workers = d.packing
+    ? packedHeight(rows, d.packing) - PACKED_H[narrow ? 'narrow' : 'wide']
+    : Math.max(0, rows.length - 1) * ROW_H;
+  return workers + (d.guests ? GUESTS_H : 0);
 }
 
-function leastHeight(d: Demand, narrow: boolean, rows: number): number {
-  const first = rows > 1 || d.tiles ? FIRST_ROW_H : HEIGHTS[0];
+function leastHeightOf(d: Demand, narrow: boolean, rows: WorkerRows): number {
+  const first = rows.length > 1 || d.tiles || d.packing ? FIRST_ROW_H : HEIGHTS[0];
   const { above, master, pad } = NARROW_DOWN;
-  const upright = NARROW_H + (d.tiles ? 6 : 0) - (d.folded ? above + master + pad : 0);
-  return (narrow ? upright : first) + extraHeight(d, rows);
+  const upright = NARROW_H - (d.folded ? above + master + pad : 0);
+  return (narrow ? upright : first) + extraHeight(d, narrow, rows);
 }
 
-function zoomWith(d: Demand, narrow: boolean, rows: number): number {
-  const across = d.width / leastWidth(d, narrow, rows);
-  // A narrow picture of several rows is read from top to bottom, by dragging.
-  if (narrow && rows > 1) return Math.min(1, across * 1.1);
-  return Math.min(1, across, d.height / leastHeight(d, narrow, rows));
+function zoomWith(d: Demand, narrow: boolean, rows: WorkerRows): number {
+  const across = Math.min(1, d.width / leastWidth(d, narrow, rows));
+  // A narrow picture is read from top to bottom, by dragging.
+  return narrow ? across : Math.min(across, d.height / leastHeightOf(d, narrow, rows));
 }
 
-/** Returns the number of rows with which the print is largest; of equally good ones the least. */
-function rowsFor(d: Demand, narrow: boolean): number {
-  if (d.workers <= 3) return 1;
-  let best = 1;
-  for (let rows = 2; rows <= d.workers / 2; rows++) {
-    if (zoomWith(d, narrow, rows) > zoomWith(d, narrow, best)) best = rows;
-  }
-  return Math.ceil(d.workers / Math.ceil(d.workers / best));
+/** Returns the rows with which the print is largest; of equally good ones the fewest and shortest. */
+function rowsFor(d: Demand, narrow: boolean): WorkerRows {
+  const { workers } = d;
+  if (d.packing === 'stack') return workerRows(workers, 1);
+  if (workers.length <= 3) return workerRows(workers, 3);
+  const merit = (rows: WorkerRows): number =>
+    zoomWith(d, narrow, rows) * (splitsZone(rows) ? SPLIT_PENALTY : 1);
+  return workers
+    .map((_, i) => workerRows(workers, i + 1))
+    .reduce((best, rows) =>
+      (merit(rows) - merit(best) || best.length - rows.length) > 0 ? rows : best,
+    );
 }
 
 function acrossIn(width: number, least: number, cards: number): Across {
@@ -146,7 +165,7 @@ function downIn(height: number): Down {
 }
 
 function trayFootIn(height: number, d: Demand, narrow: boolean): number {
-  if (!d.zones || (height < TRAYS_FROM_H && !narrow)) return 0;
+  if (d.packing || !d.workers.some((m) => m.zone) || (height < TRAYS_FROM_H && !narrow)) return 0;
   if (narrow || d.tiles) return 15;
   // With Details, the CNI hangs below a card that is high enough.
   return graded(height, [330, d.details ? 360 : 535])(15, 23);
@@ -159,13 +178,26 @@ function trayFootIn(height: number, d: Demand, narrow: boolean): number {
 export function gridFor(d: Demand): Grid {
   const narrow = d.width < NARROW_BELOW;
   const rows = rowsFor(d, narrow);
-  const columns = Math.ceil(d.workers / rows);
+  const columns = columnsOf(rows);
   const least = leastWidth(d, narrow, rows);
-  const zoom = rows > 1 && !narrow ? zoomWith(d, narrow, rows) : Math.min(1, d.width / least);
+  const zoom = rows.length > 1 ? zoomWith(d, narrow, rows) : Math.min(1, d.width / least);
   const width = Math.max(least, Math.round(d.width / zoom));
-  const height = Math.max(leastHeight(d, narrow, rows), Math.round(d.height / zoom));
+  const leastHeight = leastHeightOf(d, narrow, rows);
+  const height = Math.max(leastHeight, Math.round(d.height / zoom));
   const across = narrow ? NARROW_ACROSS : acrossIn(width, least, Math.max(columns, d.masters));
-  const down = narrow ? NARROW_DOWN : downIn(height - extraHeight(d, rows));
-  const trayFoot = trayFootIn(height - extraHeight(d, rows), d, narrow);
-  return { narrow, columns, rows, width, height, across, down, trayFoot };
+  const plainHeight = height - extraHeight(d, narrow, rows);
+  const down = narrow ? NARROW_DOWN : downIn(plainHeight);
+  const trayFoot = trayFootIn(plainHeight, d, narrow);
+  return {
+    narrow,
+    columns,
+    rows,
+    width,
+    height,
+    across,
+    down,
+    trayFoot,
+    leastHeight,
+    packing: d.packing,
+  };
 }

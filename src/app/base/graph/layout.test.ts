@@ -5,9 +5,10 @@ import { cellWidths } from './cellWidths.ts';
 import { flagPlace } from './flagPlace.ts';
 import { fitted } from './focus.ts';
 import { namePlates } from './labels.ts';
-import type { Layout, Level, MachineInput } from './layout.ts';
+import type { Layout, Level } from './layout.ts';
 import { layout } from './layout.ts';
 import { wires } from './lines.ts';
+import type { MachineInput } from './MachineInput.ts';
 import { queueOf } from './queue.ts';
 import { along, routePathData, route } from './route.ts';
 import { bodyOf, interiorOf, stationOf, stationsOf } from './stations.ts';
@@ -33,7 +34,7 @@ const PANELS = [
   [636, 400],
   [636, 256],
   [680, 420],
-  [390, 375],
+  [390, 381],
 ] as const;
 
 const CLUSTERS: readonly (readonly [masters: number, workers: number, level: Level])[] = [
@@ -44,6 +45,7 @@ const CLUSTERS: readonly (readonly [masters: number, workers: number, level: Lev
   [3, 4, 'card'],
   [3, 7, 'card'],
   [5, 24, 'card'],
+  [3, 25, 'card'],
   [7, 3, 'card'],
   [3, 3, 'tile'],
   [7, 100, 'tile'],
@@ -115,7 +117,7 @@ describe.each(CLUSTERS)('layout of %i + %i as %s', (masters, workers, level) => 
         const { head, water, stations } = interiorOf(p, l);
         expect(overlaps({ head, water, ...stations }), `${p.name} ${room}`).toEqual([]);
         expect(holds(p, bodyOf(p, l)), room).toBe(true);
-        expect(bodyOf(p, l).h, room).toBeGreaterThanOrEqual(26);
+        expect(bodyOf(p, l).h, room).toBeGreaterThanOrEqual(l.packing ? 20 : 26);
       }
     }
   });
@@ -159,6 +161,48 @@ describe('workers that differ', () => {
       expect(parts.water.h).toBeGreaterThanOrEqual(22);
       expect(cellWidths(l).cpu * p.cpuCells!).toBeLessThanOrEqual(parts.cells!.w);
     }
+  });
+});
+
+describe('more workers, and phones', () => {
+  const LAPTOP = { width: 966, height: 580 };
+  const PHONE = { width: 390, height: 381 };
+  const inThreeZones = (count: number) =>
+    machines(3, count).map((m, i) =>
+      m.controlPlane ? m : { ...m, zone: `zone-${Math.floor((3 * (i - 3)) / count)}` },
+    );
+
+  it.each([
+    [6, undefined, 'stack'],
+    [7, 'tiles', 'tiles'],
+    [24, 'tiles', 'tiles'],
+    [25, 'bars', 'bars'],
+  ])('packs %i workers as %s, and on a phone as %s, at full print', (count, wide, narrow) => {
+    const all = inThreeZones(count);
+    expect(layout(all, 'card', LAPTOP)).toMatchObject({ packing: wide, width: LAPTOP.width });
+    expect(layout(all, 'card', PHONE)).toMatchObject({ packing: narrow, width: PHONE.width });
+    expect(layout(all, 'card', { ...LAPTOP, fullTanks: true }).packing).toBeUndefined();
+  });
+  it.each([4, 5, 6, 7, 12])('keeps each zone of %i workers on one tray', (count) => {
+    const { trays } = layout(inThreeZones(count), 'card', LAPTOP);
+    expect(trays.map(({ zone }) => zone)).toEqual(['zone-0', 'zone-1', 'zone-2']);
+  });
+  it('gives every fitting of a stacked tank a place, and keeps zones between the lines', () => {
+    const fittings = { tagWidth: 99, lids: 2, disks: 1 };
+    const l = layout(
+      machines(3, 3).map((m) => ({ ...m, fittings })),
+      'card',
+      PHONE,
+    );
+    const p = l.places.get('worker-1')!;
+    const { tag, lids, floor } = interiorOf(p, l);
+    for (const box of [tag, lids, floor])
+      expect(holds({ ...p, x: 0, y: 0 }, box as Rect)).toBe(true);
+    expect(l.height).toBe(l.leastHeight);
+    expect(l.trays.map(({ x, w }) => x > l.risers!.api && x + w < l.risers!.data)).toEqual([
+      true,
+      true,
+    ]);
   });
 });
 

@@ -5,40 +5,32 @@ import {
   CARD_LEAST,
   gridFor,
   GUESTS_H,
+  NARROW_BELOW,
   NARROW_MASTER_H,
   RISERS_W,
   TILE,
 } from './grid.ts';
+import type { MachineInput } from './MachineInput.ts';
+import type { Packing } from './packing.ts';
+import {
+  AGENTS_W,
+  CNI_RISE,
+  EXTRA_GAP,
+  HEADING_H,
+  packedHeight,
+  packedHeights,
+  packingFor,
+  PACKINGS,
+  sharesHeading,
+} from './packing.ts';
 import { tankWidths } from './tankWidths.ts';
-
-/** What needs room in a machine's card besides its Pods. */
-export interface Fittings {
-  /** The width of its labels' tag; 0 without labels. */
-  readonly tagWidth: number;
-  /** A cordon has a lid, and all taints share another. */
-  readonly lids: number;
-  readonly disks: number;
-}
-
-/** A machine to be placed. The workers of a zone must follow each other. */
-export interface MachineInput {
-  readonly name: string;
-  readonly controlPlane: boolean;
-  /** It has not joined. Such machines come last. */
-  readonly aside?: boolean;
-  readonly zone?: string;
-  /** What is allocatable, in cells; 0 or absent if it is unknown. */
-  readonly cpuCells?: number;
-  readonly memoryCells?: number;
-  readonly fittings?: Fittings;
-}
 
 /** How much of a machine is drawn: a rack with rows, a small rack of marks, or only a dot field. */
 export type Level = 'card' | 'tile' | 'dot';
 
 /** A machine's position. `row` is the row of its workers, -1 for the control plane. */
 export interface Place extends Rect, MachineInput {
-  /** A narrow card: its components are stops of one line. */
+  /** A narrow control-plane card: its components are stops of one line. */
   readonly narrow: boolean;
   /** A low or narrow card, without room for secondary text. */
   readonly brief: boolean;
@@ -49,11 +41,12 @@ export interface Place extends Rect, MachineInput {
   readonly row: number;
 }
 
-/** The ground of the workers in one row that share a zone. */
+/** The ground of neighbouring workers that share a zone. */
 interface Tray extends Rect {
   readonly zone: string;
   /** The middle of its name. */
   readonly nameY: number;
+  readonly nameWidth: number;
 }
 
 /** A row of workers with its branches of the two networks. */
@@ -72,6 +65,8 @@ export interface Room {
   readonly guests?: boolean;
   /** The control plane is left out. */
   readonly folded?: boolean;
+  /** Many workers are not packed as tiles or bars. */
+  readonly fullTanks?: boolean;
   /** Only what the API shows is drawn. With `allPods` the requests of all Pods are known. */
   readonly apiOnly?: { readonly allPods: boolean } | undefined;
 }
@@ -85,6 +80,9 @@ export interface Layout {
   readonly narrow: boolean;
   readonly width: number;
   readonly height: number;
+  /** The height that it needs at the full size of its print. */
+  readonly leastHeight: number;
+  readonly packing: Packing | undefined;
   readonly places: ReadonlyMap<string, Place>;
   /** The grounds of the two kinds of machines. Without workers, theirs has no height. */
   readonly bands: { readonly controlPlane: Rect; readonly workers: Rect };
@@ -97,7 +95,7 @@ export interface Layout {
   readonly apiY: number;
   readonly dataY: number;
   readonly rows: readonly Row[];
-  /** The diagram has several rows of workers: branches hang on risers at the left edge. */
+  /** The vertical lines that join the branches of several rows, or of packed workers. */
   readonly risers: { readonly api: number; readonly data: number } | undefined;
   readonly kubectl: Rect;
   readonly browser: Rect;
@@ -114,6 +112,8 @@ const LOW_BAND_H = 170;
 /** Slimmer cards are compact. Beside larger workers, a small one keeps their print down to the second width. */
 const FULL_PRINT_W = 225;
 const FULL_PRINT_LEAST_W = 192;
+/** The height of a band's title above packed workers on a phone. */
+const NARROW_TITLE_H = 20;
 const LAPTOP: Room = { width: 1040, height: 700 };
 
 /** Returns the left edge and the width of each of `count` cards, centred in a band. */
@@ -126,13 +126,8 @@ function columnsIn(g: Grid, count: number, indent: number, most: number) {
   return { w, xOf: (column: number): number => start + column * (w + gap) };
 }
 
-function indentOf(g: Grid): number {
-  return g.rows > 1 ? RISERS_W : 0;
-}
-
 function placeMasters(masters: readonly MachineInput[], g: Grid, guests: number): Place[] {
-  // Narrow cards stand exactly above the workers, so that their lines meet at the same stops.
-  const { w, xOf } = columnsIn(g, masters.length, g.narrow ? indentOf(g) : 0, CARD_MAX_W);
+  const { w, xOf } = columnsIn(g, masters.length, 0, CARD_MAX_W);
   const narrow = g.narrow || w < CARD_LEAST;
   const core = narrow ? NARROW_MASTER_H : g.down.master;
   const brief = narrow || core < DETAILED_MASTER_H;
@@ -154,48 +149,91 @@ function belowWorkers({ trayFoot, down }: Grid): number {
   return trayFoot > 0 ? trayFoot + Math.floor(down.pad / 2) : down.pad;
 }
 
-function placeWorkers(workers: readonly MachineInput[], g: Grid, level: Level, top: number) {
+/** Returns the height that is left for the workers below `top`. */
+function roomBelow(g: Grid, top: number): number {
+  return g.height - g.down.foot - g.down.toData - belowWorkers(g) - top;
+}
+
+function placeWorkers(g: Grid, level: Level, top: number): Place[] {
   const tiles = level !== 'card';
-  const { w, xOf } = columnsIn(g, g.columns, indentOf(g), tiles ? TILE.w : CARD_MAX_W);
-  const room = g.height - g.down.foot - g.down.toData - belowWorkers(g) - top;
-  const share = Math.floor((room + BETWEEN_ROWS) / g.rows) - BETWEEN_ROWS;
+  const hasRows = g.rows.length > 1;
+  const { w, xOf } = columnsIn(g, g.columns, hasRows ? RISERS_W : 0, tiles ? TILE.w : CARD_MAX_W);
+  const share = Math.floor((roomBelow(g, top) + BETWEEN_ROWS) / g.rows.length) - BETWEEN_ROWS;
   const h = tiles ? TILE.h : Math.min(share, WORKER_MAX_H);
-  const narrow = g.narrow && !tiles;
-  const brief = narrow || h < DETAILED_WORKER_H;
+  const brief = h < DETAILED_WORKER_H;
   const compact = brief || w < FULL_PRINT_W;
-  const card = { h, narrow, brief, compact, guests: 0 };
-  // Several rows keep their columns, and narrow cards stay below those of the control plane.
-  const isEven = tiles || narrow || g.rows > 1;
-  const sizes = workers.map((m) => (isEven ? 0 : (m.cpuCells ?? 0)));
-  const widths = tankWidths(sizes, w, compact ? CARD_LEAST : FULL_PRINT_LEAST_W);
-  let shift = 0;
-  return workers.map((m, i): Place => {
-    const row = Math.floor(i / g.columns);
-    const x = xOf(i % g.columns) + shift;
-    shift += widths[i]! - w;
-    return { ...m, ...card, x, y: top + row * (h + BETWEEN_ROWS), w: widths[i]!, row };
+  const card = { h, narrow: false, brief, compact, guests: 0 };
+  return g.rows.flatMap((workers, row) => {
+    // Several rows keep their columns.
+    const sizes = workers.map((m) => (tiles || hasRows ? 0 : (m.cpuCells ?? 0)));
+    const widths = tankWidths(sizes, w, compact ? CARD_LEAST : FULL_PRINT_LEAST_W);
+    let shift = 0;
+    return workers.map((m, i) => {
+      const x = xOf(i) + shift;
+      shift += widths[i]! - w;
+      return { ...m, ...card, x, y: top + row * (h + BETWEEN_ROWS), w: widths[i]!, row };
+    });
   });
 }
 
+function packWorkers(g: Grid, packing: Packing, top: number): Place[] {
+  const sizes = PACKINGS[packing];
+  const { w, xOf } = columnsIn(g, g.columns, RISERS_W, sizes.w[1]);
+  const spare = (roomBelow(g, top) - packedHeight(g.rows, packing)) / g.rows.length;
+  const gap = Math.min(Math.floor(spare), EXTRA_GAP);
+  const growth = Math.min(Math.floor(spare) - gap, sizes.h[1] - sizes.h[0]);
+  const card = { w, narrow: false, brief: true, compact: true, guests: 0 };
+  let bottom = top;
+  return packedHeights(g.rows, packing).flatMap((least, row) => {
+    const [y, h] = [bottom + least.gap + gap, least.h + growth];
+    bottom = y + h;
+    return g.rows[row]!.map((m, i) => ({ ...m, ...card, x: xOf(i) - RISERS_W / 2, y, h, row }));
+  });
+}
+
+/** Returns the trays of zones. Their names are above packed workers, and below others. */
 function traysUnder(workers: readonly Place[], g: Grid, details: boolean): Tray[] {
-  const rim = Math.floor(g.across.gap / 3);
-  const above = g.narrow ? rim : g.down.aboveWorkers - Math.ceil(g.down.pad / 2);
+  const { packing, trayFoot, down } = g;
+  const isStack = packing === 'stack';
+  const rim = isStack ? 0 : Math.floor(g.across.gap / 3);
+  const aboveTanks = g.narrow ? rim : down.aboveWorkers - Math.ceil(down.pad / 2);
+  const above = packing ? HEADING_H - (isStack ? 2 : 0) : aboveTanks;
+  const below = packing ? Math.min(rim, 3) : trayFoot;
   const trays: Tray[] = [];
   for (const [i, { zone, row, x, y, w, h }] of workers.entries()) {
-    if (!zone || g.trayFoot === 0) continue;
-    const continues = workers[i - 1]?.zone === zone && workers[i - 1]?.row === row;
-    const left = continues ? trays.pop()!.x : x - rim;
-    const nameY = y + h + (details ? g.trayFoot - 7.5 : g.trayFoot / 2);
+    if (!zone || (!packing && trayFoot === 0)) continue;
+    const before = workers[i - 1];
+    const continues =
+      before?.zone === zone && (before.row === row || (packing && sharesHeading(g.rows, row)));
+    const nameY = packing ? y - HEADING_H / 2 : y + h + (details ? trayFoot - 7.5 : trayFoot / 2);
+    const tray = continues ? trays.pop()! : { zone, nameY, x: x - rim, y: y - above, w: 0 };
+    const width = Math.max(tray.w, x + w + rim - tray.x);
     trays.push({
-      zone,
-      nameY,
-      x: left,
-      y: y - above,
-      w: x + w + rim - left,
-      h: above + h + g.trayFoot,
+      ...tray,
+      w: width,
+      h: y + h + below - tray.y,
+      nameWidth: width - 12 - (isStack ? AGENTS_W : 0),
     });
   }
   return trays;
+}
+
+/** Returns the branches of each row. Those of packed workers run along their edges. */
+function branchesOf(workers: readonly Place[], g: Grid, trunks: Row): Row[] {
+  return g.rows.map((_, row) => {
+    const { y, h } = workers.find((p) => p.row === row)!;
+    if (g.packing) return { apiY: y, dataY: y + h - CNI_RISE };
+    return {
+      apiY: row === 0 ? trunks.apiY : y - 24,
+      dataY: row === g.rows.length - 1 ? trunks.dataY : y + h + Math.max(19, g.trayFoot + 4),
+    };
+  });
+}
+
+function risersOf({ across, packing, rows, width }: Grid): Layout['risers'] {
+  const x = across.left + across.gutter;
+  if (packing) return { api: x, data: width - across.right - across.pad };
+  return rows.length > 1 ? { api: x + 1, data: x + 11 } : undefined;
 }
 
 /** Returns the height of the water on control-plane cards: without workers, all that is left. */
@@ -209,7 +247,7 @@ function guestsHeight(g: Grid, guests: boolean): number {
 /** Ends the ground of a single row of workers before the machines that have not joined. */
 function besideOthers(band: Rect, workers: readonly Place[], g: Grid): Rect {
   const first = workers.find((p) => p.aside);
-  if (!first || g.rows > 1 || g.narrow) return band;
+  if (!first || g.rows.length > 1 || g.narrow || g.packing) return band;
   const end = first === workers[0] ? band.x + g.across.gutter : first.x;
   return { ...band, w: end - g.across.gap / 2 - band.x };
 }
@@ -217,7 +255,7 @@ function besideOthers(band: Rect, workers: readonly Place[], g: Grid): Rect {
 /** Returns a client's box on a line: at the left end, or in the narrow form after the first stop. */
 function clientOn(g: Grid, y: number, narrowX: number, most: number): Rect {
   const h = g.narrow ? 22 : Math.min(most, 2 * g.down.toApi - 10);
-  const x = g.narrow ? narrowX + indentOf(g) : g.across.left + (g.across.gutter > 120 ? 8 : 0);
+  const x = g.narrow ? narrowX : g.across.left + (g.across.gutter > 120 ? 8 : 0);
   return { x, y: y - h / 2, w: g.narrow ? 80 : 100, h };
 }
 
@@ -232,8 +270,20 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     machines.filter((m) => m.controlPlane && !folded),
     machines.filter((m) => !m.controlPlane),
   ];
-  const counts = { masters: ms.length, workers: ws.length, zones: ws.some((m) => m.zone) };
-  const g = gridFor({ ...room, ...counts, tiles: level !== 'card', guests, folded, details });
+  const tiles = level !== 'card';
+  const packing = tiles
+    ? undefined
+    : packingFor(ws.length, room.width < NARROW_BELOW, room.fullTanks);
+  const g = gridFor({
+    ...room,
+    masters: ms.length,
+    workers: ws,
+    packing,
+    tiles,
+    guests,
+    folded,
+    details,
+  });
   const { across, down } = g;
   const masters = placeMasters(ms, g, guestsHeight(g, guests));
   const band = (y: number, h: number): Rect => {
@@ -243,16 +293,12 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
   const upper = band(down.top, folded ? 0 : down.above + masterH + down.pad);
   const apiY = upper.y + upper.h + down.toApi;
   const lowerY = apiY + down.toApi;
-  const workers = placeWorkers(ws, g, level, lowerY + down.aboveWorkers);
+  const workers = packing
+    ? packWorkers(g, packing, lowerY + (g.narrow ? NARROW_TITLE_H : 0))
+    : placeWorkers(g, level, lowerY + down.aboveWorkers);
   const last = workers.at(-1);
   const lower = band(lowerY, last ? last.y + last.h + belowWorkers(g) - lowerY : 0);
   const dataY = lower.y + lower.h + (last ? down.toData : 20);
-  const firsts = workers.filter((_, i) => i % g.columns === 0);
-  const rows = firsts.map((p) => ({
-    apiY: p.row === 0 ? apiY : p.y - 24,
-    dataY: p.row === last?.row ? dataY : p.y + p.h + Math.max(19, g.trayFoot + 4),
-  }));
-  const cardsX = across.left + across.gutter;
   const kubectl = clientOn(g, apiY, 46, 34);
   return {
     level,
@@ -261,6 +307,8 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     narrow: g.narrow,
     width: g.width,
     height: dataY + down.foot,
+    leastHeight: g.leastHeight,
+    packing,
     places: new Map([...masters, ...workers].map((p) => [p.name, p])),
     bands: { controlPlane: upper, workers: besideOthers(lower, workers, g) },
     trays: traysUnder(workers, g, details),
@@ -269,8 +317,8 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     trunkX1: g.width - Math.max(across.right, across.pad),
     apiY,
     dataY,
-    rows,
-    risers: g.rows > 1 ? { api: cardsX + 1, data: cardsX + 11 } : undefined,
+    rows: branchesOf(workers, g, { apiY, dataY }),
+    risers: risersOf(g),
     kubectl,
     browser: clientOn(g, dataY, 92, 24),
   };

@@ -55,18 +55,13 @@ function bent(x: number, y0: number, y1: number): string {
   return `M${x - r} ${y0}q${r} 0 ${r} ${r * Math.sign(y1 - y0)}V${y1}`;
 }
 
-/** Returns the line through the stops of a narrow card, from `y0` on, with a gap at each stop. */
-function through(stops: readonly Station[], y0: number): string {
-  const gaps = stops.map((s) => `V${s.y + s.h / 2 - STOP_R}m0 ${2 * STOP_R}`);
-  return `M${stops[0]!.lineX} ${y0}${gaps.join('')}`;
-}
-
 function dataSpur(p: Place, l: Layout, has: Has, out: Drawing): void {
   if (!has(`${p.name}/cni`)) return;
   const y = l.rows[p.row]?.dataY ?? l.dataY;
   const x = stationAt(l, p, 'cni').lineX;
-  out.under.push(spur('data', `M${x} ${p.y + p.h - 8}V${y}`));
-  out.stops.push({ kind: 'data', x, y });
+  const riser = l.packing && l.risers!.data;
+  out.under.push(spur('data', riser ? `M${x} ${y}H${riser}` : `M${x} ${p.y + p.h - 8}V${y}`));
+  out.stops.push({ kind: 'data', x: riser ?? x, y });
 }
 
 function masterWires(p: Place, l: Layout, has: Has, out: Drawing): void {
@@ -95,9 +90,10 @@ function workerWires(p: Place, l: Layout, has: Has, out: Drawing): void {
   const row = l.rows[p.row]!;
   const ports = [stationAt(l, p, 'kubelet')];
   if (has(`${p.name}/kube-proxy`)) ports.push(stationAt(l, p, 'kube-proxy'));
-  if (p.narrow) {
-    out.over.push(spur('api', through(ports, row.apiY)));
-    out.stops.push({ kind: 'api', x: ports[0]!.lineX, y: row.apiY });
+  if (l.packing) {
+    const x = l.risers!.api;
+    out.under.push(spur('api', `M${x} ${row.apiY}H${ports.at(-1)!.lineX}`));
+    out.stops.push({ kind: 'api', x, y: row.apiY });
   } else {
     out.under.push(spur('api', ports.map((s) => bent(s.lineX, row.apiY, s.y)).join('')));
   }
@@ -116,10 +112,14 @@ function trunks(l: Layout, stops: readonly Stop[]): Line[] {
     api: [`M${l.trunkX0} ${l.apiY}H${l.trunkX1 - 20}`],
     data: [`M${Math.min(...xs)} ${l.dataY}H${Math.max(...xs)}`],
   };
+  if (risers && l.packing) {
+    paths.api.push(`M${risers.api} ${l.apiY}V${rows.at(-1)!.apiY}`);
+    paths.data.push(`M${risers.data} ${rows[0]!.dataY}V${l.dataY}`);
+  }
   for (const [i, row] of rows.entries()) {
-    if (!risers) break;
+    if (!risers || l.packing) break;
     const last = [...l.places.values()].findLast((p) => p.row === i)!;
-    const port = stationAt(l, last, 'kube-proxy').lineX - (last.narrow ? 0 : BEND / 2);
+    const port = stationAt(l, last, 'kube-proxy').lineX - BEND / 2;
     if (i > 0) paths.api.push(`M${risers.api} ${l.apiY}V${row.apiY - 8}q0 8 8 8H${port}`);
     if (row.dataY === l.dataY) continue;
     const x1 = Math.max(risers.data + 8, ...along('data', row.dataY));

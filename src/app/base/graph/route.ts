@@ -36,10 +36,10 @@ function toTrunk(l: Layout, s: Station): readonly Point[] {
   }
   const y = l.rows[place.row]!.apiY;
   const start: readonly Point[] = [
-    [x, s.y],
+    [x, l.packing ? s.y + s.h : s.y],
     [x, y],
   ];
-  if (place.row === 0 || !l.risers) return start;
+  if (y === l.apiY || !l.risers) return start;
   return [...start, [l.risers.api, y], [l.risers.api, l.apiY]];
 }
 

@@ -1,8 +1,9 @@
 import type { Rect } from '../kit/geometry.ts';
 import type { TankParts } from './divideTank.ts';
-import { CELLS_H, divideTank, holdsFittings } from './divideTank.ts';
+import { CELLS_H, divideSideways, divideTank, holdsFittings } from './divideTank.ts';
 import { graded } from './graded.ts';
 import type { Layout, Place } from './layout.ts';
+import { AGENTS_W, CNI_RISE } from './packing.ts';
 
 /** A component's position in the picture. */
 export interface Station extends Rect {
@@ -21,7 +22,7 @@ export interface Interior extends TankParts {
   readonly stations: Readonly<Record<string, Rect>>;
 }
 
-/** Distances of a narrow card's lines from its left edge. That of the API server ends beside a worker's, not on it. */
+/** Distances of a narrow card's lines from its left edge. */
 const SPINE_X = 12;
 const SPINES: Readonly<Record<string, number>> = {
   etcd: 7,
@@ -33,6 +34,10 @@ const SPINES: Readonly<Record<string, number>> = {
 const FIGURES_FROM_H = 86;
 /** A control-plane card with this much water, as in a cluster without workers, is drawn like a worker. */
 const TANK_FROM_H = 80;
+/** The end of a worker's upper edge that stays free for its pencil. */
+const PENCIL_W = 24;
+/** Stacked tanks that are all this high have their water below their cells. */
+const UPRIGHT_FROM_H = 100;
 
 function around(x: number, y: number, w: number, h: number): Rect {
   return { x: Math.round(x - w / 2), y: Math.round(y - h / 2), w, h };
@@ -106,30 +111,48 @@ function worker(p: Place, { details, apiOnly }: Layout): Interior {
   const body = { x, y, w, h: p.h - y - (hasCni ? 10 : size(4, 7, 10)) };
   const { parts, runtime } = workerTank(p, body, apiOnly ? 0 : size(16, 20, 24));
   const portH = p.brief ? 20 : size(20, 24, 26);
+  const [kubeletW, proxyW] = p.compact ? [56, 76] : [66, 92];
+  const free = p.w - kubeletW - proxyW - 4;
+  const portsX = Math.min(free / 2, free - PENCIL_W);
   return {
     head,
     ...parts,
     stations: {
-      kubelet: around(Math.min(p.w * 0.27, 52), 0, p.compact ? 60 : 70, portH),
-      'kube-proxy': around(Math.max(p.w * 0.71, p.w - 57), 0, p.compact ? 80 : 94, portH),
+      kubelet: around(portsX + kubeletW / 2, 0, kubeletW, portH),
+      'kube-proxy': around(portsX + kubeletW + 4 + proxyW / 2, 0, proxyW, portH),
       ...runtime,
       cni: around(p.w / 2, p.h, hasCni ? 124 : 0, hasCni ? 16 : 0),
     },
   };
 }
 
-function narrowWorker(p: Place): Interior {
-  const { parts, runtime } = workerTank(p, { x: 5, y: 55, w: p.w - 10, h: p.h - 58 }, 14);
+/** A stacked tank has its agents as tabs on its upper edge. On tiles and bars they are dots. */
+function packedStations(p: Place, { packing, apiOnly }: Layout): Interior['stations'] {
+  const cni = around(p.w, p.h - CNI_RISE, 0, 0);
+  if (packing !== 'stack')
+    return { kubelet: around(p.w - 42, -2, 8, 8), 'kube-proxy': around(p.w - 29, -2, 8, 8), cni };
+  const tab = (x: number, w: number): Rect => ({ x: p.w - AGENTS_W + x, y: -16, w, h: 17 });
   return {
-    head: { x: 21, y: 1, w: p.w - 28, h: 22 },
-    ...parts,
-    stations: {
-      kubelet: { x: 4, y: 23, w: p.w - 8, h: 16 },
-      'kube-proxy': { x: 4, y: 39, w: p.w - 8, h: 16 },
-      ...runtime,
-      cni: around(p.w / 2, p.h, 0, 0),
-    },
+    kubelet: tab(0, 56),
+    'kube-proxy': tab(59, 76),
+    ...(!apiOnly && { containerd: tab(138, 58) }),
+    cni,
   };
+}
+
+function packedWorker(p: Place, l: Layout): Interior {
+  const stations = packedStations(p, l);
+  const isBar = l.packing === 'bars';
+  if (
+    isBar ||
+    (l.packing === 'stack' && l.rows.some((row) => row.dataY - row.apiY < UPRIGHT_FROM_H))
+  ) {
+    // A bar keeps the water for one Pod's chip.
+    const head = { x: 5, y: 2, w: isBar ? p.w - 48 : Math.round(p.w * 0.41), h: 16 };
+    return { head, stations, ...divideSideways(p, head, isBar) };
+  }
+  const head = { x: 5, y: 2, w: p.w - 10, h: 20 };
+  return { head, stations, ...divideTank(p, { ...head, y: 22, h: p.h - 25 }, CELLS_H.slim) };
 }
 
 function tile(p: Place): Interior {
@@ -148,7 +171,7 @@ function tile(p: Place): Interior {
 function divideCard(p: Place, l: Layout): Interior {
   if (p.controlPlane) return p.narrow ? narrowMaster(p) : master(p, l.details && !l.apiOnly);
   if (l.level !== 'card') return tile(p);
-  return p.narrow ? narrowWorker(p) : worker(p, l);
+  return l.packing ? packedWorker(p, l) : worker(p, l);
 }
 
 /** Every message on the map looks up its stations. */

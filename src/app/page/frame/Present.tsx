@@ -163,7 +163,6 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
       className={`present ${blank ? 'blank' : ''}`}
       aria-busy={preparing}
       data-has-scene={hasScene || undefined}
-      data-unbegun={isUnbegun || undefined}
     >
       <LessonSlot />
       <h1>

@@ -43,11 +43,14 @@ function place(bubble: HTMLElement, pods: readonly PodRow[]): void {
   const room = boxOf(map);
   bubble.style.setProperty('--room', `${room.w}px`);
   const size = { w: bubble.offsetWidth, h: bubble.offsetHeight };
-  const { x, y, side, tip } = placeBubble(size, cards, room, { ceiling, spare: spareBox() });
+  const elsewhere = { ceiling, spare: spareBox() };
+  const beside = placeBubble(size, cards, room, elsewhere);
+  const parts = [...map.querySelectorAll('[data-part], .node-cells, .tank-part')].map(boxOf);
+  const covers = parts.some((part) => overlaps(part, { ...beside, ...size }));
+  const { x, y, side, tip } =
+    covers && elsewhere.spare ? placeBubble(size, [], room, elsewhere) : beside;
   Object.assign(bubble.style, { left: `${x}px`, top: `${y}px` });
   bubble.style.setProperty('--tip', `${tip}px`);
-  const parts = [...map.querySelectorAll('[data-part]')].map(boxOf);
-  const covers = parts.some((part) => overlaps(part, { x, y, ...size }));
   bubble.setAttribute('data-side', mayDock && covers ? 'docked' : side);
 }
 

@@ -41,7 +41,7 @@ function Agent({ place, layout, binary, box }: AgentProps) {
   const word = state ? t(`state.${state}`) : t('booting');
   const said = [word, mode].filter(Boolean).join(', ');
   const runtime = binary === 'containerd';
-  const text = runtime ? t(place.narrow ? 'runtime.short' : 'runtime') : mode || binary;
+  const text = runtime ? t(layout.packing ? 'runtime.short' : 'runtime') : mode || binary;
   const dot = box.w <= DOT_W;
   const classes = [runtime ? 'runtime' : 'port', dot ? 'spot-only' : '', `b-${binary}`, state];
   return (

@@ -100,12 +100,12 @@ export const Bands = memo(function Bands({ layout }: { layout: Layout }) {
     <>
       <Band layout={layout} name="controlPlane" />
       <Band layout={layout} name="workers" />
-      {layout.trays.map(({ zone, nameY, ...box }) => (
+      {layout.trays.map(({ zone, nameY, nameWidth, ...box }) => (
         <Fragment key={`${box.x} ${box.y}`}>
           <div className="zone-tray" style={rectStyle(box)} />
           <p
             className="zone-tray-name"
-            style={{ left: box.x + 6, top: nameY, maxWidth: box.w - 12 }}
+            style={{ left: box.x + 6, top: nameY, maxWidth: nameWidth }}
             title={zone}
           >
             <MapPin size={11} aria-hidden />

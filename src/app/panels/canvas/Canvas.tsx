@@ -1,7 +1,8 @@
-import { useState } from 'react';
+import { useLayoutEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { roomIn } from '../../base/graph/focus.ts';
 import type { Layout, Level, Room } from '../../base/graph/layout.ts';
+import { EXTRA_GAP, packingFor } from '../../base/graph/packing.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
@@ -45,6 +46,9 @@ const IN_LECTURE = { width: 634, height: 256 };
 /** A phone's map that is this little smaller needs no zoom tools, which would cover its foot. */
 const NARROW_SHRINK = 1.12;
 
+/** A phone's map with more rows is dragged, and does not shrink. */
+const WHOLE_ROWS = 3;
+
 /** Hundreds of tiles are laid out anew only in steps of this size while the panel is resized. */
 const TILE_STEP = 32;
 
@@ -55,8 +59,18 @@ function roomFor(level: Level, { width, height }: Room, plenty: Room): Room {
 
 /** Returns the zoom below which the map is not fitted; the rest is then reached by dragging. */
 function leastZoom(layout: Layout, width: number, lesson: boolean): number | undefined {
-  if (layout.narrow && layout.rows.length > 1) return width / layout.width;
+  if (layout.narrow && layout.rows.length > WHOLE_ROWS) return width / layout.width;
   return lesson && layout.level === 'card' && layout.width <= width ? 1 : undefined;
+}
+
+/** Tells a phone's frame how high the map needs to be. */
+function useHeightRequest(map: HTMLElement | null, { narrow, leastHeight, rows }: Layout): void {
+  const height = leastHeight + rows.length * EXTRA_GAP;
+  useLayoutEffect(() => {
+    const style = narrow ? map?.closest<HTMLElement>('.stacked')?.style : undefined;
+    style?.setProperty('--map-height', `${height}px`);
+    return () => void style?.removeProperty('--map-height');
+  }, [map, narrow, height]);
 }
 
 /** Renders the live cluster: a map of machines, components, Pods and their messages. */
@@ -68,11 +82,17 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const details = useView((s) => s.details);
   const legend =
     details && can('seeInside') && width >= LEGEND_FROM.width && height >= LEGEND_FROM.height;
-  const levels = large || chosen !== undefined;
+  const fullTanks = large || chosen !== undefined;
+  // Bars have no room for the names of Pods, so the user may ask for cards.
+  const hasBars = useCluster(
+    (s) => packingFor(s.machines.filter((m) => !s.nodes[m]?.controlPlane).length, false) === 'bars',
+  );
+  const levels = fullTanks || hasBars;
   const strip = legend || levels;
   const plenty = useLectureMode() === 'live' ? IN_LECTURE : PLENTY;
   const room = roomFor(level, { width, height: height - (strip ? STRIP_PX : 0) }, plenty);
-  const layout = useLayout(machines, level, room);
+  const layout = useLayout(machines, level, { ...room, fullTanks });
+  useHeightRequest(section, layout);
   const camera = useCamera(layout, {
     leastZoom: leastZoom(layout, width, useLessonOpen()),
     look,

@@ -13,7 +13,7 @@ import type { Interior } from '../../base/graph/stations.ts';
 import { interiorOf } from '../../base/graph/stations.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { editNode } from '../../base/stores/nodeEditorStore.ts';
+import { editNode, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { Agents } from './Agents.tsx';
@@ -70,14 +70,15 @@ function Cni({ node, box }: { node: string; box: Rect }) {
 }
 
 /** Its label leaves out the node's name, by which scripts find the node's own button. */
-function EditButton({ name, head }: { name: string; head: Rect }) {
+function EditButton({ name }: { name: string }) {
+  const isOpen = useNodeEditor((s) => s.open?.name === name);
   const { t } = useTranslation('canvas');
   return (
     <MapButton
       look="disc"
       icon={Pencil}
       className="edit-node"
-      style={{ top: head.y - 2 }}
+      aria-expanded={isOpen}
       data-id={`button/edit-node/${name}`}
       label={t('node.edit')}
       onClick={() => editNode(name)}
@@ -91,7 +92,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   const { place, layout, index, isEditable, Fittings } = data;
   const { name, controlPlane } = place;
   const parts = interiorOf(place, layout);
-  const { head, cells, water, floor, stations } = parts;
+  const { cells, water, floor, stations } = parts;
   const stateId = useId();
   const factsId = useId();
   const volumes = volumesOn(name, useCluster(localVolumes));
@@ -130,6 +131,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
     <li
       {...lookOf('node', isLost ? 'notReady' : model?.state, classes.join(' '))}
       data-id={`Node/${name}`}
+      data-packing={controlPlane ? undefined : layout.packing}
       aria-label={t('nodeItem', { name, status: place.aside ? t('aside') : status })}
     >
       <MachineHead
@@ -140,9 +142,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
       >
         {fittings && <Fittings {...fittings} inHead />}
       </MachineHead>
-      {isEditable && model && !controlPlane && (selected || !isTile) && (
-        <EditButton name={name} head={head} />
-      )}
+      {isEditable && model && !controlPlane && (selected || !isTile) && <EditButton name={name} />}
       {controlPlane && <Components {...data} stations={stations} />}
       <Agents place={place} layout={layout} stations={stations} />
       {stations['cni']!.w > 0 && !place.aside && <Cni node={name} box={stations['cni']!} />}

@@ -2,8 +2,7 @@ import type { PodRow } from '../../../protocol/rows.ts';
 import type { NodeModel } from '../../base/draw/nodeModel.ts';
 import { sharesOf } from '../../base/draw/nodeModel.ts';
 import { RequestCells } from '../../base/draw/RequestCells.tsx';
-import { cellWidths } from '../../base/graph/cellWidths.ts';
-import { CELLS_H } from '../../base/graph/divideTank.ts';
+import { cellsForm, cellWidths } from '../../base/graph/cellWidths.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
@@ -35,7 +34,7 @@ export function NodeRequests({ node, box, layout }: Props) {
       shares={isKnown ? sharesOf(pods) : undefined}
       waiting={showsWaiting ? sharesOf(refused)[0] : undefined}
       cellWidths={cellWidths(layout)}
-      form={box.h === CELLS_H.full ? 'full' : box.h === CELLS_H.slim ? 'slim' : 'bare'}
+      form={cellsForm(box.h)}
       style={rectStyle(box)}
       data-usage={node.name}
     />

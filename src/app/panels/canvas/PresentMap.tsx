@@ -2,7 +2,7 @@ import type { ReactFlowInstance } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import { roomIn } from '../../base/graph/focus.ts';
+import { fitted, roomIn } from '../../base/graph/focus.ts';
 import { focusOn } from '../../base/graph/focusOn.ts';
 import { litHop, usePlayback } from '../../base/stores/playback.ts';
 import type { Hop } from '../../base/story/Hop.ts';
@@ -16,6 +16,8 @@ const NONE: readonly never[] = [];
 const FLIGHT_MS = 450;
 /** The map is laid out this small and then enlarged, so that its print is large on a projector. */
 const PLENTY = { width: 840, height: 370 };
+/** Only a map that is shrunk below this zooms in on a hop, because that cuts off the rest. */
+const LEGIBLE_ZOOM = 0.6;
 
 /** Outlines the process or the Pod of a fault. React would overwrite a class when its state changes. */
 function useSubjectOutline(box: HTMLElement | null, hop: Hop | undefined): void {
@@ -29,7 +31,7 @@ function useSubjectOutline(box: HTMLElement | null, hop: Hop | undefined): void 
   }, [box, object, hop]);
 }
 
-/** Renders the presentation map, zoomed to the highlighted hop. All but it and a fault is dimmed. */
+/** Renders the presentation map. All but the highlighted hop and a fault is dimmed. */
 export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spot: boolean }) {
   const { t } = useTranslation('canvas');
 
@@ -45,9 +47,10 @@ export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spo
     useShallow((p) => [...layout.places.keys()].filter((m) => isFaultOn(p, m))),
   );
   useSubjectOutline(box, hop);
+  const zooms = spot && fitted(layout, width, height).zoom < LEGIBLE_ZOOM;
   const focus = useMemo(
-    () => focusOn(layout, (spot && hop?.pairs) || NONE, { width, height }, whole),
-    [layout, hop, spot, width, height, whole],
+    () => focusOn(layout, (zooms && hop?.pairs) || NONE, { width, height }, whole),
+    [layout, hop, zooms, width, height, whole],
   );
   useEffect(() => {
     if (width === 0) return;

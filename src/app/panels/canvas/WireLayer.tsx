@@ -75,7 +75,7 @@ export const WireLayer = memo(function WireLayer({ layout }: { layout: Layout })
             className={`stop w-${s.kind}`}
             cx={s.x}
             cy={s.y}
-            r={layout.narrow ? 4.5 : 6}
+            r={layout.narrow || layout.packing ? 4.5 : 6}
           />
         ))}
       </svg>

@@ -3,7 +3,7 @@ import { ZONE_LABEL } from '../../../engine/api/machines.ts';
 import type { NodeRow, ObjectRow } from '../../../protocol/rows.ts';
 import { CELL, nodeModel } from '../../base/draw/nodeModel.ts';
 import { isAside } from '../../base/graph/joining.ts';
-import type { Fittings, MachineInput } from '../../base/graph/layout.ts';
+import type { Fittings, MachineInput } from '../../base/graph/MachineInput.ts';
 import { textWidth } from '../../base/kit/textWidth.ts';
 import { volumesOn } from './localDisks.ts';
 

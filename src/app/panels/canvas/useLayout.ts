@@ -1,6 +1,7 @@
 import { createContext, use, useMemo } from 'react';
-import type { Layout, Level, MachineInput, Room } from '../../base/graph/layout.ts';
+import type { Layout, Level, Room } from '../../base/graph/layout.ts';
 import { layout } from '../../base/graph/layout.ts';
+import type { MachineInput } from '../../base/graph/MachineInput.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useReal } from '../../base/stores/realStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -14,7 +15,7 @@ export const ControlPlaneFolded = createContext(false);
 
 /** The geometry; a new one only when machines come, go or need other room, or the level, the room or its layers change. */
 export function useLayout(expected: ExpectedMachines, level: Level, given: Room): Layout {
-  const { width, height } = given;
+  const { width, height, fullTanks = false } = given;
   const nodes = useCluster((s) => s.nodes);
   const guests = useCluster(hasGuests);
   const details = useView((s) => given.details ?? s.details);
@@ -27,8 +28,8 @@ export function useLayout(expected: ExpectedMachines, level: Level, given: Room)
   );
   return useMemo(() => {
     const apiOnly = allPods === undefined ? undefined : { allPods };
-    const room = { width, height, details, guests, folded, apiOnly };
+    const room = { width, height, details, guests, folded, apiOnly, fullTanks };
     const machines = JSON.parse(key) as MachineInput[];
     return layout(machines, level, width > 0 && height > 0 ? room : undefined);
-  }, [key, level, width, height, details, guests, folded, allPods]);
+  }, [key, level, width, height, details, guests, folded, allPods, fullTanks]);
 }

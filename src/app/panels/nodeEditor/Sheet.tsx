@@ -3,7 +3,9 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { closeNodeEditor } from '../../base/stores/nodeEditorStore.ts';
-import { placement } from './placement.ts';
+import { ControlPlaneList } from './ControlPlaneList.tsx';
+import type { Surroundings } from './placement.ts';
+import { placeEditor, placeForm } from './placement.ts';
 import '../../base/kit/fields.css';
 import './nodeEditor.css';
 
@@ -11,16 +13,43 @@ function byId(id: string): HTMLElement | null {
   return document.querySelector(`[data-id="${CSS.escape(id)}"]`);
 }
 
+function surroundingsOf(name: string): Surroundings {
+  const boxOf = (part: string) => document.querySelector(`.stage ${part}`)?.getBoundingClientRect();
+  const map = (
+    byId('region/cluster') ??
+    document.querySelector('.react-flow') ??
+    document.body
+  ).getBoundingClientRect();
+  const band = boxOf('.band.controlPlane');
+  return {
+    window: { width: window.innerWidth, height: window.innerHeight },
+    plane: {
+      left: band ? boxOf('.band-title')!.right - 2 : map.right,
+      right: Math.min(band?.right ?? Infinity, map.right),
+      top: (band ?? map).top,
+      bottom: (band ?? map).bottom,
+    },
+    workers: boxOf('.band.workers') ?? map,
+    button: byId(name ? `button/edit-node/${name}` : 'button/add-node')?.getBoundingClientRect(),
+  };
+}
+
 /** Keeps the editor beside its node. The map pans, zooms and rearranges its nodes without any event. */
 function followNode(editor: HTMLElement, name: string): () => void {
   let frame = 0;
   const place = (): void => {
-    const { left, top, stemLeft, stemHeight } = placement(editor.offsetWidth, editor.offsetHeight, {
-      window: { width: window.innerWidth, height: window.innerHeight },
-      map: (document.querySelector('.react-flow') ?? document.body).getBoundingClientRect(),
-      node: byId(`Node/${name}`)?.getBoundingClientRect(),
-    });
-    const lengths = { left, top, 'stem-left': stemLeft, 'stem-height': stemHeight };
+    const around = surroundingsOf(name);
+    const size = { width: editor.offsetWidth, height: editor.offsetHeight };
+    const { left, top, stemLeft, stemHeight } = (name ? placeEditor : placeForm)(size, around);
+    const lengths = {
+      left,
+      top,
+      width: around.plane.right - around.plane.left,
+      height: around.plane.bottom - around.plane.top,
+      'stem-left': stemLeft,
+      'stem-height': stemHeight,
+      'node-bottom': byId(`Node/${name}`)?.getBoundingClientRect().bottom ?? 0,
+    };
     for (const [key, px] of Object.entries(lengths))
       editor.style.setProperty(`--editor-${key}`, `${Math.round(px)}px`);
     frame = requestAnimationFrame(place);
@@ -53,11 +82,7 @@ export function Sheet({ title, name, header, children }: Props) {
   const isNarrow = useMedia(NARROW);
   useEscape(closeNodeEditor);
   useEffect(() => holdFocus(editor.current!, name), [name]);
-  useLayoutEffect(() => {
-    if (!isNarrow) return followNode(editor.current!, name);
-    byId(`Node/${name}`)?.scrollIntoView({ block: 'start' });
-    return undefined;
-  }, [isNarrow, name]);
+  useLayoutEffect(() => followNode(editor.current!, name), [name]);
   return (
     <dialog
       open
@@ -74,6 +99,7 @@ export function Sheet({ title, name, header, children }: Props) {
         </header>
         {children}
       </div>
+      {name !== '' && !isNarrow && <ControlPlaneList />}
     </dialog>
   );
 }

@@ -1,16 +1,27 @@
 import { expect, it } from 'vitest';
-import { placement } from './placement.ts';
+import { placeEditor, placeForm } from './placement.ts';
 
-const window = { width: 1366, height: 768 };
-const map = { left: 360, right: 1366, top: 100, bottom: 680 };
-const beside = (top: number) =>
-  placement(800, 240, { window, map, node: { left: 900, right: 1200, top, bottom: top + 200 } });
+const buttonAt = (left: number, top: number) => ({ left, right: left + 24, top, bottom: top + 24 });
+const around = {
+  window: { width: 1366, height: 1000 },
+  plane: { left: 550, right: 1350, top: 100, bottom: 300 },
+  workers: { left: 400, right: 1350, top: 360, bottom: 600 },
+  button: buttonAt(1000, 370),
+};
+const editor = (height: number, button = around.button) =>
+  placeEditor({ width: 800, height }, { ...around, button });
 
-it('stays at the top of the map, with a line to its node', () => {
-  expect(beside(400)).toEqual({ left: 558, top: 100, stemLeft: 622, stemHeight: 60 });
+it('leaves the control plane’s gutter free, and points to a pencil in the first row', () => {
+  expect(editor(200)).toEqual({ left: 550, top: 100, stemLeft: 462, stemHeight: 70 });
+  expect(editor(200, buttonAt(1000, 500)).stemHeight).toBe(0);
 });
 
-it('moves up and then below, instead of covering its node', () => {
-  expect(beside(256).top).toBe(0);
-  expect(beside(255)).toMatchObject({ top: 463, stemHeight: 0 });
+it('moves up and then below, instead of covering a worker', () => {
+  expect(editor(360).top).toBe(0);
+  expect(editor(361)).toMatchObject({ top: 608, stemHeight: 0 });
+});
+
+it('opens the form for a new node at its button', () => {
+  const form = placeForm({ width: 460, height: 180 }, { ...around, button: buttonAt(410, 570) });
+  expect(form).toEqual({ left: 402, top: 382, stemLeft: 20, stemHeight: 8 });
 });

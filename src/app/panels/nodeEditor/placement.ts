@@ -1,30 +1,58 @@
+import type { Size } from '../../base/kit/geometry.ts';
+
 type Edges = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>;
 
-/** The distance to the edges of the map and to the node, px. */
+/** The distance to the edges of the window and to other parts, px. */
 const GAP = 8;
-/** The tags of the kubelet and kube-proxy stick out above a node. */
-const TAGS = 16;
-/** The line from the editor meets the node this far from its right edge. */
-const STEM_INSET = 20;
+/** A pencil further below the top of the workers' band is not in the first row, px. */
+const FIRST_ROW = 48;
 
-interface Surroundings {
-  readonly window: { readonly width: number; readonly height: number };
-  readonly map: Edges;
-  readonly node: Edges | undefined;
+export interface Surroundings {
+  readonly window: Size;
+  /** The control plane's band without its gutter. */
+  readonly plane: Edges;
+  readonly workers: Edges;
+  /** The button that opens the editor. */
+  readonly button: Edges | undefined;
+}
+
+/** Moves a box into the window, and adds the line from it down to a button. */
+function inWindow(
+  box: Size & { left: number; top: number },
+  window: Size,
+  button: Edges | undefined,
+) {
+  const left = Math.max(GAP, Math.min(box.left, window.width - GAP - box.width));
+  const top = Math.max(0, Math.min(box.top, window.height - box.height));
+  const stemLeft = button ? (button.left + button.right) / 2 - left : 0;
+  const reaches = button && stemLeft > 0 && stemLeft < box.width;
+  return {
+    left,
+    top,
+    stemLeft,
+    stemHeight: reaches ? Math.max(0, button.top - top - box.height) : 0,
+  };
 }
 
 /**
- * Places the editor at the top of the map, so that the workers and the Pending Pods stay visible.
- * If it would cover its node there, it moves up, or else below the node.
+ * Places the editor over the control plane's cards, so that the workers and the Pending Pods stay
+ * visible. If it would cover workers there, it goes below them. Its line crosses no other worker.
  */
-export function placement(width: number, height: number, { window, map, node }: Surroundings) {
-  const right = Math.min(map.right - GAP, window.width - GAP, (node?.left ?? Infinity) + width);
-  const left = Math.max(GAP, right - width);
-  const above = Math.min(Math.max(GAP, map.top), (node?.top ?? Infinity) - TAGS - height);
-  const below = (node?.bottom ?? 0) + GAP;
-  const goesBelow = above < 0 && below + height <= window.height;
-  const top = goesBelow ? below : Math.max(0, above);
-  const stemLeft = Math.min(width, (node?.right ?? 0) - left) - STEM_INSET;
-  const stemHeight = node ? Math.max(0, node.top - top - height) : 0;
-  return { left, top, stemLeft, stemHeight };
+export function placeEditor(size: Size, { window, plane, workers, button }: Surroundings) {
+  const below = workers.bottom + GAP;
+  const goesBelow = size.height > workers.top && below + size.height <= window.height;
+  const top = goesBelow ? below : Math.min(plane.top, plane.bottom + GAP - size.height);
+  const target = button && button.top - workers.top < FIRST_ROW ? button : undefined;
+  return inWindow({ ...size, left: plane.right - size.width, top }, window, target);
+}
+
+/** Places the form for a new node above its button, if the map has one. */
+export function placeForm(size: Size, around: Surroundings) {
+  const { window, button } = around;
+  if (!button) return placeEditor(size, around);
+  return inWindow(
+    { ...size, left: button.left - GAP, top: button.top - GAP - size.height },
+    window,
+    button,
+  );
 }

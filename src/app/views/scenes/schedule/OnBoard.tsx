@@ -11,6 +11,8 @@ import { Tray } from './Tray.tsx';
 
 /** The distance of the slot's middle from the tray's left end, em. */
 const SLOT_EM = TRAY_EM.width - TRAY_EM.padding - TRAY_EM.slot / 2;
+/** On a slimmer card, a stamp with details would cover the node's name. */
+const DETAILED_EM = 17;
 
 /** Returns the clip path of a card without its ports. */
 function aroundPorts({ box, ports }: Card): string {
@@ -29,7 +31,12 @@ function NodeOnBoard({
     return <Candidate {...p} style={{ ...style, clipPath: aroundPorts(card) }} />;
   return (
     <div className="sched-corner" style={style} data-node={name} aria-hidden="true">
-      {refusal && <Stamp refusal={refusal} detailed={p.step === 'filter'} />}
+      {refusal && (
+        <Stamp
+          refusal={refusal}
+          detailed={p.step === 'filter' && card.box.w >= DETAILED_EM * p.measures.em}
+        />
+      )}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import type { ShownPod } from '../../../../protocol/scheduling.ts';
 import { PodCard } from '../../../base/draw/cards.tsx';
 import { PENDING } from '../../../base/draw/things.ts';
-import { drawnPod } from './podName.ts';
+import { drawnPod, podName } from './podName.ts';
 
 /** The Pod that is being scheduled; `count` Pods share the card. */
 export function PendingPod({ pod, count = 1 }: { pod: ShownPod; count?: number }) {
@@ -9,6 +9,8 @@ export function PendingPod({ pod, count = 1 }: { pod: ShownPod; count?: number }
     <PodCard
       pod={{ ...drawnPod(pod), condition: PENDING }}
       note={count > 1 ? `Pending × ${count}` : 'Pending'}
+      title={podName(pod)}
+      characters={Infinity}
       className="sched-pod"
       data-id="schedule/pod"
     />

@@ -2,12 +2,13 @@ import type { CpuAndMemory } from '../../../../engine/scheduler/why/Finding.ts';
 import type { ShownPod } from '../../../../protocol/scheduling.ts';
 import { CELL, sharesOf } from '../../../base/draw/nodeModel.ts';
 import { RequestCells } from '../../../base/draw/RequestCells.tsx';
+import { fitCells } from '../../../base/graph/cellWidths.ts';
 import { drawnPod } from './podName.ts';
 import type { NodeProps } from './Show.ts';
 import { pictureAt } from './Show.ts';
 
-/** The font size for which the map's cells are drawn, the widest cell, and the room for figures, px. */
-const CELLS = { font: 12, widest: 34, figures: { full: 90, slim: 64 } };
+/** The font size for which the map's cells are drawn, px. */
+const CELLS_EM = 12;
 /** Up to this font size the cells are those of the map. */
 const MAP_EM = 14;
 const FULL_FROM_W = 150;
@@ -28,23 +29,26 @@ export function Requested({ measures: { em, widthOf }, ...p }: NodeProps & { mea
   const { facts } = p.node;
   if (!facts) return null;
   const picture = pictureAt(p);
-  const zoom = em > MAP_EM ? em / CELLS.font : 1;
+  const zoom = em > MAP_EM ? em / CELLS_EM : 1;
   const all = picture.ranked.flatMap((n) =>
     n.facts ? { ...n.facts.allocatable, width: widthOf(n.name) / zoom } : [],
   );
   const form = all.every(({ width }) => width >= FULL_FROM_W) ? 'full' : 'slim';
-  const fitting = (resource: keyof CpuAndMemory, most: number): number =>
-    Math.min(
-      most,
-      ...all.map((n) => ((n.width - CELLS.figures[form]) * CELL[resource]) / n[resource]),
-    );
-  const cpu = fitting('milliCPU', CELLS.widest);
+  const rooms = all.map(
+    ({ width, milliCPU, memory }) =>
+      ({
+        width,
+        form,
+        cpuCells: milliCPU / CELL.milliCPU,
+        memoryCells: memory / CELL.memory,
+      }) as const,
+  );
   return (
     <RequestCells
       node={facts.allocatable}
       shares={sharesOf(facts.requests.map(rowOf))}
       waiting={sharesOf([rowOf({ pod: picture.pod, ...picture.requests })])[0]}
-      cellWidths={{ cpu, memory: fitting('memory', cpu) }}
+      cellWidths={fitCells(rooms)}
       form={form}
       style={{ zoom }}
     />

@@ -30,7 +30,8 @@ export function mapBoard(show: Show, l: Layout): Board | undefined {
   const { nodes, scheduler } = show.first;
   const own = stationOf(l, `${scheduler}/kube-scheduler`);
   const server = stationOf(l, `${scheduler}/kube-apiserver`);
-  if (!own || !server || l.level !== 'card' || l.narrow || l.rows.length > 1) return undefined;
+  if (!own || !server || l.level !== 'card' || l.narrow || l.packing || l.rows.length > 1)
+    return undefined;
   const cards = new Map<string, Card>();
   for (const [name, box] of l.places) {
     const { head } = interiorOf(box, l);
