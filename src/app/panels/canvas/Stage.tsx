@@ -5,7 +5,7 @@ import { memo, useMemo } from 'react';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { isUnfinished, newestOfMixed } from '../../base/graph/joining.ts';
 import type { Layout } from '../../base/graph/layout.ts';
-import { isShelved } from '../../base/graph/shelf.ts';
+import { isShelved } from '../../base/graph/isShelved.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
@@ -22,13 +22,12 @@ import { ClientNode } from './ClientNode.tsx';
 import { MachineNode } from './MachineNode.tsx';
 import { Plates } from './Plates.tsx';
 import { SceneOnMap } from './SceneOnMap.tsx';
-import { WaitingPods } from './WaitingPods.tsx';
 import { WireLayer } from './WireLayer.tsx';
 
 const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
 const Fittings = late(async () => (await import('./NodeFittings.tsx')).NodeFittings);
 const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
-const Messages = late(async () => (await import('./Messages.tsx')).Messages);
+const LiveLayers = late(async () => (await import('./LiveLayers.tsx')).LiveLayers);
 const Shelf = late(async () => (await import('./Shelf.tsx')).Shelf);
 const TileMarks = late(async () => (await import('./tiles/TileMarks.tsx')).TileMarks);
 const Tags = late(withTexts(['tags'], async () => (await import('./tags/Tags.tsx')).Tags));
@@ -120,7 +119,7 @@ interface Props {
 /** Renders the diagram: cards, lines, highlights and moving messages. */
 export const Stage = memo(function Stage({ layout, camera, bare = false }: Props) {
   const nodes = useNodes(layout, !bare && can('change'));
-  const isRunning = useCluster((s) => s.machines.length > 0);
+  const isRunning = useCluster((s) => s.machines.length + s.pods.size > 0);
   const hasLogin = useLogin((machine) => machine !== '');
   const isTagged = useCluster(hasTags) || hasLogin;
   const explainsPod = useWhy((s) => s.answer !== undefined);
@@ -139,13 +138,12 @@ export const Stage = memo(function Stage({ layout, camera, bare = false }: Props
         {bare ? <CellLegend layout={layout} /> : <ShelfInUse layout={layout} />}
         {!bare && <AddNode layout={layout} />}
         <KinOfChosen layout={layout} />
-        <WaitingPods layout={layout} />
         {isTagged && <Tags layout={layout} />}
         {explainsPod && <FateLayer layout={layout} />}
         <SceneOnMap layout={layout} />
       </ViewportPortal>
       {layout.level === 'tile' && <TileMarks layout={layout} />}
-      {isRunning && <Messages layout={layout} />}
+      {isRunning && <LiveLayers layout={layout} />}
     </CameraView>
   );
 });

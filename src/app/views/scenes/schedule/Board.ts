@@ -23,8 +23,9 @@ export interface Card {
 /** The geometry of the map on which the scene is drawn. */
 export interface Board {
   readonly width: number;
-  /** The x from which the API line is free for the tray: right of kubectl. */
+  /** Where the API line is free for the tray: between kubectl and the line's name. */
   readonly freeFrom: number;
+  readonly freeTo: number;
   /** The font size, which is the unit of all drawings. */
   readonly em: number;
   readonly cards: ReadonlyMap<string, Card>;

@@ -43,11 +43,14 @@ function NodeOnBoard({
 
 /** Draws a step on the cards of the map. */
 export function OnBoard({ board, ...p }: ShowProps & { board: Board }) {
-  const { em, junction, cards, width, freeFrom } = board;
+  const { em, junction, cards, width, freeFrom, freeTo } = board;
   const { nodes, ranked } = pictureAt(p);
   const left = Math.max(
     em,
-    Math.min(Math.max(freeFrom + em / 2, junction[0] - SLOT_EM * em), width - TRAY_EM.width * em),
+    Math.min(
+      Math.max(freeFrom + em / 2, junction[0] - SLOT_EM * em),
+      freeTo - (TRAY_EM.width + 0.5) * em,
+    ),
   );
   const widthOf = (name: string): number => cards.get(name)?.body.w ?? width;
   const narrowest = Math.min(width, ...ranked.map(({ name }) => widthOf(name)));

@@ -1,5 +1,6 @@
 import type { Point } from '../../../base/kit/geometry.ts';
 import { middleOf } from '../../../base/kit/geometry.ts';
+import { namePlates } from '../../../base/graph/labels.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { bodyOf, interiorOf, stationOf } from '../../../base/graph/stations.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
@@ -57,5 +58,13 @@ export function mapBoard(show: Show, l: Layout): Board | undefined {
   const junction: Point = [server.lineX, l.apiY];
   const toServer = server.y > own.y ? `M${own.lineX} ${own.y + own.h}V${server.y}` : '';
   const way = `${toServer}M${server.lineX} ${server.y + server.h}V${l.apiY}`;
-  return { width: l.width, freeFrom: l.kubectl.x + l.kubectl.w, em, cards, junction, way };
+  return {
+    width: l.width,
+    freeFrom: l.kubectl.x + l.kubectl.w,
+    freeTo: namePlates(l).api.x,
+    em,
+    cards,
+    junction,
+    way,
+  };
 }
