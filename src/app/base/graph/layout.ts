@@ -179,7 +179,7 @@ function placeWorkers(g: Grid, level: Level, top: number): Place[] {
 function packWorkers(g: Grid, packing: Packing, top: number): Place[] {
   const sizes = PACKINGS[packing];
   const { w, xOf } = columnsIn(g, g.columns, RISERS_W, sizes.w[1]);
-  const spare = (roomBelow(g, top) - packedHeight(g.rows, packing)) / g.rows.length;
+  const spare = Math.max(0, roomBelow(g, top) - packedHeight(g.rows, packing)) / g.rows.length;
   const gap = Math.min(Math.floor(spare), EXTRA_GAP);
   const growth = Math.min(Math.floor(spare) - gap, sizes.h[1] - sizes.h[0]);
   const card = { w, narrow: false, brief: true, compact: true, guests: 0 };

@@ -65,7 +65,12 @@ function master(p: Place, details: boolean): Interior {
       etcd: around(middle, p.guests + size(33, 50, 66), etcdW, h),
       'kube-scheduler': { ...elected, x: margin },
       'kube-controller-manager': { ...elected, x: p.w - margin - half },
-      'kube-apiserver': around(middle, p.guests + size(87, 136, 184), w, h),
+      'kube-apiserver': around(
+        middle,
+        Math.min(p.guests + size(87, 136, 184), p.h - 5 - h / 2),
+        w,
+        h,
+      ),
       kubelet: around(middle - 34, p.h + 3, 54, 16),
       'kube-proxy': around(middle + 44, p.h + 3, 74, 16),
       cni: { x: p.w - 4, y: p.h, w: 0, h: 0 },
