@@ -11,6 +11,8 @@ import { Tray } from './Tray.tsx';
 
 /** The distance of the slot's middle from the tray's left end, em. */
 const SLOT_EM = TRAY_EM.width - TRAY_EM.padding - TRAY_EM.slot / 2;
+/** On a slimmer card, a stamp with details would cover the node's name. */
+const DETAILED_EM = 17;
 
 /** Returns the clip path of a card without its ports. */
 function aroundPorts({ box, ports }: Card): string {
@@ -29,18 +31,26 @@ function NodeOnBoard({
     return <Candidate {...p} style={{ ...style, clipPath: aroundPorts(card) }} />;
   return (
     <div className="sched-corner" style={style} data-node={name} aria-hidden="true">
-      {refusal && <Stamp refusal={refusal} detailed={p.step === 'filter'} />}
+      {refusal && (
+        <Stamp
+          refusal={refusal}
+          detailed={p.step === 'filter' && card.box.w >= DETAILED_EM * p.measures.em}
+        />
+      )}
     </div>
   );
 }
 
 /** Draws a step on the cards of the map. */
 export function OnBoard({ board, ...p }: ShowProps & { board: Board }) {
-  const { em, junction, cards, width, freeFrom } = board;
+  const { em, junction, cards, width, freeFrom, freeTo } = board;
   const { nodes, ranked } = pictureAt(p);
   const left = Math.max(
     em,
-    Math.min(Math.max(freeFrom + em / 2, junction[0] - SLOT_EM * em), width - TRAY_EM.width * em),
+    Math.min(
+      Math.max(freeFrom + em / 2, junction[0] - SLOT_EM * em),
+      freeTo - (TRAY_EM.width + 0.5) * em,
+    ),
   );
   const widthOf = (name: string): number => cards.get(name)?.body.w ?? width;
   const narrowest = Math.min(width, ...ranked.map(({ name }) => widthOf(name)));
