@@ -5,7 +5,6 @@ import packageJson from './package.json' with { type: 'json' };
 import { pagePolicy } from './src/cli/csp.ts';
 import { BASE_VARIABLE, downloadBase } from './src/download/addresses.ts';
 import { bindImportsPlugin } from './src/build/bindImportsPlugin.ts';
-import { hoistImportsPlugin } from './src/build/hoistImportsPlugin.ts';
 import { layersPlugin } from './src/build/layersPlugin.ts';
 import { libraryPlugin } from './src/build/libraryPlugin.ts';
 import { licensePlugins } from './src/build/licensePlugins.ts';
@@ -16,7 +15,9 @@ import { lateFilesPlugin } from './src/build/lateFilesPlugin.ts';
 import { retryStylesPlugin } from './src/build/retryStylesPlugin.ts';
 import { revisionPlugin } from './src/build/revisionPlugin.ts';
 import { schemaPlugin } from './src/build/reference/schemaPlugin.ts';
+import { splitWorkerPlugin } from './src/build/split/splitWorkerPlugin.ts';
 import { spreadPlugin } from './src/build/spreadPlugin.ts';
+import { trimFlowPlugin } from './src/build/trimFlowPlugin.ts';
 
 const DOWNLOAD_BASE = downloadBase(process.env[BASE_VARIABLE]);
 
@@ -91,9 +92,6 @@ function testsIn(folder: string, mode: string, ...apart: string[]) {
   };
 }
 
-/** What `Host` imports goes into a chunk with it. The editor's workers stay one file each. */
-const ENGINE = /src[\\/]worker[\\/]Host\.ts$/;
-
 const licenses = licensePlugins();
 
 export default defineConfig(({ isSsrBuild, mode }) => ({
@@ -113,18 +111,15 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     licenses.main,
     isSsrBuild
       ? [spreadPlugin(), libraryPlugin()]
-      : [previewPlugin(), standalonePlugin(), newerApisPlugin(), retryStylesPlugin()],
+      : [previewPlugin(), standalonePlugin(), newerApisPlugin(), retryStylesPlugin(), trimFlowPlugin()],
   ],
   css: { postcss: { plugins: [layersPlugin()] } },
   // The package has no dependencies at run time: its builds include them.
   ...(isSsrBuild ? { ssr: { noExternal: true as const } } : {}),
   worker: {
     format: 'es',
-    plugins: () => [licenses.worker(), newerApisPlugin(), hoistImportsPlugin()],
-    // Safari runs a worker's entry again when a later chunk imports it, so the entry shares no code.
-    rolldownOptions: {
-      output: { codeSplitting: { groups: [{ name: 'engine', test: ENGINE }] } },
-    },
+    plugins: () => [licenses.worker(), newerApisPlugin(), splitWorkerPlugin()],
+    rolldownOptions: { checks: { bundlerTimings: false } },
   },
   resolve: {
     // monaco-yaml's worker manager imports a path that Monaco no longer has.

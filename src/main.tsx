@@ -33,6 +33,8 @@ if (settings.embed !== '' || isLink) ignoreSavedFiles();
 startLook(settings.embed !== '');
 listenForEscape(window);
 followTypeScale();
+// Only Korean needs this font. It arrives while the link would be idle, before the engine's download.
+if (settings.lang === 'ko') document.fonts.load("1em 'Kubarium Sans'", '가').catch(() => undefined);
 
 /** The first render waits this long at most for the browser's database, ms. */
 const HEAD_START_MS = 1500;

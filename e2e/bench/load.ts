@@ -2,22 +2,10 @@
 import type { Browser } from '@playwright/test';
 import { test } from '@playwright/test';
 import { figure, median } from '../../src/bench/Figure.ts';
-import '../fixtures/kubarium.ts';
 import { BUILDS } from './page.config.ts';
-import { report } from './shared.ts';
+import { markReady, report } from './shared.ts';
 
 const LOADS = 10;
-
-/** Runs in the page before its scripts: marks the time at which `kubarium.ready` resolves. */
-function markReady(): void {
-  Object.defineProperty(window, 'kubarium', {
-    configurable: true,
-    set(value: Window['kubarium']) {
-      Object.defineProperty(window, 'kubarium', { value, configurable: true });
-      void value.ready.then(() => performance.mark('ready'));
-    },
-  });
-}
 
 /** Loads the page in a context without any cache. Returns the time, ms. */
 async function load(browser: Browser, url: string, rate: number): Promise<number> {

@@ -14,6 +14,7 @@ const SHORT = [
   ...DRAWING,
   'answers',
   'load',
+  'classroom',
   'reload',
   'scenes',
   'stream',

@@ -1,5 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import type { Figure } from '../../src/bench/Figure.ts';
+import '../fixtures/kubarium.ts';
 
 /** Returns a manifest with four Deployments of nginx. */
 export function fourDeployments(replicas: number): string {
@@ -14,6 +15,17 @@ spec:
     spec: { containers: [{ name: web, image: 'nginx:1.27' }] }
 `;
   return [0, 1, 2, 3].map(one).join('---\n');
+}
+
+/** Runs in the page before its scripts: marks the time at which `kubarium.ready` resolves. */
+export function markReady(): void {
+  Object.defineProperty(window, 'kubarium', {
+    configurable: true,
+    set(value: Window['kubarium']) {
+      Object.defineProperty(window, 'kubarium', { value, configurable: true });
+      void value.ready.then(() => performance.mark('ready'));
+    },
+  });
 }
 
 /** Resolves after a real time. */

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { extname, join, normalize, sep } from 'node:path';
 import { downloadBaseIn, pagePolicy } from './csp.ts';
 
-const TYPES: Readonly<Record<string, string>> = {
+export const MEDIA_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -58,7 +58,7 @@ function sendFile(request: IncomingMessage, response: ServerResponse, file: Foun
     return;
   }
   const content = readFileSync(file.path);
-  response.setHeader('Content-Type', TYPES[extname(file.path)] ?? 'application/octet-stream');
+  response.setHeader('Content-Type', MEDIA_TYPES[extname(file.path)] ?? 'application/octet-stream');
   response.setHeader('Content-Length', content.length);
   response.end(request.method === 'HEAD' ? undefined : content);
 }

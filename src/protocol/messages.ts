@@ -33,6 +33,8 @@ export interface Frame {
   readonly pace: Pace;
   /** Measured virtual seconds per second; present when it differs from the pace. */
   readonly reached?: number;
+  /** The worker's first frame, if no command has left a trace row. The page need not ask for any. */
+  readonly untouched?: true;
   /** The browser outside sends a load. */
   readonly load?: true;
   /** Of a large cluster, frames have only the control plane's rows; see `Overview` for the rest. */
@@ -171,7 +173,10 @@ export interface Survived {
 
 /** Worker → page. */
 export type ToPage =
+  /** All of the worker's code has loaded. A stored boot runs before that. */
   | { readonly type: 'ready'; readonly version: number }
+  /** Some of it could not be fetched. */
+  | { readonly type: 'unloaded'; readonly message: string }
   /** Sent every second, so that the page notices a worker that hangs. */
   | { readonly type: 'alive' }
   | Frame
@@ -188,6 +193,3 @@ export type ToPage =
       readonly code: string;
       readonly message: string;
     };
-
-/** The code of a question that failed because the worker could not fetch its readers. */
-export const READERS_NOT_LOADED = 'ReadersNotLoaded';

@@ -17,6 +17,8 @@ export type Order =
       readonly config: ClusterConfig;
       readonly paused?: boolean;
       readonly pace?: Pace;
+      /** A snapshot of this cluster after its boot, which the worker's entry adds. */
+      readonly booted?: Uint8Array;
       readonly input?: RunInput;
       /** Another revision of the engine recorded the input: commands are replayed by time. */
       readonly byTime?: boolean;

@@ -4,7 +4,6 @@ import type { Answers } from '../protocol/questions.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { Host } from '../worker/Host.ts';
 import { QUESTIONS } from '../worker/questions.ts';
-import type { QuestionSource } from '../worker/Readers.ts';
 
 /** A Pod for tests, and where Pods are created. */
 export const POD = {
@@ -24,11 +23,11 @@ export class HostPage {
   #ms = 0;
   #id = 0;
 
-  constructor(scenario = 'default', paused = true, questions: QuestionSource = QUESTIONS) {
+  constructor(scenario = 'default', paused = true) {
     this.host = new Host(
       (m) => this.messages.push(structuredClone(m)),
       () => (this.#ms += this.lookMs),
-      questions,
+      QUESTIONS,
     );
     const config = scenarioConfig(scenario, 5);
     this.order({ ask: 'start', config, paused, pace: 1 });

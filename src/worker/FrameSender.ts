@@ -100,7 +100,9 @@ export class FrameSender {
     const head = { epoch: this.#epoch, version, base, now, running, pace };
     const reached = speed === undefined ? {} : { reached: speed };
     const load = endlessLoads(run.cluster)?.isEndlessRunning ? ({ load: true } as const) : {};
-    this.#send({ type: 'frame', ...head, ...reached, ...load, ...rows, ...more });
+    const isUntouched = base && this.#epoch === 1 && run.cluster.sim.trace.marks().caused === 0;
+    const untouched = isUntouched ? ({ untouched: true } as const) : {};
+    this.#send({ type: 'frame', ...head, ...untouched, ...reached, ...load, ...rows, ...more });
   }
 
   #send(m: ToPage): void {

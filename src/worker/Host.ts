@@ -18,8 +18,7 @@ import { Pacer } from './Pacer.ts';
 import { checkRoom } from './run/presetLimits.ts';
 import type { Profiles } from './run/profiles.ts';
 import { profileOrder } from './run/profiles.ts';
-import type { QuestionSource } from './Readers.ts';
-import { Readers } from './Readers.ts';
+import type { QUESTIONS } from './questions.ts';
 import { errorText, Refusal } from './run/Refusal.ts';
 import { Run } from './run/Run.ts';
 import { decodeSnapshot } from './run/snapshot.ts';
@@ -53,6 +52,9 @@ const LOOK_STEPS = 64;
 /** Timeout in µs for stepping to a chain's next row, since the chain may have ended. */
 const HOP_REACH_US = 600e6;
 
+/** The clock runs this far without the worker's second download, µs. The build rehearses that span. */
+const REHEARSED_US = 60e6;
+
 type Asked = Extract<ToWorker, { type: 'call' | 'open' | 'cancel' | 'order' }>;
 
 /** Orders that replace the cluster and so do not wait for a seek to finish. */
@@ -72,22 +74,36 @@ export class Host {
   readonly #goals: Goals;
   readonly #requests: OpenRequests;
   readonly #frames: FrameSender;
-  readonly #readers: Readers;
+  #questions: typeof QUESTIONS | undefined;
+  /** The virtual time at which the clock waits for the second download. */
+  #horizon = Infinity;
   #profiles: Profiles = { open: 'lab', aside: new Map() };
-  /** Messages deferred until the clock reaches the chosen moment or the readers are loaded, in order. */
+  /** Messages deferred until the clock reaches the chosen moment, in order. */
   #later: Asked[] = [];
   #run: Run | undefined;
   #running = true;
   #crashed = false;
   readonly #survived = new SurvivedFaults((message) => this.#post({ type: 'survived', message }));
 
-  constructor(post: (m: ToPage) => void, clock: () => number, questions: QuestionSource) {
+  /** Without `questions` it can only run a stored boot, until `complete` is called. */
+  constructor(post: (m: ToPage) => void, clock: () => number, questions?: typeof QUESTIONS) {
     this.#post = post;
     this.#clock = clock;
     this.#goals = new Goals(post);
     this.#requests = new OpenRequests(post, clock);
     this.#frames = new FrameSender(post, clock);
-    this.#readers = new Readers(questions, clock, () => this.#loaded());
+    this.#questions = questions;
+  }
+
+  /** Is true once all of the worker's code has loaded. */
+  get isComplete(): boolean {
+    return this.#questions !== undefined;
+  }
+
+  /** Takes the table of questions, with which the rest of the engine has arrived. */
+  complete(questions: typeof QUESTIONS): void {
+    this.#questions = questions;
+    this.#horizon = Infinity;
   }
 
   /** The clusters to store in the browser. Is undefined while there is nothing to store. */
@@ -118,7 +134,7 @@ export class Host {
   get busy(): boolean {
     if (!this.#run || this.#crashed) return false;
     if (this.#hurried) return true;
-    return this.#running && this.#pacer.pace === 'max';
+    return this.#running && this.#pacer.pace === 'max' && this.isComplete;
   }
 
   /**
@@ -184,11 +200,9 @@ export class Host {
 
   /**
    * Returns whether a message is deferred until the chosen moment, so that no response reflects an
-   * intermediate state. A replay defers only messages that would change it. While the readers load,
-   * everything but a new cluster stays behind the question that needs them.
+   * intermediate state. A replay defers only messages that would change it.
    */
   #waits(m: Asked): boolean {
-    if (this.#readers.isLoading) return m.type !== 'order' || !replaces(m.order);
     const way = this.#goals.first?.way;
     if (way === undefined) return false;
     if (m.type !== 'order') return true;
@@ -200,15 +214,6 @@ export class Host {
   #arrive(): void {
     while (this.#later.length > 0 && !this.#waits(this.#later[0]!))
       this.#dispatch(this.#later.shift()!);
-  }
-
-  /** Takes the deferred messages as if they came now: a question passes a command that a replay defers. */
-  #loaded(): void {
-    try {
-      for (const m of this.#later.splice(0)) this.receive(m);
-    } catch (error) {
-      this.#post({ type: 'crash', message: errorText(error), keyframe: -1 });
-    }
   }
 
   /** Runs one slice. Returns true when chain rows are pending and a frame is due at once. */
@@ -304,21 +309,22 @@ export class Host {
       case 'deleteProfile':
         return this.#profile(run, o);
       default:
-        return this.#answer(run, id, o);
+        return this.#answer(run, o);
     }
   }
 
-  #answer(run: Run, id: number, order: Ask): unknown {
-    const answer = this.#readers.find(order.ask);
-    if (answer) return answer(run, order as never);
-    this.#later.unshift({ type: 'order', id, order });
-    return PENDING;
+  #answer(run: Run, order: Ask): unknown {
+    if (!this.#questions || !Object.hasOwn(this.#questions, order.ask))
+      throw new Refusal('BadArgument', `unknown question ${order.ask}`);
+    const answer: (run: Run, question: never) => unknown = this.#questions[order.ask];
+    return answer(run, order as never);
   }
 
   #start(id: number, o: Extract<Order, { ask: 'start' }>): unknown {
     const config = o.input?.config ?? o.config;
     checkRoom(config, this.#profiles.aside);
-    const run = new Run(config, undefined, openingProgress(this.#post));
+    const run = new Run(config, o.booted && decodeSnapshot(o.booted), openingProgress(this.#post));
+    if (!this.isComplete) this.#horizon = run.cluster.sim.now + REHEARSED_US;
     run.cluster.sim.trace.level = 'all';
     this.#running = o.paused !== true && !o.input;
     if (o.pace !== undefined) this.#pacer.pace = o.pace;
@@ -386,7 +392,7 @@ export class Host {
     const { sim } = run.cluster;
     this.#pacer.look(started, sim);
     this.#pacer.underLoad = endlessLoads(run.cluster)?.isEndlessRunning === true;
-    const until = this.#pacer.until(started, sim);
+    const until = Math.min(this.#pacer.until(started, sim), this.#horizon);
     if (until === -Infinity) return;
     let n = 0;
     let stopped = false;

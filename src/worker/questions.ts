@@ -106,7 +106,7 @@ function overSimulation<Table extends Record<string, (source: Source, q: never) 
 /**
  * Every question that the page can send about a cluster: its parameters, its result, and the
  * function that computes it. None of them changes the cluster. The page's types follow from this
- * table (`protocol/questions.ts`). A worker loads this file and its readers late (`Readers.ts`).
+ * table (`protocol/questions.ts`). A worker loads this file and its readers late (`fetchQuestions.ts`).
  */
 export const QUESTIONS = {
   ...overSimulation(SOURCE_QUESTIONS),

@@ -9,7 +9,7 @@ function inputOf(run: Run): RunInput {
   return { config: run.cluster.config, commands: run.commands, until: run.stamp() };
 }
 
-/** The questions about the run itself. They need no reader, so a cluster can always be saved. */
+/** The questions about the run itself. */
 export const RUN_QUESTIONS = {
   /** State hash: 16 hexadecimal digits. */
   hash: ({ cluster }: Run): string => runHash(cluster),

@@ -1,6 +1,5 @@
 import type { Frame, Reply, Stream, ToPage, ToWorker } from '../../../protocol/messages.ts';
 import { isKeepOrder } from '../../../protocol/keeping.ts';
-import { READERS_NOT_LOADED } from '../../../protocol/messages.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { Order, Results } from '../../../protocol/orders.ts';
 import { reportUnloaded } from '../kit/fetchLate.ts';
@@ -57,6 +56,9 @@ class Session {
   /** Resolves when the worker has its first order, and so works while the page is busy. */
   readonly ordered: Promise<void>;
   #onOrdered: () => void = () => undefined;
+  /** Resolves when the worker also has all of its code. Downloads that can wait begin then. */
+  readonly loaded: Promise<void>;
+  #onLoaded: () => void = () => undefined;
   readonly #waiting = new Map<number, Waiting>();
   readonly #streams = new Map<number, (s: Stream['step']) => void>();
   #id = 0;
@@ -71,8 +73,6 @@ class Session {
   /** The present action has sent a write. */
   #wrote = false;
   #separated = false;
-  /** The worker has failed to fetch its readers. It tries again at later questions. */
-  #lackedReaders = false;
   /** Is set during `together`; `begun` after its first request. */
   #span: { begun: boolean } | undefined;
   /** Virtual time of the worker's latest message, µs. Its frame may not have arrived yet. */
@@ -104,6 +104,7 @@ class Session {
   constructor() {
     this.started = new Promise((resolve) => (this.#onStarted = resolve));
     this.ordered = new Promise((resolve) => (this.#onOrdered = resolve));
+    this.loaded = new Promise<void>((resolve) => (this.#onLoaded = resolve)).then(() => this.started);
     usePlayback.subscribe(() => this.#release());
   }
 
@@ -140,6 +141,7 @@ class Session {
   /** Uses a cluster that runs elsewhere in place of a worker. Returns the receiver of its messages. */
   connect(port: Port): (m: ToPage) => void {
     this.#worker = port;
+    this.#onLoaded();
     this.#begun = true;
     this.#release();
     return (m) => {
@@ -275,6 +277,9 @@ class Session {
   #receive(m: ToPage): void {
     switch (m.type) {
       case 'ready':
+        return this.#onLoaded();
+      case 'unloaded':
+        return reportUnloaded(m.message);
       case 'alive':
         return;
       case 'frame':
@@ -331,10 +336,6 @@ class Session {
   #failed(id: number, error: SessionError): void {
     if (id === this.#starting) showOpening(undefined);
     if (error.code === 'InternalError') reportFailure(error);
-    if (error.code === READERS_NOT_LOADED && !this.#lackedReaders) {
-      this.#lackedReaders = true;
-      reportUnloaded(error);
-    }
     this.#settle(id, (w) => w.reject(error));
   }
 

@@ -255,7 +255,8 @@ export class Director {
     const done = (rows: readonly TraceRowView[]): void => {
       if (epoch === this.#epoch()) this.#recalled(rows, now);
     };
-    void this.#recall(root).then(done, (error: unknown) => {
+    // A question would wait for the worker's second download, and the first picture with it.
+    void (f.untouched ? Promise.resolve([]) : this.#recall(root)).then(done, (error: unknown) => {
       reportFailure(error);
       done([]);
     });

@@ -1,6 +1,5 @@
 import { create } from 'zustand';
 import { NOT_WHEN_LIVE } from '../../../protocol/live.ts';
-import { READERS_NOT_LOADED } from '../../../protocol/messages.ts';
 import { useLateFault } from '../kit/fetchLate.ts';
 
 /** Codes that the page explains elsewhere: a crash, a preset's limits, a server that refuses or is gone. */
@@ -9,7 +8,6 @@ const EXPLAINED: ReadonlySet<unknown> = new Set([
   'TooLarge',
   'NotReady',
   NOT_WHEN_LIVE,
-  READERS_NOT_LOADED,
 ]);
 
 /** Maximum number of distinct errors reported; more than that usually share one cause. */

@@ -65,7 +65,8 @@ async function begin(settings: Settings): Promise<void> {
   if (embed === '') followApplied();
   // Without them, the system's own font has the syllables that the first picture does not need.
   void session.started.then(() => import('../../base/kit/hangul.css')).catch(() => undefined);
-  if (embed === '') void session.started.then(animateViews).then(fetchRest);
+  if (embed === '') void session.started.then(animateViews);
+  if (embed === '') void session.loaded.then(fetchRest);
   if (embed === '') void session.started.then(copyNames);
   await closeLeftLecture();
   await followLessonLink();

@@ -1,0 +1,47 @@
+import type { Import } from './moduleText.ts';
+
+/** The prefix of generated modules. Alone it names the table of late functions. */
+const PREFIX = '\0late:';
+const IMPORT_TABLE = `import { $late } from ${JSON.stringify(PREFIX)};`;
+
+/**
+ * Writes the code that joins the worker's two downloads. An early file imports a forwarder in place of
+ * each late function. It calls the function through a table, which the second download fills.
+ */
+export class Forwarders {
+  readonly #functions: { readonly file: string; readonly name: string }[] = [];
+
+  constructor(imports: readonly Import[]) {
+    for (const { file, names } of imports) {
+      for (const name of names) {
+        if (!this.#functions.some((known) => known.file === file && known.name === name))
+          this.#functions.push({ file, name });
+      }
+    }
+  }
+
+  /** Returns an import's statement, changed to import the forwarders. */
+  redirect({ statement, file }: Import): string {
+    return statement.replace(/'.*'/, () => JSON.stringify(PREFIX + file));
+  }
+
+  /** Returns the code of a generated module. */
+  moduleCode(id: string): string {
+    if (id === PREFIX) return 'export const $late = [];';
+    const forwarders = this.#functions.map(({ file, name }, index) =>
+      PREFIX + file === id
+        ? `export function ${name}(...args) { return $late[${index}](...args); }`
+        : '',
+    );
+    return IMPORT_TABLE + forwarders.join('');
+  }
+
+  /** Returns the code that fills the table. */
+  fillingCode(): string {
+    const entries = this.#functions.map(
+      ({ file, name }, index) =>
+        `import { ${name} as $${index} } from ${JSON.stringify(file)}; $late[${index}] = $${index};`,
+    );
+    return IMPORT_TABLE + entries.join('');
+  }
+}

@@ -1,0 +1,11 @@
+/** The snapshot of a cluster that the build has booted. */
+export interface StoredBoot {
+  /** Its configuration, as JSON. */
+  readonly config: string;
+  /** Its name beside the worker's entry. */
+  readonly file: string;
+  readonly integrity: string;
+}
+
+/** `build/split/splitWorkerPlugin.ts` fills this list. The development server has no stored boots. */
+export const STORED_BOOTS: readonly StoredBoot[] = [];
