@@ -111,7 +111,13 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     licenses.main,
     isSsrBuild
       ? [spreadPlugin(), libraryPlugin()]
-      : [previewPlugin(), standalonePlugin(), newerApisPlugin(), retryStylesPlugin(), trimFlowPlugin()],
+      : [
+          previewPlugin(),
+          standalonePlugin(),
+          newerApisPlugin(),
+          retryStylesPlugin(),
+          trimFlowPlugin(),
+        ],
   ],
   css: { postcss: { plugins: [layersPlugin()] } },
   // The package has no dependencies at run time: its builds include them.

@@ -115,7 +115,7 @@ test('code that is not fetched is explained where it was clicked, and tried agai
   await expect(editor.answers).toContainText('pod/ubuntu created');
 });
 
-test("the worker's readers that are not fetched are reported, and fetched at a later question", async ({
+test("a failure of the worker's second download is reported, and an Apply waits for the retry", async ({
   page,
   cluster,
   editor,
@@ -127,13 +127,10 @@ test("the worker's readers that are not fetched are reported, and fetched at a l
   const fault = page.getByRole('alert').filter({ hasText: 'could not be fetched' });
   await fault.getByRole('button', { name: 'Close' }).click();
   await editor.apply.click();
-  await expect(cluster.pod('default/ubuntu')).toBeVisible();
-  const problems = () =>
-    page.evaluate(() => window.kubarium.problems().catch((error: Error) => error.message));
-  expect(await problems()).toContain('could not be fetched');
+  await expect(fault).toBeVisible();
 
   await page.unroute(missing);
-  await expect.poll(problems).toEqual([]);
+  await expect(cluster.pod('default/ubuntu')).toBeVisible();
 });
 
 test('a page that was opened once goes on whole without its server', async ({

@@ -1,21 +1,39 @@
 import { expect, test } from '@playwright/test';
-import { BUDGETS, built, firstDownloads, staticImports } from '../src/bench/size.ts';
+import { BUDGETS, built, builtText, firstDownloads, staticImports } from '../src/bench/size.ts';
 
-test('the first downloads of page and worker keep their budgets', { tag: '@walk' }, () => {
-  const { page, worker } = firstDownloads();
+test('the first downloads keep their budgets', { tag: '@walk' }, () => {
+  const { page, worker, boot } = firstDownloads();
   expect.soft(page).toBeLessThanOrEqual(BUDGETS.page);
   expect.soft(worker).toBeLessThanOrEqual(BUDGETS.worker);
+  expect.soft(boot).toBeLessThanOrEqual(BUDGETS.boot);
 });
 
-test("no chunk imports the worker's entry, which Safari would run twice", { tag: '@walk' }, () => {
-  const entry = built('worker');
-  const chunks = new Set([built('questions'), ...staticImports(entry)]);
-  for (const chunk of chunks) for (const other of staticImports(chunk)) chunks.add(other);
-  expect([...chunks]).toContain(built('engine'));
-  expect([...chunks]).not.toContain(entry);
-});
+// Safari would run the entry twice, and a further file would cost a round trip and could not be retried.
+test(
+  "each of the worker's downloads is one file, and none imports the entry",
+  { tag: '@walk' },
+  () => {
+    expect(staticImports(built('worker'))).toEqual([]);
+    expect(staticImports(built('runWorker'))).toEqual([]);
+    expect(staticImports(built('questions'))).toEqual([built('runWorker')]);
+  },
+);
 
-test("the worker's entry names every file of its first download", () => {
-  const direct = staticImports(built('worker'));
-  expect(direct).toEqual(expect.arrayContaining(direct.flatMap(staticImports)));
+/** A text from each large part that an untouched cluster does not need. */
+const LATE_PARTS = {
+  'the parser of bash': 'ArithmeticCommand',
+  'the tools of the shell': 'ascii_downcase',
+  'the network tools': 'packets transmitted',
+  CEL: 'no such overload',
+  YAML: 'BLOCK_AS_IMPLICIT_KEY',
+  'regular expressions': 'invalid nested repetition operator',
+};
+
+test("late code stays out of the worker's first download", { tag: '@walk' }, () => {
+  const partsIn = (name: string): readonly string[] => {
+    const code = builtText(built(name));
+    return Object.entries(LATE_PARTS).flatMap(([part, text]) => (code.includes(text) ? part : []));
+  };
+  expect(partsIn('runWorker')).toEqual([]);
+  expect(partsIn('questions')).toEqual(Object.keys(LATE_PARTS));
 });

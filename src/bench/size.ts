@@ -8,18 +8,22 @@ import { figure, print } from './Figure.ts';
 export const SIZE = ['size'];
 
 /** The most that a first visit may fetch, kB with gzip. */
-export const BUDGETS = { page: 285, worker: 950 };
+export const BUDGETS = { page: 280, worker: 435, boot: 156 };
 
 const ASSETS = 'dist/page/assets';
 
-/** The built script of a source: `worker`, `frame.ko`. */
-export function built(name: string): string {
-  return readdirSync(ASSETS).find((f) => f.startsWith(`${name}-`) && f.endsWith('.js'))!;
+/** The built file of a source: `worker`, `frame.ko`. */
+export function built(name: string, extension = '.js'): string {
+  return readdirSync(ASSETS).find((f) => f.startsWith(`${name}-`) && f.endsWith(extension))!;
+}
+
+export function builtText(file: string): string {
+  return readFileSync(join(ASSETS, file), 'utf8');
 }
 
 /** Returns the scripts that a script imports statically. */
 export function staticImports(name: string): readonly string[] {
-  const code = readFileSync(join(ASSETS, name), 'utf8');
+  const code = builtText(name);
   return [...code.matchAll(/(?:from|import)\s*["']\.\/([\w.-]+\.js)["']/g)].map((m) => m[1]!);
 }
 
@@ -34,21 +38,25 @@ function fetched(entries: readonly string[]): number {
   return bytes / 1000;
 }
 
-/** Measures the JavaScript fetched before the cluster runs, kB; the rest is loaded on demand. */
+/** Measures the scripts and the stored boot that are fetched before the cluster runs, kB. */
 export function firstDownloads(): Record<keyof typeof BUDGETS, number> {
   if (!existsSync(ASSETS)) throw new Error('build the page first');
   const html = readFileSync('dist/page/index.html', 'utf8');
   const main = /src="[^"]*\/assets\/([^"]+\.js)"/.exec(html)![1]!;
   // Korean is the longer of the languages, of which a visit fetches one.
   const texts = FIRST_TEXTS.map((name) => built(`${name}.ko`));
-  return { page: fetched([main, ...texts]), worker: fetched([built('worker')]) };
+  return {
+    page: fetched([main, ...texts]),
+    worker: fetched([built('worker'), built('runWorker')]),
+    boot: fetched([built('booted.mixed', '.txt')]),
+  };
 }
 
-/** Prints both sizes with their budgets. */
+/** Prints the sizes with their budgets. */
 export function size(): void {
   const sizes = firstDownloads();
-  for (const part of ['page', 'worker'] as const) {
-    const what = `JavaScript of a first visit, gzip, ${part}`;
+  for (const part of ['page', 'worker', 'boot'] as const) {
+    const what = `first download, gzip, ${part}`;
     print(figure(`size-${part}`, what, sizes[part], { unit: 'kB', target: `<= ${BUDGETS[part]}` }));
   }
 }

@@ -1,8 +1,8 @@
 import type { ToPage, ToWorker } from '../../protocol/messages.ts';
 import type { Order } from '../../protocol/orders.ts';
 
-/** Orders that start or stop the clock. A later play or pause must not overtake them. */
-const SETS_CLOCK: ReadonlySet<Order['ask']> = new Set([
+const CHANGING_ORDERS: ReadonlySet<Order['ask']> = new Set([
+  'command',
   'start',
   'resume',
   'restore',
@@ -11,6 +11,11 @@ const SETS_CLOCK: ReadonlySet<Order['ask']> = new Set([
   'step',
   'advance',
 ]);
+
+/** Returns whether a message changes the cluster or its clock, so that play and pause must stay behind it. */
+function changesRun(message: ToWorker): boolean {
+  return message.type !== 'order' || CHANGING_ORDERS.has(message.order.ask);
+}
 
 /** Returns whether an order starts a stored boot, or only opens the browser's database. */
 function needsNoMoreCode(order: Order): boolean {
@@ -37,8 +42,7 @@ export class EarlyMessages {
   receive(message: ToWorker): void {
     if (this.#isReleased || this.#passes(message)) return this.#deliver(message);
     this.#queue.push(message);
-    if (message.type === 'call' || (message.type === 'order' && message.order.ask === 'command'))
-      this.#isFailureReported = false;
+    if (changesRun(message)) this.#isFailureReported = false;
   }
 
   /** Reports a failed attempt to download: the first, and the next after each command of the user. */
@@ -60,7 +64,7 @@ export class EarlyMessages {
       case 'play':
       case 'pause':
       case 'pace':
-        return !this.#queue.some((m) => m.type === 'order' && SETS_CLOCK.has(m.order.ask));
+        return !this.#queue.some(changesRun);
       default:
         return !('id' in message);
     }

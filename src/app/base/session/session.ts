@@ -104,7 +104,9 @@ class Session {
   constructor() {
     this.started = new Promise((resolve) => (this.#onStarted = resolve));
     this.ordered = new Promise((resolve) => (this.#onOrdered = resolve));
-    this.loaded = new Promise<void>((resolve) => (this.#onLoaded = resolve)).then(() => this.started);
+    this.loaded = new Promise<void>((resolve) => (this.#onLoaded = resolve)).then(
+      () => this.started,
+    );
     usePlayback.subscribe(() => this.#release());
   }
 

@@ -3,12 +3,7 @@ import { NOT_WHEN_LIVE } from '../../../protocol/live.ts';
 import { useLateFault } from '../kit/fetchLate.ts';
 
 /** Codes that the page explains elsewhere: a crash, a preset's limits, a server that refuses or is gone. */
-const EXPLAINED: ReadonlySet<unknown> = new Set([
-  'Crashed',
-  'TooLarge',
-  'NotReady',
-  NOT_WHEN_LIVE,
-]);
+const EXPLAINED: ReadonlySet<unknown> = new Set(['Crashed', 'TooLarge', 'NotReady', NOT_WHEN_LIVE]);
 
 /** Maximum number of distinct errors reported; more than that usually share one cause. */
 const REPORTED_MAX = 20;

@@ -7,7 +7,10 @@ import type { Camera } from './useCamera.ts';
 /** What a view needs of its camera. A presentation's camera does not follow the visitor's moves. */
 export type ViewCamera = Pick<Camera, 'start' | 'setFlow'> & Partial<Camera>;
 
-/** A picture that is dragged and zoomed. React Flow does nothing else: no selection, and no keys. */
+/**
+ * A picture that is dragged and zoomed. React Flow does nothing else: no selection, and no keys.
+ * The build removes its edges and the dragging of nodes (`trimFlowPlugin.ts`).
+ */
 export function CameraView({ camera, ...rest }: { camera: ViewCamera } & ReactFlowProps) {
   const { start, setFlow, onMove, onMoveEnd } = camera;
   if (!start) return null;
