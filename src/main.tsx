@@ -40,6 +40,8 @@ startLook(settings.embed !== '');
 listenForEscape(window);
 holdPresses(window);
 followTypeScale();
+// Only Korean needs this font. It arrives while the link would be idle, before the engine's download.
+if (settings.lang === 'ko') document.fonts.load("1em 'Kubarium Sans'", '가').catch(() => undefined);
 
 /** The first render waits this long at most for the browser's database, ms. */
 const HEAD_START_MS = 1500;
