@@ -98,3 +98,34 @@ test('three pasted tiers are drawn in full at 1366 × 768, and are dragged and f
   await page.locator('.dg .camera-tools button').last().click();
   await expectWhole();
 });
+
+const RUNNING_SHOP = 'lang=en&seed=1&paused=1&details=0#template=shop&wait=90s';
+
+test('a block of 720 px draws three tiers in full, and a double click only opens a Pod', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 720, height: 600 });
+  await page.goto(`/?embed=application&${RUNNING_SHOP}`);
+  const pods = item(page, /^Pod \S+, ready/);
+  await expect(pods).toHaveCount(5);
+  for (const pod of await pods.all()) await expect(pod).toBeInViewport({ ratio: 0.99 });
+
+  await pods.first().click();
+  const name = page.locator('.inside-head-name b');
+  const selection = () => page.evaluate(() => getSelection()!.toString());
+  await name.hover();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  expect(await selection()).toBe('');
+  await name.dblclick();
+  expect(await selection()).not.toBe('');
+});
+
+test('on a phone the editor folds below the diagram', async ({ page, editor }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`/?view=application&${RUNNING_SHOP}`);
+  await expect(item(page, /^Pod web-\S+, ready/).first()).toBeInViewport({ ratio: 0.99 });
+  await expect(editor.apply).toBeHidden();
+  await page.locator('[data-id="button/editor"]').click();
+  await expect(editor.apply).toBeInViewport();
+});

@@ -76,7 +76,7 @@ test('Application folds a finished rollout, copies a Pod’s name, presents its 
   await expect(page.locator('.hop-bar')).toHaveCount(0);
   await byId(page, 'button/leave').click();
 
-  await page.locator('.dg-id[data-copies]').first().click();
+  await page.locator('.dg-code[data-copies]').first().click();
   await expect(page.getByText(/^Copied: web-/)).toBeVisible();
   const name = await page.evaluate(() => navigator.clipboard.readText());
   await expect(page.locator('.inside-head h2')).toHaveText(`${name} Pod`);

@@ -9,7 +9,7 @@ import { drawFrame } from '../app/views/application/diagram/layout/frames.ts';
 import { drawFolded } from '../app/views/application/diagram/layout/heads.ts';
 import { nameInKey } from '../app/views/application/diagram/layout/keys.ts';
 import { overlaps, type Rect } from '../app/base/kit/geometry.ts';
-import { segmentsOf } from '../app/views/application/diagram/layout/router.ts';
+import { segmentsOf } from '../app/base/kit/polyline.ts';
 import type { Sheet } from '../app/views/application/diagram/layout/Sheet.ts';
 import { workloadNamed } from '../app/base/stores/workloads.ts';
 import type { Application } from '../protocol/application.ts';

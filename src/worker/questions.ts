@@ -211,7 +211,7 @@ export const QUESTIONS = {
   /** The stops of a command's request through the application. */
   journey: ({ cluster }: Run, q: { readonly root: number }) => journeyOf(cluster, q.root),
   /** The newest command of the terminal that has sent packets. */
-  typedRequest: ({ cluster }: Run, q: TraceMark) => typedRequest(cluster, q),
+  typedRequest: (run: Run, q: TraceMark) => typedRequest(run.cluster, q, run.restoredAt),
   /** What a browser outside of the cluster can open. */
   outsideAddresses: ({ cluster }: Run) => outsideAddresses(cluster),
   /** The IP that such a browser has for a host name, or ''. */

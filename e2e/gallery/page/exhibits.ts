@@ -9,7 +9,7 @@ import { useScene } from '../../../src/app/base/stores/sceneStore.ts';
 import { selectWhenThere } from '../../../src/app/base/stores/selectWhenThere.ts';
 import { showTraffic } from '../../../src/app/base/stores/trafficTab.ts';
 import type { ViewId } from '../../../src/app/base/stores/views.ts';
-import { openTab, showView } from '../../../src/app/base/stores/viewStore.ts';
+import { openTab, select, showView } from '../../../src/app/base/stores/viewStore.ts';
 import { applyActive } from '../../../src/app/panels/editor/applying.ts';
 import {
   setOpenedPod,
@@ -131,6 +131,15 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       await start(SHOP, named, 'application');
       selectWhenThere(`Service/${named('bookshop')}/${named('web')}`);
       return STILL;
+    },
+    async five() {
+      await start(SHOP, named, 'application');
+      for (const name of ['mail', 'cache'].map(named))
+        await automation.kubectl(`create deploy ${name} -n ${named('bookshop')} --image=nginx`);
+      await automation.advance('30s');
+      const show = (step: number): void =>
+        step === 0 ? select('') : selectWhenThere(`Service/${named('bookshop')}/${named('stock')}`);
+      return { ...STILL, steps: 2, show };
     },
     async pod() {
       await start(SHOP, named, 'application');

@@ -120,6 +120,24 @@ describe('clusters that are kept', () => {
     expect(again.cluster.sim.hash()).toBe(run.cluster.sim.hash());
   });
 
+  it('do not offer the requests of the last visit for drawing', async () => {
+    const newest = (run: Run) => QUESTIONS.typedRequest(run, { since: 0, after: 0 }).root;
+    const send = (run: Run): void => {
+      run.command({ do: 'traffic', from: { at: 'outside' }, command: ['curl', '10.0.0.21'] });
+      go(run, 0.5);
+    };
+    const run = new Run(scenarioConfig('small', 3));
+    const visitor = new Visitor(run);
+    await visitor.keep();
+    send(run);
+    await visitor.keep();
+    const again = opened(await visitor.found());
+    expect(newest(run)).toBeGreaterThan(0);
+    expect(newest(again)).toBe(0);
+    send(again);
+    expect(newest(again)).toBeGreaterThan(newest(run));
+  });
+
   it('[WO20] take a command only when the replay has reached their moment', async () => {
     const run = new Run(scenarioConfig('small', 3));
     const visitor = new Visitor(run);

@@ -44,6 +44,8 @@ export class Run {
   readonly cluster: Cluster;
   /** While false, no keyframes are made. After `dropPast` such a run cannot seek or be recorded. */
   keepsKeyframes = true;
+  /** The time of the stored moment that the run has gone back to, or 0. A seek resets it. */
+  restoredAt = 0;
   readonly #policy: KeyframePolicy;
   #branch: Branch;
   #others: Branch[] = [];
@@ -129,6 +131,7 @@ export class Run {
   goTo(m: Moment, enough: () => boolean): boolean {
     const { sim } = this.cluster;
     const { commands } = this.#branch;
+    this.restoredAt = m.at;
     while (!enough()) {
       const next = this.#next < m.commands ? commands[this.#next] : undefined;
       if (next && this.#due(next)) this.#do(next);
@@ -283,6 +286,7 @@ export class Run {
     if (this.#policy.seeksFromNow && isNearer) this.#version++;
     else this.#load(frame);
     this.#extraAt = at - LEAD_US;
+    this.restoredAt = 0;
     return true;
   }
 

@@ -17,6 +17,11 @@ export interface Size {
   readonly height: number;
 }
 
+/** Keeps a number within two limits. If they cross, the lower one wins. */
+export function clamp(value: number, least: number, most: number): number {
+  return Math.max(least, Math.min(value, most));
+}
+
 export function rectAt(x: number, y: number, width: number, height: number): Rect {
   return { x, y, w: width, h: height };
 }
@@ -40,6 +45,12 @@ export function overlaps(a: Rect, b: Rect, gap = 0): boolean {
   return (
     a.x < b.x + b.w + gap && b.x < a.x + a.w + gap && a.y < b.y + b.h + gap && b.y < a.y + a.h + gap
   );
+}
+
+export function sharedArea(a: Rect, b: Rect): number {
+  const width = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
+  const height = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y);
+  return Math.max(0, width) * Math.max(0, height);
 }
 
 /** Returns the style that puts an absolutely positioned element on a rectangle. */

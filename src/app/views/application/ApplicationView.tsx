@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { type ComponentProps, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { can } from '../../base/stores/realStore.ts';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
@@ -12,6 +12,7 @@ import { ownNamespaces } from './applicationStatus.ts';
 import { showApplicationTab, useApplication } from './applicationStore.ts';
 import { Diagram } from './diagram/Diagram.tsx';
 import { Find } from './diagram/Find.tsx';
+import { COLUMNS_MAX } from './diagram/layout/frames.ts';
 import { followFacts } from './followFacts.ts';
 import { followShown } from './followShown.ts';
 import { InViewBar } from '../../base/stores/InViewBar.tsx';
@@ -33,8 +34,11 @@ type Tab = 'diagram' | 'reach' | 'access';
 
 const Access = late(loadAccess);
 
-/** Below this width the parts are stacked, as in `application.css`; below this height the strip is one mark, px. */
-const STACKED_BELOW = 700;
+/** Below this width the view is one scrolling page, as in its stylesheets, px. */
+const SCROLLS_BELOW = 700;
+/** Below this width three tiers do not fit beside the browser, px. */
+const TIERS_FROM = 880;
+/** Below this height the strip is one mark, px. */
 const STRIP_FROM = 690;
 
 /** Returns the chosen tab. The matrix would show causes. */
@@ -78,7 +82,7 @@ function AccessRegion() {
   );
 }
 
-function Body({ isStacked, alone }: { isStacked: boolean; alone: boolean }) {
+function Body(props: ComponentProps<typeof Diagram>) {
   const shows = useShows();
   const pod = useApplication((s) => s.pod);
   if (pod) return <PodInside pod={pod} />;
@@ -88,14 +92,14 @@ function Body({ isStacked, alone }: { isStacked: boolean; alone: boolean }) {
       <div className="application-side">
         {can('request') && <Browser />}
         <div className="application-stack flex-column">
-          {!isStacked && <SpareCallouts />}
+          {!props.scrolls && <SpareCallouts />}
           <Find />
           <RequestPanel />
           <RolloutPanel />
           <LoadPanel />
         </div>
       </div>
-      <Diagram stacked={isStacked} alone={alone} />
+      <Diagram {...props} />
     </>
   );
 }
@@ -120,18 +124,23 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   if (!hidden && content === 'some' && can('seeInside')) tabs.push('reach');
   if (!alone && can('seeInside')) tabs.push('access');
   const isAccess = shows === 'access' && !hasPod && !alone;
-  const isStacked = width < STACKED_BELOW;
+  const hasTiers = useApplication(
+    ({ facts }) => !!facts && ownNamespaces(facts).some((ns) => ns.workloads.length >= COLUMNS_MAX),
+  );
+  const scrolls = width < SCROLLS_BELOW;
+  const hasBrowser = shows === 'diagram' && !hasPod && can('request');
+  const stacked = scrolls || (alone && hasBrowser && hasTiers && width < TIERS_FROM);
   const isShort = height < STRIP_FROM || inLesson;
   const strip =
     hidden || width === 0 || !can('seeInside')
       ? 'none'
-      : isStacked
+      : scrolls
         ? 'button'
         : isShort
           ? 'mark'
           : 'row';
   return (
-    <div className="application" ref={setElement}>
+    <div className={stacked ? 'application in-rows' : 'application'} ref={setElement}>
       <div className="application-page flex-column">
         <div className="application-head flex-row">
           <InViewBar slot="start">{!hasPod && <Tabs tabs={tabs} />}</InViewBar>
@@ -144,7 +153,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
         >
           {isAccess && <AccessRegion />}
           {!isAccess && content === 'nothing' && <NothingApplied />}
-          {!isAccess && content === 'some' && <Body isStacked={isStacked} alone={alone} />}
+          {!isAccess && content === 'some' && <Body {...{ stacked, scrolls, alone }} />}
         </div>
         {strip === 'row' && <Strip width={width} />}
         {strip === 'button' && <StripButton worded />}

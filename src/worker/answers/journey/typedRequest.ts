@@ -21,12 +21,15 @@ function isTyped(first: TraceRow): boolean {
 export function typedRequest(
   { sim: { trace } }: Cluster,
   { since, after }: TraceMark,
+  restoredAt: number,
 ): { readonly root: number; readonly mark: TraceMark } {
   const packets = trace.caused(since, ROWS_MAX).filter((r) => r.root > after && isPacket(r));
   const roots = [...new Set(packets.map((r) => r.root))].sort((a, b) => b - a);
   const root = roots.slice(0, ROOTS_MAX).find((candidate) => {
     const [first] = rowsSince(trace, candidate);
-    return first?.root === candidate && first.cause === candidate && isTyped(first);
+    // A restore replays the last visit's requests, which the user has already seen.
+    if (!first || first.at < restoredAt) return false;
+    return first.root === candidate && first.cause === candidate && isTyped(first);
   });
   return { root: root ?? 0, mark: { since: trace.marks().caused, after: roots[0] ?? after } };
 }

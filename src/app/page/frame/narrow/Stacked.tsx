@@ -11,6 +11,7 @@ import { Inspector } from '../../../views/inspector/Inspector.tsx';
 import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { editorShown } from '../../../base/stores/editorStore.ts';
+import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import type { PanelId } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { domName } from '../../../base/stores/views.ts';
@@ -96,6 +97,25 @@ function useEditing(): readonly [boolean, (editing: boolean) => void] {
   return [editing, setEditing];
 }
 
+/** Folds the editor below the Application diagram. The stylesheet decides where it is shown. */
+function EditorFold({ editing }: { editing: boolean }) {
+  const { t } = useTranslation('frame');
+  const [isOpen, setOpen] = useState(useLessonOpen.getState);
+  if (editing && !isOpen) setOpen(true);
+  useEffect(() => editorShown.subscribe(() => setOpen(true)), []);
+  return (
+    <button
+      type="button"
+      className="editor-fold"
+      data-id="button/editor"
+      aria-expanded={isOpen}
+      onClick={() => setOpen(!isOpen)}
+    >
+      <ChevronDown size={16} aria-hidden /> {t('tab.yaml')}
+    </button>
+  );
+}
+
 /** A narrow page without Details: the map, its caption, and below them the editor or what was opened. */
 export function Stacked({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('frame');
@@ -139,6 +159,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
         </div>
       </div>
       {(begun || view === 'traffic') && <Caption />}
+      {view === 'application' && !panel && selected === '' && <EditorFold editing={editing} />}
       <div className="panel stacked-work" onClickCapture={onTouch}>
         <Guard what="panel" about={panel ?? selected}>
           {panel ? <OpenPanel panel={panel} /> : selected === '' ? <Editor /> : <Inspector />}

@@ -7,18 +7,17 @@ import { useSize } from '../../../base/kit/useSize.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import { ownNamespaces } from '../applicationStatus.ts';
 import { useApplication } from '../applicationStore.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
 import type { Places } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';
 import { RequestLayer } from '../request/RequestLayer.tsx';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
+import { SelectionInView, useBesideInspector } from './besideInspector.ts';
 import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
 import { FittedView } from './FittedView.tsx';
 import { FrameView } from './FrameView.tsx';
 import { SignView, WireView } from './figures.tsx';
-import { COLUMNS_MAX } from './layout/frames.ts';
 import { namespaceInKey } from './layout/keys.ts';
 import { bridgesOf, leadOf, type Placed, placesOf } from './layout/places.ts';
 import { ROOMS } from './layout/text.ts';
@@ -130,13 +129,16 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const selected = useView((s) => s.selected);
   const query = useDiagram((s) => s.query.trim());
   const found = useMemo(() => matchesOf(facts, query), [facts, query]);
-  // The inspector opens with a selection. A large application then shrinks, because small cards could hide the selected thing.
-  const isLarge = ownNamespaces(facts).some((ns) => ns.workloads.length > COLUMNS_MAX);
-  const before = useHeld(panel.width, isLarge && selected !== '');
-  const width = panel.stacked ? panel.width : Math.max(before, panel.width);
-  const { frames, room } = useFrames(facts, { ...panel, width }, hovered?.id, found);
+  const isNarrowed = useBesideInspector(panel);
+  const [wasFull, setWasFull] = useState(false);
+  // Small cards could hide the selected thing.
+  const staysFull = isNarrowed && wasFull;
+  const { frames, room } = useFrames(facts, { ...panel, staysFull }, hovered?.id, found);
   const places = useMemo(() => placesOf(frames), [frames]);
   const isEnlarged = useDiagram((s) => s.opened !== '');
+  const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');
+  if (!isNarrowed && isFull !== wasFull) setWasFull(isFull);
+  const scrolls = panel.height === Infinity;
   useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
   useSought(root, frames);
   useKeptFocus(root, hasFocus ? current : undefined);
@@ -178,23 +180,27 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
       <Leads frames={frames} places={places} />
       <LoadLayer places={places} />
       {can('request') && <RequestLayer places={places} />}
-      <Callouts places={places} height={panel.stacked ? 0 : room.height} />
+      <Callouts places={places} height={scrolls ? 0 : room.height} />
+      {isNarrowed && root && <SelectionInView root={root} />}
     </div>
   );
-  if (panel.stacked) return content;
+  if (scrolls) return content;
+  const height = Math.max(places.height, room.height);
   return (
-    <FittedView width={places.width} height={Math.max(places.height, room.height)} panel={panel}>
+    <FittedView width={places.width} height={height} panel={panel} isNarrowed={isNarrowed}>
       {content}
     </FittedView>
   );
 });
 
+type Props = Pick<Panel, 'stacked' | 'alone'> & { readonly scrolls: boolean };
+
 /** The application as one would sketch it, fitted to its panel. On a phone it is part of a scrolling page. */
-export function Diagram({ stacked, alone }: Pick<Panel, 'stacked' | 'alone'>) {
+export function Diagram({ stacked, alone, scrolls }: Props) {
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const facts = useShownFacts();
-  const panel = { width, height: stacked ? Infinity : height, stacked, alone };
+  const panel = { width, height: scrolls ? Infinity : height, stacked, alone };
   return (
     <div
       className="dg"

@@ -1,5 +1,5 @@
 import { ViewportPortal } from '@xyflow/react';
-import { type FocusEvent, type ReactNode, useMemo } from 'react';
+import { type FocusEvent, type ReactNode, useEffect, useEffectEvent, useMemo } from 'react';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { CameraTools } from '../../../panels/canvas/CameraTools.tsx';
 import { CameraView } from '../../../panels/canvas/CameraView.tsx';
@@ -10,17 +10,24 @@ import type { Panel } from './useFrames.ts';
 
 interface Props extends Size {
   readonly panel: Panel;
+  /** The inspector has taken a part of the panel. */
+  readonly isNarrowed: boolean;
   readonly children: ReactNode;
 }
 
 /** Shows a drawing of a size through the camera of the map. */
-export function FittedView({ width, height, panel, children }: Props) {
+export function FittedView({ width, height, panel, isNarrowed, children }: Props) {
   const picture = useMemo(() => ({ width, height }), [width, height]);
   const zoom = Math.min(panel.width / width, panel.height / height);
-  // On the page, a drawing that is too high to stay legible is dragged.
-  const leastZoom = panel.alone ? undefined : Math.min(LEGIBLE, panel.width / width);
+  // A drawing that is too high to stay legible is dragged, except on a slide or in a wide block.
+  const isDragged = !panel.alone || panel.stacked;
+  const leastZoom = isDragged ? Math.min(LEGIBLE, panel.width / width) : undefined;
   const camera = useCamera(picture, { leastZoom });
   const { setBox, reveal } = camera;
+  const fit = useEffectEvent(() => camera.moved && camera.fit());
+  useEffect(() => {
+    if (!isNarrowed) fit();
+  }, [isNarrowed]);
   const revealFocus = ({ target }: FocusEvent): void => {
     // What the pointer presses is in view. A jump by a link is not, although it has no focus ring.
     if (target.matches(':hover') && !target.matches(':focus-visible')) return;

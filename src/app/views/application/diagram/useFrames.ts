@@ -20,7 +20,7 @@ import { largestScaled, type Scaled } from './layout/scales.ts';
 import { sheetsByRoom } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
 
-/** The diagram's panel. `alone`: it is a slide, a presentation or a block. */
+/** The diagram's panel. In a scrolling page its height is infinite. `alone`: it is a slide, a presentation or a block. */
 export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & { readonly alone: boolean };
 
 /** How much larger than the type around it a small application is drawn. */
@@ -65,7 +65,7 @@ function useOpen({ namespaces }: Application, found: readonly string[]): Readonl
 /** Lays the application out. Nothing changes its column while the pointer is on a thing (`pointed` is its id) or while a request is drawn. */
 export function useFrames(
   facts: Application,
-  { width, height, stacked, alone }: Panel,
+  { width, height, stacked, alone, staysFull }: Panel & { readonly staysFull: boolean },
   pointed: string | undefined,
   found: readonly string[],
 ): Scaled {
@@ -86,10 +86,11 @@ export function useFrames(
   const language = i18n.language === 'ko' ? 'ko' : 'en';
   const say = useMemo(() => remembered((key, values) => t(key, { ...values })), [t]);
   const { calls, namespaces } = facts;
+  const form = useMemo(() => ({ stacked, staysFull }), [stacked, staysFull]);
   const sheetsIn = useMemo(
     () =>
       sheetsByRoom({
-        stacked,
+        ...form,
         language,
         calls,
         settled,
@@ -101,7 +102,7 @@ export function useFrames(
         chip: workloadNamed,
         reached: reached && new Set(reached),
       }),
-    [stacked, language, calls, settled, findings, opened, shelves, say, reached, gatewayPicture],
+    [form, language, calls, settled, findings, opened, shelves, say, reached, gatewayPicture],
   );
   const usual = useTypeScale();
   // The callouts of problems need the room that a larger drawing would take.
@@ -110,10 +111,10 @@ export function useFrames(
     const all = namespaces.toSorted((a, b) => Number(a.system) - Number(b.system));
     const draw = (room: Size) =>
       stack(all.map((ns) => sheetsIn(room).of(ns, open.has(ns.name), slots)));
-    if (!stacked) return largestScaled({ width, height }, { usual, most }, draw);
-    const room = { width, height: Infinity };
-    return { frames: draw(room), room };
-  }, [namespaces, width, height, stacked, usual, most, sheetsIn, slots, open]);
+    const room = { width, height };
+    if (height === Infinity) return { frames: draw(room), room };
+    return largestScaled(room, { usual, most }, draw);
+  }, [namespaces, width, height, usual, most, sheetsIn, slots, open]);
 }
 
 const TEXTS_MAX = 5_000;

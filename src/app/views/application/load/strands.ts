@@ -1,5 +1,6 @@
 import type { Application } from '../../../../protocol/application.ts';
-import type { Point } from '../../../base/kit/geometry.ts';
+import { distance, type Point } from '../../../base/kit/geometry.ts';
+import { upToNearest } from '../../../base/kit/polyline.ts';
 import type { Places } from '../Places.ts';
 import { BROWSER, gateKey } from '../Places.ts';
 import type { Branch, Flow } from './flows.ts';
@@ -54,15 +55,15 @@ function wayOf(places: Places, from: string, to: string): readonly Point[] | und
 }
 
 function direction([ax, ay]: Point, [bx, by]: Point): Point {
-  const length = Math.hypot(bx - ax, by - ay) || 1;
+  const length = distance([ax, ay], [bx, by]) || 1;
   return [(bx - ax) / length, (by - ay) / length];
 }
 
 /** Removes the sideways steps that are narrower than a load, in which its strands would cross. */
 function withoutJogs(points: readonly Point[]): readonly Point[] {
-  const i = points.findIndex(([x, y], n) => {
+  const i = points.findIndex((point, n) => {
     const next = n > 1 && n < points.length - 2 ? points[n + 1] : undefined;
-    return next !== undefined && Math.hypot(next[0] - x, next[1] - y) < LOAD_PX;
+    return next !== undefined && distance(point, next) < LOAD_PX;
   });
   if (i < 0) return points;
   const [[x, y], [ax, ay], [bx, by]] = points.slice(i - 1) as [Point, Point, Point];
@@ -79,18 +80,6 @@ function shifted(points: readonly Point[], px: number, fixed: number): readonly 
     const [a, b] = [shifts[i - 1] ?? [0, 0], shifts[i] ?? [0, 0]];
     return [x + (a[0] || b[0]), y + (a[1] || b[1])];
   });
-}
-
-/** Returns a way up to its point nearest to `to`. */
-function cutAt(points: readonly Point[], [x, y]: Point): readonly Point[] {
-  const between = (v: number, a: number, b: number): number =>
-    Math.min(Math.max(v, Math.min(a, b)), Math.max(a, b));
-  const nearest = points
-    .slice(1)
-    .map(([bx, by], i): Point => [between(x, points[i]![0], bx), between(y, points[i]![1], by)]);
-  const distances = nearest.map(([px, py]) => Math.hypot(px - x, py - y));
-  const i = distances.indexOf(Math.min(...distances));
-  return [...points.slice(0, i + 1), nearest[i]!];
 }
 
 /** In a small card the Service is a disc on its edge, and a ribbon from there would cover the chip. */
@@ -158,12 +147,12 @@ class Weaver {
         const way = withoutJogs(lane.points);
         const whole = shifted(way, shift, isOut ? way.length - 2 : 0);
         const gate = this.#gate(lane, isOut ? 'ingress' : 'egress');
-        const points = gate ? cutAt(whole, gate) : whole;
+        const points = gate ? upToNearest(whole, gate) : whole;
         const ends = lane.failing > 0 && flow.endsAt.includes(isOut ? lane.key : via);
         return {
           id: `${side} ${via} ${lane.key}`,
           points,
-          wire: gate ? cutAt(lane.points, gate) : lane.points,
+          wire: gate ? upToNearest(lane.points, gate) : lane.points,
           tip: isOut || gate ? 0 : TIP_PX[flow.split ? 'weight' : 'usual'],
           isPlugged: isOut && lane.failing === 0 && this.#endsAtSocket(lane),
           phase: (i + 0.5) / lanes.length,

@@ -1,5 +1,5 @@
 import { ArrowLeft } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { type MouseEvent, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
@@ -89,6 +89,18 @@ function takeFocus(root: HTMLElement | null): void {
     root?.focus({ preventScroll: true });
 }
 
+/** The first click of a double click on a tile opens the Pod. The second must not select or press what is now below it. */
+function useWithoutSecondClick() {
+  const hasOwnClick = useRef(false);
+  const guard = (event: MouseEvent): void => {
+    hasOwnClick.current ||= event.detail <= 1;
+    if (hasOwnClick.current) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return { onMouseDownCapture: guard, onClickCapture: guard };
+}
+
 function Opened({ id }: { id: string }) {
   const { t } = useTranslation('pod');
   const { value: pod, asking } = useAsked({ ask: 'podInside', key: id }, useCalm(readNow));
@@ -99,6 +111,7 @@ function Opened({ id }: { id: string }) {
   const hidden = useCausesHidden();
   const inLesson = useLessonOpen();
   useCaption(pod);
+  const guards = useWithoutSecondClick();
   const gone = !asking && !pod;
   return (
     <section
@@ -107,6 +120,7 @@ function Opened({ id }: { id: string }) {
       tabIndex={-1}
       aria-label={t('name', { name: nameInKey(id) })}
       data-id="region/pod"
+      {...guards}
     >
       <InViewBar slot="start">
         <Crumbs pod={id} workload={workload} />

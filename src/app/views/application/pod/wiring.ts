@@ -1,4 +1,5 @@
 import type { InsideContainer, InsideVolume } from '../../../../protocol/podInside.ts';
+import { clamp } from '../../../base/kit/geometry.ts';
 
 /** Measures in px. The room beside the containers, and between them: */
 export const PADDING = 24;
@@ -6,7 +7,9 @@ export const GAP = 32;
 const CONTAINER_MIN = 220;
 /** A probe's name, action and results need one line. */
 const PROBED_MIN = 290;
-const CONTAINER_MAX = 560;
+/** A container grows to this width, or further until the Pod has this share of the room. */
+const CONTAINER_USUAL = 560;
+const SHARE_MIN = 0.75;
 const VOLUME_MIN = 420;
 const VOLUME_GAP = 16;
 /** A volume reaches this far beyond its outermost tether. */
@@ -122,9 +125,8 @@ export function wire(
   const around = 2 * PADDING + GAP * (names.length - 1);
   const spare = available - around - sum(least);
   if (spare < 0 || available < VOLUME_MIN + 2 * PADDING) return undefined;
-  const widths = least.map((w) =>
-    Math.floor(Math.max(w, Math.min(CONTAINER_MAX, w + spare / names.length))),
-  );
+  const most = Math.max(CONTAINER_USUAL, (SHARE_MIN * available - around) / names.length);
+  const widths = least.map((w) => Math.floor(clamp(w + spare / names.length, w, most)));
   const width = around + sum(widths);
   const tethers = lanes.flatMap((own, i) => {
     const start = PADDING + sum(widths.slice(0, i)) + GAP * i;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { segmentsOf } from '../diagram/layout/router.ts';
+import { segmentsOf } from '../../../base/kit/polyline.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
 import { placeCallouts } from './placeCallouts.ts';
 

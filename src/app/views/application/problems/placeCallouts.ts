@@ -1,5 +1,12 @@
-import { overlaps, type Point, type Rect, rectAt, type Size } from '../../../base/kit/geometry.ts';
-import { segmentsOf } from '../diagram/layout/router.ts';
+import {
+  clamp,
+  overlaps,
+  type Point,
+  type Rect,
+  rectAt,
+  type Size,
+} from '../../../base/kit/geometry.ts';
+import { segmentsOf } from '../../../base/kit/polyline.ts';
 
 /** A callout that is to be placed. */
 export interface Wish {
@@ -33,9 +40,6 @@ const COST = { form: 12, anchor: 60, bend: 40, crossing: 60 };
 
 /** A long line is worse than an octagon. */
 const COST_MAX = 280;
-
-const clamp = (n: number, least: number, most: number): number =>
-  Math.min(Math.max(n, least), most);
 
 /** Returns places along an edge, clear of its corners, from its middle outwards. */
 function along(start: number, length: number, inset: number): number[] {

@@ -3,6 +3,7 @@ import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { ReachCell, ReachMatrix, ReachParty } from '../../../../protocol/reach.ts';
+import { clamp } from '../../../base/kit/geometry.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { PartyName } from './PartyName.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
@@ -31,10 +32,9 @@ function move(e: KeyboardEvent<HTMLTableElement>): void {
   e.preventDefault();
   e.stopPropagation();
   // The first row and column are headers.
-  const clamp = (at: number, length: number): number => Math.max(1, Math.min(length - 1, at));
   const { rows } = e.currentTarget;
-  const { cells } = rows[clamp(cell.closest('tr')!.rowIndex + step[0], rows.length)]!;
-  cells[clamp(cell.cellIndex + step[1], cells.length)]!.querySelector('button')?.focus();
+  const { cells } = rows[clamp(cell.closest('tr')!.rowIndex + step[0], 1, rows.length - 1)]!;
+  cells[clamp(cell.cellIndex + step[1], 1, cells.length - 1)]!.querySelector('button')?.focus();
 }
 
 interface RowProps {

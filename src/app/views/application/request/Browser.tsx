@@ -133,11 +133,17 @@ export function Browser() {
   const waits = useRequest((s) => s.sending === 'browser' || (s.journey === own && isUnderWay(s)));
   const isCurrent = !useRequest(whyPast) && !waits && !cover;
   const shown = isCurrent && visited && 'journey' in visited ? visited : undefined;
+  const isUnused = useRequest((s) => s.addresses.length > 0) && !visited && !waits && !cover;
   useAddresses();
   useEffect(() => player.attach(), []);
   useEffect(followTerminal, []);
   return (
-    <section className="browser-window surface" data-id="browser" aria-label={t('browser.name')}>
+    <section
+      className="browser-window surface"
+      data-id="browser"
+      data-unused={isUnused || undefined}
+      aria-label={t('browser.name')}
+    >
       <header>
         <p>
           <Globe {...ICON} />

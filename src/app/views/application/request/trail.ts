@@ -1,13 +1,9 @@
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
-import {
-  between,
-  distance,
-  middleOf,
-  type Point,
-  type Rect,
-  lineThrough,
-} from '../../../base/kit/geometry.ts';
+import type { Point, Rect } from '../../../base/kit/geometry.ts';
+import { clamp, lineThrough, middleOf, sharedArea } from '../../../base/kit/geometry.ts';
+import { lengthOf, partOf, upToNearest } from '../../../base/kit/polyline.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { Places } from '../Places.ts';
 import { BROWSER, gateKey } from '../Places.ts';
 
@@ -37,8 +33,8 @@ const NUMBER_PX = 24;
 /** The length of the way of a request that reaches nothing on the diagram. */
 const STUB = 18;
 
-/** The height of the label at a loose end, and the width of its mark and of a letter. */
-const LABEL = { h: 22, mark: 34, letter: 6 };
+/** The height of the label at a loose end, the width of its mark, and its font size. */
+const LABEL = { h: 22, mark: 34, fontSize: 12 };
 
 /** Returns the place of a stop's number: at the lower right corner, or below a disc. Problems and notes are above.
  * The numbers of `later` stops at the same place follow it. */
@@ -46,38 +42,6 @@ function numberAt({ x, y, w, h }: Rect, later: number): Point {
   if (w <= DISC_MAX) return [x + w / 2, y + h + 12];
   // In a flat tile it would cover the Pod's status.
   return [x + w + (h > DISC_MAX ? -6 : 3) - later * NUMBER_PX, y + h - 2];
-}
-
-function lengthOf(points: readonly Point[]): number {
-  return points.reduce((sum, p, i) => sum + distance(p, points[i - 1] ?? p), 0);
-}
-
-/** Returns the part of a way between two distances from its start. */
-function part(points: readonly Point[], from: number, to: number): readonly Point[] {
-  const kept: Point[] = [];
-  let passed = 0;
-  for (const [i, b] of points.slice(1).entries()) {
-    const a = points[i]!;
-    const length = distance(a, b);
-    const at = (d: number): Point => between(a, b, Math.min(1, (d - passed) / length));
-    if (length > 0 && passed + length >= from && passed <= to) {
-      if (kept.length === 0) kept.push(at(from));
-      kept.push(at(to));
-    }
-    passed += length;
-  }
-  return kept.length > 0 ? kept : points.slice(-1);
-}
-
-/** Returns how far from its start a way comes closest to a point. */
-function closest(points: readonly Point[], p: Point): number {
-  const candidates = points.slice(1).map((b, i) => {
-    const a = points[i]!;
-    const along = (p[0] - a[0]) * (b[0] - a[0]) + (p[1] - a[1]) * (b[1] - a[1]);
-    const q = between(a, b, Math.max(0, Math.min(1, along / (distance(a, b) ** 2 || 1))));
-    return { off: distance(p, q), at: lengthOf([...points.slice(0, i + 1), q]) };
-  });
-  return candidates.toSorted((a, b) => a.off - b.off)[0]?.at ?? 0;
 }
 
 /** Returns the way from a box that leads nowhere. */
@@ -123,7 +87,7 @@ class Walk {
 
   #back(): Leg {
     const points = this.#open.flatMap(({ leg }) => leg.points).toReversed();
-    return { points: part(points, 0, lengthOf(points) - BEFORE - HALO) };
+    return { points: partOf(points, 0, lengthOf(points) - BEFORE - HALO) };
   }
 
   #toGate(pod: string, { direction, toward }: NonNullable<Stop['gate']>): Leg {
@@ -141,8 +105,11 @@ class Walk {
       return { points: start[0] ? [start[0], [x, start[0][1]], [x, y]] : [[x, y]] };
     }
     const from = this.#done;
-    this.#done = Math.max(from, gate ? closest(way, middleOf(gate)) : lengthOf(way) / 2);
-    return { points: part(way, from, this.#done) };
+    this.#done = Math.max(
+      from,
+      gate ? lengthOf(upToNearest(way, middleOf(gate))) : lengthOf(way) / 2,
+    );
+    return { points: partOf(way, from, this.#done) };
   }
 
   #toObject(key: string, later: number): Leg {
@@ -160,8 +127,8 @@ class Walk {
     if (key.startsWith('Pod/') && way.at(-1)![0] > box.x + BEFORE)
       return { points: [], dot: [number], box, number };
     const length = lengthOf(way);
-    const dot = part(way, done, Math.max(done, length - BEFORE));
-    return { points: part(way, done, length), dot, box, number };
+    const dot = partOf(way, done, Math.max(done, length - BEFORE));
+    return { points: partOf(way, done, length), dot, box, number };
   }
 }
 
@@ -186,14 +153,8 @@ export function symptomWay(
   const origin = originOf(journey);
   const called = journey.stops.map((s) => s.gate?.toward ?? s.at).find((k) => k && k !== origin);
   const points = (called && places.way(origin, called)) || stub(places.box(origin));
-  const middle = part(points, 0, lengthOf(points) / 2).at(-1);
+  const middle = partOf(points, 0, lengthOf(points) / 2).at(-1);
   return middle && { points, middle };
-}
-
-function overlap(a: Rect, b: Rect): number {
-  const w = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
-  const h = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y);
-  return Math.max(0, w) * Math.max(0, h);
 }
 
 /** Returns the way to a name that leads nowhere, and its label: below or above the caller, where it covers less. */
@@ -203,11 +164,11 @@ export function looseEnd(
   { taken, width }: Places,
 ): { readonly points: readonly Point[]; readonly label: Rect } {
   const x = caller.x + caller.w / 2;
-  const w = Math.min(width, LABEL.mark + name.length * LABEL.letter);
-  const left = Math.max(0, Math.min(x - w / 2, width - w));
+  const w = Math.min(width, LABEL.mark + textWidth(name, LABEL.fontSize, 'mono'));
+  const left = clamp(x - w / 2, 0, width - w);
   const end = (from: number, to: number) => {
     const label = { x: left, y: to > from ? to : to - LABEL.h, w, h: LABEL.h };
-    const covered = taken.reduce((sum, box) => sum + overlap(box, label), 0);
+    const covered = taken.reduce((sum, box) => sum + sharedArea(box, label), 0);
     return { points: [from, to].map((y): Point => [x, y]), label, covered };
   };
   const bottom = caller.y + caller.h;
@@ -227,5 +188,8 @@ export function stopOutline({ x, y, w, h }: Rect, key: string): string {
     [left, bottom],
   ];
   const radius = key.startsWith('Service/') ? 26 : isPod || key.includes('#') ? 5 : 9;
+  // A start on the short side would leave its corners too little of it to bend.
+  const start: Point = [x + w / 2, top];
+  if (gap === 0) return lineThrough([start, ...corners.slice(1), corners[0]!, start], radius);
   return lineThrough([[left, middle - gap], ...corners, [left, middle + gap]], radius);
 }

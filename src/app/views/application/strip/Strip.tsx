@@ -5,6 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
+import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
 import { showView } from '../../../base/stores/viewStore.ts';
@@ -93,7 +94,7 @@ export function Strip({ width }: { width: number }) {
   const names = useCluster(
     useShallow((s) => (s.large ? [] : s.machines.filter((m) => !s.nodes[m]?.controlPlane))),
   );
-  const room = (width - FIXED_PX) / names.length;
+  const room = (width / useTypeScale() - FIXED_PX) / names.length;
   const hasNames = names.length > 0 && room >= WORKER_PX;
   return (
     <section

@@ -59,8 +59,8 @@ function Period({ period, plot, services }: PeriodProps) {
             </Text>
           )}
           {room > ROOM.name && syncUs > 0 && (
-            <Text at={[2, 36]} {...LABEL}>
-              {room < ROOM.all ? duration(syncUs) : t('written', { time: duration(syncUs) })}
+            <Text at={[2, 36]} {...LABEL} max={room - 10} whole>
+              {t(room < ROOM.all ? 'writtenShort' : 'written', { time: duration(syncUs) })}
             </Text>
           )}
         </g>

@@ -144,6 +144,8 @@ export interface Setting {
   readonly height: number;
   /** The browser is above the diagram, not at its left. */
   readonly stacked: boolean;
+  /** The drawing becomes higher than its room instead of getting small cards. */
+  readonly staysFull?: boolean;
   readonly t: (
     key: TextKeys['diagram'] | TextKey,
     values?: Readonly<Record<string, unknown>>,

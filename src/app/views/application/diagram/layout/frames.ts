@@ -1,4 +1,5 @@
 import type { AppNamespace } from '../../../../../protocol/application.ts';
+import { clamp } from '../../../../base/kit/geometry.ts';
 import type { Form, GatewayPart, Setting } from './Drawing.ts';
 import { drawFull, type FullPlan, GUTTER } from './fullFrame.ts';
 import { bent, type Cell, fill, inOneColumn, rank, type Ranking } from './grid.ts';
@@ -87,9 +88,6 @@ function columnsAt(x: number, widths: readonly number[], gutter: number): Column
   });
 }
 
-const clamp = (least: number, n: number, most: number): number =>
-  Math.max(least, Math.min(n, most));
-
 /** Returns the width of a full column in which no name needs a second line. */
 function wantedWidth({ units }: Frame): number {
   const cards = units
@@ -107,7 +105,7 @@ function wantedWidth({ units }: Frame): number {
         s.type === 'LoadBalancer' ? LOAD_BALANCER_W : 0,
       ),
     );
-  return clamp(FULL.usual, Math.max(...cards, ...pills), FULL.most);
+  return clamp(Math.max(...cards, ...pills), FULL.usual, FULL.most);
 }
 
 /** Puts the stand-ins of each column into one cell. */
@@ -179,7 +177,7 @@ function full(frame: Frame, plan: FullPlan): Sheet {
 
 function single(frame: Frame, ranking: Ranking, isWhole: boolean): Sheet {
   const extra = Math.max(0, ...frame.units.map((unit) => indentOf(unit)));
-  const w = clamp(FULL.least + extra, frame.setting.width - frame.x - 24, FULL.most + extra);
+  const w = clamp(frame.setting.width - frame.x - 24, FULL.least + extra, FULL.most + extra);
   const columns = columnsAt(frame.x, [w], FULL.gutter);
   return full(frame, {
     cells: inOneColumn(ranking),
@@ -255,7 +253,7 @@ function small(frame: Frame): Sheet {
     0,
   );
   const names = [...ns.entrances, ...ns.workloads].map((o) => widthOf(span(o.name, 'label')));
-  const wanted = clamp(SMALL.usual, Math.max(...names) + BESIDE_NAME + 2, SMALL.most);
+  const wanted = clamp(Math.max(...names) + BESIDE_NAME + 2, SMALL.usual, SMALL.most);
   const room = frame.room - 6;
   const fitting = room / (Math.max(SMALL.least, longestWord(straight.cells)) + SMALL.gutter);
   const ranking = setting.stacked ? straight : bent(straight, Math.max(2, Math.floor(fitting)));
@@ -265,8 +263,8 @@ function small(frame: Frame): Sheet {
     ? 1
     : Math.max(1, ranking.columns, Math.floor(room / (wanted + SMALL.gutter)));
   const w = clamp(
-    SMALL.least,
     Math.floor(room / count) - SMALL.gutter,
+    SMALL.least,
     isSingle ? SMALL.most : wanted + 12,
   );
   const below = Math.max(0, ...ranking.cells.map((cell) => cell.row + 1));
@@ -320,6 +318,10 @@ function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
     if (grid) return whole(fitted(frame, grid, true));
     const narrow = units.length <= COLUMNS_MAX && largestGrid(frame, bent(ranking, 2));
     if (narrow && isLowEnough(frame, narrow, 1)) return whole(fitted(frame, narrow, true));
+    if (setting.staysFull) {
+      const high = fullGrid(frame, ranking) ?? fullGrid(frame, bent(ranking, 2));
+      return whole(high ? fitted(frame, high, true) : single(frame, ranking, true));
+    }
   }
   const sheet = opened(frame);
   return sheet ? { sheet, isOpened: true } : whole(small(frame));

@@ -9,7 +9,7 @@ import { matchesOf } from '../matches.ts';
 import { type Direction, move } from '../moves.ts';
 import type { Setting } from './Drawing.ts';
 import { placesOf, stack } from './places.ts';
-import { segmentsOf } from './router.ts';
+import { segmentsOf } from '../../../../base/kit/polyline.ts';
 import { largestScaled, LEGIBLE } from './scales.ts';
 import type { Sheet } from './Sheet.ts';
 import { Sheets } from './Sheets.ts';
@@ -360,6 +360,16 @@ describe('in its panel', () => {
       return card.x > pill.x + pill.w && card.y < pill.y + pill.h;
     };
     expect([isSideways(1200, 460), isSideways(700, 800)]).toEqual([true, false]);
+  });
+
+  it('five workloads that must stay at full size fit the width beside the inspector', () => {
+    const five = [...THREE, workload('mail'), workload('cache')];
+    const room = { width: 560, height: 600 };
+    for (const calls of [[], CHAIN, [...CHAIN, call('web', 'mail'), call('api', 'cache')]]) {
+      expect(draw(shop(five, calls), room).form).toBe('small');
+      const sheet = draw(shop(five, calls), { ...room, staysFull: true });
+      expect([sheet.form, sheet.width, diagramFaults(sheet)]).toEqual(['full', room.width, []]);
+    }
   });
 
   it('two Namespaces share the height', () => {

@@ -2,15 +2,16 @@ import { objectOfRow } from '../../../../../protocol/gateways.ts';
 import {
   middleOf,
   overlaps,
-  rectBetween,
+  rectAround,
   type Point,
   type Rect,
 } from '../../../../base/kit/geometry.ts';
+import { segmentsOf } from '../../../../base/kit/polyline.ts';
 import { BROWSER, type Places } from '../../Places.ts';
 import type { Sign, Wire } from './Drawing.ts';
 import { namespaceInKey } from './keys.ts';
 import { fromPod } from './links.ts';
-import { between, findWire, joined, segmentsOf, straighten } from './router.ts';
+import { between, findWire, joined, straighten } from './router.ts';
 import type { Sheet } from './Sheet.ts';
 
 const GATE = /^(?:in|e)gress:/;
@@ -160,8 +161,8 @@ function wayByService(sheet: Sheet, from: string, pod: string): Point[] | undefi
 function inkOf({ wires, signs }: Sheet): Rect[] {
   const segments = wires
     .filter((wire) => wire.look !== 'tether')
-    .flatMap(({ points }) => points.slice(1).map((end, i) => rectBetween(points[i]!, end)));
-  return [...segments, ...signs.map(({ at: [x, y] }) => ({ x: x - 12, y: y - 12, w: 24, h: 24 }))];
+    .flatMap(({ points }) => segmentsOf(points));
+  return [...segments, ...signs.map(({ at }) => rectAround(at, 24))];
 }
 
 /** Returns the wires from listeners to the routes of other frames, and the signs at their ends. */

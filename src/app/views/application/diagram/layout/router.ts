@@ -1,4 +1,5 @@
 import { overlaps, type Point, type Rect } from '../../../../base/kit/geometry.ts';
+import { segmentsOf } from '../../../../base/kit/polyline.ts';
 
 /** Where a wire may join a thing. */
 export interface Port {
@@ -39,14 +40,6 @@ export function straighten(points: readonly Point[]): Point[] {
     if (kept.at(-1)?.[0] !== p[0] || kept.at(-1)?.[1] !== p[1]) kept.push(p);
   }
   return kept;
-}
-
-/** Returns the straight parts of a line as boxes without width or without height. */
-export function segmentsOf(points: readonly Point[]): Rect[] {
-  return points.slice(1).map(([x, y], i) => {
-    const [u, v] = points[i]!;
-    return { x: Math.min(x, u), y: Math.min(y, v), w: Math.abs(x - u), h: Math.abs(y - v) };
-  });
 }
 
 function runTogether(a: Rect, b: Rect): boolean {

@@ -59,10 +59,10 @@ function claimLine(sheet: Sheet, key: string): Span[] {
 
 function nameLine(pod: AppPod, w: AppWorkload, width: number): Span[] {
   const end = podNameEnd(pod.name, w.name);
-  const name = end ? { ...span(end, 'id'), copies: pod.name } : span(pod.name, 'id');
+  const name = end ? { ...span(end, 'code'), copies: pod.name } : span(pod.name, 'id');
   const version = span(shortName(pod.version, 14), pod.updated ? 'updated' : 'version');
   if (pod.version) return [name, span(' ', 'dim'), version];
-  const kind = end ? { ...span(w.name, 'dim'), copies: pod.name } : span('Pod ', 'dim');
+  const kind = end ? { ...span(w.name, 'strong'), copies: pod.name } : span('Pod ', 'dim');
   // After its workload's name, a name that omits nothing has no ellipsis.
   const rest = end ? { ...name, text: shortPodName(pod.name, w.name).slice(w.name.length) } : name;
   return widthOf(kind, rest) <= width ? [kind, rest] : [name];

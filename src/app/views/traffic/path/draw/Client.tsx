@@ -8,6 +8,7 @@ import { Box, Text } from '../../../../base/draw/shapes.tsx';
 import { PodShape, PodTitle, ServiceShape } from '../../../../base/draw/thingShapes.tsx';
 import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
+import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { timeText } from '../../timeText.ts';
 import { memoByValue } from '../memoByValue.ts';
 import type { PathProps } from '../PathProps.ts';
@@ -34,7 +35,7 @@ function Timed({ d, request }: Drawn & { request: RequestPath }) {
       <Text at={[x + 12, y + 57]} size={28}>
         {time}
       </Text>
-      <Text at={[x + 17 + 18 * time.length, y + 60]} font="sans" size={18}>
+      <Text at={[x + 18 + textWidth(time, 28), y + 60]} font="sans" size={18}>
         {unit}
       </Text>
       {isRemote(d.setting, request.answeredBy) && (
@@ -112,7 +113,7 @@ const Called = memoByValue(
     return (
       <g data-part="plate">
         <ServiceShape service={{ name, detail }} rect={box} size={large ? type.name : type.text} />
-        {menus && <Chevron at={[box.x + box.w - 16, box.y + 17]} />}
+        {menus && <Chevron at={[box.x + box.w - 11, box.y + box.h / 2]} />}
       </g>
     );
   },
