@@ -128,7 +128,9 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     ({ facts }) => !!facts && ownNamespaces(facts).some((ns) => ns.workloads.length >= COLUMNS_MAX),
   );
   const scrolls = width < SCROLLS_BELOW;
-  const hasBrowser = shows === 'diagram' && !hasPod && can('request');
+  // A slide is inert, and hides the browser.
+  const hasBrowser =
+    shows === 'diagram' && !hasPod && can('request') && !element?.closest('[inert]');
   const stacked = scrolls || (alone && hasBrowser && hasTiers && width < TIERS_FROM);
   const isShort = height < STRIP_FROM || inLesson;
   const strip =
