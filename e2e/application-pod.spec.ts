@@ -65,7 +65,9 @@ test('an opened Pod shows which file a restart and a deletion take', async ({ pa
   await expect(byId(page, 'volume/data').getByTitle('c', { exact: true })).toBeVisible();
   await expect(byId(page, 'volume/cache')).toContainText('no files');
   await page.keyboard.press('Escape');
-  await expect(page.locator('[data-id^="Pod/default/app-"]')).toBeFocused();
+  await expect(
+    page.locator('[data-id^="Pod/default/app-"]:not([data-state="leaving"])'),
+  ).toBeFocused();
 });
 
 test('a troubleshooting lesson names no cause in any view, until they are asked for', async ({

@@ -137,8 +137,12 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       for (const name of ['mail', 'cache'].map(named))
         await automation.kubectl(`create deploy ${name} -n ${named('bookshop')} --image=nginx`);
       await automation.advance('30s');
-      const show = (step: number): void =>
-        step === 0 ? select('') : selectWhenThere(`Service/${named('bookshop')}/${named('stock')}`);
+      const show = async (step: number): Promise<void> => {
+        if (step === 0) select('');
+        else selectWhenThere(`Service/${named('bookshop')}/${named('stock')}`);
+        // The panel, the view and the diagram take their new widths one after another.
+        for (let frame = 0; frame < 6; frame++) await new Promise(requestAnimationFrame);
+      };
       return { ...STILL, steps: 2, show };
     },
     async pod() {

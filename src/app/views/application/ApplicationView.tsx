@@ -142,7 +142,11 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
           ? 'mark'
           : 'row';
   return (
-    <div className={stacked ? 'application in-rows' : 'application'} ref={setElement}>
+    <div
+      className={stacked ? 'application in-rows' : 'application'}
+      data-alone={alone || undefined}
+      ref={setElement}
+    >
       <div className="application-page flex-column">
         <div className="application-head flex-row">
           <InViewBar slot="start">{!hasPod && <Tabs tabs={tabs} />}</InViewBar>
