@@ -40,7 +40,48 @@ it('announces an undescribed stand-in once and with each probe, but not to a scr
   expect(await run(`k run second ${image}`)).toBe('');
   const probed =
     'containers: [{name: a, image: acme/shop, readinessProbe: {exec: {command: [ls]}}}]';
-  expect(await create('Pod', 'probed', probed)).toContain('passes probes');
+  expect(await create('Pod', 'probed', probed)).toMatch(/^note: the exec probes .*probes=run/);
+  expect(await run('k set image deploy first shop=acme/shop:2')).toContain('of acme/shop:2.');
+  expect(await run('k scale deploy first --replicas=0; k label deploy first a=b')).toBe('');
+  expect(await run('helm create c; helm install c ./c --set image.repository=acme/chart')).toMatch(
+    /program of acme\/chart/,
+  );
+  await run('k create serviceaccount operator');
+  const operator =
+    'serviceAccountName: operator, containers: [{name: a, image: acme/shop, livenessProbe: {httpGet: {port: 80}}}]';
+  expect(await create('Pod', 'operator', operator)).toMatch(
+    /answers HTTP probes with 200.*objects that operator would create/s,
+  );
+});
+
+it('offers a command that adds a missing node', async () => {
+  const [, command] = /"(minikube .*?)"/.exec(await pod('placed', on('lab-node')))!;
+  expect(await run(`${command}; k label node lab-node a=b`)).toBe('');
+  expect(await run('k wait pod placed --for=condition=Ready --timeout=60s')).toBe('');
+  expect(await run('ssh cp-1 "ping -c1 lab-node; curl -sS lab-node:10256/healthz"')).not.toMatch(
+    /resolve|known/,
+  );
+  expect(await run(command!)).toContain('already taken');
+  expect(await run('minikube node add a.b')).toContain('invalid name');
+  expect(await run('minikube node stop')).toContain('not modelled');
+});
+
+it('explains what the default StorageClass does with a claim', async () => {
+  const mode = 'accessModes: [ReadWriteMany]';
+  const claim = (name: string, more = '') =>
+    create(
+      'PersistentVolumeClaim',
+      name,
+      `${mode}, resources: {requests: {storage: 1Gi}}, ${more}`,
+    );
+  expect(await claim('waiting')).toContain('stay Pending until a Pod uses them');
+  const term = '{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node2]}]}';
+  const local = `local: {path: /a}, nodeAffinity: {required: {nodeSelectorTerms: [${term}]}}`;
+  expect(
+    await create('PersistentVolume', 'own', `${mode}, capacity: {storage: 1Gi}, ${local}`),
+  ).toContain('minikube node add node2');
+  expect(await claim('defaulted')).toContain('create it with storageClassName: ""');
+  expect(await claim('static', 'storageClassName: ""')).toBe('');
 });
 
 it.each([
@@ -75,7 +116,17 @@ it.each([
     `echo '{apiVersion: v1, kind: Endpoints, metadata: {name: a}, subsets: [{addresses: [{ip: 10.1.1.1}, {ip: 192.0.2.7}]}]}' | k create -f -`,
     /requests to 192.0.2.7/,
   ],
-  ['k label node node1 a=b', /"kubectl get nodes" lists the names/],
+  [
+    'k create service externalname out --external-name=example.org; k run caller --image=nginx; sleep 20; k exec caller -- curl -s out',
+    /not modelled: the internet \(example.org/,
+  ],
+  ['k run own --image=acme/own --command -- /app/start.sh', /assumed to contain \/app\/start.sh/],
+  ['k create ingress a --rule=/=a:80', /needs a controller/],
+  ['curl -s shop.local', /no Ingress or Gateway has the host/],
+  ['curl -s a.b.svc.cluster.local', /outside of the cluster/],
+  ['curl -sm 1 192.168.56.30:30000', /is a node in your course/],
+  ['k label node node1 a=b', /"minikube node add node1"/],
+  ['k label node node1.example.com a=b', /"kubectl get nodes" lists the names/],
   [
     `echo '{apiVersion: batch/v1beta1, kind: CronJob, metadata: {name: a}}' | k apply -f -`,
     /serves CronJob as batch\/v1;/,

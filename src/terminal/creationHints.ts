@@ -1,32 +1,39 @@
-import type { Container } from '../engine/api/core/pod/containerFields.ts';
 import type { PodSpec } from '../engine/api/core/pod/fields.ts';
-import { standInText } from '../engine/api/core/pod/standIn.ts';
 import { templateOf } from '../engine/api/helpers/podTemplate.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
+import { HOSTNAME_LABEL } from '../engine/api/nodes/wantedNode.ts';
 import { PROVISIONED_BY, PROVISIONER } from '../engine/api/storage/provisioners.ts';
 import { isOnInternet } from '../engine/network/client/tools/NetAccess.ts';
+import type { Env } from '../kubectl/cli/Command.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import { listAt, mapAt, textAt, textsAt, valueAt } from '../kubectl/print/read.ts';
+import { missingNodeHint } from './missingNodeHint.ts';
+import { standInHints } from './standInHints.ts';
 import type { Workstation } from './Workstation.ts';
 
 // Courses are written for real images, and often for one node or for nodes with other names.
 // These hints say so when an object is created, because nothing fails with an error later.
 
+const VOLUMES = '/api/v1/persistentvolumes';
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
 /** More nodes than any control plane has. */
 const NODE_LIMIT = '10';
 
-/** The stand-ins that each terminal has announced. */
-const announced = new WeakMap<Workstation, Set<string>>();
+/** The objects that a command has written. */
+interface Written {
+  readonly created: KubeObject[];
+  readonly updated: KubeObject[];
+}
 
-/** Returns a transport that adds the objects it creates to a list. */
-export function collectingCreated(transport: Transport, created: KubeObject[]): Transport {
+function collecting(transport: Transport, { created, updated }: Written): Transport {
   return {
     async request(request, signal) {
       const response = await transport.request(request, signal);
-      if (response.code === 201 && !request.query?.['dryRun'])
-        created.push(response.body as KubeObject);
+      if (request.query?.['dryRun']) return response;
+      if (response.code === 201) created.push(response.body as KubeObject);
+      if (response.code === 200 && /^(?:PATCH|PUT)$/.test(request.method))
+        updated.push(response.body as KubeObject);
       return response;
     },
     watch: (request, onEvent, signal) => transport.watch(request, onEvent, signal),
@@ -35,38 +42,13 @@ export function collectingCreated(transport: Transport, created: KubeObject[]): 
   };
 }
 
-/** An exercise about a failing probe or command succeeds with a stand-in, so the note is repeated. */
-function mayReallyFail({
-  command,
-  livenessProbe,
-  readinessProbe,
-  startupProbe,
-}: Container): boolean {
-  return (command ?? livenessProbe ?? readinessProbe ?? startupProbe) !== undefined;
+/** Returns the items of a list; undefined if the request fails. */
+async function listed({ transport }: Workstation, path: string, query = {}) {
+  const { code, body } = await transport.request({ method: 'GET', path, query });
+  return code === 200 ? listAt(body, 'items') : undefined;
 }
 
-async function standInHint(w: Workstation, created: readonly KubeObject[]): Promise<string> {
-  const known = announced.get(w) ?? new Set();
-  announced.set(w, known);
-  const undescribed = created.flatMap((object) => {
-    const { metadata, spec } = templateOf(object) ?? {};
-    return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
-      .filter(({ name = '' }) => standInText(metadata?.annotations, name) === undefined)
-      .filter((container) => !known.has(container.image ?? '') || mayReallyFail(container))
-      .map(({ image = '' }) => image);
-  });
-  const images = [...new Set(undescribed)];
-  if (images.length === 0) return '';
-  for (const image of images) known.add(image);
-  const notes = (await w.order?.({ ask: 'imageNotes', images })) ?? [];
-  const names = notes.flatMap(({ kind, image }) => (kind === 'standIn' ? image : [])).join(', ');
-  return (
-    names &&
-    `note: a stand-in replaces the program of ${names}. It starts and passes probes, but does not work or fail as the real one would\n`
-  );
-}
-
-async function nodeHint({ transport }: Workstation, name: string, spec: PodSpec): Promise<string> {
+async function nodeHint(w: Workstation, name: string, spec: PodSpec): Promise<string> {
   const { nodeName, nodeSelector = {}, tolerations = [] } = spec;
   const labelSelector = Object.entries(nodeSelector)
     .map((pair) => pair.join('='))
@@ -75,14 +57,13 @@ async function nodeHint({ transport }: Workstation, name: string, spec: PodSpec)
   const selector: Record<string, string> = nodeName
     ? { fieldSelector: `metadata.name=${nodeName}` }
     : { labelSelector };
-  const query = { ...selector, limit: NODE_LIMIT };
-  const { code, body } = await transport.request({ method: 'GET', path: '/api/v1/nodes', query });
-  if (code !== 200) return '';
-  const nodes = listAt(body, 'items');
+  const nodes = await listed(w, '/api/v1/nodes', { ...selector, limit: NODE_LIMIT });
+  if (!nodes) return '';
   if (nodes.length === 0) {
+    const wanted = nodeName || nodeSelector[HOSTNAME_LABEL];
     // Other labels are often added afterwards, as the next step of an exercise.
-    if (!nodeName && !nodeSelector['kubernetes.io/hostname']) return '';
-    return `hint: no node matches ${nodeName || labelSelector}, so ${name} cannot run; "kubectl get nodes" lists the names used here\n`;
+    if (!wanted) return '';
+    return `hint: no node matches ${nodeName || labelSelector}, so ${name} cannot run\n${missingNodeHint(w, wanted)}`;
   }
   if (nodeName || tolerations.some(({ key }) => !key || key === CONTROL_PLANE)) return '';
   return nodes.every((node) => listAt(node, 'spec.taints').some((t) => t['key'] === CONTROL_PLANE))
@@ -90,11 +71,10 @@ async function nodeHint({ transport }: Workstation, name: string, spec: PodSpec)
     : '';
 }
 
-async function claimsHint({ transport }: Workstation, { metadata }: KubeObject, spec: PodSpec) {
+async function claimsHint(w: Workstation, { metadata }: KubeObject, spec: PodSpec) {
   const claims = (spec.volumes ?? []).flatMap((v) => v.persistentVolumeClaim?.claimName ?? []);
   if (claims.length < 2) return '';
-  const { body } = await transport.request({ method: 'GET', path: '/api/v1/persistentvolumes' });
-  const hosts = listAt(body, 'items')
+  const hosts = ((await listed(w, VOLUMES)) ?? [])
     .filter((volume) => textAt(volume, 'status.phase') === 'Bound')
     .filter((volume) => textAt(volume, 'spec.claimRef.namespace') === metadata?.namespace)
     .filter((volume) => claims.includes(textAt(volume, 'spec.claimRef.name')))
@@ -103,6 +83,49 @@ async function claimsHint({ transport }: Workstation, { metadata }: KubeObject, 
     .flatMap((term) => textsAt(listAt(term, 'matchExpressions')[0], 'values'));
   return new Set(hosts).size > 1
     ? `hint: the volumes of ${metadata?.name} are on different nodes, so no node can run it. For a cluster with one worker, run "minikube start -p single --nodes 2"\n`
+    : '';
+}
+
+/** Checks the host names in the required node affinity of a volume or a Pod. */
+async function affinityHint(w: Workstation, object: KubeObject): Promise<string> {
+  const required =
+    valueAt(object, 'spec.nodeAffinity.required') ??
+    templateOf(object)?.spec?.affinity?.nodeAffinity
+      ?.requiredDuringSchedulingIgnoredDuringExecution;
+  const terms = listAt(required, 'nodeSelectorTerms').map((term) =>
+    listAt(term, 'matchExpressions').find(
+      (e) => e['key'] === HOSTNAME_LABEL && e['operator'] === 'In',
+    ),
+  );
+  const hosts = terms.flatMap((expression) => textsAt(expression, 'values'));
+  if (hosts.length === 0 || terms.includes(undefined)) return '';
+  const labelSelector = `${HOSTNAME_LABEL} in (${hosts.join()})`;
+  return (await listed(w, '/api/v1/nodes', { labelSelector }))?.length === 0
+    ? `hint: the node affinity of ${object.metadata?.name} matches no node\n${missingNodeHint(w, hosts[0]!)}`
+    : '';
+}
+
+/** A course's cluster has no default class (kubeadm), or one that binds at once (minikube). */
+async function defaultClassHint(w: Workstation, claim: KubeObject, hasWorkload: boolean) {
+  if (claim.kind !== 'PersistentVolumeClaim' || textAt(claim, 'spec.volumeName')) return '';
+  const name = textAt(claim, 'spec.storageClassName');
+  const classes = await listed(w, '/apis/storage.k8s.io/v1/storageclasses');
+  const own = classes?.find((one) => textAt(one, 'metadata.name') === name);
+  if (own?.['provisioner'] !== PROVISIONER) return '';
+  const hasFreeVolume = (await listed(w, VOLUMES))?.some(
+    (volume) => !textAt(volume, 'spec.storageClassName') && !valueAt(volume, 'spec.claimRef'),
+  );
+  if (hasFreeVolume)
+    return `hint: the claim ${claim.metadata?.name} has the StorageClass ${name}. To bind it to your own PersistentVolume, create it with storageClassName: ""\n`;
+  return own['volumeBindingMode'] === 'WaitForFirstConsumer' && !hasWorkload
+    ? `note: claims of the StorageClass ${name} stay Pending until a Pod uses them\n`
+    : '';
+}
+
+async function ingressHint(w: Workstation, { kind }: KubeObject): Promise<string> {
+  if (kind !== 'Ingress') return '';
+  return (await listed(w, '/apis/networking.k8s.io/v1/ingressclasses'))?.length === 0
+    ? 'hint: an Ingress needs a controller; "minikube addons enable ingress" installs one\n'
     : '';
 }
 
@@ -124,15 +147,30 @@ function internetHint(object: KubeObject): string {
     : '';
 }
 
-/** Returns the hints about objects that a command has created. */
-export async function creationHints(w: Workstation, created: readonly KubeObject[]) {
-  const hints = new Set([await standInHint(w, created)]);
+async function hintsAbout(w: Workstation, { created, updated }: Written) {
+  const hints = new Set(await standInHints(w, created, updated));
+  const hasWorkload = created.some((object) => templateOf(object)?.spec);
   for (const object of created) {
     hints.add(hostPathHint(object)).add(internetHint(object));
+    hints.add(await affinityHint(w, object));
+    hints.add(await defaultClassHint(w, object, hasWorkload));
+    hints.add(await ingressHint(w, object));
     const spec = templateOf(object)?.spec;
     if (!spec) continue;
     hints.add(await nodeHint(w, object.metadata?.name ?? '', spec));
     hints.add(await claimsHint(w, object, spec));
   }
   return [...hints].filter((hint) => hint !== '');
+}
+
+/** Runs kubectl or helm, and then prints the hints about the objects that it has written. */
+export async function withCreationHints(
+  w: Workstation,
+  env: Env,
+  run: (env: Env) => Promise<number>,
+): Promise<number> {
+  const written: Written = { created: [], updated: [] };
+  const code = await run({ ...env, transport: collecting(env.transport, written) });
+  if (!env.signal.aborted) for (const hint of await hintsAbout(w, written)) env.err(hint);
+  return code;
 }

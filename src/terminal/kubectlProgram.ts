@@ -1,7 +1,6 @@
 import { isCompose, TO_CONVERT } from '../compose/isCompose.ts';
 import { apiVersionOf } from '../engine/api/Kind.ts';
 import { KINDS } from '../engine/api/kinds.ts';
-import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { Files } from '../engine/shell/Files.ts';
 import { absolutePath, dirName } from '../engine/shell/paths.ts';
 import type { ToolContext } from '../engine/shell/Tool.ts';
@@ -10,10 +9,11 @@ import { kubectl } from '../kubectl/kubectl.ts';
 import { missingKindHint, notNeededHint } from '../kubectl/client/notNeeded.ts';
 import { copyHints } from '../kubectl/manifest/copyHints.ts';
 import type { AsyncProgram } from './AsyncPrograms.ts';
-import { collectingCreated, creationHints } from './creationHints.ts';
+import { withCreationHints } from './creationHints.ts';
 import { downloadFile, downloadHints } from './downloadFile.ts';
 import { kubectlEditor } from './editors.ts';
 import { eitherSignal } from './eitherSignal.ts';
+import { missingNodeHint } from './missingNodeHint.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { ENABLE_GATEWAY } from '../engine/api/gateway/unmodelled.ts';
 import { unloaded } from './unloaded.ts';
@@ -32,7 +32,6 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
     /no context exists|cluster ".*" does not exist/,
     '"kubectl config get-contexts" lists the names used here',
   ],
-  [/nodes ".*" not found/, '"kubectl get nodes" lists the names used here'],
   [/the path "(?:[\w-]+\.)+(?:io|com)\/.*" does not exist/, 'an address begins with https://'],
   [
     /type "(?:gateway(?:class)?|httproute|referencegrant|gtw|gc|refgrant)(?:e?s)?"|"gateway\.networking\S+ Resource=.*could not find/,
@@ -106,20 +105,19 @@ async function withHints(
   isAttended: boolean,
 ): Promise<number> {
   const manifests = new Map<string, string>();
-  const created: KubeObject[] = [];
   let lastError = '';
   if (isAttended && words.some((word) => word.includes('loadBalancer.ingress[0].*')))
     env.err(WILDCARD_HINT);
   const code = await kubectl(words, {
     ...env,
-    ...(isAttended && { transport: collectingCreated(env.transport, created) }),
     err: (text) => env.err((lastError = text)),
     onManifest: (source, text) => manifests.set(source, text),
   });
   if (env.signal.aborted) return code;
   if (isAttended) {
-    const hints = [...(await creationHints(w, created)), ...versionHints(lastError)];
-    for (const hint of hints) env.err(hint);
+    for (const hint of versionHints(lastError)) env.err(hint);
+    for (const [, node] of lastError.matchAll(/nodes "(.*)" not found/g))
+      env.err(missingNodeHint(w, node!));
   }
   if (code === 0) return code;
   for (const [source, text] of manifests)
@@ -172,9 +170,16 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       const run = { ...env, args, files: access.files, isPodman: name === 'podman' };
       return import('./docker/docker.ts').then(({ docker }) => docker(run), unloaded);
     }
+    const hinted = (run: (own: Env) => Promise<number>) => (own: Env) =>
+      keyboard.isAttended() ? withCreationHints(w, own, run) : run(own);
     if (name === 'helm')
       return import('./helm/helm.ts').then(async ({ helm }) => {
-        const code = await withKubeconfig(w, args, env, (own) => helm(args, own));
+        const code = await withKubeconfig(
+          w,
+          args,
+          env,
+          hinted((own) => helm(args, own)),
+        );
         if (code !== 0) env.err(notNeededHint(args.join(' ')));
         return code;
       }, unloaded);
@@ -184,8 +189,11 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       return Promise.resolve(127);
     }
     const version = readBinary(binary ?? '')?.version;
-    return withKubeconfig(w, args, { ...env, version }, (own) =>
-      withHints(w, args, own, keyboard.isAttended()),
+    return withKubeconfig(
+      w,
+      args,
+      { ...env, version },
+      hinted((own) => withHints(w, args, own, keyboard.isAttended())),
     );
   };
 }

@@ -1,10 +1,11 @@
 import { ALL_MACHINES } from '../engine/api/machines.ts';
+import { isWorkerName } from '../engine/api/nodes/nodeRules.ts';
 import { SECOND } from '../engine/sim/time.ts';
 import type { ProfileRow } from '../protocol/profiles.ts';
 import type { KubeConfig } from '../kubectl/cli/Command.ts';
 import type { FlagTable, ParsedLine } from '../kubectl/cli/flags.ts';
 import { parseFlags } from '../kubectl/cli/flags.ts';
-import { errorText, ExitError } from '../kubectl/client/errors.ts';
+import { errorText, ExitError, KubectlError } from '../kubectl/client/errors.ts';
 import type { Clusters } from './Clusters.ts';
 import type { ClusterEnv } from './minikubeCluster.ts';
 import { boxed, CLUSTER_VERBS } from './minikubeCluster.ts';
@@ -60,6 +61,7 @@ minikube profile [NAME]                        the open profile, or opens anothe
 minikube profile list                          all profiles
 minikube delete [-p NAME]                      deletes a profile and its cluster
 minikube status, minikube ip [-n NODE]         the nodes, and the address of one
+minikube node add [NAME]                       adds a worker; only Kubarium accepts a name
 minikube service NAME [--url], service list    the URLs of NodePorts
 minikube addons list|enable|disable [NAME]     gateway, ingress and metrics-server
 minikube image load|build|ls, docker-env       images for the nodes
@@ -67,8 +69,9 @@ minikube ssh [-n NODE] [COMMAND]               a shell on a node
 `;
 
 /** minikube commands that are not modelled. */
-const NOT_MODELLED =
-  'cache config cp dashboard image logs mount node pause podman-env unpause'.split(' ');
+const NOT_MODELLED = 'cache config cp dashboard image logs mount pause podman-env unpause'.split(
+  ' ',
+);
 
 const ADVICE: Readonly<Record<string, string>> = {
   dashboard: "the page's map and inspector show the cluster",
@@ -78,7 +81,7 @@ const ADVICE: Readonly<Record<string, string>> = {
 const HEAD =
   'Profile,Driver,Runtime,IP,Version,Status,Nodes,Active Profile,Active Kubecontext'.split(',');
 
-/** How long `start` waits for the API server of a stopped cluster. */
+/** How long to wait for the API server of a stopped cluster, or for a new node. */
 const START_SECONDS = 120;
 
 const isStopped = (p: ProfileRow): boolean => p.poweredOff === p.controlPlanes + p.workers;
@@ -119,13 +122,35 @@ async function powerOn(env: ProfileEnv): Promise<boolean> {
   env.out(`🔄  Restarting existing machines for "${name}" ...\n`);
   const fault = { kind: 'start', target: ALL_MACHINES } as const;
   await env.clusters.order({ ask: 'command', command: { do: 'fault', fault } });
+  return waitFor(env, '/readyz');
+}
+
+/** Returns whether the API server answers a path with 200 in time. */
+async function waitFor({ transport, signal }: ProfileEnv, path: string): Promise<boolean> {
   for (let second = 0; second < START_SECONDS; second++) {
-    await env.transport.sleep(SECOND, env.signal);
-    const { code } = await env.transport.request({ method: 'GET', path: '/readyz' }, env.signal);
-    if (code === 200) return true;
+    await transport.sleep(SECOND, signal);
+    if ((await transport.request({ method: 'GET', path }, signal)).code === 200) return true;
   }
   return false;
 }
+
+/** The real minikube chooses the name itself. Here it can be given, as courses select nodes by name. */
+const node: Verb = async ({ args: [, action, given, ...more] }, env) => {
+  if (action !== 'add' || more.length > 0)
+    throw new KubectlError('not modelled: other forms than "minikube node add [NAME]"');
+  const { next, taken } = await env.clusters.order({ ask: 'newNodeNames' });
+  const name = given ?? next;
+  if (taken.includes(name)) throw new KubectlError(`the name "${name}" is already taken`);
+  if (!isWorkerName(name))
+    throw new KubectlError(
+      `invalid name "${name}": use up to 63 lowercase letters, digits and "-"`,
+    );
+  await env.clusters.order({ ask: 'command', command: { do: 'addWorker', node: { name } } });
+  if (!(await waitFor(env, `/api/v1/nodes/${name}`)))
+    throw new KubectlError(`${name} has not joined the cluster after ${START_SECONDS}s`);
+  env.out(`🏄  Successfully added ${name} to ${env.config.context}!\n`);
+  return 0;
+};
 
 const stop: Verb = async (_, env) => {
   const open = await openProfile(env);
@@ -199,7 +224,14 @@ const remove: Verb = async ({ flags }, env) => {
   return 0;
 };
 
-const VERBS: Readonly<Record<string, Verb>> = { profile, start, stop, status, delete: remove };
+const VERBS: Readonly<Record<string, Verb>> = {
+  node,
+  profile,
+  start,
+  stop,
+  status,
+  delete: remove,
+};
 
 /** Runs `minikube` and returns the exit code. Models: minikube cmd/minikube/cmd */
 export async function minikube(

@@ -60,7 +60,11 @@ const INTERNAL = /^10\.(?:9[6-9]|10\d|11[01]|244)\./;
 const NODE_NAME = /^(?:(?:cp|worker)-\d+|node-[a-z]|controlplane|node01)$/;
 
 /** Names that are no Service's `name.namespace`. */
-const OUTSIDE_NAME = /\.(?:com|org|net|io|edu|gov|sh|kr|info|test|example|invalid)$/;
+const OUTSIDE_NAME =
+  /\.(?:com|org|net|io|edu|gov|sh|kr|info|test|example|invalid|(?<!cluster\.)local)$/;
+
+/** Where the virtual machines of courses usually are: Vagrant, VirtualBox, minikube and kind. */
+const HOME_NETWORK = /^(?:192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
 
 /** What curl and wget print as the address of a download; it is reserved for documentation. */
 const DOWNLOAD_IP = '192.0.2.1';
@@ -83,6 +87,10 @@ const NO_TIMES = {
 };
 
 type Addressed = Extract<TaskRequest, { host: string }>;
+
+function isNodeName({ clusters }: Workstation, name: string): boolean {
+  return NODE_NAME.test(name) || clusters?.hasMachine(name) === true;
+}
 
 async function fetchLocal(
   w: Workstation,
@@ -277,7 +285,7 @@ async function fetchNamed(
 /** Answers the query of `ping`, which resolves a name before it sends. */
 async function lookUp(w: Workstation, name: string): Promise<Hinted> {
   const data =
-    w.node && !NODE_NAME.test(name) ? '' : await w.order?.({ ask: 'outsideIP', host: name });
+    w.node && !isNodeName(w, name) ? '' : await w.order?.({ ask: 'outsideIP', host: name });
   const hint = `hint: ${name} is no node and no host of an Ingress or Gateway; this terminal has no internet\n`;
   if (!data) return { ...NO_TIMES, ip: '', outcome: 'not found', ...(!w.node && { hint }) };
   const answer = { rcode: 'NOERROR', answers: [{ name, type: 'A', ttl: 0, data }] } as const;
@@ -320,13 +328,18 @@ function send(
   if (LOOPBACK.test(address)) return fetchOnNode(w, { request, node, hosts }, request);
   const opened = w.ports.serverOn(address, request.port);
   if (opened) return fetchLocal(w, request, opened.server).then((f) => ({ ...f, ip: opened.ip }));
-  if (!NODE_NAME.test(address) && !isNumericHost(address))
+  if (!isNodeName(w, address) && !isNumericHost(address))
     return fetchNamed(w, request, address, signal);
   if (node === '' && c.isTerminal(2) && INTERNAL.test(address) && c.name !== 'traceroute') {
     c.err(outsideHint(request));
     c.err(`hint: or run "ssh ${firstNode(w)}" first; on a node, this command works unchanged\n`);
   }
-  return fetchRemote(w, { request, node, hosts });
+  const hint = `hint: if ${address} is a node in your course, use an address from "kubectl get nodes -o wide" instead\n`;
+  return fetchRemote(w, { request, node, hosts }).then((finding) =>
+    finding.outcome === 'timeout' && request.kind === 'http' && HOME_NETWORK.test(address)
+      ? { ...finding, hint }
+      : finding,
+  );
 }
 
 /** Asks a name server from a node. Its own resolver, and that of the terminal, are not modelled. */

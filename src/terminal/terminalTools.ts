@@ -50,8 +50,8 @@ const MISSING: Readonly<Record<string, string>> = {
   'hostnamectl timedatectl resolvectl chronyc ufw firewall-cmd setenforce getenforce apparmor_parser aa-status rmmod depmod modinfo mkswap lsblk lscpu blkid findmnt fdisk shutdown poweroff':
     'the nodes are prepared already; systemctl and crictl manage their programs',
   rsync: 'scp copies files to and from nodes',
-  'apt-key dpkg gpg yum dnf brew snap git':
-    'only single files can be downloaded, with curl or wget',
+  'yum dnf': 'skip this step; the nodes already have the usual tools',
+  'apt-key dpkg gpg brew snap git': 'only single files can be downloaded, with curl or wget',
   'kubectx kubens': 'see kubectl config use-context and set-context',
   [`lsb_release file strings zip unzip man tmux lsof free uptime ${UNMODELLED_PROGRAMS.join(' ')}`]:
     'help lists the main programs',

@@ -39,3 +39,32 @@ describe('[KU99] HTTPS to a stand-in', () => {
     expect(await lab.sh('client', `curl ${url}`)).toContain('not modelled: the certificate');
   });
 });
+
+describe('[KU106] a stand-in in an exercise', () => {
+  it('runs its exec probes when its annotation says so', async () => {
+    await lab.start('manual', `{ image: acme/shop, ${probe('cat /tmp/ready')} }`);
+    await lab.kubectl('annotate pod manual kubarium/stand-in=probes=run');
+    await lab.cluster.advance('30s');
+    expect(await lab.kubectl('get pod manual')).toMatch(/0\/1 +Running/);
+    await lab.sh('manual', 'touch /tmp/ready');
+    await lab.cluster.advance('5s');
+    expect(await lab.kubectl('get pod manual')).toContain('1/1');
+  });
+
+  it('says that a path has no effect', async () => {
+    await lab.start('paths', '{ image: acme/shop }');
+    expect(await lab.get('paths', '/crash')).toContain('Every path returns this page');
+    expect(await lab.get('paths')).not.toContain('Every path');
+  });
+
+  it.each([
+    ['small', '-mem-total, 50Mi', 'Running'],
+    ['large', '-mem-total, 200Mi', 'OOMKilled'],
+    ['classic', '--vm=1, --vm-bytes=200M', 'OOMKilled'],
+  ])('uses the memory that the options of stress ask for: %s', async (name, args, status) => {
+    const container = `{ image: acme/hog, args: [${args}], resources: { limits: { memory: 100Mi } } }`;
+    await lab.start(name, container, 'restartPolicy: Never');
+    expect(await lab.kubectl(`get pod ${name}`)).toContain(status);
+    expect(await lab.events(name)).toContain('runs stress');
+  });
+});

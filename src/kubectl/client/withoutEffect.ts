@@ -4,7 +4,7 @@ import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Json } from '../print/read.ts';
 import { isTrue, labelsAt, listAt, mapAt, textAt, textsAt, valueAt } from '../print/read.ts';
-import { NETWORK_DRIVERS, PROVISIONERS } from '../../engine/api/storage/provisioners.ts';
+import { isStorageDriver, isServedProvisioner } from '../../engine/api/storage/provisioners.ts';
 
 /** Something that the API server accepts and that then lacks its effect. */
 interface Gap {
@@ -191,13 +191,14 @@ const GAPS: readonly Gap[] = [
     kinds: 'StorageClass',
     word: 'provisioner',
     test: (o) =>
-      ![...PROVISIONERS, 'kubernetes.io/no-provisioner'].includes(textAt(o, 'provisioner')),
+      !isServedProvisioner(textAt(o, 'provisioner')) &&
+      textAt(o, 'provisioner') !== 'kubernetes.io/no-provisioner',
     text: 'this provisioner; claims of the class wait for a PersistentVolume that you create',
   },
   {
     kinds: 'StorageClass',
     word: 'provisioner',
-    test: (o) => NETWORK_DRIVERS.has(textAt(o, 'provisioner')),
+    test: (o) => isStorageDriver(textAt(o, 'provisioner')),
     text: 'this storage driver; it is assumed to be installed, and each claim gets a folder that all nodes can mount',
   },
   {

@@ -1,6 +1,7 @@
 import { Files } from '../../engine/shell/Files.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import type { AsyncProgram } from '../AsyncPrograms.ts';
+import { missingNodeHint } from '../missingNodeHint.ts';
 import type { Workstation } from '../Workstation.ts';
 import { crictl } from './crictl.ts';
 import { ETCD_TOOLS } from './etcdctl.ts';
@@ -26,11 +27,15 @@ export const NODE_TOOLS = {
 };
 
 /** Returns the machine with a name or address. Throws ssh's error when it cannot be reached. */
-export async function connect({ order }: Workstation, node: string, withLogs = false) {
+export async function connect(w: Workstation, node: string, withLogs = false) {
+  const { order } = w;
   if (!order) throw new NotModelled('access to the nodes of this cluster');
   const machine = await order({ ask: 'machine', node, withLogs });
   if (!machine)
-    throw new ToolError(`Could not resolve hostname ${node}: Name or service not known`, 255);
+    throw new ToolError(
+      `Could not resolve hostname ${node}: Name or service not known\n${missingNodeHint(w, node).trimEnd()}`,
+      255,
+    );
   if (!machine.reachable)
     throw new ToolError(`connect to host ${node} port 22: No route to host`, 255);
   return { order, machine };

@@ -9,10 +9,10 @@ import { PMap } from '../../sim/PMap.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { MS } from '../../sim/time.ts';
 import {
-  NETWORK_DRIVERS,
+  isStorageDriver,
   PROVISIONED_BY,
   PROVISIONER,
-  PROVISIONERS,
+  isServedProvisioner,
 } from '../../api/storage/provisioners.ts';
 
 /** Annotation that requests provisioning; written by the persistent volume controller. */
@@ -64,7 +64,7 @@ export class VolumeProvisioner implements Part {
 
   #seen(c: PersistentVolumeClaim): void {
     const key = keyOfObject(c);
-    if (!PROVISIONERS.has(c.metadata?.annotations?.[ASKED] ?? '')) return;
+    if (!isServedProvisioner(c.metadata?.annotations?.[ASKED] ?? '')) return;
     if (c.spec?.volumeName || c.metadata?.deletionTimestamp || this.state.making.has(key)) return;
     if (c.spec?.selector) {
       const error = `failed to provision volume with StorageClass "${c.spec.storageClassName}": claim.Spec.Selector is not supported`;
@@ -130,7 +130,7 @@ function volumeFor(c: PersistentVolumeClaim, of: StorageClass): PersistentVolume
   const affinity = { required: { nodeSelectorTerms: [{ matchExpressions: [only] }] } };
   const path = `/var/lib/local-path/${volume}_${namespace}_${name}`;
   const { provisioner: driver = '' } = of;
-  const source = NETWORK_DRIVERS.has(driver)
+  const source = isStorageDriver(driver)
     ? { csi: { driver, volumeHandle: volume } }
     : {
         hostPath: { path, type: 'DirectoryOrCreate' },

@@ -109,3 +109,32 @@ describe('[AD23] volumes of the class `standard`', () => {
     expect(list(c, CLAIMS)[0]!.status.phase).toBe('Bound');
   });
 });
+
+it('[AD23] deleting a volume of any CSI driver frees its files, unless it is retained', () => {
+  const c = networked(5);
+  const policies = { freed: 'Delete', retained: 'Retain' };
+  for (const [name, reclaimPolicy] of Object.entries(policies)) {
+    const metadata = { name };
+    const provisioner = 'block.csi.example.com';
+    post(c, '/apis/storage.k8s.io/v1/storageclasses', { metadata, provisioner, reclaimPolicy });
+    post(c, CLAIMS, { metadata, spec: { ...DATA.spec, storageClassName: name } });
+    const volumes = [{ name, persistentVolumeClaim: { claimName: name } }];
+    const volumeMounts = [{ name, mountPath: '/data' }];
+    const containers = [
+      { name, image: 'busybox', args: ['touch', `/data/${name}.txt`], volumeMounts },
+    ];
+    post(c, PODS, { metadata, spec: { volumes, containers, restartPolicy: 'Never' } });
+  }
+  const files = () =>
+    c.runtimes
+      .flatMap((r) => r.containerd.state.disk.keys())
+      .flatMap((key) => /\w+\.txt$/.exec(key) ?? []);
+  run(c, 30);
+  expect(files().sort()).toEqual(['freed.txt', 'retained.txt']);
+  for (const name of Object.keys(policies)) {
+    remove(c, `${PODS}/${name}`);
+    remove(c, `${CLAIMS}/${name}`);
+  }
+  run(c, 30);
+  expect(files()).toEqual(['retained.txt']);
+});

@@ -22,7 +22,7 @@ const TASK_SECONDS = 5;
 /** A port in a command line: `--port 8000`, `-b 0.0.0.0:8000`, `listen(3000)`. */
 const PORT_IN_LINE = /(?:(?:^|\s)--port[= ]|\.listen\(|0\.0\.0\.0:|\s:)(\d{2,5})\b/;
 
-interface Plan extends Required<Omit<StandIn, 'calls'>> {
+interface Plan extends Required<Omit<StandIn, 'calls' | 'probes'>> {
   /** Its exit is not described. */
   readonly isAssumed: boolean;
   /** The port that its command line binds to 127.0.0.1. */
@@ -80,6 +80,14 @@ function describe({ listen, after, exit, needs, isAssumed, loopback, anyPort }: 
   return isAssumed ? `${text} (${ASSUMED})` : text;
 }
 
+/** Returns whether an unknown image is given the memory options of `stress`, which then runs in its place. */
+export function isStress(spec: NewContainer): boolean {
+  const { command, args, annotations, name } = spec;
+  if (!isUnknown(spec) || command.length > 0 || standInText(annotations, name) !== undefined)
+    return false;
+  return /^-/.test(args[0] ?? '') && args.some((word) => /^--?(?:mem-total|vm-bytes)\b/.test(word));
+}
+
 /** Returns the text of the event for a container whose image is not in the catalogue, or has own code. */
 export function standInNote(played: Played): string {
   const { spec } = played;
@@ -87,6 +95,7 @@ export function standInNote(played: Played): string {
   const start = isUnknown(spec)
     ? `image "${spec.image}" is not in the catalogue. Its own program is a stand-in`
     : `the code of container "${spec.name}". Its program is a stand-in`;
+  if (isStress(spec)) return `${start} that runs stress, as its arguments suggest`;
   if (typeof plan === 'string') return `${start}; ${plan}`;
   const volumes = new Set(spec.mounts?.filter((m) => !m.readOnly).map((m) => m.volume));
   const files = volumes.size > 0 ? `. It writes no files to ${[...volumes].join(', ')}` : '';
@@ -132,7 +141,10 @@ export const standIn: Model<CallSettings> = {
       (anyPort
         ? `Port ${request.port} is assumed: nothing says where the real program listens.\n`
         : '') +
-      (request.tls ? 'HTTPS is assumed: nothing says whether the real program uses TLS.\n' : '');
+      (request.tls ? 'HTTPS is assumed: nothing says whether the real program uses TLS.\n' : '') +
+      (request.path === '/'
+        ? ''
+        : 'Every path returns this page: what the real program does here is not modelled.\n');
     const page = `Stand-in for ${host.spec.image} in Pod ${host.hostname}\n${assumed}`;
     const reply = replyAfterCalls(request, config, host, page);
     const { response, stderr } = reply;

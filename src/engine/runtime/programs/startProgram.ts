@@ -12,7 +12,7 @@ import { CODE_FOR, printVersion } from './interpreters.ts';
 import { modelNamed } from './models.ts';
 import { plainServer } from './plainServer.ts';
 import type { Command, Model, ProgramHost, Start } from './Program.ts';
-import { skipCode, standIn, standInNote } from './standIn.ts';
+import { isStress, skipCode, standIn, standInNote } from './standIn.ts';
 import { standardTool } from '../../shell/tools/standardTools.ts';
 
 /** Programs that images list and the shell's tools implement. */
@@ -107,6 +107,7 @@ function start(command: Command, host: ProgramHost): Start {
     if (argv.length === 0) return { exit: 0 };
     return hasProgram(argv[0]!, host) ? start({ ...command, argv }, host) : { exec: argv };
   }
+  if (name === 'stand-in' && isStress(spec)) return { exec: ['stress', ...spec.args] };
   const version = command.argv.length === 2 && printVersion(command, host);
   if (version) return version;
   const isUnknown = image.base === 'unknown';

@@ -12,6 +12,8 @@ export interface StandIn {
   readonly needs?: readonly string[];
   /** Replaces the hosts that its configuration names: `db:5432`, `http://api/items`. */
   readonly calls?: readonly string[];
+  /** Its exec probes run, instead of being assumed to pass. */
+  readonly probes?: 'run';
 }
 
 /** Returns the annotation's key for a container, cut to the length that a key may have. */
@@ -41,6 +43,7 @@ function parseWord(word: string): StandIn | undefined {
   const items = value.split(',');
   const isUpTo = (text: string, max: number): boolean => /^\d+$/.test(text) && Number(text) <= max;
   if (word === 'listen=none') return { listen: [] };
+  if (word === 'probes=run') return { probes: 'run' };
   if (word === 'calls=none') return { calls: [] };
   if (key === 'calls' && items.every(isCall)) return { calls: items };
   if (word === 'after=never') return { after: Infinity };

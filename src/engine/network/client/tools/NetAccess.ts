@@ -106,6 +106,10 @@ export function isOnInternet(host: string): boolean {
 export function internetTarget({ asked, ip, outcome, server }: Finding): string | undefined {
   if (outcome === 'dns timeout' && !PRIVATE_ADDRESS.test(server)) return server;
   if (ip !== '') return outcome === 'timeout' && !PRIVATE_ADDRESS.test(ip) ? ip : undefined;
-  if (asked.some((a) => a.answer.answers.length > 0)) return undefined;
+  const last = asked.flatMap((a) => a.answer.answers).at(-1);
+  if (last)
+    return outcome !== 'ok' && last.type === 'CNAME' && PUBLIC_NAME.test(last.data)
+      ? last.data
+      : undefined;
   return asked.find((a) => PUBLIC_NAME.test(a.name))?.name;
 }

@@ -1,4 +1,4 @@
-import { PROVISIONERS } from '../../../../engine/api/storage/provisioners.ts';
+import { isServedProvisioner } from '../../../../engine/api/storage/provisioners.ts';
 import type { PersistentVolume } from '../../../../engine/api/core/persistentvolume/fields.ts';
 import { selectorText } from '../../../../engine/api/helpers/labelSelector.ts';
 import { defaultStorageClassOf } from '../../../../engine/api/storage/storageclass/defaultStorageClassOf.ts';
@@ -113,7 +113,7 @@ function reasonOf(claim: Claim): Reason | undefined {
     return { says: noVolume(claim) };
   if (!storageClass) return noClass(name);
   if (evidence.isReal && provisioner !== NO_PROVISIONER) return reportedReason(claim);
-  if (PROVISIONERS.has(provisioner)) {
+  if (isServedProvisioner(provisioner)) {
     const failed = evidence.events(object, 'ProvisioningFailed');
     return failed.some((e) => e.message?.startsWith('failed to provision'))
       ? { says: noVolume(claim) }
