@@ -66,6 +66,16 @@ it('offers a command that adds a missing node', async () => {
   expect(await run('minikube node stop')).toContain('not modelled');
 });
 
+it('offers a command that creates a missing StorageClass', async () => {
+  const spec =
+    'storageClassName: cloud-ssd, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}';
+  const [hint, command] = (await create('PersistentVolumeClaim', 'cloud', spec)).split('\n');
+  expect(hint).toContain('there is no StorageClass cloud-ssd');
+  await pod('stored', claiming('cloud'));
+  expect(await run(`${command}; k wait pod stored --for=condition=Ready --timeout=60s`)).toBe('');
+  expect(await create('PersistentVolumeClaim', 'later', spec)).not.toContain('there is no');
+});
+
 it('explains what the default StorageClass does with a claim', async () => {
   const mode = 'accessModes: [ReadWriteMany]';
   const claim = (name: string, more = '') =>
@@ -122,6 +132,12 @@ it.each([
   ],
   ['k run own --image=acme/own --command -- /app/start.sh', /assumed to contain \/app\/start.sh/],
   ['k create ingress a --rule=/=a:80', /needs a controller/],
+  ['k run tag --image=nginx:1.27.99', /does not list this tag/],
+  ['k run typo --image=ngnix', /a typo for nginx/],
+  ['k run private --image=registry.example.com/a', /assumed to be private/],
+  ['k get volumeattachments', /without being attached/],
+  ['k -n metallb-system create configmap config', /MetalLB is not needed/],
+  ['ssh cp-1 "systemctl start nfs-server; exportfs -r"', /Skip this step.*skip this step/s],
   ['curl -s shop.local', /no Ingress or Gateway has the host/],
   ['curl -s a.b.svc.cluster.local', /outside of the cluster/],
   ['curl -sm 1 192.168.56.30:30000', /is a node in your course/],

@@ -4,6 +4,7 @@ import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { HOSTNAME_LABEL } from '../engine/api/nodes/wantedNode.ts';
 import { PROVISIONED_BY, PROVISIONER } from '../engine/api/storage/provisioners.ts';
 import { isOnInternet } from '../engine/network/client/tools/NetAccess.ts';
+import { shellWord } from '../engine/shell/text/escapes.ts';
 import type { Env } from '../kubectl/cli/Command.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import { listAt, mapAt, textAt, textsAt, valueAt } from '../kubectl/print/read.ts';
@@ -14,6 +15,7 @@ import type { Workstation } from './Workstation.ts';
 // Courses are written for real images, and often for one node or for nodes with other names.
 // These hints say so when an object is created, because nothing fails with an error later.
 
+const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
 const VOLUMES = '/api/v1/persistentvolumes';
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
@@ -109,7 +111,7 @@ async function affinityHint(w: Workstation, object: KubeObject): Promise<string>
 async function defaultClassHint(w: Workstation, claim: KubeObject, hasWorkload: boolean) {
   if (claim.kind !== 'PersistentVolumeClaim' || textAt(claim, 'spec.volumeName')) return '';
   const name = textAt(claim, 'spec.storageClassName');
-  const classes = await listed(w, '/apis/storage.k8s.io/v1/storageclasses');
+  const classes = await listed(w, CLASSES);
   const own = classes?.find((one) => textAt(one, 'metadata.name') === name);
   if (own?.['provisioner'] !== PROVISIONER) return '';
   const hasFreeVolume = (await listed(w, VOLUMES))?.some(
@@ -120,6 +122,24 @@ async function defaultClassHint(w: Workstation, claim: KubeObject, hasWorkload: 
   return own['volumeBindingMode'] === 'WaitForFirstConsumer' && !hasWorkload
     ? `note: claims of the StorageClass ${name} stay Pending until a Pod uses them\n`
     : '';
+}
+
+/** Courses use the classes that their cloud or their storage operator provides. */
+async function missingClassHint(w: Workstation, object: KubeObject): Promise<string> {
+  const classOf = (one: unknown): string => textAt(one, 'spec.storageClassName');
+  const claims =
+    object.kind === 'PersistentVolumeClaim'
+      ? [object]
+      : listAt(object, 'spec.volumeClaimTemplates');
+  const wanted = claims.map(classOf).filter((name) => name !== '');
+  const classes = wanted.length > 0 && (await listed(w, CLASSES));
+  const volumes = classes && (await listed(w, VOLUMES));
+  if (!classes || !volumes) return '';
+  const known = [...classes.map((one) => textAt(one, 'metadata.name')), ...volumes.map(classOf)];
+  const name = wanted.find((one) => !known.includes(one));
+  if (name === undefined) return '';
+  const manifest = `{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: ${JSON.stringify(name)}}, provisioner: ${PROVISIONER}, volumeBindingMode: WaitForFirstConsumer}`;
+  return `hint: there is no StorageClass ${name}, so its claims stay Pending. If your course's cluster provides it, create it with:\n  echo ${shellWord(manifest)} | kubectl apply -f -\n`;
 }
 
 async function ingressHint(w: Workstation, { kind }: KubeObject): Promise<string> {
@@ -154,6 +174,7 @@ async function hintsAbout(w: Workstation, { created, updated }: Written) {
     hints.add(hostPathHint(object)).add(internetHint(object));
     hints.add(await affinityHint(w, object));
     hints.add(await defaultClassHint(w, object, hasWorkload));
+    hints.add(await missingClassHint(w, object));
     hints.add(await ingressHint(w, object));
     const spec = templateOf(object)?.spec;
     if (!spec) continue;

@@ -43,6 +43,8 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
+const DRIVER_KINDS = /^(?:volumeattachment|csidriver|csistoragecapacit)/i;
+
 /** Courses from before `ipMode` use a wildcard to get either the IP address or the host name. */
 const WILDCARD_HINT =
   'hint: since Kubernetes 1.30, ".*" of a load balancer also prints its ipMode, "VIP"; use ".ip" instead\n';
@@ -116,6 +118,10 @@ async function withHints(
   if (env.signal.aborted) return code;
   if (isAttended) {
     for (const hint of versionHints(lastError)) env.err(hint);
+    if (lastError.startsWith('No resources found') && words.some((word) => DRIVER_KINDS.test(word)))
+      env.err(
+        'note: not modelled: the objects that a storage driver creates; volumes are mounted without being attached\n',
+      );
     for (const [, node] of lastError.matchAll(/nodes "(.*)" not found/g))
       env.err(missingNodeHint(w, node!));
   }
@@ -128,6 +134,7 @@ async function withHints(
     );
   env.err(missingKubeconfigHint(w, env, lastError, isAttended));
   env.err(missingKindHint(lastError));
+  env.err(notNeededHint(/namespaces "(.*)" not found/.exec(lastError)?.[1] ?? ''));
   const advice = ADVICE.find(([error]) => error.test(lastError));
   if (isAttended && advice) env.err(`hint: ${advice[1]}\n`);
   if (words.some((word) => /^[–—]|(?:^|=)[“”‘’]/.test(word))) {

@@ -2,6 +2,7 @@ import type { Container } from '../engine/api/core/pod/containerFields.ts';
 import { standInText } from '../engine/api/core/pod/standIn.ts';
 import { templateOf } from '../engine/api/helpers/podTemplate.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
+import type { ImageNote } from '../protocol/imageAnswers.ts';
 import type { Workstation } from './Workstation.ts';
 
 /** The images that each terminal has already looked up. */
@@ -37,6 +38,17 @@ function assumptionsOf(container: Container): readonly string[] {
   return notes;
 }
 
+/** No registry is asked, so a failed pull is also a guess. */
+function pullNote({ kind, image, meant }: ImageNote): string {
+  if (kind === 'noTag')
+    return `note: pulling ${image} will fail, because the simulated registry does not list this tag. If the real one has it, use a similar tag here\n`;
+  if (kind === 'slip')
+    return `note: pulling ${image} will fail, because its name is assumed to be a typo for ${meant}\n`;
+  return kind === 'private'
+    ? `note: ${image} is assumed to be private. With a Secret for its registry in imagePullSecrets (any password), it runs as a stand-in\n`
+    : '';
+}
+
 /** Announces each stand-in once, and says for each new workload what is assumed about it. */
 export async function standInHints(
   w: Workstation,
@@ -64,6 +76,7 @@ export async function standInHints(
   return [
     names &&
       `note: a stand-in replaces the program of ${names}. It starts and passes probes, but does not work or fail as the real one would\n`,
+    ...notes.map(pullNote),
     ...containers.filter(isPlayed).flatMap(assumptionsOf),
     apiClients &&
       `note: a stand-in does not use the Kubernetes API, so any objects that ${apiClients} would create will be missing\n`,

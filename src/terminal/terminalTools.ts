@@ -49,6 +49,7 @@ const MISSING: Readonly<Record<string, string>> = {
   'containerd containerd-shim-runc-v2 runc ctr nerdctl': 'crictl lists the containers of a node',
   'hostnamectl timedatectl resolvectl chronyc ufw firewall-cmd setenforce getenforce apparmor_parser aa-status rmmod depmod modinfo mkswap lsblk lscpu blkid findmnt fdisk shutdown poweroff':
     'the nodes are prepared already; systemctl and crictl manage their programs',
+  'exportfs showmount iscsiadm': 'skip this step; a PersistentVolume works without its server',
   rsync: 'scp copies files to and from nodes',
   'yum dnf': 'skip this step; the nodes already have the usual tools',
   'apt-key dpkg gpg brew snap git': 'only single files can be downloaded, with curl or wget',

@@ -75,12 +75,21 @@ function ingressLabels({ kind = '' }: KubeObject, publisher: Publisher): Labels 
   );
 }
 
+/** On bare metal the controller publishes the addresses of its nodes, for which it lists its Pods. */
+function bareMetalManifest(): string {
+  return INGRESS.replace(/^.*--publish-service=.*\n/m, '').replace(
+    '[services,',
+    '[pods, services,',
+  );
+}
+
 /** Returns the objects of ingress-nginx. `patches` changes those of a kind, except the webhook's Service. */
 export function ingressObjects(
   publisher: Publisher,
   patches: Readonly<Record<string, object>>,
+  isBareMetal = false,
 ): readonly KubeObject[] {
-  const all = objectsIn(INGRESS);
+  const all = objectsIn(isBareMetal ? bareMetalManifest() : INGRESS);
   const names = publisher === 'minikube' ? ['tcp-services', 'udp-services'] : [];
   const configMaps = ['ingress-nginx-controller', ...names].map((name) => ({
     apiVersion: 'v1',

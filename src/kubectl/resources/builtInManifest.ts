@@ -32,7 +32,7 @@ export function builtInManifest(url: string): string | undefined {
     Service: { spec: { type } },
     ...(OLDER_NGINX.test(url) && { ValidatingWebhookConfiguration: { webhooks: null } }),
   };
-  return provider && manifestOf(ingressObjects('project', patches));
+  return provider && manifestOf(ingressObjects('project', patches, provider === 'baremetal'));
 }
 
 /** Like `builtInManifest`, and warns when there is one. */

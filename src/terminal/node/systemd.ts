@@ -117,6 +117,10 @@ const VERBS: Readonly<Record<string, Verb>> = {
   },
 };
 
+/** Services that guides start or stop while they prepare a machine. */
+const SETUP_UNITS =
+  /^(?:nfs|rpc|(?:open-)?iscsi|multipath|firewalld|ufw|NetworkManager|chrony|ntp)/;
+
 function noUnit({ err }: NodeRun, verb: string, unit: string): number {
   const isStatus = verb === 'status';
   err(
@@ -125,6 +129,10 @@ function noUnit({ err }: NodeRun, verb: string, unit: string): number {
       : `Failed to ${verb} ${unit}.service: Unit ${unit}.service not found.\n`,
   );
   if (/^(?:etcd|kube-)/.test(unit)) err(`hint: ${unit} runs in a Pod; see crictl ps\n`);
+  if (SETUP_UNITS.test(unit))
+    err(
+      `note: not modelled: the service ${unit}. Skip this step; volumes and networking work without it\n`,
+    );
   return isStatus ? NO_UNIT : NOT_INSTALLED;
 }
 

@@ -7,6 +7,7 @@ const NAMES = {
   known: `nginx docker.io/nginx index.docker.io/library/nginx:1.14.2 nginx:1.27-alpine nginx:1.7.9
     nginx:stable-alpine3.20 redis:7 ubuntu:20.04 debian:buster-slim wordpress:6.2.1-apache bash:5
     k8s.gcr.io/pause:3.1 gcr.io/google_samples/gb-frontend:v4 tomcat:9.0.102-jdk17 mysql:5.7
+    busybox:1.28.4 busybox:1.29.3 mysql:5.5.62 mysql:5.6.51
     public.ecr.aws/docker/library/busybox:1.28 mongo grafana/grafana nginx@sha256:${'ab'.repeat(32)}`,
   standIn: 'myapp web:1 acme/shop:2.3 ghcr.io/acme/api:sha-1f3 localhost:5000/app redhat/ubi7 go',
   slip: 'ngnix nignx:1.27 nginxx busybx redis123 grafana/grafna registry.k8s.io/puase postgress',

@@ -14,7 +14,7 @@ archlinux|160|rhel ps||/usr/bin/bash||any
 backdrop|190|php|/entrypoint.sh|apache2-foreground|80|1..1|as=server
 bash|6.5|alpine bash|~|bash||3..5.3
 buildpack-deps|380|buildpack||bash||any
-busybox|2.219949|busybox||sh||1.21..1.38.2|pull=600
+busybox|2.219949|busybox||sh||1.21..1.29.4 1.30..1.38.2|pull=600
 caddy|19|alpine||caddy run --config /etc/caddy/Caddyfile|80|2..2|dir=/srv
 cassandra|165|ubuntu nodetool cqlsh|~|cassandra -f|7000t 7199t 9042t|2..6
 centos|76|rhel ps||/bin/bash||5..8 -latest
@@ -67,7 +67,7 @@ mediawiki|340|php|docker-php-entrypoint|apache2-foreground|80|1..1|as=server
 memcached|31.2|debian|~|memcached|11211t|1.4..1.6.50|pull=800 user=memcache:11211
 mongo|290|ubuntu mongosh mongo|~|mongod|27017t|2..8
 mongo-express|59|alpine bash|/docker-entrypoint.sh|mongo-express|8081|0..1|calls=hosts
-mysql|233|rhel mysql mysqladmin mysqldump|~|mysqld|3306t|5.5..5.7.44 8..9 26..26|pull=2200 needs=MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD
+mysql|233|rhel mysql mysqladmin mysqldump|~|mysqld|3306t|5.5..5.6.62 5.7..5.7.44 8..9 26..26|pull=2200 needs=MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD
 nats|6.5|scratch|/nats-server|--config nats-server.conf|4222t 6222t 8222|0..2
 neo4j|360|debian wget|/startup/docker-entrypoint.sh|neo4j|7474 7687t|any
 nextcloud|480|php|/entrypoint.sh|apache2-foreground|80|10..35 production|as=server calls=hosts

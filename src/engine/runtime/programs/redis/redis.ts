@@ -165,6 +165,7 @@ function serialize(value: RedisReply): string {
 /** Runs a command that `nc` or `telnet` has sent as text. */
 function executeInline(request: ServerRequest, state: RedisState, host: ProgramHost): Reply {
   const line = request.body?.trim() ?? '';
+  if (/^quit$/i.test(line)) return { response: { status: 0, server: '', body: serialize(OK) } };
   const path = JSON.stringify(line.split(/\s+/));
   const result = /[\n"']/.test(line)
     ? reply({ error: 'not modelled: quotes and several lines; use redis-cli' })
