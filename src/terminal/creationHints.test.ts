@@ -115,6 +115,9 @@ it('points out volumes that depend on the node', async () => {
   await run('sleep 20');
   expect(await pod('together', claiming('a', 'b'))).toBe('');
   expect(await pod('apart', claiming('a', 'c'))).toContain('are on different nodes');
+  expect(await pod('shared', 'volumes: [{name: a, nfs: {server: nas, path: /a}}]')).toContain(
+    'the NFS server nas',
+  );
   const volume = `${mode}, capacity: {storage: 1Gi}, hostPath: {path: /data}`;
   expect(await create('PersistentVolume', 'host', volume)).toContain('folder on each node');
 });
@@ -137,7 +140,9 @@ it.each([
   ['k run private --image=registry.example.com/a', /assumed to be private/],
   ['k get volumeattachments', /without being attached/],
   ['k -n metallb-system create configmap config', /MetalLB is not needed/],
-  ['ssh cp-1 "systemctl start nfs-server; exportfs -r"', /Skip this step.*skip this step/s],
+  ['ssh cp-1 systemctl start nfs-server', /Skip this step/],
+  ['ssh cp-1 exportfs -r', /skip this step/],
+  ['k create deploy busy --image=nginx; k autoscale deploy busy --max=2', /are estimates/],
   ['curl -s shop.local', /no Ingress or Gateway has the host/],
   ['curl -s a.b.svc.cluster.local', /outside of the cluster/],
   ['curl -sm 1 192.168.56.30:30000', /is a node in your course/],

@@ -156,6 +156,19 @@ function hostPathHint(volume: KubeObject): string {
     : '';
 }
 
+function nfsHint({ volumes }: PodSpec): string {
+  const server = volumes?.map((volume) => textAt(volume, 'nfs.server')).find(Boolean);
+  return server
+    ? `note: not modelled: the NFS server ${server} and its files; the volume starts as an empty folder that all nodes share\n`
+    : '';
+}
+
+function usageHint({ kind }: KubeObject): string {
+  return kind === 'HorizontalPodAutoscaler'
+    ? 'note: the CPU and memory that a program uses here are estimates. If requests cause too little load, give the Pods an annotation such as "kubarium/cpu-per-request: 200ms"\n'
+    : '';
+}
+
 function internetHint(object: KubeObject): string {
   const host = [
     textAt(object, 'spec.externalName'),
@@ -171,7 +184,7 @@ async function hintsAbout(w: Workstation, { created, updated }: Written) {
   const hints = new Set(await standInHints(w, created, updated));
   const hasWorkload = created.some((object) => templateOf(object)?.spec);
   for (const object of created) {
-    hints.add(hostPathHint(object)).add(internetHint(object));
+    hints.add(hostPathHint(object)).add(internetHint(object)).add(usageHint(object));
     hints.add(await affinityHint(w, object));
     hints.add(await defaultClassHint(w, object, hasWorkload));
     hints.add(await missingClassHint(w, object));
@@ -179,7 +192,7 @@ async function hintsAbout(w: Workstation, { created, updated }: Written) {
     const spec = templateOf(object)?.spec;
     if (!spec) continue;
     hints.add(await nodeHint(w, object.metadata?.name ?? '', spec));
-    hints.add(await claimsHint(w, object, spec));
+    hints.add(await claimsHint(w, object, spec)).add(nfsHint(spec));
   }
   return [...hints].filter((hint) => hint !== '');
 }

@@ -107,9 +107,9 @@ export function internetTarget({ asked, ip, outcome, server }: Finding): string 
   if (outcome === 'dns timeout' && !PRIVATE_ADDRESS.test(server)) return server;
   if (ip !== '') return outcome === 'timeout' && !PRIVATE_ADDRESS.test(ip) ? ip : undefined;
   const last = asked.flatMap((a) => a.answer.answers).at(-1);
-  if (last)
-    return outcome !== 'ok' && last.type === 'CNAME' && PUBLIC_NAME.test(last.data)
-      ? last.data
-      : undefined;
+  if (last) {
+    const alias = last.type === 'CNAME' && outcome !== 'ok' ? last.data.slice(0, -1) : '';
+    return PUBLIC_NAME.test(alias) ? alias : undefined;
+  }
   return asked.find((a) => PUBLIC_NAME.test(a.name))?.name;
 }
