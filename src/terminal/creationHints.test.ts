@@ -40,7 +40,58 @@ it('announces an undescribed stand-in once and with each probe, but not to a scr
   expect(await run(`k run second ${image}`)).toBe('');
   const probed =
     'containers: [{name: a, image: acme/shop, readinessProbe: {exec: {command: [ls]}}}]';
-  expect(await create('Pod', 'probed', probed)).toContain('passes probes');
+  expect(await create('Pod', 'probed', probed)).toMatch(/^note: the exec probes .*probes=run/);
+  expect(await run('k set image deploy first shop=acme/shop:2')).toContain('of acme/shop:2.');
+  expect(await run('k scale deploy first --replicas=0; k label deploy first a=b')).toBe('');
+  expect(await run('helm create c; helm install c ./c --set image.repository=acme/chart')).toMatch(
+    /program of acme\/chart/,
+  );
+  await run('k create serviceaccount operator');
+  const operator =
+    'serviceAccountName: operator, containers: [{name: a, image: acme/shop, livenessProbe: {httpGet: {port: 80}}}]';
+  expect(await create('Pod', 'operator', operator)).toMatch(
+    /answers HTTP probes with 200.*objects that operator would create/s,
+  );
+});
+
+it('offers a command that adds a missing node', async () => {
+  const [, command] = /"(minikube .*?)"/.exec(await pod('placed', on('lab-node')))!;
+  expect(await run(`${command}; k label node lab-node a=b`)).toBe('');
+  expect(await run('k wait pod placed --for=condition=Ready --timeout=60s')).toBe('');
+  expect(await run('ssh cp-1 "ping -c1 lab-node; curl -sS lab-node:10256/healthz"')).not.toMatch(
+    /resolve|known/,
+  );
+  expect(await run(command!)).toContain('already taken');
+  expect(await run('minikube node add a.b')).toContain('invalid name');
+  expect(await run('minikube node stop')).toContain('not modelled');
+});
+
+it('offers a command that creates a missing StorageClass', async () => {
+  const spec =
+    'storageClassName: cloud-ssd, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}';
+  const [hint, command] = (await create('PersistentVolumeClaim', 'cloud', spec)).split('\n');
+  expect(hint).toContain('there is no StorageClass cloud-ssd');
+  await pod('stored', claiming('cloud'));
+  expect(await run(`${command}; k wait pod stored --for=condition=Ready --timeout=60s`)).toBe('');
+  expect(await create('PersistentVolumeClaim', 'later', spec)).not.toContain('there is no');
+});
+
+it('explains what the default StorageClass does with a claim', async () => {
+  const mode = 'accessModes: [ReadWriteMany]';
+  const claim = (name: string, more = '') =>
+    create(
+      'PersistentVolumeClaim',
+      name,
+      `${mode}, resources: {requests: {storage: 1Gi}}, ${more}`,
+    );
+  expect(await claim('waiting')).toContain('stay Pending until a Pod uses them');
+  const term = '{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node2]}]}';
+  const local = `local: {path: /a}, nodeAffinity: {required: {nodeSelectorTerms: [${term}]}}`;
+  expect(
+    await create('PersistentVolume', 'own', `${mode}, capacity: {storage: 1Gi}, ${local}`),
+  ).toContain('minikube node add node2');
+  expect(await claim('defaulted')).toContain('create it with storageClassName: ""');
+  expect(await claim('static', 'storageClassName: ""')).toBe('');
 });
 
 it.each([
@@ -64,6 +115,9 @@ it('points out volumes that depend on the node', async () => {
   await run('sleep 20');
   expect(await pod('together', claiming('a', 'b'))).toBe('');
   expect(await pod('apart', claiming('a', 'c'))).toContain('are on different nodes');
+  expect(await pod('shared', 'volumes: [{name: a, nfs: {server: nas, path: /a}}]')).toContain(
+    'the NFS server nas',
+  );
   const volume = `${mode}, capacity: {storage: 1Gi}, hostPath: {path: /data}`;
   expect(await create('PersistentVolume', 'host', volume)).toContain('folder on each node');
 });
@@ -75,7 +129,25 @@ it.each([
     `echo '{apiVersion: v1, kind: Endpoints, metadata: {name: a}, subsets: [{addresses: [{ip: 10.1.1.1}, {ip: 192.0.2.7}]}]}' | k create -f -`,
     /requests to 192.0.2.7/,
   ],
-  ['k label node node1 a=b', /"kubectl get nodes" lists the names/],
+  [
+    'k create service externalname out --external-name=example.org; k run caller --image=nginx; sleep 20; k exec caller -- curl -s out',
+    /not modelled: the internet \(example.org/,
+  ],
+  ['k run own --image=acme/own --command -- /app/start.sh', /assumed to contain \/app\/start.sh/],
+  ['k create ingress a --rule=/=a:80', /needs a controller/],
+  ['k run tag --image=nginx:1.27.99', /does not list this tag/],
+  ['k run typo --image=ngnix', /a typo for nginx/],
+  ['k run private --image=registry.example.com/a', /assumed to be private/],
+  ['k get volumeattachments', /without being attached/],
+  ['k -n metallb-system create configmap config', /MetalLB is not needed/],
+  ['ssh cp-1 systemctl start nfs-server', /Skip this step/],
+  ['ssh cp-1 exportfs -r', /skip this step/],
+  ['k create deploy busy --image=nginx; k autoscale deploy busy --max=2', /are estimates/],
+  ['curl -s shop.local', /no Ingress or Gateway has the host/],
+  ['curl -s a.b.svc.cluster.local', /outside of the cluster/],
+  ['curl -sm 1 192.168.56.30:30000', /is a node in your course/],
+  ['k label node node1 a=b', /"minikube node add node1"/],
+  ['k label node node1.example.com a=b', /"kubectl get nodes" lists the names/],
   [
     `echo '{apiVersion: batch/v1beta1, kind: CronJob, metadata: {name: a}}' | k apply -f -`,
     /serves CronJob as batch\/v1;/,
