@@ -20,7 +20,6 @@ class Worker {
   readonly host = new Host(
     () => undefined,
     () => this.now,
-    () => new Promise(() => undefined),
   );
   readonly #answers = new Map<number, ToPage>();
   readonly #visits = new Visits(

@@ -85,7 +85,10 @@ export function isStress(spec: NewContainer): boolean {
   const { command, args, annotations, name } = spec;
   if (!isUnknown(spec) || command.length > 0 || standInText(annotations, name) !== undefined)
     return false;
-  return /^-/.test(args[0] ?? '') && args.some((word) => /^--?(?:mem-total|vm-bytes)\b/.test(word));
+  return (
+    (args[0] ?? '').startsWith('-') &&
+    args.some((word) => /^--?(?:mem-total|vm-bytes)\b/.test(word))
+  );
 }
 
 /** Returns the text of the event for a container whose image is not in the catalogue, or has own code. */
