@@ -98,3 +98,37 @@ test('scenes path', async ({ browser, page }) => {
   const what = 'main thread busy a frame above idle, p95, during twelve requests in Traffic';
   report(figure('scenes', what, more, { unit: 'ms', target: '<= 8' }));
 });
+
+/** The steps of the built-in lecture that show the scenes without a caption of their own. */
+const SLIDES = {
+  even: 'even',
+  request: 'userspace',
+  lookup: 'name-lookup',
+  network: 'pod-network',
+};
+/** About the time that a step of a scene lasts at Story pace. */
+const SLIDE_MS = 2_500;
+
+for (const [kind, step] of Object.entries(SLIDES)) {
+  test(`scenes ${kind}`, async ({ browser, page }) => {
+    await page.goto(`/?lang=en&lecture=core-concepts&step=${step}`);
+    await page.locator(`[data-step="${step}.1"][aria-busy="false"]`).waitFor({ timeout: 60_000 });
+    await untilIdle(page);
+    const idle = await rounds(browser, page);
+    const turnSlides = async (): Promise<void> => {
+      for (const key of ['PageDown', 'PageUp']) {
+        await page.waitForTimeout(SLIDE_MS / 5);
+        await page.keyboard.press(key);
+        await page.waitForTimeout((SLIDE_MS * 4) / 5);
+      }
+    };
+    const playing = [];
+    for (let round = 0; round < ROUNDS; round++) {
+      const [frames] = await Promise.all([busy(browser, page, MEASURE_MS), turnSlides()]);
+      playing.push(frames);
+    }
+    const more = typical(playing, 0.95) - typical(idle, 0.95);
+    const what = `main thread busy a frame above idle, p95, on the slides of the scene ${kind}`;
+    report(figure('scenes', what, more, { unit: 'ms', target: '<= 8' }));
+  });
+}
