@@ -1,6 +1,34 @@
 import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
-import type { ShelfFilter } from './isShelved.ts';
-import { isShelved, MACHINERY } from './isShelved.ts';
+
+/** Internal kinds, for which the owner or the use is shown instead. */
+const MACHINERY = new Set([
+  'APIService',
+  'ClusterRole',
+  'ClusterRoleBinding',
+  'ControllerRevision',
+  'CSINode',
+  'Endpoints',
+  'EndpointSlice',
+  'FlowSchema',
+  'IPAddress',
+  'Lease',
+  'PriorityLevelConfiguration',
+  'ServiceCIDR',
+]);
+
+/** Objects that every cluster or namespace has by default, as `Kind/name`. */
+const BUILT_IN = new Set([
+  'ConfigMap/kube-root-ca.crt',
+  'Namespace/default',
+  'Namespace/kube-node-lease',
+  'Namespace/kube-public',
+  'Namespace/kube-system',
+  'PriorityClass/system-cluster-critical',
+  'PriorityClass/system-node-critical',
+  'Service/kubernetes',
+  'ServiceAccount/default',
+  'StorageClass/standard',
+]);
 
 /** Kinds in the order in which the shelf has them; others follow by name. */
 const ORDER = [
@@ -26,6 +54,17 @@ const ORDER = [
 /** Pods by uid. */
 export type Pods = Pick<ReadonlyMap<string, PodRow>, 'get' | 'values'>;
 
+/** The shelf's filter. */
+export interface ShelfFilter {
+  /** Only this namespace; '' for all. */
+  readonly namespace: string;
+  /** Whether a namespace is the cluster's own; they are shown only when `system`. */
+  readonly isSystem: (namespace: string) => boolean;
+  readonly system: boolean;
+  /** uid of the selected thing: what it owns is unfolded below it. */
+  readonly selected: string;
+}
+
 /** A row of the shelf; owned objects are indented by one level. */
 export interface ShelfRow {
   readonly uid: string;
@@ -39,6 +78,15 @@ function rank(kind: string): number {
 
 function byKind(a: ObjectRow, b: ObjectRow): number {
   return rank(a.kind) - rank(b.kind) || (`${a.kind}/${a.name}` < `${b.kind}/${b.name}` ? -1 : 1);
+}
+
+/** Returns whether an object has a row of its own on the shelf. */
+export function isShelved(o: ObjectRow, f: Omit<ShelfFilter, 'selected'>): boolean {
+  if (MACHINERY.has(o.kind) || o.owner !== '') return false;
+  const own = o.kind === 'Namespace' ? o.name : o.namespace;
+  if (f.namespace !== '' && own !== f.namespace) return false;
+  if (f.system) return true;
+  return !f.isSystem(o.namespace) && !BUILT_IN.has(`${o.kind}/${o.name}`);
 }
 
 /** Returns a thing's chain of controllers. */

@@ -20,6 +20,7 @@ import { useCamera } from './useCamera.ts';
 import type { ExpectedMachines } from './machineInputs.ts';
 import { useLayout } from './useLayout.ts';
 import { anchored, useLevel } from './useLevel.ts';
+import { useProbeTicks } from './useProbeTicks.ts';
 import { useSize } from '../../base/kit/useSize.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { useSpatialKeys } from './useSpatialKeys.ts';
@@ -111,6 +112,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   );
   const isFailing = useProblems((all) => all.some((p) => p.component));
   const inScene = useScene((s) => s.scene !== undefined);
+  useProbeTicks(section);
   const diagram = level !== 'dot' && width > 0;
   const isShrunk =
     Math.max(layout.width / width, layout.height / height) > (layout.narrow ? NARROW_SHRINK : 1);

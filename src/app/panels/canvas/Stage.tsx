@@ -3,13 +3,18 @@ import { ViewportPortal } from '@xyflow/react';
 import type { MouseEvent } from 'react';
 import { memo, useMemo } from 'react';
 import type { Rect } from '../../base/kit/geometry.ts';
+import { isUnfinished, newestOfMixed } from '../../base/graph/joining.ts';
 import type { Layout } from '../../base/graph/layout.ts';
-import { isShelved } from '../../base/graph/isShelved.ts';
+import { isShelved } from '../../base/graph/shelf.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
+import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
+import { useLogin } from '../../base/stores/login.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { useWhy } from '../../base/stores/whyStore.ts';
 import { AddNode } from './AddNode.tsx';
 import { Bands, CellLegend } from './Bands.tsx';
 import { CameraView, type ViewCamera } from './CameraView.tsx';
@@ -17,12 +22,16 @@ import { ClientNode } from './ClientNode.tsx';
 import { MachineNode } from './MachineNode.tsx';
 import { Plates } from './Plates.tsx';
 import { SceneOnMap } from './SceneOnMap.tsx';
+import { WaitingPods } from './WaitingPods.tsx';
 import { WireLayer } from './WireLayer.tsx';
 
+const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
 const Fittings = late(async () => (await import('./NodeFittings.tsx')).NodeFittings);
-const LiveLayers = late(async () => (await import('./LiveLayers.tsx')).LiveLayers);
+const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
+const Messages = late(async () => (await import('./Messages.tsx')).Messages);
 const Shelf = late(async () => (await import('./Shelf.tsx')).Shelf);
 const TileMarks = late(async () => (await import('./tiles/TileMarks.tsx')).TileMarks);
+const Tags = late(withTexts(['tags'], async () => (await import('./tags/Tags.tsx')).Tags));
 
 const NODE_TYPES = { machine: MachineNode, client: ClientNode };
 /** In the narrow form, lit routes pass under kubectl. */
@@ -75,6 +84,19 @@ function chooseMachine({ target, currentTarget }: MouseEvent): void {
   currentTarget.querySelector<HTMLElement>('.hh')?.click();
 }
 
+function hasTags(s: ClusterView): boolean {
+  return (
+    Object.values(s.nodes).some((n) => isUnfinished(n) || n.kubeadm?.state === 'running') ||
+    s.componentIds.some((id) => s.components[id]!.symptom) ||
+    newestOfMixed(s) !== ''
+  );
+}
+
+/** A component of its own, so that the pointer does not render the whole stage. */
+function KinOfChosen({ layout }: { layout: Layout }) {
+  return useView((s) => s.hovered !== '' || s.selected !== '') && <KinLines layout={layout} />;
+}
+
 /** The first screen has no shelf: it comes with Details, a filter or the user's first object. */
 function ShelfInUse({ layout }: { layout: Layout }) {
   const namespace = useView((s) => s.namespace);
@@ -98,7 +120,10 @@ interface Props {
 /** Renders the diagram: cards, lines, highlights and moving messages. */
 export const Stage = memo(function Stage({ layout, camera, bare = false }: Props) {
   const nodes = useNodes(layout, !bare && can('change'));
-  const isRunning = useCluster((s) => s.machines.length + s.pods.size > 0);
+  const isRunning = useCluster((s) => s.machines.length > 0);
+  const hasLogin = useLogin((machine) => machine !== '');
+  const isTagged = useCluster(hasTags) || hasLogin;
+  const explainsPod = useWhy((s) => s.answer !== undefined);
   return (
     <CameraView
       camera={camera}
@@ -113,10 +138,14 @@ export const Stage = memo(function Stage({ layout, camera, bare = false }: Props
         <Plates layout={layout} />
         {bare ? <CellLegend layout={layout} /> : <ShelfInUse layout={layout} />}
         {!bare && <AddNode layout={layout} />}
+        <KinOfChosen layout={layout} />
+        <WaitingPods layout={layout} />
+        {isTagged && <Tags layout={layout} />}
+        {explainsPod && <FateLayer layout={layout} />}
         <SceneOnMap layout={layout} />
       </ViewportPortal>
       {layout.level === 'tile' && <TileMarks layout={layout} />}
-      {isRunning && <LiveLayers layout={layout} />}
+      {isRunning && <Messages layout={layout} />}
     </CameraView>
   );
 });
