@@ -130,11 +130,14 @@ function rowsFor(d: Demand, narrow: boolean): WorkerRows {
   if (workers.length <= 3) return workerRows(workers, 3);
   const merit = (rows: WorkerRows): number =>
     zoomWith(d, narrow, rows) * (splitsZone(rows) ? SPLIT_PENALTY : 1);
-  return workers
-    .map((_, i) => workerRows(workers, i + 1))
-    .reduce((best, rows) =>
-      (merit(rows) - merit(best) || best.length - rows.length) > 0 ? rows : best,
-    );
+  let best = workerRows(workers, 1);
+  for (let columns = 2; columns <= workers.length; columns++) {
+    const rows = workerRows(workers, columns);
+    // Longer rows only make the print smaller, and a real cluster can have many nodes.
+    if (d.width / leastWidth(d, narrow, rows) < merit(best)) break;
+    if ((merit(rows) - merit(best) || best.length - rows.length) > 0) best = rows;
+  }
+  return best;
 }
 
 function acrossIn(width: number, least: number, cards: number): Across {
