@@ -128,4 +128,9 @@ test('on a phone the editor folds below the diagram', async ({ page, editor }) =
   await expect(editor.apply).toBeHidden();
   await page.locator('[data-id="button/editor"]').click();
   await expect(editor.apply).toBeInViewport();
+
+  await item(page, /^Service web/).press('Enter');
+  await expect(editor.apply).toBeHidden();
+  await item(page, /^Service web/).press('Escape');
+  await expect(editor.apply).toBeInViewport();
 });

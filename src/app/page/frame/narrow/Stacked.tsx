@@ -97,12 +97,16 @@ function useEditing(): readonly [boolean, (editing: boolean) => void] {
   return [editing, setEditing];
 }
 
-/** Folds the editor below the Application diagram. The stylesheet decides where it is shown. */
-function EditorFold({ editing }: { editing: boolean }) {
+/**
+ * Folds the editor below the Application diagram. The stylesheet decides where it is shown.
+ * It stays mounted behind the inspector and the panels, because they can ask for the editor.
+ */
+function EditorFold({ editing, isCovered }: { editing: boolean; isCovered: boolean }) {
   const { t } = useTranslation('frame');
   const [isOpen, setOpen] = useState(useLessonOpen.getState);
   if (editing && !isOpen) setOpen(true);
   useEffect(() => editorShown.subscribe(() => setOpen(true)), []);
+  if (isCovered) return null;
   return (
     <button
       type="button"
@@ -159,7 +163,9 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
         </div>
       </div>
       {(begun || view === 'traffic') && <Caption />}
-      {view === 'application' && !panel && selected === '' && <EditorFold editing={editing} />}
+      {view === 'application' && (
+        <EditorFold editing={editing} isCovered={!!panel || selected !== ''} />
+      )}
       <div className="panel stacked-work" onClickCapture={onTouch}>
         <Guard what="panel" about={panel ?? selected}>
           {panel ? <OpenPanel panel={panel} /> : selected === '' ? <Editor /> : <Inspector />}
