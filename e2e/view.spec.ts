@@ -76,6 +76,9 @@ test('kubarium view follows a cluster, also after a restart of its server', asyn
   expect(kept).not.toMatch(/hello|typo|later|"name"/);
   expect(errors).toEqual([]);
 
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+
   child.kill();
   await expect(page.getByRole('alert')).toContainText('kubarium view');
 });

@@ -14,7 +14,7 @@ export function leavePresent(): void {
 }
 
 /** Starts the presentation, in full screen where the browser allows it. */
-export function PresentButton() {
+export function PresentButton({ short = false }: { short?: boolean }) {
   const { t } = useTranslation('frame');
   return (
     <Button
@@ -24,7 +24,7 @@ export function PresentButton() {
       data-id="button/present"
       onClick={present}
     >
-      {t('present')}
+      {!short && t('present')}
     </Button>
   );
 }

@@ -4,6 +4,7 @@ import { PresentButton } from '../frame/presenting.tsx';
 import { Button } from '../../base/kit/Button.tsx';
 import { LanguageMenu } from '../../base/i18n/LanguageMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
+import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { useReal } from '../../base/stores/realStore.ts';
 import { Brand } from '../frame/Brand.tsx';
 import { ThemeButton } from '../frame/ThemeButton.tsx';
@@ -72,9 +73,10 @@ function NamespaceMenu({ onChoose, onAsk }: Props) {
 export function RealBar(props: Props) {
   const { t } = useTranslation('real');
   const context = useReal((s) => s!.context);
+  const isNarrow = useMedia(NARROW);
   return (
-    <header className="bar real-bar">
-      <Brand name />
+    <header className="bar real-bar" data-narrow={isNarrow || undefined}>
+      <Brand name={!isNarrow} />
       <Badge />
       {context !== '' && (
         <span className="cut real-context" title={context}>
@@ -85,8 +87,8 @@ export function RealBar(props: Props) {
       <span className="grow" />
       {context !== '' && <NamespaceMenu {...props} />}
       <div className="icons">
-        <PresentButton />
-        <LanguageMenu short={false} />
+        <PresentButton short={isNarrow} />
+        <LanguageMenu short={isNarrow} />
         <ThemeButton />
       </div>
     </header>
