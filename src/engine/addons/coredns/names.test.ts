@@ -57,7 +57,9 @@ describe('names', () => {
       `alias.default.svc.cluster.local\tcanonical name = front.default.svc.cluster.local.\nName:\tfront.default.svc.cluster.local\nAddress: ${ip}\n`,
     );
     expect(exec(c, 'dig +short away.default.svc.cluster.local').stdout).toBe('db.example.com.\n');
-    expect(exec(c, 'curl -sS http://away').stderr).toBe('curl: (6) Could not resolve host: away\n');
+    expect(exec(c, 'curl -sS http://away').stderr).toBe(
+      'curl: not modelled: the internet (db.example.com)\ncurl: (6) Could not resolve host: away\n',
+    );
   });
 
   it('[NW46] nslookup of busybox queries the whole search path, and prints what the real one did', () => {

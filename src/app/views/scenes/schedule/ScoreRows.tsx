@@ -68,9 +68,11 @@ export function ScoreRows({ score: { rows, same, reason }, ...p }: NodeProps & {
           <Row key={row.plugin} row={row} rival={won ? picture.ranked[1]?.name : undefined} />
         ))}
       </div>
-      <p className="sched-same">
-        <b>{same}</b> {t('same')}
-      </p>
+      {same > 0 && (
+        <p className="sched-same">
+          <b>{same}</b> {t('same')}
+        </p>
+      )}
     </div>
   );
 }
