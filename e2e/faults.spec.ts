@@ -131,6 +131,7 @@ test("a failure of the worker's second download is reported, and an Apply waits 
 
   await page.unroute(missing);
   await expect(cluster.pod('default/ubuntu')).toBeVisible();
+  await expect(fault).toHaveCount(0);
 });
 
 test('a page that was opened once goes on whole without its server', async ({

@@ -76,6 +76,12 @@ export function reportUnloaded(error: unknown): void {
   void ask(error, false);
 }
 
+/** Closes the notice about this error, once a retry has succeeded. */
+export function closeUnloaded(error: string): void {
+  const { fault } = useLateFault.getState();
+  if (fault?.error === error) fault.answer(false);
+}
+
 /** Explains a failed import that did not go through `fetchLate`: Vite reports them all. */
 export function onPreloadError(event: Event): void {
   if (fetching === 0) reportUnloaded((event as Event & { payload?: unknown }).payload);

@@ -2,7 +2,7 @@ import type { Frame, Reply, Stream, ToPage, ToWorker } from '../../../protocol/m
 import { isKeepOrder } from '../../../protocol/keeping.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { Order, Results } from '../../../protocol/orders.ts';
-import { reportUnloaded } from '../kit/fetchLate.ts';
+import { closeUnloaded, reportUnloaded } from '../kit/fetchLate.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { setCrash, setSilent, setSurvived } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
@@ -59,6 +59,8 @@ class Session {
   /** Resolves when the worker also has all of its code. Downloads that can wait begin then. */
   readonly loaded: Promise<void>;
   #onLoaded: () => void = () => undefined;
+  /** Why the worker last failed to fetch its code. */
+  #downloadError = '';
   readonly #waiting = new Map<number, Waiting>();
   readonly #streams = new Map<number, (s: Stream['step']) => void>();
   #id = 0;
@@ -279,8 +281,10 @@ class Session {
   #receive(m: ToPage): void {
     switch (m.type) {
       case 'ready':
+        closeUnloaded(this.#downloadError);
         return this.#onLoaded();
       case 'unloaded':
+        this.#downloadError = m.message;
         return reportUnloaded(m.message);
       case 'alive':
         return;
