@@ -21,12 +21,14 @@ import { handInParts } from './app/page/frame/handInParts.ts';
 import { installAutomation } from './app/page/frame/installAutomation.ts';
 import { startCluster } from './app/page/frame/startCluster.ts';
 import { startLook } from './app/page/frame/startLook.ts';
+import { isStartingOver } from './app/panels/keep/tab.ts';
 import { session } from './app/base/session/session.ts';
 import { ignoreSavedFiles } from './app/base/stores/editorStore.ts';
 import { MIXED } from './scenarios/scenarios.ts';
 
 repairLocale();
-const isPlain = isPlainUrl(window.location);
+// The page adds the view and the selection to its own URL, which does not make that URL a link.
+const isPlain = isPlainUrl(window.location) || isStartingOver();
 const settings = {
   ...readSettings(window.location.search),
   ...(isPlain && { scenario: MIXED.id }),

@@ -339,6 +339,16 @@ describe('work', () => {
     expect([next.id, next.useVisit.getState().other?.id]).toEqual([NEW, 'old']);
   });
 
+  it.each([
+    ['?view=traffic', true],
+    ['?scenario=small', false],
+  ])('that is left at %s is followed by the cluster of a first visit: %s', async (search, is) => {
+    const page = await load({ search });
+    expect(page.isStartingOver()).toBe(false);
+    await page.startAfresh();
+    expect(page.isStartingOver()).toBe(is);
+  });
+
   it('in a duplicated tab counts only after a change or a deletion', async () => {
     const page = await load({ rows: ROWS, tab: { visit: 'old', link: '' }, held: ['old'] });
     expect(page.useWork.getState()).toMatchObject({ at: 0, files: true });

@@ -62,3 +62,9 @@ export function isReload(): boolean {
   const [entry] = performance.getEntriesByType('navigation');
   return (entry as PerformanceNavigationTiming | undefined)?.type !== 'navigate';
 }
+
+/** Returns whether the user has just asked for a new cluster at a URL that names none. */
+export function isStartingOver(): boolean {
+  const tab = readTab();
+  return (tab?.other ?? tab?.deleted) !== undefined && linkOf(window.location) === '';
+}
