@@ -9,7 +9,6 @@ import { STANDARD_TOOL_NAMES, standardTool } from '../engine/shell/tools/standar
 import { Prng } from '../engine/sim/Prng.ts';
 import { decodeFile } from '../kubectl/manifest/decodeFile.ts';
 import { AsyncPrograms } from './AsyncPrograms.ts';
-import { HOME } from './HomeFiles.ts';
 import { terminalTools } from './terminalTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { isNodeCopy, kubeconfigCopy, needsNodeFiles, pathHint } from './node/pathHint.ts';
@@ -21,7 +20,6 @@ import { appArmorFiles } from './node/appArmorTools.ts';
 const ROOT = { uid: 0, gid: 0, groups: [] };
 
 const ENVIRONMENT = {
-  HOME,
   PATH: DEFAULT_PATH,
   USER: 'root',
   SHELL: '/bin/bash',
@@ -91,7 +89,7 @@ export class Bash {
       continues: false,
       status: 0,
       cwd: w.files.directory,
-      env: ENVIRONMENT,
+      env: { HOME: w.files.home, ...ENVIRONMENT },
       aliases: { ll: 'ls -al' },
     };
     this.system = new System({
@@ -133,7 +131,7 @@ export class Bash {
     this.session = this.system.start({
       argv: ['bash', '-i'],
       cwd,
-      env: { ...env, ...ENVIRONMENT },
+      env: { ...env, HOME: this.#workstation.files.home, ...ENVIRONMENT },
       user: ROOT,
       stdin: true,
       tty: true,
@@ -204,8 +202,7 @@ export class Bash {
         const inputs = c.args.map((word) => absolutePath(c.cwd, word.replace(/^.*=/, '')));
         files.spare?.(output.path, inputs);
       }
-      const copy =
-        c.state === undefined && !node && kubeconfigCopy(c, firstNode(this.#workstation));
+      const copy = c.state === undefined && !node && kubeconfigCopy(c, this.#workstation);
       if (copy) return c.exec(copy);
       if (c.state === undefined && !node && needsNodeFiles(c)) {
         c.err(firstNodeHint(this.#workstation, c.name));

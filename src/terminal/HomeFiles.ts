@@ -18,14 +18,14 @@ export interface UnreadableFile {
 export interface ShellFiles {
   /** Where the files appear and the shell starts; `/root` when absent. */
   readonly directory?: string;
+  /** What `~` stands for; `/root` when absent. */
+  readonly home?: string;
   readonly names: () => readonly string[];
   /** Returns the entries of a directory ('' is the top), for hosts with too many files for `names`. */
   readonly list?: (name: string) => readonly string[] | undefined;
   readonly read: (name: string) => string | UnreadableFile | undefined;
   /** Returns whether `write` takes a file. Without it, the host takes those below `directory`. */
   readonly stores?: (name: string) => boolean;
-  /** Returns why a path must not be changed, not even in memory. */
-  readonly refusal?: (name: string) => string | undefined;
   /** Replaces a file or creates it. */
   readonly write: (name: string, text: string) => void;
   /** Without it, `rm` hides a file from this shell only. */
@@ -39,7 +39,7 @@ export type SavedFiles = readonly {
   readonly isPrivate: boolean;
 }[];
 
-/** The home directory of the terminal's user. */
+/** The home directory on the nodes and in the page. */
 export const HOME = '/root';
 
 /** Paths that are never looked up on the host. */
@@ -49,6 +49,7 @@ const SYSTEM = /^\/(?:(?:usr\/(?:local\/)?)?s?bin|dev|proc|sys)(?:\/|$)/;
 export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
   onChange: (() => void) | undefined;
   readonly directory: string;
+  readonly home: string;
   readonly #host: ShellFiles | undefined;
   readonly #memory: MemoryFiles;
   /** Paths whose content is in memory, or that were removed there. */
@@ -61,9 +62,11 @@ export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
   constructor(host: ShellFiles | undefined, now: number) {
     this.#host = host;
     this.directory = host?.directory ?? HOME;
+    this.home = host?.home && !SYSTEM.test(host.home) ? host.home : HOME;
     this.#memory = new MemoryFiles(
       [
         this.directory,
+        this.home,
         HOME,
         '/etc',
         '/home',
@@ -97,8 +100,6 @@ export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
   }
 
   put(path: string, node: FileNode): void {
-    const refusal = this.#host?.refusal?.(this.#nameOf(path));
-    if (refusal) throw new FileError(path, refusal);
     // Only its mode, owner or time has changed.
     if (node.unreadable)
       return this.#memory.put(path, { ...node, zeros: undefined, unreadable: undefined });

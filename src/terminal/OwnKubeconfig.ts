@@ -1,4 +1,5 @@
 import { ROOT_KUBECONFIG } from '../engine/api/kubeconfig/administrator.ts';
+import { childPath } from '../engine/shell/paths.ts';
 import { fileNode } from '../engine/shell/fileNodes.ts';
 import type { FileNode } from '../engine/shell/FileSystem.ts';
 import type { KubeConfig } from '../kubectl/cli/Command.ts';
@@ -18,6 +19,11 @@ export interface SavedKubeconfig {
 }
 
 const files = new WeakMap<KubeConfig, OwnKubeconfig>();
+
+/** Returns the paths of `~/.kube/config`. Scripts that name root's file work with any home. */
+export function kubeconfigPaths(home: string): readonly string[] {
+  return [childPath(home, '.kube/config'), ROOT_KUBECONFIG];
+}
 
 /** Returns the `~/.kube/config` that all shells with a configuration share. */
 export function ownKubeconfig(config: KubeConfig): OwnKubeconfig {

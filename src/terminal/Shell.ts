@@ -119,10 +119,10 @@ export class Shell {
   /** The namespace, and the directory once it has changed: `default ~/app $ `. */
   get prompt(): string {
     const { cwd } = this.#bash.last;
-    const { node } = this.#workstation;
+    const { node, files } = this.#workstation;
     if (node) return `root@${node.name}:${cwd.replace(/^\/root\b/, '~')}# `;
-    const place =
-      cwd === this.#workstation.files.directory ? '' : ` ${cwd.replace(/^\/root\//, '~/')}`;
+    const shown = cwd.startsWith(`${files.home}/`) ? cwd.replace(files.home, '~') : cwd;
+    const place = cwd === files.directory ? '' : ` ${shown}`;
     return `${this.#namespace()}${place} $ `;
   }
 

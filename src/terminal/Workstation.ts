@@ -14,6 +14,7 @@ export const CLEAR = '\x1b[H\x1b[2J';
 export interface TerminalFiles extends FileSystem {
   /** Where the shell starts. */
   readonly directory: string;
+  readonly home: string;
   /** Adds a file that only shells see. */
   provide(path: string, text: string): void;
   /** Makes a file reachable that the host can read but does not list. */

@@ -2,7 +2,6 @@ import type { Prompt } from '../engine/shell/lang/prompt.ts';
 import { absolutePath, childPath } from '../engine/shell/paths.ts';
 import type { Completions } from './completions.ts';
 import { completions, matching } from './completions.ts';
-import { HOME } from './HomeFiles.ts';
 import type { Workstation } from './Workstation.ts';
 
 type Situation = Workstation &
@@ -19,7 +18,10 @@ const BEFORE_PATH =
 
 function paths(typed: string, { files, cwd }: Situation): Completions {
   const head = typed.slice(0, typed.lastIndexOf('/') + 1);
-  const directory = absolutePath(cwd, head.replace(/^~/, HOME));
+  const directory = absolutePath(
+    cwd,
+    head.replace(/^~/, () => files.home),
+  );
   const names = files.list(directory).filter((name) => !name.startsWith('.') || typed !== head);
   const slash = (name: string): string =>
     files.get(childPath(directory, name))?.kind === 'directory' ? '/' : '';

@@ -6,13 +6,10 @@ import type { Env } from '../kubectl/cli/Command.ts';
 import { decodeFile } from '../kubectl/manifest/decodeFile.ts';
 import type { AsyncProgram, ProgramIo } from './AsyncPrograms.ts';
 import type { EditedFile } from './EditedFile.ts';
-import { HOME } from './HomeFiles.ts';
 import { firstNode } from './node/firstNode.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { shellWord } from '../engine/shell/text/escapes.ts';
 import { KubectlError, quoted } from '../kubectl/client/errors.ts';
-
-const VIMRC = `${HOME}/.vimrc`;
 
 /** Editors for which the terminal opens its own. */
 const INTERACTIVE = /^(?:n?vim?|nano|pico|emacs|code)$/;
@@ -32,7 +29,7 @@ function editorOf({ cwd, user, now }: ToolContext, io: ProgramIo, w: Workstation
     files.write(name, text);
   };
   const open = async (opening: Opening): Promise<void> => {
-    const vimrc = files.find(VIMRC)?.text ?? '';
+    const vimrc = files.find(`${w.files.home}/.vimrc`)?.text ?? '';
     const [text, node] = [read(opening.name), w.node?.name ?? ''];
     const stored = (): string | undefined => files.find(opening.name)?.text;
     let known = stored();

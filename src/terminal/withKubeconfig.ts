@@ -3,7 +3,7 @@ import { API_PORT } from '../engine/api/kubeconfig/clusterEndpoint.ts';
 import type { ServerMachine } from '../engine/api/kubeconfig/reachServer.ts';
 import type { Env } from '../kubectl/cli/Command.ts';
 import { firstNode } from './node/firstNode.ts';
-import { KUBEADM_NAMES, ownKubeconfig } from './OwnKubeconfig.ts';
+import { KUBEADM_NAMES, kubeconfigPaths, ownKubeconfig } from './OwnKubeconfig.ts';
 import type { Workstation } from './Workstation.ts';
 
 const OF_KUBEADM = /\/etc\/kubernetes\/[\w-]+\.conf/g;
@@ -39,7 +39,7 @@ async function reader(w: Workstation, args: readonly string[], env: Env): Promis
 function addChosenName(w: Workstation, args: readonly string[], env: Env): void {
   const words = args.flatMap((word) => word.split('='));
   const path = env.variables?.['KUBECONFIG'] || ROOT_KUBECONFIG;
-  if (path !== ROOT_KUBECONFIG || words.includes('--kubeconfig')) return;
+  if (!kubeconfigPaths(w.files.home).includes(path) || words.includes('--kubeconfig')) return;
   const chooses = (flag: RegExp, name: string): boolean =>
     words.some((word, i) => flag.test(word) && words[i + 1] === name);
   const usual = USUAL_CONTEXTS.find((name) => chooses(CONTEXT_FLAG, name));

@@ -16,7 +16,7 @@ const driver = bootDriver({ nodes: 1, controlPlanes: 1 });
 let folder: string;
 
 beforeEach(() => {
-  const root = fs.mkdtempSync(join(tmpdir(), 'kubarium-files-'));
+  const root = fs.realpathSync.native(fs.mkdtempSync(join(tmpdir(), 'kubarium-files-')));
   fs.mkdirSync((folder = join(root, 'work')));
   return () => fs.rmSync(root, { recursive: true });
 });
@@ -98,7 +98,7 @@ describe('the files of real programs', () => {
     const output = await run(
       `echo y | ssh-keygen -f ~/.ssh/id_rsa; docker login -u a -p b; helm repo add r https://example.com
       cat .ssh/id_rsa .docker/config.json .config/helm/* | tee seen`,
-      { ...folderFiles(folder, folder), directory: '/root' },
+      folderFiles(folder, folder),
     );
     expect(output).toMatch(/OPENSSH.*"auths".*example\.com/s);
     expect(text('seen')).toContain('OPENSSH');
@@ -107,32 +107,28 @@ describe('the files of real programs', () => {
   });
 });
 
-it("shows the user's home as ~, without hidden files, and writes nothing to it", async () => {
-  create({ '../home/app.yaml': 'mine\n', '../home/.bashrc': 'echo real\n' });
-  const line = `cat ~/app.yaml; ls -A ~; echo 'echo own' >> ~/.bashrc; source ~/.bashrc; echo x > ~/app.yaml`;
-  expect(await run(line, folderFiles(folder, at('../home')))).toMatch(
-    /^mine\n\.kube\s+app\.yaml\nown\n.*app\.yaml: read-only in this shell; use a copy in .*work\n$/,
-  );
-  expect([text('../home/app.yaml'), text('../home/.bashrc')]).toEqual(['mine\n', 'echo real\n']);
-});
+describe('~', () => {
+  it("is the user's home, of which only the working folder is written", async () => {
+    create({ '../outer': 'old\n', inner: 'old\n' });
+    const files = folderFiles(folder, at('..'));
+    expect(
+      await run('echo ~/work; sed -i s/old/new/ ~/outer ~/work/inner; cat ~/outer', files),
+    ).toBe(`${files.directory}\nnew\n`);
+    expect([text('../outer'), text('inner')]).toEqual(['old\n', 'new\n']);
+    expect(await run(`ssh cp-1 'echo ~'`, files)).toBe('/root\n');
+  });
 
-it('refuses a write to the working folder through ~, and names the path that works', async () => {
-  create({ 'app.yaml': 'old\n' });
-  const files = folderFiles(folder, at('..'));
-  for (const [line, name] of [
-    ['sed -i s/old/new/ ~/work/app.yaml', 'app.yaml'],
-    ['cd ~/work; echo x > b', 'b'],
-    ['mkdir ~/work/c', 'c'],
-  ])
-    expect(await run(`${line} || echo failed`, files)).toContain(
-      `use ${files.directory}/${name} instead\nfailed\n`,
+  it.each(['.', '../my home'])('has its own .bashrc and kubeconfig: %s', async (home) => {
+    const real = { [`${home}/.bashrc`]: 'echo real\n', [`${home}/.kube/config`]: 'real' };
+    create(real);
+    const line = `ls -A ~; echo 'echo own' >> ~/.bashrc; source ~/.bashrc
+      rm ~/.kube/config; cp /etc/kubernetes/admin.conf ~/.kube/config; k get ns default -o name
+      k --kubeconfig /root/.kube/config config current-context`;
+    expect(await run(line, folderFiles(folder, at(home)))).toBe(
+      '.kube\nown\nnamespace/default\nkubernetes-admin@kubernetes\n',
     );
-  expect(await run('mkdir ~/d; echo x | tee ~/e > ~/d/f; cat ~/e ~/d/f', files)).toBe('x\nx\n');
-  expect([text('app.yaml'), fs.readdirSync(folder), fs.readdirSync(at('..'))]).toEqual([
-    'old\n',
-    ['app.yaml'],
-    ['work'],
-  ]);
+    expect(Object.keys(real).map(text)).toEqual(Object.values(real));
+  });
 });
 
 describe('bytes', () => {

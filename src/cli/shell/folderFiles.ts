@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
-import { basename, dirname, join, parse, posix, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, parse, resolve, sep } from 'node:path';
 import { NO_SUCH_FILE } from '../../engine/shell/Files.ts';
 import { fromBytes, toBytes } from '../../engine/shell/text/bytes.ts';
 import type { ShellFiles, UnreadableFile } from '../../terminal/HomeFiles.ts';
@@ -20,6 +20,9 @@ const BYTES_MAX = 10_000_000;
 
 /** Where the real programs keep keys and settings in a home folder. */
 const PROGRAM_FOLDERS = ['.ssh', '.docker', '.kube', '.config/helm'];
+
+/** Courses add lines to these files of a home folder and then run them, so the shell has its own. */
+const STARTUP_FILES = ['.bashrc', '.bash_profile', '.bash_aliases', '.profile', '.zshrc', '.vimrc'];
 
 function orUndefined<T>(read: () => T): T | undefined {
   try {
@@ -56,55 +59,31 @@ function readFile(path: string): string | UnreadableFile | undefined {
   return isUtf8(bytes) ? bytes.toString() : fromBytes(bytes);
 }
 
-/** Returns the part of a path below a folder; undefined for a path outside of it. */
-function partBelow(path: string, folder: string): string | undefined {
-  return join(path, sep).startsWith(join(folder, sep)) ? relative(folder, path) : undefined;
-}
+const shellPath = (path: string): string =>
+  `/${path.slice(parse(path).root.length).replaceAll(sep, '/')}`;
 
 /**
  * Gives a shell the real files, byte for byte. It never deletes, and writes only what really lies
- * below `folder` and is not a program's file in a home folder. The shell's `~` shows the user's
- * `home` without its hidden files, so that a course's `>> ~/.bashrc` meets no real one. Its real
- * files and folders are read-only: a change in memory would not show under their other path.
+ * below `folder` and is not a program's file in a home folder.
  */
-export function folderFiles(folder: string, home = homedir()): ShellFiles {
-  const kept = [HOME, home].flatMap((one) => PROGRAM_FOLDERS.map((name) => resolve(one, name)));
-  const root = resolve(HOME);
-  const isReal = resolve(home) === root;
-  const inHome = (name: string): string | undefined => {
-    const path = resolve(folder, name);
-    const isInFolder =
-      partBelow(folder, root) !== undefined && partBelow(path, folder) !== undefined;
-    return isReal || isInFolder ? undefined : partBelow(path, root);
-  };
-  const onHost = <T>(name: string, use: (path: string) => T): T | undefined => {
-    const part = inHome(name);
-    if (part?.startsWith('.')) return undefined;
-    return use(part === undefined ? resolve(folder, name) : join(home, part));
-  };
-  const directory = `/${folder.slice(parse(folder).root.length).replaceAll(sep, '/')}`;
+export function folderFiles(folder: string, userHome = homedir()): ShellFiles {
+  // The working folder has its links resolved, and a path through `~` must lead into it.
+  const home = realTarget(resolve(userHome)) ?? HOME;
+  const inHomes = (names: readonly string[]): readonly string[] =>
+    [HOME, home, userHome].flatMap((one) => names.map((name) => resolve(one, name)));
+  const hidden = inHomes(STARTUP_FILES);
+  const kept = [...inHomes(PROGRAM_FOLDERS), ...hidden];
+  const isShown = (...names: string[]): boolean => !hidden.includes(resolve(folder, ...names));
   return {
-    directory,
+    directory: shellPath(folder),
+    home: shellPath(home),
     names: () => readdirSync(folder),
     list: (name) =>
-      onHost(name, (path) => orUndefined(() => readdirSync(path)))?.filter(
-        (entry) => inHome(name) !== '' || !entry.startsWith('.'),
-      ),
-    read: (name) => onHost(name, readFile),
+      orUndefined(() => readdirSync(resolve(folder, name)))?.filter((one) => isShown(name, one)),
+    read: (name) => (isShown(name) ? readFile(resolve(folder, name)) : undefined),
     stores(name) {
-      if (inHome(name) !== undefined) return false;
       const path = realTarget(resolve(folder, name));
       return path !== undefined && isBelow(path, folder) && !kept.some((k) => isBelow(path, k));
-    },
-    refusal(name) {
-      const part = inHome(name);
-      if (!part || part.startsWith('.')) return undefined;
-      const path = join(home, part);
-      if (!entryAt(dirname(part) === '.' ? path : dirname(path))) return undefined;
-      const own = partBelow(realTarget(path) ?? path, realTarget(folder) ?? folder);
-      return own === undefined
-        ? `read-only in this shell; use a copy in the working folder, ${directory}`
-        : `read-only through ~; use ${posix.join(directory, ...own.split(sep))} instead`;
     },
     write(name, text) {
       const path = resolve(folder, name);

@@ -7,20 +7,28 @@ import { rfc3339 } from '../../engine/sim/rfc3339.ts';
 import type { Command, Invocation } from '../../kubectl/cli/Command.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import { listAt, textAt } from '../../kubectl/print/read.ts';
+import { HOME } from '../HomeFiles.ts';
 import { loadChart } from './chart/Chart.ts';
 import { writtenMetadata } from './chart/metadata.ts';
 import { parseValues } from './values.ts';
 
-const FILE = '/root/.config/helm/repositories.yaml';
+const fileOf = ({ variables }: Invocation['env']): string =>
+  `${variables?.['HOME'] ?? HOME}/.config/helm/repositories.yaml`;
 
 /** Returns the URLs by name. */
 function readRepositories({ env }: Invocation): Map<string, string> {
-  const entries = listAt(parseValues(env.readFile?.(FILE) ?? '', FILE), 'repositories');
+  const entries = listAt(
+    parseValues(env.readFile?.(fileOf(env)) ?? '', fileOf(env)),
+    'repositories',
+  );
   return new Map(entries.map((entry) => [textAt(entry, 'name'), textAt(entry, 'url')]));
 }
 
 function writeRepositories({ env }: Invocation, all: ReadonlyMap<string, string>): void {
-  env.writeFile?.(FILE, goYaml({ repositories: [...all].map(([name, url]) => ({ name, url })) }));
+  env.writeFile?.(
+    fileOf(env),
+    goYaml({ repositories: [...all].map(([name, url]) => ({ name, url })) }),
+  );
 }
 
 async function add(c: Invocation): Promise<void> {

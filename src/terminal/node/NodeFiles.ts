@@ -31,6 +31,7 @@ function isOtherNetwork(path: string, { text }: FileNode): boolean {
 /** A copy of a machine's disk, which `sync` exchanges with the cluster. */
 export class NodeFiles implements TerminalFiles {
   readonly directory = HOME;
+  readonly home = HOME;
   /** A manifest of the control plane was edited since this was last reset. */
   hasEditedManifest = false;
   readonly #order: SendOrder;

@@ -6,18 +6,16 @@ import { FileError } from '../../engine/shell/ToolError.ts';
 import type { ShellFiles } from '../HomeFiles.ts';
 import { HomeFiles } from '../HomeFiles.ts';
 import { firstNode } from './firstNode.ts';
-import { ROOT_KUBECONFIG } from '../../engine/api/kubeconfig/administrator.ts';
 import type { OwnKubeconfig } from '../OwnKubeconfig.ts';
-import { ownKubeconfig } from '../OwnKubeconfig.ts';
+import { kubeconfigPaths, ownKubeconfig } from '../OwnKubeconfig.ts';
 import type { Workstation } from '../Workstation.ts';
-
-const KUBE_FOLDER = dirName(ROOT_KUBECONFIG);
 
 const OF_CONTROL_PLANE = /\/(?:etcd|kube-(?:apiserver|scheduler|controller-manager))\.yaml$/;
 
 /** The terminal's files. One that is written to the folder of static Pods goes to the first node too, as courses assume. */
 export class WorkstationFiles extends HomeFiles {
   readonly #kubeconfig: OwnKubeconfig;
+  readonly #kubeconfigPaths = kubeconfigPaths(this.home);
   readonly #reach: Pick<Workstation, 'order' | 'clusters'>;
   readonly #onError: (message: string) => void;
 
@@ -29,7 +27,7 @@ export class WorkstationFiles extends HomeFiles {
   ) {
     super(host, now);
     this.#kubeconfig = ownKubeconfig(reach.config);
-    this.provide(ROOT_KUBECONFIG, '');
+    for (const path of this.#kubeconfigPaths) this.provide(path, '');
     this.#reach = reach;
     this.#onError = onError;
     for (const path of [dirName(MANIFEST_FOLDER), MANIFEST_FOLDER])
@@ -38,15 +36,17 @@ export class WorkstationFiles extends HomeFiles {
 
   /** The kubeconfig is kept outside, for all shells. An empty file marks its place, and hides that of the host. */
   override get(path: string): FileNode | undefined {
-    if (path !== ROOT_KUBECONFIG && path !== KUBE_FOLDER) return super.get(path);
+    const file = this.#kubeconfigPaths.find((one) => path === one || path === dirName(one));
+    if (!file) return super.get(path);
     const { node } = this.#kubeconfig;
-    if (node) this.provide(ROOT_KUBECONFIG, '');
-    return path === ROOT_KUBECONFIG ? node : super.get(path);
+    if (node) this.provide(file, '');
+    return path === file ? node : super.get(path);
   }
 
   override remove(path: string, hide?: boolean): void {
-    if (path === ROOT_KUBECONFIG) this.#kubeconfig.node = undefined;
-    super.remove(path, path === ROOT_KUBECONFIG || hide);
+    const isKubeconfig = this.#kubeconfigPaths.includes(path);
+    if (isKubeconfig) this.#kubeconfig.node = undefined;
+    super.remove(path, isKubeconfig || hide);
   }
 
   /** Lists no copies, so that a pattern reaches the node unexpanded. */
@@ -55,7 +55,7 @@ export class WorkstationFiles extends HomeFiles {
   }
 
   override put(path: string, file: FileNode): void {
-    if (path === ROOT_KUBECONFIG) {
+    if (this.#kubeconfigPaths.includes(path)) {
       this.#kubeconfig.node = file;
       return this.provide(path, '');
     }

@@ -5,7 +5,7 @@ import { MANIFEST_FOLDER } from '../../engine/api/ClusterCommand.ts';
 import { absolutePath, dirName, isWithin } from '../../engine/shell/paths.ts';
 import type { Workstation } from '../Workstation.ts';
 import { firstNode } from './firstNode.ts';
-import { ROOT_KUBECONFIG } from '../../engine/api/kubeconfig/administrator.ts';
+import { kubeconfigPaths } from '../OwnKubeconfig.ts';
 
 const FILE_TOOLS = /^(?:cat|ls|less|head|tail|find|e?grep|cp|mv|mkdir|tee|openssl)$/;
 
@@ -69,11 +69,11 @@ export function isNodeCopy(path: string): boolean {
 /** Returns the line that fetches a kubeconfig of the first node, for a `cp` of it to the terminal's own. */
 export function kubeconfigCopy(
   { name, args, files, cwd }: ToolContext,
-  node: string,
+  w: Workstation,
 ): string[] | undefined {
   const [from = '', to = ''] = args.filter((word) => !word.startsWith('-'));
-  const isOwn = name === 'cp' && absolutePath(cwd, to) === ROOT_KUBECONFIG;
+  const isOwn = name === 'cp' && kubeconfigPaths(w.files.home).includes(absolutePath(cwd, to));
   const wouldAsk = args.includes('-i') && files.find(to);
   if (!isOwn || wouldAsk || !OF_KUBEADM.test(from) || files.find(from)) return undefined;
-  return ['scp', `${node}:${from}`, to];
+  return ['scp', `${firstNode(w)}:${from}`, to];
 }
