@@ -133,6 +133,12 @@ it.each([
     'k create service externalname out --external-name=example.org; k run caller --image=nginx; sleep 20; k exec caller -- curl -s out',
     /not modelled: the internet \(example.org/,
   ],
+  [
+    `echo '{apiVersion: v1, kind: Service, metadata: {name: far}, spec: {ports: [{port: 80}]}}' | k create -f -
+    echo '{apiVersion: v1, kind: Endpoints, metadata: {name: far}, subsets: [{addresses: [{ip: 192.0.2.8}], ports: [{port: 80}]}]}' | k create -f -
+    k run near --image=nginx; sleep 20; k exec near -- curl -sm 1 far`,
+    /not modelled: the internet \(192.0.2.8/,
+  ],
   ['k run own --image=acme/own --command -- /app/start.sh', /assumed to contain \/app\/start.sh/],
   ['k create ingress a --rule=/=a:80', /needs a controller/],
   ['k run tag --image=nginx:1.27.99', /does not list this tag/],
@@ -147,6 +153,7 @@ it.each([
   ['curl -s a.b.svc.cluster.local', /outside of the cluster/],
   ['curl -sm 1 192.168.56.30:30000', /is a node in your course/],
   ['k label node node1 a=b', /"minikube node add node1"/],
+  ['ssh k8s-master true', /"kubectl get nodes" lists the names/],
   ['k label node node1.example.com a=b', /"kubectl get nodes" lists the names/],
   [
     `echo '{apiVersion: batch/v1beta1, kind: CronJob, metadata: {name: a}}' | k apply -f -`,

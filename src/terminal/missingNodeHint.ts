@@ -1,9 +1,15 @@
 import { isWorkerName } from '../engine/api/nodes/nodeRules.ts';
 import type { Workstation } from './Workstation.ts';
 
+/** A new worker cannot replace the node that a course means by such a name. */
+const CONTROL_PLANE_NAME = /master|control/;
+
 /** Returns the advice for a node that does not exist. Courses have their own node names. */
 export function missingNodeHint({ clusters }: Workstation, name: string): string {
-  return clusters && isWorkerName(name) && !clusters.hasMachine(name)
+  return clusters &&
+    isWorkerName(name) &&
+    !CONTROL_PLANE_NAME.test(name) &&
+    !clusters.hasMachine(name)
     ? `hint: add this node with "minikube node add ${name}", or use a name from "kubectl get nodes"\n`
     : 'hint: "kubectl get nodes" lists the names used here\n';
 }

@@ -35,6 +35,15 @@ spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } 
     expect(await lab.get('reader', '/a.html')).toMatch(new RegExp(`^404 .*${NOTE}`, 's'));
   });
 
+  it('can be the folder of an NFS server', async () => {
+    await lab.start(
+      'nfs',
+      `{ ${WEB} }`,
+      'volumes: [{ name: site, nfs: { server: nas, path: /a } }]',
+    );
+    expect(await lab.get('nfs')).toMatch(/^403 .*not modelled: .* on its server/s);
+  });
+
   it('is not blamed for a script that has run', async () => {
     const script = "command: [sh, -c, 'echo hi > /out/indx.html; sleep 1d']";
     const writer = `{ name: writer, image: acme/writer, ${script}, ${mount('/out')} }`;

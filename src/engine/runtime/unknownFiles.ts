@@ -7,6 +7,7 @@ import { baseName, isWithin } from '../shell/paths.ts';
 import { standardTool } from '../shell/tools/standardTools.ts';
 import { containersOf } from './calls/podSources.ts';
 import type { ContainerMount } from './files/ContainerMount.ts';
+import { AREA } from './files/Disk.ts';
 import type { Image } from './images/Image.ts';
 import { imageOf } from './images/imageOf.ts';
 import { isPlayed } from './isPlayed.ts';
@@ -50,7 +51,7 @@ function writerOf(template: PodTemplate, volume: string | undefined, but?: strin
 
 /**
  * Names the files that may be missing at a path, because a program that is not modelled shares its
- * volume: in the same Pod, or through a claim.
+ * volume (in the same Pod, or through a claim), or because the volume is a folder of a server.
  */
 export function unwrittenFiles(host: ProgramHost, path: string): string | undefined {
   const mount = mountAt(host, path);
@@ -70,5 +71,10 @@ export function unwrittenFiles(host: ProgramHost, path: string): string | undefi
         return writerOf(template, shared?.name) ?? [];
       })
       .find(({ image }) => image !== host.spec.image);
-  return writer && `the files that ${writer.image} would write to the volume "${mount.volume}"`;
+  if (writer) return `the files that ${writer.image} would write to the volume "${mount.volume}"`;
+  // A provisioned volume really starts empty, and its key has no path.
+  const isExport = mount.source.startsWith(AREA.remote) && mount.source.includes('/');
+  return own?.nfs || isExport
+    ? `the files that the volume "${mount.volume}" already has on its server`
+    : undefined;
 }

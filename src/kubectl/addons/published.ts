@@ -115,7 +115,7 @@ export function metricsServerObjects(publisher: Publisher): readonly KubeObject[
     'kubernetes.io/minikube-addons-endpoint': 'metrics-server',
   };
   return objectsIn(METRICS_SERVER).map((o) => {
-    const own = { ...addon, ...(o.kind === 'Service' ? service : app) };
+    const own = { ...addon, ...app, ...(o.kind === 'Service' && service) };
     return labelled(o, publisher === 'minikube' ? own : app, app);
   });
 }

@@ -103,9 +103,11 @@ export function isOnInternet(host: string): boolean {
 }
 
 /** Returns the name or address of a request that has failed because there is no internet. */
-export function internetTarget({ asked, ip, outcome, server }: Finding): string | undefined {
+export function internetTarget(finding: Finding): string | undefined {
+  const { asked, ip, endpoint = ip, outcome, server } = finding;
   if (outcome === 'dns timeout' && !PRIVATE_ADDRESS.test(server)) return server;
-  if (ip !== '') return outcome === 'timeout' && !PRIVATE_ADDRESS.test(ip) ? ip : undefined;
+  if (ip !== '')
+    return outcome === 'timeout' && !PRIVATE_ADDRESS.test(endpoint) ? endpoint : undefined;
   const last = asked.flatMap((a) => a.answer.answers).at(-1);
   if (last) {
     const alias = last.type === 'CNAME' && outcome !== 'ok' ? last.data.slice(0, -1) : '';
