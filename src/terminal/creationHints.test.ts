@@ -134,9 +134,9 @@ it.each([
     /not modelled: the internet \(example.org/,
   ],
   [
-    `echo '{apiVersion: v1, kind: Service, metadata: {name: far}, spec: {ports: [{port: 80}]}}' | k create -f -
-    echo '{apiVersion: v1, kind: Endpoints, metadata: {name: far}, subsets: [{addresses: [{ip: 192.0.2.8}], ports: [{port: 80}]}]}' | k create -f -
-    k run near --image=nginx; sleep 20; k exec near -- curl -sm 1 far`,
+    `echo '{apiVersion: v1, kind: Service, metadata: {name: mirror}, spec: {ports: [{port: 80}]}}' | k create -f -
+    echo '{apiVersion: v1, kind: Endpoints, metadata: {name: mirror}, subsets: [{addresses: [{ip: 192.0.2.8}], ports: [{port: 80}]}]}' | k create -f -
+    k run near --image=nginx; sleep 20; k exec near -- curl -sm 1 mirror`,
     /not modelled: the internet \(192.0.2.8/,
   ],
   ['k run own --image=acme/own --command -- /app/start.sh', /assumed to contain \/app\/start.sh/],
