@@ -18,7 +18,7 @@ export interface UnreadableFile {
 export interface ShellFiles {
   /** Where the files appear and the shell starts; `/root` when absent. */
   readonly directory?: string;
-  /** What `~` stands for; `/root` when absent. */
+  /** The path of `~`; `/root` when absent. */
   readonly home?: string;
   readonly names: () => readonly string[];
   /** Returns the entries of a directory ('' is the top), for hosts with too many files for `names`. */
