@@ -148,6 +148,20 @@ it('[NW76] the rule that blocks the tunnel is listed and counted, and harmless w
   expect(await iptables('-S')).not.toContain('8472');
 });
 
+it('[NW74] a node counts connections in `iptables -nvL`, and lists its nftables table', async () => {
+  const lab = await PodNetworkLab.create();
+  const onNode = (line: string) => lab.on('worker-1', line);
+  await lab.on('client', requests(3));
+  expect(await onNode('iptables -t nat -nvL')).toMatch(/^ +3 +180 KUBE-SVC-.*default\/web/m);
+  expect(await onNode('iptables -nvL')).toMatch(/^ +3 +- KUBE-FORWARD /m);
+  expect(await onNode('iptables -vS')).toContain('not modelled: the counters of -S');
+  expect(await onNode('nft list tables')).toBe('');
+  lab.cluster.command({ do: 'proxyMode', mode: 'nftables' });
+  await lab.run('sleep 5');
+  expect(await onNode('nft list tables')).toBe('table ip kube-proxy\n');
+  expect((await onNode('iptables -nvL')).match(/^Chain /gm)).toHaveLength(3);
+});
+
 it('[NW70] both ends list an open connection, each with the addresses that it sees', async () => {
   const lab = await PodNetworkLab.create();
   await lab.serveBy('web-2');

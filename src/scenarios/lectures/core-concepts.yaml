@@ -695,7 +695,7 @@ chapters:
         takes: 35s
         text:
           en: '**The Service `web` gives three Pods one address.** No process listens on it. kube-proxy makes it work, on every node.'
-          ko: '**Service `web`은 Pod 3개를 주소 하나로 묶습니다.** 이 주소를 쓰는 프로세스는 없습니다. 노드마다 있는 kube-proxy가 길을 만듭니다.'
+          ko: '**Service `web`은 Pod 3개를 주소 하나로 묶습니다.** 이 주소를 리슨하는 프로세스는 없습니다. 노드마다 있는 kube-proxy가 길을 만듭니다.'
         notes:
           en: The address, `${{ ip }}`, is the cluster IP. We now send the same request from `client` in four modes, in the order of their age.
           ko: 이 주소(`${{ ip }}`)가 클러스터 IP입니다. 이제 `client`에서 같은 요청을 네 가지 모드로, 등장한 순서대로 보내 봅니다.

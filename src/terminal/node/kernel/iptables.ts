@@ -54,6 +54,7 @@ export const iptables: KernelReader = (args, tables, note) => {
   );
   if (names.length === 0) throw new ToolError('No chain/target/match by that name.');
   if (o.has('S')) {
+    if (o.has('v')) note('iptables: not modelled: the counters of -S; use -L -v');
     return [
       ...names.map((name) => (builtIn.includes(name) ? `-P ${name} ACCEPT` : `-N ${name}`)),
       ...names.flatMap((name) => chains[name]!.map((rule) => savedRule(rule, false))),
