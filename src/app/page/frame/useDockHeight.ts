@@ -11,9 +11,8 @@ type View = ReturnType<typeof useView.getState>;
 
 /** Minimum dock height for an opened message and for every panel but the timeline. */
 const TALL = 320;
-/** The map with its tabs keeps the first height, or the second with the application, as long as the dock gets the third. */
-const MAP_LEAST = 356;
-const APPLICATION_LEAST = 520;
+/** Each view keeps this height with its tabs, as long as the dock gets its own. */
+const VIEW_LEAST = { cluster: 356, application: 520, traffic: 460 };
 const DOCK_LEAST = 190;
 /** Up to this height the dock shows only its tabs. */
 const FOLDED = 60;
@@ -27,7 +26,7 @@ function tall(): number {
   if (useView.getState().tab === 'sequence' && both < Infinity) return Math.round(both / 2);
   const reserve =
     (useLessonOpen.getState() ? HINTS : 0) + (useView.getState().details ? DETAILS_ROW : 0);
-  const least = useView.getState().view === 'application' ? APPLICATION_LEAST : MAP_LEAST;
+  const least = VIEW_LEAST[useView.getState().view];
   return Math.max(DOCK_LEAST, Math.min(withType(TALL), both - least - reserve));
 }
 
@@ -56,7 +55,11 @@ export function useDockHeight(
     () =>
       useView.subscribe((now, was) => {
         const height = dock.current?.getSize().inPixels ?? TALL;
-        if (needsTall(now)) {
+        // Traffic cannot be zoomed, so it takes its room back from a dock that the user has not sized.
+        const opensTraffic = now.view === 'traffic' && was.view !== 'traffic';
+        if (needsTall(now) && opensTraffic && own.current !== undefined) {
+          dock.current?.resize(Math.max(own.current, tall()));
+        } else if (needsTall(now)) {
           if ((needsTall(was) && now.tab === was.tab) || height >= tall()) return;
           own.current ??= height;
           dock.current?.resize(tall());

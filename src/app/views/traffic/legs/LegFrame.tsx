@@ -17,8 +17,8 @@ const LEAST_TYPE_MAX = 22;
 
 interface Content {
   readonly size: Size;
-  /** The place of the beat, which stays in sight where the picture scrolls. */
-  readonly focusY: number;
+  /** The place of the beat, which stays in sight where the picture scrolls. Without one, it stays where it is. */
+  readonly focusY: number | undefined;
   readonly shapes: ReactNode;
   /** Is drawn in an SVG of its own, so that the rest is not painted again while it moves. */
   readonly moving: ReactNode;
@@ -41,11 +41,14 @@ export function LegFrame({ leg, beats, beat, draw }: Props) {
   const room = useSize(figure);
   const isUpright = room.width > 0 && room.width < UPRIGHT_BELOW;
   const { size, focusY, shapes, moving, above, controls } = draw(isUpright);
-  const scale = Math.min(room.width / size.width, isUpright ? 1 : room.height / size.height) || 1;
-  const share = focusY / size.height;
+  const [stage, setStage] = useState<HTMLElement | null>(null);
+  const uprightScale = useSize(stage).width / size.width;
+  const scale =
+    Math.min(room.width / size.width, isUpright ? uprightScale : room.height / size.height) || 1;
   useEffect(() => {
-    if (isUpright) figure?.scrollTo({ top: share * figure.scrollHeight - figure.clientHeight / 2 });
-  }, [figure, isUpright, share]);
+    if (isUpright && focusY !== undefined)
+      figure?.scrollTo({ top: focusY * scale - room.height / 2 });
+  }, [figure, isUpright, focusY, scale, room.height]);
   const captions = beats.map(({ caption, params }) => plainText(t(caption, params)));
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return (
@@ -55,7 +58,11 @@ export function LegFrame({ leg, beats, beat, draw }: Props) {
       aria-label={t(`picture.${leg}`)}
       data-id={`leg-picture/${leg}`}
     >
-      <div className="path-stage" style={{ '--ratio': size.width / size.height } as CSSProperties}>
+      <div
+        ref={setStage}
+        className="path-stage"
+        style={{ '--ratio': size.width / size.height } as CSSProperties}
+      >
         <LeastType value={Math.min(LEGIBLE_PX / scale + 0.05, LEAST_TYPE_MAX)}>
           {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
           <div role="img" aria-label={captions[beat]}>

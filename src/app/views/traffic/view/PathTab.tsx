@@ -21,6 +21,7 @@ import { RulesDrawer } from './RulesDrawer.tsx';
 import { TimeStatus } from './TimeStatus.tsx';
 import { Toolbar } from './Toolbar.tsx';
 import { missingOf, useTraffic } from './trafficStore.ts';
+import { useStageInSight } from './useStageInSight.ts';
 import './pathTab.css';
 
 function selectBackend({ namespace, name }: PathBackend): void {
@@ -90,6 +91,8 @@ export function PathTab({ size, isBlock }: { size: PathSize; isBlock: boolean })
   const hasLegs = large || !isBlock;
   const leg = useTrafficTab((s) => s.leg);
   const showsRules = useTraffic((s) => !s.whole || s.request !== undefined) && leg === 'service';
+  const stage = useStageInSight(leg);
+  const isUpright = size === 'upright';
   useEffect(() => keepLegInAddress(leg), [leg]);
   // As soon as the picture is on the screen, a key must reach its caption and not the story.
   useLayoutEffect(() => {
@@ -98,13 +101,21 @@ export function PathTab({ size, isBlock }: { size: PathSize; isBlock: boolean })
   }, [hasLegs]);
   useEffect(() => player.setCount({ services, own }), [services, own]);
   return (
-    <div className={`fills path-tab ${large ? 'large' : 'small'}`}>
-      {hasLegs && <Comparison />}
-      {large ? <TimeStatus className="sr" /> : <SmallHead isBlock={isBlock} />}
+    <div
+      className={`fills path-tab ${large ? 'large' : 'small'} ${isUpright && leg !== 'service' ? 'follows' : ''}`}
+    >
+      {hasLegs && !isUpright && <Comparison />}
+      {large || (isUpright && !isBlock) ? (
+        <TimeStatus className="sr" />
+      ) : (
+        <SmallHead isBlock={isBlock} />
+      )}
       <div className="path-main grow">
         <LegStrip hasLegs={hasLegs} />
+        {hasLegs && isUpright && leg === 'service' && <Comparison />}
         <div
-          className={`traffic-stage ${showsRules ? '' : `leg-stage ${size}`}`}
+          ref={large ? null : stage}
+          className="traffic-stage"
           style={{ '--plan-width': width, '--plan-height': height } as CSSProperties}
         >
           {showsRules ? <Picture size={size} /> : <LegBody {...{ leg, hasLegs }} />}

@@ -42,12 +42,14 @@ function keepFocus(e: MouseEvent): void {
 }
 
 /** The tabs and the path's controls, in the row above the map as far as that has room. */
-function Head({ hasTools }: { hasTools: boolean }) {
+function Head({ size }: { size: PathSize }) {
   const { t } = useTranslation('trafficView');
   const tab = useTrafficTab((s) => s.tab);
   const slot = useViewBarSlots((s) => s.start);
   const isInBar = useSize(slot).width >= BAR_MIN;
-  const tools = hasTools && <Toolbar hasCases hasDozen />;
+  const tools = tab === 'path' && size !== 'wide' && (
+    <Toolbar hasCases={size === 'large'} hasDozen />
+  );
   return (
     <div className="traffic-head flex-spread">
       <InViewBar slot="start">
@@ -95,7 +97,7 @@ function Tabs({ only }: Props) {
     >
       {width > 0 && (
         <>
-          {!alone && <Head hasTools={tab === 'path' && size === 'large'} />}
+          {!alone && <Head size={size} />}
           <div
             className="traffic-body flex-column fills"
             id={`panel-traffic-${tab}`}

@@ -199,7 +199,7 @@ export function NamePicture(props: LegProps) {
     const laid = { lookup, layout };
     return {
       size: layout.size,
-      focusY: layout.rows[steps[beat]!.row]! + 50,
+      focusY: layout.rows[steps[beat]!.row]! + (steps[beat]!.isResponse ? 100 : 0),
       shapes: (
         <>
           <Client {...props} {...laid} />

@@ -11,7 +11,7 @@ import type { LegProps } from '../LegProps.ts';
 import { MenuSpot } from '../parts.tsx';
 import { Ends, NodeTank } from './Ends.tsx';
 import type { NetworkLayout } from './networkLayout.ts';
-import { networkLayout } from './networkLayout.ts';
+import { focusOf, networkLayout } from './networkLayout.ts';
 import type { NetworkStep } from './networkSteps.ts';
 import { networkSteps, packetAt, responseEnd, wireIndex } from './networkSteps.ts';
 import { PacketCard } from './PacketCard.tsx';
@@ -216,18 +216,21 @@ function Spots(props: Laid & { onOpen: (key: string) => void }) {
 export function NetworkPicture(props: LegProps) {
   const { request, controls } = props;
   const crossing = request.crossing!;
-  const [openKey, setOpenKey] = useState('');
-  const open = keysOf(crossing).indexOf(openKey);
+  const [chosen, setChosen] = useState({ key: '', moment: '' });
+  const open = keysOf(crossing).indexOf(chosen.key);
   const readout = readoutOf(request, open);
   const steps = networkSteps(request);
   const beat = Math.min(props.beat ?? Infinity, steps.length - 1);
+  const moment = `${request.id} ${beat}`;
   const draw = (isUpright: boolean) => {
     const unfolded = readout && { index: open, height: readoutHeight(readout) };
     const layout = networkLayout(crossing, isUpright, unfolded);
     const laid = { ...props, crossing, layout, open, step: steps[beat]! };
+    // After a readout is closed, its station stays in sight until the next beat.
+    const packetY = chosen.moment === moment ? undefined : focusOf(layout, crossing, laid.step);
     return {
       size: layout.size,
-      focusY: layout.places[laid.step.reach]?.rect?.y ?? 0,
+      focusY: readout ? middleOf(layout.readout)[1] : packetY,
       shapes: (
         <>
           {layout.frames.map((frame) => (
@@ -236,9 +239,7 @@ export function NetworkPicture(props: LegProps) {
           <Wiring {...laid} />
         </>
       ),
-      moving: (
-        <Trail key={`${request.id} ${beat}`} {...laid} start={steps[beat - 1]?.reach ?? -1} />
-      ),
+      moving: <Trail key={moment} {...laid} start={steps[beat - 1]?.reach ?? -1} />,
       above: (
         <>
           <Ends {...laid} />
@@ -247,7 +248,7 @@ export function NetworkPicture(props: LegProps) {
           <Packet {...laid} />
         </>
       ),
-      controls: controls && <Spots {...laid} onOpen={setOpenKey} />,
+      controls: controls && <Spots {...laid} onOpen={(key) => setChosen({ key, moment })} />,
     };
   };
   return <LegFrame leg="network" beats={steps.map((step) => step.beat)} {...{ beat, draw }} />;

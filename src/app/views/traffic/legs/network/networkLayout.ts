@@ -1,9 +1,10 @@
 import type { PathNode } from '../../../../../protocol/requestPath.ts';
 import type { Crossing, Station } from '../../../../../protocol/wholeRequest.ts';
 import type { Point, Rect, Size } from '../../../../base/kit/geometry.ts';
-import { rectAround, rectAt } from '../../../../base/kit/geometry.ts';
+import { middleOf, rectAround, rectAt } from '../../../../base/kit/geometry.ts';
 import { UPRIGHT_WIDTH, WIDE } from '../measures.ts';
-import { wireIndex } from './networkSteps.ts';
+import type { NetworkStep } from './networkSteps.ts';
+import { responseEnd, wireIndex } from './networkSteps.ts';
 
 interface Place {
   /** The points by which the packet gets here from the station before. */
@@ -207,6 +208,13 @@ export function networkLayout(
   unfolded?: Unfolded,
 ): NetworkLayout {
   return (isUpright ? uprightLayout : wideLayout)(crossing, unfolded);
+}
+
+/** Returns the height in an upright picture of the place that a step's caption describes. */
+export function focusOf(layout: NetworkLayout, crossing: Crossing, step: NetworkStep): number {
+  if (step.reach === wireIndex(crossing) || step.beat.result === 'good') return layout.packet.y;
+  const index = step.motion === 'back' ? responseEnd(crossing) : step.reach;
+  return middleOf(layout.places[index]?.rect ?? layout.client)[1];
 }
 
 /** Returns the points from one station to a later one. -1 is the client, and the index after the last the server. */
