@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { setLeg } from '../stores/trafficTab.ts';
 import { firstLook, lookParameters } from './firstLook.ts';
 
 const look = (text: string) => firstLook(new URL(text, 'http://host/'));
@@ -46,6 +47,16 @@ describe('the first look of an address', () => {
     expect(views.map((text) => look(text).view)).toEqual(['application', 'application', 'cluster']);
     const written = lookParameters({ details: false, view: 'application', show: 'Pod/a/web-1' });
     expect(look(`?${new URLSearchParams(written)}`).show).toBe('Pod/a/web-1');
+  });
+
+  it.each([
+    ['traffic', 'network', 'network'],
+    ['cluster', 'network', undefined],
+    ['traffic', 'service', undefined],
+  ] as const)('of a link to the view %s with the leg %s has leg=%s', (view, open, leg) => {
+    setLeg(open);
+    const query = new URLSearchParams(lookParameters({ details: false, view }));
+    expect(look(`?${query}`).leg).toBe(leg);
   });
 
   it.each([true, false])('is carried by a written link, with Details %s', (details) => {

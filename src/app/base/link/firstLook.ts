@@ -1,3 +1,4 @@
+import { useTrafficTab } from '../stores/trafficTab.ts';
 import type { ViewId } from '../stores/views.ts';
 import { VIEWS } from '../stores/views.ts';
 import type { Address } from './address.ts';
@@ -59,5 +60,11 @@ export function lookParameters(look: {
   show?: string;
 }): Record<string, string> {
   const { details, view, show } = look;
-  return { view, details: details ? '1' : '0', ...(view === 'application' && show && { show }) };
+  const { leg } = useTrafficTab.getState();
+  return {
+    view,
+    details: details ? '1' : '0',
+    ...(view === 'application' && show && { show }),
+    ...(view === 'traffic' && leg !== 'service' && { leg }),
+  };
 }
