@@ -77,6 +77,16 @@ describe('the parties', () => {
     expect((await shown(experiment)).first.sent.to).toMatch(/:80$/);
   });
 
+  it('replace a repeated call once its Pod is gone', async () => {
+    const { page, experiment } = await withExample('small');
+    await experiment.addClient();
+    experiment.call = { from: { at: 'pod', name: 'default/client' }, address: 'web:80' };
+    expect(await experiment.send()).toMatchObject({ ok: true, client: { name: 'client' } });
+    page.call('DELETE', `${PODS}/client`);
+    page.order({ ask: 'advance', us: 40_000_000 });
+    expect(await experiment.send()).toMatchObject({ ok: true, client: { name: 'client-2' } });
+  });
+
   it.each([
     ['default', 3],
     ['small', 1],

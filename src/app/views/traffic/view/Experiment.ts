@@ -3,6 +3,7 @@ import type {
   PodNetworkBackend,
   TrafficFrom,
 } from '../../../../engine/api/ClusterCommand.ts';
+import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { KubeRequest, KubeResponse } from '../../../../kubectl/client/Transport.ts';
@@ -235,6 +236,7 @@ export class Experiment {
 
   /** Sends one request and runs the clock until it has ended. */
   async send(): Promise<WholeRequest> {
+    if (this.call && (await this.#hasEnded(this.call.from))) this.call = undefined;
     const { from, address } = this.call ?? callOf(await this.parties());
     const command = ['curl', '-sS', '-m', String(CURL_SECONDS), `http://${address}/`];
     const { order } = this.#port;
@@ -275,6 +277,14 @@ export class Experiment {
   async #usePodClient(): Promise<void> {
     this.choice = { ...this.choice, client: '' };
     if ((await this.parties()).client === OUTSIDE_CLIENT) await this.addClient();
+  }
+
+  /** The Pod of `kubectl run --rm` is gone before its request can be repeated. */
+  async #hasEnded(client: TrafficFrom): Promise<boolean> {
+    if (client.at !== 'pod') return false;
+    const pod = await this.#port.order({ ask: 'object', key: `Pod/${client.name}` });
+    if (!pod || pod.history[0]?.change === 'DELETED') return true;
+    return ['Succeeded', 'Failed'].includes((pod.object as Pod).status?.phase ?? '');
   }
 
   #hasClient({ client }: Parties): boolean {

@@ -33,11 +33,18 @@ async function requestsOf(root: number): Promise<readonly WholeRequest[]> {
 }
 
 /** Returns the call that repeats a request, unless choosing its client and Service does that. */
-function repeatOf({ client, address, path }: WholeRequest): Call | undefined {
+function repeatOf({ client, address, path, outcome }: WholeRequest): Call | undefined {
+  // A lookup has no port to call.
+  if (outcome === 'resolved') return undefined;
   const { at, namespace, name } = client;
   if (at === 'pod')
     return namespace ? { from: { at, name: `${namespace}/${name}` }, address } : undefined;
   return path ? undefined : { from: at === 'node' ? { at, name } : { at }, address };
+}
+
+/** A request can reach another leg, or be dropped, while its client is still waiting. */
+function progressOf(request: WholeRequest): string {
+  return [request.outcome, failedLeg(request), ...drawnLegs(request)].join();
 }
 
 /** Keeps the open view up to date with changes and requests that come from elsewhere. */
@@ -49,8 +56,8 @@ class Following {
   /** The series of the picture, and whether requests were drawn since it was read. */
   #series = '';
   #drewRequests = false;
-  /** The outcomes of the requests from elsewhere that were drawn, by id. */
-  #drawn = new Map<string, WholeRequest['outcome']>();
+  /** The progress of the requests from elsewhere that were drawn, by id. */
+  #drawn = new Map<string, string>();
 
   constructor() {
     if (this.#mayDraw) this.#forget();
@@ -105,8 +112,8 @@ class Following {
       experiment.lastRoot = root;
       this.#draw(requests.slice(-1));
     } else if (requests.length > 0) {
-      this.#draw(requests.filter((r) => this.#drawn.get(r.id) !== r.outcome));
-      this.#drawn = new Map(requests.map((r) => [r.id, r.outcome]));
+      this.#draw(requests.filter((r) => this.#drawn.get(r.id) !== progressOf(r)));
+      this.#drawn = new Map(requests.map((r) => [r.id, progressOf(r)]));
     }
     this.#picture?.refresh();
     this.#picture ??= repeatAsking(readPicture, (p) => this.#mayDraw && this.#takePicture(p));
@@ -136,18 +143,19 @@ class Following {
     const last = requests.at(-1);
     if (!last) return;
     this.#drewRequests = true;
-    const { client, path } = last;
-    const service = path?.setting.service;
+    const { client, path, lookup, outcome } = last;
+    const service = path?.setting.service ?? lookup?.service;
     experiment.choice = {
       service: service ? `${service.namespace}/${service.name}` : experiment.choice.service,
       client: client.at === 'outside' ? OUTSIDE_CLIENT : `${client.namespace}/${client.name}`,
     };
     drawLaterPacket(false);
-    if (player.hasLegs && !hasPicture(last, useTrafficTab.getState().leg))
+    const mayReachLeg = outcome === 'pending' && !last.crossing && !failedLeg(last);
+    if (player.hasLegs && !mayReachLeg && !hasPicture(last, useTrafficTab.getState().leg))
       setLeg(failedLeg(last) ?? drawnLegs(last).at(-1));
     // Opening a leg without a request forgets the call, so it is set afterwards.
     experiment.call = repeatOf(last);
-    if (requests.length > 1 && last.outcome !== 'resolved') player.run(requests);
+    if (requests.length > 1 && outcome !== 'resolved') player.run(requests);
     else player.play(last);
   }
 }
