@@ -46,6 +46,21 @@ test('the map leads to Network, whose interfaces open tcpdump; a failure links t
   await expect(page.getByRole('figure', { name: 'Name lookup' })).toContainText('NXDOMAIN');
 });
 
+test('CoreDNS is on the map while it runs, and leads to Name', async ({ page }) => {
+  await page.goto('/?lang=en&seed=1&paused=1');
+  await page.evaluate(() => window.kubarium.advance('60s'));
+  const coreDns = page.getByRole('button', { name: 'CoreDNS', exact: true });
+  await coreDns.click();
+  await page.getByRole('button', { name: 'See how CoreDNS resolves a name' }).click();
+  await page.getByRole('button', { name: 'Add an example' }).click();
+  await expect(page.getByRole('figure', { name: 'Name lookup' })).toBeVisible();
+  await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
+  await expect(coreDns).toBeVisible();
+  await kubectl(page, '-n kube-system scale deployment coredns --replicas=0');
+  await page.evaluate(() => window.kubarium.advance('60s'));
+  await expect(coreDns).toHaveCount(0);
+});
+
 test('a request to a Pod is drawn and repeated without any Service', async ({ page }) => {
   await page.goto('/?lang=en&view=traffic&seed=1&paused=1');
   await page.evaluate(() => window.kubarium.ready);

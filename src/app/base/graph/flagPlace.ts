@@ -1,6 +1,6 @@
 import type { Rect } from '../kit/geometry.ts';
 import { textWidth } from '../kit/textWidth.ts';
-import { namePlates } from './labels.ts';
+import { dnsPlate, namePlates } from './labels.ts';
 import type { Layout } from './layout.ts';
 import { queueOf } from './queue.ts';
 import type { Route } from './route.ts';
@@ -50,5 +50,6 @@ export function flagPlace(l: Layout, r: Route, { text, machine, waiting }: Flagg
   const before = r.kind === 'data' ? data : queueOf(l, waiting);
   const wanted = Math.max(along(r, 0.5)[0] - w / 2, before.x + before.w + GAP);
   const y = trunk ?? roomyRows(l)[p?.row ?? 0]?.apiY ?? l.apiY;
-  return { x: Math.round(Math.min(wanted, api.x - GAP - w)), y: y - HEIGHT / 2, w, h: HEIGHT };
+  const after = (y === l.dataY && dnsPlate(l)) || api;
+  return { x: Math.round(Math.min(wanted, after.x - GAP - w)), y: y - HEIGHT / 2, w, h: HEIGHT };
 }

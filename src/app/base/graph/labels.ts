@@ -4,6 +4,9 @@ import { isFolded, stationOf, stationsOf } from './stations.ts';
 
 /** Widths of the lines' names, enough for every language. */
 const NAME_W = { raft: 38, api: 38, data: 92 } as const;
+const DNS_WIDTH = 68;
+/** Keeps CoreDNS clear of the last node's stop. */
+const DNS_GAP = 14;
 
 interface RaftPiece extends Readonly<Record<'x0' | 'x1' | 'y', number>> {
   /** The ids of its two members. */
@@ -45,6 +48,17 @@ export function namePlates(l: Layout): { raft?: Rect; api: Rect; data: Rect } {
     api: plate('api', l.trunkX1 - NAME_W.api, l.apiY),
     data: plate('data', dataNameX(l), l.dataY),
   };
+}
+
+/** Returns the box of CoreDNS beyond the right end of the Pod network, if there is room for it. */
+export function dnsPlate(l: Layout): (Rect & { readonly lineEnd: number }) | undefined {
+  if (l.apiOnly || l.narrow || l.packing) return undefined;
+  const { data } = namePlates(l);
+  const last = [...l.places.values()].findLast((p) => p.row === l.rows.length - 1);
+  if (!last) return undefined;
+  const lineEnd = Math.max(data.x + data.w, stationOf(l, `${last.name}/cni`)!.lineX);
+  const x = l.trunkX1 - DNS_WIDTH;
+  return x - lineEnd < DNS_GAP ? undefined : { ...data, x, w: DNS_WIDTH, lineEnd };
 }
 
 /** Returns the boxes with text that lie on the lines. Moving marks pass beneath them. */

@@ -4,7 +4,7 @@ import { applyPath } from './applyPath.ts';
 import { cellWidths } from './cellWidths.ts';
 import { flagPlace } from './flagPlace.ts';
 import { fitted } from './focus.ts';
-import { namePlates } from './labels.ts';
+import { dnsPlate, namePlates } from './labels.ts';
 import type { Layout, Level } from './layout.ts';
 import { layout } from './layout.ts';
 import { wires } from './lines.ts';
@@ -96,7 +96,15 @@ describe.each(CLUSTERS)('layout of %i + %i as %s', (masters, workers, level) => 
     for (const [room, l] of layouts) {
       const { api, data } = namePlates(l);
       const { kubectl, browser } = l;
-      const clients = { kubectl, api, data, waiting: queueOf(l, 9), ...(l.details && { browser }) };
+      const dns = dnsPlate(l);
+      const clients = {
+        kubectl,
+        api,
+        data,
+        ...(dns && { dns }),
+        waiting: queueOf(l, 9),
+        ...(l.details && { browser }),
+      };
       expect(overlaps({ ...Object.fromEntries(l.places), ...clients }), room).toEqual([]);
     }
   });

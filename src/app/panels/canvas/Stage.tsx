@@ -19,6 +19,7 @@ import { AddNode } from './AddNode.tsx';
 import { Bands, CellLegend } from './Bands.tsx';
 import { CameraView, type ViewCamera } from './CameraView.tsx';
 import { ClientNode } from './ClientNode.tsx';
+import { DnsPlate } from './DnsPlate.tsx';
 import { MachineNode } from './MachineNode.tsx';
 import { Plates } from './Plates.tsx';
 import { SceneOnMap } from './SceneOnMap.tsx';
@@ -136,6 +137,7 @@ export const Stage = memo(function Stage({ layout, camera, bare = false }: Props
         <Bands layout={layout} />
         <WireLayer layout={layout} />
         <Plates layout={layout} />
+        {!bare && <DnsPlate layout={layout} />}
         {bare ? <CellLegend layout={layout} /> : <ShelfInUse layout={layout} />}
         {!bare && <AddNode layout={layout} />}
         <KinOfChosen layout={layout} />

@@ -62,8 +62,8 @@ export function Callout({ button, map, layout }: Props) {
     <div className="callout" data-id="callout" ref={callout}>
       <p>{t(computedKey(`kinds:${part}`))}</p>
       {['data', 'cni'].includes(part) && <LegLink leg="network" />}
-      {/* CoreDNS usually runs on the control plane, whose Pods the map leaves out. */}
-      {part === 'data' && <LegLink leg="name" />}
+      {/* A narrow map has no room for CoreDNS, so the Pod network leads to Name too. */}
+      {['data', 'coredns'].includes(part) && <LegLink leg="name" />}
       {button.closest('.band') && <p className="callout-hint">{tMap('menu.bandHint')}</p>}
     </div>
   );
