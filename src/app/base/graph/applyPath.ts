@@ -13,8 +13,8 @@ export function applyPath(button: Rect, map: Rect, kubectl: Rect): string {
   const [x1, y1] = [kubectl.x, kubectl.y + kubectl.h / 2];
   const beside = button.w > 0 && x0 <= map.x && map.x - x0 <= REACH;
   const inside = x1 > map.x && y1 > map.y && y1 < map.y + map.h;
-  // Below the map, the line would cross another panel: it stays on the editor's side then.
-  const x = y0 > map.y + map.h ? (x0 + map.x) / 2 : map.x + Math.min((x1 - map.x) * 0.4, 18);
+  // Below the map, the line would cross another panel: it follows the editor's border then.
+  const x = y0 > map.y + map.h ? map.x : map.x + Math.min((x1 - map.x) * 0.4, 18);
   if (!beside || !inside) return '';
   const r = Math.min(BEND, Math.abs(y1 - y0) / 2, x1 - x, x - x0);
   const turn = r * Math.sign(y1 - y0);

@@ -291,6 +291,10 @@ describe('the line from Apply to kubectl', () => {
     const path = applyPath({ x: 264, y: 580, w: 112, h: 48 }, map, kubectl);
     expect(path).toMatch(/^M376 604H.*V412q0 -12 12 -12H444$/);
   });
+  it('stays off the editor’s text when the button is lower than the map', () => {
+    const path = applyPath({ x: 264, y: 820, w: 112, h: 48 }, map, kubectl);
+    expect(path).toBe('M376 844H388q12 0 12 -12V412q0 -12 12 -12H444');
+  });
   it('is left out when the button is hidden, far away or below the map', () => {
     const buttons = [
       { x: 0, y: 0, w: 0, h: 0 },
