@@ -15,24 +15,63 @@ const hues = new Map<string, number>();
 const lastHueOf = new Map<string, number>();
 const HUES_KEPT_MAX = 5_000;
 
-function hueOf(key: string, letter: string): number {
+type HueList = readonly (readonly [key: string, hue: number])[];
+
+/** The hues of the visitor's own cluster during a lesson or a lecture. */
+let aside: HueList | undefined;
+
+/** The hues as a visit stores them. After a reload, the workloads appear in another order. */
+export interface SavedHues {
+  readonly shown: HueList;
+  readonly aside?: HueList | undefined;
+}
+
+function letterOf(name: string): string {
+  return VERSION.exec(name)?.[1] ?? name.charAt(0).toUpperCase();
+}
+
+function initialOf(key: string): string {
+  return letterOf(key.slice(key.indexOf('/') + 1))
+    .charAt(0)
+    .toUpperCase();
+}
+
+function assign(key: string, hue: number): void {
+  hues.set(key, hue);
+  lastHueOf.set(initialOf(key), hue);
+}
+
+function hueOf(key: string): number {
   const known = hues.get(key);
   if (known !== undefined) return known;
   if (hues.size >= HUES_KEPT_MAX) hues.clear();
-  const hue = ((lastHueOf.get(letter) ?? hues.size) % HUES) + 1;
-  hues.set(key, hue);
-  lastHueOf.set(letter, hue);
+  const hue = ((lastHueOf.get(initialOf(key)) ?? hues.size) % HUES) + 1;
+  assign(key, hue);
   return hue;
 }
 
-/** Lets the workloads of another cluster take the hues from the first one on. */
-export function forgetHues(): void {
+export function savedHues(): SavedHues {
+  return { shown: [...hues], aside };
+}
+
+export function restoreHues(saved: SavedHues): void {
   hues.clear();
   lastHueOf.clear();
+  for (const [key, hue] of saved.shown) assign(key, hue);
+  aside = saved.aside;
+}
+
+/** Lets the workloads of a lesson or a lecture take the hues from the first one on. */
+export function setHuesAside(): void {
+  restoreHues({ shown: [], aside: aside ?? [...hues] });
+}
+
+/** Gives the visitor's own workloads their hues again. */
+export function takeHuesBack(): void {
+  restoreHues({ shown: aside ?? [] });
 }
 
 /** Returns the chip of a name. Workloads with the same letter get different hues. */
 export function workloadNamed(namespace: string, name: string): Workload {
-  const letter = VERSION.exec(name)?.[1] ?? name.charAt(0).toUpperCase();
-  return { name, letter, hue: hueOf(`${namespace}/${name}`, letter.charAt(0).toUpperCase()) };
+  return { name, letter: letterOf(name), hue: hueOf(`${namespace}/${name}`) };
 }

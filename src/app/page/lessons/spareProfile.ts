@@ -10,7 +10,7 @@ import { activateFile, dropVerdicts, useEditor } from '../../base/stores/editorS
 import { usePlayback } from '../../base/stores/playback.ts';
 import { drawNamespace, select, useView } from '../../base/stores/viewStore.ts';
 import { closeWhy } from '../../base/stores/whyStore.ts';
-import { forgetHues } from '../../base/stores/workloads.ts';
+import { setHuesAside, takeHuesBack } from '../../base/stores/workloads.ts';
 import { resetTerminals } from '../../panels/terminal/pageShell.ts';
 import { addOwnFile } from './ownFiles.ts';
 
@@ -25,7 +25,7 @@ export interface Home {
 const isOpen = (name: string): boolean => useContextOf.getState().profile === name;
 
 /** Drops what belongs to the cluster that is left. A running command must not reach the next one. */
-function clearView(): void {
+function clearView(changeHues: () => void): void {
   resetTerminals(addOwnFile);
   select('');
   drawNamespace('');
@@ -35,7 +35,7 @@ function clearView(): void {
   const stop = useCluster.subscribe(({ epoch }, was) => {
     if (epoch === was.epoch) return;
     stop();
-    forgetHues();
+    changeHues();
   });
 }
 
@@ -47,7 +47,7 @@ export async function startInProfile(
 ): Promise<void> {
   const { playing } = usePlayback.getState();
   director.pause();
-  clearView();
+  clearView(setHuesAside);
   chooseNamespace('default', name);
   if (isOpen(name)) return void (await session.order({ ask: 'start', config, paused: true }));
   const { profile } = useContextOf.getState();
@@ -63,7 +63,7 @@ export async function leaveProfile(name: string, home: Home): Promise<void> {
   const { profile, pace, playing, file } = home;
   choosePace(pace);
   director.pause();
-  clearView();
+  clearView(takeHuesBack);
   if ((await clusters.list()).some((p) => p.name === profile)) await clusters.open(profile);
   else await clusters.start(profile, { controlPlanes: 3, workers: 3 });
   await clusters.remove(name);

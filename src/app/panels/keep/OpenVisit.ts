@@ -11,6 +11,7 @@ import { useTerminalFiles } from '../../base/stores/terminalFiles.ts';
 import { terminalHistory, useHistoryVersion } from '../../base/stores/terminalHistory.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import type { WorkContents } from '../../base/stores/visitStore.ts';
+import { savedHues } from '../../base/stores/workloads.ts';
 import type { Work } from '../../base/stores/workStore.ts';
 import { NAMES_MAX, noteFileWork, useWork } from '../../base/stores/workStore.ts';
 import type { FilesRow, PageStore, VisitRow } from './PageStore.ts';
@@ -131,6 +132,7 @@ export class OpenVisit {
       selected: keyOfSelection(useView.getState().selected),
       history: [...terminalHistory],
       namespaces: useContextOf.getState().namespaces,
+      hues: savedHues(),
     };
   }
 

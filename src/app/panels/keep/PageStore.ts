@@ -1,6 +1,7 @@
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import type { TerminalFiles } from '../../base/stores/terminalFiles.ts';
 import type { WorkContents } from '../../base/stores/visitStore.ts';
+import type { SavedHues } from '../../base/stores/workloads.ts';
 import type { Work } from '../../base/stores/workStore.ts';
 
 /** Version of the database's layout; see `src/worker/FORMATS.md`. */
@@ -30,6 +31,8 @@ export interface VisitRow {
   readonly history: readonly string[];
   /** By profile, where another namespace than `default` was chosen. */
   readonly namespaces: Readonly<Record<string, string>>;
+  /** The workloads' colours. Releases up to 1.0.0 did not record them. */
+  readonly hues?: SavedHues;
 }
 
 /** The editor's files, and those of the terminal. */

@@ -102,6 +102,7 @@ async function load(how: Load = {}) {
     ...(await import('../../base/stores/terminalFiles.ts')),
     ...(await import('../../base/stores/terminalHistory.ts')),
     ...(await import('../../base/stores/visitStore.ts')),
+    ...(await import('../../base/stores/workloads.ts')),
     ...(await import('../../base/stores/workStore.ts')),
     ...(await import('./beginVisit.ts')),
     ...(await import('./leave.ts')),
@@ -534,4 +535,18 @@ describe('when storing fails', () => {
     }
     expect(page.useStorageProblems.getState()).toEqual(['damaged', 'forbidden']);
   });
+});
+
+it('workloads keep their colours after a reload and after a lesson', async () => {
+  let page = await load();
+  const hues = (...names: string[]) => names.map((name) => page.workloadNamed('default', name).hue);
+  expect(hues('web', 'api', 'db')).toEqual([1, 2, 3]);
+  page.setHuesAside();
+  expect(hues('db', 'web')).toEqual([1, 2]);
+  await page.save();
+  page = await load({ tab: { visit: page.id, link: '' }, type: 'reload' });
+  expect(hues('web', 'db')).toEqual([2, 1]);
+  page.setHuesAside();
+  page.takeHuesBack();
+  expect(hues('db', 'api', 'web', 'mail')).toEqual([3, 2, 1, 4]);
 });

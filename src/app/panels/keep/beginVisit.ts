@@ -27,6 +27,7 @@ import {
   showSavedWork,
   useVisit,
 } from '../../base/stores/visitStore.ts';
+import { restoreHues } from '../../base/stores/workloads.ts';
 import { NO_WORK, setWork, workIn } from '../../base/stores/workStore.ts';
 import type { Choice } from './chooseVisit.ts';
 import { chooseVisit } from './chooseVisit.ts';
@@ -50,7 +51,7 @@ async function readVisits(store: PageStore): Promise<readonly VisitRow[]> {
   return [row];
 }
 
-/** Restores the page's own state: files, terminal history, namespaces, selection. */
+/** Restores the page's own state: files, terminal history, namespaces, colours, selection. */
 function restorePage(row: VisitRow, stored: FilesRow | undefined): void {
   if (stored) {
     const { terminal: _, ...files } = stored;
@@ -58,6 +59,7 @@ function restorePage(row: VisitRow, stored: FilesRow | undefined): void {
   }
   terminalHistory.push(...row.history);
   restoreNamespaces(row.namespaces);
+  if (row.hues) restoreHues(row.hues);
   if (readSelection(window.location.hash) === '') writeSelection(row.selected);
 }
 
