@@ -322,9 +322,9 @@ describe('forms', () => {
 });
 
 describe('in its panel', () => {
-  const scaled = (facts: Application, width: number, height: number, most = 2) => {
+  const scaled = (facts: Application, width: number, height: number, usual = 1) => {
     const draw = (room: Partial<Setting>) => stack(drawAll(facts, room));
-    const { frames, room } = largestScaled({ width, height }, { usual: 1, most }, draw);
+    const { frames, room } = largestScaled({ width, height }, { usual, most: 2 }, draw);
     const sheets = frames.map((frame) => frame.sheet);
     expect(sheets.flatMap(diagramFaults)).toEqual([]);
     const drawn = placesOf(frames);
@@ -370,6 +370,19 @@ describe('in its panel', () => {
       const sheet = draw(shop(five, calls), { ...room, staysFull: true });
       expect([sheet.form, sheet.width, diagramFaults(sheet)]).toEqual(['full', room.width, []]);
     }
+  });
+
+  it('larger type gives way before the cards become small', () => {
+    const five = shop([...THREE, workload('mail'), workload('cache')], CHAIN);
+    expect(draw(five, { width: 1175 / 1.6, height: 700 / 1.6 }).form).toBe('small');
+    expect(scaled(five, 1175, 700, 1.6).boxes('card')).toHaveLength(5);
+  });
+
+  it('small cards grow into the room that they leave', () => {
+    const more = ['mail', 'cache', 'queue', 'search'].map((name) => workload(name));
+    const { zoom, boxes } = scaled(shop([...THREE, ...more], CHAIN), 1175, 610);
+    expect(boxes('small')).toHaveLength(7);
+    expect(zoom).toBeGreaterThan(1.3);
   });
 
   it('two Namespaces share the height', () => {

@@ -1,6 +1,6 @@
 import { ZOOM_MAX } from '../../../../base/graph/focus.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
-import { SINGLE_BELOW } from './frames.ts';
+import { SINGLE_BELOW, WORKLOADS_MAX } from './frames.ts';
 import { FRAME_GAP, heightOf, type Placed } from './places.ts';
 
 /** At this scale the smallest text has 11 px. */
@@ -21,12 +21,24 @@ export interface Scaled {
   readonly room: Size;
 }
 
-function isRoomy({ frames, room }: Scaled): boolean {
-  return frames.every(({ sheet, top }) => {
-    const isWhole = sheet.form === 'full' && !sheet.isFlat && sheet.kept >= KEPT_LEAST;
+/** Returns whether the frames fit and lose nothing. Cards that are small in `usual` must need no more rows than there. */
+function isRoomy({ frames, room }: Scaled, usual: Scaled): boolean {
+  return frames.every(({ sheet, top }, i) => {
+    const before = usual.frames[i]!.sheet;
+    const isWhole =
+      before.form === 'small'
+        ? sheet.form === 'small' && sheet.cardsEnd <= before.cardsEnd
+        : sheet.form === 'full' && !sheet.isFlat && sheet.kept >= KEPT_LEAST;
     const fits = sheet.width <= room.width && top + sheet.height <= room.height;
     return fits && (isWhole || sheet.form === 'folded');
   });
+}
+
+/** Returns whether a Namespace has small cards although it has few workloads. */
+function isCramped({ frames }: Scaled): boolean {
+  return frames.some(
+    ({ sheet }) => sheet.form === 'small' && sheet.ns.workloads.length <= WORKLOADS_MAX,
+  );
 }
 
 /** Lays the frames out in a room. The open ones leave the folded rows their height, and share the rest if they must. */
@@ -44,7 +56,7 @@ function laidOut(room: Size, draw: (room: Size) => readonly Placed[]): Scaled {
 
 /**
  * Lays the frames out in the smallest room in which they lose nothing; the camera then enlarges that
- * room to the panel. The scale is between `usual` and `most`, or less where three columns need that.
+ * room to the panel. The scale is between `usual` and `most`, or less where cards at full size need that.
  */
 export function largestScaled(
   panel: Size,
@@ -58,11 +70,18 @@ export function largestScaled(
     );
   const least = Math.max(LEGIBLE, Math.min(usual, panel.width / THREE_COLUMNS));
   const first = at(least);
-  if (!isRoomy(first)) return first;
+  if (isCramped(first) && !isCramped(at(LEGIBLE))) {
+    for (let scale = least / STEP; scale > LEGIBLE; scale /= STEP) {
+      const scaled = at(scale);
+      if (!isCramped(scaled)) return scaled;
+    }
+    return at(LEGIBLE);
+  }
+  if (!isRoomy(first, first)) return first;
   const largest = Math.min(most, ZOOM_MAX, panel.width / (SINGLE_BELOW + 1));
   for (let scale = largest; scale > least; scale /= STEP) {
     const scaled = at(scale);
-    if (isRoomy(scaled)) return scaled;
+    if (isRoomy(scaled, first)) return scaled;
   }
   return first;
 }
