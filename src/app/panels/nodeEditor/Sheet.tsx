@@ -23,6 +23,10 @@ function surroundingsOf(name: string): Surroundings {
   const band = boxOf('.band.controlPlane');
   return {
     window: { width: window.innerWidth, height: window.innerHeight },
+    ceiling: document.querySelector('header.bar')?.getBoundingClientRect().bottom ?? 0,
+    waiting: [...document.querySelectorAll('.stage .unplaced > *')].map((pod) =>
+      pod.getBoundingClientRect(),
+    ),
     plane: {
       left: band ? boxOf('.band-title')!.right - 2 : map.right,
       right: Math.min(band?.right ?? Infinity, map.right),
