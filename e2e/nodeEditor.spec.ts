@@ -68,3 +68,41 @@ test('a node that a Pod selects by name can be added, and removed again', async 
   await expect(cluster.node('k8s-node1')).toBeHidden();
   await expect(dialog).toBeHidden();
 });
+
+test('Add node and Done submit what is typed, and Drain asks before it deletes a bare Pod', async ({
+  page,
+  cluster,
+}) => {
+  const selector = 'nodeSelector: { topology.kubernetes.io/zone: zone-x, team: a }';
+  await page.goto(`/?lang=en&details=0&pace=10#apply=${pod(selector, 1)}`);
+  await expect(cluster.pod('default/search', 'Pending')).toBeVisible();
+  await page.locator('[data-id="button/add-node"]').press('Enter');
+  const editor = page.locator('.node-editor');
+  const field = (name: string) => editor.getByRole('textbox', { name });
+  const press = (name: string) => editor.getByRole('button', { name, exact: true }).press('Enter');
+  await field('New zone').fill('zone x');
+  await press('Add node');
+  await expect(field('New zone')).toHaveAccessibleDescription(/^Use up to 63/);
+  await field('New zone').fill('zone-x');
+  await press('Add node');
+
+  await field('New label').fill('team=a');
+  await field('New taint').fill('spot');
+  await press('Done');
+  await expect(field('New taint')).toHaveAccessibleDescription(/^Write key=value:Effect/);
+  await field('New taint').fill('spot:PreferNoSchedule');
+  await press('Done');
+  await expect(editor).toBeHidden();
+  await expect(cluster.pod('default/search', 'Running')).toBeVisible();
+
+  await page.locator('[data-id="button/edit-node/worker-4"]').press('Enter');
+  await expect(editor.getByRole('button', { name: 'Remove the taint spot' })).toBeVisible();
+  await press('Drain');
+  await expect(editor.getByRole('alert')).toContainText('nothing recreates them: search');
+  await press('Cancel');
+  await expect(editor.getByRole('alert')).toBeHidden();
+  await expect(editor.getByRole('switch')).not.toBeChecked();
+  await press('Drain');
+  await press('Drain anyway');
+  await expect(page.locator('[data-id="Pod/default/search"]')).toHaveCount(0);
+});

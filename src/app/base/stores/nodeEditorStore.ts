@@ -4,6 +4,8 @@ import { create } from 'zustand';
 export interface NodeEditing {
   readonly is: 'editing' | 'adding';
   readonly name: string;
+  /** It asks whether to drain the node, although Pods would be lost. */
+  readonly isConfirmingDrain?: boolean;
 }
 
 /** The state of the node editor; `open` is undefined while it is closed. */
@@ -12,6 +14,11 @@ export const useNodeEditor = create<{ readonly open?: NodeEditing }>(() => ({}))
 /** Opens the editor for a node. */
 export function editNode(name: string): void {
   useNodeEditor.setState({ open: { is: 'editing', name } });
+}
+
+/** Opens the editor for a node, with the warning about a drain. */
+export function confirmDrain(name: string): void {
+  useNodeEditor.setState({ open: { is: 'editing', name, isConfirmingDrain: true } });
 }
 
 /** Opens the form for a new node. */

@@ -4,7 +4,8 @@ import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
-import { editNode, startAddingNode } from '../../base/stores/nodeEditorStore.ts';
+import { confirmDrain, editNode, startAddingNode } from '../../base/stores/nodeEditorStore.ts';
+import { barePodsOn } from './usePods.ts';
 import { offeredModes } from '../../base/stores/proxyModes.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { compareModes } from '../../base/stores/trafficTab.ts';
@@ -122,7 +123,7 @@ function nodeEntries(name: string, t: T): readonly MenuEntry[] {
       id: 'node/drain',
       label: t('menu.drain'),
       hint: 'kubectl drain',
-      act: () => void drain(name),
+      act: () => (barePodsOn(name).length > 0 ? confirmDrain(name) : void drain(name)),
     },
     ...proxyEntries(name),
     ...powerEntries(name, node.powered, t),

@@ -16,6 +16,11 @@ export function podsOn(node: string): readonly PodRow[] {
   return (uids[node] ?? NONE).map((uid) => pods.get(uid)!);
 }
 
+/** Returns the names of a node's Pods that no controller would replace. */
+export function barePodsOn(node: string): readonly string[] {
+  return podsOn(node).flatMap((pod) => (pod.owner === '' && !pod.hasEnded ? pod.name : []));
+}
+
 /** Returns the Pods that a small rack draws or counts: without Details, no healthy system Pods. */
 export function shownOn(node: string): readonly PodRow[] {
   return useView.getState().details ? podsOn(node) : podsOn(node).filter(isAlwaysShown);

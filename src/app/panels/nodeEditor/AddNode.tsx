@@ -11,6 +11,7 @@ import { closeNodeEditor, editNode } from '../../base/stores/nodeEditorStore.ts'
 import { EditingContext } from './EditRow.tsx';
 import { SizeRow, ZoneRow } from './rows.tsx';
 import { Sheet } from './Sheet.tsx';
+import { useFields } from './useFields.ts';
 import { VERBATIM } from './ValueForm.tsx';
 import { zonesBySize } from './zonesBySize.ts';
 
@@ -27,6 +28,8 @@ export function AddNode({ proposed }: { proposed: string }) {
   const [typed, setTyped] = useState(proposed);
   const [draft, setDraft] = useState(firstDraft);
   const [error, setError] = useState('');
+  const fields = useFields();
+  const typedZone = fields.texts.zone.trim();
   const id = useId();
   const make = ({ what, value }: NodeEdit): void => setDraft({ ...draft, [what]: value });
   const add = async (): Promise<void> => {
@@ -34,7 +37,8 @@ export function AddNode({ proposed }: { proposed: string }) {
     const name = typed.trim() || next;
     if (!NODE_RULES.name(name)) return setError(t('wrong.name'));
     if (taken.includes(name)) return setError(t('wrong.taken'));
-    const node = { ...draft, name, cpu: Number(draft.cpu) };
+    if (!fields.check()) return;
+    const node = { ...draft, name, zone: typedZone || draft.zone, cpu: Number(draft.cpu) };
     await session.order({ ask: 'command', command: { do: 'addWorker', node } });
     editNode(name);
   };
@@ -75,9 +79,9 @@ export function AddNode({ proposed }: { proposed: string }) {
           )}
         </div>
       </form>
-      <EditingContext value={{ name: '', make }}>
+      <EditingContext value={{ name: '', fields, make }}>
         <SizeRow cpu={draft.cpu} memory={draft.memory} />
-        <ZoneRow zone={draft.zone} />
+        <ZoneRow zone={typedZone ? '' : draft.zone} />
       </EditingContext>
       <footer>
         {t('adds')}

@@ -6,12 +6,14 @@ import { Button } from '../../base/kit/Button.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
-import { closeNodeEditor } from '../../base/stores/nodeEditorStore.ts';
+import { closeNodeEditor, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
+import { CordonRow } from './CordonRow.tsx';
 import { EditingContext } from './EditRow.tsx';
-import { CordonRow, SizeRow, TagsRow, ZoneRow } from './rows.tsx';
+import { SizeRow, TagsRow, ZoneRow } from './rows.tsx';
 import { Sheet } from './Sheet.tsx';
 import { useEdits } from './useEdits.ts';
+import { useFields } from './useFields.ts';
 import { hasUndoable } from '../../base/stores/hasCommands.ts';
 
 /** The editor of a node that exists. */
@@ -25,6 +27,17 @@ export function EditNode({ node }: { node: NodeRow }) {
   const { value: machine } = useAsked({ ask: 'nodeEditing', name }, version);
   const fit = useCausesHidden() ? undefined : machine?.fit;
   const canUndo = useCluster(hasUndoable);
+  const fields = useFields();
+  const finish = async (): Promise<void> => {
+    const edits = node.status === 'Absent' ? [] : fields.check();
+    if (!edits) return;
+    for (const edit of edits) {
+      if (!(await make(edit))) return;
+      fields.type(edit.what, '');
+    }
+    // The user may have opened another node meanwhile.
+    if (useNodeEditor.getState().open?.name === name) closeNodeEditor();
+  };
   const header = (
     <>
       <output data-idle={running.length === 0}>
@@ -40,14 +53,14 @@ export function EditNode({ node }: { node: NodeRow }) {
           {t('undo')}
         </Button>
       )}
-      <Button look="link" onClick={closeNodeEditor}>
+      <Button look="link" onClick={() => void finish()}>
         {t('done')}
       </Button>
     </>
   );
   return (
     <Sheet title={t('title', { name })} name={name} header={header}>
-      <EditingContext value={{ name, fit, make }}>
+      <EditingContext value={{ name, fit, fields, make: (edit) => void make(edit) }}>
         {machine && <SizeRow cpu={machine.cpu} memory={machine.memory} />}
         {node.status === 'Absent' ? (
           <p>{t('absent')}</p>

@@ -6,21 +6,24 @@ import type { NodeEdit } from '../../../engine/api/nodes/NodeEdit.ts';
 import type { Answers } from '../../../protocol/questions.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { commandFor } from './commandFor.ts';
+import type { Fields } from './useFields.ts';
 
 interface Editing {
   /** Is '' while a new node is described, which runs no commands. */
   readonly name: string;
   readonly fit?: NonNullable<Answers['nodeEditing']>['fit'];
+  readonly fields: Fields;
   readonly make: (edit: NodeEdit) => void;
 }
 
 /** The node that the rows change. */
-export const EditingContext = createContext<Editing>({ name: '', make: () => undefined });
+export const EditingContext = createContext<Editing | undefined>(undefined);
 
 /** What a row gives its controls. */
 export interface RowControls {
   /** The id of the row's command. */
   readonly commandId: string | undefined;
+  readonly fields: Fields;
   readonly make: Editing['make'];
   /** Shows the command of an edit, until it is called without one. */
   readonly preview: (edit?: NodeEdit) => void;
@@ -63,7 +66,7 @@ interface Props {
 /** One property of a node: its controls, the command that they run, and what would let a Pending Pod fit. */
 export function EditRow({ usual, children }: Props) {
   const { t } = useTranslation('nodeEditor');
-  const { name, fit, make } = use(EditingContext);
+  const { name, fit, fields, make } = use(EditingContext)!;
   const [previewed, preview] = useState<NodeEdit>();
   const id = useId();
   const commandId = name === '' ? undefined : id;
@@ -80,6 +83,8 @@ export function EditRow({ usual, children }: Props) {
       if (!currentTarget.matches('[aria-pressed], [aria-checked]'))
         currentTarget.closest('fieldset')?.focus();
       preview(undefined);
+      // A node has one zone, so a chosen one replaces a typed one.
+      if (edit.what === 'zone') fields.type('zone', '');
       make(edit);
     },
   });
@@ -91,7 +96,9 @@ export function EditRow({ usual, children }: Props) {
       data-helps={helpful && ''}
     >
       <b aria-hidden>{t(`row.${row}`)}</b>
-      <div className="node-editor-controls">{children({ commandId, make, preview, button })}</div>
+      <div className="node-editor-controls">
+        {children({ commandId, fields, make, preview, button })}
+      </div>
       {commandId && (
         <div className="node-editor-command">
           <Command id={commandId} name={name} edit={previewed ?? helpful ?? usual} />

@@ -1,8 +1,9 @@
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { NODE_RULES } from '../../../engine/api/nodes/nodeRules.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import type { RowControls } from './EditRow.tsx';
+import { reveal } from './reveal.ts';
+import type { Field } from './useFields.ts';
 
 /** The placeholder of each field. */
 export const EXAMPLES = { zone: 'zone-d', label: 'disktype=ssd', taint: 'gpu=true:NoSchedule' };
@@ -16,21 +17,21 @@ export const VERBATIM = {
 };
 
 /** A field for a new zone, label or taint. An invalid text stays in it, above its error. */
-export function ValueForm({ what, row }: { what: keyof typeof EXAMPLES; row: RowControls }) {
+export function ValueForm({ what, row }: { what: Field; row: RowControls }) {
   const { t } = useTranslation('nodeEditor');
-  const [text, setText] = useState('');
-  const [isWrong, setWrong] = useState(false);
+  const { fields } = row;
+  const text = fields.texts[what];
+  const isWrong = fields.wrong.includes(what);
   const errorId = useId();
   const type = (typed: string): void => {
-    setText(typed);
-    setWrong(false);
+    fields.type(what, typed);
     row.preview({ what, value: typed.trim() || EXAMPLES[what] });
   };
   const submit = (): void => {
-    const value = text.trim();
-    if (!NODE_RULES[what](value)) return setWrong(true);
-    row.make({ what, value });
-    setText('');
+    const [edit] = fields.check([what]) ?? [];
+    if (!edit) return;
+    row.make(edit);
+    fields.type(what, '');
   };
   return (
     <>
@@ -57,7 +58,7 @@ export function ValueForm({ what, row }: { what: keyof typeof EXAMPLES; row: Row
         </Button>
       </form>
       {isWrong && (
-        <p id={errorId} role="alert">
+        <p id={errorId} role="alert" ref={reveal}>
           {t(`wrong.${what}`)}
         </p>
       )}

@@ -3,9 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Hardware } from '../../../engine/api/ClusterConfig.ts';
 import type { NodeEdit } from '../../../engine/api/nodes/NodeEdit.ts';
 import { compareQuantities } from '../../../engine/api/quantity.ts';
-import type { NodeRow } from '../../../protocol/rows.ts';
 import { Button } from '../../base/kit/Button.tsx';
-import { Switch } from '../../base/kit/Switch.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import type { RowControls } from './EditRow.tsx';
 import { EditRow } from './EditRow.tsx';
@@ -106,27 +104,6 @@ export function TagsRow({ what, values }: { what: 'label' | 'taint'; values: rea
             </Button>
           ))}
           <ValueForm what={what} row={row} />
-        </>
-      )}
-    </EditRow>
-  );
-}
-
-/** The steps that take a node out of service. */
-export function CordonRow({ node }: { node: NodeRow }) {
-  const { t } = useTranslation('nodeEditor');
-  const toggle = { what: node.schedulable ? 'cordon' : 'uncordon', value: '' } as const;
-  return (
-    <EditRow usual={toggle}>
-      {({ button }) => (
-        <>
-          <Switch isOn={!node.schedulable} {...button(toggle)}>
-            {t('edit.cordon')}
-          </Switch>
-          <Button {...button({ what: 'drain', value: '' })}>{t('edit.drain')}</Button>
-          {!node.controlPlane && (
-            <Button {...button({ what: 'remove', value: '' })}>{t('edit.remove')}</Button>
-          )}
         </>
       )}
     </EditRow>

@@ -20,13 +20,21 @@ export function useEdits(name: string) {
   const [running, setRunning] = useState<readonly NodeEdit[]>([]);
   const [error, setError] = useState('');
   const interruption = useRef(new AbortController());
-  const make = (edit: NodeEdit): void => {
-    if (running.some(({ what, value }) => what === edit.what && value === edit.value)) return;
+  /** Resolves to whether the edit was made. */
+  const make = async (edit: NodeEdit): Promise<boolean> => {
+    if (running.some(({ what, value }) => what === edit.what && value === edit.value)) return false;
     setError('');
     setRunning((edits) => [...edits, edit]);
-    void run(name, edit, interruption.current.signal)
-      .catch((failure: unknown) => setError((failure as Error).message))
-      .finally(() => setRunning((edits) => edits.filter((other) => other !== edit)));
+    const { signal } = interruption.current;
+    try {
+      await run(name, edit, signal);
+      return !signal.aborted;
+    } catch (failure) {
+      setError((failure as Error).message);
+      return false;
+    } finally {
+      setRunning((edits) => edits.filter((other) => other !== edit));
+    }
   };
   const stop = (): void => {
     interruption.current.abort();
