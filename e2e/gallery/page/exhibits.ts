@@ -109,6 +109,15 @@ async function legOfRequest(leg: 'name' | 'network', named: Named): Promise<Exhi
   return ofBeats();
 }
 
+/** Returns whether the diagram is drawn for the width that the inspector leaves, with the selection in view. */
+function isDiagramSettled(hasInspector: boolean): boolean {
+  if (Boolean(document.querySelector('.inspector')?.clientWidth) !== hasInspector) return false;
+  const diagram = document.querySelector<HTMLElement>('[data-id="diagram"]');
+  if (!diagram || diagram.dataset['width'] !== `${diagram.clientWidth}`) return false;
+  const selected = diagram.querySelector('[aria-selected="true"]')?.getBoundingClientRect();
+  return !selected || selected.bottom <= diagram.getBoundingClientRect().bottom + 1;
+}
+
 const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Open>>> = {
   cluster: (named) => ({
     start: () => Promise.resolve(STILL),
@@ -142,8 +151,7 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       const show = async (step: number): Promise<void> => {
         if (step === 0) select('');
         else selectWhenThere(`Service/${named('bookshop')}/${named('stock')}`);
-        // The panel, the view and the diagram take their new widths one after another.
-        for (let frame = 0; frame < 6; frame++) await new Promise(requestAnimationFrame);
+        await until(() => isDiagramSettled(step === 1));
       };
       return { ...STILL, steps: 2, show };
     },

@@ -206,6 +206,7 @@ export function Diagram({ stacked, alone, scrolls }: Props) {
       className="dg"
       style={ROOM_PROPERTIES}
       data-id="diagram"
+      data-width={width}
       data-stacked={stacked || undefined}
       ref={setElement}
     >
