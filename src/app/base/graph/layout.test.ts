@@ -4,7 +4,7 @@ import { applyPath } from './applyPath.ts';
 import { cellWidths } from './cellWidths.ts';
 import { flagPlace } from './flagPlace.ts';
 import { fitted } from './focus.ts';
-import { namePlates } from './labels.ts';
+import { dnsPlate, namePlates } from './labels.ts';
 import type { Layout, Level } from './layout.ts';
 import { layout } from './layout.ts';
 import { wires } from './lines.ts';
@@ -96,7 +96,15 @@ describe.each(CLUSTERS)('layout of %i + %i as %s', (masters, workers, level) => 
     for (const [room, l] of layouts) {
       const { api, data } = namePlates(l);
       const { kubectl, browser } = l;
-      const clients = { kubectl, api, data, waiting: queueOf(l, 9), ...(l.details && { browser }) };
+      const dns = dnsPlate(l);
+      const clients = {
+        kubectl,
+        api,
+        data,
+        ...(dns && { dns }),
+        waiting: queueOf(l, 9),
+        ...(l.details && { browser }),
+      };
       expect(overlaps({ ...Object.fromEntries(l.places), ...clients }), room).toEqual([]);
     }
   });
@@ -290,6 +298,10 @@ describe('the line from Apply to kubectl', () => {
   it('joins the button’s right edge to kubectl’s left edge', () => {
     const path = applyPath({ x: 264, y: 580, w: 112, h: 48 }, map, kubectl);
     expect(path).toMatch(/^M376 604H.*V412q0 -12 12 -12H444$/);
+  });
+  it('stays off the editor’s text when the button is lower than the map', () => {
+    const path = applyPath({ x: 264, y: 820, w: 112, h: 48 }, map, kubectl);
+    expect(path).toBe('M376 844H388q12 0 12 -12V412q0 -12 12 -12H444');
   });
   it('is left out when the button is hidden, far away or below the map', () => {
     const buttons = [
