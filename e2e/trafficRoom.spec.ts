@@ -27,7 +27,8 @@ async function expectToFollow(page: Page): Promise<void> {
   await expectInSight(name.locator('text', { hasText: address }).first());
   await step.click();
   await expectInSight(page.getByRole('figure', { name: 'The path of a request' }));
-  for (let left = await hops.count(); left > 0; left--) await step.click();
+  // The caption has the hops, and then the result.
+  for (let left = (await hops.count()) + 1; left > 0; left--) await step.click();
   await expectInSight(interfaces.first());
   for (const caption of (await hops.allTextContents()).slice(1, -2)) {
     await step.click();
