@@ -22,12 +22,26 @@ function reading(reader: KernelReader): NodeTool {
   };
 }
 
+/** The arguments with which ip, route, bridge and ifconfig would change an interface or a route. */
+const CHANGES_NETWORK = /^(?:add|del|delete|change|replace|flush|set|down)$/;
+
+const FAULTS_HINT = `hint: to break a worker's network, run "sysctl -w net.ipv4.ip_forward=0" on it, or choose Break it in its menu on the map\n`;
+
 function readingNamespace(name: string, reader: NamespaceReader): NodeTool {
   return async ({ args, order, machine, out, err }) => {
     const namespace = await order({ ask: 'nodeNamespace', node: machine.name });
     if (!namespace) throw new ToolError(`${machine.name} was removed`);
     const omits = (feature: string): void => err(`${name}: not modelled: ${feature}\n`);
-    out([...reader({ args, namespace, busybox: false, uid: 0, omits }), ''].join('\n'));
+    try {
+      out([...reader({ args, namespace, busybox: false, uid: 0, omits }), ''].join('\n'));
+      return 0;
+    } catch (error) {
+      const isChange = args.some((arg) => CHANGES_NETWORK.test(arg));
+      if (!(error instanceof NotModelled) || !isChange) throw error;
+      omits(error.feature);
+      err(FAULTS_HINT);
+      return error.code;
+    }
   };
 }
 
