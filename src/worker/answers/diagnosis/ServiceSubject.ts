@@ -11,6 +11,9 @@ import { Subject } from './Subject.ts';
 const ADDED =
   /^(?:statefulset\.kubernetes\.io|apps\.kubernetes\.io|batch\.kubernetes\.io)\/|-hash$|^job-name$/;
 
+/** The key of the Service that resolves names for Pods. */
+export const DNS_SERVICE = 'Service/kube-system/kube-dns';
+
 /** A Service with the workloads behind it. */
 export class ServiceSubject extends Subject<Service> {
   readonly spec = this.object.spec ?? {};

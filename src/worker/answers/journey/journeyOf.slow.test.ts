@@ -209,7 +209,8 @@ it('ends at the caller without a name, a DNS server or a receiver', async () => 
   const clusterIP = await field('service web', '.spec.clusterIP');
   expect(codes(await curl({ at: 'outside' }, clusterIP))).toBe('node.unreachable!');
   await change('scale -n kube-system deploy coredns --replicas=0', 40);
-  expect(codes(await call('web', 'catalog:5678'))).toBe('caller.noDns!');
+  const unanswered = await call('web', 'catalog:5678');
+  expect([codes(unanswered), unanswered.outcome]).toEqual(['caller.noDns!', 'unresolved']);
 });
 
 it('follows an Ingress to an ExternalName', async () => {

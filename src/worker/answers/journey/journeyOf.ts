@@ -33,12 +33,12 @@ function chosenCall(calls: readonly Call[], root: number): Call | undefined {
   return own.find((c) => !isRedirect(c)) ?? own.at(-1);
 }
 
-function outcomeOf({ connection: c, lookups, waits }: Call, reply?: Reply): Outcome {
+function outcomeOf({ connection: c, queries, waits }: Call, reply?: Reply): Outcome {
   if (reply?.response.status) return 'answered';
   if (/^(?:refused|plain|noCertificate)$/.test(handshakeOn(c)?.result ?? '')) return 'tls';
   if (c && isAccepted(c) && !isHttp(c) && !waits) return 'connected';
   if (waits) return 'pending';
-  if (!c) return lookups.length > 0 ? 'unresolved' : 'timeout';
+  if (!c) return queries.length > 0 ? 'unresolved' : 'timeout';
   if (isAccepted(c)) return lastWord(c) ? 'closed' : 'timeout';
   return lastWord(c) || synOf(c).end.end === 'rejected' ? 'refused' : 'timeout';
 }

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
-import { object, observed, service } from '../../../../testing/diagnosis/objects.ts';
+import { object, observed, real, service } from '../../../../testing/diagnosis/objects.ts';
 import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
 import { CONTAINER, workload } from '../../../../testing/diagnosis/workloads.ts';
 
@@ -232,6 +232,11 @@ describeRule('service-port-missing', {
 
 const STOPPED = [service('api'), workload({ name: 'api', pods: [] })];
 
+const clusterDns = (replicas: number) => [
+  service('kube-system/kube-dns', [{ port: 53 }], { selector: { app: 'coredns' } }),
+  workload({ name: 'kube-system/coredns', patch: { spec: { replicas } }, pods: [] }),
+];
+
 describeRule('service-no-endpoints', {
   usual: {
     object: 'Deployment/api',
@@ -246,8 +251,22 @@ describeRule('service-no-endpoints', {
   reports: {
     'a named Service': [[CALLER, STOPPED]],
     'a Service that was called': [[CALLER, STOPPED, observed(80, 'refused')], FAILED],
+    'CoreDNS, which no workload names': [
+      clusterDns(0),
+      {
+        object: 'Deployment/kube-system/coredns',
+        says: 'Pods cannot look up names: the Deployment coredns has 0 replicas.',
+        at: 'Service/kube-system/kube-dns',
+        other: undefined,
+        pods: undefined,
+        breaks: undefined,
+      },
+    ],
   },
   ignores: {
+    'CoreDNS before its Pods exist': clusterDns(2),
+    'CoreDNS of a real cluster': [clusterDns(0), real()],
+    'another Service that nobody calls': STOPPED,
     'one replica': [CALLER, service('api'), API],
     'replicas in a second workload': [
       CALLER,

@@ -10,14 +10,12 @@ import { endings } from '../endings.ts';
 import type { Evidence } from '../Evidence.ts';
 import { droppingPolicy, hasAddress, policyToBlame } from '../policies.ts';
 import type { Rule } from '../Rule.ts';
-import { ServiceSubject } from '../ServiceSubject.ts';
+import { DNS_SERVICE, ServiceSubject } from '../ServiceSubject.ts';
 import { plain } from '../wording.ts';
-
-const DNS = 'Service/kube-system/kube-dns';
 
 /** Returns the policy that drops the queries of a Pod, and the peer that a rule would have to allow. */
 function toServers(evidence: Evidence, from: Pod) {
-  const dns = evidence.get<Service>(DNS);
+  const dns = evidence.get<Service>(DNS_SERVICE);
   const servers = dns ? new ServiceSubject(evidence, dns).workloads.flatMap((x) => x.pods) : [];
   const to = servers.find(hasAddress);
   return {
@@ -72,7 +70,7 @@ export const policyDropsDns: Rule<'workload'> = {
     const isBackingOff = w.replacesPods && endings(w).length > 0;
     const remedy = { ...edit, ...(isBackingOff && { restart: w.key }) };
     const action = { button: { en: 'Allow DNS', ko: 'DNS 허용하기' }, remedy };
-    const place = { object: objectKey(policy), field: ['spec', 'egress'], other: DNS };
+    const place = { object: objectKey(policy), field: ['spec', 'egress'], other: DNS_SERVICE };
     const breaks = [`dns ${w.key}`, ...(breaksCalls(w, isObserved).breaks ?? [])];
     return [{ ...place, says, pods: w.callers, action, breaks }];
   },

@@ -1,37 +1,56 @@
 import { setField } from '../actions.ts';
 import { breaksCalls, isJudged, namedCalls } from '../calls.ts';
-import type { Rule } from '../Rule.ts';
+import type { Fault, Rule } from '../Rule.ts';
+import { DNS_SERVICE, ServiceSubject } from '../ServiceSubject.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 
 const isScaledDown = ({ object }: WorkloadSubject): boolean =>
   (object.spec as { readonly replicas?: number } | undefined)?.replicas === 0;
 
+/** Returns a Service's first workload, if all of them have 0 replicas. */
+function stoppedBehind({ workloads }: ServiceSubject): WorkloadSubject | undefined {
+  return workloads.every(isScaledDown) ? workloads[0] : undefined;
+}
+
+function atReplicas({ key }: WorkloadSubject) {
+  const field = ['spec', 'replicas'];
+  const button = { en: 'Set replicas to 1', ko: 'replicas 1로 바꾸기' };
+  return { object: key, field, action: setField(button, key, field, 1) };
+}
+
+function ofCaller(w: WorkloadSubject): readonly Fault[] {
+  return namedCalls(w).flatMap(({ named, service, observed }) => {
+    const callee = isJudged(w, named) && !isScaledDown(w) && stoppedBehind(service);
+    if (!callee) return [];
+    return {
+      ...atReplicas(callee),
+      at: service.key,
+      other: w.key,
+      pods: w.pods,
+      says: {
+        en: `**${w.name} calls ${service.name},** but the ${callee.kind} ${callee.name} has 0 replicas.`,
+        ko: `**${w.name}[은/는] ${service.name}[을/를] 호출하지만** ${callee.kind} ${callee.name}의 레플리카가 0개입니다.`,
+      },
+      ...breaksCalls(w, observed.length > 0),
+    };
+  });
+}
+
+/** Pods call kube-dns without naming it. Those of a real cluster may use another name server. */
+function ofClusterDns(service: ServiceSubject): readonly Fault[] {
+  const server = service.key === DNS_SERVICE && !service.evidence.isReal && stoppedBehind(service);
+  if (!server) return [];
+  const says = {
+    en: `**Pods cannot look up names:** the ${server.kind} ${server.name} has 0 replicas.`,
+    ko: `**Pod가 이름을 조회할 수 없습니다.** ${server.kind} ${server.name}의 레플리카가 0개입니다.`,
+  };
+  return [{ ...atReplicas(server), says }];
+}
+
 /** A called Service has only workloads without replicas. Other causes of missing endpoints have their own rules. */
-export const serviceNoEndpoints: Rule<'workload'> = {
+export const serviceNoEndpoints: Rule<'workload' | 'service'> = {
   id: 'service-no-endpoints',
-  of: 'workload',
-  find: (w) =>
-    namedCalls(w).flatMap(({ named, service, observed }) => {
-      const [callee] = isJudged(w, named) && !isScaledDown(w) ? service.workloads : [];
-      if (!callee || !service.workloads.every(isScaledDown)) return [];
-      const field = ['spec', 'replicas'];
-      return {
-        object: callee.key,
-        field,
-        at: service.key,
-        other: w.key,
-        pods: w.pods,
-        says: {
-          en: `**${w.name} calls ${service.name},** but the ${callee.kind} ${callee.name} has 0 replicas.`,
-          ko: `**${w.name}[은/는] ${service.name}[을/를] 호출하지만** ${callee.kind} ${callee.name}의 레플리카가 0개입니다.`,
-        },
-        action: setField(
-          { en: 'Set replicas to 1', ko: 'replicas 1로 바꾸기' },
-          callee.key,
-          field,
-          1,
-        ),
-        ...breaksCalls(w, observed.length > 0),
-      };
-    }),
+  of: ['workload', 'service'],
+  find: (subject) =>
+    subject instanceof ServiceSubject ? ofClusterDns(subject) : ofCaller(subject),
 };
