@@ -91,6 +91,8 @@ export interface PathSetting {
     readonly address: string;
     /** False when the client calls a port that the Service lacks. */
     readonly hasPort: boolean;
+    /** The TCP ports of its ClusterIP. */
+    readonly ports: readonly number[];
     /** The traffic policy for this address is Local. */
     readonly local: boolean;
     readonly affinity: boolean;

@@ -59,11 +59,13 @@ function rulesOf({ state }: Kernel, key: string, mode: Target['takenBy']): Rules
   return rules ? { rules: leftIn(rules, mode) ?? rules, placeOf: (i) => i } : undefined;
 }
 
+function tcpPortsOf(service: Service) {
+  return servicePortsOf(service, 'IPv4').filter(({ protocol }) => protocol === 'tcp');
+}
+
 function callOf({ client, service, by, ip, port }: Target): Call {
   const byNodePort = by === 'NodePort';
-  const servicePort = servicePortsOf(service, 'IPv4').find(
-    (p) => p.protocol === 'tcp' && (byNodePort ? p.nodePort : p.port) === port,
-  );
+  const servicePort = tcpPortsOf(service).find((p) => (byNodePort ? p.nodePort : p.port) === port);
   // Pods and nodes that call an external address are served by all endpoints.
   const local =
     by === 'ClusterIP'
@@ -110,6 +112,7 @@ export function settingOf(c: Cluster, d: Directory, t: Target): PathSetting | un
       by: t.by,
       address: t.ip === '' ? '' : hostPort(t.ip, t.port),
       hasPort: call.servicePort !== undefined || t.by === 'Headless',
+      ports: tcpPortsOf(t.service).map(({ port }) => port),
       local: call.local,
       affinity: (call.servicePort?.affinitySeconds ?? 0) > 0,
     },
@@ -140,9 +143,7 @@ export function restingPath(c: Cluster, q: PathQuestion): PathSetting | undefine
     return settingOf(c, d, { ...seat, service, by: 'Headless', ip: '', port: 0 });
   }
   const { by = 'ClusterIP' } = q;
-  const p = servicePortsOf(service, 'IPv4').find(
-    ({ protocol, port }) => protocol === 'tcp' && port === (q.port ?? port),
-  );
+  const p = tcpPortsOf(service).find(({ port }) => port === (q.port ?? port));
   const [ip, port] = {
     ClusterIP: [p?.clusterIP, p?.port] as const,
     NodePort: [d.node(seat.node).ip, p?.nodePort] as const,

@@ -13,12 +13,13 @@ import { PathWorld } from '../../../../testing/PathWorld.ts';
 import { restingPath } from '../../../../worker/answers/path/pathSetting.ts';
 import { requestPaths } from '../../../../worker/answers/path/requestPaths.ts';
 import { runHash } from '../../../../worker/run/presetLimits.ts';
+import { translate } from '../../../base/kit/translate.ts';
 import { Drawing } from './drawing.ts';
 import type { PathSize } from './plans.ts';
 import { PLANS } from './plans.ts';
 import { ruleSpots } from './ruleSpots.ts';
 import type { StepKind } from './steps.ts';
-import { stepsOf } from './steps.ts';
+import { beatsOf, stepsOf } from './steps.ts';
 import { NO_TALLY, tallied } from './tally.ts';
 
 const SIZES = ['large', 'slide', 'wide', 'upright'] as const;
@@ -274,6 +275,13 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
     expect(tallied(NO_TALLY, request!).counts).toEqual({});
   });
 
+  it('a wrong port ends at its cause, and the Service shows its own port', () => {
+    const request = call('web:8080');
+    const { caption, params } = beatsOf(request).at(-1)!;
+    expect(translate(caption, params)).toContain('web has no port 8080 (only 80)');
+    expect(textsOf(drawn(request), 'plate').join()).toMatch(/:80$/);
+  });
+
   it('no endpoints', () => {
     const request = call('none');
     const picture = drawn(request);
@@ -495,7 +503,11 @@ it('a request that came before the rules of its Pods says so, and no wire leads 
   w.pod('web-0', 2, 'web');
   w.run(20);
   const request = requestPaths(w.cluster, root)[0]!;
-  expect(captionsOf(request).slice(1)).toEqual(['find.noRule', 'stop.unwritten', 'fail.rejected']);
+  expect(captionsOf(request).slice(1)).toEqual([
+    'find.noRule',
+    'stop.unwritten',
+    'stopped.refused',
+  ]);
   const d = new Drawing({ setting: request.setting, request, count: { services: 4, own: 4 } });
   expect([d.cards.length, d.exits.length]).toEqual([1, 0]);
   expect(find(drawn(request), 'matched')).toEqual([]);

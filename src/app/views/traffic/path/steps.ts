@@ -114,16 +114,19 @@ function arriveCaption({ setting, first, dials }: RequestPath): string {
   return isLocal ? 'arrive.kept' : 'arrive.fallback';
 }
 
-function stopCaption(
-  { service, backends, node }: PathSetting,
-  { end, isDraining }: PathAttempt,
-): string {
-  if (isDraining) return 'stop.draining';
-  if (!service.hasPort) return 'stop.noPort';
-  if (end === 'lost') return 'stop.noRule';
-  if (backends.length === 0) return 'stop.noEndpoints';
-  if (service.local && backends.every((b) => b.node.name !== node.name)) return 'stop.noLocal';
-  return end === 'rejected' ? 'stop.unwritten' : 'stop.rule';
+/** Returns why the rules led a request's first packet nowhere; undefined if they passed it on. */
+function stopCause({ setting, first }: RequestPath): string | undefined {
+  const { mode, service, backends, node } = setting;
+  const { end, backend, isDraining } = first;
+  const { relays } = MODE_TRAITS[mode];
+  if (service.by === 'Headless' || backend >= 0 || (relays && end === 'accepted')) return undefined;
+  if (relays && end === 'refused') return 'down';
+  if (isDraining) return 'draining';
+  if (!service.hasPort) return 'noPort';
+  if (end === 'lost') return 'noRule';
+  if (backends.length === 0) return 'noEndpoints';
+  if (service.local && backends.every((b) => b.node.name !== node.name)) return 'noLocal';
+  return end === 'rejected' ? 'unwritten' : 'rule';
 }
 
 /** Returns the step in which a packet reaches its backend, or does not. */
@@ -145,7 +148,7 @@ function isPortClosed({ backend, end }: PathAttempt): boolean {
   return backend >= 0 && end === 'refused';
 }
 
-/** Returns the last step: what the client gets. */
+/** Returns the last step: what the client gets. It stays on the screen, so it repeats why the rules stopped a packet. */
 function ending(r: RequestPath): Step {
   const attempt = r.dials.at(-1) ?? r.first;
   const connected = attempt.end === 'accepted' && attempt.backend >= 0;
@@ -155,18 +158,26 @@ function ending(r: RequestPath): Step {
     attempt,
     result: 'failed',
   });
+  const isStopped = stopCause(r) !== undefined;
   switch (r.outcome) {
     case 'answered':
       return { kind: 'reply', caption: replyCaption(r), attempt, result: r.ok ? 'good' : 'failed' };
     case 'pending':
-      return { kind: 'wait', caption: 'wait.pending', attempt, result: 'waiting' };
+      return {
+        kind: 'wait',
+        caption: isStopped ? 'stopped.pending' : 'wait.pending',
+        attempt,
+        result: 'waiting',
+      };
     case 'timeout':
+      if (isStopped) return failed('wait', 'stopped.timeout');
       return failed('wait', connected && r.laterTo ? 'wait.slow' : 'wait.timeout');
     case 'closed':
       if (connected) return failed('fail', 'fail.closed');
       if (r.dials.length === 0) return failed('fail', 'fail.noEndpoints');
       return failed('fail', r.dials.every(isPortClosed) ? 'fail.dialsRefused' : 'fail.dials');
     case 'refused':
+      if (isStopped) return failed('fail', 'stopped.refused');
       return failed('fail', isPortClosed(attempt) ? 'fail.refused' : 'fail.rejected');
     case 'unreachable':
       return failed('fail', 'fail.unreachable');
@@ -193,13 +204,10 @@ function firstPacket(r: RequestPath): readonly Step[] {
     return [send, step('track', 'track.direct'), toBackend(r, attempt)];
   }
   const start = [send, step('find', findCaption(setting))];
-  const { relays } = MODE_TRAITS[setting.mode];
-  if (relays && attempt.end === 'accepted') return [...start, ...throughProxy(r)];
-  if (attempt.backend < 0) {
-    const isDown = relays && attempt.end === 'refused';
-    const caption = isDown ? 'stop.down' : stopCaption(setting, attempt);
-    return [...start, { ...step('stop', caption), result: 'failed' }];
-  }
+  const cause = stopCause(r);
+  if (cause) return [...start, { ...step('stop', `stop.${cause}`), result: 'failed' }];
+  if (MODE_TRAITS[setting.mode].relays && attempt.end === 'accepted')
+    return [...start, ...throughProxy(r)];
   return [
     ...start,
     step('pick', pickCaption(r, attempt.backend)),
@@ -229,11 +237,15 @@ export function stepsOf(r: RequestPath, later = false): readonly Step[] {
   return [...(showsLater(r, later) ? laterPacket(r) : firstPacket(r)), ending(r)];
 }
 
-function paramsOf({ setting, answer }: RequestPath, attempt: PathAttempt) {
+function paramsOf(request: RequestPath, attempt: PathAttempt) {
+  const { setting, answer } = request;
   const { backend, policies, translated } = attempt;
   const count = eligibleCount(setting);
   const { service } = setting;
+  const cause = stopCause(request) ?? '';
   return {
+    cause: cause === 'noPort' && service.ports.length > 0 ? 'otherPort' : cause,
+    ports: service.ports.join(', '),
     service: service.name,
     by: service.by,
     port: service.address.replace(/.*:/, ''),

@@ -1,7 +1,7 @@
 import { Globe, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../../base/kit/translate.ts';
-import type { RequestPath } from '../../../../../protocol/requestPath.ts';
+import type { PathSetting, RequestPath } from '../../../../../protocol/requestPath.ts';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { rectAt } from '../../../../base/kit/geometry.ts';
 import { Box, Text } from '../../../../base/draw/shapes.tsx';
@@ -101,11 +101,18 @@ function ClientCard({ d, menus, ended }: Props & { ended: boolean }) {
   );
 }
 
+/** Returns the address that was called, without a port that the Service does not have. */
+function ownAddress({ address, hasPort, ports }: PathSetting['service']): string {
+  if (hasPort) return address;
+  return ports.length === 1 ? `${ipOf(address)}:${ports[0]}` : ipOf(address);
+}
+
 /** The Service and the address that the client calls. */
 const Called = memoByValue(
   function Called({ d, menus }: Props) {
     const { t } = useTranslation('path');
-    const { name, by, address } = d.setting.service;
+    const { name, by } = d.setting.service;
+    const address = ownAddress(d.setting.service);
     const { large, type } = d.plan;
     const box = plateBox(d);
     const [kind, called] = by === 'Headless' ? [t('dnsAnswer'), ipOf(address)] : [by, address];
