@@ -1,4 +1,5 @@
-import { useTrafficTab } from '../stores/trafficTab.ts';
+import type { TrafficTab } from '../stores/trafficTab.ts';
+import { TRAFFIC_TABS, useTrafficTab } from '../stores/trafficTab.ts';
 import type { ViewId } from '../stores/views.ts';
 import { VIEWS } from '../stores/views.ts';
 import type { Address } from './address.ts';
@@ -24,6 +25,7 @@ export interface FirstLook {
   readonly details: boolean | undefined;
   readonly view: ViewId;
   readonly show: string;
+  readonly tab: TrafficTab | undefined;
   readonly leg: string | undefined;
   /** The inspector is open and ubuntu.yaml is in front. */
   readonly scripted: boolean;
@@ -35,7 +37,7 @@ function isScripted({ search, hash }: Address): boolean {
   return isSelectionOrRun || names.some((name) => SCRIPT_NAMES.has(name));
 }
 
-/** Reads `details`, `view`, `show` and `leg`. Without `details`, any parameter of a script turns Details on, except in a figure. */
+/** Reads `details`, `view`, `show`, `tab` and `leg`. Without `details`, any parameter of a script turns Details on, except in a figure. */
 export function firstLook(address: Address): FirstLook {
   const query = queryParameters(address.search);
   const asked = query.get('details') ?? (query.get('figure') === '1' ? '0' : null);
@@ -48,6 +50,7 @@ export function firstLook(address: Address): FirstLook {
     view:
       VIEWS.find((id) => id === query.get('view')) ?? (isApplication ? 'application' : VIEWS[0]),
     show,
+    tab: TRAFFIC_TABS.find((tab) => tab === query.get('tab')),
     leg: query.get('leg') ?? undefined,
     scripted,
   };

@@ -5,7 +5,7 @@ import { TEMPLATES } from '../../../scenarios/templates.ts';
 import { LANGUAGES } from '../i18n/languages.ts';
 import { durationMs } from '../session/durationMs.ts';
 import { PANELS } from '../stores/panels.ts';
-import { REQUEST_LEGS } from '../stores/trafficTab.ts';
+import { REQUEST_LEGS, TRAFFIC_TABS } from '../stores/trafficTab.ts';
 import { MATRIX, VIEWS } from '../stores/views.ts';
 import type { Address, LinkStep } from './address.ts';
 import { fragmentParameters, queryParameters, STEP_NAMES, linkSteps } from './address.ts';
@@ -29,6 +29,7 @@ export const CHOICES: ReadonlyMap<string, readonly string[]> = new Map<string, r
   ['paused', ['0', '1']],
   ['details', ['0', '1']],
   ['view', VIEWS],
+  ['tab', TRAFFIC_TABS],
   ['leg', REQUEST_LEGS],
   ['embed', [...BLOCK_PANELS, ...FIGURES]],
   ['height', ['auto']],

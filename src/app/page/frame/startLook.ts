@@ -2,7 +2,8 @@ import { isReload } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { firstLook, lookParameters } from '../../base/link/firstLook.ts';
 import { activateFileNamed } from '../../base/stores/editorStore.ts';
-import { setLeg } from '../../base/stores/trafficTab.ts';
+import type { TrafficTab } from '../../base/stores/trafficTab.ts';
+import { setLeg, setTrafficTab, useTrafficTab } from '../../base/stores/trafficTab.ts';
 import {
   setDetails,
   setDockOpen,
@@ -41,9 +42,16 @@ export function keepLookInAddress(): void {
   window.history.replaceState(null, '', url);
 }
 
+function keepTabInAddress(tab: TrafficTab): void {
+  const url = new URL(window.location.href);
+  if (tab === 'path') url.searchParams.delete('tab');
+  else url.searchParams.set('tab', tab);
+  window.history.replaceState(null, '', url);
+}
+
 /** Sets Details, the view, the dock and the first file from the address or the last visit. Called once. */
 export function startLook(isBlock: boolean): void {
-  const { details, view, show, leg, scripted } = firstLook(window.location);
+  const { details, view, show, tab, leg, scripted } = firstLook(window.location);
   const remembered = !isBlock && rememberedDetails();
   setDetails(details ?? remembered);
   setLinkedShow(show);
@@ -56,5 +64,10 @@ export function startLook(isBlock: boolean): void {
     if (now.details !== was.details && !isBlock) remember(now.details);
     const looks = ['details', 'view', 'show'] as const;
     if (looks.some((name) => now[name] !== was[name])) keepLookInAddress();
+  });
+  if (isBlock) return;
+  if (tab) setTrafficTab(tab);
+  useTrafficTab.subscribe((now, was) => {
+    if (now.tab !== was.tab) keepTabInAddress(now.tab);
   });
 }
