@@ -42,6 +42,8 @@ export interface NameLookup {
   /** `IP:port` */
   readonly server: string;
   readonly isClusterDns: boolean;
+  /** The last query got no response because the Service kube-dns has no endpoints. */
+  readonly hasNoEndpoints: boolean;
   /** The client sent all queries without waiting for a response, as busybox's nslookup does. */
   readonly isParallel: boolean;
   readonly queries: readonly NameQuery[];

@@ -93,6 +93,11 @@ function ownerOf(d: Directory, fullName: string, [record]: readonly string[]) {
   return { found, service: { namespace, name } } as const;
 }
 
+/** Returns whether a query ended as it does at a Service without endpoints, in any mode. */
+function foundNoServer({ result, fault }: NameQuery): boolean {
+  return fault ? fault.cause === 'rejected' || fault.cause === 'closed' : result === 'unanswered';
+}
+
 /** Describes the queries of one run of a client program. */
 export function nameLookup(cluster: Cluster, d: Directory, sent: readonly SentQuery[]): NameLookup {
   const [first, newest] = [sent[0]!, sent.at(-1)!];
@@ -105,11 +110,15 @@ export function nameLookup(cluster: Cluster, d: Directory, sent: readonly SentQu
   });
   const hit = queries.findIndex(({ result }) => result === 'found');
   const last = hit >= 0 ? hit : names.indexOf(newest.name);
+  const dns = d.service('kube-system/kube-dns');
+  const isClusterDns = dns?.spec?.clusterIP === newest.sent.dst;
   return {
     name,
     ndots: resolver.ndots,
     server: packetOf(newest.sent).to,
-    isClusterDns: d.service('kube-system/kube-dns')?.spec?.clusterIP === newest.sent.dst,
+    isClusterDns,
+    hasNoEndpoints:
+      isClusterDns && foundNoServer(queries[last]!) && d.endpoints(dns, 'dns').size === 0,
     isParallel: sent.some((query) => query.at === first.at && query.name !== first.name),
     queries,
     last,

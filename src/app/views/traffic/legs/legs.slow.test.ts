@@ -13,6 +13,7 @@ import { PodNetworkLab, WEB_IP } from '../../../../testing/PodNetworkLab.ts';
 import { wholeRequests } from '../../../../worker/answers/path/wholeRequests.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
 import { REQUEST_LEGS } from '../../../base/stores/trafficTab.ts';
+import { keeping, NOTHING_KEPT, whyUnrated } from '../view/keptTimes.ts';
 import { LEG_PICTURES } from './legPictures.ts';
 import en from './legs.en.json' with { type: 'json' };
 import { drawnLegs, legState } from './legStates.ts';
@@ -151,6 +152,7 @@ describe('a fault of a node', () => {
     await lab.on(node, command);
     const request = await curl(lab, CLIENT, WEB_IP);
     expect(statesOf(request)).toBe('skipped passed failed');
+    expect([whyUnrated(request), keeping(NOTHING_KEPT, request).requests]).toEqual(['network', {}]);
     expect(request.crossing).toMatchObject({ [field]: { cause, node }, server: { name: server } });
     expect(request.crossing!.stations.filter((s) => 'device' in s && !s.packet)).toHaveLength(
       missed,
@@ -204,9 +206,24 @@ describe('the legs of a request', () => {
     expect(crossing!.nodes.map(({ name }) => name)).toEqual(nodes);
   });
 
-  it('end at Name when CoreDNS has no Pods', () => {
+  it.each([
+    ['curl web', undefined, [true]],
+    ['curl empty', undefined, [false]],
+    ['curl peers', 'skipped', []],
+    ['curl peers:81', 'skipped', []],
+    ['curl localhost', 'skipped', []],
+    ['curl nothing', 'unreached', []],
+  ])('of `%s` rate the mode only if its rules handled the request', (line, why, results) => {
+    const before = keeping(NOTHING_KEPT, run('curl web'));
+    const request = run(line);
+    expect(whyUnrated(request)).toBe(why);
+    expect(Object.values(keeping(before, request).requests).map(({ ok }) => ok)).toEqual(results);
+  });
+
+  it.each(PROXY_MODES)('end at Name when CoreDNS has no Pods, in %s', (mode) => {
     const { cluster } = world;
     const before = cluster.save();
+    cluster.command({ do: 'proxyMode', mode });
     cluster.kubectl.ask({
       method: 'DELETE',
       path: '/apis/apps/v1/namespaces/kube-system/deployments/coredns',
@@ -215,9 +232,8 @@ describe('the legs of a request', () => {
     const request = run('curl -m2 web');
     cluster.load(before);
     expect(statesOf(request)).toBe('failed unreached unreached');
-    expect(request.lookup!.queries[0]!.fault).toMatchObject({
-      cause: 'rejected',
-      node: 'worker-1',
-    });
+    expect(LEG_PICTURES.name.beatsOf(request).at(-1)!.caption).toBe(
+      'legs:say.unanswered.noEndpoints',
+    );
   });
 });

@@ -10,6 +10,7 @@ import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { chooseMode } from './actions.ts';
 import { adds, hasOwnPods } from './cases.ts';
+import { whyUnrated } from './keptTimes.ts';
 import { ModeToggle } from './ModeToggle.tsx';
 import { passFocus } from './passFocus.ts';
 import { shownKept, useTraffic } from './trafficStore.ts';
@@ -28,6 +29,7 @@ function KeptTimes() {
   const current = useTraffic((s) => s.nextMode ?? s.setting?.mode);
   const { requests } = useTraffic(shownKept);
   const later = useTraffic((s) => s.later);
+  const unrated = useTraffic((s) => s.whole && whyUnrated(s.whole));
   const underway = useUnderway();
   const times = Object.entries(requests).map(([mode, r]) => {
     const result = r.ok ? requestTime(r, services, later) : 'failed';
@@ -36,7 +38,7 @@ function KeptTimes() {
   return (
     <SteadyToggle
       current={current}
-      times={Object.fromEntries(times)}
+      times={{ ...Object.fromEntries(times), ...(current && unrated && { [current]: unrated }) }}
       note={t('time.same')}
       later={later}
       onChoose={chooseMode}

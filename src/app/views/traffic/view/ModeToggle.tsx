@@ -13,10 +13,13 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { offeredModes } from '../../../base/stores/proxyModes.ts';
 import { hopUs } from '../path/requestTime.ts';
 import { timeText } from '../timeText.ts';
+import type { Unrated } from './keptTimes.ts';
 import './modeToggle.css';
 
 /** The time that each mode's button keeps. A mode without one was not tried yet. */
-export type ModeTimes = Readonly<Partial<Record<ProxyMode, ResponseTime | 'failed' | 'underway'>>>;
+export type ModeTimes = Readonly<
+  Partial<Record<ProxyMode, ResponseTime | 'failed' | 'underway' | Unrated>>
+>;
 
 /** The end of the bars' fixed scale, µs. */
 const SCALE_US = 600;
@@ -37,6 +40,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
   const [us, unit] = typeof time === 'object' ? timeText(time.total) : [undefined, 'µs'];
   const assumed = us !== undefined && basisOf(MEASURED, mode) === 'assumed';
   const said = us ? `${us} ${unit}${assumed ? `, ${t('time.assumed')}` : ''}` : undefined;
+  const isUnrated = typeof time === 'string' && time !== 'failed' && time !== 'underway';
   const future = mode === 'ipvs' || mode === 'nftables' ? ` ${t(`future.${mode}`)}` : '';
   const about = `${t(`frame:mode.${mode}`)}${future}${assumed ? `\n${t('time.assumed.why')}` : ''}`;
   return (
@@ -67,7 +71,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
           <Mark name="m-lost" size={22} />
         ) : (
           <>
-            <b>{us ?? '?'}</b> {unit}
+            <b>{us ?? (isUnrated ? '–' : '?')}</b> {!isUnrated && unit}
           </>
         )}
       </span>
@@ -78,7 +82,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
           ))}
         {assumed && <span>{t('time.assumed')}</span>}
         {time === 'failed' && <span className="failed">{t('time.failed')}</span>}
-        {time === 'underway' && <span>{t('time.underway')}</span>}
+        {(time === 'underway' || isUnrated) && <span>{t(`time.${time}`)}</span>}
         {!time && offered && <span>{t('time.choose')}</span>}
       </span>
     </label>

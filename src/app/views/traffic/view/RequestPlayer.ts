@@ -96,10 +96,9 @@ export class RequestPlayer {
     clearTally();
   }
 
-  count({ path }: WholeRequest): void {
-    if (!path) return;
-    this.startSeries(path.setting);
-    countRequest(path);
+  count(request: WholeRequest): void {
+    if (request.path) this.startSeries(request.path.setting);
+    countRequest(request);
   }
 
   /** Plays the open leg of a request. A newer result of the same request goes on at its beat. */

@@ -13,9 +13,10 @@ export function TimeStatus({ className }: { className: string }) {
   const { t } = useTranslation('trafficView');
   const { services } = useServices();
   const isUnderway = useUnderway() !== undefined;
-  const request = useTraffic((s) =>
-    isUnderway || s.request?.outcome === 'pending' ? undefined : s.request,
+  const whole = useTraffic((s) =>
+    isUnderway || s.whole?.outcome === 'pending' ? undefined : s.whole,
   );
+  const request = whole?.path;
   const quick = useTraffic((s) => s.quick);
   const later = useTraffic((s) => s.later);
   const [us, unit] = request?.ok
@@ -26,7 +27,7 @@ export function TimeStatus({ className }: { className: string }) {
     request?.ok && (isRemote(request.setting, request.answeredBy) ? 'time.hop' : 'time.local');
   return (
     <output className={className} aria-label={t('time')} aria-live={quick ? 'off' : 'polite'}>
-      {request && !request.ok ? (
+      {whole && !whole.ok ? (
         <b className="failed">{t('time.failed')}</b>
       ) : (
         <span title={assumed ? t('time.assumed.why') : undefined}>

@@ -183,6 +183,9 @@ export function chooseMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
   void act('mode', async () => {
     await experiment.setMode(mode, scheduler);
     await demonstrate();
+    // The leg Name looks the same in every mode.
+    const isAtName = player.hasLegs && useTrafficTab.getState().leg === 'name';
+    if (isAtName && useTraffic.getState().request) setLeg('service');
   });
 }
 

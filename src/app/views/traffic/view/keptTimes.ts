@@ -1,5 +1,7 @@
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import type { PacketFault, WholeRequest } from '../../../../protocol/wholeRequest.ts';
+import { legState } from '../legs/legStates.ts';
 
 /** The last request of each mode that one client sent to one Service. */
 export interface Kept {
@@ -9,6 +11,19 @@ export interface Kept {
 
 export const NOTHING_KEPT: Kept = { call: '', requests: {} };
 
+/** Why a request says nothing about a mode: it skipped the Service, did not reach it, or met a broken Pod network. */
+export type Unrated = 'skipped' | 'unreached' | 'network';
+
+const NODE_FAULTS: readonly PacketFault['cause'][] = ['forwarding', 'tunnel', 'bridge'];
+
+/** Returns why a request gives its mode neither a time nor a failure; undefined if it gives one. */
+export function whyUnrated(request: WholeRequest): Unrated | undefined {
+  const state = legState(request, 'service');
+  if (state === 'skipped' || state === 'unreached') return state;
+  const fault = request.crossing?.fault ?? request.crossing?.responseFault;
+  return fault && NODE_FAULTS.includes(fault.cause) ? 'network' : undefined;
+}
+
 function callOf({ client, service }: PathSetting): string {
   return [
     client.at,
@@ -17,6 +32,7 @@ function callOf({ client, service }: PathSetting): string {
     service.namespace,
     service.name,
     service.by,
+    service.hasPort,
   ].join();
 }
 
@@ -26,9 +42,13 @@ export function keptFor(kept: Kept, setting: PathSetting | undefined): Kept {
 }
 
 /** Adds a request that has ended. One that met the rules of an earlier mode says nothing of this one. */
-export function keeping(kept: Kept, request: RequestPath): Kept {
-  const { setting, outcome } = request;
+export function keeping(kept: Kept, request: WholeRequest): Kept {
+  const { path, outcome } = request;
+  if (!path) return outcome === 'pending' ? kept : NOTHING_KEPT;
+  const { setting } = path;
   const old = keptFor(kept, setting);
   if (outcome === 'pending' || setting.leftover) return old;
-  return { call: callOf(setting), requests: { ...old.requests, [setting.mode]: request } };
+  const requests = { ...old.requests, [setting.mode]: path };
+  if (whyUnrated(request)) delete requests[setting.mode];
+  return { call: callOf(setting), requests };
 }

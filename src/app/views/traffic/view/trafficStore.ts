@@ -55,8 +55,8 @@ export function missingOf(parties: Parties | undefined): 'service' | 'client' | 
 }
 
 /** Returns the kept requests of the client and Service that the picture shows. */
-export function shownKept({ kept, request, setting }: TrafficState): Kept {
-  return keptFor(kept, request?.setting ?? setting);
+export function shownKept({ kept, whole, setting }: TrafficState): Kept {
+  return keptFor(kept, whole ? whole.path?.setting : setting);
 }
 
 /** Takes who can send to whom, and the picture before a request. */
@@ -85,9 +85,9 @@ export function drawLaterPacket(later: boolean): void {
 }
 
 /** Adds a request to the tally, and keeps it for its mode's button. */
-export function countRequest(request: RequestPath): void {
+export function countRequest(request: WholeRequest): void {
   useTraffic.setState((s) => ({
-    tally: tallied(s.tally, request),
+    tally: request.path ? tallied(s.tally, request.path) : s.tally,
     kept: keeping(s.kept, request),
   }));
 }

@@ -75,16 +75,27 @@ function Client({ request: { client }, controls, lookup, layout }: LegProps & La
 
 function Server({ lookup, layout: { server } }: Laid) {
   const { t } = useTranslation('legs');
+  const { hasNoEndpoints } = lookup;
   const [x, max] = [server.x + 18, server.w - 30];
   return (
     <>
-      <Box rect={server} fill="panel" tone="ink-3" />
+      <Box
+        rect={server}
+        fill="panel"
+        tone={hasNoEndpoints ? 'fail' : 'ink-3'}
+        dashed={hasNoEndpoints}
+      />
       <Text at={[x, server.y + 27]} max={max}>
         {lookup.isClusterDns ? 'CoreDNS' : t('nameServer')}
       </Text>
       <Text at={[x, server.y + 56]} size={18} font="mono" tone="ink-2" max={max} whole>
         {lookup.server}
       </Text>
+      {hasNoEndpoints && (
+        <Text at={[x, server.y + 90]} size={20} tone="fail" max={max}>
+          {t('nameServer.noPods')}
+        </Text>
+      )}
     </>
   );
 }

@@ -25,6 +25,8 @@ function askBeat(
 function responseBeat(lookup: NameLookup, query: NameQuery, params: Beat['params']): Beat {
   const { result, fault } = query;
   if (result === 'found') return legBeat('answer', `found.${lookup.found}`, params, 'good');
+  if (result === 'unanswered' && lookup.hasNoEndpoints)
+    return legBeat('fail', 'unanswered.noEndpoints', params, 'failed');
   if (fault)
     return legBeat('fail', 'unanswered.fault', { ...params, ...faultParams(fault) }, 'failed');
   if (result === 'pending') return legBeat('wait', 'pending', params, 'waiting');
