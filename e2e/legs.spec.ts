@@ -44,6 +44,18 @@ test('the map leads to Network, whose interfaces open tcpdump; a failure links t
   await leg(page, 'Network').click();
   await page.getByRole('button', { name: 'See the cause in Name' }).click();
   await expect(page.getByRole('figure', { name: 'Name lookup' })).toContainText('NXDOMAIN');
+  await expect(page.getByRole('radio', { name: 'iptables' })).toHaveAccessibleDescription(
+    'not reached',
+  );
+
+  await kubectl(page, 'exec client -- curl -s web');
+  await expect(leg(page, 'Name')).toHaveAccessibleDescription('web, passed');
+  await page.getByRole('radio', { name: 'nftables' }).click();
+  await expect(hops(page)).toContainText('The address is the key');
+  await page.getByRole('tab', { name: 'Race' }).click();
+  await expect(page).toHaveURL(/tab=race/);
+  await page.reload();
+  await expect(page.getByRole('table', { name: 'Race' })).toBeAttached();
 });
 
 test('a request to a Pod is drawn and repeated without any Service', async ({ page }) => {
