@@ -8,17 +8,17 @@ import { byTurns, parseFigures, runBoth } from './byTurns.mjs';
 const HERE = import.meta.dirname;
 const ROOT = join(HERE, '../..');
 const asked = process.argv.slice(2);
+/** Figures of the page that this script measures in both builds. */
+const BY_TURNS = ['frame', 'packets', 'why-page', 'paint', 'calls'];
 /** Figures of the page, measured in a browser. */
-const DRAWING = ['frame', 'packets', 'why-page', 'paint'];
 const SHORT = [
-  ...DRAWING,
+  ...BY_TURNS,
   'answers',
   'load',
   'classroom',
   'reload',
   'scenes',
   'stream',
-  'calls',
   'race',
   'policy-page',
 ];
@@ -52,7 +52,7 @@ if (other && asked.length > 0) {
 }
 const page = asked.length === 0 ? SHORT : asked.filter((id) => PAGE.includes(id));
 // The other figures of the page alternate between the builds themselves.
-const compared = other ? page.filter((id) => DRAWING.includes(id)) : [];
+const compared = other ? page.filter((id) => BY_TURNS.includes(id)) : [];
 for (const id of compared)
   await byTurns(() => ['other', 'own'].map((turn) => parseFigures(measurePage([id], turn))));
 const rest = page.filter((id) => !compared.includes(id));
