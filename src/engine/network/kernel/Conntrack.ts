@@ -61,7 +61,8 @@ export function lastPacketAt({ expires, state }: Connection): SimTime {
 
 /** Returns a tuple as a key. */
 export function tupleKey(t: Tuple): string {
-  return `${t.protocol} ${t.src}:${t.sport}>${t.dst}:${t.dport}`;
+  // `join` makes one flat string, which compares faster than the pieces of a template.
+  return [t.protocol, ' ', t.src, ':', t.sport, '>', t.dst, ':', t.dport].join('');
 }
 
 /** Returns the tuple of the other direction. */

@@ -5,6 +5,7 @@ import { rectStyle, type Rect } from '../../../base/kit/geometry.ts';
 import { allColours } from '../../../base/kit/paintMark.ts';
 import { useSlowPage } from '../../../base/stores/motion.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplication } from '../applicationStore.ts';
 import type { Places } from '../Places.ts';
 import { useLoad } from './loadStore.ts';
@@ -33,7 +34,9 @@ function Ribbons({ strands, places }: { strands: readonly Strand[]; places: Plac
   const [look, renew] = useReducer((n: number) => n + 1, 0);
   const isReduced = useMedia('(prefers-reduced-motion: reduce)');
   const running = useTime((s) => s.running);
-  const isSlow = useSlowPage();
+  // At the highest pace, the time for drawing is taken from the simulation.
+  const isAtMax = useView((s) => s.pace === 'max');
+  const isSlow = useSlowPage() || isAtMax;
   const motion = isReduced || !running ? 'still' : isSlow ? 'slow' : 'full';
   const box = useMemo(() => boxAround(strands, places), [strands, places]);
   useEffect(() => {
@@ -52,7 +55,8 @@ function Ribbons({ strands, places }: { strands: readonly Strand[]; places: Plac
   }, []);
   useEffect(() => {
     const colours = { ...allColours(), frame: getComputedStyle(element.current!).color };
-    const picture = { strands, box, ratio: window.devicePixelRatio, colours };
+    const zoom = element.current!.getBoundingClientRect().width / box.w || 1;
+    const picture = { strands, box, ratio: window.devicePixelRatio * zoom, colours };
     worker.current?.postMessage({ ...picture, motion } satisfies ToLoadPainter);
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a new theme or zoom needs a new picture
   }, [strands, box, motion, look]);
