@@ -266,7 +266,7 @@ describeRule('service-no-endpoints', {
   ignores: {
     'CoreDNS before its Pods exist': clusterDns(2),
     'CoreDNS of a real cluster': [clusterDns(0), real()],
-    'another Service that nobody calls': STOPPED,
+    'another Service without callers': STOPPED,
     'one replica': [CALLER, service('api'), API],
     'replicas in a second workload': [
       CALLER,

@@ -8,7 +8,7 @@ const ROWS_MAX = 4;
 export interface NameRow {
   readonly form: 'exchange' | 'folded' | 'later';
   readonly query: NameQuery;
-  /** The number of names that it stands for. */
+  /** The number of names that it represents. */
   readonly count: number;
 }
 
