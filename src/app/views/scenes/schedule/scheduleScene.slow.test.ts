@@ -124,7 +124,9 @@ function expectScores(d: Decision, nodes: Record<string, string>): string {
       node,
       /<b>(\d+)<\/b>(?=<\/span><\/div><div class="sched-body|<span class="cut| same)/g,
     ).map(Number);
-    expect(rows.slice(0, -1)).toEqual(plugins.map((plugin) => pointsOf(plugin, node)));
+    expect(nodes[node]!.includes('sched-same') ? rows.slice(0, -1) : rows).toEqual(
+      plugins.map((plugin) => pointsOf(plugin, node)),
+    );
     expect([total, rows.reduce((sum, points) => sum + points)]).toEqual([d.total[i], d.total[i]]);
     expect(nodes[node]!.includes('data-won')).toBe(node === winner);
   }
