@@ -1,5 +1,6 @@
 import type { Lecture, LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 import type { Moment } from './lectureCluster.ts';
 import type { Shown } from './Walk.ts';
 
@@ -7,6 +8,8 @@ import type { Shown } from './Walk.ts';
 export interface Deck {
   readonly lecture: Lecture;
   readonly outline: readonly OutlineEntry[];
+  /** The size at which its slides are laid out, if it is not `SLIDE`. */
+  readonly size?: Size;
 }
 
 /** All that is needed to draw a slide. */

@@ -10,7 +10,6 @@ import { Guard } from '../../../base/kit/Guard.tsx';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { ChapterBar } from './ChapterBar.tsx';
 import { ChapterList } from './ChapterList.tsx';
-import { SLIDE } from './Deck.ts';
 import { Handout } from './Handout.tsx';
 import type { LectureToggles } from './lectureKeys.ts';
 import { useLectureKeys } from './lectureKeys.ts';
@@ -23,14 +22,17 @@ import {
   openHandout,
   photoOf,
   rehearseAgain,
+  setSlideSize,
   useOpenLecture,
 } from './lecturePlayer.ts';
 import { LectureTools, LiveBar } from './LectureTools.tsx';
+import { isUpright, slideSize } from './slideSize.ts';
 import { SlideView } from './SlideView.tsx';
 import { SlowNote } from './SlowNote.tsx';
 import '../../../base/kit/present.css';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import './lecture.css';
+import './uprightSlide.css';
 
 /** What the audience sees during live use. */
 const PAGE = {
@@ -111,13 +113,16 @@ function usePointing(): boolean {
 function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivElement | null> }) {
   const { t } = useTranslation('lecture');
   const [box, setBox] = useState<HTMLElement | null>(null);
-  const { width, height } = useSize(box);
-  const scale = Math.min(width / SLIDE.width, height / SLIDE.height);
+  const stage = useSize(box);
+  const size = slideSize(stage);
+  const { width, height } = size;
+  useEffect(() => setSlideSize({ width, height }), [width, height]);
+  const scale = Math.min(stage.width / width, stage.height / height);
   const { shown, error, busy, slow } = open;
   return (
     <div className="lecture-stage grow" ref={setBox}>
-      <div style={{ ...SLIDE, scale: String(scale) }}>
-        <div className="lecture-slide" ref={view}>
+      <div style={{ ...size, scale: String(scale) }}>
+        <div className="lecture-slide" ref={view} data-upright={isUpright(size) || undefined}>
           <ChapterBar {...open} onChoose={moveToChapter} />
           {error !== '' && (
             <div className="slide-error" role="alert">
@@ -131,6 +136,7 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
               <SlideView
                 {...open}
                 shown={shown}
+                size={size}
                 away={busy ? { photo: photoOf(shown) } : undefined}
               />
             </Guard>

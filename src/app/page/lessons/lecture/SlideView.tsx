@@ -9,6 +9,7 @@ import { needsCluster } from './Deck.ts';
 import { commandsOf, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Copy } from './SlideCopy.tsx';
+import { pictureHeight } from './slideSize.ts';
 import { SlideText } from './SlideText.tsx';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
 
@@ -20,8 +21,6 @@ interface Props {
 /** The factors by which the type of a text shrinks, until it fits. */
 const SHRINKING = [1, 0.92, 0.84, 0.76, 0.68, 0.6];
 const COMMANDS_MAX = 2;
-/** The height of a picture, and that of one without choices or commands below its sentence, px. */
-const PICTURE_H = { low: 452, tall: 496 };
 
 /** Makes the type of its content as much smaller as its box needs. */
 function Fitted({ children }: { children: ReactNode }) {
@@ -92,7 +91,7 @@ interface ViewProps extends DrawnSlide {
 }
 
 /** Draws a slide: its picture, its sentence and a question's choices. */
-export function SlideView({ lecture, outline, shown, away }: ViewProps) {
+export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
   const { t } = useTranslation('lecture');
   const { language } = lecture;
   const { step, chapter } = outline[shown.step]!;
@@ -101,12 +100,12 @@ export function SlideView({ lecture, outline, shown, away }: ViewProps) {
     return <TitleSlide {...{ step, lecture }} isFirst={shown.step === 0} />;
   if (step.kind === 'recap') return <RecapSlide step={step} language={language} />;
   const verbatim = verbatimOf(step, slide, shown.slides.length === 1);
-  const isTall = step.kind !== 'question' && verbatim === '';
-  const height = isTall ? PICTURE_H.tall : PICTURE_H.low;
+  const below = step.kind === 'question' ? 'choices' : verbatim ? 'commands' : undefined;
+  const height = pictureHeight(below, size);
   const isAway = away !== undefined && needsCluster(step);
   const copied = isAway && away.photo?.querySelector('.slide-picture');
   return (
-    <div className={`slide flex-column fills ${isTall ? 'tall' : ''}`}>
+    <div className={`slide flex-column fills ${below ? '' : 'tall'}`}>
       <div className="slide-picture" style={{ height }}>
         {slide.error !== undefined && (
           <div className="slide-error" role="alert">

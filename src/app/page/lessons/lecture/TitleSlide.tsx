@@ -40,7 +40,7 @@ export function TitleSlide({ step, lecture, isFirst }: TitleProps) {
         <h1 data-id="caption" aria-live="polite">
           <LessonText text={step.text} language={language} />
         </h1>
-        <svg width="420" height="16" aria-hidden="true">
+        <svg width="420" height="16" viewBox="0 0 420 16" aria-hidden="true">
           <path d="M3 8H417" />
           {[70, 210, 350].map((x) => (
             <circle key={x} cx={x} cy={8} r={7} />

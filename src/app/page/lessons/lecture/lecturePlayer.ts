@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom';
 import { create } from 'zustand';
 import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { queryParameters, STEP_NAMES } from '../../../base/link/address.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
@@ -23,7 +24,7 @@ import {
   useView,
 } from '../../../base/stores/viewStore.ts';
 import type { Deck } from './Deck.ts';
-import { needsCluster } from './Deck.ts';
+import { needsCluster, SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
 import { leaveLectureCluster, rehearseChapter, seekTo } from './lectureCluster.ts';
 import type { LectureEntry } from './lectureList.ts';
@@ -55,9 +56,13 @@ export const useOpenLecture = create<OpenLecture | undefined>(() => undefined);
 
 let current: { readonly walk: Walk<Moment>; readonly abort: AbortController } | undefined;
 
-/** The photographs of the open lecture's slides that need the cluster, by language and place. */
+/** The size at which the stage lays out its slides. */
+let stageSize: Size = SLIDE;
+
+/** The photographs of the open lecture's slides that need the cluster, by language, size and place. */
 const photos = new Map<string, Element>();
-const keyOf = ({ step, slide }: Place): string => `${i18next.language} ${step}.${slide}`;
+const keyOf = ({ step, slide }: Place, { width, height }: Size): string =>
+  `${i18next.language} ${width}x${height} ${step}.${slide}`;
 
 /** Lectures are opened and left one after the other. */
 let switching: Promise<unknown> = Promise.resolve();
@@ -133,8 +138,9 @@ function createWalk(open: OpenLecture, signal: AbortSignal): Walk<Moment> {
       await Promise.all([earlier, branching]);
       if (useLessonOpen.getState()) await (await import('../player.ts')).leaveLesson();
       const steps = await rehearseChapter(lecture, chapter, signal, (slow) => change({ slow }));
-      for await (const photo of photographChapter(open, { chapter, steps }, signal, isMissing))
-        if (!signal.aborted) photos.set(keyOf(photo), photo.element);
+      const deck = { lecture, outline, size: stageSize };
+      for await (const photo of photographChapter(deck, { chapter, steps }, signal, isMissing))
+        if (!signal.aborted) photos.set(keyOf(photo, deck.size), photo.element);
       return steps;
     },
     seek: (at) => seekTo(at, signal),
@@ -233,9 +239,14 @@ export function returnToScript(): void {
   moveLecture(current.walk.place);
 }
 
+/** Sets the size at which the following chapters are photographed. */
+export function setSlideSize(size: Size): void {
+  stageSize = size;
+}
+
 /** Returns the photograph of a slide that needs the cluster, once its chapter has been run. */
-export function photoOf(place: Place): Element | undefined {
-  return photos.get(keyOf(place));
+export function photoOf(place: Place, size = stageSize): Element | undefined {
+  return photos.get(keyOf(place, size));
 }
 
 /** Returns a photograph of the slide after a place, if it is known. */
@@ -243,7 +254,7 @@ export async function photographNext(place: Place): Promise<Element | undefined>
   const open = useOpenLecture.getState();
   const next = current?.walk.after(place);
   if (!open || !next) return undefined;
-  if (needsCluster(open.outline[next.step]!.step)) return photoOf(next);
+  if (needsCluster(open.outline[next.step]!.step)) return photoOf(next, SLIDE);
   return photograph({ ...open, shown: { ...next, view: undefined } });
 }
 

@@ -12,6 +12,7 @@ import { SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
 import { seekTo } from './lectureCluster.ts';
 import type { Slide } from './Slide.ts';
+import { isUpright } from './slideSize.ts';
 import { SlideView } from './SlideView.tsx';
 import type { Shown } from './Walk.ts';
 import './lecture.css';
@@ -56,7 +57,9 @@ export async function photograph(drawn: DrawnSlide): Promise<Element> {
   await loadTexts(i18next.language, ['lecture', 'keys', 'canvas']);
   const element = document.createElement('div');
   element.className = 'lecture-slide unseen';
-  Object.assign(element.style, { width: `${SLIDE.width}px`, height: `${SLIDE.height}px` });
+  const { size = SLIDE } = drawn;
+  element.toggleAttribute('data-upright', isUpright(size));
+  Object.assign(element.style, { width: `${size.width}px`, height: `${size.height}px` });
   document.body.append(element);
   const root = createRoot(element);
   try {
