@@ -97,7 +97,7 @@ test('? lists the keys, and keys move through the map', async ({ page, cluster }
   await page.goto('/?lang=en&seed=1&paused=1');
   await page.evaluate(() => window.kubarium.ready);
   await page.keyboard.press('?');
-  const list = page.getByRole('dialog', { name: 'Keys' });
+  const list = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
   await expect(list).toContainText('Play or pause');
   await page.keyboard.press('Escape');
   await expect(list).toHaveCount(0);

@@ -29,14 +29,14 @@ test('a load spreads over the Pods, goes on through a rollout, and stops from an
   await byId('browser/load').click();
   await expect(byId('browser/load')).toHaveText('Stop');
   await after('', '11s');
-  await expect(page.getByRole('region', { name: 'What the browser got' })).toHaveText(
+  await expect(page.getByRole('region', { name: 'What the browser received' })).toHaveText(
     /got200\d+ requestsmedian/,
   );
   await expect(byId('load-meter')).toContainText('20 requests/s');
   await expect(byId('load-status')).toHaveText(/100\s% 2xx/);
   await expect(byId('stream')).toHaveAttribute('data-motion', 'still');
   await expect(page.locator('[data-id^="Pod/bookshop/web-"] .load-share')).toHaveText([/50/, /50/]);
-  await expect(byId('caption')).toContainText('Service catalog spreads 20 calls a second over 2');
+  await expect(byId('caption')).toContainText('Service catalog spreads 20 calls per second over 2');
 
   await after('set image -n bookshop deploy/web nginx=nginx:1.277', '2s');
   const panel = page.getByRole('region', { name: 'Rollout of web' });

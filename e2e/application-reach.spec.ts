@@ -15,7 +15,7 @@ test('who may talk: a cell shows its deciding line, gets a rule, and the preview
     await window.kubarium.apply(text);
     await window.kubarium.advance('30s');
   }, SHOP);
-  const grid = page.getByRole('grid', { name: 'Who may talk' });
+  const grid = page.getByRole('grid', { name: 'Connectivity' });
   await expect(grid.getByRole('button', { name: 'stock to catalog: dropped' })).toBeVisible();
   await grid.getByRole('button', { name: 'web to catalog: allowed' }).focus();
   await page.keyboard.press('ArrowDown');
@@ -23,9 +23,9 @@ test('who may talk: a cell shows its deciding line, gets a rule, and the preview
   await expect(grid.getByRole('button', { name: 'stock to catalog: dropped' })).toBeFocused();
   await page.keyboard.press('Enter');
   const panel = page.getByRole('region', { name: 'From stock to catalog' });
-  await expect(page.locator('[data-id=caption]')).toContainText('stock may not call catalog.');
-  await expect(panel).toContainText('May it leave stock? Yes.');
-  await expect(panel).toContainText('only-web selects catalog. The only rule asks for app=web.');
+  await expect(page.locator('[data-id=caption]')).toContainText('stock cannot call catalog.');
+  await expect(panel).toContainText('Can it leave stock? Yes.');
+  await expect(panel).toContainText('only-web selects catalog. The only rule requires app=web.');
   await expect(panel.locator('[data-lit=true]').last()).toContainText('app: web');
   await expect(editor.region.locator('.lit-line').first()).toBeAttached();
   expect((await (await axeFor(page, '.reach')).analyze()).violations).toEqual([]);
@@ -41,7 +41,7 @@ test('who may talk: a cell shows its deciding line, gets a rule, and the preview
   await editor.paste(SHOP);
   await editor.region.getByRole('button', { name: 'Preview' }).click();
   const changes = page.getByRole('region', {
-    name: 'Who may talk in bookshop: 1 cell would change',
+    name: 'Connectivity in bookshop: 1 cell would change',
   });
   await expect(changes).toContainText('before: allowed; after: dropped');
 });

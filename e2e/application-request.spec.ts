@@ -25,11 +25,11 @@ test(
     await expect(byId(page, 'browser/status')).toHaveText('waiting');
     for (const sentence of [
       'The Service web lists 2 ready Pods',
-      'passes the request on to catalog:5678',
+      'forwards the request to catalog:5678',
       'pick 1 of 2 ready Pods',
-      'rule 1 of only-web admits web on port 5678',
-      'answers 200',
-      'goes back the way the request came',
+      'rule 1 in only-web allows web on port 5678',
+      'returns 200',
+      'returns along the same path',
     ]) {
       await page.keyboard.press('.');
       await expect(caption).toContainText(sentence);
@@ -52,7 +52,7 @@ test(
     await page.evaluate(() => window.kubarium.advance('15s'));
     await expect(byId(page, 'stop/1')).toContainText('From guest');
     await byId(page, 'stop/3').click();
-    await expect(caption).toContainText('no rule of only-web admits guest on port 5678');
+    await expect(caption).toContainText('no rule in only-web allows guest on port 5678');
     await expect(byId(page, 'request/cross')).toHaveClass(/denied/);
 
     await page.evaluate(() =>

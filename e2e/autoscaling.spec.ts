@@ -59,7 +59,7 @@ test('the walkthrough of the autoscaler scales up, and down five minutes after t
 
   await run(page, 'kubectl delete pod load-generator --now --wait=false');
   expect(await replicas(page, 4, '70s')).toEqual([peak, peak, peak, peak]);
-  await expect(decision).toContainText('An earlier, higher proposal holds the count');
+  await expect(decision).toContainText('An earlier, higher recommendation holds the count');
   expect(await replicas(page, 1, '80s')).toEqual([1]);
   const pods = page.locator('[data-id^="Pod/default/php-apache"]');
   // Deleted Pods fade out.
@@ -69,9 +69,9 @@ test('the walkthrough of the autoscaler scales up, and down five minutes after t
 
   await page.getByRole('tab', { name: 'Traffic lab' }).click();
   await page.getByRole('button', { name: 'Start load' }).click();
-  await page.getByText('Figures and replicas').click();
+  await page.getByText('Statistics and replicas').click();
   await advance(page, '90s');
   await expect(page.getByRole('region', { name: 'Load over time' })).toContainText(
-    /Requests a second [45]\d.*Running replicas ([5-9]|10)/,
+    /Requests per second [45]\d.*Running replicas ([5-9]|10)/,
   );
 });

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { axeFor } from './fixtures/axeFor.ts';
 import { test } from './fixtures/test.ts';
 
-const LOST = 'no new Pod, no new status';
+const LOST = 'including new Pods, status updates';
 
 function advance(page: Page, time: string): Promise<number> {
   return page.evaluate((t) => window.kubarium.advance(t), time);
@@ -29,7 +29,7 @@ test(
     await page.locator('[data-id="members/4"]').click();
     await expect(page.locator('.member')).toHaveCount(4);
     await expect(page.locator('.cplane .head')).toContainText(
-      '4 members need 3 for every write: 1 may be lost. 3 survive as many losses',
+      '4 members need 3 for every write: 1 can fail. 3 would tolerate as many failures',
     );
     await page.locator('[data-id="members/3"]').click();
     await expect(page.locator('.member')).toHaveCount(3);

@@ -26,7 +26,7 @@ test('a fault of the engine is reported, loses no YAML, and the last keyframe co
   const note = page.getByRole('alert').filter({ hasText: 'The engine stopped' });
   await expect(note).toContainText('has no handler etcd.tock');
   await expect(editor.region.locator('.view-lines')).toContainText('kept');
-  await note.getByRole('button', { name: 'Go on from the last keyframe' }).click();
+  await note.getByRole('button', { name: 'Resume from the last checkpoint' }).click();
   await expect(note).toHaveCount(0);
   await expect(cluster.node('worker-1')).toBeVisible();
 });
@@ -47,10 +47,10 @@ test('a worker that hangs is reported, and a new one goes on with the stored clu
       for (;;);
     });
   });
-  const note = page.getByRole('alert').filter({ hasText: 'has not answered for five seconds' });
+  const note = page.getByRole('alert').filter({ hasText: 'has not responded for five seconds' });
   await expect(note).toBeVisible();
   const waiting = page.evaluate(() => window.kubarium.hash().catch((e: KubariumError) => e.code));
-  await note.getByRole('button', { name: 'Go on from the last keyframe' }).click();
+  await note.getByRole('button', { name: 'Resume from the last checkpoint' }).click();
   expect(await waiting).toBe('Crashed');
   await expect(note).toHaveCount(0);
   await page.evaluate(async () => {

@@ -31,7 +31,7 @@ test('a file dropped onto the page opens, or is refused in words', async ({ page
   await expect(editor.region).toContainText('dropped');
   await drop({ name: 'photo.png', bytes: [0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 13] });
   await expect(editor.region.getByRole('alert')).toHaveText(
-    'photo.png is not a text file (line 1). Only the terminal has it.',
+    'photo.png is not a text file (line 1). It is available only in the terminal.',
   );
   await expect(editor.region).toContainText('dropped');
 });
@@ -44,7 +44,7 @@ test('quotes from a slide are mended, problems are those of YAML 1.1, and the ke
   await editor.paste(`${MAP}data: { greeting: “hello” }\n`);
   const notes = editor.region.getByRole('list', { name: 'Notes' });
   await expect(notes).toContainText('Line 4 These are typographic quotes');
-  await notes.getByRole('button', { name: 'Replace them by straight quotes' }).click();
+  await notes.getByRole('button', { name: 'Replace them with straight quotes' }).click();
   await expect(editor.region).toContainText('greeting: "hello"');
   await expect(notes).toBeHidden();
 
@@ -168,7 +168,7 @@ test("values.yaml is saved and not checked, and a task's line is in sight on a p
     (held) => void page.route('**/ScreenTerminal-*.js', held),
   );
   await page.goto('/?lang=en&lesson=helm');
-  await expect(editor.region).toContainText('This file is no manifest.');
+  await expect(editor.region).toContainText('This file is not a manifest.');
   await expect(editor.apply).toHaveCount(0);
   await editor.text.press('ControlOrMeta+Enter');
   await expect(editor.region).toContainText('Saved.');

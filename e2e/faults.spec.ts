@@ -40,7 +40,7 @@ test('a browser that forbids storage: said once, and everything works', async ({
     });
   });
   await page.goto('/?lang=en&seed=1');
-  await expect(notice(page)).toContainText('This browser lets the page keep nothing');
+  await expect(notice(page)).toContainText('This browser does not let the page save data');
   await notice(page).getByRole('button').click();
   for (const name of TABS) {
     await openTab(page, name);
@@ -90,7 +90,7 @@ test('code that is not fetched is explained where it was clicked, and tried agai
   // The editor's notes need the same code, and explain that in their own place.
   const fault = page
     .getByRole('alert')
-    .filter({ hasText: 'could not be fetched', has: page.getByRole('button', { name: 'Close' }) });
+    .filter({ hasText: 'could not be loaded', has: page.getByRole('button', { name: 'Close' }) });
 
   await editor.apply.click();
   const [button, box] = await Promise.all([editor.apply.boundingBox(), fault.boundingBox()]);
@@ -104,7 +104,7 @@ test('code that is not fetched is explained where it was clicked, and tried agai
 
   await openTab(page, 'Lessons');
   const lessons = page.getByRole('region', { name: 'Lessons' });
-  await expect(lessons.getByRole('alert')).toContainText('could not be fetched');
+  await expect(lessons.getByRole('alert')).toContainText('could not be loaded');
 
   await page.unroute(missing);
   const remedy = (await repeatsImports(page)) ? 'Try again' : 'Reload';
@@ -124,7 +124,7 @@ test("a failure of the worker's second download is reported, and an Apply waits 
   await page.route(missing, (r) => r.abort());
   await page.goto('/?lang=en&seed=1');
   await page.evaluate(() => window.kubarium.ready);
-  const fault = page.getByRole('alert').filter({ hasText: 'could not be fetched' });
+  const fault = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
   await fault.getByRole('button', { name: 'Close' }).click();
   await editor.apply.click();
   await expect(fault).toBeVisible();
@@ -226,7 +226,7 @@ test('a stylesheet that is not fetched fails only the code that needs it, until 
   await page.evaluate(() => window.kubarium.ready);
   const missing = /assets\/dialog-.*css/;
   await page.route(missing, (r) => r.abort());
-  const fault = page.getByRole('alert').filter({ hasText: 'could not be fetched' });
+  const fault = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
 
   await page.getByRole('button', { name: 'Share' }).click();
   await fault.getByRole('button', { name: 'Close' }).click();
@@ -238,7 +238,10 @@ test('a stylesheet that is not fetched fails only the code that needs it, until 
   await expect(fault).toBeVisible();
   await page.unroute(missing);
   await fault.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.getByRole('dialog', { name: 'Keys' })).toHaveCSS('position', 'fixed');
+  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toHaveCSS(
+    'position',
+    'fixed',
+  );
 });
 
 test('copying without a clipboard, as on plain http; where no script may copy, the text is selected', async ({

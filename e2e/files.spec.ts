@@ -42,7 +42,7 @@ test('the plain terminal keeps 5,000 lines, and dropped bytes survive a reload',
   await page.goto('/?lang=en&paused=1&panel=terminal');
   await page.evaluate(() => window.kubarium.ready);
   await dropFiles(page.getByRole('main'), [['ks.jks', [0xfe, 0xed, 0, 1]]]);
-  await expect(page.getByRole('alert')).toContainText('Only the terminal has it');
+  await expect(page.getByRole('alert')).toContainText('It is available only in the terminal');
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
   await page.evaluate(() => window.kubarium.ready);
@@ -78,7 +78,7 @@ test('files are opened and applied with one Undo, and a saved run opens beside t
   await page.evaluate(() => window.kubarium.play('max'));
   await page.getByRole('button', { name: 'Apply all' }).click();
   const summary = page.locator('[data-id="files/applied"]');
-  await expect(summary).toContainText('1 object refused · 2 created');
+  await expect(summary).toContainText('1 object rejected · 2 created');
   await page.evaluate(() => window.kubarium.pause());
   await summary.getByRole('button', { name: 'b.yaml, line 6' }).click();
   await expect(editor.region).toContainText('kubectl apply -f b.yaml');

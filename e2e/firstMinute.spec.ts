@@ -12,7 +12,7 @@ async function kubectl(page: Page, line: string): Promise<string> {
 /** What the caption says after each offer, in Korean and in English. */
 const RESULTS = {
   three: /Deployment가 Pod 3개를 유지합니다|The Deployment keeps 3 Pods running/,
-  request: /Service를 거쳐 응답했습니다|nginx answered through the Service/,
+  request: /Service를 거쳐 응답했습니다|nginx responded through the Service/,
   break: /nginx를 재시작했습니다|The kubelet restarted nginx/,
 };
 
@@ -54,7 +54,7 @@ test(
     const offers = page.getByRole('group', { name: 'What next?' });
     await expect(offers).toBeVisible();
     await expect(editor.apply).toBeFocused();
-    for (const name of ['Make it three', 'Send a request', 'Break it']) {
+    for (const name of ['Scale to three', 'Send a request', 'Break it']) {
       await page.keyboard.press('Tab');
       await expect(offers.getByRole('button', { name })).toBeFocused();
     }

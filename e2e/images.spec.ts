@@ -26,7 +26,7 @@ test('a stand-in is explained and described in the editor and the inspector', as
   await editor.region.getByRole('button', { name: 'Use containerPort' }).click();
   await editor.region.getByRole('button', { name: 'Use nginx:1.27' }).click();
   await expect(editor.region).toContainText('image: nginx:1.27');
-  await editor.region.getByText('A stand-in plays your image shop').click();
+  await editor.region.getByText('A stand-in replaces your image shop').click();
   await editor.region.getByRole('button', { name: 'Describe what it does' }).click();
   const ports = page.getByLabel('Listens on ports');
   await ports.fill('70000');
@@ -68,7 +68,7 @@ test('own code calls a wrong host, and the button of its problem mends the Confi
 }) => {
   await page.goto('/?lang=en&seed=1&pace=10&details=0&view=application');
   await editor.paste(APPLICATION);
-  await editor.region.getByText('A stand-in plays your code in api').click();
+  await editor.region.getByText('A stand-in replaces your code in api').click();
   await expect(editor.region).toContainText('Code for python does not run here');
   await editor.apply.click();
   const wire = (to: string) =>

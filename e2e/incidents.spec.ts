@@ -11,7 +11,7 @@ test('an incident keeps its load through a reload and a reset, and ends when the
   const errors = strip.part('condition').first();
   const status = page.locator('[data-id="load-status"]');
   await page.goto('/?lang=en&lesson=bad-gateway');
-  await expect(errors).toContainText('100 % of the requests fail', { timeout: 30_000 });
+  await expect(errors).toContainText('100% of the requests fail', { timeout: 30_000 });
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
   await expect(status).toHaveText(/^0\s%/);
@@ -19,7 +19,7 @@ test('an incident keeps its load through a reload and a reset, and ends when the
   await expect(errors).toContainText('No load runs on books.example.com/books/');
   await strip.press('menu');
   await strip.press('rebuild');
-  await expect(errors).toContainText('100 % of the requests fail', { timeout: 30_000 });
+  await expect(errors).toContainText('100% of the requests fail', { timeout: 30_000 });
   await page.evaluate(() => window.kubarium.kubectl('rollout undo deploy/catalog -n bookshop'));
   await strip.press('forward');
   await strip.expectPhase('done');

@@ -71,7 +71,7 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   expect((await note.boundingBox())!.y).toBeCloseTo(frame.y + frame.height);
   await expect(note).toBeInViewport({ ratio: 1 });
 
-  await page.getByRole('button', { name: 'Start afresh' }).click();
+  await page.getByRole('button', { name: 'Start over' }).click();
   await expect(note).toContainText('This is a new cluster');
   await expect(cluster.pod('default/web')).toHaveCount(0);
   await page.getByRole('button', { name: 'Go back to it' }).click();
@@ -108,7 +108,7 @@ test('two tabs keep their own clusters; a closed one leaves its own to the next,
   await page.close({ runBeforeUnload: false });
   const linked = await another(context, '/?lang=en&seed=5&paused=1');
   expect(await hash(linked)).not.toBe(first);
-  await expect(linked.locator('[data-id="note/keep"]')).toContainText('is kept');
+  await expect(linked.locator('[data-id="note/keep"]')).toContainText('is saved');
   const next = await another(context, '/?lang=en');
   expect(await hash(next)).toBe(first);
 });
@@ -126,13 +126,13 @@ test('a watched link does not hide work, which the list opens, renames and delet
   await open(page, '/?lang=en#template=deployment');
   await expect.poll(() => kubectl(page, 'get deployments -o name')).toContain('deployment');
   await page.evaluate(() => window.kubarium.keep());
-  await expect(page.locator('[data-id="note/keep"]')).toContainText('is kept');
+  await expect(page.locator('[data-id="note/keep"]')).toContainText('is saved');
   await open(page, '/?lang=en');
   expect(await hash(page)).toBe(before);
 
   await saved.choose('scenario/default');
   await expect(cluster.node('worker-3')).toBeVisible();
-  await expect(page.locator('[data-id="note/keep"]')).toContainText('is kept');
+  await expect(page.locator('[data-id="note/keep"]')).toContainText('is saved');
   await saved.show();
   await saved.dialog.getByRole('button', { name: 'Rename web' }).click();
   await page.keyboard.type('Week <2>\n');
@@ -282,7 +282,7 @@ test('links, snapshots and files of the first release open', async ({ page, clus
   // The cluster serves once the shared run was repeated.
   await open(page, `/?lang=en${link}`);
   await expect(
-    page.getByText(/exactly the shared moment|goes otherwise|came out otherwise/),
+    page.getByText(/exactly the shared moment|differs from the original|hash does not match/),
   ).toBeVisible();
   await expect(cluster.node('worker-3')).toBeVisible();
   const shared = await page.evaluate(() => window.kubarium.kubectl('get deployment web'));

@@ -35,11 +35,11 @@ test('mistakes in a link are explained and its other steps run', async ({ page, 
   await page.goto(`/?lang=en&scenario=small&pace=10&template=deploymnt&select=Pod/x/y#${steps}`);
   await expect(page.locator('[data-id="note/link"]').getByRole('listitem')).toContainText([
     'Did you mean deployment?',
-    'with its unit',
-    'refused at line',
+    'with a unit',
+    'rejected at line',
     '"<b>" not found',
-    'did not end',
-    'nothing of this name',
+    'did not exit',
+    'nothing with this name',
   ]);
   await expect(cluster.pod('default/nginx', 'Running')).toBeVisible();
 });
@@ -53,7 +53,7 @@ test('the form builds a link that opens in the same tab', async ({ page, cluster
   await form.getByRole('button', { name: 'Move step 3 up' }).click();
   await form.getByLabel('do=').fill('kubectl scale deploy web --replicas=5');
   await form.getByLabel('wait=').fill('20');
-  await expect(form).toContainText('with its unit');
+  await expect(form).toContainText('with a unit');
   await form.getByLabel('wait=').fill('20s');
   const link = new URL(await form.getByLabel('Text to copy').inputValue());
   expect(link.hash).toBe(SCALED);

@@ -48,7 +48,7 @@ const MODES = {
   userspace: 'kube-proxy opens a second connection',
   nftables: 'The address is the key',
   iptables: 'reads the rules from the top',
-  ipvs: 'The scheduler rr takes the Pods in turn',
+  ipvs: 'The rr scheduler picks the Pods in turn',
 };
 
 test(
@@ -83,13 +83,13 @@ test(
     await page.keyboard.press('Escape');
     await byId(page, 'path/scheduler').click();
     await byId(page, 'scheduler/sh').click();
-    await expect(hops(page)).toContainText('sh hashes the client’s address');
+    await expect(hops(page)).toContainText('sh scheduler hashes the client’s address');
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await byId(page, 'beat/3').click();
     await page.getByRole('button', { name: 'Step', exact: true }).click();
     await expect(byId(page, 'caption')).toContainText('DNAT rewrites the destination');
     await page.getByRole('button', { name: 'Step back' }).click();
-    await expect(byId(page, 'caption')).toContainText('sh hashes');
+    await expect(byId(page, 'caption')).toContainText('sh scheduler hashes');
     expect((await (await axeFor(page, '.app')).analyze()).violations).toEqual([]);
 
     await page.getByRole('button', { name: 'Present' }).click();
@@ -284,7 +284,7 @@ test('a narrow block has one mode, Send and the time, and one height at every ho
     await expect(page.getByRole('status', { name: 'Response time' })).toContainText('177 µs');
     const first = await size();
     expect(first[0]).toBe(width);
-    for (const caption of ['redirects', 'climbs', 'in turn', 'second', 'The reply', 'relays']) {
+    for (const caption of ['redirects', 'goes up', 'in turn', 'second', 'The reply', 'relays']) {
       await page.keyboard.press('.');
       await expect(byId(page, 'caption')).toContainText(caption);
       expect(await size()).toEqual(first);

@@ -45,20 +45,22 @@ test('a preview applies to a copy, in order and with its results, while the cloc
   const hash = await page.evaluate(() => window.kubarium.hash());
   const dialog = await preview(page, editor);
   const documents = dialog.getByRole('list', { name: 'Documents' }).locator('> li');
-  await expect(dialog).toContainText('3 created · 1 refused · after 60 s 2 of 3 Pods run');
+  await expect(dialog).toContainText(
+    '3 created · 1 rejected · after 60 s, 2 of 3 Pods are running',
+  );
   await expect(documents).toHaveText([
     /Namespace\/shop would be created/,
     /Deployment\/shop\/web would be created.*available, 2 of 2 ready/,
-    /Pod\/shop\/Web_1 would be refused/,
+    /Pod\/shop\/Web_1 would be rejected/,
     /Pod\/shop\/typo would be created.*(ErrImagePull|ImagePullBackOff) on worker-/,
   ]);
-  await documents.nth(2).getByText('would be refused').click();
+  await documents.nth(2).getByText('would be rejected').click();
   await expect(documents.nth(2)).toContainText('a lowercase RFC 1123 subdomain must consist of');
   expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
 
   await dialog.getByRole('button', { name: 'Apply now' }).click();
   await expect(dialog).toBeHidden();
-  await expect(editor.region).toContainText('The clock stands');
+  await expect(editor.region).toContainText('The clock is paused');
   await editor.region.getByRole('button', { name: 'Let it run' }).click();
   await expect(editor.answers).toContainText('namespace/shop created');
   await expect(cluster.pod('shop/typo')).toBeVisible();

@@ -9,20 +9,20 @@ test.use({ waitsForPage: false, viewport: { width: 1280, height: 720 } });
 
 const ELECTION = [
   'A moment before: the leader sends a heartbeat every 0.1 s.',
-  'cp-2 is off, and the timers run down.',
-  'runs out first and asks',
-  'stands for election and votes for itself.',
+  'cp-2 is off, and the timers count down.',
+  'times out first and asks',
+  'starts an election and votes for itself.',
   'is the new leader.',
 ];
 const LEASE = [
-  'A moment before: one scheduler works',
+  'A moment before: one scheduler is active',
   'cp-2 is off, and the Lease is not renewed.',
-  'The Lease has run out.',
-  'writes its name first and has the key.',
+  'The Lease has expired.',
+  'writes its name first and gets the key.',
 ];
 const EVEN = [
   'A write needs 2 of 3 members',
-  'With 1 off, both carry on.',
+  'With 1 off, both keep working.',
   'With 2 off, both stop.',
 ];
 
@@ -141,7 +141,7 @@ test('Show how opens the scene of a step, which has the keys of the others', asy
     ['checks it', /^A request passes/, 'asks who you are', 'allow'],
     ['write to its etcd', /^A write reaches/, 'API servers are active', 'The leader logs'],
     ['create ReplicaSet', /^A controller closes/, 'makes a ReplicaSet', 'wants one Pod'],
-    ['Unhealthy', 'A probe fails', 'One failure is tolerated', '3 in a row'],
+    ['Unhealthy', 'A probe fails', 'One failure is tolerated', 'After 3 failures'],
   ] as const) {
     for (
       let said = await caption.innerText();

@@ -42,7 +42,7 @@ test('a Pod that fits nowhere shows what is missing, and one press gives it a no
   await scene.getByRole('button', { name: 'Close' }).click();
   await expect(scene).toBeHidden();
   await cluster.pod('default/search', 'Pending').getByRole('button').click();
-  const fix = scene.getByRole('button', { name: 'Ask for 3.9 CPU instead' });
+  const fix = scene.getByRole('button', { name: 'Request 3.9 CPU instead' });
   await expect(fix).toBeVisible();
   await editor.apply.press('Tab');
   await expect(fix).toBeFocused();
@@ -80,7 +80,7 @@ test('the scene of a waiting Pod closes with the view Cluster, and comes back in
   });
   await editor.apply.click();
   const caption = page.locator('[data-id="caption"]');
-  await expect(caption).toContainText('1 of 2 wanted Pods', { timeout: 60_000 });
+  await expect(caption).toContainText('1 of 2 desired Pods', { timeout: 60_000 });
   await expect(application).toHaveAttribute('aria-selected', 'true');
   await page.clock.runFor(2000);
   await expect(page.locator('[data-scene]')).toHaveCount(0);

@@ -144,7 +144,7 @@ test('load keeps the times of the race in each mode, and shows who fails by an e
   })) {
     await chooseMode(page, mode);
     await advance(page, '12s');
-    await expect(cells(mode)).toHaveText([/\d µs/, /\d µs/, '0 %', /\d ms/]);
+    await expect(cells(mode)).toHaveText([/\d µs/, /\d µs/, '0%', /\d ms/]);
     await expect
       .poll(async () => Math.abs(parseInt((await cells(mode).first().textContent())!) / raceUs - 1))
       .toBeLessThan(0.12);
@@ -154,15 +154,15 @@ test('load keeps the times of the race in each mode, and shows who fails by an e
 
   await breakEndpoint(page, /refuses connections/);
   await advance(page, '20s');
-  await expect(cells('nftables').nth(2)).toHaveText(/^[1-3]\d %/);
+  await expect(cells('nftables').nth(2)).toHaveText(/^[1-3]\d%/);
   await expect(page.locator('[data-id="caption"]')).toContainText(/fail in nftables.*refused/);
   await chooseMode(page, 'userspace');
   await advance(page, '15s');
   await expect(page.locator('[data-id="period/userspace"]')).toHaveCount(2);
-  await expect(cells('userspace').nth(2)).toHaveText('0 %');
+  await expect(cells('userspace').nth(2)).toHaveText('0%');
 
   await page.getByRole('tab', { name: 'Application' }).click();
-  await expect(page.getByRole('region', { name: 'What Pod shell got' })).toContainText(
+  await expect(page.getByRole('region', { name: 'What Pod shell received' })).toContainText(
     /200.*median.*p99/,
   );
   await expect(page.getByRole('button', { name: 'Add load' })).toBeVisible();
@@ -188,12 +188,12 @@ test('an endpoint leaves while connections are open; ipvs spreads by its schedul
   await expect(standing).toContainText('0 connections to web');
   // Until the removed endpoint has drained, sh could hash the client to it.
   await advance(page, '170s');
-  const scheduler = page.getByRole('combobox', { name: 'Scheduler of ipvs' });
+  const scheduler = page.getByRole('combobox', { name: 'ipvs scheduler' });
   await scheduler.selectOption('sh');
   await expect(scheduler).toHaveValue('sh');
   await advance(page, '15s');
   await expect(page.getByRole('list', { name: 'Answered by' }).getByRole('listitem')).toHaveText([
-    /100 %/,
+    /100%/,
   ]);
   await page.getByRole('button', { name: 'Stop load' }).click();
   await expect(page.getByRole('button', { name: 'Start load' })).toBeVisible();

@@ -45,7 +45,7 @@ test('kubarium view follows a cluster, also after a restart of its server', asyn
   await api.createNamespacedPod(pod('hello', { image: 'busybox', command }));
   await cluster.pod('default/hello', 'Running').click();
   await expect(page.locator('[data-id=caption]')).toContainText(
-    'A container of hello has started.',
+    'A container in hello has started.',
   );
   await page.getByRole('tab', { name: 'Logs' }).click();
   await expect(page.getByRole('tabpanel')).toContainText(MARKUP);

@@ -19,14 +19,14 @@ test('a nodeSelector that no node matches: read why, take the offered change, wa
   await editor.apply.click();
   await cluster.pod('default/fast', 'Pending').getByRole('button').first().click();
   await page.getByRole('tab', { name: 'Why' }).click();
-  await page.getByRole('button', { name: 'Open the whole table' }).click();
+  await page.getByRole('button', { name: 'Open the full table' }).click();
   const why = page.getByRole('region', { name: 'Why', exact: true });
   await expect(why).toContainText("3 node(s) didn't match Pod's node affinity/selector");
-  await why.getByRole('button', { name: 'NodeAffinity, 3: refuses' }).click();
+  await why.getByRole('button', { name: 'NodeAffinity, 3: rejects' }).click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
-  await expect(inspector).toContainText('wanted label disk');
+  await expect(inspector).toContainText('required label disk');
   await inspector.getByRole('button', { name: 'line 5' }).click();
-  await inspector.getByRole('button', { name: 'Label worker-1 as the Pod asks' }).click();
+  await inspector.getByRole('button', { name: 'Label worker-1 to match the Pod' }).click();
   await why.getByRole('button', { name: 'Close' }).click();
   await expect(cluster.pod('default/fast', 'Running')).toBeVisible({ timeout: 30_000 });
 
@@ -72,8 +72,8 @@ test("the scheduler's configuration: mistakes in its words, who would move, and 
   await page.getByRole('button', { name: 'Use it' }).click();
   await expect(page.getByText('strict decoding error: unknown field "profile"')).toBeVisible();
   await page.getByRole('button', { name: 'Example: pack tightly' }).click();
-  await page.getByRole('button', { name: 'Who would move?' }).click();
-  await expect(page.getByText(/would go elsewhere/)).toBeVisible();
+  await page.getByRole('button', { name: 'Which Pods would move?' }).click();
+  await expect(page.getByText(/would go to a different node/)).toBeVisible();
   await page.getByRole('button', { name: 'Use it' }).click();
   await expect(page.getByText('The schedulers use it now.')).toBeVisible();
 });
@@ -106,7 +106,7 @@ value: 1000
   });
   await cluster.pod('default/vip', 'Running').getByRole('button').first().click();
   await page.getByRole('tab', { name: 'Why' }).click();
-  await page.getByRole('button', { name: 'Open the whole table' }).click();
+  await page.getByRole('button', { name: 'Open the full table' }).click();
   const told = page.getByRole('region', { name: 'Preemption' });
   await expect(told).toContainText(/worker-\d is nominated/);
   await expect(page.getByRole('region', { name: 'Attempts' })).toContainText(
@@ -147,16 +147,16 @@ test('spreading: a cordoned node holds a Pod back, the map shows why, uncordon l
   await expect(held).toHaveCount(1);
   await held.getByRole('button').first().click();
   await page.getByRole('tab', { name: 'Why' }).click();
-  await page.getByRole('button', { name: 'Open the whole table' }).click();
+  await page.getByRole('button', { name: 'Open the full table' }).click();
   const why = page.getByRole('region', { name: 'Why', exact: true });
   await expect(why).toContainText("2 node(s) didn't match pod topology spread constraints");
-  await why.getByRole('button', { name: 'PodTopologySpread, 2: refuses' }).click();
+  await why.getByRole('button', { name: 'PodTopologySpread, 2: rejects' }).click();
   await why.getByRole('button', { name: 'Walk through it on the map' }).click();
   await why.getByRole('button', { name: /^PodTopologySpread/ }).click();
-  await expect(why).toContainText('PodTopologySpread refuses 2 nodes, 0 left');
+  await expect(why).toContainText('PodTopologySpread rejects 2 nodes, 0 left');
   await expect(page.locator('[data-id="Fate/worker-3"]')).toContainText('NodeUnschedulable');
   await page.keyboard.press('ArrowLeft');
-  await expect(why).toContainText('TaintToleration refuses 3 nodes');
+  await expect(why).toContainText('TaintToleration rejects 3 nodes');
   await why.getByRole('button', { name: 'Close' }).click();
   await page.evaluate(async () => {
     await window.kubarium.kubectl('uncordon worker-3');

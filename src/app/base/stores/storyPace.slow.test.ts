@@ -52,7 +52,7 @@ describe('Story pace', () => {
     await v.fault({ kind: 'stop', target: first, how: 'power' });
     await v.watch(16);
     expect(codes().slice(0, 2)).toEqual(['work.Stopped', 'work.Campaigns']);
-    expect(v.secondsTo('is the leader of term')).toBeLessThan(15);
+    expect(v.secondsTo('is the leader for term')).toBeLessThan(15);
     await v.fault({ kind: 'stop', target: leader('kube-scheduler'), how: 'power' });
     await v.watch(5);
     expect(codes()).toContain('work.NoQuorum');
@@ -62,7 +62,7 @@ describe('Story pace', () => {
     expect(codes()).not.toContain('raft.commit');
     await v.fault({ kind: 'start', target: first });
     await v.watch(25);
-    expect(v.secondsTo('is the leader of term')).toBeLessThan(10);
+    expect(v.secondsTo('is the leader for term')).toBeLessThan(10);
     expect(codes()).toEqual(expect.arrayContaining(['work.Elected', 'work.BecameLeader']));
   });
 

@@ -19,7 +19,7 @@ export function Way() {
         {t('way', { time: clockParts(until)[0] })}
         <progress className="progress-bar" max={100} value={share} />
       </label>
-      <span className="mono">{share} %</span>
+      <span className="mono">{share}%</span>
       <Button data-id="button/stop" onClick={() => session.pause()}>
         {t('way.stop')}
       </Button>

@@ -8,7 +8,7 @@ import { elapsedShare } from './WaitMark.tsx';
 /** ` · 34 s`, ` · 4 m 12 s`, ` · 38 %`; '' when the wait is over. */
 function textOf(wait: PodWait, now: number): string {
   if (wait.until <= now) return '';
-  if (wait.what === 'pull') return ` · ${Math.floor(elapsedShare(wait, now) * 100)} %`;
+  if (wait.what === 'pull') return ` · ${Math.floor(elapsedShare(wait, now) * 100)}%`;
   return ` · ${wholeSeconds(Math.ceil((wait.until - now) / 1e6))}`;
 }
 

@@ -22,7 +22,7 @@ export function OpeningNote() {
         />
         <p className="flex-spread">
           <output>{t(`opening.${opening.stage}`)}</output>
-          <span className="mono">{opening.percent} %</span>
+          <span className="mono">{opening.percent}%</span>
         </p>
         <p className="dim">{t('opening.about')}</p>
       </section>

@@ -55,7 +55,7 @@ function label([key, ...path]: readonly string[]): string {
 }
 
 const REMOVED = {
-  en: 'was removed from the manifests, and stays out',
+  en: 'was removed from the manifests and was not added back',
   ko: '매니페스트에서 지웠으므로 다시 넣지 않습니다',
 };
 

@@ -18,7 +18,7 @@ export type Lines = readonly (readonly Span[])[];
 
 const HOSTS_MAX = 3;
 
-export const percentText = (percent: number): string => `${percent} %`;
+export const percentText = (percent: number): string => `${percent}%`;
 
 /** Returns an object's name, with its Namespace if that is not `own`. */
 function nameFrom(own: string, key: string): string {

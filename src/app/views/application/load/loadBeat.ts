@@ -73,7 +73,7 @@ function browserBeat(browser: EndlessLoad): Beat {
 
 function splitBeat(rule: string, flows: readonly Flow[]): Beat {
   const shares = flows.flatMap(({ via, split }) =>
-    split?.rule === rule ? `${nameInKey(via)} ${Math.round(100 * split.part)} %` : [],
+    split?.rule === rule ? `${nameInKey(via)} ${Math.round(100 * split.part)}%` : [],
   );
   return beat('splits', 'good', { name: nameInKey(objectOfRow(rule)), shares: shares.join(', ') });
 }

@@ -31,7 +31,7 @@ function StatusRow({ row, all }: { row: StatusCount; all: number }) {
       <td>
         <b>{formatNumber(count)}</b>
       </td>
-      <td className="dim">{percent(count, all)} %</td>
+      <td className="dim">{percent(count, all)}%</td>
     </tr>
   );
 }

@@ -89,7 +89,7 @@ function Rule({ rule: { number, matches, filters, backends } }: { rule: AppRule 
             <span>
               → <ObjectLink to={service} />:{port}
             </span>
-            {backends.length > 1 && <b>{percent} %</b>}
+            {backends.length > 1 && <b>{percent}%</b>}
             <Failure reason={failure} />
           </li>
         ))}

@@ -188,7 +188,7 @@ describe('the scheduling scene', () => {
       ['kubectl label node worker-1 disk=ssd'],
       PREFERS_DISK,
       'disk=ssd has a preferred label',
-      'those of worker-2',
+      'than on worker-2',
     ],
     [[db], prefers('podAffinity', 'db'), 'db near preferred Pods', 'Pod affinity'],
     [[db], prefers('podAntiAffinity', 'db'), 'db near a Pod to avoid', 'near worker-1'],
@@ -322,7 +322,7 @@ describe('the scheduling scene', () => {
     expect(html.match(/sched-scores/g)).toHaveLength(3);
     expect(words(html)).toContain('97 more, with');
     expect(html).toContain(`data-node="${d.node}" data-verdict="fits" data-won`);
-    expect(words(html)).toContain(`not looked at × ${d.notSampled}`);
+    expect(words(html)).toContain(`not checked × ${d.notSampled}`);
   });
 });
 
@@ -347,7 +347,7 @@ const FILTERS: Record<string, [readonly (object | string)[], object, string, str
   cpu: [
     [onWorker('db', { cpu: '2' })],
     specWith({ cpu: '3' }),
-    'Insufficient cpu taken 2 asks 3 2 of 4 CPU free 1 short taken by db',
+    'Insufficient cpu taken 2 needs 3 2 of 4 CPU free 1 short taken by db',
     ['cpu: "3"'],
   ],
   memory: [[], specWith({ memory: '20Gi' }), 'Insufficient memory', ['memory: 20Gi']],

@@ -25,7 +25,7 @@ function LoadTable({ periods }: Pick<LoadCourse, 'periods'>) {
           <th scope="row">{period.mode}</th>
           <td>{time(period.times?.p50)}</td>
           <td>{time(period.times?.p99)}</td>
-          <td>{failedPercent(period)} %</td>
+          <td>{failedPercent(period)}%</td>
           <td>{time(period.syncUs)}</td>
         </tr>
       ))}

@@ -89,7 +89,7 @@ function Shares({ period: { answered, calls } }: { period: LoadPeriod }) {
       <ul className="prose flex-wrap" aria-label={t('answeredBy')}>
         {answered.slice(0, SHARES_MAX).map(([pod, n]) => (
           <li key={pod} title={pod}>
-            {shortName(pod, 14)} <b>{Math.round((100 * n) / calls)} %</b>
+            {shortName(pod, 14)} <b>{Math.round((100 * n) / calls)}%</b>
           </li>
         ))}
         {more > 0 && <li>{t('andMore', { n: formatNumber(more) })}</li>}
