@@ -142,6 +142,8 @@ test('the tarball has page, run, shell, library, types and licences', async ({ p
     expect(licences('page')).toContain(`===== ${name} `);
   for (const included of ['DOMPurify', 'codicon.ttf', 'yaml-language-server'])
     expect(licences('page')).toContain(included);
+  for (const build of ['page', 'node'])
+    expect(licences(build)).toMatch(/===== Credits =====[^]*The etcd Authors \| Apache-2.0/);
   expect(licences('node')).toMatch(/Copyright 2008 Google[^]*===== yaml /);
 });
 

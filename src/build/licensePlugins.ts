@@ -6,6 +6,9 @@ import { filesBelow } from './filesBelow.ts';
 /** The descriptions of the API's fields come from this package through a virtual module. */
 const DESCRIPTIONS = 'node_modules/kubernetes-models';
 
+/** The projects whose behavior the engine simulates. They are not packages, so no bundle names them. */
+const CREDITS = 'src/docs/credits.md';
+
 /** Packages that wrap or include the work of others and lack its notice. */
 const NOTICES: Readonly<Record<string, string>> = {
   '@bufbuild/protobuf':
@@ -84,7 +87,10 @@ export function licensePlugins(): { readonly main: Plugin; readonly worker: () =
       name: 'licenses',
       generateBundle(_, bundle) {
         const sections = new Set([...new Set([...folders, ...packagesIn(bundle)])].map(section));
-        const source = `${[section(resolve('.')), ...[...sections].sort()].join('\n\n')}\n`;
+        const credits = readFileSync(CREDITS, 'utf8')
+          .replace(/^# (.*)/, '===== $1 =====')
+          .trim();
+        const source = `${[section(resolve('.')), credits, ...[...sections].sort()].join('\n\n')}\n`;
         this.emitFile({ type: 'asset', fileName: 'licenses.txt', source });
       },
     },

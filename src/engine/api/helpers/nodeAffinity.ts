@@ -103,7 +103,7 @@ export class PreferredNodeAffinity {
     this.#terms = kept;
   }
 
-  /** Returns the sum of the weights of the terms that match. */
+  /** Returns the total weight of the terms that match. */
   score(node: Node): number {
     const labels = node.metadata?.labels ?? NO_LABELS;
     const name = node.metadata?.name ?? '';
