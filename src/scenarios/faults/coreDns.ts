@@ -21,7 +21,7 @@ export const COREDNS_FAULTS: readonly UsualFault[] = [
   {
     id: 'coredns-conf-path',
     component,
-    title: { en: 'The path of the Corefile is wrong', ko: 'Corefile 경로가 잘못됨' },
+    title: { en: 'The path to the Corefile is wrong', ko: 'Corefile 경로가 잘못됨' },
     ...editing('deployment coredns', '/etc/coredns/Corefile', '/etc/coredns/corefile'),
     symptom: { command, shows: 'open /etc/coredns/corefile: no such file or directory' },
     cause: 'file',
@@ -38,7 +38,7 @@ export const COREDNS_FAULTS: readonly UsualFault[] = [
     id: 'coredns-ready-port',
     component,
     isSilent: true,
-    title: { en: 'The plugin ready has the wrong port', ko: 'ready 플러그인의 포트가 잘못됨' },
+    title: { en: 'The ready plugin uses the wrong port', ko: 'ready 플러그인의 포트가 잘못됨' },
     ...editing(CONFIG, '  ready', '  ready :8182', RESTART),
     symptom: {
       command: `${KUBECTL} get deployment coredns`,

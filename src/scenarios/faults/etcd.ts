@@ -18,14 +18,14 @@ function edit(right: string, wrong: string) {
 export const ETCD_FAULTS: readonly UsualFault[] = [
   {
     id: 'etcd-unknown-flag',
-    title: { en: 'A flag is misspelt', ko: '플래그 이름에 오타가 있음' },
+    title: { en: 'A flag is misspelled', ko: '플래그 이름에 오타가 있음' },
     ...edit('--data-dir=', '--datadir='),
     symptom: { command: LOG, shows: 'flag provided but not defined: -datadir' },
     cause: 'flag',
   },
   {
     id: 'etcd-certificate-path',
-    title: { en: 'The path of its certificate is wrong', ko: '인증서 경로가 잘못됨' },
+    title: { en: 'The path to its certificate is wrong', ko: '인증서 경로가 잘못됨' },
     ...edit('etcd/server.crt', 'etcd/server-cert.crt'),
     symptom: { command: LOG, shows: `open ${PKI}/server-cert.crt: no such file or directory` },
     cause: 'file',
@@ -33,7 +33,7 @@ export const ETCD_FAULTS: readonly UsualFault[] = [
   {
     id: 'etcd-foreign-address',
     title: {
-      en: 'It listens at an address of another machine',
+      en: 'It listens on the address of another machine',
       ko: '다른 머신의 주소에서 수신하려 함',
     },
     ...edit('client-urls=https://127.0.0.1', 'client-urls=https://172.0.0.1'),
@@ -42,7 +42,7 @@ export const ETCD_FAULTS: readonly UsualFault[] = [
   },
   {
     id: 'etcd-client-port',
-    title: { en: 'It listens for clients at another port', ko: '클라이언트 포트가 바뀜' },
+    title: { en: 'It listens for clients on the wrong port', ko: '클라이언트 포트가 바뀜' },
     ...edit('https://127.0.0.1:2379', 'https://127.0.0.1:2479'),
     symptom: { command: HEALTH, shows: 'is unhealthy' },
     cause: 'address',

@@ -11,7 +11,7 @@ export const KUBE_PROXY_FAULTS: readonly UsualFault[] = [
   {
     id: 'kube-proxy-config-path',
     component,
-    title: { en: 'The path of its configuration is wrong', ko: '설정 파일 경로가 잘못됨' },
+    title: { en: 'The path to its configuration is wrong', ko: '설정 파일 경로가 잘못됨' },
     ...editing(DAEMON_SET, 'proxy/config.conf', 'proxy/configuration.conf'),
     symptom: { command, shows: 'configuration.conf: no such file or directory' },
     cause: 'file',

@@ -21,7 +21,7 @@ export const POD_NETWORK_FAULTS: readonly UsualFault[] = [
   {
     id: 'network-bridge',
     title: {
-      en: 'Packets on the bridge skip iptables',
+      en: 'Packets on the bridge bypass iptables',
       ko: '브리지의 패킷이 iptables를 거치지 않음',
     },
     ...turningOff('net.bridge.bridge-nf-call-iptables'),

@@ -9,7 +9,7 @@ export const SCHEDULER_FAULTS: readonly UsualFault[] = [
   {
     id: 'scheduler-manifest-moved',
     component,
-    title: { en: 'The manifest was moved away', ko: '매니페스트가 다른 곳으로 옮겨짐' },
+    title: { en: 'The manifest was moved', ko: '매니페스트가 다른 곳으로 옮겨짐' },
     on: 'control-plane',
     breaks: [`ssh {node} mv ${MANIFEST} /root/`],
     mends: [`ssh {node} mv /root/kube-scheduler.yaml ${MANIFEST}`],
@@ -18,7 +18,7 @@ export const SCHEDULER_FAULTS: readonly UsualFault[] = [
   {
     id: 'scheduler-image',
     component,
-    title: { en: 'The name of the image is wrong', ko: '이미지 이름이 잘못됨' },
+    title: { en: 'The image name is wrong', ko: '이미지 이름이 잘못됨' },
     ...replacing(MANIFEST, 'k8s.io/kube-scheduler:', 'k8s.io/kube-schedular:'),
     symptom: { command: `kubectl get pod ${POD}`, shows: 'ImagePullBackOff' },
     cause: 'image',

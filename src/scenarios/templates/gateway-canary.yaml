@@ -1,4 +1,4 @@
-# Its address: ip=$(kubectl get gateway news -o jsonpath='{.status.addresses[0].value}')
+# Get its address: ip=$(kubectl get gateway news -o jsonpath='{.status.addresses[0].value}')
 # Then try: for i in $(seq 20); do curl -s -H 'Host: news.example.com' $ip | grep Hostname; done
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
@@ -24,7 +24,7 @@ spec:
   hostnames:
     - news.example.com
   rules:
-    # The weights decide the shares, not the number of Pods. Change them and apply again.
+    # The traffic split depends on the weights, not on the number of Pods. Change them and apply again.
     - backendRefs:
         - name: news-v1
           port: 80

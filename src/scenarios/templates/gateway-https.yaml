@@ -1,4 +1,4 @@
-# Its address: ip=$(kubectl get gateway bank -o jsonpath='{.status.addresses[0].value}')
+# Get its address: ip=$(kubectl get gateway bank -o jsonpath='{.status.addresses[0].value}')
 # Then try: curl -kv --resolve bank.example.com:443:$ip https://bank.example.com
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
@@ -36,7 +36,7 @@ spec:
         - name: bank
           port: 80
 ---
-# Plain HTTP only gets a redirect to HTTPS.
+# Plain HTTP is redirected to HTTPS.
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:

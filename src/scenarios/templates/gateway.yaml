@@ -1,4 +1,4 @@
-# Its address: ip=$(kubectl get gateway store -o jsonpath='{.status.addresses[0].value}')
+# Get its address: ip=$(kubectl get gateway store -o jsonpath='{.status.addresses[0].value}')
 # Then try: curl -H 'Host: store.example.com' $ip/basket
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
@@ -27,7 +27,7 @@ spec:
     - backendRefs:
         - name: catalog
           port: 80
-    # The longer prefix wins, whatever the order of the rules.
+    # The longer prefix wins, regardless of the order of the rules.
     - matches:
         - path:
             type: PathPrefix

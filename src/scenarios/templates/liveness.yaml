@@ -1,4 +1,4 @@
-# Healthy for 30 s, then the probe fails three times and the kubelet restarts the container.
+# After 30 seconds, the probe fails three times and the kubelet restarts the container.
 apiVersion: v1
 kind: Pod
 metadata:

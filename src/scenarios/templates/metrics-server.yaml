@@ -1,4 +1,4 @@
-# From here on: metrics-server. It measures the CPU that an autoscaler needs.
+# From here on: metrics-server. It measures CPU usage for the autoscaler.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# No node has this label: the scheduler says why, node by node.
+# No node has this label, so the Pod stays Pending and the scheduler reports why.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -1,10 +1,10 @@
-# A bookshop: browser → web → catalog. catalog names stock, but never calls it.
+# A bookshop: browser → web → catalog. catalog refers to stock but never calls it.
 apiVersion: v1
 kind: Namespace
 metadata:
   name: bookshop
 ---
-# The entrance: requests for this host go to the Service web.
+# The Ingress routes requests for this host to the web Service.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -196,7 +196,7 @@ spec:
           persistentVolumeClaim:
             claimName: stock-data
 ---
-# Only the Pods of web may call catalog.
+# Only the web Pods can call catalog.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -215,7 +215,7 @@ spec:
         - port: 5678
           protocol: TCP
 ---
-# Under load on books.example.com/books/, catalog grows from 2 to at most 5 Pods.
+# Under load on books.example.com/books/, catalog scales from 2 to at most 5 Pods.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:

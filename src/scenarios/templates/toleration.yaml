@@ -1,4 +1,4 @@
-# Control-plane nodes carry a NoSchedule taint; this Pod tolerates it and asks for such a node.
+# Control plane nodes have a NoSchedule taint. This Pod tolerates it and selects one of them.
 apiVersion: v1
 kind: Pod
 metadata:

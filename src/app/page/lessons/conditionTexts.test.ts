@@ -12,7 +12,7 @@ import ko from './lessons.ko.json';
 
 const CASES = [
   ['get: pod/none', 'pod/none exists', 'none does not exist.'],
-  ['get: pods, labels: {a: b}, namespace: x', 'There are pods with a=b in x', 'There is none.'],
+  ['get: pods, labels: {a: b}, namespace: x', 'There are pods with a=b in x', 'None were found.'],
   ['get: svc/web, fails: true', 'svc/web does not exist', 'web is still there.'],
   ['ready: deploy/web', 'deploy/web is ready', 'Ready Pods: 0 of 1.'],
   ['ready: pod/picky', 'pod/picky is ready', 'picky is Pending, 0/1 ready.'],
@@ -26,7 +26,7 @@ const CASES = [
     'svc/web exists · object.spec.x is true',
     'No value is set.',
   ],
-  ['cel: off.size() > 0', 'off.size() > 0 is true', 'It is not so.'],
+  ['cel: off.size() > 0', 'off.size() > 0 is true', 'The condition is not met.'],
   [
     'request: "http://web", from: client',
     'A request to http://web from client succeeds',
@@ -35,7 +35,7 @@ const CASES = [
   [
     'request: "http://none", from: client',
     'A request to http://none from client succeeds',
-    'The name is not resolved.',
+    'The name does not resolve.',
   ],
   ['run: "false"', 'false succeeds', 'It fails without a message.'],
   [
@@ -43,7 +43,7 @@ const CASES = [
     'echo "**a**" succeeds · the result contains b',
     'It is **a**.',
   ],
-  ['sent: curl', 'You have sent a request like curl', 'You have sent none in this task.'],
+  ['sent: curl', 'You have sent a request like curl', 'You have not sent one in this task.'],
   ['run: echo a, equals: b, label: L, found: F', 'L', 'F'],
   ['get: cm/none, jsonpath: "{.data}", label: L, found: F', 'L', 'none does not exist.'],
   ['run: echo, equals: b, label: L, found: "${{ value }}"', 'L', 'No value is set.'],

@@ -6,7 +6,7 @@ minutes: 6
 domains: [cka/troubleshooting]
 causes: hidden
 about:
-  en: The same symptom has three causes. The API shows none of them; systemd and its journal do.
+  en: Troubleshoot three nodes that have the same symptom but different causes, using systemctl and journalctl.
   ko: 증상은 같은데 원인은 셋입니다. API에는 보이지 않고 systemd와 저널에만 보입니다.
 start:
   steps:
@@ -23,9 +23,9 @@ tasks:
     view: cluster
     panel: terminal
     hints:
-      - en: 'A node is Ready while its kubelet reports. The kubelet is no Pod but a service of the machine: `ssh worker-1 systemctl status kubelet | head -5`.'
+      - en: 'A node stays Ready as long as its kubelet reports its status. The kubelet is a systemd service, not a Pod: `ssh worker-1 systemctl status kubelet | head -5`.'
         ko: 노드는 kubelet이 보고하는 동안 Ready입니다. kubelet은 Pod가 아니라 머신의 서비스입니다. `ssh worker-1 systemctl status kubelet | head -5`을 실행하세요.
-      - en: Read the lines Loaded and Active. `systemctl start` runs a service now, and `systemctl enable` at every boot.
+      - en: Read the Loaded and Active lines. `systemctl start` starts a service now, and `systemctl enable` starts it at every boot.
         ko: Loaded 줄과 Active 줄을 읽으세요. `systemctl start`는 서비스를 지금 실행하고, `systemctl enable`은 부팅할 때마다 실행되게 합니다.
     check:
       - ready: node/worker-1
@@ -43,7 +43,7 @@ tasks:
     solution:
       - run: ssh worker-1 systemctl enable --now kubelet
     after:
-      en: The service was stopped and disabled. `inactive (dead)` means that nobody tries to run it, so there is no error to look for. Type `exit` if you are still on the node.
+      en: The service was stopped and disabled. `inactive (dead)` means that systemd is not trying to run it, so there is no error to look for. Type `exit` if you are still on the node.
       ko: 서비스가 중지되고 비활성화되어 있었습니다. `inactive (dead)`는 아무도 실행하려 하지 않는다는 뜻이므로 찾아볼 오류도 없습니다. 아직 노드에 접속해 있다면 `exit`로 나오세요.
 
   - id: config
@@ -56,7 +56,7 @@ tasks:
         ko: '`activating (auto-restart)`는 kubelet이 시작했다가 곧 종료된다는 뜻입니다. `ssh worker-2 journalctl -u kubelet -n 5`에서 마지막 오류를 보세요.'
       - en: It cannot open a file. See what is there with `ssh worker-2 ls /etc/kubernetes/pki`.
         ko: 파일 하나를 열지 못합니다. `ssh worker-2 ls /etc/kubernetes/pki`로 실제로 있는 파일을 확인하세요.
-      - en: After `ssh worker-2`, run `vi /var/lib/kubelet/config.yaml`. Correct `clientCAFile`; `i` starts typing, and Esc, then `:wq` saves.
+      - en: After `ssh worker-2`, run `vi /var/lib/kubelet/config.yaml`. Correct `clientCAFile`. Press `i` to edit. To save, press Esc and type `:wq`.
         ko: '`ssh worker-2`로 접속해 `vi /var/lib/kubelet/config.yaml`을 실행하세요. `i`를 눌러 `clientCAFile`을 고치고, Esc를 누른 뒤 `:wq`로 저장하세요.'
     check:
       - ready: node/worker-2
@@ -66,15 +66,15 @@ tasks:
       - run: ssh worker-2 cat /var/lib/kubelet/config.yaml | grep -q '^ *clientCAFile:.*/'
         spoiler: true
         label:
-          en: Its kubelet still checks the certificates of clients
+          en: Its kubelet still verifies client certificates
           ko: kubelet이 여전히 클라이언트 인증서를 검증합니다
         found:
-          en: Without `clientCAFile` it cannot recognize the API server.
+          en: Without `clientCAFile`, it cannot authenticate the API server.
           ko: '`clientCAFile`이 없으면 API 서버를 알아볼 수 없습니다.'
     solution:
       - run: ssh worker-2 "sed -i s/ca.pem/ca.crt/ /var/lib/kubelet/config.yaml; systemctl restart kubelet"
     after:
-      en: The configuration named a file that does not exist. A kubelet that exits is started again every 10 s, and writes the same error to the journal each time. `systemctl cat kubelet` shows which files it reads.
+      en: The configuration referred to a file that does not exist. A kubelet that exits is started again every 10 seconds, and writes the same error to the journal each time. `systemctl cat kubelet` shows which files it reads.
       ko: 설정에 없는 파일이 적혀 있었습니다. 종료된 kubelet은 10초마다 다시 시작되고 그때마다 같은 오류를 저널에 남깁니다. kubelet이 읽는 파일은 `systemctl cat kubelet`으로 알 수 있습니다.
 
   - id: address
@@ -83,7 +83,7 @@ tasks:
       ko: '`worker-3`의 kubelet은 `active (running)`인데도 노드는 NotReady입니다. Ready로 만드세요.'
     exam: true
     hints:
-      - en: Running is not the same as reporting. Read `ssh worker-3 journalctl -u kubelet -n 5`.
+      - en: A running kubelet can still fail to report its status. Read `ssh worker-3 journalctl -u kubelet -n 5`.
         ko: 실행 중이라고 보고까지 되는 것은 아닙니다. `ssh worker-3 journalctl -u kubelet -n 5`를 읽어 보세요.
       - en: 'Compare the address in the error with that of a healthy node: `ssh worker-1 grep server: /etc/kubernetes/kubelet.conf`.'
         ko: '오류에 나온 주소를 정상 노드의 것과 비교하세요. `ssh worker-1 grep server: /etc/kubernetes/kubelet.conf`'
@@ -97,5 +97,5 @@ tasks:
     solution:
       - run: ssh worker-3 "sed -i s/:6553/:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet"
     after:
-      en: 'The kubelet called the API server at the wrong port. The way was the same three times: `systemctl status`, then the journal, then the file that it points to, then a restart.'
+      en: 'The kubelet tried to reach the API server on the wrong port. The approach was the same each time: run `systemctl status`, read the journal, fix the file that it points to, and restart the service.'
       ko: kubelet이 API 서버의 엉뚱한 포트로 접속하고 있었습니다. 순서는 세 번 모두 같았습니다. `systemctl status`, 저널, 저널이 가리키는 파일, 그리고 재시작입니다.

@@ -1,6 +1,6 @@
 id: controllers
 title:
-  en: Who creates Pods
+  en: How controllers create Pods
   ko: Pod를 만드는 컨트롤러
 minutes: 5
 domains: [kcna/fundamentals, cka/workloads, ckad/deployment]
@@ -47,7 +47,7 @@ tasks:
           app: web
     question:
       text:
-        en: How many Pods will there be afterwards?
+        en: How many Pods will there be afterward?
         ko: 그 뒤에 Pod는 몇 개가 될까요?
       observe:
         get: pods
@@ -67,7 +67,7 @@ tasks:
           en: One of the Pods is gone
           ko: Pod 하나가 사라졌습니다
         found:
-          en: All are still there.
+          en: No Pod has been deleted.
           ko: 아직 모두 있습니다.
       - ready: deployment/web
         jsonpath: '{.spec.replicas}'
@@ -79,7 +79,7 @@ tasks:
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false
     after:
-      en: One Pod was missing from the desired number, so the ReplicaSet controller created another, with a new name.
+      en: There was one Pod fewer than desired, so the ReplicaSet controller created another with a new name.
       ko: 원하는 개수보다 1개가 모자라자 ReplicaSet 컨트롤러가 새 이름의 Pod를 하나 만들었습니다.
 
   - id: scale
@@ -94,7 +94,7 @@ tasks:
           en: '`web` has 5 ready Pods'
           ko: '`web`의 Pod 5개가 준비되었습니다'
         found:
-          en: It wants ${{ value }}.
+          en: It is scaled to ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개입니다.
     solution:
       - run: kubectl scale deployment web --replicas=5
@@ -111,7 +111,7 @@ tasks:
         jsonpath: '{.spec.template.spec.containers[0].image}'
         matches: (^|/)nginx:1\.28($|[.-])
         label:
-          en: The template has the image `nginx:1.28`
+          en: The template uses the image `nginx:1.28`
           ko: 템플릿의 이미지가 `nginx:1.28`입니다
       - ready: deployment/web
         label:
@@ -120,5 +120,5 @@ tasks:
     solution:
       - run: kubectl set image deployment/web web=nginx:1.28
     after:
-      en: A second ReplicaSet grew while the first one shrank, so some Pods were always ready. The old one stays, empty, for `kubectl rollout undo`.
+      en: A second ReplicaSet grew while the first one shrank, so some Pods were always ready. The old one is kept with no replicas for `kubectl rollout undo`.
       ko: 새 ReplicaSet이 늘어나는 동안 이전 ReplicaSet이 줄어들어, 준비된 Pod가 항상 있었습니다. 이전 ReplicaSet은 `kubectl rollout undo`를 위해 빈 채로 남습니다.

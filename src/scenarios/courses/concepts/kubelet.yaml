@@ -1,6 +1,6 @@
 id: kubelet
 title:
-  en: The kubelet checks its Pods
+  en: The kubelet and liveness probes
   ko: kubelet과 프로브
 minutes: 3
 domains: [kcna/fundamentals, ckad/observability]
@@ -13,7 +13,7 @@ start:
 tasks:
   - id: probe
     text:
-      en: Apply the Pod `liveness-exec` in the editor. It creates the file `/tmp/healthy` and deletes it after 30 s.
+      en: Apply the Pod `liveness-exec` in the editor. It creates the file `/tmp/healthy` and deletes it after 30 seconds.
       ko: 편집기의 Pod `liveness-exec`를 적용하세요. `/tmp/healthy` 파일을 만들었다가 30초 뒤에 지우는 Pod입니다.
     open: liveness
     select: Pod/default/liveness-exec
@@ -31,7 +31,7 @@ tasks:
     solution:
       - apply: liveness
     after:
-      en: The kubelet of its node runs `cat /tmp/healthy` in the container every 5 s.
+      en: The kubelet on its node runs `cat /tmp/healthy` in the container every 5 seconds.
       ko: 그 노드의 kubelet이 5초마다 컨테이너 안에서 `cat /tmp/healthy`를 실행합니다.
 
   - id: restart
@@ -67,7 +67,7 @@ tasks:
           en: The kubelet has reacted to the failed probes
           ko: kubelet이 실패한 프로브에 조치했습니다
         found:
-          en: It has done nothing so far.
+          en: It has not reacted yet.
           ko: 아직 조치하지 않았습니다.
     within: 100s
     after:

@@ -5,7 +5,7 @@ title:
 minutes: 2
 domains: [kcna/fundamentals]
 about:
-  en: Two Pods have the same name; one goes with its namespace.
+  en: Create two Pods with the same name in different namespaces, then delete one namespace.
   ko: 이름이 같은 Pod 2개 중 하나가 네임스페이스와 함께 사라집니다.
 start:
   cluster: default
@@ -16,7 +16,7 @@ start:
 tasks:
   - id: create
     text:
-      en: "`default` already has a Pod `web`. Apply the editor's file: the namespace `team-a` with another Pod `web`."
+      en: '`default` already has a Pod `web`. Apply the file in the editor, which creates the namespace `team-a` with another Pod `web`.'
       ko: '`default`에는 이미 Pod `web`이 있습니다. 편집기의 파일을 적용해 네임스페이스 `team-a`와 그 안의 Pod `web`을 만드세요.'
     view: application
     open: namespace
@@ -28,12 +28,12 @@ tasks:
           ko: '`team-a`의 Pod `web`이 준비되었습니다'
       - get: pod/web
         label:
-          en: The Pod `web` in `default` remains
+          en: The Pod `web` in `default` still exists
           ko: '`default`의 Pod `web`은 그대로 있습니다'
     solution:
       - apply: namespace
     after:
-      en: 'Both Pods exist: a name must be unique only within its namespace. If you name no namespace, kubectl uses `default`.'
+      en: 'Both Pods exist: a name must be unique only within its namespace. If you do not specify a namespace, kubectl uses `default`.'
       ko: 두 Pod가 함께 있습니다. 이름은 네임스페이스 안에서만 겹치지 않으면 됩니다. 네임스페이스를 지정하지 않으면 kubectl은 `default`를 사용합니다.
 
   - id: delete

@@ -1,11 +1,11 @@
 id: node
 title:
-  en: A node is lost
+  en: When a node fails
   ko: 노드 장애
 minutes: 3
 domains: [kcna/fundamentals, cka/troubleshooting]
 about:
-  en: A node without power counts as Ready for almost a minute.
+  en: Power off a node and see why it stays Ready for almost a minute.
   ko: 전원이 꺼진 노드가 1분 가까이 Ready로 남아 있습니다.
 start:
   cluster: default
@@ -21,7 +21,7 @@ tasks:
     select: Node/worker-1
     question:
       text:
-        en: What will `kubectl get nodes` show right afterwards?
+        en: What will `kubectl get nodes` show right afterward?
         ko: 직후에 `kubectl get nodes`에는 어떻게 보일까요?
       observe:
         get: node/worker-1
@@ -41,7 +41,7 @@ tasks:
           en: '`worker-1` is powered off'
           ko: '`worker-1`의 전원이 꺼져 있습니다'
         found:
-          en: It has power.
+          en: It is still powered on.
           ko: 전원이 켜져 있습니다.
     for: 1s
     solution:
@@ -50,7 +50,7 @@ tasks:
           target: worker-1
           how: power
     after:
-      en: "A machine without power cannot report it. At first the API keeps the kubelet's last report: node Ready, Pods Running."
+      en: A machine that loses power cannot report its own failure. At first, the API keeps the kubelet's last status, so the node is Ready and its Pods are Running.
       ko: 전원이 꺼진 머신은 그 사실을 알릴 수 없습니다. 한동안 API에는 kubelet의 마지막 보고(노드 Ready, Pod Running)가 그대로 남습니다.
 
   - id: noticed
@@ -65,11 +65,11 @@ tasks:
           en: The API lists `worker-1` as NotReady
           ko: API에서 `worker-1`이 NotReady입니다
         found:
-          en: Its condition Ready is still `${{ value }}`.
+          en: Its Ready condition is still `${{ value }}`.
           ko: Ready 컨디션이 아직 `${{ value }}`입니다.
     within: 70s
     after:
-      en: The node's Lease was not renewed for 50 s, so the controller manager marked it. After 5 more minutes it evicts the Pods, and their ReplicaSet creates new ones elsewhere.
+      en: The node's Lease was not renewed for 50 seconds, so the controller manager marked it NotReady. After 5 more minutes it evicts the Pods, and their ReplicaSet creates new ones elsewhere.
       ko: 노드의 Lease가 50초 동안 갱신되지 않자 컨트롤러 매니저가 노드 상태를 바꿨습니다. 5분이 더 지나면 Pod를 축출(evict)하고, ReplicaSet이 다른 노드에 새 Pod를 만듭니다.
 
   - id: back
@@ -87,5 +87,5 @@ tasks:
           kind: start
           target: worker-1
     after:
-      en: The kubelet reported again, and the node is Ready.
+      en: The kubelet reported its status again, and the node is Ready.
       ko: kubelet이 다시 상태를 보고해 노드가 Ready가 되었습니다.

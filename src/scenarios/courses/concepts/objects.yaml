@@ -1,11 +1,11 @@
 id: objects
 title:
-  en: Three more controllers
+  en: DaemonSets, StatefulSets and Jobs
   ko: DaemonSet, StatefulSet, Job
 minutes: 4
 domains: [kcna/fundamentals, ckad/design]
 about:
-  en: Pods appear on every node, one after another, and two at a time.
+  en: Compare how three kinds of workload create their Pods.
   ko: Pod가 노드마다 하나씩, 순서대로, 한 번에 2개씩 만들어집니다.
 start:
   cluster: lesson
@@ -35,12 +35,12 @@ tasks:
           en: The DaemonSet `node-agent` is ready
           ko: DaemonSet `node-agent`가 준비되었습니다
         found:
-          en: Its template lacks the `tolerations` of the file.
+          en: Its template lacks the `tolerations` from the file.
           ko: 템플릿에 파일의 `tolerations`가 없습니다.
     solution:
       - apply: daemonset
     after:
-      en: Every node has one Pod. The template has a toleration, so the control-plane node has one too.
+      en: Every node has one Pod. The template has a toleration, so the control plane node has one too.
       ko: 모든 노드에 Pod가 하나씩 있습니다. toleration이 있으므로 컨트롤 플레인 노드에도 있습니다.
 
   - id: statefulset
@@ -58,7 +58,7 @@ tasks:
           en: The StatefulSet `db` has 3 ready Pods
           ko: StatefulSet `db`의 Pod 3개가 준비되었습니다
         found:
-          en: It wants ${{ value }}.
+          en: It is scaled to ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개입니다.
     solution:
       - apply: statefulset
@@ -85,5 +85,5 @@ tasks:
     solution:
       - apply: job
     after:
-      en: 5 Pods ran, 2 at a time, and all completed. A Job is complete when the requested number of Pods has succeeded.
+      en: Five Pods ran, two at a time, and all completed. A Job is complete when the requested number of Pods has succeeded.
       ko: Pod 5개가 한 번에 2개씩 실행되어 모두 완료되었습니다. 정해진 횟수만큼 성공하면 Job이 완료됩니다.

@@ -1,11 +1,11 @@
 id: proxy
 title:
-  en: Four ways to a Service
-  ko: Service로 가는 네 가지 길
+  en: The four kube-proxy modes
+  ko: kube-proxy의 네 가지 모드
 minutes: 4
 domains: [kcna/fundamentals, cka/networking, ckne/services]
 about:
-  en: The same request travels under iptables, userspace, ipvs and nftables.
+  en: Follow the same request to a Service in iptables, IPVS, nftables and userspace mode.
   ko: 같은 요청을 iptables, userspace, ipvs, nftables 모드로 보내 봅니다.
 start:
   cluster: default
@@ -29,24 +29,24 @@ tasks:
       - request: http://web
         from: client
         label:
-          en: The Service `web` answers `client`
+          en: The Service `web` responds to `client`
           ko: Service `web`이 `client`에 응답합니다
     for: 1s
     solution:
       - run: kubectl exec client -- curl -s web
     after:
-      en: A Service is a virtual address on which no process listens. kube-proxy wrote iptables rules on every node, and the kernel sends each connection straight to a random Pod.
+      en: A Service has a virtual IP address that no process listens on. kube-proxy wrote iptables rules on every node, and the kernel sends each connection straight to a random Pod.
       ko: Service는 어떤 프로세스도 리슨하지 않는 가상 주소입니다. kube-proxy가 모든 노드에 iptables 규칙을 써 두었고, 커널이 연결마다 Pod를 무작위로 골라 바로 보냅니다.
 
   - id: ipvs
     text:
-      en: Choose **ipvs** in **Traffic**. The same request is sent again.
+      en: Choose **ipvs** in the **Traffic** view. The same request is sent again.
       ko: '**트래픽**에서 **ipvs**를 고르세요. 같은 요청을 다시 보냅니다.'
     check:
       - cel: proxyModes.join(', ')
         equals: ipvs
         label:
-          en: All kube-proxies use ipvs
+          en: All kube-proxy Pods use ipvs
           ko: 모든 kube-proxy가 ipvs 모드입니다
         found:
           en: They use `${{ value }}`.
@@ -57,12 +57,12 @@ tasks:
           en: A request was sent in this mode
           ko: 이 모드에서 요청을 보냈습니다
         found:
-          en: None since the mode changed.
+          en: No request has been sent since the mode changed.
           ko: 모드를 바꾼 뒤에는 보내지 않았습니다.
       - request: http://web
         from: client
         label:
-          en: The Service `web` answers `client`
+          en: The Service `web` responds to `client`
           ko: Service `web`이 `client`에 응답합니다
     for: 1s
     solution:
@@ -70,18 +70,18 @@ tasks:
       - wait: 2s
       - run: kubectl exec client -- curl -s web
     after:
-      en: The address is now a virtual server in the kernel, found with one lookup however many Services exist. This mode is deprecated since 1.35.
+      en: The address is now a virtual server in the kernel, found with one lookup no matter how many Services exist. This mode has been deprecated since 1.35.
       ko: 같은 주소가 이제 커널의 가상 서버입니다. Service가 아무리 많아도 한 번에 찾습니다. 이 모드는 1.35부터 사용 중단 예정입니다.
 
   - id: nftables
     text:
-      en: Choose **nftables**, the successor of both.
+      en: Choose **nftables**, the successor to both modes.
       ko: 두 모드의 후속인 **nftables**를 고르세요.
     check:
       - cel: proxyModes.join(', ')
         equals: nftables
         label:
-          en: All kube-proxies use nftables
+          en: All kube-proxy Pods use nftables
           ko: 모든 kube-proxy가 nftables 모드입니다
         found:
           en: They use `${{ value }}`.
@@ -92,12 +92,12 @@ tasks:
           en: A request was sent in this mode
           ko: 이 모드에서 요청을 보냈습니다
         found:
-          en: None since the mode changed.
+          en: No request has been sent since the mode changed.
           ko: 모드를 바꾼 뒤에는 보내지 않았습니다.
       - request: http://web
         from: client
         label:
-          en: The Service `web` answers `client`
+          en: The Service `web` responds to `client`
           ko: Service `web`이 `client`에 응답합니다
     for: 1s
     solution:
@@ -105,7 +105,7 @@ tasks:
       - wait: 2s
       - run: kubectl exec client -- curl -s web
     after:
-      en: One map holds all Services, so this is one lookup too. Click the blue key to see its rule.
+      en: One map holds all Services, so this mode also needs only one lookup. Click the blue key to see its rule.
       ko: 맵 하나에 모든 Service가 들어 있어 역시 한 번에 찾습니다. 파란 키를 누르면 그 규칙을 볼 수 있습니다.
 
   - id: userspace
@@ -116,7 +116,7 @@ tasks:
       - cel: proxyModes.join(', ')
         equals: userspace
         label:
-          en: All kube-proxies use userspace
+          en: All kube-proxy Pods use userspace
           ko: 모든 kube-proxy가 userspace 모드입니다
         found:
           en: They use `${{ value }}`.
@@ -127,12 +127,12 @@ tasks:
           en: A request was sent in this mode
           ko: 이 모드에서 요청을 보냈습니다
         found:
-          en: None since the mode changed.
+          en: No request has been sent since the mode changed.
           ko: 모드를 바꾼 뒤에는 보내지 않았습니다.
       - request: http://web
         from: client
         label:
-          en: The Service `web` answers `client`
+          en: The Service `web` responds to `client`
           ko: Service `web`이 `client`에 응답합니다
     for: 1s
     solution:
@@ -140,5 +140,5 @@ tasks:
       - wait: 2s
       - run: kubectl exec client -- curl -s web
     after:
-      en: kube-proxy itself accepted the connection and opened a second one to a Pod. It can retry, but it is slow, and 1.26 removed it. **Race all four** compares the modes.
+      en: kube-proxy itself accepted the connection and opened a second one to a Pod. This mode can retry, but it is slow and was removed in 1.26. **Race all four** compares the modes.
       ko: kube-proxy가 직접 연결을 받고 Pod로 두 번째 연결을 열었습니다. 재시도할 수 있지만 느려서 1.26에서 제거되었습니다. **속도 비교**에서 네 모드를 비교할 수 있습니다.

@@ -1,11 +1,11 @@
 id: raft
 title:
-  en: Etcd and its majority
+  en: etcd leader election and quorum
   ko: etcd와 과반수
 minutes: 3
 domains: [kcna/fundamentals, cka/architecture]
 about:
-  en: Etcd elects a leader, loses its majority and recovers.
+  en: Watch etcd elect a leader, lose its majority and recover.
   ko: etcd가 리더를 선출하고, 과반수를 잃었다가 복구됩니다.
 start:
   cluster: default
@@ -13,7 +13,7 @@ start:
 tasks:
   - id: elect
     text:
-      en: The leader of etcd is on `${{ first }}`. Select this node on the map and press **Power off** in the inspector.
+      en: The etcd leader is on `${{ first }}`. Select this node on the map and press **Power off** in the inspector.
       ko: etcd 리더는 `${{ first }}`에 있습니다. 지도에서 이 노드를 선택하고 인스펙터의 **전원 끄기**를 누르세요.
     let:
       first:
@@ -44,14 +44,14 @@ tasks:
           en: '`${{ first }}` is powered off'
           ko: '`${{ first }}`의 전원이 꺼져 있습니다'
         found:
-          en: It has power.
+          en: It is still powered on.
           ko: 전원이 켜져 있습니다.
       - cel: leaders.?etcd.orValue(vars.first) != vars.first
         label:
-          en: Another member leads etcd
+          en: Another member is the etcd leader
           ko: 다른 멤버가 etcd의 리더입니다
         found:
-          en: No other one has been elected yet.
+          en: No other member has been elected yet.
           ko: 아직 새 리더가 선출되지 않았습니다.
     solution:
       - fault:
@@ -59,7 +59,7 @@ tasks:
           target: ${{ first }}
           how: power
     after:
-      en: 'Each follower waits a random 1 to 2 s for a heartbeat. One timed out, requested votes and got a majority, 2 of 3: it leads the next term.'
+      en: Each follower waits a random 1 to 2 seconds for a heartbeat. One timed out, requested votes and won a majority (2 of 3), so it is the leader for the next term.
       ko: 팔로워는 저마다 무작위로 정한 1~2초 동안 하트비트를 기다립니다. 시간이 다 된 멤버가 투표를 요청해 과반수(3표 중 2표)를 얻고 다음 term의 리더가 되었습니다.
 
   - id: lost
@@ -90,7 +90,7 @@ tasks:
       - cel: off.filter(m, m.startsWith('cp-')).size()
         atLeast: 2
         label:
-          en: Two control-plane machines are powered off
+          en: Two control plane machines are powered off
           ko: 컨트롤 플레인 머신 2대의 전원이 꺼져 있습니다
         found:
           en: 'Powered off: ${{ value }}.'
@@ -101,7 +101,7 @@ tasks:
           en: etcd has no leader
           ko: etcd에 리더가 없습니다
         found:
-          en: '`${{ value }}` leads.'
+          en: '`${{ value }}` is the leader.'
           ko: 리더는 `${{ value }}`입니다.
     for: 3s
     solution:
@@ -110,7 +110,7 @@ tasks:
           target: ${{ second }}
           how: power
     after:
-      en: '1 of 3 is no majority: nothing can be written, not even that these nodes are down. Pods keep running. Clusters have an odd number of members because 4, like 3, survive the loss of only 1: see **3 or 4 members?** under **Look inside**.'
+      en: One of three is not a majority, so nothing can be written, not even the status of the failed nodes. Pods keep running. Clusters have an odd number of members because four members tolerate only one failure, the same as three. See **3 or 4 members?** under **Look inside**.
       ko: 3개 중 1개는 과반수가 아니어서 노드가 꺼졌다는 사실조차 기록할 수 없습니다. Pod는 계속 실행됩니다. 멤버 수는 홀수로 둡니다. 4개여도 3개일 때처럼 1개까지만 잃을 수 있기 때문입니다. **내부 보기**의 **멤버 3개와 4개 비교**에서 확인하세요.
 
   - id: heal
@@ -124,7 +124,7 @@ tasks:
       - cel: off.join(', ')
         equals: ''
         label:
-          en: All machines have power
+          en: All machines are powered on
           ko: 모든 머신의 전원이 켜져 있습니다
         found:
           en: 'Still powered off: `${{ value }}`.'
@@ -134,7 +134,7 @@ tasks:
           en: etcd has a leader
           ko: etcd에 리더가 있습니다
         found:
-          en: None has been elected yet.
+          en: No leader has been elected yet.
           ko: 아직 선출되지 않았습니다.
     for: 2s
     solution:

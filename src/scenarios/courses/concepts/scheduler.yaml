@@ -5,7 +5,7 @@ title:
 minutes: 2
 domains: [kcna/fundamentals, cka/workloads]
 about:
-  en: A Pod waits outside the nodes until one has the right label.
+  en: A Pod stays Pending until a node has the label that it requires.
   ko: 맞는 레이블이 붙은 노드가 생길 때까지 Pod가 노드 밖에서 기다립니다.
 start:
   cluster: default
@@ -39,15 +39,15 @@ tasks:
         jsonpath: '{.status.conditions[*].reason}'
         contains: Unschedulable
         label:
-          en: The scheduler has compared it with the nodes, as they are
+          en: The scheduler has checked it against the unchanged nodes
           ko: 스케줄러가 지금의 노드들과 Pod를 비교했습니다
         found:
-          en: No report of the scheduler yet, or a node has the label already.
+          en: The scheduler has not reported yet, or a node already has the label.
           ko: 스케줄러의 보고가 아직 없거나, 이미 레이블이 있는 노드가 있습니다.
     solution:
       - apply: pending
     after:
-      en: The Pod is stored and waits. The tab **Why** in the inspector shows why each node was ruled out.
+      en: The Pod is stored and is waiting for a node. The **Why** tab in the inspector shows why each node was ruled out.
       ko: Pod는 저장된 채로 기다립니다. Pod를 선택하면 인스펙터의 **이유** 탭에서 노드마다 탈락한 이유를 볼 수 있습니다.
 
   - id: label
@@ -75,7 +75,7 @@ tasks:
         jsonpath: '{.spec.nodeSelector.disktype}'
         equals: ssd
         label:
-          en: '`picky` is ready on such a node'
+          en: '`picky` is ready on a node with that label'
           ko: '`picky`가 그 노드에서 준비되었습니다'
         found:
           en: This Pod no longer requires the label.

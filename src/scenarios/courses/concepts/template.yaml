@@ -5,7 +5,7 @@ title:
 minutes: 3
 domains: [kcna/fundamentals, ckad/design]
 about:
-  en: One request passes the API server, etcd, the scheduler and a kubelet.
+  en: Follow a new Pod through the API server, etcd, the scheduler and the kubelet.
   ko: 요청 하나가 API 서버, etcd, 스케줄러, kubelet을 차례로 거칩니다.
 start:
   cluster: default
@@ -13,7 +13,7 @@ start:
 tasks:
   - id: apply
     text:
-      en: The editor has the template of the Pod `ubuntu`. Press **Apply**.
+      en: The editor contains the template for the Pod `ubuntu`. Press **Apply**.
       ko: 편집기에 Pod `ubuntu`의 템플릿이 있습니다. **적용**을 누르세요.
     open: ubuntu
     select: Pod/default/ubuntu
@@ -38,7 +38,7 @@ tasks:
         jsonpath: '{.spec.containers[0].image}'
         matches: (^|/)ubuntu(:|$)
         label:
-          en: The Pod `ubuntu` has the image `ubuntu`
+          en: The Pod `ubuntu` uses the image `ubuntu`
           ko: Pod `ubuntu`의 이미지가 `ubuntu`입니다
       - get: pod/ubuntu
         jsonpath: '{.status.containerStatuses[0].containerID}'
@@ -76,7 +76,7 @@ tasks:
           en: 'Restarts so far: ${{ value }}.'
           ko: 지금까지 ${{ value }}번입니다.
     after:
-      en: 'The image has no long-running command, so its shell exits at once. The kubelet restarts it: first immediately, then after 10 s, 20 s and so on, up to 5 minutes.'
+      en: 'The image has no long-running command, so its shell exits immediately. The kubelet restarts it: first immediately, then after 10 seconds, 20 seconds and so on, up to 5 minutes.'
       ko: 이 이미지에는 계속 실행되는 명령이 없어서 셸이 바로 종료됩니다. kubelet은 처음에는 즉시, 그다음부터는 10초, 20초 … 최대 5분 간격으로 재시작합니다.
 
   - id: awake

@@ -1,11 +1,11 @@
 id: claims
 title:
-  en: Claims and volumes
+  en: PersistentVolumes and claims
   ko: PVC와 PV
 minutes: 4
 domains: [cka/storage, ckad/design]
 about:
-  en: A volume appears only when a Pod has a node, and goes with its claim.
+  en: See when a PersistentVolumeClaim gets its volume, and what happens when you delete the claim.
   ko: 볼륨은 Pod의 노드가 정해져야 생기고 PVC와 함께 사라집니다.
 tasks:
   - id: claim
@@ -59,7 +59,7 @@ tasks:
           en: The Pod `app` is ready and uses it
           ko: 이 PVC를 쓰는 Pod `app`이 준비되었습니다
         found:
-          en: It has no volume of this claim.
+          en: It does not mount this claim.
           ko: 이 PVC의 볼륨이 없습니다.
     solution:
       - apply: app
@@ -94,7 +94,7 @@ tasks:
           ko: Pod에 이어 PVC `data`가 사라졌습니다
       - get: pv/${{ volume }}
         label:
-          en: The PersistentVolume remains
+          en: The PersistentVolume still exists
           ko: PersistentVolume이 남아 있습니다
       - get: pv/${{ volume }}
         jsonpath: '{.spec.persistentVolumeReclaimPolicy}'
@@ -110,7 +110,7 @@ tasks:
       - run: kubectl patch pv ${{ volume }} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
       - run: kubectl delete pod/app pvc/data --wait=false
     after:
-      en: 'With `Delete`, the default of provisioned volumes, the data goes with the claim. With `Retain` the volume is Released: no new claim gets it until an administrator clears its `claimRef`.'
+      en: 'With `Delete`, the default for provisioned volumes, the data is deleted with the claim. With `Retain` the volume is Released: no new claim can bind to it until an administrator clears its `claimRef`.'
       ko: 동적으로 만든 볼륨의 기본값인 `Delete`에서는 데이터가 PVC와 함께 사라집니다. `Retain`이면 Released 상태로 남고, 관리자가 `claimRef`를 지워야 새 PVC가 쓸 수 있습니다.
 files:
   claim: |

@@ -1,11 +1,11 @@
 id: config-files
 title:
-  en: A ConfigMap as files
+  en: Mount a ConfigMap as files
   ko: 파일로 쓰는 ConfigMap
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
-  en: The same Pod serves a new page without a restart.
+  en: Mount a ConfigMap as a volume and see how changes reach a running Pod.
   ko: 같은 Pod가 재시작 없이 새 페이지를 응답합니다.
 start:
   steps:
@@ -17,7 +17,7 @@ start:
 tasks:
   - id: mount
     text:
-      en: nginx serves the folder `/usr/share/nginx/html`. Mount the ConfigMap `page` there in the Deployment `web`. The editor has the manifest.
+      en: nginx serves the folder `/usr/share/nginx/html`. Mount the ConfigMap `page` there in the Deployment `web`. The manifest is in the editor.
       ko: nginx는 `/usr/share/nginx/html` 폴더를 서비스합니다. Deployment `web`의 이 위치에 ConfigMap `page`를 마운트하세요. 매니페스트는 편집기에 있습니다.
     exam: true
     view: application
@@ -89,7 +89,7 @@ tasks:
     solution:
       - run: kubectl patch configmap page -p '{"data":{"index.html":"Closed"}}'
     after:
-      en: The kubelet updates mounted files at its next sync of the Pod. Variables and `subPath` mounts are not updated.
+      en: The kubelet updates mounted files the next time it syncs the Pod. Environment variables and `subPath` mounts are not updated.
       ko: kubelet은 Pod를 다음에 동기화할 때 마운트된 파일을 갱신합니다. 환경 변수와 `subPath` 마운트는 갱신되지 않습니다.
 files:
   web: |

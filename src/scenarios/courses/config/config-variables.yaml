@@ -1,11 +1,11 @@
 id: config-variables
 title:
-  en: A ConfigMap as variables
+  en: ConfigMaps as environment variables
   ko: 환경 변수로 쓰는 ConfigMap
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
-  en: A changed template replaces the Pods; a changed ConfigMap does not.
+  en: Set an environment variable from a ConfigMap, then get a changed value into the Pods.
   ko: 템플릿이 바뀌면 Pod가 교체되지만 ConfigMap이 바뀌면 그대로입니다.
 start:
   steps:
@@ -14,7 +14,7 @@ start:
 tasks:
   - id: use
     text:
-      en: Create a ConfigMap `settings` with `COLOR=blue`, and give the Deployment `web` the variable `COLOR` from it.
+      en: Create a ConfigMap `settings` with `COLOR=blue`, and use it to set the environment variable `COLOR` in the Deployment `web`.
       ko: '`COLOR=blue`가 담긴 ConfigMap `settings`를 만들고, Deployment `web`이 여기에서 환경 변수 `COLOR`를 받게 하세요.'
     exam: true
     view: application
@@ -35,7 +35,7 @@ tasks:
           en: '`web` is ready and takes `COLOR` from it'
           ko: '`web`이 여기에서 `COLOR`를 받고 준비되었습니다'
         found:
-          en: The template has no such reference, or a plain value overrides it.
+          en: The template does not reference it, or a literal value overrides it.
           ko: 템플릿에 참조가 없거나, 직접 적은 값이 참조를 덮어씁니다.
       - run: kubectl exec deploy/web -- sh -c 'echo $COLOR'
         equals: blue
@@ -73,12 +73,12 @@ tasks:
     solution:
       - run: kubectl patch configmap settings -p '{"data":{"COLOR":"green"}}'
     after:
-      en: A process gets its variables once, at its start. No controller restarts Pods for a ConfigMap.
+      en: A process gets its environment variables once, when it starts. Changing a ConfigMap does not restart any Pods.
       ko: 프로세스는 시작할 때 한 번만 환경 변수를 받습니다. ConfigMap이 바뀌었다고 Pod를 재시작해 주는 컨트롤러는 없습니다.
 
   - id: restart
     text:
-      en: The ConfigMap `settings` has changed. Make the Pods of `web` use the new `COLOR`.
+      en: The ConfigMap `settings` has changed. Make the `web` Pods use the new `COLOR`.
       ko: ConfigMap `settings`가 바뀌었습니다. `web`의 Pod에 새 `COLOR` 값이 반영되게 하세요.
     exam: true
     hints:
@@ -89,7 +89,7 @@ tasks:
         cel: output.split('\n').distinct().sort().join(', ')
         equals: green
         label:
-          en: In all Pods of `web`, `COLOR` is `green`
+          en: In all `web` Pods, `COLOR` is `green`
           ko: '`web`의 모든 Pod에서 `COLOR`가 `green`입니다'
       - ready: deployment/web
         cel: "object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'COLOR') ? c.env.exists(e, e.name == 'COLOR' && e.?valueFrom.configMapKeyRef.name.orValue('') == 'settings') : c.?envFrom.orValue([]).exists(e, e.?configMapRef.name.orValue('') == 'settings'))"
@@ -97,7 +97,7 @@ tasks:
           en: '`web` is ready and still takes it from the ConfigMap'
           ko: '`web`이 계속 ConfigMap에서 값을 받고 준비되었습니다'
         found:
-          en: The template has no such reference, or a plain value overrides it.
+          en: The template does not reference it, or a literal value overrides it.
           ko: 템플릿에 참조가 없거나, 직접 적은 값이 참조를 덮어씁니다.
     solution:
       - run: kubectl rollout restart deployment web

@@ -3,7 +3,7 @@ title:
   en: Configuration, storage, security
   ko: 설정, 스토리지, 보안
 about:
-  en: What a Pod gets from outside its image, what outlives it, and what it may do.
+  en: Configure Pods, keep their data, and control what they are allowed to do.
   ko: Pod가 이미지 밖에서 받는 것, Pod보다 오래 남는 것, Pod에 허용되는 것을 다룹니다.
 lessons:
   - config-variables.yaml

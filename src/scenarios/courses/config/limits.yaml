@@ -5,7 +5,7 @@ title:
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
-  en: Pods appear until the namespace's budget is used up.
+  en: Limit the CPU requests in a namespace with a ResourceQuota and a LimitRange.
   ko: 네임스페이스의 한도에 이를 때까지만 Pod가 생깁니다.
 tasks:
   - id: quota
@@ -28,7 +28,7 @@ tasks:
             ko: 생성됩니다
         - value: 'false'
           text:
-            en: It is refused
+            en: It is rejected
             ko: 거부됩니다
     hints:
       - en: Use `kubectl create quota --hard`, with the resource `requests.cpu`.
@@ -41,12 +41,12 @@ tasks:
           en: The quota `budget` limits CPU requests to 2
           ko: 쿼터 `budget`이 CPU request를 2개로 제한합니다
         found:
-          en: Its limit for them is `${{ value }}`.
+          en: The limit is `${{ value }}`.
           ko: 한도가 `${{ value }}`입니다.
     solution:
       - run: kubectl create quota budget --hard=requests.cpu=2
     after:
-      en: Under a CPU quota, every container must state its request. A LimitRange can supply a default.
+      en: Under a CPU quota, every container must specify a request. A LimitRange can supply a default.
       ko: CPU 쿼터가 있으면 모든 컨테이너가 request를 명시해야 합니다. LimitRange로 기본값을 줄 수 있습니다.
 
   - id: defaults
@@ -81,10 +81,10 @@ tasks:
         jsonpath: '{.spec.replicas}'
         equals: 6
         label:
-          en: The Deployment `web` wants 6 Pods
+          en: The Deployment `web` is scaled to 6 replicas
           ko: Deployment `web`이 Pod 6개를 원합니다
         found:
-          en: It wants ${{ value }}.
+          en: It is scaled to ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개입니다.
       - ready: pods
         labels:
@@ -94,14 +94,14 @@ tasks:
           ko: 만들어진 Pod가 준비되었습니다
       - get: quota/budget
         label:
-          en: The quota `budget` remains
+          en: The quota `budget` still exists
           ko: 쿼터 `budget`이 그대로 있습니다
     for: 2s
     solution:
       - apply: defaults
       - run: kubectl create deployment web --image=nginx:1.27 --replicas=6
     after:
-      en: Admission first gave each container the default request, `500m`, and then charged it to the quota. See `kubectl describe quota`.
+      en: Admission first gave each container the default request, `500m`, and then counted it against the quota. See `kubectl describe quota`.
       ko: 어드미션이 먼저 컨테이너마다 기본 request `500m`을 채우고, 그 값을 쿼터에서 차감했습니다. `kubectl describe quota`로 확인해 보세요.
 files:
   defaults: |

@@ -5,7 +5,7 @@ title:
 minutes: 4
 domains: [ckad/configuration, cka/architecture]
 about:
-  en: A privileged Pod keeps running, but no second one appears.
+  en: Enforce a Pod Security level and see how it affects privileged Pods.
   ko: 특권 Pod는 계속 실행되지만 새 Pod는 생기지 않습니다.
 start:
   steps:
@@ -21,7 +21,7 @@ tasks:
     panel: terminal
     question:
       text:
-        en: What happens to the privileged Pod of `web`?
+        en: What happens to the privileged `web` Pod?
         ko: 실행 중인 `web`의 특권 Pod는 어떻게 될까요?
       observe:
         get: pods
@@ -54,7 +54,7 @@ tasks:
     solution:
       - run: kubectl label namespace default pod-security.kubernetes.io/enforce=baseline --overwrite
     after:
-      en: Admission checks requests, not running Pods. Existing violations only cause a warning, until a Pod must be created again.
+      en: Admission checks requests, not running Pods. Existing violations only cause a warning, until a Pod has to be recreated.
       ko: 어드미션은 실행 중인 Pod가 아니라 요청을 검사합니다. 기존 Pod의 위반은 경고에 그치고, Pod를 새로 만들 때 문제가 됩니다.
 
   - id: comply
@@ -74,7 +74,7 @@ tasks:
           en: '`web` has 3 ready Pods'
           ko: '`web`의 Pod 3개가 준비되었습니다'
         found:
-          en: It wants only ${{ value }}.
+          en: It is scaled to only ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개뿐입니다.
       - get: namespace/default
         cel: object.metadata.labels[?'pod-security.kubernetes.io/enforce'].orValue('privileged')
@@ -97,7 +97,7 @@ tasks:
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"replicas":3,"template":{"spec":{"containers":[{"name":"nginx","securityContext":{"privileged":false}}]}}}}'
     after:
-      en: '`enforce` applies to Pods only. A Deployment that violates the level is stored, and its ReplicaSet gets the refusals.'
+      en: '`enforce` applies to Pods only. A Deployment that violates the level is accepted, but its ReplicaSet cannot create any Pods.'
       ko: '`enforce`는 Pod에만 적용됩니다. 수준을 위반한 Deployment도 저장은 되고, 그 ReplicaSet의 Pod 생성 요청이 거부됩니다.'
 files:
   web: |

@@ -5,7 +5,7 @@ title:
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
-  en: A crashing database starts once a line ties it to its Secret.
+  en: Give a database its password from a Secret, then mount the Secret as a file.
   ko: 계속 종료되던 데이터베이스가 Secret과 선으로 이어지면서 시작됩니다.
 start:
   steps:
@@ -14,7 +14,7 @@ start:
 tasks:
   - id: variable
     text:
-      en: The Deployment `db` crashes without the variable `POSTGRES_PASSWORD`. Provide the value `example` from a Secret `db`, under a key of the same name as the variable.
+      en: The Deployment `db` crashes without the variable `POSTGRES_PASSWORD`. Provide the value `example` from a Secret `db`, under a key with the same name as the variable.
       ko: Deployment `db`는 환경 변수 `POSTGRES_PASSWORD`가 없어 계속 종료됩니다. Secret `db`에 같은 이름의 키로 `example`을 저장하고 이 변수로 전달하세요.
     exam: true
     view: application
@@ -38,7 +38,7 @@ tasks:
           en: The Deployment takes the variable from it
           ko: Deployment가 이 Secret에서 변수를 받습니다
         found:
-          en: The template has no such reference, or a plain value overrides it.
+          en: The template does not reference it, or a literal value overrides it.
           ko: 템플릿에 참조가 없거나, 직접 적은 값이 참조를 덮어씁니다.
       - ready: deployment/db
         label:
@@ -49,7 +49,7 @@ tasks:
       - run: kubectl create secret generic db --from-literal=POSTGRES_PASSWORD=example
       - run: kubectl set env deployment/db --from=secret/db
     after:
-      en: 'The Deployment does not contain the password. `kubectl get secret db -o yaml` shows it in base64, which is no encryption: access rights are what protects a Secret.'
+      en: The Deployment does not contain the password. `kubectl get secret db -o yaml` shows it in base64, which is not encryption. Only access control protects a Secret.
       ko: Deployment에는 비밀번호가 들어 있지 않습니다. `kubectl get secret db -o yaml`에 보이는 base64는 암호화가 아닙니다. Secret을 보호하는 것은 접근 권한입니다.
 
   - id: file
@@ -74,7 +74,7 @@ tasks:
           en: The Pod `backup` is ready, with the Secret as a volume
           ko: Secret을 볼륨으로 쓰는 Pod `backup`이 준비되었습니다
         found:
-          en: It has no volume of the Secret `db`.
+          en: It does not mount the Secret `db`.
           ko: Secret `db`의 볼륨이 없습니다.
       - sent: backup/exec.*(cat|head|more|less).*(/etc/db|POSTGRES|\*)
         label:
@@ -86,7 +86,7 @@ tasks:
       - wait: 6s
       - run: kubectl exec backup -- cat /etc/db/POSTGRES_PASSWORD
     after:
-      en: The container gets the plain value. So a user who may create Pods in a namespace can read all its Secrets.
+      en: The container gets the decoded value. This means that anyone who can create Pods in a namespace can read all its Secrets.
       ko: 컨테이너는 원래 값을 그대로 받습니다. 따라서 네임스페이스에 Pod를 만들 수 있는 사용자는 그 안의 모든 Secret을 읽을 수 있습니다.
 files:
   backup: |

@@ -1,11 +1,11 @@
 id: security-context
 title:
-  en: Not as root
+  en: Run as a non-root user
   ko: root 없이 실행하기
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
-  en: The kubelet refuses a container that the API server accepted.
+  en: Use a securityContext to run a container as a non-root user with a read-only file system.
   ko: API 서버가 받아들인 컨테이너를 kubelet이 거부합니다.
 tasks:
   - id: refuse
@@ -35,15 +35,15 @@ tasks:
         jsonpath: '{.items[*].status.containerStatuses[0].state.waiting.message}'
         contains: runAsNonRoot
         label:
-          en: The kubelet has compared the image of `worker` with `runAsNonRoot`
+          en: The kubelet has checked the `worker` image against `runAsNonRoot`
           ko: kubelet이 `worker`의 이미지를 `runAsNonRoot`와 비교했습니다
         found:
-          en: No result yet, or the file was changed.
+          en: There is no result yet, or the file was changed.
           ko: 아직 결과가 없거나 파일이 바뀌었습니다.
     solution:
       - apply: worker
     after:
-      en: '`runAsNonRoot` is a check; it does not change the user. Only the kubelet can make it, because the user is stored in the image.'
+      en: '`runAsNonRoot` is a check; it does not change the user. Only the kubelet can perform this check, because the user is stored in the image.'
       ko: '`runAsNonRoot`는 검사일 뿐 사용자를 바꾸지 않습니다. 사용자 정보가 이미지 안에 있으므로 kubelet만 이 검사를 할 수 있습니다.'
 
   - id: user

@@ -5,7 +5,7 @@ title:
 minutes: 5
 domains: [ckad/configuration, cka/architecture]
 about:
-  en: The Pod is replaced with a new identity, which then appears under Access.
+  en: Give a Pod its own identity and grant it permissions with RBAC.
   ko: Pod가 새 신원으로 교체되고, 그 신원이 권한 탭에 나타납니다.
 start:
   steps:
@@ -20,7 +20,7 @@ tasks:
     panel: terminal
     question:
       text:
-        en: May the new account list Pods?
+        en: Can the new account list Pods?
         ko: 새 계정은 Pod 목록을 조회할 수 있을까요?
       observe:
         run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor
@@ -46,7 +46,7 @@ tasks:
         jsonpath: '{.spec.template.spec.serviceAccountName}'
         equals: monitor
         label:
-          en: The Deployment is ready under it
+          en: The Deployment is ready and uses it
           ko: Deployment가 이 계정으로 실행되어 준비되었습니다
         found:
           en: It runs under another account.
@@ -55,12 +55,12 @@ tasks:
       - run: kubectl create serviceaccount monitor
       - run: kubectl set serviceaccount deployment monitor monitor
     after:
-      en: 'A ServiceAccount is only an identity: `system:serviceaccount:default:monitor`. Rights come from bindings.'
+      en: 'A ServiceAccount is only an identity: `system:serviceaccount:default:monitor`. Permissions come from role bindings.'
       ko: ServiceAccount는 `system:serviceaccount:default:monitor`라는 신원일 뿐입니다. 권한은 바인딩으로 부여합니다.
 
   - id: grant
     text:
-      en: Let the ServiceAccount `monitor` list Pods in `default`. It must not delete them, or list those of other namespaces.
+      en: Let the ServiceAccount `monitor` list Pods in `default`. It must not be able to delete them or list Pods in other namespaces.
       ko: ServiceAccount `monitor`가 `default`의 Pod 목록을 조회할 수 있게 하세요. Pod를 삭제하거나 다른 네임스페이스의 Pod를 조회할 수는 없어야 합니다.
     exam: true
     hints:
@@ -71,7 +71,7 @@ tasks:
     check:
       - run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor
         label:
-          en: '`monitor` may list Pods in `default`'
+          en: '`monitor` can list Pods in `default`'
           ko: '`monitor`가 `default`의 Pod 목록을 조회할 수 있습니다'
         found:
           en: The API server denies it.
@@ -79,7 +79,7 @@ tasks:
       - run: kubectl auth can-i delete pods --as=system:serviceaccount:default:monitor
         fails: true
         label:
-          en: It may not delete them
+          en: It cannot delete them
           ko: Pod를 삭제할 수는 없습니다
         found:
           en: The API server allows it.
@@ -87,14 +87,14 @@ tasks:
       - run: kubectl auth can-i list pods -n kube-system --as=system:serviceaccount:default:monitor
         fails: true
         label:
-          en: It may not list those of other namespaces
+          en: It cannot list Pods in other namespaces
           ko: 다른 네임스페이스의 Pod는 조회할 수 없습니다
         found:
-          en: It may list those of `kube-system`.
+          en: It can list Pods in `kube-system`.
           ko: '`kube-system`의 Pod를 조회할 수 있습니다.'
     solution:
       - run: kubectl create role pod-reader --verb=get,list --resource=pods
       - run: kubectl create rolebinding monitor --role=pod-reader --serviceaccount=default:monitor
     after:
-      en: 'The right applies at once, without a restart. **Application → Access** shows the chain for `list pods`: subject, binding, role, rule.'
+      en: 'The permission takes effect immediately, without a restart. **Application → Access** shows the chain for `list pods`: subject, binding, role, rule.'
       ko: 권한은 재시작 없이 바로 적용됩니다. **애플리케이션 → 권한**에서 `list pods`를 허용하는 주체, 바인딩, 롤, 규칙을 볼 수 있습니다.

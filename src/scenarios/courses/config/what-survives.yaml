@@ -1,11 +1,11 @@
 id: what-survives
 title:
-  en: What survives
+  en: Which data survives a restart
   ko: 남는 데이터와 사라지는 데이터
 minutes: 4
 domains: [cka/storage, ckad/design]
 about:
-  en: In an opened Pod, one file ends with the container, one with the Pod, and one stays.
+  en: Compare how long files last in a container, in an emptyDir and on a PersistentVolume.
   ko: 열어 본 Pod 안에서 파일 하나는 컨테이너와, 하나는 Pod와 함께 사라지고 하나는 남습니다.
 start:
   steps:
@@ -36,7 +36,7 @@ tasks:
     solution:
       - run: kubectl exec deploy/app -- touch /tmp/a /cache/b /data/c
     after:
-      en: "`a` is in the container's own file system, `b` in a folder of the Pod, `c` on a PersistentVolume."
+      en: "`a` is in the container's own file system, `b` is in a directory that belongs to the Pod, and `c` is on a PersistentVolume."
       ko: '`a`는 컨테이너의 파일 시스템에, `b`는 Pod의 폴더에, `c`는 PersistentVolume에 있습니다.'
 
   - id: container
@@ -67,14 +67,14 @@ tasks:
           en: The container has been restarted in the same Pod
           ko: 같은 Pod 안에서 컨테이너가 재시작되었습니다
         found:
-          en: No restart so far.
+          en: It has not restarted yet.
           ko: 아직 재시작되지 않았습니다.
     solution:
       - fault:
           kind: kill-container
           target: default/${{ pod }}
     after:
-      en: A restarted container begins from its image again. An emptyDir belongs to the Pod and stays.
+      en: A restarted container gets a fresh copy of its image. An emptyDir belongs to the Pod, so its files are kept.
       ko: 재시작된 컨테이너는 이미지에서 새로 시작합니다. emptyDir는 Pod에 속하므로 남습니다.
 
   - id: pod
@@ -106,7 +106,7 @@ tasks:
       - get: pvc/data
         same: true
         label:
-          en: The claim was left alone
+          en: The claim is unchanged
           ko: PVC는 건드리지 않았습니다
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false

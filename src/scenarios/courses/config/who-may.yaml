@@ -1,11 +1,11 @@
 id: who-may
 title:
-  en: Who may do this?
-  ko: 누가 할 수 있나요?
+  en: 'RBAC: who can do what'
+  ko: RBAC 권한 추적하기
 minutes: 5
 domains: [cka/architecture, ckad/configuration]
 about:
-  en: Access traces a right to its rule; a refused request ends at the API server.
+  en: Trace a user's permission to the rule that grants it, then revoke it.
   ko: 권한의 근거가 되는 규칙을 찾고, 거부된 요청이 API 서버에서 끝나는 것을 봅니다.
 start:
   steps:
@@ -17,7 +17,7 @@ start:
 tasks:
   - id: revoke
     text:
-      en: The user `intern` can delete Pods in `default`, but should only read them. Find the reason and remove it. `operator` keeps all rights.
+      en: The user `intern` can delete Pods in `default`, but should only read them. Find what grants this permission and remove it. `operator` must keep all permissions.
       ko: 사용자 `intern`은 `default`의 Pod를 읽기만 해야 하는데 삭제도 할 수 있습니다. 원인을 찾아 없애세요. `operator`의 권한은 그대로 둡니다.
     exam: true
     panel: access
@@ -30,21 +30,21 @@ tasks:
       - run: kubectl auth can-i delete pods --as=intern
         fails: true
         label:
-          en: '`intern` may not delete Pods'
+          en: '`intern` cannot delete Pods'
           ko: '`intern`이 Pod를 삭제할 수 없습니다'
         found:
           en: The API server allows it.
           ko: API 서버가 허용합니다.
       - run: kubectl auth can-i list pods --as=intern
         label:
-          en: '`intern` may list them'
+          en: '`intern` can list them'
           ko: '`intern`이 Pod 목록은 조회할 수 있습니다'
         found:
           en: The API server denies it.
           ko: API 서버가 거부합니다.
       - run: kubectl auth can-i delete pods --as=operator
         label:
-          en: '`operator` may still delete them'
+          en: '`operator` can still delete them'
           ko: '`operator`는 계속 Pod를 삭제할 수 있습니다'
         found:
           en: The API server denies it.
@@ -52,7 +52,7 @@ tasks:
     solution:
       - run: kubectl delete clusterrolebinding migration
     after:
-      en: 'The forgotten ClusterRoleBinding `migration` granted `edit` everywhere. RBAC has no deny rules: to remove a right, remove every grant of it.'
+      en: 'The forgotten ClusterRoleBinding `migration` granted `edit` everywhere. RBAC has no deny rules: to revoke a permission, remove every binding that grants it.'
       ko: 잊고 있던 ClusterRoleBinding `migration`이 모든 네임스페이스에서 `edit`을 부여하고 있었습니다. RBAC에는 거부 규칙이 없으므로 권한을 없애려면 허용하는 곳을 모두 없애야 합니다.
 
   - id: try
@@ -75,7 +75,7 @@ tasks:
           app: web
         equals: ${{ pods }}
         label:
-          en: The same Pods still run
+          en: The same Pods are still running
           ko: 같은 Pod가 계속 실행됩니다
         found:
           en: 'They were deleted: the request was not sent as `intern`. Use Undo.'
@@ -85,5 +85,5 @@ tasks:
       - run: kubectl delete pods -l app=web --as=intern
         mayFail: true
     after:
-      en: The API server answered 403 Forbidden. Authorization comes before admission and storage, so the deletion never reached etcd.
+      en: The API server returned 403 Forbidden. Authorization comes before admission and storage, so the deletion never reached etcd.
       ko: API 서버가 403 Forbidden으로 응답했습니다. 인가는 어드미션과 저장보다 먼저여서 삭제 요청은 etcd까지 가지 않았습니다.

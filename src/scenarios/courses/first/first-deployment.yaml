@@ -7,12 +7,12 @@ domains:
   - kcna/fundamentals
 captions: state
 about:
-  en: Ask for three Pods, delete one, and have three again.
+  en: Scale to three Pods, then delete one and see what happens.
   ko: Pod 3개 중 하나를 지워도 다시 3개가 됩니다.
 tasks:
   - id: apply
     text:
-      en: 'A **Deployment** makes Pods for you and keeps them running. In this file, `template` is the Pod of the last lesson, and **replicas** is how many copies you want. The lines with `app: web` can wait for the next lesson. Press **Apply**.'
+      en: 'A **Deployment** creates Pods for you and keeps them running. In this file, `template` is the Pod from the last lesson, and **replicas** is how many copies you want. The next lesson explains the `app: web` lines. Press **Apply**.'
       ko: '**Deployment**는 Pod를 대신 만들고 계속 실행되도록 지켜 줍니다. 파일의 `template`은 지난 수업의 Pod이고, **replicas**는 그 Pod를 몇 개 실행할지를 뜻합니다. `app: web`은 다음 수업에서 설명합니다. **적용**을 누르세요.'
     view: cluster
     open: web
@@ -29,12 +29,12 @@ tasks:
     solution:
       - apply: web
     after:
-      en: 'A Pod runs again, and its name has a random ending. Left of the nodes is the Deployment that made it: `1/1` means one Pod running of one wanted.'
+      en: 'A Pod is running again, and its name has a random suffix. The Deployment that created it is to the left of the nodes: `1/1` means one Pod running out of one desired.'
       ko: Pod가 다시 실행되었고 이름 끝에 무작위 글자가 붙었습니다. 노드 왼쪽에는 이 Pod를 만든 Deployment가 있습니다. `1/1`은 원하는 1개 중 1개가 실행 중이라는 뜻입니다.
 
   - id: scale
     text:
-      en: 'With Docker you would start two more containers. Here you write down the result that you want. In line 6, change `replicas: 1` to `replicas: 3`, press **Apply**, and watch the nodes.'
+      en: 'With Docker you would start two more containers. Here you declare the result that you want. On line 6, change `replicas: 1` to `replicas: 3`, press **Apply**, and watch the nodes.'
       ko: 'Docker라면 컨테이너를 2개 더 띄우겠지만, 여기서는 원하는 결과만 적습니다. 6번째 줄의 `replicas: 1`을 `replicas: 3`으로 고친 뒤 **적용**을 누르고 노드를 지켜보세요.'
     line: 6
     check:
@@ -59,7 +59,7 @@ tasks:
     solution:
       - run: kubectl scale deployment web --replicas=3
     after:
-      en: The cluster compared 3 with 1, made two more Pods, and spread them over the nodes. It never stops comparing.
+      en: The cluster saw that you want 3 Pods but have 1, so it created two more and spread them across the nodes. It repeats this check continuously.
       ko: 원하는 것은 3개인데 1개뿐이므로, 클러스터가 2개를 더 만들어 노드에 고루 나누었습니다. 클러스터는 이 비교를 쉬지 않고 계속합니다.
 
   - id: replace
@@ -92,13 +92,13 @@ tasks:
           en: One of the Pods was deleted
           ko: Pod 하나를 삭제했습니다
         found:
-          en: None was deleted.
+          en: No Pod was deleted.
           ko: 아직 하지 않았습니다.
       - get: deployment/web
         jsonpath: '{.metadata.uid}{.metadata.generation}'
         same: true
         label:
-          en: The Deployment was left alone
+          en: The Deployment is unchanged
           ko: Deployment는 건드리지 않았습니다
         found:
           en: It has changed. Press Undo.
@@ -113,7 +113,7 @@ tasks:
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false
     after:
-      en: The Deployment replaced it at once. The new Pod has another name, and another IP address too, so how can a caller find it? That is the next lesson.
+      en: The Deployment replaced it immediately. The new Pod has a different name and IP address, so how can a client find it? The next lesson shows how.
       ko: Deployment가 곧바로 빈자리를 채웠습니다. 그런데 새 Pod는 이름도 IP 주소도 다릅니다. 그러면 어디로 접속해야 할까요? 다음 수업에서 알아봅니다.
 files:
   web: |

@@ -12,7 +12,7 @@ about:
 tasks:
   - id: run
     text:
-      en: Docker runs a container on your machine. Kubernetes runs it in a wrapper, a **Pod**, on one of several machines, the **nodes**. The file in the editor is your `docker run`. Press **Apply** below it, and watch the nodes.
+      en: Docker runs a container on your machine. Kubernetes runs it in a wrapper called a **Pod**, on one of several machines called **nodes**. The file in the editor replaces `docker run`. Press **Apply** below it, and watch the nodes.
       ko: Docker는 컨테이너를 내 컴퓨터에서 실행합니다. 쿠버네티스는 컨테이너를 **Pod**에 담아 여러 머신, 즉 **노드** 중 한 곳에서 실행합니다. 편집기의 파일이 `docker run`인 셈입니다. 파일 아래의 **적용**을 누르고 노드를 지켜보세요.
     let:
       node:
@@ -25,7 +25,7 @@ tasks:
         jsonpath: '{.spec.containers[0].image}'
         matches: (^|/)nginx(:|$)
         label:
-          en: The Pod `web` has the image `nginx`
+          en: The Pod `web` uses the image `nginx`
           ko: Pod `web`의 이미지가 `nginx`입니다
       - ready: pod/web
         label:
@@ -34,12 +34,12 @@ tasks:
     solution:
       - apply: pod
     after:
-      en: 'The green `web` is your Pod, on the node `${{ node }}`. You did not choose it: the **control plane** did, which has the top node to itself. All four nodes together are the **cluster**. You need none of the other names on the map yet.'
+      en: The green `web` is your Pod, on the node `${{ node }}`. That node was chosen by the **control plane**, which runs on the top node. All four nodes together are the **cluster**. You can ignore the other names on the map for now.
       ko: 노드 `${{ node }}`에 생긴 초록색 `web`이 방금 만든 Pod입니다. 실행할 곳은 맨 위 노드에 있는 **컨트롤 플레인**이 골랐습니다. 노드 4개를 합쳐 **클러스터**라고 합니다. 지도의 다른 이름은 아직 몰라도 됩니다.
 
   - id: logs
     text:
-      en: 'Here is the Pod from inside: a frame around your container, with an IP address of its own. **kubectl** is for a cluster what `docker` is for one machine. Click this command to read the log: `kubectl logs web`'
+      en: 'This is the inside of the Pod: a frame around your container, with its own IP address. **kubectl** is to a cluster what `docker` is to one machine. Click this command to read the log: `kubectl logs web`'
       ko: 'Pod의 내부입니다. 컨테이너를 감싼 테두리가 Pod이고, IP 주소도 Pod가 가집니다. 클러스터에서는 `docker` 대신 **kubectl** 명령을 씁니다. 다음 명령을 클릭해 로그를 읽어 보세요: `kubectl logs web`'
     view: application
     inside: Pod/default/web
@@ -54,7 +54,7 @@ tasks:
     solution:
       - run: kubectl logs web
     after:
-      en: 'The terminal below shows what `docker logs` would. You can type there too: `kubectl get pods` is your `docker ps`.'
+      en: 'The terminal below shows what `docker logs` would. You can type there too: `kubectl get pods` is like `docker ps`.'
       ko: 아래 터미널에 `docker logs`와 같은 내용이 나왔습니다. 터미널에 직접 입력해도 됩니다. `docker ps`에 해당하는 명령은 `kubectl get pods`입니다.
 
   - id: delete
@@ -62,7 +62,7 @@ tasks:
       en: 'Now remove the Pod, as `docker rm` removes a container. This time type the command yourself: open **Terminal**, enter **kubectl delete pod web**, and watch the node.'
       ko: '`docker rm`으로 컨테이너를 지우듯 Pod를 삭제합니다. 이번에는 **터미널**을 열어 **kubectl delete pod web** 명령을 직접 입력하고 노드를 지켜보세요.'
     hints:
-      - en: 'A click on this command runs it too: `kubectl delete pod web`'
+      - en: 'You can also click this command to run it: `kubectl delete pod web`'
         ko: '다음 명령을 클릭해도 실행됩니다: `kubectl delete pod web`'
     view: cluster
     question:
@@ -91,7 +91,7 @@ tasks:
     solution:
       - run: kubectl delete pod web --wait=false
     after:
-      en: The node is empty again. Nothing replaces a Pod that you made by hand, not even when its node fails. The next lesson solves that.
+      en: The node is empty again. Nothing replaces a Pod that you created directly, not even when its node fails. The next lesson solves that.
       ko: 노드가 다시 비었습니다. 직접 만든 Pod는 삭제되거나 노드가 고장 나도 아무도 다시 만들어 주지 않습니다. 다음 수업에서 이 문제를 해결합니다.
 files:
   pod: |

@@ -1,13 +1,13 @@
 id: first-rollout
 title:
-  en: A new version without a pause
+  en: Update without downtime
   ko: 중단 없이 새 버전으로
 minutes: 4
 domains:
   - kcna/fundamentals
 captions: state
 about:
-  en: Replace the Pods one by one while customers keep coming.
+  en: Use a rolling update to replace the Pods one by one while the shop stays open.
   ko: 손님을 계속 받으면서 Pod를 하나씩 교체합니다.
 start:
   steps:
@@ -19,7 +19,7 @@ start:
 tasks:
   - id: update
     text:
-      en: 'With Docker, an update means stop, then start. A Deployment replaces its Pods one by one: a **rollout**. Press **Add load** in the Browser to bring customers. Then change `nginx:1.27` in line 17 to `nginx:1.28`, and press **Apply**.'
+      en: With Docker, an update means stopping the old container first. A Deployment replaces its Pods one by one in a **rollout**. Press **Add load** in the Browser to simulate customers. Then change `nginx:1.27` on line 17 to `nginx:1.28`, and press **Apply**.
       ko: Docker에서는 컨테이너를 내렸다가 다시 띄워 업데이트합니다. Deployment는 Pod를 하나씩 교체하며, 이를 **롤아웃**이라고 합니다. 브라우저의 **부하 주기**로 손님을 부른 뒤, 17번째 줄의 `nginx:1.27`을 `nginx:1.28`로 고치고 **적용**을 누르세요.
     line: 17
     view: application
@@ -48,14 +48,13 @@ tasks:
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.28
     after:
-      en: >-
-        In the chart **Rollout**, each column is a moment: grey Pods are old, blue ones new, striped ones starting. Three were always ready: an old one left only after a new one had passed its **probe** (`readinessProbe` in line 18), a test like Docker’s `HEALTHCHECK`.
-      ko: '**롤아웃** 차트의 세로줄은 한 순간이고 회색은 이전 Pod, 파란색은 새 Pod, 빗금은 시작 중인 Pod입니다. 준비된 Pod는 항상 3개 이상이었습니다. 새 Pod가 18번째 줄의 **프로브**(`readinessProbe`)를 통과해야 이전 Pod를 내리기 때문입니다. 프로브는 Docker의 `HEALTHCHECK`와 비슷한 검사입니다.'
+      en: 'The **Rollout** panel shows how new Pods replaced the old ones. Three were always ready: an old one was removed only after a new one had passed its **probe** (`readinessProbe` on line 18), a test like Docker’s `HEALTHCHECK`.'
+      ko: '**롤아웃** 패널에서 새 Pod가 이전 Pod를 대체한 과정을 볼 수 있습니다. 준비된 Pod는 항상 3개 이상이었습니다. 새 Pod가 18번째 줄의 **프로브**(`readinessProbe`)를 통과해야 이전 Pod를 내리기 때문입니다. 프로브는 Docker의 `HEALTHCHECK`와 비슷한 검사입니다.'
 
   - id: back
     text:
-      en: 'Suppose that the new version has a bug. The Deployment remembers the one before: press **Roll back** below the chart, and watch the versions on the Pods.'
-      ko: 새 버전에 버그가 있다고 해 봅시다. Deployment는 이전 버전을 기억하고 있습니다. 차트 아래의 **롤백**을 누르고 Pod에 적힌 버전을 지켜보세요.
+      en: 'Suppose that the new version has a bug. The Deployment remembers the previous version: press **Roll back** in that panel, and watch the versions on the Pods.'
+      ko: 새 버전에 버그가 있다고 해 봅시다. Deployment는 이전 버전을 기억하고 있습니다. 패널의 **롤백**을 누르고 Pod에 적힌 버전을 지켜보세요.
     hints:
       - en: 'This command does the same: `kubectl rollout undo deployment web`'
         ko: '다음 명령으로도 됩니다: `kubectl rollout undo deployment web`'
@@ -83,7 +82,7 @@ tasks:
     solution:
       - run: kubectl rollout undo deployment web
     after:
-      en: 'Going back is a rollout like any other: one Pod at a time, while the shop stays open. Under load, the Browser shows the share of requests that were answered.'
+      en: 'Rolling back is a rollout like any other: one Pod at a time, while the shop stays open. Under load, the Browser shows the percentage of successful requests.'
       ko: 되돌리는 것도 똑같은 롤아웃입니다. 쇼핑몰을 열어 둔 채 Pod를 하나씩 교체했습니다. 부하를 주는 동안 브라우저에는 성공한 요청의 비율이 표시됩니다.
 files:
   web: |

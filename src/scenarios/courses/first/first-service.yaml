@@ -1,6 +1,6 @@
 id: first-service
 title:
-  en: 'A Service: one name for all'
+  en: 'A Service: one name for many Pods'
   ko: 'Service: 이름 하나로 접속'
 minutes: 4
 domains:
@@ -31,17 +31,17 @@ tasks:
       - request: http://web
         from: client
         label:
-          en: The name `web` leads to nginx
+          en: The name `web` reaches nginx
           ko: '`web`이라는 이름으로 nginx에 접속됩니다'
     solution:
       - apply: service
     after:
-      en: In the diagram, wires now lead from the Service to the three Pods. The frame `default` around them is a **Namespace**, a folder for the things in a cluster.
+      en: In the diagram, lines now lead from the Service to the three Pods. The frame `default` around them is a **Namespace**, a folder for the things in a cluster.
       ko: 구성도에 Service와 Pod 3개를 잇는 선이 생겼습니다. 전체를 감싼 `default`는 **Namespace**로, 클러스터 안의 폴더라고 보면 됩니다.
 
   - id: call
     text:
-      en: 'The Pod `client` is there for trying things. Call the Service `web` from inside it, as with `docker exec`, and follow the dot in the diagram: `kubectl exec client -- wget -qO- web`'
+      en: 'The Pod `client` is there for testing. Call the Service `web` from inside it, as with `docker exec`, and follow the dot in the diagram: `kubectl exec client -- wget -qO- web`'
       ko: 'Pod `client`는 실험용입니다. `docker exec`처럼 그 안에서 Service `web`에 요청을 보내고, 구성도에서 움직이는 점을 따라가 보세요: `kubectl exec client -- wget -qO- web`'
     check:
       - sent: (curl|wget).*[ /]web\b
@@ -54,12 +54,12 @@ tasks:
     solution:
       - run: kubectl exec client -- wget -qO- web
     after:
-      en: The request went from `client` through the Service to one of the Pods, and nginx sent its welcome page. For each new connection, a Pod is picked anew.
+      en: The request went from `client` through the Service to one of the Pods, and nginx sent its welcome page. Each new connection can go to a different Pod.
       ko: 요청이 `client`에서 Service를 거쳐 Pod 하나에 닿았고, nginx가 기본 페이지로 응답했습니다. 어느 Pod로 갈지는 연결할 때마다 새로 정해집니다.
 
   - id: replace
     text:
-      en: 'Delete all three Pods by their label, and watch the wires: `kubectl delete pods -l app=web`'
+      en: 'Delete all three Pods by their label, and watch the lines: `kubectl delete pods -l app=web`'
       ko: '레이블로 Pod 3개를 한꺼번에 삭제하고 선이 어떻게 되는지 보세요: `kubectl delete pods -l app=web`'
     let:
       old:
@@ -69,7 +69,7 @@ tasks:
     view: application
     question:
       text:
-        en: Will `web` answer afterwards?
+        en: Will `web` respond afterward?
         ko: 그 뒤에도 `web`이 응답할까요?
       observe:
         request: http://web
@@ -108,13 +108,13 @@ tasks:
       - get: service/web
         same: true
         label:
-          en: The Service was left alone
+          en: The Service is unchanged
           ko: Service는 건드리지 않았습니다
     for: 2s
     solution:
       - run: kubectl delete pods -l app=web --wait=false
     after:
-      en: The new Pods have the same label, so the wires moved to them. Pods come and go; callers keep using the name of the Service.
+      en: The new Pods have the same label, so the lines moved to them. Pods come and go, but clients keep using the name of the Service.
       ko: 새 Pod에도 같은 레이블이 있으므로 선이 저절로 옮겨 갔습니다. Pod는 바뀌어도 접속하는 쪽은 Service의 이름을 그대로 쓰면 됩니다.
 files:
   web: |

@@ -18,7 +18,7 @@ start:
 tasks:
   - id: apply
     text:
-      en: The shop needs a database. In place of a Docker volume, you ask the cluster for a disk with a **claim** (PersistentVolumeClaim, PVC). This file has one, and a Deployment `db` that mounts it. Press **Apply**.
+      en: The shop needs a database. Instead of a Docker volume, you ask the cluster for a disk with a **claim** (PersistentVolumeClaim, PVC). This file has one, and a Deployment `db` that mounts it. Press **Apply**.
       ko: 쇼핑몰에 데이터베이스를 더합니다. Docker라면 볼륨을 만들겠지만, 여기서는 PersistentVolumeClaim, 줄여서 **PVC**로 클러스터에 디스크를 요청합니다. 파일에는 PVC와 이를 마운트하는 Deployment `db`가 있습니다. **적용**을 누르세요.
     view: application
     open: db
@@ -27,7 +27,7 @@ tasks:
         jsonpath: '{.status.phase}'
         equals: Bound
         label:
-          en: The claim `data` has got a disk
+          en: The claim `data` has a disk
           ko: PVC `data`가 디스크를 받았습니다
         found:
           en: It is waiting for one.
@@ -36,7 +36,7 @@ tasks:
         cel: 'has(object.status.readyReplicas) ? object.status.readyReplicas : 0'
         atLeast: 1
         label:
-          en: The Pod of `db` is running
+          en: The `db` Pod is running
           ko: '`db`의 Pod가 실행 중입니다'
         found:
           en: 'Running: ${{ value }}.'
@@ -44,12 +44,12 @@ tasks:
     solution:
       - apply: db
     after:
-      en: The diagram has a new card, `db`, with the disk `data` attached. You named only a size; the cluster made the disk. This one is on one node, so `db` will always run there.
+      en: The diagram has a new card, `db`, with the disk `data` attached. You specified only a size, and the cluster created the disk. This disk is on one node, so `db` will always run there.
       ko: 구성도에 `db`와 거기에 연결된 디스크 `data`가 생겼습니다. 크기만 적었는데 클러스터가 디스크를 만들어 주었습니다. 이 디스크는 한 노드에 있으므로 `db`도 늘 그 노드에서 실행됩니다.
 
   - id: write
     text:
-      en: 'This is the Pod of `db`, with the disk mounted at `/data`. Write one file there and one elsewhere, and see where each appears: `kubectl exec deploy/db -- touch /data/orders /tmp/notes`'
+      en: 'This is the `db` Pod, with the disk mounted at `/data`. Write one file there and one elsewhere, and see where each appears: `kubectl exec deploy/db -- touch /data/orders /tmp/notes`'
       ko: '`db`의 Pod입니다. 디스크는 `/data`에 마운트되어 있습니다. 그 안과 밖에 파일을 하나씩 만들고 어디에 나타나는지 보세요: `kubectl exec deploy/db -- touch /data/orders /tmp/notes`'
     let:
       pod:
@@ -77,12 +77,12 @@ tasks:
     solution:
       - run: kubectl exec deploy/db -- touch /data/orders /tmp/notes
     after:
-      en: '`notes` lies in the box of the container. `orders` lies on the disk, outside the frame of the Pod.'
+      en: '`notes` is stored inside the container. `orders` is stored on the disk, outside the Pod.'
       ko: '`notes`는 컨테이너 상자 안에, `orders`는 Pod 테두리 밖의 디스크에 있습니다.'
 
   - id: delete
     text:
-      en: Press **Delete Pod** at the top of the frame. The Deployment will make a new one.
+      en: Press **Delete Pod** at the top of the frame. The Deployment will create a new one.
       ko: 테두리 위쪽의 **Pod 삭제**를 누르세요. Deployment가 새 Pod를 만들 것입니다.
     view: application
     inside: Pod/default/${{ pod }}
@@ -111,12 +111,12 @@ tasks:
       - get: pvc/data
         same: true
         label:
-          en: The claim was left alone
+          en: The claim is unchanged
           ko: PVC는 건드리지 않았습니다
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false
     after:
-      en: 'The old Pod is gone, and this is the new one: `notes` ended with the container, and `orders` is still on the disk, beside the file that Redis saved. Whatever must last belongs on a claim.'
+      en: 'The old Pod is gone, and this is the new one: `notes` was lost with the container, and `orders` is still on the disk, next to the file that Redis saved. Use a claim for any data that you need to keep.'
       ko: '이전 Pod는 사라졌고, 지금 보이는 것이 새 Pod입니다. `notes`는 컨테이너와 함께 사라졌고 `orders`는 Redis가 저장한 파일과 함께 디스크에 남았습니다. 남겨야 할 데이터는 PVC에 저장하세요.'
 files:
   db: |

@@ -1,7 +1,7 @@
 id: first-way-in
 title:
-  en: A way in from outside
-  ko: 외부에서 들어오는 길
+  en: Expose the shop with a LoadBalancer
+  ko: LoadBalancer로 외부에 노출하기
 minutes: 3
 domains:
   - kcna/fundamentals
@@ -19,7 +19,7 @@ start:
 tasks:
   - id: open
     text:
-      en: With Docker you publish a port with `-p`. A Service of the type **ClusterIP** works only inside the cluster; the type **LoadBalancer** adds an address for the outside. In line 6, change `ClusterIP` to `LoadBalancer`, and press **Apply**.
+      en: With Docker you publish a port with `-p`. A Service of type **ClusterIP** works only inside the cluster; the type **LoadBalancer** adds an external address. On line 6, change `ClusterIP` to `LoadBalancer`, and press **Apply**.
       ko: Docker에서는 `-p`로 포트를 공개합니다. Service는 타입이 **ClusterIP**이면 클러스터 안에서만 접속되고, **LoadBalancer**이면 외부용 주소도 받습니다. 6번째 줄의 `ClusterIP`를 `LoadBalancer`로 고치고 **적용**을 누르세요.
     line: 6
     let:
@@ -37,17 +37,17 @@ tasks:
           ko: 타입이 `LoadBalancer`입니다
       - request: http://${{ ip }}/
         label:
-          en: The shop answers from outside
+          en: The shop is reachable from outside
           ko: 외부에서 쇼핑몰에 접속됩니다
     solution:
       - run: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
     after:
-      en: The Service got the outside address `${{ ip }}`. In a cloud, the provider supplies it. The database stays private.
+      en: The Service got the external address `${{ ip }}`. In a cloud, the provider supplies it. The database stays private.
       ko: Service가 받은 외부 주소는 `${{ ip }}`입니다. 클라우드에서는 클라우드 업체가 이 주소를 내줍니다. 데이터베이스는 여전히 공개되지 않습니다.
 
   - id: visit
     text:
-      en: 'Be the first customer. The **Browser** beside the diagram already has the address: press the arrow in its address bar, and follow the dot.'
+      en: 'Be the first customer. The **Browser** next to the diagram already has the address: press the arrow in its address bar, and follow the dot.'
       ko: 첫 손님이 되어 봅시다. 구성도 옆 **브라우저**에 주소가 입력되어 있습니다. 주소창의 화살표를 누르고 움직이는 점을 따라가 보세요.
     check:
       - sent: '^(curl|POST network) '
@@ -56,7 +56,7 @@ tasks:
           en: You have sent a request to `${{ ip }}`
           ko: '`${{ ip }}` 주소로 요청을 보냈습니다'
         found:
-          en: None to this address yet.
+          en: No request has been sent to this address yet.
           ko: 이 주소로는 아직 보내지 않았습니다.
     solution:
       - run: curl -s ${{ ip }}

@@ -6,7 +6,7 @@ minutes: 2
 domains: [cka/troubleshooting, ckad/observability]
 causes: hidden
 about:
-  en: Red Pods never start, until new ones replace them.
+  en: A Deployment's Pods are scheduled, but their containers never start.
   ko: 시작하지 못하던 빨간 Pod가 새 Pod로 교체됩니다.
 start:
   steps:
@@ -15,7 +15,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: The Deployment `web` should run nginx 1.27 in 2 Pods, but none starts. Make both ready.
+      en: The Deployment `web` should run nginx 1.27 in 2 Pods, but neither starts. Make both ready.
       ko: Deployment `web`은 Pod 2개로 nginx 1.27을 실행해야 하는데 하나도 시작되지 않습니다. 2개 모두 준비되게 하세요.
     exam: true
     view: application
@@ -33,14 +33,14 @@ tasks:
           en: '`web` has 2 ready Pods'
           ko: '`web`의 Pod 2개가 준비되었습니다'
         found:
-          en: It wants only ${{ value }}.
+          en: It is scaled to only ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개뿐입니다.
       - get: deployment/web
         jsonpath: '{.spec.template.spec.containers[0].image}'
         matches: (^|/)nginx:1\.27($|[.-])
         spoiler: true
         label:
-          en: The Deployment names nginx 1.27
+          en: The Deployment uses nginx 1.27
           ko: Deployment에 nginx 1.27이 지정되어 있습니다
         found:
           en: The image is `${{ value }}`.
@@ -48,5 +48,5 @@ tasks:
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.27
     after:
-      en: 'The tag `1.277` does not exist. The API server does not check images, so only the kubelet noticed: ErrImagePull, then ever longer pauses, ImagePullBackOff. Deleted Pods would return from the same template.'
+      en: The tag `1.277` does not exist. The API server does not check images, so only the kubelet noticed. It reported ErrImagePull, then ImagePullBackOff between retries. Deleting the Pods would only recreate them from the same template.
       ko: '`1.277`이라는 태그는 없습니다. API 서버는 이미지를 검사하지 않으므로 kubelet에서야 ErrImagePull이 나고, 재시도를 기다리는 동안 ImagePullBackOff가 됩니다. Pod를 지워도 같은 템플릿으로 다시 만들어질 뿐입니다.'

@@ -1,12 +1,12 @@
 id: broken-dns
 title:
-  en: Addresses work, names do not
+  en: IP addresses work, but names do not
   ko: IP는 되는데 이름은 안 됨
 minutes: 3
 domains: [cka/troubleshooting, cka/networking, ckne/services]
 causes: hidden
 about:
-  en: A request by address arrives, and one by name does not.
+  en: A Pod can reach a Service by its IP address, but not by its name.
   ko: 주소로 보낸 요청은 도착하지만 이름으로 보낸 요청은 도착하지 않습니다.
 start:
   steps:
@@ -41,7 +41,7 @@ tasks:
       - run: kubectl exec client -- dig +time=1 +tries=1 web.default.svc.cluster.local
         spoiler: true
         label:
-          en: The cluster's DNS answers
+          en: Cluster DNS responds
           ko: 클러스터 DNS가 응답합니다
         found:
           en: It does not. An entry in `/etc/hosts` helps only one Pod.
@@ -49,5 +49,5 @@ tasks:
     solution:
       - run: kubectl scale deployment coredns -n kube-system --replicas=2
     after:
-      en: CoreDNS was scaled to 0, so the Service `kube-dns` had no endpoints. Cluster DNS is an ordinary Deployment behind an ordinary Service. Addresses still worked, because kube-proxy's rules need no names.
+      en: CoreDNS was scaled to 0, so the Service `kube-dns` had no endpoints. Cluster DNS is an ordinary Deployment behind an ordinary Service. Addresses still worked, because kube-proxy's rules do not depend on DNS.
       ko: CoreDNS의 레플리카가 0개여서 Service `kube-dns`에 엔드포인트가 없었습니다. 클러스터 DNS도 평범한 Deployment와 Service입니다. kube-proxy의 규칙은 이름을 쓰지 않으므로 IP 접속은 계속 되었습니다.

@@ -6,7 +6,7 @@ minutes: 3
 domains: [cka/troubleshooting, ckad/observability]
 causes: hidden
 about:
-  en: Half-filled Pods get no traffic; ready ones replace them.
+  en: The Pods are Running, but they never become ready and receive no traffic.
   ko: 트래픽을 받지 못하던 Pod가 준비된 Pod로 교체됩니다.
 start:
   steps:
@@ -17,7 +17,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: The Pods of `web` are Running, but their Service does not answer `client`. Make them ready, and keep a readiness probe. The editor has the manifest.
+      en: The `web` Pods are Running, but their Service does not respond to `client`. Make them ready, and keep a readiness probe. The manifest is in the editor.
       ko: '`web`의 Pod는 Running인데 Service가 `client`에 응답하지 않습니다. readiness 프로브는 남겨 둔 채 Pod가 준비되게 하세요. 매니페스트는 편집기에 있습니다.'
     exam: true
     view: application
@@ -31,12 +31,12 @@ tasks:
     check:
       - ready: deployment/web
         label:
-          en: The Pods of `web` are ready
+          en: The `web` Pods are ready
           ko: '`web`의 Pod가 준비되었습니다'
       - request: http://web
         from: client
         label:
-          en: The Service answers `client`
+          en: The Service responds to `client`
           ko: Service가 `client`에 응답합니다
       - get: deployment/web
         cel: object.spec.template.spec.containers.exists(c, has(c.readinessProbe) && (!has(c.readinessProbe.exec) || c.readinessProbe.exec.command.exists(w, w.matches('curl|wget'))))
@@ -49,7 +49,7 @@ tasks:
     solution:
       - run: kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/path","value":"/"}]'
     after:
-      en: 'The probe requested `/ready` and got 404. A failing readiness probe restarts nothing: it marks the endpoint as not ready, and kube-proxy sends it no traffic.'
+      en: The probe requested `/ready` and got 404. A failing readiness probe does not restart the container. It marks the endpoint as not ready, and kube-proxy stops sending traffic to it.
       ko: 프로브가 `/ready`를 요청해 404를 받았습니다. readiness 프로브는 실패해도 컨테이너를 재시작하지 않습니다. 엔드포인트가 준비되지 않은 것으로 표시되어 트래픽에서 빠질 뿐입니다.
 files:
   web: |

@@ -1,12 +1,12 @@
 id: lost-control-plane
 title:
-  en: kubectl gets no answer
+  en: kubectl gets no response
   ko: kubectl이 응답하지 않음
 minutes: 4
 domains: [cka/troubleshooting, cka/architecture]
 causes: hidden
 about:
-  en: Stopped processes in the control plane, above Pods that keep running.
+  en: The application keeps running, but every kubectl command fails.
   ko: 컨트롤 플레인의 프로세스가 중지되어도 Pod는 계속 실행됩니다.
 start:
   steps:
@@ -29,9 +29,9 @@ tasks:
     exam: true
     panel: terminal
     hints:
-      - en: The API server stores nothing itself. Look at the processes of `cp-1`.
+      - en: The API server stores nothing itself. Look at the processes on `cp-1`.
         ko: API 서버는 직접 저장하지 않습니다. `cp-1`의 프로세스를 살펴보세요.
-      - en: Select etcd on the map and start it in the inspector. An API server that has ended meanwhile returns after its back-off, or when you start it.
+      - en: Select etcd on the map and start it in the inspector. If the API server has exited, start it too, or wait for it to restart.
         ko: 지도에서 etcd를 선택하고 인스펙터에서 시작하세요. 그사이 종료된 API 서버는 백오프가 끝나거나 직접 시작하면 돌아옵니다.
     check:
       - run: kubectl create configmap write-test
@@ -47,14 +47,14 @@ tasks:
           en: etcd has a leader
           ko: etcd에 리더가 있습니다
         found:
-          en: No member leads.
+          en: No member is the leader.
           ko: 리더인 멤버가 없습니다.
     solution:
       - fault:
           kind: start
           target: cp-1/etcd
     after:
-      en: The only member of etcd was stopped, so the API server had no storage. Containers do not depend on it. On a kubeadm cluster, check `crictl ps -a` and `/etc/kubernetes/manifests` on that node.
+      en: The only etcd member was stopped, so the API server had no storage. Containers do not depend on it. On a kubeadm cluster, check `crictl ps -a` and `/etc/kubernetes/manifests` on that node.
       ko: 하나뿐인 etcd 멤버가 중지되어 API 서버가 저장소를 쓸 수 없었습니다. 실행 중인 컨테이너는 영향을 받지 않습니다. kubeadm 클러스터라면 그 노드에서 `crictl ps -a`와 `/etc/kubernetes/manifests`를 확인합니다.
 
   - id: scheduler
@@ -73,15 +73,15 @@ tasks:
           en: '`web` has 4 ready Pods'
           ko: '`web`의 Pod 4개가 준비되었습니다'
         found:
-          en: It wants only ${{ value }}.
+          en: It is scaled to only ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개뿐입니다.
       - cel: "'kube-scheduler' in leaders"
         spoiler: true
         label:
-          en: The next Pod will get a node too
+          en: New Pods can be scheduled
           ko: 다음 Pod도 노드에 배정될 수 있습니다
         found:
-          en: No scheduler is at work.
+          en: No scheduler is active.
           ko: 동작 중인 스케줄러가 없습니다.
     solution:
       - fault:

@@ -1,12 +1,12 @@
 id: lost-node
 title:
-  en: A node that will not return
+  en: A Pod is stuck on a dead node
   ko: 돌아오지 않는 노드
 minutes: 4
 domains: [cka/troubleshooting, cka/architecture]
 causes: hidden
 about:
-  en: A Pod is stranded on a dead node, then starts on another.
+  en: A node has failed permanently, and its StatefulSet Pod is not replaced.
   ko: 꺼진 노드에 묶여 있던 Pod가 다른 노드에서 시작됩니다.
 start:
   steps:
@@ -28,7 +28,7 @@ tasks:
     panel: terminal
     select: Pod/default/queue-0
     hints:
-      - en: A StatefulSet creates `queue-0` again only when the old Pod object is gone.
+      - en: A StatefulSet recreates `queue-0` only when the old Pod object is gone.
         ko: StatefulSet은 이전 Pod 오브젝트가 사라져야 `queue-0`을 다시 만듭니다.
       - en: A normal deletion waits for the kubelet. Force it, or delete the Node object.
         ko: 일반 삭제는 kubelet의 확인을 기다립니다. 강제로 삭제하거나 Node 오브젝트를 삭제하세요.
@@ -53,17 +53,17 @@ tasks:
           en: '`worker-2` stays powered off'
           ko: '`worker-2`의 전원이 계속 꺼져 있습니다'
         found:
-          en: It has power.
+          en: It is still powered on.
           ko: 전원이 켜져 있습니다.
       - get: statefulset/queue
         label:
-          en: The StatefulSet `queue` remains
+          en: The StatefulSet `queue` still exists
           ko: StatefulSet `queue`가 그대로 있습니다
     within: 90s
     solution:
       - run: kubectl delete pod queue-0 --force --grace-period=0
     after:
-      en: The cluster cannot distinguish a dead node from an unreachable one, and a StatefulSet never runs one name twice, so it would have waited forever. Remove such a Pod only when you are sure that the machine is off.
+      en: The cluster cannot distinguish a dead node from an unreachable one, and a StatefulSet never runs two Pods with the same name, so it would have waited forever. Remove such a Pod only when you are sure that the machine is off.
       ko: 클러스터는 꺼진 노드와 통신만 끊긴 노드를 구별하지 못하고, StatefulSet은 같은 이름의 Pod를 둘 실행하지 않으므로 끝없이 기다립니다. 이런 Pod는 머신이 꺼진 것이 확실할 때만 강제로 지우세요.
 files:
   queue: |

@@ -6,7 +6,7 @@ minutes: 3
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
 about:
-  en: The same Pods turn from red to green without being replaced.
+  en: The image has been pulled, but the Pods report CreateContainerConfigError.
   ko: Pod가 교체되지 않고 그 자리에서 정상으로 바뀝니다.
 start:
   steps:
@@ -15,30 +15,30 @@ start:
 tasks:
   - id: fix
     text:
-      en: The Pods of `web` have their image but do not start. Make them run, with the variable `MODE` set to `production`.
+      en: The `web` Pods have their image but do not start. Make them run, with the variable `MODE` set to `production`.
       ko: '`web`의 Pod가 이미지를 받고도 시작되지 않습니다. 환경 변수 `MODE`가 `production`인 상태로 실행되게 하세요.'
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: '`kubectl describe pods -l app=web` names what is missing.'
+      - en: '`kubectl describe pods -l app=web` shows what is missing.'
         ko: '`kubectl describe pods -l app=web`에 무엇이 없는지 나옵니다.'
-      - en: Under Environment it names the ConfigMap and the key. Keys are case-sensitive.
+      - en: The Environment section shows the ConfigMap and the key. Keys are case-sensitive.
         ko: Environment 항목에 ConfigMap과 키 이름이 있습니다. 키는 대소문자를 구분합니다.
     check:
       - ready: deployment/web
         label:
-          en: The Pods of `web` are ready
+          en: The `web` Pods are ready
           ko: '`web`의 Pod가 준비되었습니다'
       - run: kubectl exec deploy/web -- sh -c 'echo $MODE'
         equals: production
         label:
-          en: In them, `MODE` is `production`
+          en: '`MODE` is `production` in these Pods'
           ko: Pod 안의 `MODE`가 `production`입니다
     solution:
       - run: kubectl create configmap settings --from-literal=mode=production
     after:
-      en: '`MODE` referred to the key `mode` of the ConfigMap `settings`, which did not exist: CreateContainerConfigError. The kubelet keeps retrying, so creating the ConfigMap is enough.'
+      en: '`MODE` referred to the key `mode` of the ConfigMap `settings`, which did not exist. That caused the CreateContainerConfigError. The kubelet keeps retrying, so creating the ConfigMap is enough.'
       ko: '`MODE`가 존재하지 않는 ConfigMap `settings`의 `mode` 키를 참조해서 CreateContainerConfigError가 났습니다. kubelet이 계속 재시도하므로 ConfigMap만 만들면 됩니다.'
 files:
   web: |

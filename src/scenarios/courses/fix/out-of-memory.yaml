@@ -6,7 +6,7 @@ minutes: 3
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
 about:
-  en: A Pod is killed at its limit again and again, on a node with free memory.
+  en: A container keeps getting killed and restarted, even though its node is healthy.
   ko: 노드에 메모리가 남아 있는데도 Pod가 limit에 걸려 계속 종료됩니다.
 start:
   steps:
@@ -15,7 +15,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: The Pod of `cache` keeps restarting. Make it stay up for 10 s, with the same command and a memory limit of at most 512Mi.
+      en: The `cache` Pod keeps restarting. Make it stay up for 10 seconds, with the same command and a memory limit of at most 512Mi.
       ko: '`cache`의 Pod가 계속 재시작됩니다. 명령은 그대로 두고, 메모리 limit은 512Mi 이하로 하여 10초 동안 정상 실행되게 하세요.'
     exam: true
     view: application
@@ -29,7 +29,7 @@ tasks:
     check:
       - ready: deployment/cache
         label:
-          en: The Pod of `cache` is ready
+          en: The `cache` Pod is ready
           ko: '`cache`의 Pod가 준비되었습니다'
       - get: deployment/cache
         jsonpath: '{.spec.template.spec.containers[*].command[*]} {.spec.template.spec.containers[*].args[*]}'
@@ -53,7 +53,7 @@ tasks:
     solution:
       - run: kubectl set resources deployment cache --limits=memory=256Mi
     after:
-      en: 'The process needs 200 MB and its limit was 100Mi, so the kernel killed it: OOMKilled. A request reserves room for scheduling; the limit is enforced even when the node has memory to spare.'
+      en: The process needs 200 MB and its limit was 100Mi, so the kernel killed it (OOMKilled). A request reserves capacity for scheduling; the limit is enforced even when the node has memory to spare.
       ko: 프로세스는 200MB가 필요한데 limit이 100Mi여서 커널이 강제 종료했습니다(OOMKilled). request는 스케줄링할 때 자리를 예약하는 값이고, limit은 노드에 메모리가 남아도 적용됩니다.
 files:
   cache: |

@@ -1,12 +1,12 @@
 id: quota
 title:
-  en: Two of four Pods
+  en: Only two of four Pods exist
   ko: 4개 중 2개만 생성됨
 minutes: 3
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
 about:
-  en: The missing Pods appear nowhere, not even as Pending.
+  en: A Deployment is missing replicas, and they do not even show up as Pending.
   ko: 모자란 Pod가 Pending으로도 나타나지 않습니다.
 start:
   steps:
@@ -17,7 +17,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: The Deployment `web` wants 4 Pods and has 2. Get all 4 ready. The namespace must remain limited to at most 6 Pods.
+      en: The Deployment `web` should have 4 Pods but has only 2. Get all 4 ready. The namespace must remain limited to at most 6 Pods.
       ko: Deployment `web`은 Pod 4개를 원하는데 2개뿐입니다. 4개 모두 준비되게 하세요. 네임스페이스의 Pod 수는 계속 6개 이하로 제한되어야 합니다.
     exam: true
     view: application
@@ -42,7 +42,7 @@ tasks:
           en: '`web` has 4 ready Pods'
           ko: '`web`의 Pod 4개가 준비되었습니다'
         found:
-          en: It wants only ${{ value }}.
+          en: It is scaled to only ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개뿐입니다.
       - get: resourcequotas
         cel: items.map(q, ['pods', 'count/pods'].filter(r, r in q.spec.hard).map(r, int(q.spec.hard[r]))).flatten().sort().map(n, string(n)).first().orValue('')
@@ -57,5 +57,5 @@ tasks:
     solution:
       - run: kubectl patch quota team -p '{"spec":{"hard":{"pods":"6"}}}'
     after:
-      en: 'A ResourceQuota allowed 2 Pods, so the API server refused the others at admission. The request came from the ReplicaSet controller: that is why the error was in its events and not in your terminal.'
+      en: A ResourceQuota allowed 2 Pods, so the API server rejected the others at admission. The request came from the ReplicaSet controller, which is why the error was in its events and not in your terminal.
       ko: ResourceQuota가 Pod를 2개까지만 허용해 API 서버가 어드미션에서 나머지를 거부했습니다. 요청한 쪽이 ReplicaSet 컨트롤러여서 오류도 터미널이 아닌 ReplicaSet의 이벤트에 남았습니다.

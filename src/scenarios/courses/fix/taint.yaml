@@ -6,7 +6,7 @@ minutes: 4
 domains: [cka/troubleshooting, cka/workloads]
 causes: hidden
 about:
-  en: One Pod gets onto a node that all others avoid.
+  en: A Pod stays Pending instead of running on the node that is dedicated to it.
   ko: 다른 Pod가 피하는 노드에 Pod 하나만 들어갑니다.
 start:
   steps:
@@ -17,15 +17,15 @@ start:
 tasks:
   - id: fix
     text:
-      en: '`worker-3` is reserved for the Deployment `batch`, but its Pod is Pending. Make it run there. The node must stay closed to other Pods.'
+      en: '`worker-3` is reserved for the Deployment `batch`, but its Pod is Pending. Make it run there. Other Pods must still be kept off the node.'
       ko: '`worker-3`은 Deployment `batch` 전용 노드인데 그 Pod가 Pending입니다. 이 노드에서 실행되게 하세요. 다른 Pod는 계속 들어올 수 없어야 합니다.'
     exam: true
     panel: terminal
     open: batch
     hints:
-      - en: Read Taints in `kubectl describe node worker-3`.
+      - en: Look at the Taints field in `kubectl describe node worker-3`.
         ko: '`kubectl describe node worker-3`에서 Taints를 확인하세요.'
-      - en: Add `tolerations` beside `nodeSelector`, with the taint's `key`, `value` and `effect`.
+      - en: Add `tolerations` next to `nodeSelector`, with the taint's `key`, `value` and `effect`.
         ko: '`nodeSelector`와 같은 깊이에 `tolerations`를 추가하고 taint의 `key`, `value`, `effect`를 적으세요.'
     warnings:
       - when:
@@ -41,7 +41,7 @@ tasks:
         cel: items.map(p, p.spec.nodeName).distinct().join(', ')
         equals: worker-3
         label:
-          en: The Pod of `batch` is ready on `worker-3`
+          en: The `batch` Pod is ready on `worker-3`
           ko: '`batch`의 Pod가 `worker-3`에서 준비되었습니다'
         found:
           en: It runs on `${{ value }}`.
@@ -50,10 +50,10 @@ tasks:
         jsonpath: '{.spec.taints[?(@.key=="dedicated")].effect}'
         matches: \bNo(Schedule|Execute)
         label:
-          en: The node stays closed to other Pods
+          en: Other Pods are still kept off the node
           ko: 다른 Pod는 이 노드에 들어올 수 없습니다
         found:
-          en: Its taint no longer refuses them.
+          en: Its taint no longer repels them.
           ko: taint가 더는 다른 Pod를 막지 않습니다.
       - ready: deployment/batch
         jsonpath: '{.spec.template.spec.tolerations}'
@@ -67,7 +67,7 @@ tasks:
     solution:
       - run: kubectl patch deployment batch -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"dedicated","value":"batch","effect":"NoSchedule"}]}}}}'
     after:
-      en: 'The `nodeSelector` ruled out all other nodes, and the taint ruled out this one. A reserved node needs both: a toleration permits the node, a selector requires it.'
+      en: 'The `nodeSelector` ruled out all other nodes, and the taint ruled out this one. A reserved node needs both: a toleration permits the node, and a selector requires it.'
       ko: '`nodeSelector` 때문에 다른 노드가, taint 때문에 이 노드가 탈락했습니다. 전용 노드에는 둘 다 필요합니다. toleration은 그 노드를 허용할 뿐이고, 그 노드로 보내는 것은 셀렉터입니다.'
 files:
   batch: |

@@ -6,7 +6,7 @@ minutes: 3
 domains: [cka/troubleshooting, cka/workloads]
 causes: hidden
 about:
-  en: Pods wait beside empty nodes, then spread over them.
+  en: Pods cannot be scheduled, even though the nodes are empty.
   ko: 빈 노드 옆에서 기다리던 Pod가 노드마다 배정됩니다.
 start:
   steps:
@@ -33,7 +33,7 @@ tasks:
           en: '`web` has 3 ready Pods'
           ko: '`web`의 Pod 3개가 준비되었습니다'
         found:
-          en: It wants only ${{ value }}.
+          en: It is scaled to only ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개뿐입니다.
       - get: pods
         labels:
@@ -50,7 +50,7 @@ tasks:
     solution:
       - run: kubectl set resources deployment web --requests=cpu=500m
     after:
-      en: '`500` means 500 CPUs; half a CPU is `500m`. The scheduler compares requests with what each node can still allocate. Actual usage plays no part.'
+      en: '`500` means 500 CPUs; half a CPU is `500m`. The scheduler compares requests with what each node can still allocate. Actual usage does not matter.'
       ko: '`500`은 CPU 500개이고, 0.5개는 `500m`입니다. 스케줄러는 request를 노드의 남은 할당 가능량과 비교할 뿐 실제 사용량은 보지 않습니다.'
 files:
   web: |

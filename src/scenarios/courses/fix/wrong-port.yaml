@@ -31,7 +31,7 @@ tasks:
     hints:
       - en: 'Try a Pod directly: `kubectl exec client -- curl -sS ${{ ip }}:80`'
         ko: 'Pod에 직접 요청해 보세요: `kubectl exec client -- curl -sS ${{ ip }}:80`'
-      - en: To which port does the Service forward? `kubectl describe service web`
+      - en: Which port does the Service forward to? `kubectl describe service web`
         ko: Service는 어느 포트로 전달하나요? `kubectl describe service web`
     check:
       - request: http://web.default.svc.cluster.local
@@ -41,10 +41,10 @@ tasks:
           en: Through the Service, `client` reaches a Pod of the Deployment `web`
           ko: '`client`가 Service를 거쳐 Deployment `web`의 Pod에 접속됩니다'
         found:
-          en: The answer comes from a Pod that is not one of them.
+          en: The response comes from a Pod outside the Deployment.
           ko: Deployment에 속하지 않은 Pod가 응답합니다.
     solution:
       - run: kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
     after:
-      en: 'The Service forwarded to `targetPort` 8080, but the process listened on 80, so the Pod answered with a reset. Declaring a `containerPort` would not help: it opens nothing.'
+      en: The Service forwarded to `targetPort` 8080, but the process listened on 80, so the Pod reset the connection. Declaring a `containerPort` would not help, because that does not open a port.
       ko: Service는 `targetPort` 8080으로 전달했지만 프로세스는 80에서 리슨하고 있어 Pod가 리셋으로 응답했습니다. `containerPort`를 선언해도 포트가 열리지는 않습니다.

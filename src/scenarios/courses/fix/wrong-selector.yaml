@@ -1,12 +1,12 @@
 id: wrong-selector
 title:
-  en: Healthy Pods, no answer
+  en: Healthy Pods, but no response
   ko: Pod는 정상인데 응답이 없음
 minutes: 3
 domains: [cka/troubleshooting, ckad/networking, ckne/services]
 causes: hidden
 about:
-  en: A wire from the Service to its Pods appears when the fix is right.
+  en: The Pods are ready, but requests to their Service fail.
   ko: 제대로 고치면 Service와 Pod를 잇는 선이 나타납니다.
 start:
   steps:
@@ -17,7 +17,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: The Pods of `web` are ready, but `kubectl exec client -- curl -sS web` fails. Make this request work.
+      en: The `web` Pods are ready, but `kubectl exec client -- curl -sS web` fails. Make this request work.
       ko: '`web`의 Pod는 모두 준비되었는데 `kubectl exec client -- curl -sS web`이 실패합니다. 이 요청이 성공하게 하세요.'
     exam: true
     view: application
@@ -36,10 +36,10 @@ tasks:
           en: Through the Service, `client` reaches a Pod of the Deployment `web`
           ko: '`client`가 Service를 거쳐 Deployment `web`의 Pod에 접속됩니다'
         found:
-          en: The answer comes from a Pod that is not one of them.
+          en: The response comes from a Pod outside the Deployment.
           ko: Deployment에 속하지 않은 Pod가 응답합니다.
     solution:
       - run: kubectl patch service web -p '{"spec":{"selector":{"app":"web"}}}'
     after:
-      en: 'The Service selected `app=website`, but the Pods had `app=web`. That is valid, so there was no error: only an empty EndpointSlice, for which kube-proxy rejects connections.'
+      en: The Service selected `app=website`, but the Pods had `app=web`. That is valid, so there was no error, but the EndpointSlice was empty. kube-proxy rejects connections to a Service without endpoints.
       ko: Service의 셀렉터는 `app=website`, Pod의 레이블은 `app=web`이었습니다. 문법상 문제가 없어 오류는 나지 않고 EndpointSlice만 비어 있었으며, 이런 Service로 가는 연결은 kube-proxy의 규칙이 거부합니다.

@@ -1,6 +1,6 @@
 id: coin-toss
 title:
-  en: Same shop, different luck
+  en: It works for only some customers
   ko: 운에 따라 열리는 서점
 minutes: 6
 domains: [cka/troubleshooting, cka/networking, ckne/services]
@@ -27,22 +27,22 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“My friend next to me sees the books at once, and my screen stays blank. A minute later it is the other way round.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
+      en: '**“My friend next to me sees the books immediately, and my screen stays blank. A minute later it is the other way around.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
       ko: '**“옆자리 친구는 책이 바로 뜨는데 제 화면은 계속 하얘요. 조금 뒤에는 또 반대고요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: Which `web` Pod gets answers for `/books/`, and which does not? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
+      - en: Which `web` Pod gets responses for `/books/`, and which does not? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
         ko: 어느 `web` Pod가 `/books/`에 응답하고, 어느 Pod가 못 하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
-      - en: They differ only in their node, where kube-proxy routes to Services. `kubectl get pods -A -o wide | grep -E ' web-|kube-proxy'`
+      - en: The only difference is their node. On each node, kube-proxy routes Service traffic. `kubectl get pods -A -o wide | grep -E ' web-|kube-proxy'`
         ko: 두 Pod는 노드만 다릅니다. Service로 가는 길은 노드의 kube-proxy가 만듭니다. `kubectl get pods -A -o wide | grep -E ' web-|kube-proxy'`
       - en: Which label keeps it off that node? Remove the label. `kubectl get ds kube-proxy -n kube-system -o yaml | grep -A6 affinity:`
         ko: 어떤 레이블 때문에 그 노드만 빠졌나요? 그 레이블을 지우세요. `kubectl get ds kube-proxy -n kube-system -o yaml | grep -A6 affinity:`
     check:
       - load: books.example.com/books/
         label:
-          en: No errors for 10 s
+          en: No errors for 10 seconds
           ko: 10초 동안 오류가 없습니다
       - get: deployments
         namespace: bookshop
@@ -55,7 +55,7 @@ tasks:
           en: '`web`, `catalog` and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
-          en: '`${{ value }}`: fewer ready Pods than at the start, or another program.'
+          en: '`${{ value }}` has fewer ready Pods than at the start, or runs a different program.'
           ko: '`${{ value }}`: 준비된 Pod가 처음보다 적거나 다른 프로그램입니다.'
       - run: |
           page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
@@ -71,7 +71,7 @@ tasks:
       - run: kubectl exec -n bookshop deploy/stock -- timeout 1 redis-cli -h catalog -p 5678 ping; test $? = 124
         spoiler: true
         label:
-          en: Only `web` may call `catalog`
+          en: Only `web` can call `catalog`
           ko: '`web`만 `catalog`를 호출할 수 있습니다'
         found:
           en: '`stock` is not blocked.'
@@ -83,13 +83,13 @@ tasks:
           done
         spoiler: true
         label:
-          en: The next Pod is safe on any node
+          en: New Pods will work on any node
           ko: 다음 Pod는 어느 노드에서든 안전합니다
         found:
-          en: One node would give a new Pod the same trouble.
+          en: A new Pod would still have the same problem on one node.
           ko: 새 Pod가 같은 문제를 겪을 노드가 남아 있습니다.
     solution:
       - run: kubectl label nodes -l network-test network-test-
     after:
-      en: '**What happened:** A label left over from a network test kept kube-proxy off one node. The node stayed Ready and kept its old rules, which worked until the Pods of `catalog` were replaced. Then they led to addresses that no longer existed. **Prevention:** Drain a node before you experiment on it, and alert when kube-proxy has fewer Pods than there are nodes.'
+      en: '**What happened:** A label left over from a network test kept kube-proxy off one node. The node stayed Ready and kept its old rules, which worked until the `catalog` Pods were replaced. Then the rules pointed to addresses that no longer existed. **Prevention:** Drain a node before you experiment on it, and alert when kube-proxy has fewer Pods than there are nodes.'
       ko: '**원인:** 네트워크 테스트 후 남은 레이블 때문에 노드 하나에서 kube-proxy가 실행되지 않았습니다. 노드는 Ready인 채로 예전 규칙을 썼고, `catalog`의 Pod가 교체되자 그 규칙이 이미 사라진 주소로 요청을 보냈습니다. **재발 방지:** 노드에서 실험하기 전에 먼저 drain하고, kube-proxy의 Pod 수가 노드 수보다 적으면 알림이 오게 하세요.'

@@ -6,7 +6,7 @@ minutes: 5
 domains: [cka/troubleshooting, cka/networking, ckad/networking, ckne/policy]
 causes: hidden
 about:
-  en: The front page opens at once, and the book list never does.
+  en: The front page loads immediately, but the book list times out.
   ko: 첫 페이지는 바로 열리는데 도서 목록은 끝내 열리지 않습니다.
 start:
   steps:
@@ -19,22 +19,22 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“The front page opens at once. But when I click on the books, the wheel just spins and spins.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
+      en: '**“The front page opens immediately. But when I click on the books, the wheel just spins and spins.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
       ko: '**“첫 화면은 바로 뜨는데, 도서 목록을 누르면 빙글빙글 로딩만 계속돼요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: Walk the path one call at a time. Does `web` reach `catalog`? `kubectl exec -n bookshop deploy/web -- curl -sS -m 2 catalog:5678`
+      - en: Follow the request one hop at a time. Does `web` reach `catalog`? `kubectl exec -n bookshop deploy/web -- curl -sS -m 2 catalog:5678`
         ko: 경로를 한 구간씩 확인하세요. `web`에서 `catalog`에 접속되나요? `kubectl exec -n bookshop deploy/web -- curl -sS -m 2 catalog:5678`
-      - en: A closed port refuses at once; silence means dropped packets. `kubectl get networkpolicies -n bookshop`
+      - en: A closed port refuses connections immediately. A timeout suggests dropped packets. `kubectl get networkpolicies -n bookshop`
         ko: 닫힌 포트는 바로 거부합니다. 응답이 없다면 패킷이 버려지는 것입니다. `kubectl get networkpolicies -n bookshop`
-      - en: 'A call must be allowed to leave as well as to enter. Allow just this one: `kubectl edit networkpolicy audit-egress -n bookshop`'
+      - en: 'A connection must be allowed for both egress and ingress. Allow just this one: `kubectl edit networkpolicy audit-egress -n bookshop`'
         ko: 나가는 쪽과 들어오는 쪽이 모두 허용해야 합니다. 이 호출만 허용하세요. `kubectl edit networkpolicy audit-egress -n bookshop`
     check:
       - load: books.example.com/books/
         label:
-          en: No errors for 10 s
+          en: No errors for 10 seconds
           ko: 10초 동안 오류가 없습니다
       - get: deployments
         namespace: bookshop
@@ -47,7 +47,7 @@ tasks:
           en: '`web`, `catalog` and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
-          en: '`${{ value }}`: fewer ready Pods than at the start, or another program.'
+          en: '`${{ value }}` has fewer ready Pods than at the start, or runs a different program.'
           ko: '`${{ value }}`: 준비된 Pod가 처음보다 적거나 다른 프로그램입니다.'
       - run: |
           page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
@@ -63,7 +63,7 @@ tasks:
       - run: kubectl exec -n bookshop deploy/stock -- timeout 1 redis-cli -h catalog -p 5678 ping; test $? = 124
         spoiler: true
         label:
-          en: Only `web` may call `catalog`
+          en: Only `web` can call `catalog`
           ko: '`web`만 `catalog`를 호출할 수 있습니다'
         found:
           en: '`stock` is not blocked.'

@@ -1,12 +1,12 @@
 id: page-not-found
 title:
-  en: Now you see it, now you don’t
+  en: Intermittent 404 errors
   ko: 됐다 안 됐다 하는 페이지
 minutes: 4
 domains: [cka/troubleshooting, ckad/networking, ckne/services]
 causes: hidden
 about:
-  en: The book list is there, then it is not found, then it is there again.
+  en: The book list sometimes loads and sometimes returns Not Found.
   ko: 도서 목록이 나왔다가, 없다고 했다가, 다시 나옵니다.
 start:
   steps:
@@ -19,22 +19,22 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“Your book list says ‘Not Found’. I reload and it is back, and then it is gone again.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
+      en: '**“Your book list says ‘Not Found’. I reload and it is back, and then it is gone again.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
       ko: '**“도서 목록을 누르면 페이지가 없다고 나와요. 새로고침하면 됐다가 또 안 돼요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: Only a share fails, so the servers differ. Who answers 404? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
+      - en: Only some requests fail, so the servers must differ. Which one returns 404? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
         ko: 일부만 실패한다면 서버마다 응답이 다른 것입니다. 누가 404로 응답하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
       - en: '`web` should have 2 Pods. How many endpoints does its Service have? `kubectl get endpointslices -n bookshop`'
         ko: '`web`의 Pod는 2개여야 합니다. Service의 엔드포인트는 몇 개인가요? `kubectl get endpointslices -n bookshop`'
-      - en: 'A Service takes every Pod that fits its selector. Take the odd one out: `kubectl get pods -n bookshop --show-labels`'
+      - en: 'A Service includes every Pod that matches its selector. Remove the one that does not belong: `kubectl get pods -n bookshop --show-labels`'
         ko: Service는 셀렉터에 맞는 Pod를 모두 씁니다. 잘못 끼어든 Pod를 빼세요. `kubectl get pods -n bookshop --show-labels`
     check:
       - load: books.example.com/books/
         label:
-          en: No errors for 10 s
+          en: No errors for 10 seconds
           ko: 10초 동안 오류가 없습니다
       - get: deployments
         namespace: bookshop
@@ -47,7 +47,7 @@ tasks:
           en: '`web`, `catalog` and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
-          en: '`${{ value }}`: fewer ready Pods than at the start, or another program.'
+          en: '`${{ value }}` has fewer ready Pods than at the start, or runs a different program.'
           ko: '`${{ value }}`: 준비된 Pod가 처음보다 적거나 다른 프로그램입니다.'
       - run: |
           page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
@@ -63,7 +63,7 @@ tasks:
       - run: kubectl exec -n bookshop deploy/stock -- timeout 1 redis-cli -h catalog -p 5678 ping; test $? = 124
         spoiler: true
         label:
-          en: Only `web` may call `catalog`
+          en: Only `web` can call `catalog`
           ko: '`web`만 `catalog`를 호출할 수 있습니다'
         found:
           en: '`stock` is not blocked.'
@@ -75,7 +75,7 @@ tasks:
         cel: "!items.exists(s, s.endpoints.exists(e, e.targetRef.name == 'preview'))"
         spoiler: true
         label:
-          en: The error cannot return by chance
+          en: No request can hit the error again
           ko: 오류가 우연히 되살아날 수 없습니다
         found:
           en: A request can still reach a Pod without the book list.

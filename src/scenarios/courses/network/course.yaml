@@ -3,7 +3,7 @@ title:
   en: Services and networking
   ko: Service와 네트워킹
 about:
-  en: Follow packets from Pod to Pod, through Services, from outside, and into policies.
+  en: Learn how traffic flows between Pods, through Services and from outside, and how policies restrict it.
   ko: Pod 사이, Service, 클러스터 외부, 네트워크 정책을 지나는 패킷을 따라갑니다.
 lessons:
   - pod-network.yaml

@@ -1,11 +1,11 @@
 id: dns
 title:
-  en: Names in the cluster
+  en: DNS for Services and Pods
   ko: 클러스터 DNS
 minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
 about:
-  en: A request finds a Service in another namespace, and a name leads straight to Pods.
+  en: Reach a Service in another namespace by its DNS name, then create a headless Service.
   ko: 요청이 다른 네임스페이스의 Service를 찾아가고, 이름이 Pod를 직접 가리킵니다.
 start:
   steps:
@@ -51,7 +51,7 @@ tasks:
       - request: http://cart.shop
         from: client
         label:
-          en: The Service `cart` in `shop` answers
+          en: The Service `cart` in `shop` responds
           ko: '`shop`의 Service `cart`가 응답합니다'
     for: 1s
     solution:
@@ -80,10 +80,10 @@ tasks:
           en: Its name resolves to the addresses of the 3 Pods
           ko: 이름을 조회하면 Pod 3개의 IP가 나옵니다
         found:
-          en: 'Addresses in the answer: ${{ value }}.'
+          en: 'Addresses in the response: ${{ value }}.'
           ko: 응답에 든 주소는 ${{ value }}개입니다.
     solution:
       - run: kubectl expose deployment web --name=peers --port=80 --cluster-ip=None
     after:
-      en: A headless Service has no virtual address and no rules. DNS returns the Pods, and the client chooses. Try `kubectl exec client -- nslookup peers`.
+      en: A headless Service has no virtual address and no rules. DNS returns the Pod addresses, and the client chooses one. Try `kubectl exec client -- nslookup peers`.
       ko: 헤드리스 Service에는 가상 주소도 규칙도 없습니다. DNS가 Pod의 IP를 돌려주고 클라이언트가 직접 고릅니다. `kubectl exec client -- nslookup peers`로 확인해 보세요.

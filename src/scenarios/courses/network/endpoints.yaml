@@ -5,7 +5,7 @@ title:
 minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
 about:
-  en: The Service's wire plugs into the Pods that have its labels.
+  en: Create a Service and see how labels determine which Pods are its endpoints.
   ko: Service의 선이 레이블이 일치하는 Pod에 연결됩니다.
 start:
   steps:
@@ -32,10 +32,10 @@ tasks:
         from: client
         contains: 'Hostname: web-'
         label:
-          en: '`curl web:8080` in `client` reaches a Pod of `web`'
+          en: '`curl web:8080` in `client` reaches a `web` Pod'
           ko: '`client`의 `curl web:8080`이 `web`의 Pod에 도착합니다'
         found:
-          en: The answer comes from another Pod.
+          en: The response comes from another Pod.
           ko: 다른 Pod가 응답합니다.
     solution:
       - run: kubectl expose deployment web --port=8080 --target-port=80
@@ -67,10 +67,10 @@ tasks:
           kubernetes.io/service-name: web
         cel: '!items.filter(s, has(s.endpoints) && s.endpoints != null).map(s, s.endpoints.filter(e, e.conditions.ready)).flatten().exists(e, e.targetRef.name == vars.pod)'
         label:
-          en: It is no endpoint of the Service
+          en: It is not an endpoint of the Service
           ko: 이 Pod는 Service의 엔드포인트가 아닙니다
         found:
-          en: The Service still sends to it.
+          en: The Service still sends traffic to it.
           ko: Service가 아직 이 Pod로 보냅니다.
       - get: endpointslices
         labels:

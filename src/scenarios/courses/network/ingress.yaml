@@ -5,7 +5,7 @@ title:
 minutes: 5
 domains: [cka/networking, ckad/networking]
 about:
-  en: A request from the browser passes the Ingress and reaches the Service for its path.
+  en: Use an Ingress to route HTTP requests to Services by host and path.
   ko: 브라우저의 요청이 Ingress를 지나 경로에 맞는 Service에 도착합니다.
 start:
   steps:
@@ -15,7 +15,7 @@ start:
 tasks:
   - id: host
     text:
-      en: An Ingress controller of the class `nginx` is running. Create an Ingress `shop` that sends all paths of `shop.example.com` to the Service `front`, port 80.
+      en: An Ingress controller for the class `nginx` is running. Create an Ingress `shop` that sends all paths of `shop.example.com` to the Service `front`, port 80.
       ko: '`nginx` 클래스의 Ingress 컨트롤러가 실행 중입니다. `shop.example.com`의 모든 경로를 Service `front`의 80번 포트로 보내는 Ingress `shop`을 만드세요.'
     exam: true
     view: application
@@ -40,27 +40,27 @@ tasks:
           en: '`shop.example.com/` reaches `front`'
           ko: '`shop.example.com/`이 `front`에 도착합니다'
         found:
-          en: Another Service answers.
+          en: Another Service responds.
           ko: 다른 Service가 응답합니다.
       - request: http://${{ ip }}/about
         host: shop.example.com
         contains: 'Hostname: front-'
         label:
-          en: So does a path below it, such as `/about`
+          en: Subpaths such as `/about` reach it too
           ko: '`/about` 같은 하위 경로도 `front`에 도착합니다'
         found:
-          en: Another Service answers.
+          en: Another Service responds.
           ko: 다른 Service가 응답합니다.
     solution:
       - run: kubectl create ingress shop --class=nginx --rule='shop.example.com/*=front:80'
     visit: shop.example.com
     after:
-      en: An Ingress is only a rule. The controller of its class accepts the connection, reads the Host header and opens a second connection to a Pod. The **Browser** beside the diagram follows such a request.
+      en: An Ingress is only a rule. The controller of its class accepts the connection, reads the Host header and opens a second connection to a Pod. The **Browser** next to the diagram follows such a request.
       ko: Ingress는 규칙일 뿐입니다. 해당 클래스의 컨트롤러가 연결을 받아 Host 헤더를 읽고 Pod로 두 번째 연결을 엽니다. 구성도 옆의 **브라우저**가 보낸 요청을 따라가 보세요.
 
   - id: path
     text:
-      en: Send `/cart` of `shop.example.com`, and everything below it, to the Service `cart`, port 80. The rest stays with `front`.
+      en: Send `/cart` of `shop.example.com`, and everything below it, to the Service `cart`, port 80. All other paths must still go to `front`.
       ko: '`shop.example.com`의 `/cart`와 그 하위 경로를 Service `cart`의 80번 포트로 보내세요. 나머지는 그대로 `front`로 갑니다.'
     exam: true
     question:
@@ -85,16 +85,16 @@ tasks:
           en: '`/cart` reaches `cart`'
           ko: '`/cart`가 `cart`에 도착합니다'
         found:
-          en: Another Service answers.
+          en: Another Service responds.
           ko: 다른 Service가 응답합니다.
       - request: http://${{ ip }}/cart/items
         host: shop.example.com
         contains: 'Hostname: cart-'
         label:
-          en: So does a path below it, such as `/cart/items`
+          en: Subpaths such as `/cart/items` reach it too
           ko: '`/cart/items` 같은 하위 경로도 `cart`에 도착합니다'
         found:
-          en: Another Service answers.
+          en: Another Service responds.
           ko: 다른 Service가 응답합니다.
       - request: http://${{ ip }}/
         host: shop.example.com
@@ -103,7 +103,7 @@ tasks:
           en: '`/` still reaches `front`'
           ko: '`/`는 그대로 `front`에 도착합니다'
         found:
-          en: Another Service answers.
+          en: Another Service responds.
           ko: 다른 Service가 응답합니다.
     solution:
       - run: kubectl create ingress cart --class=nginx --rule='shop.example.com/cart*=cart:80'

@@ -5,7 +5,7 @@ title:
 minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
 about:
-  en: A request from outside reaches the Pod by a node's port, then by a load balancer.
+  en: Expose a Service outside the cluster, first with a NodePort and then with a LoadBalancer.
   ko: 외부 요청이 노드 포트로, 그다음에는 로드 밸런서로 Pod에 도착합니다.
 start:
   steps:
@@ -23,7 +23,7 @@ tasks:
     open: web-service
     question:
       text:
-        en: Will `cp-1`, which has no Pod of `web`, answer too?
+        en: Will `cp-1`, which has no `web` Pod, respond too?
         ko: '`web`의 Pod가 없는 `cp-1`도 응답할까요?'
       observe:
         request: http://10.0.0.11:30080
@@ -52,7 +52,7 @@ tasks:
           ko: ${{ value }}번입니다.
       - request: http://10.0.0.21:30080
         label:
-          en: A request from outside to `10.0.0.21:30080` is answered
+          en: A request from outside to `10.0.0.21:30080` succeeds
           ko: 외부에서 `10.0.0.21:30080`에 보낸 요청이 응답을 받습니다
     for: 1s
     solution:
@@ -64,7 +64,7 @@ tasks:
 
   - id: balancer
     text:
-      en: Give the Service `web` an external address of its own.
+      en: Give the Service `web` its own external address.
       ko: Service `web`에 전용 외부 IP가 할당되게 하세요.
     exam: true
     let:
@@ -81,17 +81,17 @@ tasks:
           en: The Service has been given an external address
           ko: Service에 외부 IP가 할당되었습니다
         found:
-          en: It has none.
+          en: It does not have one.
           ko: 할당된 주소가 없습니다.
       - request: http://${{ ip }}
         label:
-          en: A request from outside to that address is answered
+          en: A request from outside to that address succeeds
           ko: 외부에서 그 주소로 보낸 요청이 응답을 받습니다
     solution:
       - run: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
     visit: ${{ ip }}
     after:
-      en: The cloud's controller created a balancer at `${{ ip }}`; without one, the address would stay `<pending>`. The **Browser** follows a request through it.
+      en: The cloud controller created a load balancer at `${{ ip }}`; without one, the address would stay `<pending>`. The **Browser** follows a request through it.
       ko: 클라우드의 컨트롤러가 `${{ ip }}`에 로드 밸런서를 만들었습니다. 이런 컨트롤러가 없으면 주소는 `<pending>`에 머뭅니다. **브라우저**가 이 주소로 보낸 요청을 따라가 보세요.
 files:
   web-service: |

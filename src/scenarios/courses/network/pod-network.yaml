@@ -5,7 +5,7 @@ title:
 minutes: 3
 domains: [cka/networking, ckne/core]
 about:
-  en: A packet crosses from one node to another with its address unchanged.
+  en: See how Pods on different nodes communicate by IP address.
   ko: 패킷이 주소를 바꾸지 않고 다른 노드로 건너갑니다.
 start:
   steps:
@@ -20,7 +20,7 @@ start:
 tasks:
   - id: call
     text:
-      en: 'Call the Pod of `web`, on another node, by its address: `kubectl exec client -- curl -s ${{ ip }}`'
+      en: 'Call the `web` Pod, on another node, by its address: `kubectl exec client -- curl -s ${{ ip }}`'
       ko: '다른 노드에 있는 `web`의 Pod를 IP로 호출하세요: `kubectl exec client -- curl -s ${{ ip }}`'
     view: traffic
     leg: network
@@ -63,7 +63,7 @@ tasks:
       - request: http://${{ ip }}
         from: client
         label:
-          en: The Pod answers `client`
+          en: The Pod responds to `client`
           ko: Pod가 `client`에 응답합니다
     for: 1s
     solution:
@@ -85,7 +85,7 @@ tasks:
           app: web
     question:
       text:
-        en: Will the old address still answer?
+        en: Will the old address still respond?
         ko: 이전 주소가 계속 응답할까요?
       observe:
         request: http://${{ ip }}
@@ -114,5 +114,5 @@ tasks:
     solution:
       - run: kubectl delete pod -l app=web --wait=false
     after:
-      en: 'An address belongs to one Pod and goes with it. Clients need one that stays: a Service.'
+      en: A Pod's IP address is released when the Pod is deleted. Clients need a stable address, which a Service provides.
       ko: IP는 Pod 하나에 속하고 Pod와 함께 사라집니다. 그래서 바뀌지 않는 주소인 Service가 필요합니다.

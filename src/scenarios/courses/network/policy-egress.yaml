@@ -5,7 +5,7 @@ title:
 minutes: 5
 domains: [cka/networking, ckad/networking, ckne/policy]
 about:
-  en: Requests stop at the gate of the client's own fence.
+  en: Restrict a Pod's outgoing traffic without breaking the connections that it needs.
   ko: 요청이 클라이언트 자신의 울타리 문에서 막힙니다.
 start:
   steps:
@@ -51,12 +51,12 @@ tasks:
         from: client
         fails: true
         label:
-          en: '`client` does not reach `billing`'
+          en: '`client` cannot reach `billing`'
           ko: '`client`가 `billing`에 접속되지 않습니다'
       - request: http://${{ web }}
         from: client
         label:
-          en: The Pods of `web` stay open to `client`
+          en: '`client` can still reach the `web` Pods'
           ko: '`web`의 Pod는 `client`에 계속 열려 있습니다'
       - ready: pod/billing
         same: true
@@ -66,7 +66,7 @@ tasks:
     solution:
       - apply: egress
     after:
-      en: '`curl ${{ web }}` works, but a name needs a query to CoreDNS first, and that is egress too. Run `kubectl exec client -- curl -m 2 web` and see where it stops.'
+      en: '`curl ${{ web }}` works, but resolving a name requires a query to CoreDNS, and that is egress too. Run `kubectl exec client -- curl -m 2 web` and see where it stops.'
       ko: '`curl ${{ web }}` 명령은 성공합니다. 하지만 이름을 쓰려면 먼저 CoreDNS에 질의해야 하고, 이것도 나가는 트래픽입니다. `kubectl exec client -- curl -m 2 web`을 실행해 어디에서 막히는지 보세요.'
 
   - id: dns
@@ -88,7 +88,7 @@ tasks:
         from: client
         fails: true
         label:
-          en: '`client` does not reach `billing`'
+          en: '`client` cannot reach `billing`'
           ko: '`client`가 `billing`에 접속되지 않습니다'
       - ready: pod/billing
         same: true
@@ -98,7 +98,7 @@ tasks:
       - run: kubectl exec client -- dig +time=1 +tries=1 web.default.svc.cluster.local
         spoiler: true
         label:
-          en: The cluster's DNS answers `client`
+          en: The cluster's DNS responds to `client`
           ko: 클러스터 DNS가 `client`에 응답합니다
         found:
           en: It does not. An entry in `/etc/hosts` helps with only one name.
@@ -106,7 +106,7 @@ tasks:
     solution:
       - apply: allow-dns
     after:
-      en: Nearly every egress policy needs a rule for DNS. Policies apply after a Service's address was translated, so they name Pods, never Services.
+      en: Nearly every egress policy needs a rule for DNS. Policies apply after a Service's address is translated, so they select Pods rather than Services.
       ko: egress 정책에는 거의 항상 DNS 규칙이 필요합니다. 정책은 Service 주소가 변환된 뒤에 적용되므로 Service가 아닌 Pod를 지정합니다.
 files:
   egress: |

@@ -5,7 +5,7 @@ title:
 minutes: 5
 domains: [cka/networking, ckad/networking, ckne/policy]
 about:
-  en: A fence closes around the Pods; its gate then admits one client and not the other.
+  en: Block all incoming traffic to a set of Pods, then allow a single client.
   ko: Pod 둘레에 울타리가 생기고, 그 문으로 한 클라이언트만 들어옵니다.
 start:
   steps:
@@ -49,19 +49,19 @@ tasks:
         fails: true
         contains: (28)
         label:
-          en: A policy keeps `client` from `web`
+          en: A policy keeps `client` from reaching `web`
           ko: 정책이 `client`의 `web` 접속을 막습니다
       - ready: deployment/web
         label:
-          en: The Pods of `web` keep running
+          en: The `web` Pods keep running
           ko: '`web`의 Pod는 계속 실행됩니다'
       - sent: POST .*/networkpolicies|curl|wget
         matches: curl|wget
         label:
-          en: You have tried a request since
+          en: You have tried a request since then
           ko: 그 뒤에 요청을 보내 보았습니다
         found:
-          en: None since the policy was applied.
+          en: No request has been sent since the policy was applied.
           ko: 정책을 적용한 뒤에는 보내지 않았습니다.
     for: 2s
     solution:
@@ -70,7 +70,7 @@ tasks:
       - run: kubectl exec client -- curl -sS -m 2 web
         mayFail: true
     after:
-      en: Once a policy selects a Pod, only what some policy allows gets in. This one allows nothing, and packets are dropped without an answer.
+      en: Once a policy selects a Pod, the Pod receives only traffic that a policy allows. This one allows nothing, and packets are dropped silently.
       ko: 정책이 Pod를 선택하면 어느 정책에서든 허용한 트래픽만 들어올 수 있습니다. 이 정책은 아무것도 허용하지 않으므로 패킷이 응답 없이 버려집니다.
 
   - id: allow
@@ -92,7 +92,7 @@ tasks:
         from: stranger
         fails: true
         label:
-          en: '`stranger` does not'
+          en: '`stranger` cannot reach it'
           ko: '`stranger`는 접속되지 않습니다'
         found:
           en: '`stranger` reaches `web` too.'
@@ -105,7 +105,7 @@ tasks:
     solution:
       - apply: allow
     after:
-      en: 'Policies add up: they have no order and no deny rules. Replies to an allowed connection pass without a rule.'
+      en: 'Policies are additive: they have no order and no deny rules. Replies on an allowed connection do not need a rule.'
       ko: 정책은 합쳐서 적용되며 순서도 거부 규칙도 없습니다. 허용된 연결의 응답은 별도 규칙 없이 통과합니다.
 files:
   deny: |

@@ -1,11 +1,11 @@
 id: rule-cost
 title:
-  en: What a rule costs
+  en: The cost of kube-proxy rules
   ko: 프록시 모드와 규칙의 비용
 minutes: 5
 domains: [cka/networking, ckne/services, ckne/core]
 about:
-  en: Each new endpoint becomes rules on every node.
+  en: See how the rules on each node grow with the number of endpoints and Services.
   ko: 엔드포인트가 늘 때마다 모든 노드에 규칙이 추가됩니다.
 start:
   steps:
@@ -16,7 +16,7 @@ start:
 tasks:
   - id: grow
     text:
-      en: Press **Send**, and read the odds at the dice. Then scale `web` to 5 Pods in the **Terminal**, and send again.
+      en: Press **Send**, and read the probabilities next to the dice. Then scale `web` to 5 Pods in the **Terminal**, and send again.
       ko: '**보내기**를 누르고 주사위 옆의 확률을 읽어 보세요. 그다음 **터미널**에서 `web`의 Pod를 5개로 늘리고 다시 보내세요.'
     view: traffic
     check:
@@ -27,15 +27,15 @@ tasks:
           en: '`web` has 5 ready Pods'
           ko: '`web`의 Pod 5개가 준비되었습니다'
         found:
-          en: It wants ${{ value }}.
+          en: It is scaled to ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개입니다.
       - sent: (PATCH|PUT) .*/deployments/web|curl|wget
         matches: curl|wget
         label:
-          en: You have sent a request since
+          en: You have sent a request since then
           ko: 그 뒤에 요청을 보냈습니다
         found:
-          en: None since you scaled.
+          en: No request has been sent since you scaled.
           ko: 개수를 바꾼 뒤에는 보내지 않았습니다.
     for: 2s
     solution:
@@ -48,14 +48,14 @@ tasks:
 
   - id: choose
     text:
-      en: Raise the slider **Services** and compare the modes. Then open the tab **Path**, and choose the mode that stays fast and is not deprecated.
+      en: Raise the **Services** slider and compare the modes. Then open the **Path** tab, and choose the mode that stays fast and is not deprecated.
       ko: '**Service 수**를 늘려 가며 모드를 비교하세요. 그다음 **경로** 탭을 열고, 느려지지 않으면서 사용 중단 예정도 아닌 모드로 바꾸세요.'
     view: race
     warnings:
       - when:
           cel: proxyModes == ['ipvs']
         text:
-          en: ipvs stays fast, but it is deprecated since 1.35.
+          en: ipvs stays fast, but it has been deprecated since 1.35.
           ko: ipvs도 느려지지 않지만 1.35부터 사용 중단 예정입니다.
     check:
       - cel: proxyModes.join(', ')
@@ -69,7 +69,7 @@ tasks:
       - request: http://web
         from: client
         label:
-          en: The Service `web` answers `client`
+          en: The Service `web` responds to `client`
           ko: Service `web`이 `client`에 응답합니다
     for: 2s
     solution:

@@ -5,7 +5,7 @@ title:
 minutes: 3
 domains: [ckne/services, cka/networking]
 about:
-  en: Requests spread over three Pods, then all go to one.
+  en: Use sticky sessions to send all requests from a client to the same Pod.
   ko: Pod 3개로 흩어지던 요청이 한 Pod로만 갑니다.
 start:
   steps:
@@ -27,7 +27,7 @@ tasks:
       - request: http://web
         from: client
         label:
-          en: The Service `web` answers `client`
+          en: The Service `web` responds to `client`
           ko: Service `web`이 `client`에 응답합니다
     for: 2s
     solution:
@@ -38,7 +38,7 @@ tasks:
 
   - id: stick
     text:
-      en: Make the Service `web` send all connections of one client to the same Pod. Keep 3 Pods.
+      en: Make the Service `web` send all connections from one client to the same Pod. Keep 3 Pods.
       ko: 한 클라이언트의 연결이 항상 같은 Pod로 가도록 Service `web`을 설정하세요. Pod는 3개를 유지합니다.
     exam: true
     panel: terminal
@@ -50,7 +50,7 @@ tasks:
         cel: "output.findAll('Hostname: .*').distinct().size()"
         equals: 1
         label:
-          en: Six connections of `client` reach one Pod
+          en: Six connections from `client` reach one Pod
           ko: '`client`의 연결 6개가 한 Pod로 갑니다'
         found:
           en: They reach ${{ value }}.
@@ -81,5 +81,5 @@ tasks:
       - wait: 2s
       - run: kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do curl -s web; done' | grep Hostname
     after:
-      en: "The node's kernel now stores the endpoint for each source address, by default for 3 hours. It uses no cookies: clients behind one NAT all get the same Pod."
+      en: The node's kernel now stores the endpoint for each source address, by default for 3 hours. It does not use cookies, so clients behind one NAT all get the same Pod.
       ko: 이제 노드의 커널이 출발지 주소별로 엔드포인트를 기억합니다(기본 3시간). 쿠키를 쓰지 않으므로 같은 NAT 뒤의 클라이언트는 모두 같은 Pod로 갑니다.

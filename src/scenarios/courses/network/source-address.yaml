@@ -1,11 +1,11 @@
 id: source-address
 title:
-  en: The client's address
+  en: Preserve the client's source IP
   ko: 클라이언트의 출발지 주소
 minutes: 4
 domains: [ckne/services, cka/networking]
 about:
-  en: Requests from outside stop crossing between nodes.
+  en: Make a Pod see the real IP address of an external client.
   ko: 외부 요청이 더는 다른 노드를 거치지 않습니다.
 start:
   steps:
@@ -15,7 +15,7 @@ start:
 tasks:
   - id: keep
     text:
-      en: "Press **Send** to call `${{ ip }}` from outside: the Pod does not see the visitor's 198.51.100.10. In the **Terminal**, change the Service `web` so that its Pod sees this address."
+      en: "Press **Send** to call `${{ ip }}` from outside: the Pod does not see the client's address, 198.51.100.10. In the **Terminal**, change the Service `web` so that its Pod sees this address."
       ko: '**보내기**를 눌러 외부에서 `${{ ip }}`에 접속하면 Pod에는 방문자의 주소 198.51.100.10이 보이지 않습니다. 이 주소가 보이도록 **터미널**에서 Service `web`을 고치세요.'
     exam: true
     view: traffic
@@ -28,7 +28,7 @@ tasks:
         jsonpath: '{.spec.ports[0].nodePort}'
     question:
       text:
-        en: Will a node without the Pod still answer on the node port?
+        en: Will a node without the Pod still respond on the node port?
         ko: 그 뒤에도 Pod가 없는 노드가 노드 포트로 응답할까요?
       observe:
         request: http://10.0.0.11:${{ port }}
@@ -43,7 +43,7 @@ tasks:
             en: No
             ko: 아니요
     hints:
-      - en: A node that may forward to another one replaces the source, so that the reply returns through it.
+      - en: A node that can forward traffic to other nodes replaces the source address, so that the reply returns through it.
         ko: 다른 노드로 전달할 수도 있는 노드는 응답이 자신을 거쳐 돌아오도록 출발지 주소를 바꿉니다.
       - en: See `kubectl explain service.spec.externalTrafficPolicy`.
         ko: '`kubectl explain service.spec.externalTrafficPolicy`를 참고하세요.'
@@ -66,7 +66,7 @@ tasks:
 
   - id: all
     text:
-      en: Keep this setting, and make all 3 workers answer on the node port ${{ port }}.
+      en: Keep this setting, and make all 3 workers respond on the node port ${{ port }}.
       ko: 이 설정을 유지한 채 워커 3개가 모두 ${{ port }}번 노드 포트로 응답하게 하세요.
     hints:
       - en: Each worker needs a Pod of its own.
@@ -76,7 +76,7 @@ tasks:
         cel: "output.find('RemoteAddr: [0-9.]+').replace('RemoteAddr: ', '')"
         equals: 198.51.100.10
         label:
-          en: '`worker-1` answers, and the Pod sees the visitor'
+          en: '`worker-1` responds, and the Pod sees the client IP'
           ko: '`worker-1`이 응답하고 Pod에 방문자의 주소가 보입니다'
         found:
           en: It sees `${{ value }}`.
@@ -85,7 +85,7 @@ tasks:
         cel: "output.find('RemoteAddr: [0-9.]+').replace('RemoteAddr: ', '')"
         equals: 198.51.100.10
         label:
-          en: '`worker-2` answers, and the Pod sees the visitor'
+          en: '`worker-2` responds, and the Pod sees the client IP'
           ko: '`worker-2`가 응답하고 Pod에 방문자의 주소가 보입니다'
         found:
           en: It sees `${{ value }}`.
@@ -94,7 +94,7 @@ tasks:
         cel: "output.find('RemoteAddr: [0-9.]+').replace('RemoteAddr: ', '')"
         equals: 198.51.100.10
         label:
-          en: '`worker-3` answers, and the Pod sees the visitor'
+          en: '`worker-3` responds, and the Pod sees the client IP'
           ko: '`worker-3`이 응답하고 Pod에 방문자의 주소가 보입니다'
         found:
           en: It sees `${{ value }}`.
@@ -102,5 +102,5 @@ tasks:
     solution:
       - run: kubectl scale deployment web --replicas=3
     after:
-      en: The balancer spreads over nodes, not Pods. With `Local`, the load is even only if the Pods are spread evenly.
+      en: The load balancer distributes traffic across nodes, not Pods. With `Local`, the load is even only if the Pods are spread evenly.
       ko: 로드 밸런서는 Pod가 아닌 노드 단위로 분산합니다. `Local`에서는 Pod가 노드에 고르게 퍼져 있어야 부하도 고르게 나뉩니다.

@@ -1,11 +1,11 @@
 id: affinity
 title:
-  en: Affinity and spread
+  en: Node affinity and topology spread
   ko: 어피니티와 분산
 minutes: 5
 domains: [cka/workloads]
 about:
-  en: Keep Pods on the nodes that suit them, and spread them so that one zone can fail.
+  en: Run Pods on suitable nodes, and spread them across zones to survive an outage.
   ko: Pod를 알맞은 노드에만 두고, 영역 하나에 장애가 나도 버티도록 분산합니다.
 start:
   steps:
@@ -29,7 +29,7 @@ tasks:
     hints:
       - en: A `nodeSelector` takes one value for a label. Node affinity has the operator `In`, which takes several.
         ko: '`nodeSelector`에는 레이블마다 값을 하나만 쓸 수 있습니다. 노드 어피니티의 `In` 연산자는 값을 여러 개 받습니다.'
-      - en: 'Beside `containers`, add `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}`.'
+      - en: 'Next to `containers`, add `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}`.'
         ko: '`containers`와 같은 깊이에 `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}` 줄을 넣으세요.'
     check:
       - ready: deployment/db
@@ -39,7 +39,7 @@ tasks:
           en: '`db` has 2 ready Pods'
           ko: '`db`의 Pod 2개가 준비되었습니다'
         found:
-          en: It wants only ${{ value }}.
+          en: It is scaled to only ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개뿐입니다.
       - get: pods
         labels:
@@ -64,19 +64,19 @@ tasks:
     solution:
       - run: kubectl patch deployment db -p '{"spec":{"template":{"spec":{"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"disk","operator":"In","values":["ssd","nvme"]}]}]}}}}}}}'
     after:
-      en: 'A `required` rule filters nodes: without a fitting one the Pod stays Pending. A `preferred` rule only adds points. Both count at scheduling alone, so a running Pod stays when a label changes.'
+      en: "A `required` rule filters nodes: if none matches, the Pod stays Pending. A `preferred` rule only adds to a node's score. Both apply only during scheduling, so a running Pod stays when a label changes."
       ko: '`required` 규칙은 노드를 걸러 내므로 맞는 노드가 없으면 Pod는 Pending으로 남습니다. `preferred` 규칙은 점수만 더합니다. 둘 다 스케줄링할 때만 적용되어, 레이블이 바뀌어도 실행 중인 Pod는 그대로입니다.'
 
   - id: zones
     text:
-      en: All 4 Pods of `web` are in zone `a` (`worker-1` and `worker-2`), so one outage would take them all. Require an even spread over the node label `topology.kubernetes.io/zone`.
+      en: All 4 Pods of `web` are in zone `a` (`worker-1` and `worker-2`), so one outage would take them all down. Require an even spread over the node label `topology.kubernetes.io/zone`.
       ko: '`web`의 Pod 4개가 모두 영역 `a`(`worker-1`, `worker-2`)에 있어 장애 한 번에 전부 사라질 수 있습니다. 노드 레이블 `topology.kubernetes.io/zone`을 기준으로 반드시 고르게 분산되게 하세요.'
     exam: true
     open: web
     hints:
       - en: A topology spread constraint counts the Pods that its selector matches in each zone. `maxSkew` is the largest difference allowed.
         ko: 토폴로지 분산 제약은 셀렉터에 맞는 Pod를 영역별로 셉니다. `maxSkew`는 허용하는 최대 차이입니다.
-      - en: 'Beside `containers`, add `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]`.'
+      - en: 'Next to `containers`, add `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]`.'
         ko: '`containers`와 같은 깊이에 `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]`를 넣으세요.'
     check:
       - ready: deployment/web
@@ -86,7 +86,7 @@ tasks:
           en: '`web` has 4 ready Pods'
           ko: '`web`의 Pod 4개가 준비되었습니다'
         found:
-          en: It wants ${{ value }}.
+          en: It is scaled to ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개입니다.
       - get: pods
         labels:
@@ -105,12 +105,12 @@ tasks:
           en: A rule requires this of every new Pod
           ko: 새 Pod도 반드시 따라야 하는 규칙이 있습니다
         found:
-          en: No constraint with a selector limits the skew of zones to 1.
+          en: No constraint with a selector limits the skew between zones to 1.
           ko: 셀렉터를 갖추고 영역 간 차이를 1로 제한하는 제약이 없습니다.
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"web"}}}]}}}}'
     after:
-      en: '`worker-3` has as many Pods as the other two together, because zones are counted and not nodes. The scheduler never moves a Pod: these are new ones. In a rolling update old Pods count too, unless you add `matchLabelKeys: [pod-template-hash]`.'
+      en: '`worker-3` has as many Pods as the other two combined, because the constraint counts Pods per zone, not per node. The scheduler never moves a Pod: these are new ones. In a rolling update old Pods count too, unless you add `matchLabelKeys: [pod-template-hash]`.'
       ko: '노드가 아니라 영역을 세기 때문에 `worker-3`의 Pod 수가 나머지 두 노드의 합과 같습니다. 스케줄러는 Pod를 옮기지 않으므로 모두 새로 만든 Pod입니다. 롤링 업데이트에서는 `matchLabelKeys: [pod-template-hash]`를 넣지 않으면 이전 Pod도 함께 셉니다.'
 files:
   db: |

@@ -1,7 +1,7 @@
 id: custom-resources
 title:
-  en: A kind of your own
-  ko: 나만의 리소스 만들기
+  en: Custom resources (CRDs)
+  ko: 커스텀 리소스(CRD) 만들기
 minutes: 4
 domains: [cka/architecture, ckad/configuration]
 about:
@@ -45,7 +45,7 @@ tasks:
           en: '`nightly` keeps 7 backups of `orders`'
           ko: '`nightly`가 `orders`의 백업 7개를 보관하도록 되어 있습니다'
         found:
-          en: No Backup of this name has these values.
+          en: No Backup with this name has these values.
           ko: 이 이름과 값을 가진 Backup이 없습니다.
     for: 2s
     solution:
@@ -53,7 +53,7 @@ tasks:
       - wait: 1s
       - apply: nightly
     after:
-      en: '`kubectl get backups` lists it, and that is all: the API server only stores it. Making backups takes a controller that watches this kind. A definition with its controller is called an operator.'
+      en: '`kubectl get backups` lists it, and that is all: the API server only stores it. Making backups requires a controller that watches this kind. A definition with its controller is called an operator.'
       ko: '`kubectl get backups`에 나오는 것이 전부입니다. API 서버는 저장만 합니다. 실제로 백업하려면 이 종류를 감시하는 컨트롤러가 있어야 하며, 정의와 컨트롤러를 합쳐 오퍼레이터라고 부릅니다.'
 
   - id: validate
@@ -65,7 +65,7 @@ tasks:
     hints:
       - en: The schema is OpenAPI. A number can have a `minimum` and a `maximum`.
         ko: 스키마는 OpenAPI 형식입니다. 숫자에는 `minimum`과 `maximum`을 줄 수 있습니다.
-      - en: 'Add `minimum: 1` below `type: integer`, and press **Apply**. Do not delete the definition: all its objects would go with it.'
+      - en: 'Add `minimum: 1` below `type: integer`, and press **Apply**. Do not delete the definition: all its objects would be deleted with it.'
         ko: '`type: integer` 아래에 `minimum: 1`을 넣고 **적용**을 누르세요. 정의를 삭제하면 그 종류의 오브젝트도 모두 삭제되니 주의하세요.'
     check:
       - run: for n in -1 0 1 30; do kubectl patch backups.example.com nightly --type=merge -p "{\"spec\":{\"keep\":$n}}" >/dev/null 2>&1 && echo $n; done | xargs
@@ -82,7 +82,7 @@ tasks:
           en: '`nightly` has survived'
           ko: '`nightly`가 그대로 남아 있습니다'
         found:
-          en: It was deleted and created anew.
+          en: It was deleted and recreated.
           ko: 삭제된 뒤 새로 만들어졌습니다.
     solution:
       - run: kubectl patch crd backups.example.com --type=json -p '[{"op":"add","path":"/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/keep/minimum","value":1}]'

@@ -5,7 +5,7 @@ title:
 minutes: 6
 domains: [cka/networking, ckne/services]
 about:
-  en: Build a Gateway and its routes beside a working Ingress, test them, and only then remove the Ingress.
+  en: Build a Gateway and its routes next to a working Ingress, test them, and only then remove the Ingress.
   ko: 동작 중인 Ingress 옆에 Gateway와 라우트를 만들어 시험한 다음에 Ingress를 없앱니다.
 start:
   steps:
@@ -17,13 +17,13 @@ start:
 tasks:
   - id: listener
     text:
-      en: The Ingress `shop` serves `shop.example.com` over HTTPS, and a Gateway is to replace it. Add a listener `https` on port 443 with the same certificate to the Gateway in the editor, and apply it.
+      en: The Ingress `shop` serves `shop.example.com` over HTTPS, and you are replacing it with a Gateway. Add a listener `https` on port 443 with the same certificate to the Gateway in the editor, and apply it.
       ko: Ingress `shop`이 HTTPS로 서비스하는 `shop.example.com`을 Gateway로 옮기려 합니다. 편집기의 Gateway에 같은 인증서를 쓰는 443번 포트 리스너 `https`를 추가해 적용하세요.
     exam: true
     view: application
     open: edge
     hints:
-      - en: The certificate is in a Secret, which the Ingress in the diagram names beside the lock.
+      - en: The certificate is in a Secret. The diagram shows its name next to the lock on the Ingress.
         ko: 인증서는 Secret에 들어 있습니다. 그 이름은 구성도의 Ingress에서 자물쇠 옆에 나옵니다.
       - en: 'Copy the listener `http`, and change its name, protocol and port. Then add `tls: {certificateRefs: [{name: shop-tls}]}` to it.'
         ko: '리스너 `http`를 복사해 이름, 프로토콜, 포트를 바꾸고 `tls: {certificateRefs: [{name: shop-tls}]}`를 추가하세요.'
@@ -46,7 +46,7 @@ tasks:
     solution:
       - apply: edge-with-https
     after:
-      en: "The Gateway has its own Pod and address, so customers still reach the Ingress. It holds what the cluster's operator decides: ports, host names and certificates. Without a route it answers 404."
+      en: "The Gateway has its own Pod and address, so customers still reach the Ingress. It holds the cluster operator's settings: ports, host names and certificates. Without a route, it returns 404."
       ko: Gateway에는 Pod와 주소가 따로 있어서 고객은 아직 Ingress로 접속합니다. Gateway에는 포트, 호스트 이름, 인증서처럼 클러스터 운영자가 정하는 것만 담깁니다. 라우트가 없으면 404로 응답합니다.
 
   - id: route
@@ -71,7 +71,7 @@ tasks:
           en: Over HTTPS, `/` reaches `front`
           ko: HTTPS로 `/`가 `front`에 도착합니다
         found:
-          en: 'The answer is: ${{ value }}'
+          en: 'The response is: ${{ value }}'
           ko: '응답: ${{ value }}'
       - run: curl -sSk -m 1 --resolve shop.example.com:443:$(kubectl get gateway edge -o jsonpath='{.status.addresses[0].value}') https://shop.example.com/cart/items | head -1
         contains: 'Hostname: cart-'
@@ -79,24 +79,24 @@ tasks:
           en: The paths below `/cart` reach `cart`
           ko: '`/cart` 아래의 경로가 `cart`에 도착합니다'
         found:
-          en: 'The answer is: ${{ value }}'
+          en: 'The response is: ${{ value }}'
           ko: '응답: ${{ value }}'
     solution:
       - apply: shop-route-with-cart
     after:
-      en: Both ways in work now. Paths belong to the application's team, in an object of their own that attaches to a listener by `parentRefs`. The longest prefix wins, whatever the order of the rules.
+      en: Both entry points work now. Paths belong to the application team, in a separate object that attaches to a listener through `parentRefs`. The longest prefix wins, regardless of the order of the rules.
       ko: 이제 두 입구가 모두 동작합니다. 경로는 애플리케이션 팀이 별도의 오브젝트로 관리하며 `parentRefs`로 리스너에 연결합니다. 규칙의 순서와 상관없이 가장 긴 접두사가 우선합니다.
 
   - id: switch
     text:
-      en: The Ingress controller also redirects HTTP to HTTPS by itself; a Gateway does not. Complete the redirect in the editor and apply it. Then delete the Ingress `shop`.
+      en: The Ingress controller also redirects HTTP to HTTPS automatically; a Gateway does not. Complete the redirect in the editor and apply it. Then delete the Ingress `shop`.
       ko: Ingress 컨트롤러는 HTTP를 알아서 HTTPS로 리다이렉트하지만 Gateway는 그렇지 않습니다. 편집기의 리다이렉트를 완성해 적용한 뒤 Ingress `shop`을 삭제하세요.
     exam: true
     open: shop-redirect
     hints:
-      - en: As it is, the filter redirects to the same address. See its fields in `kubectl explain httproute.spec.rules.filters.requestRedirect`.
+      - en: As written, the filter redirects to the same URL. See its fields in `kubectl explain httproute.spec.rules.filters.requestRedirect`.
         ko: 지금 필터는 같은 주소로 리다이렉트합니다. `kubectl explain httproute.spec.rules.filters.requestRedirect`에서 필드를 확인하세요.
-      - en: 'Add `scheme: https` beside `statusCode`, press **Apply**, and run `kubectl delete ingress shop`.'
+      - en: 'Add `scheme: https` next to `statusCode`, press **Apply**, and run `kubectl delete ingress shop`.'
         ko: '`statusCode` 옆에 `scheme: https`를 넣고 **적용**을 누른 뒤 `kubectl delete ingress shop`을 실행하세요.'
     check:
       - run: 'curl -sSi -m 1 -H ''Host: shop.example.com'' $(kubectl get gateway edge -o jsonpath=''{.status.addresses[0].value}'')/cart | grep -iE ''^(HTTP/|location)'' | tr -d ''\r'''
@@ -105,7 +105,7 @@ tasks:
           en: The Gateway redirects HTTP to HTTPS
           ko: Gateway가 HTTP를 HTTPS로 리다이렉트합니다
         found:
-          en: 'The answer is: ${{ value }}'
+          en: 'The response is: ${{ value }}'
           ko: '응답: ${{ value }}'
       - run: curl -sSk -m 1 --resolve shop.example.com:443:$(kubectl get gateway edge -o jsonpath='{.status.addresses[0].value}') https://shop.example.com/cart | head -1
         contains: 'Hostname: cart-'
@@ -113,7 +113,7 @@ tasks:
           en: HTTPS still reaches the shop
           ko: HTTPS는 여전히 상점에 도착합니다
         found:
-          en: 'The answer is: ${{ value }}'
+          en: 'The response is: ${{ value }}'
           ko: '응답: ${{ value }}'
       - get: ingress/shop
         fails: true
@@ -125,7 +125,7 @@ tasks:
       - run: kubectl delete ingress shop
     visit: https://shop.example.com/cart
     after:
-      en: The name now leads to the Gateway. The certificate is self-signed, so press **Trust this certificate** in the Browser and follow the request. In a real move, change DNS first, and delete the Ingress when its traffic has ended.
+      en: The hostname now points to the Gateway. The certificate is self-signed, so press **Trust this certificate** in the Browser and follow the request. In a real migration, change DNS first, and delete the Ingress once it no longer receives traffic.
       ko: 이제 이 이름은 Gateway로 연결됩니다. 자체 서명 인증서이므로 브라우저에서 **이 인증서 신뢰**를 누르고 요청을 따라가 보세요. 실제로 옮길 때는 DNS를 먼저 바꾸고, Ingress의 트래픽이 끊긴 뒤에 삭제합니다.
 files:
   edge: |

@@ -5,12 +5,12 @@ title:
 minutes: 5
 domains: [cka/architecture, ckad/deployment]
 about:
-  en: A chart and your values become objects, and Helm keeps each revision so that you can return to it.
+  en: Install a Helm chart with your own values, upgrade the release, and roll back to an earlier revision.
   ko: 차트에 값을 넣으면 오브젝트가 됩니다. Helm은 리비전을 모두 기록해 두므로 되돌아갈 수 있습니다.
 tasks:
   - id: install
     text:
-      en: 'The folder `lesson/shop` is a chart: templates, and the default values in the editor. Install it as the release `shop`, with 3 replicas.'
+      en: The folder `lesson/shop` is a chart with templates and default values, which are open in the editor. Install it as the release `shop`, with 3 replicas.
       ko: '`lesson/shop` 폴더는 템플릿과 기본값으로 이루어진 차트이고, 기본값은 편집기에 열려 있습니다. 이 차트를 레플리카 3개인 릴리스 `shop`으로 설치하세요.'
     exam: true
     view: application
@@ -21,7 +21,7 @@ tasks:
         get: service/shop
         jsonpath: '{.status.loadBalancer.ingress[0].ip}'
     hints:
-      - en: '`helm template shop lesson/shop` prints the objects without creating them. Find the value that sets their number.'
+      - en: '`helm template shop lesson/shop` prints the objects without creating them. Find the value that sets the number of replicas.'
         ko: '`helm template shop lesson/shop`은 오브젝트를 만들지 않고 출력만 합니다. 개수를 정하는 값을 찾아보세요.'
       - en: '`helm install NAME FOLDER --set KEY=VALUE` overrides a default.'
         ko: '`helm install NAME FOLDER --set KEY=VALUE`로 기본값을 덮어씁니다.'
@@ -41,7 +41,7 @@ tasks:
     solution:
       - run: helm install shop lesson/shop --set replicas=3
     after:
-      en: 'Helm filled the templates on your machine and sent ordinary objects. Nothing of Helm runs in the cluster; its record of revision 1 is a Secret: `kubectl get secrets`.'
+      en: 'Helm rendered the templates on your machine and sent ordinary objects. Helm itself does not run in the cluster; its record of revision 1 is a Secret: `kubectl get secrets`.'
       ko: Helm은 내 컴퓨터에서 템플릿을 채워 평범한 오브젝트로 보냈습니다. 클러스터에서 실행되는 Helm 프로그램은 없고, 리비전 1의 기록만 Secret으로 남습니다. `kubectl get secrets`로 확인하세요.
 
   - id: upgrade
@@ -58,7 +58,7 @@ tasks:
       - run: helm get manifest shop | awk -F= '/-text=/ {print $2}'
         equals: sale
         label:
-          en: The message of the release is `sale`
+          en: The release's message is `sale`
           ko: 릴리스의 메시지가 `sale`입니다
         found:
           en: 'Helm reports: ${{ value }}'
@@ -97,7 +97,7 @@ tasks:
       - run: helm get manifest shop | awk -F= '/-text=/ {print $2}'
         equals: welcome
         label:
-          en: The message of the release is `welcome`
+          en: The release's message is `welcome`
           ko: 릴리스의 메시지가 `welcome`입니다
         found:
           en: 'Helm reports: ${{ value }}'

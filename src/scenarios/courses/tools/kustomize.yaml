@@ -5,7 +5,7 @@ title:
 minutes: 5
 domains: [cka/architecture, ckad/deployment]
 about:
-  en: Production differs from testing in a few lines. An overlay holds only those, and no manifest is copied.
+  en: Use an overlay to customize manifests for production without copying them.
   ko: 운영 환경은 테스트 환경과 몇 줄만 다릅니다. 매니페스트를 복사하지 않고 그 몇 줄만 오버레이에 적습니다.
 start:
   steps:
@@ -22,7 +22,7 @@ tasks:
     panel: terminal
     open: lesson/prod/kustomization.yaml
     hints:
-      - en: '`kubectl kustomize lesson/prod` prints the result without applying it. The editor saves as you type; its **Apply** is not for this file.'
+      - en: '`kubectl kustomize lesson/prod` prints the result without applying it. The editor saves as you type, so you do not need to press **Apply**.'
         ko: '`kubectl kustomize lesson/prod`는 적용하지 않고 결과만 출력합니다. 편집기의 내용은 입력하는 즉시 저장되며, 이 파일에는 **적용** 버튼을 쓰지 않습니다.'
       - en: "Add the lines `replicas: [{name: web, count: 3}]` and `images: [{name: nginx, newTag: '1.28'}]`."
         ko: "`replicas: [{name: web, count: 3}]` 줄과 `images: [{name: nginx, newTag: '1.28'}]` 줄을 추가하세요."
@@ -30,10 +30,10 @@ tasks:
       - run: kubectl kustomize lesson/prod | awk '/replicas:/ {n = $NF} /image:/ {print n, "×", $NF}'
         equals: 3 × nginx:1.28
         label:
-          en: The overlay gives 3 replicas of `nginx:1.28`
+          en: The overlay produces 3 replicas of `nginx:1.28`
           ko: 오버레이의 결과가 `nginx:1.28` 레플리카 3개입니다
         found:
-          en: 'It gives: ${{ value }}'
+          en: 'It produces: ${{ value }}'
           ko: '결과: ${{ value }}'
       - ready: deployment/web
         namespace: prod
@@ -57,7 +57,7 @@ tasks:
       - run: 'printf ''%s\n'' ''replicas: [{name: web, count: 3}]'' ''images: [{name: nginx, newTag: "1.28"}]'' >> lesson/prod/kustomization.yaml'
       - run: kubectl apply -k lesson/prod
     after:
-      en: The base is plain YAML without placeholders, and the overlay lists changes to it. A later correction of the base reaches every environment at its next apply.
+      en: The base is plain YAML without placeholders, and the overlay lists changes to it. A later fix to the base reaches every environment the next time you apply it.
       ko: 베이스는 빈칸이 없는 평범한 YAML이고, 오버레이에는 바꿀 내용만 있습니다. 나중에 베이스를 고치면 각 환경에 다음번 적용 때 반영됩니다.
 
   - id: generator
@@ -78,7 +78,7 @@ tasks:
           en: The overlay sets `MODE` to `live`
           ko: 오버레이가 `MODE`를 `live`로 정합니다
         found:
-          en: 'It gives: ${{ value }}'
+          en: 'It produces: ${{ value }}'
           ko: '결과: ${{ value }}'
       - run: kubectl exec -n prod deployment/web -- printenv MODE
         equals: live
@@ -100,7 +100,7 @@ tasks:
       - run: 'printf ''\n%s\n'' ''configMapGenerator: [{name: settings, behavior: merge, literals: [MODE=live]}]'' >> lesson/prod/kustomization.yaml'
       - run: kubectl apply -k lesson/prod
     after:
-      en: 'The name of a generated ConfigMap ends with a hash of its content. New content gave a new name, which changed the Pod template and began a rollout. The old one stays: `kubectl get configmaps -n prod`.'
+      en: 'The name of a generated ConfigMap ends with a hash of its content. New content produced a new name, which changed the Pod template and triggered a rollout. The old ConfigMap remains: `kubectl get configmaps -n prod`.'
       ko: 생성된 ConfigMap의 이름 끝에는 내용의 해시가 붙습니다. 내용이 바뀌자 이름과 Pod 템플릿이 함께 바뀌어 롤아웃이 시작되었습니다. 이전 ConfigMap은 남아 있습니다. `kubectl get configmaps -n prod`로 확인하세요.
 files:
   lesson/base/kustomization.yaml: |

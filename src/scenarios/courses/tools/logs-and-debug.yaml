@@ -6,7 +6,7 @@ minutes: 5
 domains: [cka/troubleshooting, ckad/observability]
 causes: hidden
 about:
-  en: When events explain nothing, read the log. When an image has no shell, bring your own.
+  en: Read the logs of a crashing container, and debug an image that has no shell.
   ko: 이벤트로 알 수 없으면 로그를 읽고, 이미지에 셸이 없으면 도구를 가져다 붙입니다.
 start:
   steps:
@@ -18,20 +18,20 @@ start:
 tasks:
   - id: logs
     text:
-      en: The Pod of `db` keeps crashing, and its events do not give the reason. Find it in the log, and make PostgreSQL stay up.
+      en: The `db` Pod keeps crashing, and its events do not give the reason. Find it in the log, and make PostgreSQL stay up.
       ko: '`db`의 Pod가 계속 종료되는데 이벤트에는 이유가 없습니다. 로그에서 이유를 찾아 PostgreSQL이 계속 실행되게 하세요.'
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: '`kubectl logs deployment/db` prints what the program wrote. If the container has just restarted, `--previous` shows the run before.'
+      - en: '`kubectl logs deployment/db` prints what the program wrote. If the container has just restarted, `--previous` shows the previous run.'
         ko: '`kubectl logs deployment/db`는 프로그램이 출력한 내용을 보여 줍니다. 컨테이너가 방금 재시작되었다면 `--previous`로 직전 실행의 로그를 보세요.'
       - en: 'It asks for an environment variable: `kubectl set env deployment/db NAME=VALUE`.'
         ko: 환경 변수가 필요하다고 합니다. `kubectl set env deployment/db NAME=VALUE`로 지정하세요.
     check:
       - ready: deployment/db
         label:
-          en: The Pod of `db` is ready
+          en: The `db` Pod is ready
           ko: '`db`의 Pod가 준비되었습니다'
       - get: deployment/db
         jsonpath: '{.spec.template.spec.containers[*].image} {.spec.template.spec.containers[*].command[*]}{.spec.template.spec.containers[*].args[*]}'
@@ -46,7 +46,7 @@ tasks:
     solution:
       - run: kubectl set env deployment/db POSTGRES_PASSWORD=example
     after:
-      en: Events report what Kubernetes did with a container. Why the program ended is only in its log, which is what it wrote to stdout and stderr. A real password belongs in a Secret.
+      en: Events report what Kubernetes did with a container. To learn why the program exited, read its logs, which contain what it wrote to stdout and stderr. A real password belongs in a Secret.
       ko: 이벤트에는 쿠버네티스가 컨테이너에 한 일만 남습니다. 프로그램이 왜 끝났는지는 stdout과 stderr에 쓴 내용, 즉 로그에만 있습니다. 실제 비밀번호는 Secret에 넣으세요.
 
   - id: debug
@@ -64,7 +64,7 @@ tasks:
       - get: pod/api
         jsonpath: '{.status.ephemeralContainerStatuses[*].containerID}'
         label:
-          en: A further container has started in `api`
+          en: An additional container has started in `api`
           ko: '`api`에서 추가한 컨테이너가 시작되었습니다'
         found:
           en: None has started.
@@ -89,7 +89,7 @@ tasks:
     view: application
     panel: terminal
     hints:
-      - en: Compare the port in the state LISTEN with TargetPort in `kubectl describe service api`.
+      - en: Compare the port in the LISTEN state with TargetPort in `kubectl describe service api`.
         ko: LISTEN 상태인 포트를 `kubectl describe service api`의 TargetPort와 비교하세요.
       - en: Change `targetPort` in `kubectl edit service api`, and save with `:wq`.
         ko: '`kubectl edit service api`에서 `targetPort`를 고치고 `:wq`로 저장하세요.'
@@ -97,7 +97,7 @@ tasks:
       - request: http://api
         from: client
         label:
-          en: '`api` answers `client` on port 80'
+          en: '`api` responds to `client` on port 80'
           ko: '`api`가 80번 포트에서 `client`에 응답합니다'
       - get: pod/api
         same: true

@@ -20,7 +20,7 @@ start:
 tasks:
   - id: class
     text:
-      en: "`batch` has filled the only worker, and `checkout`, which takes the customers' money, is Pending. Create a PriorityClass `urgent` with the value 1000, for Pods that ask for it."
+      en: '`batch` has filled the only worker, and `checkout`, which handles payments, is Pending. Create a PriorityClass `urgent` with the value 1000, for Pods that ask for it.'
       ko: 하나뿐인 워커를 `batch`가 다 차지해서 결제를 맡은 `checkout`이 Pending입니다. 원하는 Pod만 골라 쓸 수 있도록, 값이 1000인 PriorityClass `urgent`를 만드세요.
     view: cluster
     panel: terminal
@@ -40,7 +40,7 @@ tasks:
           en: It is not the default for all Pods
           ko: 모든 Pod의 기본값은 아닙니다
         found:
-          en: With `globalDefault`, new Pods of `batch` get it too.
+          en: With `globalDefault`, new `batch` Pods get it too.
           ko: '`globalDefault`이면 `batch`의 새 Pod에도 적용됩니다.'
     solution:
       - run: kubectl create priorityclass urgent --value=1000
@@ -50,7 +50,7 @@ tasks:
 
   - id: preempt
     text:
-      en: Get `checkout` running by means of the PriorityClass `urgent`. Leave its request and the Deployment `batch` as they are.
+      en: Get `checkout` running by using the PriorityClass `urgent`. Leave its request and the Deployment `batch` as they are.
       ko: PriorityClass `urgent`를 이용해 `checkout`이 실행되게 하세요. `checkout`의 request와 Deployment `batch`는 그대로 두세요.
     exam: true
     question:
@@ -65,7 +65,7 @@ tasks:
         - value: 2
         - value: 3
     hints:
-      - en: The field is `priorityClassName`, beside `containers` in the Pod template. Add it in `kubectl edit deployment checkout`.
+      - en: The field is `priorityClassName`, next to `containers` in the Pod template. Add it in `kubectl edit deployment checkout`.
         ko: Pod 템플릿에서 `containers`와 같은 깊이에 있는 `priorityClassName` 필드입니다. `kubectl edit deployment checkout`에서 넣으세요.
     check:
       - ready: deployment/checkout
@@ -84,14 +84,14 @@ tasks:
         jsonpath: '{.spec.replicas} × {.spec.template.spec.containers[0].resources.requests.cpu}'
         same: true
         label:
-          en: '`batch` still wants 3 Pods of 1 CPU'
+          en: '`batch` still asks for 3 Pods with 1 CPU each'
           ko: '`batch`는 여전히 CPU 1개짜리 Pod 3개를 원합니다'
         found:
-          en: It wants ${{ value }}.
+          en: It is scaled to ${{ value }}.
           ko: ${{ value }}입니다.
     for: 2s
     solution:
       - run: kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"priorityClassName":"urgent"}}}}'
     after:
-      en: 'The scheduler deleted as few Pods of lower priority as it needed: one. Its replacement is Pending now, since priority creates no room. See `kubectl get events --field-selector reason=Preempted`.'
+      en: The scheduler preempted only one lower-priority Pod, because that was enough. Its replacement is Pending now, since priority does not add capacity. See `kubectl get events --field-selector reason=Preempted`.
       ko: 스케줄러는 우선순위가 낮은 Pod를 꼭 필요한 만큼, 즉 1개만 삭제했습니다. 우선순위가 자리를 늘려 주지는 않으므로 그 대체 Pod가 Pending입니다. `kubectl get events --field-selector reason=Preempted`로 확인하세요.

@@ -1,11 +1,11 @@
 id: autoscaling
 title:
-  en: Scaling with load
+  en: Horizontal Pod autoscaling
   ko: 부하에 따른 오토스케일링
 minutes: 6
 domains: [cka/workloads, ckad/observability]
 about:
-  en: Pods multiply under load and go five minutes after it ends.
+  en: Watch a HorizontalPodAutoscaler add Pods under load and remove them afterward.
   ko: 부하가 걸리면 Pod가 늘고, 부하가 끝나고 5분 뒤에 줄어듭니다.
 start:
   steps:
@@ -23,7 +23,7 @@ tasks:
     panel: terminal
     open: web
     hints:
-      - en: Use `kubectl autoscale deployment` with `--cpu`, `--min` and `--max`. The first measurement takes up to 15 s.
+      - en: Use `kubectl autoscale deployment` with `--cpu`, `--min` and `--max`. The first measurement takes up to 15 seconds.
         ko: '`kubectl autoscale deployment`에 `--cpu`, `--min`, `--max`를 지정하세요. 첫 측정까지 최대 15초가 걸립니다.'
     check:
       - get: hpa/web
@@ -48,12 +48,12 @@ tasks:
           en: It has measured the Pods
           ko: Pod의 사용량을 측정했습니다
         found:
-          en: It has no measurement.
+          en: It has no metrics yet.
           ko: 아직 측정하지 못했습니다.
     solution:
       - run: kubectl autoscale deployment web --cpu=50% --min=1 --max=4
     after:
-      en: The 50% refer to the Pod's request, `200m`, not to the node. The controller reads the usage from metrics-server every 15 s, as `kubectl top pods` does.
+      en: The 50% target is relative to the Pod's request, `200m`, not to the node. The controller reads the usage from metrics-server every 15 seconds, as `kubectl top pods` does.
       ko: 50%의 기준은 노드가 아니라 Pod의 request인 `200m`입니다. 컨트롤러는 `kubectl top pods`처럼 metrics-server에서 15초마다 사용량을 읽습니다.
 
   - id: up
@@ -75,10 +75,10 @@ tasks:
         jsonpath: '{.status.desiredReplicas}'
         equals: 4
         label:
-          en: The autoscaler wants 4 Pods
+          en: The autoscaler recommends 4 Pods
           ko: 오토스케일러가 Pod 4개를 원합니다
         found:
-          en: It wants ${{ value }}.
+          en: It recommends ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개입니다.
       - ready: deployment/web
         jsonpath: '{.spec.replicas}'
@@ -93,12 +93,12 @@ tasks:
     solution:
       - apply: load
     after:
-      en: The new number is the current one × usage ÷ target, rounded up and limited by `maxReplicas`. Select the autoscaler in the diagram to see its figures.
+      en: The new replica count is the current count × usage ÷ target, rounded up and limited by `maxReplicas`. Select the autoscaler in the diagram to see its metrics.
       ko: 새 개수는 현재 개수 × 사용률 ÷ 목표를 올림한 값이며 `maxReplicas`를 넘지 않습니다. 구성도에서 오토스케일러를 선택하면 수치를 볼 수 있습니다.
 
   - id: down
     text:
-      en: End the load with `kubectl delete pod load`. Then press **Fast-forward** until 1 Pod is left.
+      en: Stop the load with `kubectl delete pod load`. Then press **Fast-forward** until 1 Pod is left.
       ko: '`kubectl delete pod load`로 부하를 끝내세요. 그다음 Pod가 1개 남을 때까지 **빨리 감기**를 누르세요.'
     check:
       - get: pod/load
@@ -110,10 +110,10 @@ tasks:
         jsonpath: '{.status.desiredReplicas} ({.spec.minReplicas}–{.spec.maxReplicas})'
         equals: 1 (1–4)
         label:
-          en: Of its 1 to 4 Pods, the autoscaler wants 1
+          en: The autoscaler recommends 1 Pod, within its range of 1 to 4
           ko: 오토스케일러가 1~4개 중 1개를 원합니다
         found:
-          en: It wants ${{ value }}.
+          en: It recommends ${{ value }}.
           ko: ${{ value }}입니다.
       - ready: deployment/web
         jsonpath: '{.spec.replicas}'
@@ -128,7 +128,7 @@ tasks:
     solution:
       - run: kubectl delete pod load --wait=false
     after:
-      en: 'Scaling down took over 5 minutes: the autoscaler uses its highest recommendation of the last 300 s, so that a short lull removes no Pods.'
+      en: 'Scaling down took over 5 minutes: the autoscaler uses its highest recommendation from the last 300 seconds, so that a brief drop in load does not remove Pods.'
       ko: 줄어드는 데 5분 넘게 걸렸습니다. 부하가 잠깐 줄었다고 Pod를 없애지 않도록, 오토스케일러는 최근 300초의 권장 개수 중 가장 큰 값을 씁니다.
 files:
   web: |

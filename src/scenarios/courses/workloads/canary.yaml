@@ -5,7 +5,7 @@ title:
 minutes: 5
 domains: [ckad/deployment, cka/workloads]
 about:
-  en: The wire of one Service plugs into the Pods of two Deployments.
+  en: Send part of a Service's traffic to a new version before you release it fully.
   ko: Service 하나가 두 Deployment의 Pod에 연결됩니다.
 start:
   steps:
@@ -22,7 +22,7 @@ tasks:
     panel: terminal
     open: shop
     hints:
-      - en: 'A Service has no weights: the share follows the number of Pods.'
+      - en: A Service has no weights, so the traffic split depends on the number of Pods.
         ko: Service에는 가중치가 없습니다. 비율은 Pod 수로 정해집니다.
       - en: Its selector must contain only the label that both Deployments share.
         ko: 셀렉터에는 두 Deployment에 공통인 레이블만 있어야 합니다.
@@ -44,10 +44,10 @@ tasks:
         cel: items.filter(s, has(s.endpoints) && s.endpoints != null).map(s, s.endpoints.filter(e, e.conditions.ready)).flatten().size()
         equals: 4
         label:
-          en: The Service sends to all 4
+          en: The Service sends traffic to all 4
           ko: Service가 4개 모두에 보냅니다
         found:
-          en: It sends to ${{ value }}.
+          en: It sends traffic to ${{ value }}.
           ko: ${{ value }}개에 보냅니다.
       - get: endpointslices
         labels:
@@ -55,7 +55,7 @@ tasks:
         cel: items.filter(s, has(s.endpoints) && s.endpoints != null).map(s, s.endpoints.filter(e, e.conditions.ready)).flatten().filter(e, e.targetRef.name.startsWith('canary-')).size()
         equals: 1
         label:
-          en: A quarter of its endpoints belongs to `canary`
+          en: A quarter of its endpoints belong to `canary`
           ko: 엔드포인트의 4분의 1이 `canary`입니다
         found:
           en: 'Endpoints of `canary`: ${{ value }}.'
@@ -65,7 +65,7 @@ tasks:
       - run: kubectl scale deployment canary --replicas=1
       - run: kubectl scale deployment stable --replicas=3
     after:
-      en: 1 of 4 endpoints is the canary. Repeat `kubectl exec client -- curl -s shop` to see it. A share of 1% would need 100 Pods, or a proxy with weights.
+      en: One of the four endpoints is the canary. Repeat `kubectl exec client -- curl -s shop` to see it. A share of 1% would need 100 Pods, or a proxy with weights.
       ko: 엔드포인트 4개 중 1개가 카나리입니다. `kubectl exec client -- curl -s shop`을 반복해 확인해 보세요. 1%만 보내려면 Pod 100개나 가중치를 지원하는 프록시가 필요합니다.
 
   - id: promote
@@ -89,7 +89,7 @@ tasks:
       - request: http://shop
         from: client
         label:
-          en: The Service `shop` answers
+          en: The Service `shop` responds
           ko: Service `shop`이 응답합니다
     solution:
       - run: kubectl set image deployment/stable app=traefik/whoami:v1.11

@@ -1,11 +1,11 @@
 id: daemon-sets
 title:
-  en: One Pod for each node
+  en: 'DaemonSets: one Pod per node'
   ko: '노드마다 하나씩: DaemonSet'
 minutes: 3
 domains: [ckad/design, cka/workloads]
 about:
-  en: Pods come and go with the labels of the nodes.
+  en: Use labels and tolerations to control which nodes a DaemonSet runs on.
   ko: 노드의 레이블에 따라 Pod가 생기고 사라집니다.
 start:
   steps:
@@ -50,12 +50,12 @@ tasks:
 
   - id: control-plane
     text:
-      en: Make the DaemonSet `logs` run on `cp-1` too. The node keeps its taint.
+      en: Make the DaemonSet `logs` run on `cp-1` too. The node must keep its taint.
       ko: DaemonSet `logs`가 `cp-1`에서도 실행되게 하세요. 노드의 taint는 그대로 둡니다.
     exam: true
     open: logs
     hints:
-      - en: 'The node needs the label, and the template a toleration: `kubectl describe node cp-1`.'
+      - en: 'The node needs the label, and the template needs a toleration: `kubectl describe node cp-1`.'
         ko: '노드에는 레이블이, 템플릿에는 toleration이 필요합니다: `kubectl describe node cp-1`'
     check:
       - ready: daemonset/logs
@@ -80,7 +80,7 @@ tasks:
       - run: kubectl label node cp-1 logs=collect --overwrite
       - run: kubectl patch daemonset logs -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"node-role.kubernetes.io/control-plane","effect":"NoSchedule"}]}}}}'
     after:
-      en: The template changed, so the other Pods were replaced too, one node at a time. kube-proxy gets onto every node with a toleration in the same way.
+      en: The template changed, so the other Pods were replaced too, one node at a time. kube-proxy also uses a toleration to run on every node.
       ko: 템플릿이 바뀌었으므로 다른 Pod도 한 노드씩 교체되었습니다. kube-proxy도 같은 방식으로 toleration을 써서 모든 노드에서 실행됩니다.
 files:
   logs: |

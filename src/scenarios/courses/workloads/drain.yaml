@@ -1,11 +1,11 @@
 id: drain
 title:
-  en: Draining within a budget
+  en: Drain a node safely
   ko: PDB를 지키는 드레인
 minutes: 5
 domains: [cka/architecture, cka/workloads]
 about:
-  en: Pods leave a node one at a time, each after its replacement is ready.
+  en: Use a PodDisruptionBudget to keep an application available during node maintenance.
   ko: 대체 Pod가 준비될 때마다 Pod가 하나씩 노드를 떠납니다.
 start:
   steps:
@@ -45,16 +45,16 @@ tasks:
     solution:
       - run: kubectl create pdb web --selector=app=web --min-available=2
     after:
-      en: One disruption is allowed at a time. A budget limits evictions only; it does not stop `kubectl delete` or a power cut.
+      en: One disruption is allowed at a time. A budget limits evictions only; it does not stop `kubectl delete` or a power outage.
       ko: 한 번에 1개까지만 중단할 수 있습니다. PDB는 축출만 제한하며 `kubectl delete`나 정전은 막지 못합니다.
 
   - id: drain
     text:
-      en: 'Prepare `worker-1` for maintenance: move the Pods of `web` away within their budget, and keep new Pods off it.'
+      en: 'Prepare `worker-1` for maintenance: move the `web` Pods away within their budget, and keep new Pods off it.'
       ko: '`worker-1`을 점검할 수 있게 준비하세요. PDB를 지키면서 `web`의 Pod를 옮기고 새 Pod도 배정되지 않게 합니다.'
     exam: true
     hints:
-      - en: Use `kubectl drain`. It needs a flag to leave the Pods of DaemonSets alone.
+      - en: Use `kubectl drain`. It needs a flag to ignore DaemonSet Pods.
         ko: '`kubectl drain`을 쓰세요. DaemonSet의 Pod를 건너뛰는 플래그가 필요합니다.'
     check:
       - ready: pods
@@ -70,7 +70,7 @@ tasks:
       - get: node/worker-1
         cel: object.spec.?unschedulable.orValue(false)
         label:
-          en: '`worker-1` takes no new Pods'
+          en: '`worker-1` does not accept new Pods'
           ko: '`worker-1`에 새 Pod가 배정되지 않습니다'
         found:
           en: It is schedulable.
@@ -95,7 +95,7 @@ tasks:
     solution:
       - run: kubectl drain worker-1 --ignore-daemonsets
     after:
-      en: A drain cordons the node and requests evictions. The API server refuses them with 429 while the budget is used up, and kubectl retries every 5 s.
+      en: A drain cordons the node and requests evictions. The API server rejects them with 429 while the budget is used up, and kubectl retries every 5 seconds.
       ko: 드레인은 노드를 cordon한 뒤 축출을 요청합니다. PDB에 여유가 없는 동안 API 서버는 429로 거부하고, kubectl은 5초마다 재시도합니다.
 
   - id: uncordon
@@ -119,7 +119,7 @@ tasks:
       - get: node/worker-1
         cel: '!object.spec.?unschedulable.orValue(false)'
         label:
-          en: '`worker-1` takes new Pods again'
+          en: '`worker-1` accepts new Pods again'
           ko: '`worker-1`에 다시 새 Pod가 배정될 수 있습니다'
         found:
           en: It is still cordoned.
@@ -128,5 +128,5 @@ tasks:
     solution:
       - run: kubectl uncordon worker-1
     after:
-      en: The scheduler places each Pod once and never rebalances. The node fills again with the next new Pods.
+      en: The scheduler places each Pod once and never rebalances. The node fills up again as new Pods are created.
       ko: 스케줄러는 Pod를 한 번 배정할 뿐 다시 분산하지 않습니다. 이 노드는 앞으로 생기는 Pod로 채워집니다.

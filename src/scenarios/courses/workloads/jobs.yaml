@@ -5,7 +5,7 @@ title:
 minutes: 5
 domains: [ckad/design, cka/workloads]
 about:
-  en: Failed Pods pile up to a limit; a new Pod appears on the minute.
+  en: See how a Job retries after a failure, then run a task on a schedule.
   ko: 실패한 Pod가 한도까지 쌓이고, 매분 새 Pod가 나타납니다.
 tasks:
   - id: retries
@@ -39,13 +39,13 @@ tasks:
           en: It has given up
           ko: Job이 실패로 끝났습니다
         found:
-          en: Not so far.
+          en: Not yet.
           ko: 아직 실패로 끝나지 않았습니다.
     within: 90s
     solution:
       - apply: import
     after:
-      en: The limit counts retries after the first attempt; they came after 10 s and 20 s. Failed Pods stay, so that you can read their logs.
+      en: The limit counts retries after the first attempt; they happened after 10 seconds and 20 seconds. Failed Pods are kept so that you can read their logs.
       ko: 이 한도는 첫 시도 이후의 재시도 횟수이며, 재시도는 10초와 20초 뒤에 있었습니다. 실패한 Pod는 로그를 볼 수 있도록 남겨 둡니다.
 
   - id: cron
@@ -87,7 +87,7 @@ tasks:
     solution:
       - run: kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *' -- date
     after:
-      en: On the minute, the CronJob created a Job, and the Job a Pod. By default the last 3 successful Jobs are kept.
+      en: At the start of the minute, the CronJob created a Job, and the Job created a Pod. By default the last 3 successful Jobs are kept.
       ko: 매분 0초에 CronJob이 Job을 만들고 Job이 Pod를 만듭니다. 성공한 Job은 기본적으로 최근 3개까지 보관됩니다.
 files:
   import: |

@@ -1,6 +1,6 @@
 id: rollback
 title:
-  en: Rolling back
+  en: Roll back a Deployment
   ko: 롤백
 minutes: 3
 domains: [ckad/deployment, cka/workloads]
@@ -46,7 +46,7 @@ tasks:
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.99
     after:
-      en: By default 25% of the Pods may be unavailable. The new ones never become ready, so the rollout stops there. Kubernetes does not roll back by itself.
+      en: By default 25% of the Pods may be unavailable. The new ones never become ready, so the rollout stops there. Kubernetes does not roll back automatically.
       ko: 기본값으로는 Pod의 25%까지 사용 불가여도 됩니다. 새 Pod가 준비되지 않으므로 롤아웃은 더 진행되지 않습니다. 쿠버네티스는 스스로 롤백하지 않습니다.
 
   - id: undo

@@ -1,11 +1,11 @@
 id: rollout
 title:
-  en: A rollout at full capacity
-  ko: 용량을 유지하는 롤아웃
+  en: A rolling update at full capacity
+  ko: 용량을 유지하는 롤링 업데이트
 minutes: 4
 domains: [ckad/deployment, cka/workloads]
 about:
-  en: One new Pod becomes ready before each old one goes.
+  en: Configure a rollout so that a new Pod is ready before each old one is removed.
   ko: 새 Pod가 하나 준비될 때마다 이전 Pod가 하나 사라집니다.
 start:
   steps:
@@ -39,7 +39,7 @@ tasks:
             en: No
             ko: 아니요
     hints:
-      - en: '`maxUnavailable` is how many Pods may be missing, `maxSurge` how many may be extra.'
+      - en: '`maxUnavailable` is how many Pods can be unavailable, and `maxSurge` is how many extra Pods can be created.'
         ko: '`maxUnavailable`은 모자라도 되는 수, `maxSurge`는 더 있어도 되는 수입니다.'
     check:
       - get: deployment/web
@@ -49,10 +49,10 @@ tasks:
           round: down
         equals: 0
         label:
-          en: In a rollout, no Pod may be missing
+          en: No Pod can be unavailable during a rollout
           ko: 롤아웃 중에 모자라는 Pod가 없습니다
         found:
-          en: Up to ${{ value }} may be missing.
+          en: Up to ${{ value }} can be unavailable.
           ko: ${{ value }}개까지 모자랄 수 있습니다.
       - get: deployment/web
         jsonpath: '{.spec.strategy.rollingUpdate.maxSurge}'
@@ -73,12 +73,12 @@ tasks:
           en: '`web` has 4 ready Pods'
           ko: '`web`의 Pod 4개가 준비되었습니다'
         found:
-          en: It wants ${{ value }}.
+          en: It is scaled to ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개입니다.
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":0,"maxSurge":1}}}}'
     after:
-      en: Only a change below `spec.template` starts a rollout. The strategy applies to the next one.
+      en: Only a change to `spec.template` starts a rollout. The strategy applies to the next one.
       ko: 롤아웃은 `spec.template` 아래가 바뀔 때만 시작됩니다. 전략은 다음 롤아웃부터 적용됩니다.
 
   - id: update
@@ -94,7 +94,7 @@ tasks:
         jsonpath: '{.spec.template.spec.containers[0].image}'
         matches: (^|/)nginx:1\.28($|[.-])
         label:
-          en: The template has the image `nginx:1.28`
+          en: The template uses the image `nginx:1.28`
           ko: 템플릿의 이미지가 `nginx:1.28`입니다
       - ready: deployment/web
         same: true

@@ -1,11 +1,11 @@
 id: stateful-sets
 title:
-  en: Pods with an identity
+  en: 'StatefulSets: Pods with an identity'
   ko: '고유한 신원: StatefulSet'
 minutes: 3
 domains: [ckad/design, cka/workloads, cka/storage]
 about:
-  en: A Pod returns with its name, on its node; Pods leave in reverse order.
+  en: See what a StatefulSet preserves when you delete a Pod or scale down.
   ko: Pod가 같은 이름으로 같은 노드에 돌아오고, 줄일 때는 역순으로 사라집니다.
 start:
   steps:
@@ -52,12 +52,12 @@ tasks:
     solution:
       - run: kubectl delete pod db-1 --wait=false
     after:
-      en: The name, the claim `data-db-1` and the DNS name `db-1.db` stay. The address is not part of the identity, so peers use the name.
+      en: The name, the claim `data-db-1` and the DNS name `db-1.db` stay the same. The IP address is not part of the identity, so peers use the name.
       ko: Pod 이름, PVC `data-db-1`, DNS 이름 `db-1.db`는 유지됩니다. IP는 유지되지 않으므로 서로를 이름으로 찾아야 합니다.
 
   - id: shrink
     text:
-      en: Reduce the StatefulSet `db` to 1 Pod.
+      en: Scale the StatefulSet `db` to 1 Pod.
       ko: StatefulSet `db`의 Pod를 1개로 줄이세요.
     exam: true
     view: application
@@ -83,10 +83,10 @@ tasks:
           en: '`db` has 1 Pod, which is ready'
           ko: '`db`의 Pod가 1개이고 준비되었습니다'
         found:
-          en: It wants ${{ value }}.
+          en: It is scaled to ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개입니다.
     solution:
       - run: kubectl scale statefulset db --replicas=1
     after:
-      en: '`db-2` went first, then `db-1`. By default their claims stay, and the Pods get their data back when you scale up. See `kubectl get pvc`.'
+      en: '`db-2` was deleted first, then `db-1`. By default, their claims are kept, and the Pods get their data back when you scale up. See `kubectl get pvc`.'
       ko: '`db-2`, `db-1` 순서로 종료되었습니다. PVC는 기본적으로 남아 있어서 다시 늘리면 각 Pod가 자기 데이터를 되찾습니다. `kubectl get pvc`로 확인해 보세요.'
