@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
@@ -177,6 +179,10 @@ test('Present offers the lecture, which goes live with its file and view and is 
   await expect(handout).not.toContainText('The one with the key');
   await byId(page, 'handout/chapter').selectOption('2 etcd');
   await expect(handout).not.toContainText('The control plane decides');
+  await byId(page, 'handout/chapter').selectOption({ index: 1 });
+  await expect(handout.locator('[data-scene="lease"]')).toHaveCount(1);
+  await byId(page, 'handout/everySlide').check();
+  await expect(handout.locator('[data-scene="lease"]')).toHaveCount(4);
 });
 
 test("a probe's slide has the next one in its notes, and goes live at its own moment", async ({
@@ -200,4 +206,106 @@ test("a probe's slide has the next one in its notes, and goes live at its own mo
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   const pod = await page.evaluate(() => window.kubarium.kubectl('get pod web-1 --no-headers'));
   expect(pod.stdout).toMatch(/0\/1 +Running/);
+});
+
+const linkTo = (source: string): string =>
+  `/?lang=en#lecture=1.${deflateRawSync(source).toString('base64url')}`;
+
+test("the URL of a teacher's slide opens in another browser, and replaces no lecture there", async ({
+  page,
+  browser,
+}) => {
+  await page.goto(linkTo(OWN));
+  await expectSlide(page, 'run.1');
+  await page.keyboard.press('PageDown');
+  await expect(page).toHaveURL(/#lecture=1\.[\w-]+&step=later$/);
+
+  const other = await browser.newPage();
+  await other.goto(linkTo(OWN.replace('Run it.', 'My own text.')));
+  await expectSlide(other, 'run.1');
+  await other.goto(page.url());
+  await expectSlide(other, 'later.1');
+  await other.keyboard.press('Home');
+  await expect(byId(other, 'caption')).toHaveText('Run it.');
+  await other.goto('/?lang=en&lecture=own:own');
+  await expect(byId(other, 'caption')).toHaveText('My own text.');
+  await expect(other).toHaveURL(/#lecture=1\./);
+  await other.close();
+});
+
+test('a lecture that is too large for a link says so, and is shared as a file', async ({
+  page,
+}) => {
+  const noise = createHash('shake256', { outputLength: 14_000 }).digest('base64');
+  await page.goto(linkTo(`${OWN}# ${noise}\n`));
+  await expect(page).toHaveURL(/lecture=own:own&step=run$/);
+  await page.getByRole('button', { name: 'too large for a link' }).click();
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save file' }).click();
+  expect((await saved).suggestedFilename()).toBe('own.yaml');
+});
+
+test('Present and lectures share their keys, and L keeps its meaning in each', async ({ page }) => {
+  const screen = page.locator('.presenter');
+  const pressSharedKeys = async (): Promise<void> => {
+    await expect(screen).toHaveAttribute('aria-busy', 'false');
+    for (const key of 'osb') await page.keyboard.press(key);
+    await expect(screen).toHaveClass(/blank/);
+    await screen.click();
+    await expect(page.getByRole('complementary', { name: 'Speaker notes' })).toBeVisible();
+    await expect(screen).toHaveAttribute('data-spotlight', 'off');
+  };
+  await page.goto('/?lang=en&paused=1');
+  await byId(page, 'button/present').click();
+  await pressSharedKeys();
+  await page.keyboard.press('l');
+  await expect(screen).toHaveAttribute('data-spotlight', 'on');
+  await byId(page, 'lecture/core-concepts').click();
+  await expectSlide(page, 'start.1');
+  await pressSharedKeys();
+  await page.keyboard.press('l');
+  await expect(byId(page, 'lecture/return')).toBeVisible();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('a lecture is readable, and moves by arrows, swipes and chapters', async ({ page }) => {
+    const input = await page.context().newCDPSession(page);
+    const swipe = async (right: number, down: number): Promise<void> => {
+      for (const [type, touchPoints] of [
+        ['touchStart', [{ x: 195, y: 300 }]],
+        ['touchMove', [{ x: 195 + right, y: 300 + down }]],
+        ['touchEnd', []],
+      ] as const)
+        await input.send('Input.dispatchTouchEvent', { type, touchPoints: [...touchPoints] });
+    };
+    await page.goto('/?lang=en&lecture=core-concepts');
+    await expectSlide(page, 'start.1');
+    await expect(byId(page, 'lecture')).toContainText('Swipe or tap');
+    await byId(page, 'lecture/chapters').tap();
+    await byId(page, 'step/parallel').tap();
+    await expectSlide(page, 'parallel.1');
+    await byId(page, 'lecture/step').tap();
+    await expectSlide(page, 'three-schedulers.1');
+    await expect(page.locator('.lecture-stage > div')).toHaveCSS('scale', '1');
+    await expect(byId(page, 'lecture').locator('.slide-choices')).toBeInViewport({ ratio: 1 });
+    await swipe(-120, 10);
+    await expectSlide(page, 'three-schedulers.2');
+    await swipe(-60, 200);
+    await swipe(120, 0);
+    await expectSlide(page, 'three-schedulers.1');
+
+    for (const [width, height] of [
+      [320, 568],
+      [844, 340],
+      [820, 1180],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      for (const name of ['stepBack', 'step', 'chapters', 'leave'])
+        await expect(byId(page, `lecture/${name}`)).toBeInViewport({ ratio: 0.99 });
+    }
+    await byId(page, 'lecture/leave').click();
+    await expect(byId(page, 'lecture')).toBeHidden();
+  });
 });

@@ -18,6 +18,7 @@ const SHORT = [
   'classroom',
   'reload',
   'scenes',
+  'slides',
   'stream',
   'race',
   'policy-page',

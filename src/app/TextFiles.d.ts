@@ -27,6 +27,7 @@ interface TextFiles {
   kernel: typeof import('./views/traffic/rules/kernel.en.json');
   keys: typeof import('./page/frame/keys/keys.en.json');
   kinds: typeof import('./views/inspector/kinds.en.json');
+  presenter: typeof import('./page/presenter/presenter.en.json');
   lecture: typeof import('./page/lessons/lecture/lecture.en.json');
   lessons: typeof import('./page/lessons/lessons.en.json');
   link: typeof import('./base/link/link.en.json');

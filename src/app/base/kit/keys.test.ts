@@ -11,13 +11,19 @@ it('a press means what the table says, with Ctrl or Command, in either case', ()
   expect(keyIn('page', press('z', { metaKey: true }))).toBe('undo');
   expect(keyIn('page', press('Z', { ctrlKey: true, shiftKey: true }))).toBeUndefined();
   expect(keyIn('page', press('z'))).toBeUndefined();
-  expect(keyIn('present', press('B', { shiftKey: true }))).toBe('blank');
+  expect(keyIn('presenter', press('B', { shiftKey: true }))).toBe('blank');
 });
 
 it('leaves Escape to its stack, except in nano', () => {
   expect(keyIn('present', press('Escape'))).toBeUndefined();
   expect(keyIn('lecture', press('Escape'))).toBeUndefined();
   expect(keyIn('nano', press('Escape'))).toBe('cancel');
+});
+
+it('Present and lectures give no shared key another meaning', () => {
+  const shared = new Set<string>(Object.values(KEYS.presenter).flat());
+  const own = [...Object.values(KEYS.present), ...Object.values(KEYS.lecture)].flat();
+  expect(own.filter((key) => shared.has(key))).toEqual([]);
 });
 
 it('no key means two things in one place', () => {

@@ -75,12 +75,12 @@ async function begin(settings: Settings): Promise<void> {
 }
 
 const Present = late<{ machines: ExpectedMachines; onClose: () => void }>(
-  withTexts(['notes', 'keys'], async () => (await import('./Present.tsx')).Present),
+  withTexts(['notes', 'keys', 'presenter'], async () => (await import('./Present.tsx')).Present),
 );
 
 const LectureView = late(
   withTexts(
-    ['lecture', 'notes', 'keys'],
+    ['lecture', 'notes', 'keys', 'presenter'],
     async () => (await import('../lessons/lecture/LectureView.tsx')).LectureView,
   ),
 );
@@ -90,7 +90,7 @@ function stopPresenting(): void {
 }
 
 const KeysDialog = late(
-  withTexts(['keys'], async () => (await import('./keys/KeysDialog.tsx')).KeysDialog),
+  withTexts(['keys', 'presenter'], async () => (await import('./keys/KeysDialog.tsx')).KeysDialog),
 );
 
 const LiveNote = late(

@@ -1,11 +1,11 @@
-import { NotebookText, Presentation } from 'lucide-react';
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { Presentation } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { BySize } from '../../panels/canvas/BySize.tsx';
 import { PresentMap } from '../../panels/canvas/PresentMap.tsx';
-import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { leavePresent } from './presenting.tsx';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
@@ -33,11 +33,15 @@ import { HopBar } from './HopBar.tsx';
 import { keyName } from '../../base/kit/keyName.ts';
 import './keys/keys.css';
 import { PanelBody } from './PanelBody.tsx';
-import '../../base/kit/present.css';
-import type { Toggles } from './presenterKeys.ts';
-import { pressApplies, usePresenterKeys } from './presenterKeys.ts';
+import { PRESENT_ACTIONS, pressApplies } from './presentActions.ts';
 import { prepareStory, usePreparing } from './rehearse.ts';
-import { openWindow, SecondWindow } from '../../base/kit/SecondWindow.tsx';
+import { NotesWindow } from '../presenter/NotesWindow.tsx';
+import { PresenterBar } from '../presenter/PresenterBar.tsx';
+import { PresenterScreen } from '../presenter/PresenterScreen.tsx';
+import { TOUCH } from '../presenter/screens.ts';
+import type { Presenter } from '../presenter/usePresenter.ts';
+import { actionOf, usePresenter, usePresenterKeys } from '../presenter/usePresenter.ts';
+import { useMedia } from '../../base/kit/useMedia.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
 import { Transport } from './Transport.tsx';
@@ -52,27 +56,6 @@ const LectureOffer = late(
 /** The keys that the footer names; `?` lists all. */
 const NAMED = ['step', 'stepBack', 'blank', 'spot'] as const;
 
-/** What the presenter switches, and the window of the notes while it is open. */
-function usePresenting() {
-  const { t } = useTranslation('notes');
-  const [blank, setBlank] = useState(false);
-  const [spot, setSpot] = useState(true);
-  const [notes, setNotes] = useState<Window>();
-  const closed = useCallback(() => setNotes(undefined), []);
-  const toggles = useMemo<Toggles>(
-    () => ({
-      blank: () => setBlank((b) => !b),
-      spot: () => setSpot((s) => !s),
-      notes: () => setNotes(notes ? undefined : openWindow('kubarium-notes', t('title'))),
-    }),
-    [t, notes],
-  );
-  useEscape(leavePresent, 'presentation');
-  usePresenterKeys(window, toggles);
-  usePresenterKeys(notes, toggles);
-  return { blank, spot, notes, closed, toggles };
-}
-
 async function showLectures(): Promise<void> {
   const catalogue = await fetchClicked(() => import('../lessons/catalogue.ts'));
   if (!catalogue) return;
@@ -80,29 +63,40 @@ async function showLectures(): Promise<void> {
   catalogue.showIndex('lectures');
 }
 
-/** Leads to the prepared lectures. */
-function LecturesButton() {
+/** The presenter's bar with Play and the way to the lectures. Its arrows are named as on the page. */
+function PresentBar(props: { presenter: Presenter; status: ReactNode; children: ReactNode }) {
   const { t } = useTranslation('frame');
   return (
-    <Button
-      look="bare"
-      icon={Presentation}
-      data-id="button/lectures"
-      onClick={() => void showLectures()}
-    >
-      {t('lectures')}
-    </Button>
+    <PresenterBar
+      prefix="button"
+      names={{
+        step: { label: t('step') },
+        stepBack: { id: 'button/step-back', label: t('stepBack') },
+        notes: { label: t('presentNotes') },
+      }}
+      between={<Transport steps={false} />}
+      tools={[
+        {
+          id: 'button/lectures',
+          label: t('lectures'),
+          icon: Presentation,
+          act: () => void showLectures(),
+        },
+      ]}
+      leave={{ label: t('presentLeave'), act: leavePresent }}
+      {...props}
+    />
   );
 }
 
 /** The keys of a clicker, each with its first name. */
 function PresentKeys() {
-  const { t } = useTranslation('keys');
+  const { t } = useTranslation('presenter');
   return (
     <span className="keys flex-wrap">
       {NAMED.map((id) => (
         <span key={id}>
-          <kbd>{keyName(KEYS.present[id][0])}</kbd> {t(`present.${id}`)}
+          <kbd>{keyName(KEYS.presenter[id][0])}</kbd> {t(id)}
         </span>
       ))}
     </span>
@@ -136,20 +130,25 @@ function useEarlierStory(): boolean {
 
 /** Says what the first press does. */
 function Invitation({ preparing }: { preparing: boolean }) {
-  const { t } = useTranslation('notes');
+  const { t } = useTranslation(['notes', 'presenter']);
+  const gesture = useMedia(TOUCH) ? 'presenter:tap' : 'press';
   const file = useEditor((s) => activeFile(s).name);
   if (preparing) return t('preparing');
-  return <RichText text={t(pressApplies() ? 'pressToApply' : 'pressToStep', { file })} />;
+  return <RichText text={t(`${gesture}${pressApplies() ? 'ToApply' : 'ToStep'}`, { file })} />;
 }
 
 /** Renders presentation mode: a large caption, a close-up of the current hop, clicker keys. */
 export function Present({ machines }: { machines: ExpectedMachines }) {
-  const { t } = useTranslation('frame');
+  const { t } = useTranslation('notes');
   const isPast = useEarlierStory();
   const lit = useCaptionHop();
   const hop = isPast ? 'now' : lit;
   const view = useRef<HTMLDivElement>(null);
-  const { blank, spot, notes, closed, toggles } = usePresenting();
+  const presenter = usePresenter(PRESENT_ACTIONS);
+  useEscape(leavePresent, 'presentation');
+  usePresenterKeys(presenter, (event) =>
+    actionOf(event, 'present', { ...PRESENT_ACTIONS, ...presenter.actions }),
+  );
   const [began] = useState(() => pageClock.now());
   const preparing = usePreparing();
   const subject = useView(useShallow(subjectOf));
@@ -159,62 +158,59 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
   const isUnbegun = hop === undefined && !hasBeat && isAlone;
   const hasScene = useScene((s) => s.scene?.Large !== undefined);
   return (
-    <main
-      className={`present ${blank ? 'blank' : ''}`}
-      aria-busy={preparing}
-      data-has-scene={hasScene || undefined}
-    >
-      <LessonSlot />
-      <h1>
-        <CaptionText
-          hop={preparing ? undefined : hop}
-          idle={<Invitation preparing={preparing} />}
-        />
-      </h1>
-      <div className="view" ref={view}>
-        {subject.lab && <PanelBody tab={subject.lab} />}
-        {subject.view === 'application' && <LateApplicationView alone />}
-        {subject.view === 'traffic' && <LateTrafficView />}
-        {subject.view === 'cluster' && (
-          <BySize>
-            <PresentMap machines={machines} spot={spot} />
-          </BySize>
-        )}
-      </div>
-      {/* A clicked button must not keep the focus: Space and Enter of a clicker would press it again. */}
-      <footer
-        className="flex-wrap"
-        onMouseDownCapture={(e) => e.currentTarget.contains(e.target as Node) && e.preventDefault()}
+    <>
+      <PresenterScreen
+        presenter={presenter}
+        notes={<SpeakerNotes />}
+        className="present"
+        aria-busy={preparing}
+        data-has-scene={hasScene || undefined}
       >
-        {isUnbegun && <LectureOffer />}
-        <Transport />
-        {subject.view !== 'traffic' && !isPast && <HopBar />}
-        <BeatDashes />
-        <Clock />
-        <PresentKeys />
-        <ShareButton />
-        <SavePictureButton
-          of={() => view.current}
-          name={subject.lab ?? subject.view ?? 'view'}
-          size={18}
-        />
-        <LecturesButton />
-        <Button
-          look="bare"
-          icon={NotebookText}
-          data-id="button/notes"
-          aria-pressed={notes !== undefined}
-          onClick={toggles.notes}
+        <LessonSlot />
+        <h1>
+          <CaptionText
+            hop={preparing ? undefined : hop}
+            idle={<Invitation preparing={preparing} />}
+          />
+        </h1>
+        <div className="view" ref={view}>
+          {subject.lab && <PanelBody tab={subject.lab} />}
+          {subject.view === 'application' && <LateApplicationView alone />}
+          {subject.view === 'traffic' && <LateTrafficView />}
+          {subject.view === 'cluster' && (
+            <BySize>
+              <PresentMap machines={machines} spot={presenter.spot} />
+            </BySize>
+          )}
+        </div>
+        <PresentBar
+          presenter={presenter}
+          status={
+            <>
+              {isUnbegun && <LectureOffer />}
+              {subject.view !== 'traffic' && !isPast && <HopBar />}
+              <BeatDashes />
+              <Clock />
+              <PresentKeys />
+            </>
+          }
         >
-          {t('presentNotes')}
-        </Button>
-        <CloseButton label={t('presentLeave')} data-id="button/leave" onClick={leavePresent} />
-      </footer>
-      {notes && (
-        <SecondWindow where={notes} onClosed={closed}>
-          <SpeakerNotes toggles={toggles} view={view} blank={blank} began={began} />
-        </SecondWindow>
-      )}
-    </main>
+          <ShareButton />
+          <SavePictureButton of={() => view.current} name={subject.lab ?? subject.view ?? 'view'} />
+        </PresentBar>
+      </PresenterScreen>
+      <NotesWindow
+        {...{ presenter, began, view }}
+        heading={
+          <>
+            <b>Kubarium</b>
+            <HopBar />
+          </>
+        }
+        caption={<CaptionText hop={hop} idle={<RichText text={t('nothingYet')} />} />}
+      >
+        <SpeakerNotes />
+      </NotesWindow>
+    </>
   );
 }

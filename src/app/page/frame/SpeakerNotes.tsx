@@ -1,23 +1,13 @@
-import { StepBack, StepForward } from 'lucide-react';
-import type { RefObject } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasText } from '../../base/kit/translate.ts';
 import { literals } from '../../../protocol/markup.ts';
-import { Button } from '../../base/kit/Button.tsx';
-import { Elapsed } from '../../base/kit/Elapsed.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { captionHop, usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useSay } from '../../base/stores/useSay.ts';
 import type { Hop } from '../../base/story/Hop.ts';
-import { CaptionText } from './CaptionText.tsx';
-import { HopBar } from './HopBar.tsx';
-import { Mirror } from '../../base/kit/Mirror.tsx';
-import { OwnNotes } from '../../base/kit/OwnNotes.tsx';
-import type { Toggles } from './presenterKeys.ts';
-import { pressForward } from './presenterKeys.ts';
 import { rehearse } from './rehearse.ts';
 
 const NEXT_SHOWN = 3;
@@ -73,59 +63,21 @@ function Next() {
   );
 }
 
-interface Props {
-  readonly toggles: Toggles;
-  /** The map in the audience's window, and whether that window is black. */
-  readonly view: RefObject<HTMLElement | null>;
-  readonly blank: boolean;
-  readonly began: number;
-}
-
-/** What the lecturer sees: the class's sentence, what comes next, what to say, and the time. */
-export function SpeakerNotes({ toggles, view, blank, began }: Props) {
+/** What comes next in a presentation, and what to say about the current step. */
+export function SpeakerNotes() {
   const { t } = useTranslation('notes');
-  const hop = usePlayback(captionHop);
-  const hint = useHint(hop);
-  const icon = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+  const hint = useHint(usePlayback(captionHop));
   return (
-    <main className="notes">
-      <header className="flex-row">
-        <b>Kubarium</b>
-        <HopBar />
-        <Elapsed began={began} />
-      </header>
-      <section className="flex-column">
-        <h2 className="subheading">{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
-        <p className="sees surface">
-          <CaptionText hop={hop} idle={<RichText text={t('nothingYet')} />} />
-        </p>
-        <Mirror of={view} />
-      </section>
-      <section>
-        <Next />
-        <h2 className="subheading">{t('title')}</h2>
-        {hint !== '' && (
+    <div className="speaker-notes">
+      <Next />
+      {hint !== '' && (
+        <>
+          <h2 className="subheading">{t('title')}</h2>
           <p className="hint">
             <RichText text={hint} />
           </p>
-        )}
-        <OwnNotes />
-      </section>
-      <footer className="flex-row">
-        <Button icon={StepBack} onClick={() => director.stepBack()}>
-          {t('back')}
-        </Button>
-        <Button look="primary" onClick={pressForward}>
-          {t('forward')} <StepForward {...icon} />
-        </Button>
-        <span className="grow" />
-        <Button onClick={toggles.blank}>
-          {t('blank')} <kbd>B</kbd>
-        </Button>
-        <Button onClick={toggles.spot}>
-          {t('spot')} <kbd>L</kbd>
-        </Button>
-      </footer>
-    </main>
+        </>
+      )}
+    </div>
   );
 }

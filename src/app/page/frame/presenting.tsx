@@ -2,15 +2,16 @@ import { Presentation } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import { setPresenting } from '../../base/stores/viewStore.ts';
+import { setFullScreen } from '../presenter/fullScreen.ts';
 
 function present(): void {
   setPresenting(true);
-  void document.documentElement.requestFullscreen?.().catch(() => undefined);
+  setFullScreen(true);
 }
 
 export function leavePresent(): void {
   setPresenting(false);
-  if (document.fullscreenElement) void document.exitFullscreen();
+  setFullScreen(false);
 }
 
 /** Starts the presentation, in full screen where the browser allows it. */

@@ -9,10 +9,11 @@ import './keys.css';
 
 /** The keys of one place, and how its other widgets are reached. */
 function Place({ place }: { place: KeyPlace }) {
-  const { t } = useTranslation('keys');
+  const { t } = useTranslation(['keys', 'presenter']);
+  const isShared = place === 'presenter';
   return (
     <section>
-      <h3>{t(place)}</h3>
+      <h3>{t(isShared ? 'presenter:title' : place)}</h3>
       <dl>
         {Object.entries<readonly string[]>(KEYS[place]).map(([id, keys]) => (
           <div key={id}>
@@ -21,11 +22,13 @@ function Place({ place }: { place: KeyPlace }) {
                 <kbd key={k}>{keyName(k)}</kbd>
               ))}
             </dt>
-            <dd>{t(computedKey(`keys:${place}.${id}`))}</dd>
+            <dd>
+              {t(isShared ? computedKey(`presenter:${id}`) : computedKey(`keys:${place}.${id}`))}
+            </dd>
           </div>
         ))}
       </dl>
-      {place !== 'present' && <p>{t(`${place}.also`)}</p>}
+      {!isShared && place !== 'present' && <p>{t(`${place}.also`)}</p>}
     </section>
   );
 }

@@ -21,6 +21,7 @@ import { LINK_MAX, pageAddress } from '../../../panels/share/makeShare.ts';
 import { encodeText } from '../../../base/link/shareCode.ts';
 import { DRAFT } from '../catalogue.ts';
 import { FileButton } from '../index/FileButton.tsx';
+import { LECTURE_LINK_MAX } from '../lecture/lectureLink.ts';
 import { DRAFT_LECTURE } from '../lecture/lectureList.ts';
 import { openLesson } from '../player.ts';
 import { Problems } from '../Problems.tsx';
@@ -83,7 +84,8 @@ function useLink(text: string, valid: boolean, kind: string) {
     );
     return () => void (wanted = false);
   }, [text, valid, kind]);
-  return { link: made.text === text ? made.link : '', isTooLong: made.link.length > LINK_MAX };
+  const longest = kind === 'lecture' ? LECTURE_LINK_MAX : LINK_MAX;
+  return { link: made.text === text ? made.link : '', isTooLong: made.link.length > longest };
 }
 
 /** Returns the last lecture that was valid with its step at a line, and the warnings of the present one. */

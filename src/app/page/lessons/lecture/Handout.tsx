@@ -5,13 +5,13 @@ import { plainTitle } from '../class/plainTitle.ts';
 import { LessonText } from '../LessonText.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import type { Deck } from './Deck.ts';
-import { SLIDE } from './Deck.ts';
 import './handout.css';
+import { HandoutRow, PrintedSlide } from './HandoutRow.tsx';
 import { closeHandout, photographLecture } from './lecturePlayer.ts';
 import type { Photo } from './photograph.tsx';
 import type { SlowCommand } from './Rehearsal.ts';
-import { Copy } from './SlideCopy.tsx';
 import { SlowNote } from './SlowNote.tsx';
+import { tellingSlide } from './tellingSlide.ts';
 
 /** Paper is white, so the page is printed in the light theme. */
 function printLight(): () => void {
@@ -62,8 +62,17 @@ function Notes({ lecture, outline, photo }: Deck & { photo: Photo }) {
 /** What is printed. `chapter` is -1 for all. */
 interface Choice {
   readonly chapter: number;
+  readonly everySlide: boolean;
   readonly answers: boolean;
   readonly notes: boolean;
+}
+
+function isPrinted(photo: Photo, outline: Deck['outline'], choice: Choice): boolean {
+  const { step, chapter } = outline[photo.step]!;
+  if (![-1, chapter].includes(choice.chapter)) return false;
+  const slides = photo.slides.filter(({ answer }) => choice.answers || answer === undefined);
+  if (choice.everySlide) return photo.slide < slides.length;
+  return photo.slide === tellingSlide(slides, step.kind === 'scene' ? step.scene : undefined);
 }
 
 function Choices({
@@ -87,7 +96,7 @@ function Choices({
           </option>
         ))}
       </select>
-      {(['answers', 'notes'] as const).map((name) => (
+      {(['everySlide', 'answers', 'notes'] as const).map((name) => (
         <label key={name} className="flex-row">
           <input
             type="checkbox"
@@ -102,19 +111,20 @@ function Choices({
   );
 }
 
-/** The slides of a lecture on pages to print, by choice with the answers and the speaker's notes. */
+/** A lecture on pages to print: one picture for each step, or every slide. Answers and notes are optional. */
 export function Handout({ lecture, outline }: Deck) {
   const { t } = useTranslation('lecture');
   const { photos, slow, error } = usePhotos({ lecture, outline });
-  const [choice, choose] = useState<Choice>({ chapter: -1, answers: true, notes: false });
+  const [choice, choose] = useState<Choice>({
+    chapter: -1,
+    everySlide: false,
+    answers: true,
+    notes: false,
+  });
   useEffect(printLight, []);
   const isReady = error === '';
   const count = photos.length;
-  const printed = photos.filter(
-    ({ step, slide, slides }) =>
-      [-1, outline[step]!.chapter].includes(choice.chapter) &&
-      (choice.answers || slides[slide]!.answer === undefined),
-  );
+  const printed = photos.filter((photo) => isPrinted(photo, outline, choice));
   const all = isReady ? printed.length : Math.max(count, outline.at(-1)!.last);
   return (
     <main className="handout" data-id="handout" aria-busy={error === undefined}>
@@ -140,17 +150,21 @@ export function Handout({ lecture, outline }: Deck) {
         </Button>
       </header>
       <article>
-        <h1>
-          <LessonText text={lecture.title} language={lecture.language} />
-        </h1>
+        {(choice.everySlide || printed[0]?.step !== 0 || outline[0]!.step.kind !== 'title') && (
+          <h1>
+            <LessonText text={lecture.title} language={lecture.language} />
+          </h1>
+        )}
         {printed.map((photo) => (
           <section key={`${photo.step}.${photo.slide}`}>
-            <div className="slide-copy surface">
-              <div style={SLIDE}>
-                <Copy of={photo.element} className="lecture-slide" />
-              </div>
-            </div>
-            {choice.notes && photo.slide === 0 && <Notes {...{ lecture, outline, photo }} />}
+            {choice.everySlide ? (
+              <PrintedSlide photo={photo} />
+            ) : (
+              <HandoutRow {...{ lecture, outline, photo }} />
+            )}
+            {choice.notes && (photo.slide === 0 || !choice.everySlide) && (
+              <Notes {...{ lecture, outline, photo }} />
+            )}
           </section>
         ))}
       </article>

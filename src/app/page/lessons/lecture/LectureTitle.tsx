@@ -6,10 +6,10 @@ import { isOwn } from './lectureList.ts';
 /** The title of a lecture in a list. The visitor's own are marked, since a copy may keep its title. */
 export function LectureTitle({ entry }: { entry: LectureEntry }) {
   const { t } = useTranslation('lecture');
-  const { title, language } = entry.lecture;
+  const { id, title, language } = entry.lecture;
   return (
     <span>
-      <LessonText text={title} language={language} /> {isOwn(entry) && t('index.own')}
+      <LessonText text={title} language={language} /> {isOwn(entry) && t('index.own', { id })}
     </span>
   );
 }

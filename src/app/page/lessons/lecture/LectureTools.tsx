@@ -1,68 +1,66 @@
-import {
-  AppWindow,
-  ChevronLeft,
-  ChevronRight,
-  List,
-  Maximize,
-  NotebookText,
-  Printer,
-  SquareTerminal,
-  X,
-} from 'lucide-react';
+import { Link, List, Printer, SquareTerminal, Unlink, X } from 'lucide-react';
+import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { Button, IconButton } from '../../../base/kit/Button.tsx';
+import { slideNumber } from '../../../../lessons/lecture/outline.ts';
+import { Button } from '../../../base/kit/Button.tsx';
 import { keyName } from '../../../base/kit/keyName.ts';
 import { LanguageMenu } from '../../../base/i18n/LanguageMenu.tsx';
 import { KEYS } from '../../../base/kit/keys.ts';
 import { useLiveSlot } from '../../../base/stores/lectureMode.ts';
 import { SavePictureButton } from '../../../base/kit/picture/SavePictureButton.tsx';
-import type { LectureToggles } from './lectureKeys.ts';
-import { leaveLecture, moveLecture, returnToScript } from './lecturePlayer.ts';
+import type { Tool } from '../../presenter/PresenterBar.tsx';
+import { PresenterBar, ToolButton } from '../../presenter/PresenterBar.tsx';
+import type { Presenter } from '../../presenter/usePresenter.ts';
+import type { LectureActions } from './lectureKeys.ts';
+import type { OpenLecture } from './lecturePlayer.ts';
+import { leaveLecture, returnToScript } from './lecturePlayer.ts';
+import { SlideLinkDialog } from './SlideLinkDialog.tsx';
 
-const TOOLS = [
-  ['stepBack', ChevronLeft],
-  ['step', ChevronRight],
-  ['chapters', List],
-  ['notesHere', NotebookText],
-  ['notes', AppWindow],
-  ['live', SquareTerminal],
-  ['fullScreen', Maximize],
-  ['handout', Printer],
-] as const;
+const ICONS = { chapters: List, live: SquareTerminal, handout: Printer };
 
 const shownSlide = (): HTMLElement | null =>
   document.querySelector('.lecture-stage .lecture-slide');
 
-function LeaveButton() {
-  const { t } = useTranslation('lecture');
-  return (
-    <Button look="bare" icon={X} data-id="lecture/leave" onClick={() => void leaveLecture()}>
-      {t('leave')}
-    </Button>
-  );
+interface Props {
+  readonly open: OpenLecture;
+  readonly presenter: Presenter;
+  readonly actions: LectureActions;
 }
 
-/** The keys as buttons, for a mouse or a finger. `number` is that of the slide. */
-export function LectureTools({ toggles, number }: { toggles: LectureToggles; number: string }) {
-  const { t } = useTranslation('keys');
-  const acts = { ...toggles, step: () => moveLecture(1), stepBack: () => moveLecture(-1) };
+/** The presenter's bar with the buttons that only a lecture has. */
+export function LectureTools({ open, presenter, actions }: Props) {
+  const { t } = useTranslation(['lecture', 'keys']);
+  const [isSharing, setSharing] = useState(false);
+  const { shown, outline, isTooLarge } = open;
+  const number = shown ? slideNumber(outline[shown.step]!, shown.slide) : '';
+  const tool = (name: keyof typeof ICONS): Tool => ({
+    id: `lecture/${name}`,
+    label: t(`keys:lecture.${name}`),
+    icon: ICONS[name],
+    shortcut: KEYS.lecture[name][0],
+    act: actions[name],
+  });
+  const share = {
+    id: 'lecture/share',
+    label: t(isTooLarge ? 'share.asFile' : 'share.title'),
+    icon: isTooLarge ? Unlink : Link,
+    act: () => setSharing(true),
+  };
   return (
-    <footer className="lecture-tools flex-row surface">
-      {TOOLS.map(([id, Icon]) => (
-        <IconButton
-          key={id}
-          icon={Icon}
-          label={t(`lecture.${id}`)}
-          title={`${t(`lecture.${id}`)} (${keyName(KEYS.lecture[id][0])})`}
-          data-id={`lecture/${id}`}
-          onClick={acts[id]}
-        />
-      ))}
-      <SavePictureButton of={shownSlide} name={`slide-${number}`} size={18} />
-      <LanguageMenu short />
-      <LeaveButton />
-    </footer>
+    <>
+      <PresenterBar
+        presenter={presenter}
+        prefix="lecture"
+        tools={[share, tool('handout'), tool('live')]}
+        leave={{ label: t('leave'), act: () => void leaveLecture() }}
+      >
+        <ToolButton {...tool('chapters')} />
+        <LanguageMenu short />
+        <SavePictureButton of={shownSlide} name={`slide-${number}`} />
+      </PresenterBar>
+      {isSharing && <SlideLinkDialog open={open} onClose={() => setSharing(false)} />}
+    </>
   );
 }
 
@@ -75,7 +73,9 @@ export function LiveBar() {
       <Button look="primary" data-id="lecture/return" onClick={returnToScript}>
         {t('return')} <kbd>{keyName(KEYS.live.back[0])}</kbd>
       </Button>
-      <LeaveButton />
+      <Button look="bare" icon={X} data-id="lecture/leave" onClick={() => void leaveLecture()}>
+        {t('leave')}
+      </Button>
     </aside>
   );
   return slot ? createPortal(bar, slot) : bar;

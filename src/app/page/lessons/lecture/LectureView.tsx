@@ -1,19 +1,20 @@
 import type { RefObject } from 'react';
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { slideNumber } from '../../../../lessons/lecture/outline.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
-import { openWindow, SecondWindow } from '../../../base/kit/SecondWindow.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
+import { NotesWindow } from '../../presenter/NotesWindow.tsx';
+import { keepFocusOffButtons } from '../../presenter/PresenterBar.tsx';
+import { PresenterScreen } from '../../presenter/PresenterScreen.tsx';
+import { usePresenter, usePresenterKeys } from '../../presenter/usePresenter.ts';
+import { LessonText } from '../LessonText.tsx';
 import { ChapterBar } from './ChapterBar.tsx';
 import { ChapterList } from './ChapterList.tsx';
 import { Handout } from './Handout.tsx';
-import type { LectureToggles } from './lectureKeys.ts';
-import { useLectureKeys } from './lectureKeys.ts';
-import { LectureNotes, StepNotes } from './LectureNotes.tsx';
+import { LECTURE_MOVES, lectureAction } from './lectureKeys.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import {
   closeHandout,
@@ -29,7 +30,7 @@ import { LectureTools, LiveBar } from './LectureTools.tsx';
 import { isUpright, slideSize } from './slideSize.ts';
 import { SlideView } from './SlideView.tsx';
 import { SlowNote } from './SlowNote.tsx';
-import '../../../base/kit/present.css';
+import { StepNotes } from './StepNotes.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import './lecture.css';
 import './uprightSlide.css';
@@ -44,50 +45,30 @@ const PAGE = {
 /** How long the buttons stay after the pointer has moved, ms. */
 const TOOLS_MS = 2500;
 
-function toggleFullScreen(): void {
-  if (document.fullscreenElement) void document.exitFullscreen();
-  else void document.documentElement.requestFullscreen?.().catch(() => undefined);
-}
-
-/** What the lecturer has switched on, and the window of the notes while it is open. */
-function useSwitches() {
-  const { t } = useTranslation('notes');
-  const [blank, setBlank] = useState(false);
+/** The presenter with the actions that a lecture adds, and whether the chapters are listed. */
+function useLecturer() {
+  const presenter = usePresenter(LECTURE_MOVES);
+  const { unblank } = presenter;
   const [list, setList] = useState(false);
-  const [here, setHere] = useState(false);
-  const [notes, setNotes] = useState<Window>();
-  const closed = useCallback(() => setNotes(undefined), []);
-  const toggles = useMemo<LectureToggles>(
-    () => ({
-      blank: () => setBlank((on) => !on),
-      chapters: () => setList((on) => !on),
-      notesHere: () => setHere((on) => !on),
-      notes() {
-        const opened = notes ? undefined : openWindow('kubarium-notes', t('title'));
-        setNotes(opened);
-        // The browser may forbid the window.
-        setHere(!notes && !opened);
-      },
-      live() {
-        setBlank(false);
-        void goLive();
-      },
-      fullScreen: toggleFullScreen,
-      handout: openHandout,
-    }),
-    [t, notes],
-  );
+  const actions = {
+    ...presenter.actions,
+    chapters: () => setList((on) => !on),
+    live() {
+      unblank();
+      void goLive();
+    },
+    handout: openHandout,
+  };
   useEffect(
     () =>
       useOpenLecture.subscribe((now, before) => {
         const [a, b] = [now?.shown, before?.shown];
-        if (a?.step !== b?.step || a?.slide !== b?.slide) setBlank(false);
+        if (a?.step !== b?.step || a?.slide !== b?.slide) unblank();
       }),
-    [],
+    [unblank],
   );
-  useLectureKeys(window, toggles);
-  useLectureKeys(notes, toggles);
-  return { blank, list, here, notes, closed, toggles };
+  usePresenterKeys(presenter, (event) => lectureAction(event, actions));
+  return { presenter, actions, list };
 }
 
 /** Returns whether the pointer has moved lately. */
@@ -153,8 +134,8 @@ export function LectureView() {
   const open = useOpenLecture();
   const isLive = useLectureMode() === 'live';
   const view = useRef<HTMLDivElement>(null);
-  const { blank, list, here, notes, closed, toggles } = useSwitches();
-  useEscape(!isLive && toggles.live, 'presentation');
+  const { presenter, actions, list } = useLecturer();
+  useEscape(!isLive && actions.live, 'presentation');
   useEscape(open?.handout && closeHandout);
   const pointing = usePointing();
   const { t, i18n } = useTranslation('lecture');
@@ -174,35 +155,34 @@ export function LectureView() {
       {isLive && <LiveBar />}
       {handout && <Handout key={i18n.language} lecture={lecture} outline={outline} />}
       {!isLive && !handout && (
-        // A clicked button must not keep the focus: Space and Enter of a clicker would press it again.
-        <main
-          className={blank ? 'lecture blank' : 'lecture'}
+        <PresenterScreen
+          presenter={presenter}
+          notes={<StepNotes open={open} />}
+          className="lecture"
           aria-busy={busy}
           data-id="lecture"
           data-step={shown && `${outline[shown.step]!.step.id}.${shown.slide + 1}`}
           data-pointing={pointing || undefined}
-          onMouseDownCapture={(e) => (e.target as Element).closest('button') && e.preventDefault()}
+          onMouseDownCapture={keepFocusOffButtons}
         >
           <Stage open={open} view={view} />
-          {here && <StepNotes open={open} />}
-          <LectureTools
-            toggles={toggles}
-            number={shown ? slideNumber(outline[shown.step]!, shown.slide) : ''}
-          />
+          <LectureTools {...{ open, presenter, actions }} />
           <p className="print-hint">{t('handout.hint')}</p>
-        </main>
+        </PresenterScreen>
       )}
-      {list && !isLive && <ChapterList open={open} onClose={toggles.chapters} />}
-      {notes && (
-        <SecondWindow where={notes} onClosed={closed}>
-          <LectureNotes
-            open={open}
-            view={isLive ? PAGE : view}
-            blank={blank}
-            onBlank={toggles.blank}
-          />
-        </SecondWindow>
-      )}
+      {list && !isLive && <ChapterList open={open} onClose={actions.chapters} />}
+      <NotesWindow
+        presenter={presenter}
+        began={open.began}
+        view={isLive ? PAGE : view}
+        heading={
+          <b className="grow cut">
+            <LessonText text={lecture.title} language={lecture.language} />
+          </b>
+        }
+      >
+        <StepNotes open={open} />
+      </NotesWindow>
     </>
   );
 }

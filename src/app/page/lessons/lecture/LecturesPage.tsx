@@ -8,7 +8,8 @@ import { LessonText } from '../LessonText.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import type { LectureEntry } from './lectureList.ts';
 import { isOwn, replaceLecture, useLectures } from './lectureList.ts';
-import { lectureAddress, openHandout, openLecture } from './lecturePlayer.ts';
+import { lectureAddress } from './lectureLink.ts';
+import { openLecture, printLecture } from './lecturePlayer.ts';
 import { LectureTitle } from './LectureTitle.tsx';
 import './lecturesPage.css';
 
@@ -20,10 +21,6 @@ function Card({ entry }: { entry: LectureEntry }) {
     if (e.ctrlKey || e.metaKey || e.shiftKey) return;
     e.preventDefault();
     openLecture(entry);
-  };
-  const print = (): void => {
-    openLecture(entry);
-    openHandout();
   };
   const minutes = Math.ceil(secondsOf(chapters) / 60);
   return (
@@ -46,7 +43,7 @@ function Card({ entry }: { entry: LectureEntry }) {
         <span className="grow dim">
           {t('index.facts', { minutes, slides: lectureOutline(lecture).at(-1)!.last })}
         </span>
-        <Button look="link" onClick={print}>
+        <Button look="link" onClick={() => printLecture(entry)}>
           {t('index.handout')}
         </Button>
         <Button look="link" onClick={() => editLesson(source)}>

@@ -4,6 +4,8 @@ import { secondsOf } from '../../../../lessons/lecture/outline.ts';
 import { keyName } from '../../../base/kit/keyName.ts';
 import { KEYS } from '../../../base/kit/keys.ts';
 import { late } from '../../../base/kit/late.tsx';
+import { useMedia } from '../../../base/kit/useMedia.ts';
+import { TOUCH } from '../../presenter/screens.ts';
 import { LessonText } from '../LessonText.tsx';
 
 const QrCode = late(async () => (await import('./QrCode.tsx')).QrCode);
@@ -12,16 +14,24 @@ const QrCode = late(async () => (await import('./QrCode.tsx')).QrCode);
 const QR_LINK_MAX = 400;
 
 /** The keys that the first slide names. */
-const NAMED = [
-  'step',
-  'stepBack',
-  'chapters',
-  'notesHere',
-  'notes',
-  'live',
-  'fullScreen',
-  'handout',
-] as const;
+const NAMED = {
+  presenter: ['step', 'stepBack', 'notesHere', 'notes', 'fullScreen'],
+  lecture: ['chapters', 'live', 'handout'],
+} as const;
+
+/** Says how to move through the lecture. */
+function Instructions() {
+  const { t } = useTranslation(['presenter', 'keys']);
+  if (useMedia(TOUCH)) return t('swipe');
+  return [
+    ...NAMED.presenter.map((id) => [KEYS.presenter[id][0], t(id)] as const),
+    ...NAMED.lecture.map((id) => [KEYS.lecture[id][0], t(`keys:lecture.${id}`)] as const),
+  ].map(([key, label]) => (
+    <span key={key}>
+      <kbd>{keyName(key)}</kbd> {label}
+    </span>
+  ));
+}
 
 interface TitleProps {
   readonly step: StepOf<'title'>;
@@ -32,7 +42,7 @@ interface TitleProps {
 
 /** The title of a lecture or of a chapter. */
 export function TitleSlide({ step, lecture, isFirst }: TitleProps) {
-  const { t } = useTranslation(['lecture', 'keys']);
+  const { t } = useTranslation('lecture');
   const { language, chapters } = lecture;
   return (
     <div className="slide-title fills">
@@ -64,11 +74,7 @@ export function TitleSlide({ step, lecture, isFirst }: TitleProps) {
       )}
       {isFirst && (
         <footer>
-          {NAMED.map((id) => (
-            <span key={id}>
-              <kbd>{keyName(KEYS.lecture[id][0])}</kbd> {t(`keys:lecture.${id}`)}
-            </span>
-          ))}
+          <Instructions />
         </footer>
       )}
     </div>

@@ -1,18 +1,16 @@
-import { useLayoutEffect } from 'react';
 import { hasOwnKeys, keyIn, meantFor } from '../../../base/kit/keys.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
+import type { Moves, Presenter } from '../../presenter/usePresenter.ts';
+import { actionOf } from '../../presenter/usePresenter.ts';
 import { moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
 
-/** What a lecturer switches on and off. */
-export type LectureToggles = Readonly<
-  Record<
-    'blank' | 'chapters' | 'notes' | 'notesHere' | 'live' | 'fullScreen' | 'handout',
-    () => void
-  >
->;
+/** What a lecturer can do. */
+export type LectureActions = Presenter['actions'] &
+  Readonly<Record<'chapters' | 'live' | 'handout', () => void>>;
 
-const MOVES = {
+/** How a lecture moves. */
+export const LECTURE_MOVES: Moves = {
   step: () => moveLecture(1),
   stepBack: () => moveLecture(-1),
   first: () => moveLecture({ step: 0, slide: 0 }),
@@ -21,36 +19,25 @@ const MOVES = {
 };
 
 /** Returns what a key does in the script. The page's own keys would move or change the cluster. */
-function inScript(e: KeyboardEvent, toggles: LectureToggles): (() => void) | undefined {
-  // In the handout, keys scroll, print or tick its box.
-  if (meantFor(e.target, e.key) || useOpenLecture.getState()?.handout) return undefined;
-  const meant = keyIn('lecture', e);
-  if (meant) return { ...MOVES, ...toggles }[meant];
+function inScript(e: KeyboardEvent, actions: LectureActions): (() => void) | undefined {
   const ofPage = keyIn('page', e);
-  return ofPage && ofPage !== 'keys' ? () => undefined : undefined;
+  // In the handout, keys scroll, print or select a checkbox.
+  if (useOpenLecture.getState()?.handout) {
+    if (ofPage) e.stopPropagation();
+    return undefined;
+  }
+  const isIgnored = ofPage && ofPage !== 'keys' && !meantFor(e.target, e.key);
+  return actionOf(e, 'lecture', actions) ?? (isIgnored ? () => undefined : undefined);
 }
 
 /** Returns what a key does during live use. Present has the clicker's keys. */
 function whileLive(e: KeyboardEvent): (() => void) | undefined {
   if (hasOwnKeys(e.target) && e.key.startsWith('Page')) return undefined;
-  const isPresented = useView.getState().presenting && keyIn('present', e);
+  const isPresented = useView.getState().presenting && keyIn('presenter', e);
   return keyIn('live', e) && !isPresented ? returnToScript : undefined;
 }
 
-/** Listens to the lecturer's keys in a window: the class's, or that of the notes. */
-export function useLectureKeys(where: Window | undefined, toggles: LectureToggles): void {
-  // With a passive effect, a key that is pressed right after the first picture would be lost.
-  useLayoutEffect(() => {
-    const press = (e: KeyboardEvent): void => {
-      const act = useLectureMode.getState() === 'live' ? whileLive(e) : inScript(e, toggles);
-      // The page's own keys would move the cluster while it is photographed.
-      if (useOpenLecture.getState()?.handout && keyIn('page', e)) e.stopPropagation();
-      if (!act) return;
-      e.preventDefault();
-      e.stopPropagation();
-      act();
-    };
-    where?.addEventListener('keydown', press, true);
-    return () => where?.removeEventListener('keydown', press, true);
-  }, [where, toggles]);
+/** Returns what a key does while a lecture is open. */
+export function lectureAction(e: KeyboardEvent, actions: LectureActions): (() => void) | undefined {
+  return useLectureMode.getState() === 'live' ? whileLive(e) : inScript(e, actions);
 }

@@ -5,7 +5,6 @@ import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { queryParameters, STEP_NAMES } from '../../../base/link/address.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { followLink } from '../../../panels/keep/tab.ts';
 import { choosePace } from '../../../base/session/choosePace.ts';
@@ -23,10 +22,12 @@ import {
   showView,
   useView,
 } from '../../../base/stores/viewStore.ts';
+import { setFullScreen } from '../../presenter/fullScreen.ts';
 import type { Deck } from './Deck.ts';
 import { needsCluster, SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
 import { leaveLectureCluster, rehearseChapter, seekTo } from './lectureCluster.ts';
+import { isPrivate, lectureAddress, lectureFragment, slideUrl } from './lectureLink.ts';
 import type { LectureEntry } from './lectureList.ts';
 import { DRAFT_LECTURE } from './lectureList.ts';
 import { fileAt, showViewOf } from './liveView.ts';
@@ -48,6 +49,8 @@ export interface OpenLecture extends Deck {
   readonly slow: SlowCommand | undefined;
   /** The handout is shown in place of the slides. */
   readonly handout: boolean;
+  /** The lecture exists only in this browser, and does not fit into a link. */
+  readonly isTooLarge?: boolean;
   /** Why the cluster could not be opened, or ''. */
   readonly error: string;
 }
@@ -84,19 +87,7 @@ function inTurn(work: () => Promise<unknown>): Promise<unknown> {
   return (switching = switching.then(work).catch(reportFailure));
 }
 
-/** Returns the page's address with a lecture and its step, or with none. */
-export function lectureAddress(parameters: Readonly<Record<string, string>>): string {
-  const query = queryParameters(window.location.search);
-  for (const name of ['lecture', 'step', 'lesson', 'course', 'exam', ...STEP_NAMES])
-    query.delete(name);
-  for (const [name, value] of Object.entries(parameters)) query.set(name, value);
-  const url = new URL(window.location.pathname, window.location.href);
-  url.search = String(query).replace(/%(2F|3A)/g, (escape) => decodeURIComponent(escape));
-  return url.href;
-}
-
-function setAddress(parameters: Readonly<Record<string, string>>): void {
-  const address = lectureAddress(parameters);
+function setAddress(address: string): void {
   try {
     if (address !== window.location.href) window.history.replaceState(null, '', address);
   } catch {
@@ -133,6 +124,9 @@ function createWalk(open: OpenLecture, signal: AbortSignal): Walk<Moment> {
     !document.hidden &&
     !photoOf({ step: outline.findIndex((e) => e.step === step), slide: 0 });
   const earlier = switching;
+  const packing = Promise.resolve(isPrivate(entry) ? lectureFragment(entry.source) : undefined);
+  if (isPrivate(entry))
+    packing.then((fragment) => change({ isTooLarge: !fragment }), reportFailure);
   return new Walk(outline, {
     async rehearse(chapter) {
       await Promise.all([earlier, branching]);
@@ -148,7 +142,10 @@ function createWalk(open: OpenLecture, signal: AbortSignal): Walk<Moment> {
       if (signal.aborted) return;
       update({ shown, error: '' });
       const { id } = outline[shown.step]!.step;
-      setAddress({ lecture: entry.name, step: shown.slide > 0 ? `${id}.${shown.slide + 1}` : id });
+      const step = shown.slide > 0 ? `${id}.${shown.slide + 1}` : id;
+      void packing.then(
+        (fragment) => signal.aborted || setAddress(slideUrl(entry.name, step, fragment)),
+      );
     },
     setBusy: (busy) => change({ busy }),
   });
@@ -270,6 +267,12 @@ export function openHandout(): void {
   if (current && useLectureMode.getState() === 'script') update({ handout: true });
 }
 
+/** Opens the handout of a lecture. */
+export function printLecture(entry: LectureEntry): void {
+  openLecture(entry);
+  openHandout();
+}
+
 /** Returns from the handout to the slide that was left. */
 export function closeHandout(): void {
   update({ handout: false });
@@ -327,8 +330,8 @@ export function photographDraft(deck: Deck, chapter: number, listener: Listener)
 export function leaveLecture(): Promise<unknown> {
   const isDraft = useOpenLecture.getState()?.entry.name === DRAFT_LECTURE;
   endWalk();
-  setAddress({});
-  if (document.fullscreenElement) void document.exitFullscreen();
+  setAddress(lectureAddress({}));
+  setFullScreen(false);
   return inTurn(async () => {
     await branching;
     if (current) return;

@@ -5,11 +5,21 @@ import { decodeText } from '../../../base/link/shareCode.ts';
 import { storedDraft } from '../editor/storedDraft.ts';
 import { fetchCourse } from '../fetchCourse.ts';
 import { findPlace } from './findPlace.ts';
+import { isPrivate } from './lectureLink.ts';
 import type { LectureEntry } from './lectureList.ts';
 import { DRAFT_LECTURE, isOwn, readEntry, replaceLecture, useLectures } from './lectureList.ts';
 import { leaveLecture, openLecture } from './lecturePlayer.ts';
+import { withFreeId } from './withFreeId.ts';
 
-async function findLecture(name: string): Promise<Read<LectureEntry>> {
+/** Reads the lecture inside a link. It never replaces a different one of the visitor's. */
+function readLinked(source: string, query: URLSearchParams): Read<LectureEntry> {
+  if (query.get('lecture') === DRAFT_LECTURE && source === storedDraft())
+    return readEntry(source, DRAFT_LECTURE);
+  const read = readEntry(source);
+  return 'value' in read ? withFreeId(read.value, useLectures.getState()) : read;
+}
+
+async function findLecture(name: string, query: URLSearchParams): Promise<Read<LectureEntry>> {
   const code = /^\d+\.[\w-]{8,}/.exec(name)?.[0];
   if (/\.ya?ml$/.test(name)) {
     const files = await fetchCourse(name, window.location.href);
@@ -17,13 +27,14 @@ async function findLecture(name: string): Promise<Read<LectureEntry>> {
   }
   if (code !== undefined) {
     const text = await decodeText(code).catch(() => undefined);
-    return text === undefined ? refusal('link', '', 0) : readEntry(text);
+    return text === undefined ? refusal('link', '', 0) : readLinked(text, query);
   }
   const draft = name === DRAFT_LECTURE ? storedDraft() : undefined;
   if (draft !== undefined) return readEntry(draft, name);
   const listed = useLectures.getState().find((entry) => entry.name === name);
-  const isPrivate = name === DRAFT_LECTURE || isOwn({ name });
-  return listed ? { value: listed } : refusal(isPrivate ? 'ownLecture' : 'noLecture', name, 0);
+  return listed
+    ? { value: listed }
+    : refusal(isPrivate({ name }) ? 'ownLecture' : 'noLecture', name, 0);
 }
 
 /** Follows `?lecture=`, `#lecture=CODE` and `step=`. Without a lecture, leaves the cluster of an earlier one. */
@@ -32,7 +43,7 @@ export async function openLectureLink(query: URLSearchParams, hash: string): Pro
   const source = fragment.has('lecture') ? fragment : query;
   const name = source.get('lecture');
   if (name === null) return void (await leaveLecture());
-  const found = await findLecture(name);
+  const found = await findLecture(name, query);
   const place = 'value' in found ? findPlace(found.value, source.get('step') ?? '') : found;
   if ('value' in found && isOwn(found.value)) replaceLecture(found.value.name, found.value);
   if ('value' in found && 'value' in place) return openLecture(found.value, place.value);

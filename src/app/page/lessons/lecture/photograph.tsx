@@ -54,7 +54,7 @@ async function settle(element: Element, step: LectureStep): Promise<void> {
 
 /** Draws a slide out of sight, from the cluster as it is now, and returns a copy of its elements. */
 export async function photograph(drawn: DrawnSlide): Promise<Element> {
-  await loadTexts(i18next.language, ['lecture', 'keys', 'canvas']);
+  await loadTexts(i18next.language, ['lecture', 'keys', 'presenter', 'canvas']);
   const element = document.createElement('div');
   element.className = 'lecture-slide unseen';
   const { size = SLIDE } = drawn;

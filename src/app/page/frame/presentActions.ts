@@ -1,8 +1,6 @@
-import { useLayoutEffect } from 'react';
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { byMode } from '../../../engine/api/ProxyMode.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
-import { keyIn, meantFor } from '../../base/kit/keys.ts';
 import { loadEven } from '../../views/scenes/even/entry.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
@@ -12,14 +10,8 @@ import { usePlayback } from '../../base/stores/playback.ts';
 import { setTrafficTab, useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
+import { leavePresent } from './presenting.tsx';
 import { presentFile } from './rehearse.ts';
-
-/** What a presenter switches on and off. */
-export interface Toggles {
-  readonly blank: () => void;
-  readonly spot: () => void;
-  readonly notes: () => void;
-}
 
 /** Returns whether there is nothing to step through yet, so that a press applies the open file. */
 export function pressApplies(): boolean {
@@ -29,7 +21,7 @@ export function pressApplies(): boolean {
 }
 
 /** Shows the next hop or beat. */
-export function pressForward(): void {
+function pressForward(): void {
   if (pressApplies()) void presentFile();
   else director.step();
 }
@@ -47,33 +39,16 @@ function switchMode(mode: ProxyMode): void {
   if (showsTraffic()) void loadActions().then((code) => code?.chooseMode(mode));
 }
 
-const TRAFFIC = {
+/** How Present moves, and what its own keys do. */
+export const PRESENT_ACTIONS = {
   ...byMode((mode) => () => switchMode(mode)),
   race: () =>
     showsTraffic() && setTrafficTab(useTrafficTab.getState().tab === 'race' ? 'path' : 'race'),
-} as const;
-
-const TIME = {
   step: pressForward,
   stepBack: () => director.stepBack(),
   first: () => jump('first'),
   last: () => jump('last'),
   play: () => (usePlayback.getState().playing ? director.pause() : director.play()),
   even: () => !director.captions.skipsStory && director.scenes.open(loadEven),
+  leave: leavePresent,
 } as const;
-
-/** Listens to the presenter's keys in a window: the class's, or that of the notes. */
-export function usePresenterKeys(where: Window | undefined, toggles: Toggles): void {
-  // With a passive effect, a key that is pressed right after the first picture would be lost.
-  useLayoutEffect(() => {
-    const press = (e: KeyboardEvent): void => {
-      const meant = keyIn('present', e);
-      if (!meant || meant === 'leave' || meantFor(e.target, e.key)) return;
-      e.preventDefault();
-      e.stopPropagation();
-      ({ ...TIME, ...TRAFFIC, ...toggles })[meant]();
-    };
-    where?.addEventListener('keydown', press, true);
-    return () => where?.removeEventListener('keydown', press, true);
-  }, [where, toggles]);
-}

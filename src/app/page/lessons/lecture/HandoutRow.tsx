@@ -1,0 +1,90 @@
+import { useTranslation } from 'react-i18next';
+import type { StepOf } from '../../../../lessons/lecture/Lecture.ts';
+import { slideNumber } from '../../../../lessons/lecture/outline.ts';
+import { LessonText } from '../LessonText.tsx';
+import type { Deck } from './Deck.ts';
+import { SLIDE } from './Deck.ts';
+import type { Photo } from './photograph.tsx';
+import { commandsOf } from './pictures/StepPicture.tsx';
+import type { Slide } from './Slide.ts';
+import { Copy } from './SlideCopy.tsx';
+import { SlideText } from './SlideText.tsx';
+
+/** A whole slide at the width of the paper. In a row, all but its picture is cropped. */
+export function PrintedSlide({ photo }: { photo: Photo }) {
+  return (
+    <div className="slide-copy surface">
+      <div style={SLIDE}>
+        <Copy of={photo.element} className="lecture-slide" />
+      </div>
+    </div>
+  );
+}
+
+function Options({
+  step,
+  slide,
+  language,
+}: {
+  step: StepOf<'question'>;
+  slide: Slide;
+  language: string;
+}) {
+  const { t } = useTranslation('lecture');
+  const { answer, vars } = slide;
+  const wording = (value: string) => {
+    const text = step.options.find((option) => option.value === value)?.text;
+    return text ? <LessonText {...{ text, vars, language }} /> : value;
+  };
+  if (answer !== undefined)
+    return (
+      <p>
+        {t('answer')} <b>{wording(answer)}</b>
+      </p>
+    );
+  return step.options.map(({ value }, index) => (
+    <p key={value}>
+      {'ABC'[index]}. {wording(value)}
+    </p>
+  ));
+}
+
+/** A step in the short handout: one picture, with its text beside it in a size for reading. */
+export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo }) {
+  const { language, chapters } = lecture;
+  const entry = outline[photo.step]!;
+  const { step } = entry;
+  const slide = photo.slides[photo.slide]!;
+  const text = <LessonText text={step.text} vars={slide.vars} language={language} />;
+  if (step.kind === 'recap') return <PrintedSlide photo={photo} />;
+  if (step.kind === 'title')
+    return (
+      <h2>
+        {text}{' '}
+        <small className="dim">
+          <LessonText text={step.about} language={language} />
+        </small>
+      </h2>
+    );
+  return (
+    <div className="handout-row">
+      <PrintedSlide photo={photo} />
+      <div>
+        <p className="dim">
+          <LessonText text={chapters[entry.chapter]!.title} language={language} /> ·{' '}
+          {slideNumber(entry, photo.slide)} / {outline.at(-1)!.last}
+        </p>
+        <p>{text}</p>
+        {step.kind === 'question' && <Options {...{ step, slide, language }} />}
+        {step.kind === 'do' && step.view !== 'terminal' && (
+          <pre>{commandsOf(step, slide).join('\n')}</pre>
+        )}
+        {slide.text !== step.text && (
+          <p>
+            <SlideText slide={slide} language={language} />
+          </p>
+        )}
+      </div>
+    </div>
+  );
+}

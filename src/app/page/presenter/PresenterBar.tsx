@@ -1,0 +1,123 @@
+import type { LucideIcon } from 'lucide-react';
+import {
+  AppWindow,
+  ChevronLeft,
+  ChevronRight,
+  Ellipsis,
+  Flashlight,
+  Maximize,
+  MonitorOff,
+  NotebookText,
+} from 'lucide-react';
+import type { MouseEvent, ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { CloseButton, IconButton } from '../../base/kit/Button.tsx';
+import { keyName } from '../../base/kit/keyName.ts';
+import { KEYS } from '../../base/kit/keys.ts';
+import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
+import { useMedia } from '../../base/kit/useMedia.ts';
+import { COMPACT } from './screens.ts';
+import type { Presenter } from './usePresenter.ts';
+
+/** A button of the bar. On a small screen it is an entry of the bar's menu. */
+export interface Tool {
+  readonly id: string;
+  readonly label: string;
+  readonly icon: LucideIcon;
+  readonly shortcut?: string;
+  readonly checked?: boolean;
+  readonly act: () => void;
+}
+
+const ICONS = {
+  stepBack: ChevronLeft,
+  step: ChevronRight,
+  notesHere: NotebookText,
+  notes: AppWindow,
+  spot: Flashlight,
+  blank: MonitorOff,
+  fullScreen: Maximize,
+};
+
+const SWITCHES = ['notesHere', 'notes', 'spot', 'blank'] as const;
+
+/** Keeps the focus off a clicked button: Space and Enter of a clicker would press it again. */
+export function keepFocusOffButtons(event: MouseEvent): void {
+  if (event.currentTarget.contains((event.target as Element).closest('button')))
+    event.preventDefault();
+}
+
+/** Draws a tool, with its key in the tooltip. */
+export function ToolButton({ id, label, icon, shortcut, checked, act }: Tool) {
+  return (
+    <IconButton
+      icon={icon}
+      label={label}
+      title={shortcut ? `${label} (${keyName(shortcut)})` : label}
+      aria-pressed={checked}
+      data-id={id}
+      onClick={act}
+    />
+  );
+}
+
+interface Props {
+  readonly presenter: Presenter;
+  /** The first part of each button's `data-id`. */
+  readonly prefix: string;
+  /** The buttons that are called differently here. */
+  readonly names?: Partial<Record<keyof typeof ICONS, Partial<Pick<Tool, 'id' | 'label'>>>>;
+  /** What is drawn between the arrows, and after them. */
+  readonly between?: ReactNode;
+  readonly status?: ReactNode;
+  readonly tools?: readonly Tool[];
+  readonly leave: Pick<Tool, 'label' | 'act'>;
+  /** Buttons that stay in the bar on a small screen. */
+  readonly children: ReactNode;
+}
+
+/** The presenter's keys as buttons, for a mouse or a finger. */
+export function PresenterBar(props: Props) {
+  const { presenter, prefix, names, between, status, tools = [], leave, children } = props;
+  const { t } = useTranslation('presenter');
+  const isCompact = useMedia(COMPACT);
+  const tool = (name: keyof typeof ICONS): Tool => ({
+    id: `${prefix}/${name}`,
+    label: t(name),
+    icon: ICONS[name],
+    shortcut: KEYS.presenter[name][0],
+    act: presenter.actions[name],
+    ...names?.[name],
+  });
+  const all = [
+    ...tools,
+    ...SWITCHES.map((name) => ({ ...tool(name), checked: Boolean(presenter[name]) })),
+    ...(document.fullscreenEnabled ? [tool('fullScreen')] : []),
+  ];
+  return (
+    <footer className="presenter-bar flex-wrap" onMouseDownCapture={keepFocusOffButtons}>
+      <div className="presenter-arrows flex-row">
+        <ToolButton {...tool('stepBack')} />
+        {between}
+        <ToolButton {...tool('step')} />
+      </div>
+      {status}
+      <div className="presenter-tools flex-row">
+        {children}
+        {isCompact ? (
+          <LazyMenu
+            name={t('more')}
+            dataId="presenter/more"
+            className="btn bare"
+            entries={() => all}
+          >
+            <Ellipsis size={16} aria-hidden />
+          </LazyMenu>
+        ) : (
+          all.map((one) => <ToolButton key={one.id} {...one} />)
+        )}
+        <CloseButton label={leave.label} data-id={`${prefix}/leave`} onClick={leave.act} />
+      </div>
+    </footer>
+  );
+}
