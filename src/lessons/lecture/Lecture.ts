@@ -1,40 +1,13 @@
 import * as v from 'valibot';
-import { SCENE_NAMES } from '../../protocol/sceneNames.ts';
 import { PARTS } from '../Lesson.ts';
 import { checkNodes } from '../startConfig.ts';
+import { between, whole } from './ranges.ts';
+import { drawing, part, PROGRAMS, scenic } from './picture.ts';
 
-// The schema of a lecture file, as `docs/lectures.md` describes it.
+// The schema of a lecture file, as `docs/writing-lectures.md` describes it.
 
 const { id, words, scalar, language, text, seconds, step: action, check, start, list } = PARTS;
 
-/** The programs that the map draws. */
-const PROGRAMS = [
-  'etcd',
-  'kube-apiserver',
-  'kube-scheduler',
-  'kube-controller-manager',
-  'kubelet',
-  'kube-proxy',
-  'containerd',
-] as const;
-const ADD_ONS = ['coredns', 'cni', 'ingress'] as const;
-
-/** The kinds that the view `objects` draws. */
-export const DRAWN_KINDS = [
-  'Deployment',
-  'ReplicaSet',
-  'StatefulSet',
-  'DaemonSet',
-  'CronJob',
-  'Job',
-  'Pod',
-  'Service',
-  'PersistentVolumeClaim',
-  'Namespace',
-] as const;
-
-const part = v.picklist([...PROGRAMS, ...ADD_ONS]);
-const lit = v.picklist([...PROGRAMS, ...ADD_ONS, 'control-plane', 'workers', ...DRAWN_KINDS]);
 const hop = v.picklist([
   'request',
   'check',
@@ -56,16 +29,6 @@ const hop = v.picklist([
   'fault',
 ]);
 
-function between<S extends v.GenericSchema>(item: S, least: number, most: number) {
-  const message = `count ${least}–${most}`;
-  return v.pipe(v.array(item), v.minLength(least, message), v.maxLength(most, message));
-}
-
-function whole(least: number, most: number) {
-  const isWithin = (n: number): boolean => Number.isInteger(n) && n >= least && n <= most;
-  return v.pipe(v.number(), v.check(isWithin, `expected ${least} … ${most}`));
-}
-
 const common = {
   id,
   text,
@@ -79,32 +42,6 @@ const acting = {
   do: v.optional(list(action), []),
   until: v.optional(check),
   within: v.optional(seconds, '60s'),
-};
-
-const drawing = {
-  view: v.optional(
-    v.picklist([
-      'cluster',
-      'terminal',
-      'objects',
-      'service',
-      'profiles',
-      'requests',
-      'picks',
-      'members',
-      'application',
-      'controlplane',
-      'race',
-    ]),
-    'cluster',
-  ),
-  parts: v.optional(list(part)),
-  light: v.optional(list(lit), []),
-  file: v.optional(words),
-  lines: v.optional(list(whole(1, 9999)), []),
-  remarks: v.optional(v.record(v.string(), text), {}),
-  services: v.optional(whole(1, 30_000)),
-  members: v.optional(between(whole(1, 6), 1, 6), [3, 4]),
 };
 
 const pictured = { ...common, ...acting, ...drawing };
@@ -144,8 +81,7 @@ const step = v.variant('kind', [
     kind: v.literal('scene'),
     ...common,
     ...acting,
-    scene: v.picklist(SCENE_NAMES),
-    beats: v.optional(list(words, 1)),
+    ...scenic,
   }),
   v.strictObject({
     kind: v.literal('recap'),

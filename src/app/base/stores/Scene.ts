@@ -32,6 +32,8 @@ export interface Scene {
   /** Becomes `data-scene` and the key of the line colour: `schedule`, `election`. */
   readonly kind: string;
   readonly beats: readonly Beat[];
+  /** How a lecture finds it again: by the time of its hop, µs, and by the key of its subject. */
+  readonly origin?: { readonly at?: number | undefined; readonly select?: string | undefined };
   /** Drawn on the map, in the diagram's pixels. Without it, `Large` covers the map. */
   readonly OnMap?: ComponentType<SceneProps & { readonly l: Layout }>;
   /** Fills its box, and is used in a presentation. Without it, a presentation shows the map. */

@@ -15,6 +15,23 @@ export interface SceneSource {
 export interface Happened {
   readonly story: Story | undefined;
   readonly requests: readonly RequestPath[];
+  /** The stories of earlier actions, oldest first. */
+  readonly earlier?: readonly Story[];
+  /** The scene's subject, as in links: `Deployment/default/web`. */
+  readonly select?: string | undefined;
+  /** The time of the hop that the scene explains, µs. The nearest one is taken. */
+  readonly at?: number | undefined;
+  readonly path?: PathChoice;
+}
+
+/** How the path of a request is drawn. */
+export interface PathChoice {
+  /** The newest request is drawn, with the tally and the beats that it has in the Traffic view. */
+  readonly asInView?: boolean;
+  /** The assumed number of Services. */
+  readonly services?: number | undefined;
+  /** The connection's second packet is drawn. */
+  readonly later?: boolean | undefined;
 }
 
 /** How the page finds a scene. Entries are in the first download, so they import their drawings late. */
@@ -31,7 +48,7 @@ export interface SceneEntry {
     hops: readonly Hop[],
     hasOwner: (pod: string) => boolean,
   ) => SceneSource | undefined;
-  /** Loads the scene of an action. Without it, the first hop with a cue or an explanation decides. */
+  /** Loads the scene of an action. If it finds none, the first hop with a cue or an explanation decides. */
   readonly find?: (happened: Happened) => Promise<Scene | undefined>;
 }
 
@@ -39,10 +56,11 @@ export interface SceneEntry {
 export function sceneSource<Facts>(
   code: () => Promise<(facts: Facts) => Scene>,
   ask: () => Promise<Facts | undefined>,
+  origin: Scene['origin'] = {},
 ): SceneSource {
   const load = async () => {
     const [sceneOf, facts] = await Promise.all([code(), ask()]);
-    return facts && sceneOf(facts);
+    return facts && { ...sceneOf(facts), origin };
   };
   return { code, load };
 }

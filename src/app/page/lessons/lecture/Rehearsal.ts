@@ -21,10 +21,10 @@ import { binaryOf, isClient } from '../../../base/story/actors.ts';
 import type { Hop, Story } from '../../../base/story/Hop.ts';
 import { objectRef } from '../../../base/story/objectKey.ts';
 import { Stories } from '../../../base/story/Stories.ts';
-import { findScene } from '../../../views/scenes/findScene.ts';
 import { HOP_NAMES } from './hopNames.ts';
-import { readLosses, readMeasure } from './measures.ts';
-import { readEntrance } from './readEntrance.ts';
+import { readMeasure } from './measures.ts';
+import { readPicture } from './readPicture.ts';
+import { sceneSlides } from './sceneSlides.ts';
 import type { Slide } from './Slide.ts';
 
 const SECOND = 1e6;
@@ -60,6 +60,8 @@ export class Rehearsal {
   /** The story of each action, by the roots of its commands. */
   readonly #stories = new Map<number, Stories>();
   readonly #rows: TraceRowView[] = [];
+  /** The requests to Services that the chapter has sent, by id. */
+  readonly #requests = new Map<string, RequestPath>();
   #vars: Variables = {};
   #step = '';
   /** The moment of the last slide, and its hop. */
@@ -102,37 +104,22 @@ export class Rehearsal {
     if (!('do' in step)) return [{ at: this.#shownAt, vars: {}, text: step.text }];
     for (const [name, check] of Object.entries(step.let))
       this.#vars = { ...this.#vars, [name]: await this.#read(check) };
-    const file = 'view' in step && step.file ? await this.#manifest(step.file) : undefined;
-    const hasMembers = 'view' in step && step.view === 'members';
-    const losses = hasMembers ? await readLosses(step.members, this.#order) : [];
-    const opening = { at: this.#shownAt, vars: this.#vars, text: step.text, file, losses };
-    const had = await this.#podsIn(step);
+    const picture = await readPicture(step, this.#order, this.#manifest);
+    const opening = { at: this.#shownAt, vars: this.#vars, text: step.text };
     const result = await this.#act(step);
-    const has = await this.#podsIn(step);
-    const entrance =
-      'view' in step && step.view === 'service' ? await readEntrance(this.#order) : undefined;
-    const gonePods = had.filter((pod) => !has.some(({ uid }) => uid === pod.uid));
-    const created = has.filter((pod) => !had.some(({ uid }) => uid === pod.uid));
-    const before = {
-      ...opening,
-      entrance,
-      isBefore: true,
-      markedPods: gonePods.map((pod) => pod.uid),
-    };
-    const after = {
-      ...opening,
-      ...result,
-      entrance,
-      gonePods,
-      markedPods: created.map((pod) => pod.uid),
-    };
+    const facts = await picture.finish(this.#vars);
+    const before = { ...opening, ...facts.before, isBefore: true };
+    const after = { ...opening, ...result, ...facts.after };
     switch (step.kind) {
       case 'question':
         return [{ ...before, requests: result.requests }, await this.#answer(step, after)];
       case 'do':
         return this.#withHops(step, before, after);
       case 'scene':
-        return this.#beats(step, after);
+        return sceneSlides(step, after, {
+          stories: this.#chains,
+          requests: [...this.#requests.values()],
+        });
       default:
         return [this.#atHop(after, 'hop' in step ? step.hop : undefined)];
     }
@@ -142,17 +129,6 @@ export class Rehearsal {
   #atHop(slide: Slide, name: HopName | undefined): Slide {
     const hop = name && nextHop(this.#comingHops(), name);
     return hop ? { ...slide, at: this.#momentOf(hop), hop } : slide;
-  }
-
-  /** Returns the Pods, if the step's view marks those that come and go. */
-  async #podsIn(step: ActingStep) {
-    if (!('view' in step) || step.view !== 'objects') return [];
-    const { objects } = await this.#order({ ask: 'scene', kinds: ['Pod'] });
-    return objects.map(({ metadata: { uid = '', name = '', ownerReferences } = {} }) => ({
-      uid,
-      name,
-      owner: ownerReferences?.[0]?.uid ?? '',
-    }));
   }
 
   /** Returns the moment to draw a hop at. A component's write is drawn with its result. */
@@ -193,18 +169,6 @@ export class Rehearsal {
       ...hops.map(({ hop, text }) => ({ ...after, at: this.#momentOf(hop), hop, text })),
       ...(step.after ? [{ ...after, text: step.after }] : []),
     ];
-  }
-
-  async #beats(step: StepOf<'scene'>, after: Slide & Result): Promise<readonly Slide[]> {
-    const scene = await findScene(step.scene, {
-      story: this.#chains.at(-1),
-      requests: after.requests,
-    });
-    if (!scene) throw new Error(`nothing has happened that the scene ${step.scene} shows`);
-    const names = scene.beats.map((beat) => beat.name.replace(/.*[:.]/, ''));
-    const beats = [...names.keys()].filter((i) => step.beats?.includes(names[i]!) ?? true);
-    if (beats.length === 0) throw new Error(`the scene has the beats ${names.join(', ')}`);
-    return beats.map((beat) => ({ ...after, text: undefined, scene: { of: scene, beat } }));
   }
 
   /** The stories of the chapter's actions, oldest first. */
@@ -281,6 +245,7 @@ export class Rehearsal {
       for (const root of new Set(packets.map((r) => r.root)))
         requests.push(...(await this.#order({ ask: 'requestPaths', root })));
     }
+    for (const request of requests) this.#requests.set(request.id, request);
     const newest = [...new Map(requests.map((r) => [r.id, r])).values()];
     return { at: await this.#now(), output: outputs.filter(Boolean).join('\n'), requests: newest };
   }

@@ -12,7 +12,7 @@ export function SlideText({ slide, language }: { slide: Slide; language: string 
   const beat = scene?.of.beats[scene.beat];
   const { t } = useTranslation((beat?.caption.split(':')[0] ?? 'story') as TextNamespace);
   const say = useSay();
-  if (beat) return <RichText text={t(beat.caption, literals(beat.params))} />;
+  if (beat && !text) return <RichText text={t(beat.caption, literals(beat.params))} />;
   if (hop && !text) return <RichText text={say(hop)} />;
   return <LessonText text={text} vars={vars} language={language} />;
 }

@@ -124,7 +124,7 @@ export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
         )}
       </div>
       <Fitted>
-        {slide.scene && (
+        {slide.scene && !slide.text && (
           <p className="slide-topic">
             <LessonText text={step.text} vars={slide.vars} language={language} />
             {shown.slides.length > 1 && (

@@ -13,7 +13,7 @@ export async function loadElection(at: number): Promise<Scene | undefined> {
     withTexts(['election'], () => import('./electionScene.tsx'))(),
     session.order({ ask: 'election', at }),
   ]);
-  return election && electionScene(election);
+  return election && { ...electionScene(election), origin: { at } };
 }
 
 /** Opens an election at its first hop. */
@@ -25,7 +25,10 @@ const cue: CueOf = (hop, story) => {
   return { load: () => loadElection(hop.at), covers: (later) => follows(hop, later) };
 };
 
-export const election: SceneEntry = { cue };
+export const election: SceneEntry = {
+  cue,
+  find: async ({ at }) => (at === undefined ? undefined : loadElection(at)),
+};
 
 declare global {
   interface TextFiles {

@@ -11,7 +11,7 @@ const code = withTexts(
 export const gates: SceneEntry = {
   explain: (hop) =>
     /^(?:checked|refused\.(?!unconfirmed))/.test(hop.code)
-      ? sceneSource(code, () => session.order({ ask: 'passage', row: hop.row }))
+      ? sceneSource(code, () => session.order({ ask: 'passage', row: hop.row }), { at: hop.at })
       : undefined,
 };
 

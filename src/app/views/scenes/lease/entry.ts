@@ -13,7 +13,7 @@ export async function loadLease(at: number): Promise<Scene | undefined> {
     withTexts(['lease'], () => import('./leaseScene.tsx'))(),
     session.order({ ask: 'takeovers', at }),
   ]);
-  return takeover && leaseScene(takeover, other);
+  return takeover && { ...leaseScene(takeover, other), origin: { at } };
 }
 
 /** Opens a takeover at its hop; a second one soon after it has no scene of its own. */
@@ -25,7 +25,10 @@ const cue: CueOf = (hop, story) => {
   return { load: () => loadLease(hop.at), covers: (later) => follows(hop, later) };
 };
 
-export const lease: SceneEntry = { cue };
+export const lease: SceneEntry = {
+  cue,
+  find: async ({ at }) => (at === undefined ? undefined : loadLease(at)),
+};
 
 declare global {
   interface TextFiles {

@@ -4,6 +4,7 @@ import type { Hop } from '../../../base/story/Hop.ts';
 import { fullName, objectRef } from '../../../base/story/objectKey.ts';
 import type { SceneEntry, SceneSource } from '../SceneEntry.ts';
 import { sceneSource } from '../SceneEntry.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 
 const code = withTexts(
   ['sketch', 'probe'],
@@ -22,7 +23,12 @@ function failureBehind(hop: Hop, hops: readonly Hop[]): Hop | undefined {
 
 /** Returns the scene of the failures that an Event counts; by default, of the newest failure. */
 export function probeSource(question: { event?: string; at?: number } = {}): SceneSource {
-  return sceneSource(code, () => session.order({ ask: 'probing', ...question }));
+  // An Event's name is that of its Pod with a suffix.
+  const select = question.event?.replace(/^(.*)\.\w*$/, 'Pod/$1');
+  return sceneSource(code, () => session.order({ ask: 'probing', ...question }), {
+    at: question.at,
+    select,
+  });
 }
 
 export const probe: SceneEntry = {
@@ -32,7 +38,11 @@ export const probe: SceneEntry = {
     return event ? probeSource({ event, at: hop.at }) : undefined;
   },
   // A probe belongs to the story of its Pod's creation, not to that of the last action.
-  find: () => probeSource().load(),
+  find: ({ select, at }) =>
+    probeSource({
+      ...(select && { event: `${parseKey(select).fullName}.` }),
+      ...(at !== undefined && { at }),
+    }).load(),
 };
 
 declare global {

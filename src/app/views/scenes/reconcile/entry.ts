@@ -24,8 +24,10 @@ export const reconcile: SceneEntry = {
     const isReplaced = deletes && (hops.slice(hop.n).some(creates) || hasOwner(name));
     if (!creates(hop) && !isReplaced) return undefined;
     const { resource } = objectRef(hop.object);
-    return sceneSource(code, () =>
-      session.order({ ask: 'reconciliation', resource, name, at, row }),
+    return sceneSource(
+      code,
+      () => session.order({ ask: 'reconciliation', resource, name, at, row }),
+      { at },
     );
   },
 };

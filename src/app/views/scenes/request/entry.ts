@@ -5,7 +5,7 @@ const code = withTexts(['path'], () => import('./requestScene.tsx'));
 
 export const request: SceneEntry = {
   view: 'traffic',
-  find: async ({ requests }) => (await code()).requestScene(requests),
+  find: async ({ requests, path }) => (await code()).requestScene(requests, path),
 };
 
 const legCode = withTexts(['path', 'legs'], () => import('./legScene.tsx'));

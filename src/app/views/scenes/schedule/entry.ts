@@ -7,6 +7,7 @@ import { binaryOf } from '../../../base/story/actors.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import { fullName, objectRef } from '../../../base/story/objectKey.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 
 /** The hops from a decision to the kubelet, which the Pod's flight shows. */
 const FLIGHT = new Set(['work.Decided', 'request.binding', 'watch.kubelet']);
@@ -62,7 +63,14 @@ const cue: CueOf = (hop, story) => {
   };
 };
 
-export const schedule: SceneEntry = { view: 'cluster', cue };
+export const schedule: SceneEntry = {
+  view: 'cluster',
+  cue,
+  find: async ({ select, at }) =>
+    select
+      ? loadScheduling({ key: parseKey(select).fullName, ...(at !== undefined && { hopAt: at }) })
+      : undefined,
+};
 
 declare global {
   interface TextFiles {

@@ -43,6 +43,7 @@ export async function loadScene(
   };
   return {
     kind: 'schedule',
+    origin: { at: question.hopAt, select: `Pod/${key}` },
     beats: beatsOf(show),
     Large: ({ beat }) => <Large show={show} step={show.steps[beat]!} />,
     ...(show.first.nodes.length < GROUPED_NODES_MIN && {

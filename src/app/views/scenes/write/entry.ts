@@ -11,7 +11,7 @@ const code = withTexts(
 export const write: SceneEntry = {
   explain: (hop) =>
     /^(?:store$|raft\.|refused\.unconfirmed)/.test(hop.code)
-      ? sceneSource(code, () => session.order({ ask: 'replication', row: hop.row }))
+      ? sceneSource(code, () => session.order({ ask: 'replication', row: hop.row }), { at: hop.at })
       : undefined,
 };
 

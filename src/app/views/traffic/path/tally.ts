@@ -1,4 +1,4 @@
-import type { RequestPath } from '../../../../protocol/requestPath.ts';
+import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 
 /** One request: the addresses of the backends that failed it, and of the one that served it. */
 export interface Slot {
@@ -42,4 +42,9 @@ export function tallied(tally: Tally, request: RequestPath): Tally {
     counts: served ? { ...counts, [served]: (counts[served] ?? 0) + 1 } : counts,
     slots: at < 0 ? [...tally.slots, slot].slice(-SLOTS) : tally.slots.with(at, slot),
   };
+}
+
+/** Requests are counted together while this stays the same. */
+export function seriesOf({ mode, scheduler, service }: PathSetting): string {
+  return [mode, scheduler, service.namespace, service.name, service.local, service.affinity].join();
 }

@@ -10,7 +10,7 @@ import { setLeg, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useCaptionLink } from '../captionLink.ts';
 import type { ServiceCount } from '../path/assumed.ts';
 import { QUICK_MS } from '../path/steps.ts';
-import { SLOTS } from '../path/tally.ts';
+import { seriesOf, SLOTS } from '../path/tally.ts';
 import { legBeats, legBeside, legLink } from './legCaptions.ts';
 import { runCaption } from './runCaption.ts';
 import {
@@ -20,11 +20,6 @@ import {
   drawRequest,
   useTraffic,
 } from './trafficStore.ts';
-
-/** Requests are counted together while this stays the same. */
-export function seriesOf({ mode, scheduler, service }: PathSetting): string {
-  return [mode, scheduler, service.namespace, service.name, service.local, service.affinity].join();
-}
 
 /** Returns a caption of the view itself, by its key in `trafficView.json`. */
 export function note(

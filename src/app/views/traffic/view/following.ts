@@ -11,7 +11,7 @@ import { drawnLegs, failedLeg, hasPicture } from '../legs/legStates.ts';
 import type { Picture } from './actions.ts';
 import { endCase, experiment, player, readPicture, rest, showPicture } from './actions.ts';
 import type { Call, WantedRequest } from './Experiment.ts';
-import { seriesOf } from './RequestPlayer.ts';
+import { seriesOf } from '../path/tally.ts';
 import { drawLaterPacket, forgetRequest, useTraffic } from './trafficStore.ts';
 
 /** Time between two readings of a cluster whose clock runs, ms. */

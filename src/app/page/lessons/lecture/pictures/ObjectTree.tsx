@@ -2,7 +2,7 @@ import { MoveRight } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { PodCard } from '../../../../base/draw/cards.tsx';
 import { SlidePod } from './SlidePod.tsx';
-import { DRAWN_KINDS } from '../../../../../lessons/lecture/Lecture.ts';
+import { DRAWN_KINDS } from '../../../../../lessons/lecture/picture.ts';
 import type { ObjectRow } from '../../../../../protocol/rows.ts';
 import { KindIcon } from '../../../../base/kit/KindIcon.tsx';
 import type { ClusterView } from '../../../../base/stores/clusterStore.ts';

@@ -1,0 +1,113 @@
+import * as v from 'valibot';
+import { SCENE_NAMES } from '../../protocol/sceneNames.ts';
+import { PARTS } from '../Lesson.ts';
+import { between, whole } from './ranges.ts';
+
+// The fields that choose a step's picture, as `docs/writing-lectures.md` describes them.
+
+const { words, scalar, text, list } = PARTS;
+
+/** The programs that the map draws. */
+export const PROGRAMS = [
+  'etcd',
+  'kube-apiserver',
+  'kube-scheduler',
+  'kube-controller-manager',
+  'kubelet',
+  'kube-proxy',
+  'containerd',
+] as const;
+const ADD_ONS = ['coredns', 'cni', 'ingress'] as const;
+
+/** The kinds that the view `objects` draws. */
+export const DRAWN_KINDS = [
+  'Deployment',
+  'ReplicaSet',
+  'StatefulSet',
+  'DaemonSet',
+  'CronJob',
+  'Job',
+  'Pod',
+  'Service',
+  'PersistentVolumeClaim',
+  'Namespace',
+] as const;
+
+/** A program or an add-on. */
+export const part = v.picklist([...PROGRAMS, ...ADD_ONS]);
+
+/** What `light` accepts besides nodes, zones and the keys of objects. */
+export const LIT_NAMES: readonly string[] = [
+  ...PROGRAMS,
+  ...ADD_ONS,
+  'control-plane',
+  'workers',
+  ...DRAWN_KINDS,
+];
+
+const services = v.optional(whole(1, 30_000));
+const select = v.optional(
+  v.pipe(words, v.regex(/^\S+\/\S+$/, 'expected Pod/default/web, Node/worker-1 …')),
+);
+
+/** The fields of a step that draws a view. */
+export const drawing = {
+  view: v.optional(
+    v.picklist([
+      'cluster',
+      'terminal',
+      'objects',
+      'service',
+      'profiles',
+      'requests',
+      'picks',
+      'members',
+      'application',
+      'controlplane',
+      'race',
+      'path',
+      'load',
+      'rules',
+    ]),
+    'cluster',
+  ),
+  parts: v.optional(list(part)),
+  light: v.optional(list(words), []),
+  file: v.optional(words),
+  lines: v.optional(list(whole(1, 9999)), []),
+  remarks: v.optional(v.record(v.string(), text), {}),
+  services,
+  select,
+  namespace: v.optional(words),
+  details: v.optional(v.boolean()),
+  system: v.optional(v.boolean()),
+  inside: v.optional(v.pipe(words, v.regex(/^Pod\/[^/]+\/[^/]+$/, 'expected Pod/default/web'))),
+  show: v.optional(v.picklist(['matrix', 'access'])),
+  cell: v.optional(v.strictObject({ from: words, to: words })),
+  stop: v.optional(whole(1, 999)),
+  members: v.optional(between(whole(1, 6), 1, 6), [3, 4]),
+};
+
+/** The fields of a step that draws a scene. */
+export const scenic = {
+  scene: v.picklist(SCENE_NAMES),
+  beats: v.optional(list(words, 1)),
+  beat: v.optional(words),
+  ago: v.optional(
+    v.pipe(
+      scalar,
+      v.regex(/^\d{1,7}(?:\.\d+)?s$/, 'expected 12s, 0.25s …'),
+      v.transform(Number.parseFloat),
+    ),
+  ),
+  select,
+  services,
+  later: v.optional(v.boolean()),
+};
+
+type Written<Fields extends v.ObjectEntries> = v.InferInput<v.ObjectSchema<Fields, undefined>>;
+
+/** The picture of a step, as it is written in a file. */
+export type PictureFields =
+  | ({ readonly kind: 'tour' } & Written<typeof drawing>)
+  | ({ readonly kind: 'scene' } & Written<typeof scenic>);
