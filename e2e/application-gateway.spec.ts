@@ -22,7 +22,7 @@ test('a canary shows its weights, why a rule lost, and its shares under load', a
   await page.getByRole('button', { name: 'Add load' }).click();
   await page.evaluate(() => window.kubarium.pause());
   await page.evaluate(() => window.kubarium.advance('12s'));
-  await expect(page.locator('.load-share')).toHaveText([/^(?:89|90|91)\s%/, /^(?:9|10|11)\s%/]);
+  await expect(page.locator('.load-share')).toHaveText([/^(?:89|90|91)%/, /^(?:9|10|11)%/]);
   await expect(byId(page, 'caption')).toContainText('splits the requests by weight');
 });
 

@@ -14,14 +14,14 @@ test('an incident keeps its load through a reload and a reset, and ends when the
   await expect(errors).toContainText('100% of the requests fail', { timeout: 30_000 });
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
-  await expect(status).toHaveText(/^0\s%/);
+  await expect(status).toHaveText(/^0%/);
   await page.locator('[data-id="browser/load"]').click();
-  await expect(errors).toContainText('No load runs on books.example.com/books/');
+  await expect(errors).toContainText('No load is running on books.example.com/books/');
   await strip.press('menu');
   await strip.press('rebuild');
   await expect(errors).toContainText('100% of the requests fail', { timeout: 30_000 });
   await page.evaluate(() => window.kubarium.kubectl('rollout undo deploy/catalog -n bookshop'));
   await strip.press('forward');
   await strip.expectPhase('done');
-  await expect(status).toHaveText(/^100\s%/);
+  await expect(status).toHaveText(/^100%/);
 });

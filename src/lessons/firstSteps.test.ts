@@ -38,7 +38,7 @@ const TERMS: Readonly<Record<string, readonly (readonly [en: string, ko: string]
 
 /** Terms that the course does not explain, and so must not use. */
 const UNEXPLAINED =
-  /kubelet|kube-|etcd|API|schedul|controller|endpoint|manifest|object|workload|ReplicaSet|Ingress|NodePort|Secret|taint|Lease|스케줄|컨트롤러|엔드포인트|매니페스트|오브젝트|워크로드/i;
+  /kubelet|kube-|etcd|API|schedul|controller|endpoint|manifest|object|workload|ReplicaSet|Ingress|NodePort|Secret|taint|Lease|테인트|스케줄|컨트롤러|엔드포인트|매니페스트|오브젝트|워크로드/i;
 
 /** Returns the texts of a task in the order in which they appear. */
 function textsOf({ text, question, check, warnings, hints, after }: Task) {

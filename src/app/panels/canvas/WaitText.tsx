@@ -5,7 +5,7 @@ import { writeText } from '../../base/kit/writeText.ts';
 import { useMoment } from './useMoment.ts';
 import { elapsedShare } from './WaitMark.tsx';
 
-/** ` · 34 s`, ` · 4 m 12 s`, ` · 38 %`; '' when the wait is over. */
+/** ` · 34 s`, ` · 4 m 12 s`, ` · 38%`; '' when the wait is over. */
 function textOf(wait: PodWait, now: number): string {
   if (wait.until <= now) return '';
   if (wait.what === 'pull') return ` · ${Math.floor(elapsedShare(wait, now) * 100)}%`;

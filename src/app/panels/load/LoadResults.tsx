@@ -54,7 +54,7 @@ export function LoadStatus({ load }: { readonly load: EndlessLoad | undefined })
       <Mark
         name={percent === 100 ? 'ready' : percentOfResults(load, isFailure) ? 'error' : 'notready'}
       />
-      <b>{percent}&#x202f;%</b> <span className="dim">2xx</span>
+      <b>{percent}%</b> <span className="dim">2xx</span>
     </span>
   );
 }

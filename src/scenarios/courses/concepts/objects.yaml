@@ -41,7 +41,7 @@ tasks:
       - apply: daemonset
     after:
       en: Every node has one Pod. The template has a toleration, so the control plane node has one too.
-      ko: 모든 노드에 Pod가 하나씩 있습니다. toleration이 있으므로 컨트롤 플레인 노드에도 있습니다.
+      ko: 모든 노드에 Pod가 하나씩 있습니다. 톨러레이션이 있으므로 컨트롤 플레인 노드에도 있습니다.
 
   - id: statefulset
     text:

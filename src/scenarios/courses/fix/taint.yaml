@@ -26,14 +26,14 @@ tasks:
       - en: Look at the Taints field in `kubectl describe node worker-3`.
         ko: '`kubectl describe node worker-3`에서 Taints를 확인하세요.'
       - en: Add `tolerations` next to `nodeSelector`, with the taint's `key`, `value` and `effect`.
-        ko: '`nodeSelector`와 같은 깊이에 `tolerations`를 추가하고 taint의 `key`, `value`, `effect`를 적으세요.'
+        ko: '`nodeSelector`와 같은 깊이에 `tolerations`를 추가하고 테인트의 `key`, `value`, `effect`를 적으세요.'
     warnings:
       - when:
           get: node/worker-3
           cel: '!has(object.spec.taints)'
         text:
           en: 'Now any Pod can use the node. Restore the taint: `kubectl taint node worker-3 dedicated=batch:NoSchedule`'
-          ko: '이제 아무 Pod나 이 노드를 쓸 수 있습니다. taint를 되돌리세요: `kubectl taint node worker-3 dedicated=batch:NoSchedule`'
+          ko: '이제 아무 Pod나 이 노드를 쓸 수 있습니다. 테인트를 되돌리세요: `kubectl taint node worker-3 dedicated=batch:NoSchedule`'
     check:
       - ready: pods
         labels:
@@ -54,7 +54,7 @@ tasks:
           ko: 다른 Pod는 이 노드에 들어올 수 없습니다
         found:
           en: Its taint no longer repels them.
-          ko: taint가 더는 다른 Pod를 막지 않습니다.
+          ko: 테인트가 더는 다른 Pod를 막지 않습니다.
       - ready: deployment/batch
         jsonpath: '{.spec.template.spec.tolerations}'
         spoiler: true
@@ -63,12 +63,12 @@ tasks:
           ko: 스케줄러가 이 노드에 배정할 수 있습니다
         found:
           en: The template has no toleration; `nodeName` only bypasses the scheduler.
-          ko: 템플릿에 toleration이 없습니다. `nodeName`은 스케줄러를 건너뛸 뿐입니다.
+          ko: 템플릿에 톨러레이션이 없습니다. `nodeName`은 스케줄러를 건너뛸 뿐입니다.
     solution:
       - run: kubectl patch deployment batch -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"dedicated","value":"batch","effect":"NoSchedule"}]}}}}'
     after:
       en: 'The `nodeSelector` ruled out all other nodes, and the taint ruled out this one. A reserved node needs both: a toleration permits the node, and a selector requires it.'
-      ko: '`nodeSelector` 때문에 다른 노드가, taint 때문에 이 노드가 탈락했습니다. 전용 노드에는 둘 다 필요합니다. toleration은 그 노드를 허용할 뿐이고, 그 노드로 보내는 것은 셀렉터입니다.'
+      ko: '`nodeSelector` 때문에 다른 노드가, 테인트 때문에 이 노드가 탈락했습니다. 전용 노드에는 둘 다 필요합니다. 톨러레이션은 그 노드를 허용할 뿐이고, 그 노드로 보내는 것은 셀렉터입니다.'
 files:
   batch: |
     apiVersion: apps/v1

@@ -51,12 +51,12 @@ tasks:
   - id: control-plane
     text:
       en: Make the DaemonSet `logs` run on `cp-1` too. The node must keep its taint.
-      ko: DaemonSet `logs`가 `cp-1`에서도 실행되게 하세요. 노드의 taint는 그대로 둡니다.
+      ko: DaemonSet `logs`가 `cp-1`에서도 실행되게 하세요. 노드의 테인트는 그대로 둡니다.
     exam: true
     open: logs
     hints:
       - en: 'The node needs the label, and the template needs a toleration: `kubectl describe node cp-1`.'
-        ko: '노드에는 레이블이, 템플릿에는 toleration이 필요합니다: `kubectl describe node cp-1`'
+        ko: '노드에는 레이블이, 템플릿에는 톨러레이션이 필요합니다: `kubectl describe node cp-1`'
     check:
       - ready: daemonset/logs
         jsonpath: '{.status.numberReady}'
@@ -72,16 +72,16 @@ tasks:
         matches: \bNoSchedule
         label:
           en: '`cp-1` keeps its taint'
-          ko: '`cp-1`의 taint가 그대로입니다'
+          ko: '`cp-1`의 테인트가 그대로입니다'
         found:
           en: It was removed or weakened.
-          ko: taint가 없어졌거나 약해졌습니다.
+          ko: 테인트가 없어졌거나 약해졌습니다.
     solution:
       - run: kubectl label node cp-1 logs=collect --overwrite
       - run: kubectl patch daemonset logs -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"node-role.kubernetes.io/control-plane","effect":"NoSchedule"}]}}}}'
     after:
       en: The template changed, so the other Pods were replaced too, one node at a time. kube-proxy also uses a toleration to run on every node.
-      ko: 템플릿이 바뀌었으므로 다른 Pod도 한 노드씩 교체되었습니다. kube-proxy도 같은 방식으로 toleration을 써서 모든 노드에서 실행됩니다.
+      ko: 템플릿이 바뀌었으므로 다른 Pod도 한 노드씩 교체되었습니다. kube-proxy도 같은 방식으로 톨러레이션을 써서 모든 노드에서 실행됩니다.
 files:
   logs: |
     apiVersion: apps/v1

@@ -9,7 +9,7 @@ export function PodShare({ pod }: { readonly pod: string }) {
   if (percent === undefined) return null;
   return (
     <b className="load-share" title={t('share', { percent })}>
-      {percent}&#x202f;%<small>{t('ofCalls')}</small>
+      {percent}%<small>{t('ofCalls')}</small>
     </b>
   );
 }

@@ -188,7 +188,7 @@ describe('the scheduling scene', () => {
       ['kubectl label node worker-1 disk=ssd'],
       PREFERS_DISK,
       'disk=ssd has a preferred label',
-      'than on worker-2',
+      'those of worker-2',
     ],
     [[db], prefers('podAffinity', 'db'), 'db near preferred Pods', 'Pod affinity'],
     [[db], prefers('podAntiAffinity', 'db'), 'db near a Pod to avoid', 'near worker-1'],
