@@ -28,6 +28,7 @@ interface TextFiles {
   keys: typeof import('./page/frame/keys/keys.en.json');
   kinds: typeof import('./views/inspector/kinds.en.json');
   presenter: typeof import('./page/presenter/presenter.en.json');
+  recording: typeof import('./page/lessons/recording/recording.en.json');
   lecture: typeof import('./page/lessons/lecture/lecture.en.json');
   lessons: typeof import('./page/lessons/lessons.en.json');
   link: typeof import('./base/link/link.en.json');

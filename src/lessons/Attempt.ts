@@ -20,6 +20,8 @@ export interface LessonPort {
   readonly transport: Transport;
   /** Runs a paused clock as fast as possible. */
   readonly hurried: Transport;
+  /** Never moves the clock: a response comes when the caller has advanced it. */
+  readonly passive: Pick<Transport, 'request' | 'watch'>;
   readonly template: (id: string) => Promise<string>;
   /** The terminal's home directory. */
   readonly files: ShellFiles;

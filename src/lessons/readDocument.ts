@@ -44,13 +44,18 @@ function offsetOf(node: unknown, [key, ...rest]: Path): number | undefined {
 /** Fields that are compared with a text of the cluster. */
 const COMPARED = new Set<unknown>(['equals', 'contains', 'value', 'labels']);
 
+/** Returns whether a path leads into data that an action sends to the cluster unchanged. */
+export function isPayload(path: Path): boolean {
+  const keys = path.filter((key) => typeof key === 'string');
+  return keys.some((key, i) => keys[i - 1] === 'do' && /^(body|command|query|headers)$/.test(key));
+}
+
 /** Keeps the numbers of these fields as written: `equals: 1.30` does not mean 1.3. */
 function keepSpelling(doc: Document): void {
   visit(doc, {
     Scalar(_, node, path) {
-      const isCompared = path.some(
-        (p) => isPair(p) && isScalar(p.key) && COMPARED.has(p.key.value),
-      );
+      const keys = path.flatMap((p) => (isPair(p) && isScalar(p.key) ? [p.key.value] : []));
+      const isCompared = keys.some((key) => COMPARED.has(key)) && !isPayload(keys);
       if (isCompared && typeof node.value === 'number') node.value = node.source;
     },
   });

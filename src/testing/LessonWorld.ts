@@ -31,9 +31,15 @@ function copier({ cluster, commands }: Run): () => Run {
 /** Runs lessons in Node, on the worker's host. The clock is paused and moves only on request. */
 export class LessonWorld implements LessonPort {
   readonly #inbox: ToPage[] = [];
+  /** The receivers of the passive requests and watches, by id. */
+  readonly #receivers = new Map<number, (m: ToPage) => void>();
   #ms = 0;
   readonly #host = new Host(
-    (m) => this.#inbox.push(m),
+    (m) => {
+      const receiver = 'id' in m && this.#receivers.get(m.id);
+      if (receiver) queueMicrotask(() => receiver(m));
+      else this.#inbox.push(m);
+    },
     () => this.#ms++,
     QUESTIONS,
   );
@@ -76,6 +82,27 @@ export class LessonWorld implements LessonPort {
   };
 
   readonly hurried = this.transport;
+
+  readonly passive: LessonPort['passive'] = {
+    request: (request) =>
+      new Promise((resolve) => {
+        this.#receivers.set(++this.#id, (m) => m.type === 'reply' && resolve(m));
+        this.#host.receive({ type: 'call', id: this.#id, ...request });
+      }),
+    watch: (request, onEvent, signal) =>
+      new Promise((resolve) => {
+        const id = ++this.#id;
+        this.#receivers.set(id, (m) => {
+          if (m.type !== 'stream') return;
+          if (m.step.step === 'closed') resolve({ code: 200, body: undefined });
+          if (m.step.step !== 'events') return;
+          for (const { change, object } of m.step.events) onEvent({ type: change, object });
+          this.#host.receive({ type: 'taken', id });
+        });
+        signal.addEventListener('abort', () => this.#host.receive({ type: 'cancel', id }));
+        this.#host.receive({ type: 'open', id, ...request, batch: true });
+      }),
+  };
 
   template(id: string): Promise<string> {
     return withAddons(id, (name) => readFile(join(TEMPLATES, `${name}.yaml`), 'utf8'));

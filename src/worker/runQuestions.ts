@@ -1,4 +1,5 @@
 import type { RunInput } from '../protocol/RunInput.ts';
+import { exchanges } from './run/exchanges.ts';
 import { lastAction, lastActions } from './run/lastAction.ts';
 import { lastChange } from './run/lastChange.ts';
 import { checkSize, runHash } from './run/presetLimits.ts';
@@ -27,6 +28,8 @@ export const RUN_QUESTIONS = {
   },
   /** Configuration, commands and moment of this run. */
   input: inputOf,
+  /** Recorded commands with their responses, from which a lecture is written. */
+  exchanges,
   /** The content of a share code. It is one question, because the clock may move between two. */
   sharedMoment: (run: Run) => ({ input: inputOf(run), hash: runHash(run.cluster) }),
 };

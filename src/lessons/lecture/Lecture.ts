@@ -3,10 +3,16 @@ import { PARTS } from '../Lesson.ts';
 import { checkNodes } from '../startConfig.ts';
 import { between, whole } from './ranges.ts';
 import { drawing, part, PROGRAMS, scenic } from './picture.ts';
+import { MOMENT, TIMED_ACTION } from './timed/TimedAction.ts';
 
 // The schema of a lecture file, as `docs/writing-lectures.md` describes it.
 
-const { id, words, scalar, language, text, seconds, step: action, check, start, list } = PARTS;
+const { id, words, scalar, language, text, seconds, step: untimed, check, start, list } = PARTS;
+
+/** The most chapters of a lecture, steps of a chapter, and actions of a step. */
+export const LECTURE_LIMITS = { chapters: 12, steps: 50, actions: 2000 };
+
+const action = v.lazy((input) => (input && Object.hasOwn(input, 'at') ? TIMED_ACTION : untimed));
 
 const hop = v.picklist([
   'request',
@@ -39,7 +45,8 @@ const common = {
 
 const acting = {
   let: v.optional(v.record(v.string(), check), {}),
-  do: v.optional(list(action), []),
+  do: v.optional(between(action, 0, LECTURE_LIMITS.actions), []),
+  at: v.optional(MOMENT),
   until: v.optional(check),
   within: v.optional(seconds, '60s'),
 };
@@ -73,7 +80,7 @@ const step = v.variant('kind', [
   v.strictObject({
     kind: v.literal('do'),
     ...pictured,
-    do: list(action, 1),
+    do: between(action, 1, LECTURE_LIMITS.actions),
     hops: v.optional(list(v.strictObject({ hop, text: v.optional(text) }))),
     after: v.optional(text),
   }),
@@ -95,8 +102,11 @@ const chapter = v.strictObject({
   title: text,
   start: v.optional(v.pipe(v.omit(start, ['pace']), checkNodes()), {}),
   parts: v.optional(list(part), [...PROGRAMS]),
-  steps: list(step, 1),
+  steps: between(step, 1, LECTURE_LIMITS.steps),
 });
+
+/** The schema of one step. */
+export const LECTURE_STEP = step;
 
 /** The schema of a lecture file. */
 export const LECTURE = v.strictObject({
@@ -104,7 +114,7 @@ export const LECTURE = v.strictObject({
   title: text,
   language: v.optional(language, 'en'),
   about: v.optional(text),
-  chapters: between(chapter, 1, 12),
+  chapters: between(chapter, 1, LECTURE_LIMITS.chapters),
   files: v.optional(v.record(id, v.string()), {}),
 });
 

@@ -1,6 +1,6 @@
 import { TEMPLATES } from '../../scenarios/templates.ts';
 import type { Located, Path, Problem, Read } from '../readDocument.ts';
-import { readDocument, validate, withHints } from '../readDocument.ts';
+import { isPayload, readDocument, validate, withHints } from '../readDocument.ts';
 import { stringsIn } from '../readLesson.ts';
 import { variablesIn } from '../variables.ts';
 import type { Lecture } from './Lecture.ts';
@@ -22,8 +22,9 @@ function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Prob
   const files = new Set([...Object.keys(lecture.files), ...TEMPLATES.map((t) => t.id)]);
   const visit = (part: unknown, from: Path, defined: readonly string[]): void => {
     for (const [text, path] of stringsIn(part, from)) {
+      if (isPayload(path)) continue;
       const isFile = ['apply', 'file'].includes(String(path.at(-1))) && path.at(-2) !== 'labels';
-      if (isFile && !files.has(text)) add(path, 'file', text);
+      if ((isFile || path.at(-2) === 'files') && !files.has(text)) add(path, 'file', text);
       for (const name of variablesIn(text))
         if (!defined.includes(name)) add(path, 'chapterVariable', name);
     }
@@ -65,8 +66,12 @@ export function surveyLecture(lecture: Lecture, source: string) {
   const stepLines = lecture.chapters.flatMap(({ steps }, c) =>
     steps.map((_, s) => lineOf(['chapters', c, 'steps', s])),
   );
+  const isTimed = ([, c, , s, field, i]: Path): boolean => {
+    const step = field === 'do' && lecture.chapters[c as number]!.steps[s as number]!;
+    return step && 'do' in step && 'at' in step.do[i as number]!;
+  };
   const endless = [...stringsIn(lecture.chapters, ['chapters'])]
-    .filter(([text, path]) => path.at(-1) === 'run' && neverEnds(text))
+    .filter(([text, path]) => path.at(-1) === 'run' && neverEnds(text) && !isTimed(path))
     .map(([detail, path]): Problem => ({ line: lineOf(path), code: 'endless', detail }));
   return { stepLines, endless };
 }

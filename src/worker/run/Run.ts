@@ -357,6 +357,11 @@ export class Run {
     return this.#divergedAt;
   }
 
+  /** Whether another revision of the engine recorded some of the commands. */
+  get isFromOtherEngine(): boolean {
+    return this.#byTime;
+  }
+
   /** Returns the time range and branches available for seeking. */
   past(): PastRow {
     const all = [...this.#others, this.#branch].sort((x, y) => x.id - y.id);

@@ -43,25 +43,37 @@ async function apply(yaml: string, options: { readonly wait?: boolean } = {}) {
 }
 
 async function kubectl(line: string) {
-  const [{ runLine }, { Shell }, { clusters }, { keptKubeconfig }, { pageDownloads }] =
-    await fetchLate(() =>
-      Promise.all([
-        import('../../../terminal/runLine.ts'),
-        import('../../../terminal/Shell.ts'),
-        import('./clusters.ts'),
-        import('./keptKubeconfig.ts'),
-        import('../download/pageDownloads.ts'),
-      ]),
-    );
-  session.separate();
-  return runLine(
-    line,
-    new Shell(sessionTransport({ run: true }), {
-      config: keptKubeconfig(),
-      clusters,
-      downloads: pageDownloads(),
-    }),
+  const [
+    { runLine },
+    { Shell },
+    { clusters },
+    { keptKubeconfig },
+    { pageDownloads },
+    { noteScript },
+  ] = await fetchLate(() =>
+    Promise.all([
+      import('../../../terminal/runLine.ts'),
+      import('../../../terminal/Shell.ts'),
+      import('./clusters.ts'),
+      import('./keptKubeconfig.ts'),
+      import('../download/pageDownloads.ts'),
+      import('./scriptJournal.ts'),
+    ]),
   );
+  session.separate();
+  const shell = new Shell(sessionTransport({ run: true }), {
+    config: keptKubeconfig(),
+    clusters,
+    downloads: pageDownloads(),
+  });
+  return runLine(line, {
+    async run(input, io, signal) {
+      const noted = noteScript('line', input);
+      const code = await shell.run(input, io, signal);
+      noted.end(code === 0);
+      return code;
+    },
+  });
 }
 
 function advance(duration: string | number): Promise<number> {

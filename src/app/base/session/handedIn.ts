@@ -18,6 +18,7 @@ interface HandedIn {
     readonly openShared: (code: string, file: string) => Promise<boolean>;
     readonly openSnapshot: (bytes: Uint8Array, file: string) => Promise<void>;
   }>;
+  readonly loadAddSlide: () => Promise<() => Promise<void>>;
   /** A block has no tabs that lead back from another view. */
   readonly isBlock: boolean;
   readonly PanelBody: ComponentType<{ tab: PanelId }>;

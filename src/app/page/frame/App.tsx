@@ -5,6 +5,7 @@ import {
   followLectureLink,
 } from '../lessons/lecture/followLectureLink.ts';
 import { followLessonLink, useLessonAwaited } from '../lessons/followLessonLink.ts';
+import { useStripOpen } from '../lessons/recording/stripOpen.ts';
 import { scenarioOf } from '../../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { guardApplies } from '../../panels/editor/applying.ts';
@@ -130,6 +131,13 @@ const NodeEditor = late(
   ),
 );
 
+const SlideStrip = late(
+  withTexts(
+    ['recording'],
+    async () => (await import('../lessons/recording/SlideStrip.tsx')).SlideStrip,
+  ),
+);
+
 function EditedNode() {
   const { open } = useNodeEditor();
   return open && <NodeEditor {...open} onClose={closeNodeEditor} />;
@@ -184,6 +192,8 @@ export function App({ settings }: { settings: Settings }) {
   const shared = useShare((s) => s.state.is !== 'none');
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
   const lecture = useLectureMode();
+  const presenting = useView((s) => s.presenting);
+  const hasStrip = useStripOpen() && !embed && !presenting && lecture !== 'script';
   useShortcuts();
   useEffect(() => {
     void begin(settings);
@@ -194,6 +204,7 @@ export function App({ settings }: { settings: Settings }) {
       <Guard what="page">
         {lecture !== 'script' && <Frame machines={machines} embed={embed} />}
         {lecture !== 'off' && <LectureView />}
+        {hasStrip && <SlideStrip />}
       </Guard>
       {settings.live === '' ? kept && lecture === 'off' && <KeepNote /> : <LiveNote />}
       {opening && <OpeningNote />}

@@ -22,6 +22,10 @@ export function handInParts(isBlock: boolean): void {
     ),
     loadOpenFiles: async () => (await import('../lessons/openFiles.ts')).openFiles,
     loadOpenShared: () => import('../../panels/share/openShared.ts'),
+    loadAddSlide: withTexts(
+      ['recording'],
+      async () => (await import('../lessons/recording/addSlide.ts')).addSlide,
+    ),
     isBlock,
     PanelBody,
     ProbeLink,

@@ -12,10 +12,13 @@ import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
 import { rememberHome, usePlayer } from './playerStore.ts';
 import { leaveProfile, startInProfile } from './spareProfile.ts';
 
+const transport = sessionTransport({ run: false, isScripted: true });
+
 /** The page's connection to the cluster of a lesson. Nothing that goes through it is the user's work. */
 export const PORT: LessonPort = {
   order: (order) => scripted(() => session.order(order)),
-  transport: sessionTransport({ run: false, isScripted: true }),
+  transport,
+  passive: transport,
   hurried: {
     ...sessionTransport({ run: true, hurry: true, isScripted: true }),
     sleep: async (us) => void (await session.order({ ask: 'advance', us })),

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import { useSize } from '../../base/kit/useSize.ts';
+import { AddSlideButton } from '../../base/session/AddSlideButton.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { Button } from '../../base/kit/Button.tsx';
@@ -30,6 +31,7 @@ export function SceneCover({ always = false }: { always?: boolean }) {
         <scene.Large beat={beat} />
       </div>
       <BeatBar scene={scene} beat={beat} />
+      <AddSlideButton className="scene-save scene-add" />
       <SavePictureButton
         of={(button) => button.parentElement}
         name={`${scene.kind}-${beat + 1}`}

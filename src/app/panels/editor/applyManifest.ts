@@ -4,6 +4,7 @@ import { isImmutable } from '../../base/kit/reasons.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import type { AppliedObject, ApplyTextOptions } from '../../../kubectl/apply/applyText.ts';
 import { applyText } from '../../../kubectl/apply/applyText.ts';
+import { noteScript } from '../../base/session/scriptJournal.ts';
 import { sessionTransport, transport } from '../../base/session/transport.ts';
 import type { Verdict } from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
@@ -48,17 +49,25 @@ export function countDocuments(text: string): number {
 }
 
 /** Applies a text in the page's namespace. `documents` counts those of the whole action. */
-export function sendManifest(
+export async function sendManifest(
   text: string,
   documents: number,
   options: Pick<ApplyTextOptions, 'only' | 'onResult' | 'signal'>,
 ): Promise<readonly AppliedObject[]> {
   const hurried = sessionTransport({ run: false, hurry: true });
-  return applyText(text, documents > TOLD_MAX ? hurried : transport, {
-    ...options,
-    namespace: namespaceOf(useContextOf.getState()),
-    addonTransport: hurried,
-  });
+  const noted = options.only === undefined ? noteScript('manifest', text) : undefined;
+  let ok = false;
+  try {
+    const results = await applyText(text, documents > TOLD_MAX ? hurried : transport, {
+      ...options,
+      namespace: namespaceOf(useContextOf.getState()),
+      addonTransport: hurried,
+    });
+    ok = results.every(({ verb }) => verb !== 'failed');
+    return results;
+  } finally {
+    noted?.end(ok);
+  }
 }
 
 /** Interval between result updates in ms, so that a long list is not redrawn for each. */

@@ -1,4 +1,4 @@
-import type { SharedRun } from '../../base/link/shareCode.ts';
+import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
 
 /** Returns whether a text has a manifest of a Secret, or a command that creates one. */
 export function hasSecret(text: string): boolean {
@@ -8,7 +8,7 @@ export function hasSecret(text: string): boolean {
 }
 
 /** Returns whether one of the recorded commands writes a Secret, whose values anyone with the run can read. */
-export function writesSecret(commands: SharedRun['commands']): boolean {
+export function writesSecret(commands: readonly { readonly command: ClusterCommand }[]): boolean {
   return commands.some(
     ({ command }) =>
       command.do === 'request' &&

@@ -2,6 +2,7 @@ import type { EditedFile } from '../../../terminal/EditedFile.ts';
 import { isOpen } from '../../../terminal/isOpen.ts';
 import type { Shell } from '../../../terminal/Shell.ts';
 import type { ShellIo } from '../../../terminal/Workstation.ts';
+import type { noteScript } from '../../base/session/scriptJournal.ts';
 import { KEPT, lastLines } from './lastLines.ts';
 import { TypedAddresses } from './TypedAddresses.ts';
 
@@ -50,6 +51,8 @@ export class TerminalSession {
   version = 0;
   readonly #listeners = new Set<(change: Change) => void>();
   readonly #addresses: TypedAddresses;
+  readonly #note: typeof noteScript | undefined;
+  #noted: ReturnType<typeof noteScript> | undefined;
   readonly #queue: string[] = [];
   /** Lines that were typed into programs. */
   readonly #answers: string[] = [];
@@ -61,7 +64,8 @@ export class TerminalSession {
   /** Characters since the transcript was last trimmed. */
   #added = 0;
 
-  constructor(shell: Shell, addresses = new TypedAddresses()) {
+  constructor(shell: Shell, addresses = new TypedAddresses(), note?: typeof noteScript) {
+    this.#note = note;
     this.shell = shell;
     this.#addresses = addresses;
   }
@@ -229,7 +233,9 @@ export class TerminalSession {
     };
     this.#running = new AbortController();
     this.#changed('prompt');
+    this.#noted = this.#note?.('line', input);
     const code = await this.shell.run(input, io, this.#running.signal);
+    this.#noted?.end(code === 0);
     this.#question?.answer();
     if (this.entries.at(-1)?.text.endsWith('\n') === false) this.#add('out', '\n');
     if (this.shell.exited && code !== 0) {
@@ -257,6 +263,7 @@ export class TerminalSession {
       const answer = (line?: string): void => {
         signal?.removeEventListener('abort', withdraw);
         this.#question = undefined;
+        if (line !== undefined) this.#noted?.input(line);
         if (line?.trim()) this.#answers.push(line);
         this.#changed('prompt');
         resolve(line);

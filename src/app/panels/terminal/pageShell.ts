@@ -4,6 +4,7 @@ import { Shell } from '../../../terminal/Shell.ts';
 import { clusters } from '../../base/session/clusters.ts';
 import { keptKubeconfig } from '../../base/session/keptKubeconfig.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
+import { noteFileRead, noteScript } from '../../base/session/scriptJournal.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
@@ -30,10 +31,16 @@ const addresses = new TypedAddresses();
 const isTyped = (path: string): boolean =>
   addresses.covers(path, useLessonOpen.getState() || useLectureMode.getState() !== 'off');
 
+function read(name: string) {
+  const content = EDITOR_FILES.read(name);
+  if (typeof content === 'string') noteFileRead(name, content);
+  return content;
+}
+
 const first = new TerminalSession(
   new Shell(transport, {
     config: keptKubeconfig(),
-    files: EDITOR_FILES,
+    files: { ...EDITOR_FILES, read },
     keepFiles: (files) => keepInVisit('files', files),
     clusters,
     downloads: pageDownloads(isTyped),
@@ -42,6 +49,7 @@ const first = new TerminalSession(
     live: true,
   }),
   addresses,
+  noteScript,
 );
 
 /** The page's terminals. Their commands continue while another panel is shown; `waiting` of them wait for a paused clock. */
@@ -49,7 +57,7 @@ export const useTerminals = create(() => ({ all: [first], shown: first, waiting:
 
 /** Opens and shows another terminal. */
 export function addTerminal(): TerminalSession {
-  const shown = new TerminalSession(first.shell.sibling(), addresses);
+  const shown = new TerminalSession(first.shell.sibling(), addresses, noteScript);
   useTerminals.setState(({ all }) => ({ all: [...all, shown], shown }));
   return shown;
 }

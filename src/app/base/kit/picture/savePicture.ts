@@ -1,4 +1,4 @@
-import { domToBlob } from 'modern-screenshot';
+import { domToCanvas } from 'modern-screenshot';
 import { download } from '../download.ts';
 import { fontsInUse } from './fontsInUse.ts';
 
@@ -38,16 +38,16 @@ function repairContents(svg: SVGSVGElement): void {
   );
 }
 
-/** Saves an element as the file `kubarium-NAME.png`, at twice its size before any scaling. */
-export async function savePicture(element: HTMLElement, name: string): Promise<void> {
+/** Draws an element without its controls. Returns undefined if it has left the page meanwhile. */
+export async function drawPicture(element: HTMLElement, scale: number) {
   const own = element.querySelector<HTMLElement>('[data-in-picture]')?.dataset['inPicture'] ?? '';
   const cssText = await fontsInUse(element.textContent + own);
-  if (!element.isConnected) return;
+  if (!element.isConnected) return undefined;
   const style = getComputedStyle(element);
   // An element that scrolls is saved whole.
   const scrolls = style.overflowY === 'auto';
-  const picture = await domToBlob(element, {
-    scale: SCALE,
+  return domToCanvas(element, {
+    scale,
     width: element.offsetWidth,
     height: scrolls ? element.scrollHeight : element.offsetHeight,
     backgroundColor: backgroundOf(element),
@@ -62,5 +62,11 @@ export async function savePicture(element: HTMLElement, name: string): Promise<v
     onCloneEachNode: withoutControls,
     onCloneNode: (copy) => copyMarkColours(style, copy as HTMLElement),
   });
-  download(`kubarium-${name}.png`, picture);
+}
+
+/** Saves an element as the file `kubarium-NAME.png`, at twice its size before any scaling. */
+export async function savePicture(element: HTMLElement, name: string): Promise<void> {
+  const canvas = await drawPicture(element, SCALE);
+  const picture = canvas && (await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve)));
+  if (picture) download(`kubarium-${name}.png`, picture);
 }

@@ -1,4 +1,4 @@
-import { Pencil, Presentation } from 'lucide-react';
+import { ImagePlus, Pencil, Presentation } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.ts';
@@ -6,8 +6,11 @@ import { editLesson } from '../editor/draft.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import { LessonText } from '../LessonText.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
+import { returnToMap } from '../../../base/stores/viewStore.ts';
+import { endRecording, useRecording } from '../recording/recordingStore.ts';
+import { setStripOpen } from '../recording/stripOpen.ts';
 import type { LectureEntry } from './lectureList.ts';
-import { isOwn, replaceLecture, useLectures } from './lectureList.ts';
+import { isOwn, ownName, replaceLecture, useLectures } from './lectureList.ts';
 import { lectureAddress } from './lectureLink.ts';
 import { openLecture, printLecture } from './lecturePlayer.ts';
 import { LectureTitle } from './LectureTitle.tsx';
@@ -21,6 +24,11 @@ function Card({ entry }: { entry: LectureEntry }) {
     if (e.ctrlKey || e.metaKey || e.shiftKey) return;
     e.preventDefault();
     openLecture(entry);
+  };
+  const remove = (): void => {
+    const { recording } = useRecording.getState();
+    if (recording && ownName(recording.id) === name) endRecording();
+    replaceLecture(name);
   };
   const minutes = Math.ceil(secondsOf(chapters) / 60);
   return (
@@ -50,12 +58,27 @@ function Card({ entry }: { entry: LectureEntry }) {
           {t('index.edit')}
         </Button>
         {isOwn(entry) && (
-          <Button look="link" onClick={() => replaceLecture(name)}>
+          <Button look="link" onClick={remove}>
             {t('index.remove')}
           </Button>
         )}
       </p>
     </li>
+  );
+}
+
+function record(): void {
+  setStripOpen(true);
+  returnToMap();
+}
+
+function RecordButton() {
+  const { t } = useTranslation('recording');
+  const hasBegun = useRecording((state) => state.recording !== undefined);
+  return (
+    <Button look="primary" icon={ImagePlus} data-id="lecture/record" onClick={record}>
+      {t(hasBegun ? 'continue' : 'strip')}
+    </Button>
   );
 }
 
@@ -73,7 +96,8 @@ export function LecturesPage() {
           <Card key={entry.name} entry={entry} />
         ))}
       </ul>
-      <p>
+      <p className="flex-wrap">
+        <RecordButton />
         <Button icon={Pencil} data-id="lecture/write" onClick={() => editLesson(EXAMPLE)}>
           {t('index.write')}
         </Button>

@@ -9,10 +9,13 @@ import type {
   StepOf,
 } from '../../../../lessons/lecture/Lecture.ts';
 import { neverEnds } from '../../../../lessons/lecture/neverEnds.ts';
+import { Timetable } from '../../../../lessons/lecture/timed/Timetable.ts';
 import type { Check, Step } from '../../../../lessons/Lesson.ts';
 import { runSteps } from '../../../../lessons/steps.ts';
 import type { Variables } from '../../../../lessons/variables.ts';
+import { fill } from '../../../../lessons/variables.ts';
 import { withTimeLimit } from '../../../../lessons/withTimeLimit.ts';
+import type { Instant } from '../../../../protocol/Exchange.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import type { TraceRowView } from '../../../../protocol/rows.ts';
@@ -57,6 +60,7 @@ export class Rehearsal {
   readonly #lecture: Lecture;
   readonly #port: LessonPort;
   readonly #signal: AbortSignal;
+  readonly #timetable: Timetable;
   /** The story of each action, by the roots of its commands. */
   readonly #stories = new Map<number, Stories>();
   readonly #rows: TraceRowView[] = [];
@@ -72,6 +76,11 @@ export class Rehearsal {
     this.#lecture = lecture;
     this.#port = port;
     this.#signal = signal;
+    const { passive } = port;
+    this.#timetable = new Timetable(
+      { order: this.#order, manifest: this.#manifest, passive },
+      signal,
+    );
   }
 
   /** After a failure, the step and those after it have one slide with the error. */
@@ -97,6 +106,8 @@ export class Rehearsal {
         error: `${this.#step || 'start'}: ${(cause as Error).message}`,
       };
       return steps.map((step, i) => all[i] ?? [{ ...failed, text: step.text }]);
+    } finally {
+      this.#timetable.stop();
     }
   }
 
@@ -119,10 +130,23 @@ export class Rehearsal {
         return sceneSlides(step, after, {
           stories: this.#chains,
           requests: [...this.#requests.values()],
+        }).catch((error: Error) => {
+          if (step.at === undefined) throw error;
+          // The slides after a recorded one do not depend on its picture.
+          return [{ ...after, error: `${step.id}: ${error.message}` }];
         });
       default:
+        if (step.at !== undefined && 'hop' in step && step.hop)
+          return [{ ...after, hop: this.#lastHop(step.hop) }];
         return [this.#atHop(after, 'hop' in step ? step.hop : undefined)];
     }
+  }
+
+  /** Returns the newest hop of a name. */
+  #lastHop(name: HopName): Hop | undefined {
+    const hops = this.#chains.flatMap((story) => story.hops).sort((a, b) => a.at - b.at);
+    const hop = hops.findLast(HOP_NAMES[name]);
+    return hop && this.#withCaller(hop);
   }
 
   /** Moves a slide to the next hop of a name, if one is given. */
@@ -209,8 +233,8 @@ export class Rehearsal {
     }
   }
 
-  async #act({ do: actions, until, within }: ActingStep): Promise<Result> {
-    const result = await this.#perform(actions);
+  async #act({ do: actions, at, until, within }: ActingStep): Promise<Result> {
+    const result = await this.#perform(actions, at);
     if (!until) return result;
     for (let waited = 0; !(await this.#evaluate(until)).passed; waited++) {
       if (waited >= within) throw new Error(`until did not pass within ${within} s`);
@@ -220,34 +244,63 @@ export class Rehearsal {
     return { ...result, at: await this.#now() };
   }
 
-  async #perform(actions: readonly Step[]): Promise<Result> {
-    const outputs: string[] = [];
+  /** Runs actions, and then the clock up to `end`. */
+  async #perform(actions: ActingStep['do'], end?: number): Promise<Result> {
+    /** A timed command goes on printing after it was started. */
+    const outputs: (() => string)[] = [];
     const requests: RequestPath[] = [];
-    if (actions.length === 0) return { at: this.#shownAt, output: '', requests };
-    await this.#order({ ask: 'advance', us: GAP_US });
+    const runUntil = async (instant: Instant): Promise<void> => {
+      await this.#timetable.runUntil(instant);
+      requests.push(...(await this.#readRequests()));
+    };
+    const [first] = actions;
+    if (!first && end === undefined) return { at: this.#shownAt, output: '', requests };
+    if (first && !('at' in first)) await this.#order({ ask: 'advance', us: GAP_US });
     for (const action of actions) {
-      const context = {
-        order: this.#order,
-        transport: this.#port.hurried,
-        manifest: this.#manifest,
-        downloads: this.#port.downloads,
-        vars: this.#vars,
-      };
-      const line = action.run ?? JSON.stringify(action);
-      const run = (signal: AbortSignal) => runSteps([action], { ...context, signal });
-      const { ok, output } = await (action.run
-        ? this.#named(line, (seconds) => withTimeLimit(line, this.#signal, run, seconds))
-        : withTimeLimit(line, this.#signal, run));
-      if (!ok) throw new Error(output);
-      outputs.push(action.apply ? `$ ${applyLine(action.apply)}\n${output}` : output);
-      const packets = (await this.#readRows()).filter((r) => r.kind === 'packet');
-      // A path is read against the rules of the present moment.
-      for (const root of new Set(packets.map((r) => r.root)))
-        requests.push(...(await this.#order({ ask: 'requestPaths', root })));
+      if ('at' in action) {
+        await runUntil(action.at[0]!);
+        const run = action.run && fill(action.run, this.#vars);
+        const started = await this.#timetable.start({ ...action, run });
+        const line = action.apply ? applyLine(action.apply) : run;
+        if (line) outputs.push(() => `$ ${line}\n${started.output}`.trim());
+      } else {
+        const output = await this.#runAction(action);
+        if (output) outputs.push(() => output);
+        requests.push(...(await this.#readRequests()));
+      }
     }
+    if (end !== undefined) await runUntil({ at: end });
     for (const request of requests) this.#requests.set(request.id, request);
     const newest = [...new Map(requests.map((r) => [r.id, r])).values()];
-    return { at: await this.#now(), output: outputs.filter(Boolean).join('\n'), requests: newest };
+    const output = outputs.map((read) => read()).join('\n');
+    return { at: await this.#now(), output, requests: newest };
+  }
+
+  /** Runs an action to its end, and returns what it has printed. */
+  async #runAction(action: Step): Promise<string> {
+    const context = {
+      order: this.#order,
+      transport: this.#port.hurried,
+      manifest: this.#manifest,
+      downloads: this.#port.downloads,
+      vars: this.#vars,
+    };
+    const line = action.run ?? JSON.stringify(action);
+    const run = (signal: AbortSignal) => runSteps([action], { ...context, signal });
+    const { ok, output } = await (action.run
+      ? this.#named(line, (seconds) => withTimeLimit(line, this.#signal, run, seconds))
+      : withTimeLimit(line, this.#signal, run));
+    if (!ok) throw new Error(output);
+    return action.apply ? `$ ${applyLine(action.apply)}\n${output}` : output;
+  }
+
+  /** Returns the requests since the last call. A path is read against the rules of the present moment. */
+  async #readRequests(): Promise<readonly RequestPath[]> {
+    const packets = (await this.#readRows()).filter((r) => r.kind === 'packet');
+    const requests: RequestPath[] = [];
+    for (const root of new Set(packets.map((r) => r.root)))
+      requests.push(...(await this.#order({ ask: 'requestPaths', root })));
+    return requests;
   }
 
   /** Returns the trace rows since the last call. */

@@ -24,11 +24,16 @@ export interface LectureEntry {
   readonly source: string;
 }
 
+/** Returns the name of the visitor's lecture with an id. */
+export function ownName(id: string): string {
+  return OWN + id;
+}
+
 /** Reads a lecture. Without a name it is one of the visitor's. */
 export function readEntry(source: string, name?: string): Read<LectureEntry> {
   const read = readLecture(source);
   if ('problems' in read) return read;
-  return { value: { name: name ?? OWN + read.value.id, lecture: read.value, source } };
+  return { value: { name: name ?? ownName(read.value.id), lecture: read.value, source } };
 }
 
 function firstEntries(): readonly LectureEntry[] {

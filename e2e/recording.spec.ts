@@ -1,0 +1,118 @@
+import type { Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { readFile } from 'node:fs/promises';
+import { test } from './fixtures/test.ts';
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+
+const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
+
+/** The hash covers every Pod, node and state of the cluster. */
+const hashOf = (page: Page) => page.evaluate(() => window.kubarium.hash());
+
+/** Returns the Pods on the map, each with its status and node. */
+function drawnPods(page: Page): Promise<string[]> {
+  return page
+    .locator('li[data-id^="Pod/default/"]')
+    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-label')!).sort());
+}
+
+/** Lets time pass, adds a slide, and returns what it must show. */
+async function addSlide(page: Page, number: number, after = '20s') {
+  await page.evaluate(() => window.kubarium.pause());
+  await page.evaluate((time) => window.kubarium.advance(time), after);
+  const shown = { hash: await hashOf(page), pods: await drawnPods(page) };
+  await page.getByRole('button', { name: 'Add as a slide' }).click();
+  await expect(byId(page, 'recording/slide').locator('img')).toHaveCount(number);
+  return shown;
+}
+
+async function expectSlide(page: Page, id: string): Promise<void> {
+  await expect(page.locator(`[data-step="${id}.1"][aria-busy="false"]`)).toBeVisible();
+  await expect(page.locator('.slide-error')).toHaveCount(0);
+}
+
+test('a lecture made with clicks and kubectl shows the same cluster in another browser', async ({
+  page,
+  browser,
+  editor,
+  terminal,
+  cluster,
+}) => {
+  test.slow();
+  await page.goto('/?lang=en&pace=1&details=1');
+  await editor.apply.click();
+  await expect(editor.answers).toContainText('created');
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  await terminal.enter(
+    'kubectl create deployment web --image=nginx:1.27 --replicas=3 --dry-run=client -o yaml > web.yaml',
+    'kubectl apply -f web.yaml',
+    'kubectl create secret generic token --from-literal=key=1',
+    'kubectl get pod missing',
+  );
+  await expect(terminal.region).toContainText('NotFound');
+  const slides = [await addSlide(page, 1)];
+  expect(slides[0]!.pods).toHaveLength(4);
+
+  await terminal.enter(
+    'kubectl set image deploy/web nginx=nginx:1.28',
+    'kubectl rollout status deploy/web',
+  );
+  await expect(terminal.region).toContainText('Waiting for deployment');
+  slides.push(await addSlide(page, 2, '1s'));
+  await page.evaluate(() => window.kubarium.play(10));
+  await expect(terminal.region).toContainText('successfully rolled out');
+  await terminal.edit('kubectl edit deploy web', ':%s/replicas: 3/replicas: 5/\n:wq\n');
+  await expect(terminal.region).toContainText('web edited');
+  await addSlide(page, 3);
+  await page.getByRole('button', { name: 'Delete slide 3' }).click();
+  await byId(page, 'recording/undo').click();
+  await page.getByRole('button', { name: /^Edit slide 3/ }).press('Delete');
+  await terminal.enter('kubectl expose deploy web --port=80');
+  await expect(terminal.region).toContainText('web exposed');
+
+  await page.evaluate(() => window.kubarium.keep());
+  await page.reload();
+  await byId(page, 'button/add-node').press('Enter');
+  await page.locator('.node-editor').getByRole('button', { name: 'Add node' }).click();
+  await page.locator('.node-editor').getByRole('button', { name: 'Done' }).click();
+  slides.push(await addSlide(page, 3));
+
+  await page.getByRole('button', { name: /^Edit slide 3/ }).click();
+  await byId(page, 'recording/slide-title').fill('A fourth node joins.');
+  await page.getByRole('textbox', { name: 'Speaker notes' }).fill('Ask why it stays empty.');
+  await page.getByRole('button', { name: 'Present from here' }).click();
+  await expectSlide(page, 'slide-4');
+  await expect(byId(page, 'caption')).toContainText('A fourth node joins.');
+  await page.keyboard.press('l');
+  await byId(page, 'lecture/leave').click();
+  await expect(byId(page, 'lecture/leave')).toBeHidden();
+  slides.push(await addSlide(page, 4));
+
+  await byId(page, 'button/undo').click();
+  await expect(cluster.node('worker-4')).toHaveCount(0);
+  slides.push(await addSlide(page, 5));
+  await expect(byId(page, 'recording').getByRole('alert')).toContainText('new chapter');
+  await page.getByRole('tab', { name: 'Application' }).click();
+  slides.push(await addSlide(page, 6));
+
+  await byId(page, 'recording/share').click();
+  await expect(page.getByRole('dialog')).toContainText('contain a Secret');
+  const download = page.waitForEvent('download');
+  await byId(page, 'recording/download').click();
+  const source = await readFile(await (await download).path(), 'utf8');
+  for (const line of ['apply -f web.yaml', 'get pod missing', 'rollout status', 'expose deploy'])
+    expect(source).toContain(`run: kubectl ${line}`);
+  expect(source).toContain('notes: Ask why it stays empty.');
+  await expect(byId(page, 'recording/link')).toHaveValue(/#lecture=/);
+
+  const student = await browser.newPage({ locale: 'en-US' });
+  await student.goto(await byId(page, 'recording/link').inputValue());
+  for (const [i, id] of [1, 2, 4, 5, 6, 7].entries()) {
+    await expectSlide(student, `slide-${id}`);
+    expect(await hashOf(student), `slide ${i + 1}`).toBe(slides[i]!.hash);
+    if (i < 5) await expect.poll(() => drawnPods(student)).toEqual(slides[i]!.pods);
+    await student.keyboard.press('PageDown');
+  }
+  await student.close();
+});

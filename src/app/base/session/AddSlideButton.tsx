@@ -1,0 +1,31 @@
+import { ImagePlus } from 'lucide-react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { IconButton } from '../kit/Button.tsx';
+import { fetchClicked } from '../kit/fetchLate.ts';
+import { can } from '../stores/realStore.ts';
+import { handedIn } from './handedIn.ts';
+
+/** Adds what the page shows to the lecture that is being recorded. Its code loads with the first press. */
+export function AddSlideButton({ className }: { className?: string }) {
+  const { t } = useTranslation('frame');
+  const [isBusy, setBusy] = useState(false);
+  if (!can('request') || handedIn().isBlock) return null;
+  const add = async (): Promise<void> => {
+    setBusy(true);
+    const addSlide = await fetchClicked(handedIn().loadAddSlide);
+    await addSlide?.();
+    setBusy(false);
+  };
+  return (
+    <IconButton
+      icon={ImagePlus}
+      label={t('addSlide')}
+      className={className}
+      data-id="button/add-slide"
+      data-no-picture
+      aria-busy={isBusy}
+      onClick={() => void add()}
+    />
+  );
+}

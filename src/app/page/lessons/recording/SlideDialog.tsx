@@ -1,0 +1,97 @@
+import { ChevronLeft, ChevronRight, Play } from 'lucide-react';
+import type { ChangeEvent } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Button, IconButton } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
+import { presentRecording } from './openRecording.ts';
+import { problemText } from './problemText.ts';
+import type { Recording } from './Recording.ts';
+import { slidesOf, withSlide } from './Recording.ts';
+import { saveRecording } from './recordingStore.ts';
+
+interface Props {
+  readonly recording: Recording;
+  readonly index: number;
+  /** Opens another slide, or closes the dialog. */
+  readonly onMove: (index?: number) => void;
+}
+
+type Field = 'title' | 'text' | 'notes' | 'chapter';
+
+/** Edits the texts of a slide. Every valid change is saved at once. */
+export function SlideDialog({ recording, index, onMove }: Props) {
+  const { t } = useTranslation('recording');
+  const slides = slidesOf(recording);
+  const slide = slides[index]!;
+  const chapter = recording.chapters.find((one) => one.slides.includes(slide))!;
+  const [refused, setRefused] = useState<{ field: Field; value: string; reason: string }>();
+  const changed = (field: Field, value: string): Recording => {
+    if (field !== 'chapter') return withSlide(recording, slide.id, { [field]: value });
+    const chapters = recording.chapters.map((c) => (c === chapter ? { ...c, title: value } : c));
+    return { ...recording, chapters };
+  };
+  const saved = { ...slide, chapter: chapter.title };
+  const bind = (field: Field) => ({
+    value: refused?.field === field ? refused.value : saved[field],
+    'aria-invalid': refused?.field === field,
+    'data-id': `recording/slide-${field}`,
+    onChange({ target: { value } }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) {
+      const problem = saveRecording(changed(field, value));
+      setRefused(problem && { field, value, reason: problemText(problem) });
+    },
+  });
+  const turn = (to: number) => ({
+    disabled: !slides[to],
+    onClick() {
+      setRefused(undefined);
+      onMove(to);
+    },
+  });
+  return (
+    <Dialog
+      className="recorded-dialog fields"
+      title={t('slideOf', { number: index + 1, total: slides.length })}
+      about={t('edit.about')}
+      onClose={() => onMove()}
+    >
+      <div className="recorded-form">
+        {slide.thumbnail && <img className="surface" src={slide.thumbnail} alt="" />}
+        <div className="spaced">
+          <label>
+            {t('edit.title')}
+            <input {...bind('title')} />
+          </label>
+          <label>
+            {t('edit.text')}
+            <textarea rows={3} {...bind('text')} />
+          </label>
+          <label>
+            {t('edit.notes')}
+            <textarea rows={3} {...bind('notes')} />
+          </label>
+          <label>
+            {t('edit.chapter')}
+            <input {...bind('chapter')} />
+          </label>
+        </div>
+      </div>
+      {refused && (
+        <p className="error-note" role="alert">
+          {refused.reason}
+        </p>
+      )}
+      <footer>
+        <IconButton icon={ChevronLeft} label={t('edit.previous')} {...turn(index - 1)} />
+        <IconButton icon={ChevronRight} label={t('edit.next')} {...turn(index + 1)} />
+        <span className="grow" />
+        <Button icon={Play} onClick={() => void presentRecording(index)}>
+          {t('edit.present')}
+        </Button>
+        <Button look="primary" data-id="recording/done" onClick={() => onMove()}>
+          {t('done')}
+        </Button>
+      </footer>
+    </Dialog>
+  );
+}

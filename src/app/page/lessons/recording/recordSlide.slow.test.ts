@@ -1,0 +1,224 @@
+import { describe, expect, it, vi } from 'vitest';
+import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
+import { Prng } from '../../../../engine/sim/Prng.ts';
+import { applyText } from '../../../../kubectl/apply/applyText.ts';
+import type { Transport } from '../../../../kubectl/client/Transport.ts';
+import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
+import { startConfig } from '../../../../lessons/startConfig.ts';
+import type { NotedScript } from '../../../../protocol/Script.ts';
+import { Shell } from '../../../../terminal/Shell.ts';
+import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { Rehearsal } from '../lecture/Rehearsal.ts';
+import { lectureSource } from './lectureSource.ts';
+import type { Recording } from './Recording.ts';
+import { slidesOf, withSlide } from './Recording.ts';
+import { recordSlide } from './recordSlide.ts';
+
+vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
+
+const manifest = (replicas: number): string => `# 웹 서버
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  replicas: ${replicas}
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec: { containers: [{ name: nginx, image: 'nginx:1.27' }] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { selector: { app: web }, ports: [{ port: 80 }] }
+`;
+
+const nextTask = () => new Promise((resolve) => setImmediate(resolve));
+
+/** Uses a cluster like a person at the page: commands overlap, and the clock stops anywhere. */
+class Teacher {
+  readonly world = new LessonWorld();
+  readonly hashes = new Map<string, string>();
+  scripts: NotedScript[] = [];
+  recording: Recording = { id: 'demo', title: 'Demo', language: 'en', added: 0, chapters: [] };
+  #running = new AbortController();
+  #sleepers: { until: number; wake: () => void }[] = [];
+  readonly #transport: Transport = {
+    ...this.world.passive,
+    now: () => this.world.now,
+    sleep: (us) => new Promise((wake) => this.#sleepers.push({ until: this.world.now + us, wake })),
+  };
+
+  async start(seed: number): Promise<void> {
+    await this.interrupt();
+    const config = startConfig({ cluster: 'mixed', seed });
+    await this.world.order({ ask: 'start', config, paused: true });
+  }
+
+  async interrupt(): Promise<void> {
+    this.#running.abort();
+    this.#running = new AbortController();
+    await nextTask();
+  }
+
+  async begin(is: NotedScript['is'], text: string): Promise<void> {
+    const { world } = this;
+    const { signal } = this.#running;
+    const files = { 'web.yaml': manifest(4), 'private.txt': 'unused' };
+    for (const [name, content] of Object.entries(files)) world.files.write(name, content);
+    const noted = { is, text, namespace: 'default', files, from: world.now };
+    this.scripts.push(noted);
+    const io = { out: vi.fn(), err: vi.fn(), clear: vi.fn(), ask: async () => undefined };
+    const work =
+      is === 'line'
+        ? new Shell(this.#transport, world).run(text, io, signal).then((code) => code === 0)
+        : applyText(text, this.#transport, { namespace: 'default', signal }).then(Boolean);
+    void work.catch(() => false).then((ok) => Object.assign(noted, { ok, until: world.now }));
+    await vi.dynamicImportSettled();
+  }
+
+  async wait(us: number, times = 1): Promise<void> {
+    for (let i = 0; i < times; i++) {
+      await this.world.order({ ask: 'advance', us });
+      for (const { until, wake } of this.#sleepers) if (until <= this.world.now) wake();
+      await nextTask();
+    }
+  }
+
+  async addSlide(): Promise<void> {
+    const { order } = this.world;
+    await this.wait(0);
+    await this.wait(0);
+    const hash = order({ ask: 'hash' });
+    const shown = { at: this.world.now, picture: { kind: 'tour' }, title: 'Look', text: '' };
+    const sources = { order, scripts: structuredClone(this.scripts), chapterTitle: String };
+    const result = await recordSlide(this.recording, shown, sources);
+    if (typeof result === 'string') throw new Error(result);
+    expect(result.remark).not.toBe('inexact');
+    this.recording = JSON.parse(JSON.stringify(result.recording)) as Recording;
+    this.hashes.set(slidesOf(this.recording).at(-1)!.id, await hash);
+  }
+}
+
+/** Plays a lecture file, and returns the state hash or the error of each slide. */
+async function play(source: string, world = new LessonWorld()): Promise<Map<string, string>> {
+  const read = readLecture(source);
+  if ('problems' in read) throw new Error(JSON.stringify(read.problems) + source);
+  const hashes = new Map<string, string>();
+  for (const chapter of read.value.chapters) {
+    await world.order({ ask: 'start', config: startConfig(chapter.start), paused: true });
+    const steps = await new Rehearsal(read.value, world, new AbortController().signal).run(chapter);
+    for (const [i, [slide]] of steps.entries()) {
+      await world.order({ ask: 'seek', at: slide!.at });
+      await world.advance(0);
+      hashes.set(chapter.steps[i]!.id, slide!.error ?? (await world.order({ ask: 'hash' })));
+    }
+  }
+  return hashes;
+}
+
+const LINES = [
+  'kubectl apply -f web.yaml',
+  'kubectl set image deploy/web nginx=nginx:1.28 && kubectl rollout status deploy/web',
+  'kubectl get pod missing',
+  'kubectl get all',
+  'kubectl rollout restart deploy/web',
+  'kubectl exec deploy/web -- curl -s web',
+  'kubectl exec -it deploy/web -- sh\ntouch /tmp/a\nexit',
+  'kubectl delete pods -l app=web',
+  'kubectl drain worker-2 --ignore-daemonsets',
+  'kubectl get pods -w',
+];
+
+const CLICKS: readonly ClusterCommand[] = [
+  { do: 'fault', fault: { kind: 'stop', target: 'worker-1', how: 'power' } },
+  { do: 'proxyMode', mode: 'ipvs' },
+  { do: 'addWorker', node: { cpu: 2 } },
+  { do: 'traffic', from: { at: 'node', name: 'worker-3' }, command: ['curl', '10.96.0.10'] },
+  {
+    do: 'request',
+    method: 'PATCH',
+    path: '/apis/apps/v1/namespaces/default/deployments/web',
+    headers: { 'content-type': 'application/json-patch+json' },
+    body: [{ op: 'replace', path: '/spec/replicas', value: 5 }],
+  },
+];
+
+async function actAtRandom(teacher: Teacher, prng: Prng): Promise<void> {
+  const { order } = teacher.world;
+  const pick = <T>(all: readonly T[]): T => all[prng.int(all.length)]!;
+  const slides = slidesOf(teacher.recording);
+  const roll = prng.int(24);
+  if (roll < 7) await teacher.begin('line', pick(LINES));
+  else if (roll < 9) await teacher.begin('manifest', manifest(prng.between(1, 5)));
+  else if (roll < 12) await order({ ask: 'command', command: pick(CLICKS) });
+  else if (roll < 18) await teacher.addSlide();
+  else if (roll < 20 && slides.length > 0) {
+    const { id } = pick(slides);
+    teacher.recording = withSlide(teacher.recording, id);
+    teacher.hashes.delete(id);
+  } else if (roll < 22) {
+    await teacher.interrupt();
+    const at = await order({ ask: 'lastChange' });
+    if (at > 0) await order({ ask: 'seek', at: at - 1, undo: prng.chance(1, 2) });
+  } else if (roll < 23) teacher.scripts = [];
+  else await teacher.begin('line', 'ssh worker-3 systemctl restart kubelet');
+  await teacher.wait(prng.int(pick([3000, 60_000, 700_000])), prng.int(6));
+  if (prng.chance(1, 2)) await order({ ask: 'step', n: prng.between(1, 30) });
+}
+
+describe('a recorded lecture', { timeout: 240_000 }, () => {
+  it.each([1, 2, 3, 4, 5, 6])('has the recorded state on every slide (seed %i)', async (seed) => {
+    const [teacher, prng] = [new Teacher(), new Prng(seed)];
+    for (const actions of [40, 8]) {
+      await teacher.start(seed);
+      await teacher.begin('manifest', manifest(2));
+      for (let i = 0; i < actions; i++) await actAtRandom(teacher, prng);
+      await teacher.addSlide();
+    }
+    const source = lectureSource(teacher.recording);
+    expect(await play(source), source).toEqual(teacher.hashes);
+  });
+
+  it('lists the lines that were typed, and only the files that they use', async () => {
+    const teacher = new Teacher();
+    await teacher.start(1);
+    for (const line of LINES) {
+      await teacher.begin('line', line);
+      await teacher.wait(50_000);
+      await teacher.addSlide();
+      await teacher.wait(500_000, 50);
+      await teacher.interrupt();
+    }
+    await teacher.addSlide();
+    const source = lectureSource(teacher.recording);
+    const { actions } = teacher.recording.chapters[0]!;
+    expect(
+      actions.map(({ script }) => script?.text),
+      source,
+    ).toEqual(LINES);
+    expect(source).toContain('# 웹 서버');
+    expect(source).not.toContain('private');
+    expect(await play(source)).toEqual(teacher.hashes);
+  });
+
+  it('recovers a manifest without the journal, and runs a command that was edited', async () => {
+    const teacher = new Teacher();
+    await teacher.start(1);
+    await teacher.begin('manifest', manifest(2));
+    await teacher.wait(100_000, 10);
+    teacher.scripts = [];
+    await teacher.begin('line', 'kubectl get nodes');
+    await teacher.wait(1e6, 10);
+    await teacher.addSlide();
+    const source = lectureSource(teacher.recording);
+    expect(source).not.toContain('request:');
+    expect(await play(source)).toEqual(teacher.hashes);
+
+    const world = new LessonWorld();
+    await play(source.replace('get nodes', 'scale deploy/web --replicas=3'), world);
+    expect((await world.run('kubectl get pods -o name')).output.split('\n')).toHaveLength(3);
+    const failed = await play(source.replace('get nodes', 'get node missing'));
+    expect(failed.get('slide-1')).toContain('NotFound');
+  });
+});

@@ -1,0 +1,35 @@
+import * as v from 'valibot';
+import { LECTURE_STEP } from '../../../../lessons/lecture/Lecture.ts';
+import { litHop, usePlayback } from '../../../base/stores/playback.ts';
+import { readTime } from '../../../base/stores/timeStore.ts';
+import { SCENES } from '../../../views/scenes/registry.ts';
+import { currentPicture } from '../lecture/currentPicture.ts';
+import { HOP_NAMES } from '../lecture/hopNames.ts';
+import { sceneSlides } from '../lecture/sceneSlides.ts';
+import type { RecordedSlide } from './Recording.ts';
+
+/** An older hop is no longer what the map is about, µs. */
+const HOP_AGE_MAX_US = 1e6;
+
+/** Returns the picture fields for what the page shows, with the hop that is lit on the map. */
+export function slidePicture(): RecordedSlide['picture'] {
+  const picture: RecordedSlide['picture'] = { ...currentPicture() };
+  const lit = litHop(usePlayback.getState());
+  const isMap = picture['kind'] === 'tour' && !picture['view'];
+  if (!isMap || !lit || readTime().now - lit.at > HOP_AGE_MAX_US) return picture;
+  const [hop] = Object.entries(HOP_NAMES).find(([, is]) => is(lit)) ?? [];
+  return { ...picture, ...(hop && { hop }) };
+}
+
+/** Looks for a slide's scene as a lecture will, and returns whether that fails. */
+export async function isSceneLost({ picture, at }: Pick<RecordedSlide, 'picture' | 'at'>) {
+  const read = v.safeParse(LECTURE_STEP, { ...picture, id: 'new', text: 'new' });
+  const step = read.success ? read.output : undefined;
+  // The Traffic view's scenes come from recorded requests, and not from a story.
+  if (step?.kind !== 'scene' || SCENES[step.scene].view === 'traffic') return false;
+  const { story } = usePlayback.getState();
+  return sceneSlides(step, { at, vars: {} }, { stories: story ? [story] : [], requests: [] }).then(
+    () => false,
+    () => true,
+  );
+}

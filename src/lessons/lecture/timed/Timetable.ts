@@ -1,0 +1,129 @@
+import { MS, SECOND } from '../../../engine/sim/time.ts';
+import type { Instant } from '../../../protocol/Exchange.ts';
+import type { LessonPort } from '../../Attempt.ts';
+import { commandOf } from './commandFields.ts';
+import type { Held, HeldWatch } from './HeldScript.ts';
+import { HeldScript } from './HeldScript.ts';
+import type { TimedAction } from './TimedAction.ts';
+
+interface Running {
+  readonly action: TimedAction;
+  readonly script: HeldScript;
+  /** The times of the requests that are still to be sent. */
+  readonly times: Instant[];
+}
+
+interface Context extends Pick<LessonPort, 'order' | 'passive'> {
+  readonly manifest: (name: string) => Promise<string>;
+}
+
+/** The shortest and longest wait for a script that is off its schedule, µs. */
+const POLL_US = { first: 20 * MS, most: 5 * SECOND };
+
+/**
+ * Plays timed actions on a paused cluster. A command goes on while later actions and slides follow,
+ * as it did when it was recorded. One that was edited sends its extra requests as soon as it can.
+ */
+export class Timetable {
+  readonly #context: Context;
+  readonly #closers = new Map<HeldWatch, () => Promise<void>>();
+  #running: readonly Running[] = [];
+
+  constructor(context: Context, signal: AbortSignal) {
+    signal.addEventListener('abort', () => this.stop());
+    this.#context = context;
+  }
+
+  /** Starts an action; call `runUntil` with its first time before. Returns what it prints. */
+  async start(action: TimedAction): Promise<{ readonly output: string }> {
+    const { order, manifest } = this.#context;
+    const { run, apply, namespace = 'default', at } = action;
+    if (!run && !apply) {
+      await order({ ask: 'command', command: commandOf(action) });
+      return { output: '' };
+    }
+    const named = Object.entries(action.files ?? {});
+    const files = Object.fromEntries(
+      await Promise.all(named.map(async ([name, id]) => [name, await manifest(id)] as const)),
+    );
+    const [text, now] = [run ?? (await manifest(apply!)), await this.#now()];
+    const is = run ? 'line' : 'manifest';
+    const script = new HeldScript({ is, text, namespace, files }, now, order);
+    const running = { action, script, times: [...at] };
+    this.#running = [...this.#running, running];
+    await this.#sendScheduled(running, now);
+    return script;
+  }
+
+  /** Runs the clock to an instant, and sends the requests that are due on the way. */
+  async runUntil(end: Instant): Promise<void> {
+    for (let poll = POLL_US.first; ; poll = Math.min(2 * poll, POLL_US.most)) {
+      const now = await this.#now();
+      await this.#sendUnscheduled(now);
+      const [due] = this.#running
+        .filter(({ times: [next] }) => next && next.at <= end.at)
+        .sort((a, b) => a.times[0]!.at - b.times[0]!.at);
+      const next = due?.times[0] ?? end;
+      if (this.#running.some(isOffSchedule) && now + poll < next.at) {
+        await this.#advance(now, { at: now + poll });
+        continue;
+      }
+      await this.#advance(now, next);
+      if (!due) return this.#sendUnscheduled(Math.max(now, next.at));
+      await this.#sendScheduled(due, Math.max(now, next.at));
+    }
+  }
+
+  /** Ends the commands that are still running. */
+  stop(): void {
+    for (const { script } of this.#running) script.stop();
+  }
+
+  async #now(): Promise<number> {
+    return Math.round((await this.#context.order({ ask: 'now' })) * MS);
+  }
+
+  async #advance(now: number, { at, events }: Instant): Promise<void> {
+    const { order } = this.#context;
+    if (now > at || (now === at && events === 0)) return;
+    if (!events) return void (await order({ ask: 'advance', us: at - now }));
+    if (now < at) await order({ ask: 'advance', us: at - now - 1 });
+    await order({ ask: 'step', n: events });
+  }
+
+  async #sendScheduled({ script, times }: Running, now: number): Promise<void> {
+    times.shift();
+    const held = await script.peek(now);
+    if (held) await this.#send(script, held, now);
+  }
+
+  async #sendUnscheduled(now: number): Promise<void> {
+    for (const { script, action } of this.#running.filter(isOffSchedule)) {
+      const held = await script.peek(now);
+      const isWaiting = !held || (held.is === 'cancel' && held.watch.isWanted());
+      if (!isWaiting) await this.#send(script, held, now);
+      if (script.ok === false && !action.mayFail)
+        throw new Error(`${action.run ?? action.apply}\n${script.output}`.trim());
+    }
+    this.#running = this.#running.filter((r) => r.times.length > 0 || !r.script.hasEnded);
+  }
+
+  async #send(script: HeldScript, held: Held, now: number): Promise<void> {
+    const { passive } = this.#context;
+    script.take(held, now);
+    if (held.is === 'request')
+      return void passive.request(held.request).then(held.respond, () => script.stop());
+    const { watch } = held;
+    if (held.is === 'cancel') return this.#closers.get(watch)!();
+    const open = new AbortController();
+    const ended = passive.watch(watch.request, watch.deliver, open.signal);
+    this.#closers.set(watch, () => {
+      open.abort();
+      return ended.then(watch.closed);
+    });
+  }
+}
+
+function isOffSchedule({ times, action }: Running): boolean {
+  return times.length === 0 && !action.interrupted;
+}
