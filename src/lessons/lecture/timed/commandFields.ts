@@ -10,11 +10,6 @@ function plain<T>(value: T): T {
   return JSON.parse(JSON.stringify(value)) as T;
 }
 
-/** Returns whether two commands have the same effect. */
-export function isSameCommand(one: ClusterCommand, other: ClusterCommand): boolean {
-  return equalJson(plain(one), plain(other));
-}
-
 /** Returns the command of an action that is neither `run` nor `apply`. */
 export function commandOf(action: TimedAction): ClusterCommand {
   const { fault, mode, scheduler, load, perSecond, request, query, headers, body } = action;
@@ -38,6 +33,6 @@ function shortFields(c: ClusterCommand): object {
 export function commandFields(command: ClusterCommand): object {
   const fields = plain(shortFields(command));
   const read = v.safeParse(TIMED_ACTION, { ...fields, at: '0s' });
-  const isSame = read.success && isSameCommand(commandOf(read.output), command);
+  const isSame = read.success && equalJson(commandOf(read.output), command);
   return isSame ? fields : { command: plain(command) };
 }

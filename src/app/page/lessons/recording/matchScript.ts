@@ -1,5 +1,5 @@
 import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
-import { isSameCommand } from '../../../../lessons/lecture/timed/commandFields.ts';
+import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { Held, HeldWatch } from '../../../../lessons/lecture/timed/HeldScript.ts';
 import { HeldScript } from '../../../../lessons/lecture/timed/HeldScript.ts';
 import type { Exchange } from '../../../../protocol/Exchange.ts';
@@ -54,7 +54,7 @@ export async function matchScript(noted: NotedScript, tape: Tape): Promise<Match
   for (const exchange of candidates) {
     const { index, instant, command, reply, watched, ticket } = exchange;
     const held = await peek(index, instant.at);
-    if (!held || !isSameCommand(commandFor(held, tickets), command)) continue;
+    if (!held || !equalJson(commandFor(held, tickets), command)) continue;
     if (!keepsOrder(exchange, sent, tape)) break;
     script.take(held, instant.at);
     sent.push(exchange);

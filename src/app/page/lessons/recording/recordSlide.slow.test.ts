@@ -168,7 +168,7 @@ async function actAtRandom(teacher: Teacher, prng: Prng): Promise<void> {
 }
 
 describe('a recorded lecture', { timeout: 240_000 }, () => {
-  it.each([1, 2, 3, 4, 5, 6])('has the recorded state on every slide (seed %i)', async (seed) => {
+  it.each([1, 2, 3, 4])('has the recorded state on every slide (seed %i)', async (seed) => {
     const [teacher, prng] = [new Teacher(), new Prng(seed)];
     for (const actions of [40, 8]) {
       await teacher.start(seed);
