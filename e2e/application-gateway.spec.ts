@@ -8,7 +8,7 @@ test('a canary shows its weights, why a rule lost, and its shares under load', a
   await page.goto('/?lang=en&seed=1&paused=1&view=application#template=gateway-canary&wait=30s');
   await page.evaluate(() => window.kubarium.ready);
   const rule = page.getByRole('treeitem', { name: /^Rule 1/ });
-  await expect(rule).toHaveAccessibleName(/90 % to Service news-v1, 10 % to Service news-v2/);
+  await expect(rule).toHaveAccessibleName(/90% to Service news-v1, 10% to Service news-v2/);
   await expect(page.getByRole('treeitem', { name: /news-kubarium/ })).toHaveCount(0);
 
   const address = byId(page, 'browser/address');

@@ -33,7 +33,7 @@ test('a load spreads over the Pods, goes on through a rollout, and stops from an
     /got200\d+ requestsmedian/,
   );
   await expect(byId('load-meter')).toContainText('20 requests/s');
-  await expect(byId('load-status')).toHaveText(/100\s% 2xx/);
+  await expect(byId('load-status')).toHaveText(/100% 2xx/);
   await expect(byId('stream')).toHaveAttribute('data-motion', 'still');
   await expect(page.locator('[data-id^="Pod/bookshop/web-"] .load-share')).toHaveText([/50/, /50/]);
   await expect(byId('caption')).toContainText('Service catalog spreads 20 calls per second over 2');
