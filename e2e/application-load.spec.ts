@@ -30,7 +30,7 @@ test('a load spreads over the Pods, goes on through a rollout, and stops from an
   await expect(byId('browser/load')).toHaveText('Stop');
   await after('', '11s');
   await expect(page.getByRole('region', { name: 'What the browser received' })).toHaveText(
-    /got200\d+ requestsmedian/,
+    /received200\d+ requestsmedian/,
   );
   await expect(byId('load-meter')).toContainText('20 requests/s');
   await expect(byId('load-status')).toHaveText(/100% 2xx/);
