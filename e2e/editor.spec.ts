@@ -59,7 +59,7 @@ spec:
   containers: [{ name: c, image: "nginx:1.27" }]
 `);
   await expect(editor.region.locator('.squiggly-error, .squiggly-warning')).toHaveCount(1);
-  const hint = editor.region.getByText('Esc, then Tab leaves the editor.');
+  const hint = editor.region.getByText('Press Esc, then Tab to leave.');
   await editor.region.getByRole('button', { name: 'Apply', exact: true }).focus();
   await expect(hint).toBeHidden();
   await page.keyboard.press('Shift+Tab');
