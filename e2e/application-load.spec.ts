@@ -40,9 +40,13 @@ test('a load spreads over the Pods, goes on through a rollout, and stops from an
 
   await after('set image -n bookshop deploy/web nginx=nginx:1.277', '2s');
   const panel = page.getByRole('region', { name: 'Rollout of web' });
+  await expect(panel.getByRole('row', { name: /Old ReplicaSet.*receives traffic/ })).toHaveCount(2);
+  await expect(panel.getByRole('row', { name: /New ReplicaSet.*no traffic/ })).toHaveCount(1);
+  await byId('button/close-rollout').click();
   await expect(byId('rollout-bar/Deployment/bookshop/web')).toContainText('2 old · 0 new · 1');
+  await byId('button/unfold-rollout').click();
   await expect(panel).toContainText('at most 3 Pods');
-  const axe = await axeFor(page, '.application-side');
+  const axe = await axeFor(page, '.application-body');
   expect((await axe.analyze()).violations).toEqual([]);
   await byId('button/roll-back').click();
   await expect(panel).toContainText(/1\.277\s*→\s*1\.27/);

@@ -108,6 +108,7 @@ const SAMPLE: readonly (readonly [
   ['gates', 'invalid', 'small', LAPTOP, HALL, PHONE],
   ['reconcile', 'replace', 'lesson', LAPTOP, HALL, PHONE],
   ['probe', 'readiness', 'small', LAPTOP, HALL, PHONE],
+  ['rollout', 'rolling', 'small', LAPTOP, HALL, PHONE],
   ['request', 'userspace', 'default', LAPTOP, PHONE],
   ['lookup', 'found', 'small', LAPTOP, PHONE],
   ['network', 'blocked', 'default', LAPTOP, PHONE],

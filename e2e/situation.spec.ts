@@ -66,10 +66,11 @@ test('Application folds a finished rollout, copies a Pod’s name, presents its 
   await page.evaluate(() => window.kubarium.ready);
   await run(page, 'create deployment web --image=nginx:1.27 --replicas=2', '20s');
   await run(page, 'expose deployment web --port=80', '1s');
-  await run(page, 'set image deployment/web nginx=nginx:1.28', '20s');
+  await run(page, 'rollout restart deployment/web', '20s');
   await expect(byId(page, 'button/unfold-rollout')).toHaveText(/Rollout web\s*done/);
   await byId(page, 'button/unfold-rollout').click();
   await expect(byId(page, 'button/roll-back')).toBeVisible();
+  await byId(page, 'button/close-rollout').click();
 
   await byId(page, 'button/present').click();
   await expect(byId(page, 'caption')).toContainText(/Pods/);

@@ -11,6 +11,7 @@ export const SCENE_NAMES = [
   'gates',
   'reconcile',
   'probe',
+  'rollout',
 ] as const;
 
 export type SceneName = (typeof SCENE_NAMES)[number];

@@ -4,7 +4,7 @@ import { kindSummary } from './answers/object/kindSummary.ts';
 import { objectAnswer } from './answers/object/objectAnswer.ts';
 import { listPage } from './answers/overview/listPage.ts';
 import { relatedGroups } from './answers/overview/relatedGroups.ts';
-import { rollouts } from './answers/rollout/rollouts.ts';
+import { oneRollout, rollouts } from './answers/rollout/rollouts.ts';
 import type { Source } from './read/Internals.ts';
 
 /** A question about one object: `Pod/default/web`, `Node/worker-1`. */
@@ -28,4 +28,6 @@ export const SOURCE_QUESTIONS = {
   application: applicationAnswer,
   /** The rollouts in the history, and those of workloads that still have old Pods. */
   rollouts: (source: Source, q: { readonly keys: readonly string[] }) => rollouts(source, q.keys),
+  /** The rollout of one workload, or the newest. */
+  rollout: (source: Source, q: { readonly key: string | undefined }) => oneRollout(source, q.key),
 };

@@ -17,6 +17,7 @@ import {
 } from '../../../src/app/views/application/applicationStore.ts';
 import { loadExamples } from '../../../src/app/views/scenes/Examples.ts';
 import { SCENES } from '../../../src/app/views/scenes/registry.ts';
+import { slowDeployment } from '../../../src/app/views/scenes/rollout/slowDeployment.ts';
 import type { Press } from '../../../src/app/views/scenes/Trial.ts';
 import { Trial } from '../../../src/app/views/scenes/Trial.ts';
 import { loadActions } from '../../../src/app/views/traffic/view/loadActions.ts';
@@ -160,6 +161,13 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       const pod = [...readCluster().pods.values()].find(({ name }) => name.startsWith('stock'))!;
       setOpenedPod(`Pod/${pod.namespace}/${pod.name}`);
       return STILL;
+    },
+    async rollout() {
+      await start(slowDeployment('web'), named, 'application');
+      await automation.kubectl(`set image deployment/${named('web')} ${named('web')}=nginx:1.277`);
+      await automation.advance('30s');
+      await until(() => document.querySelector('.rollout'));
+      return { ...STILL, places: ['page', 'present'] };
     },
     async matrix() {
       await start(SHOP, named, 'application');

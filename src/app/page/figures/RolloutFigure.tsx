@@ -1,14 +1,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../protocol/rollout.ts';
-import { RolloutChart } from '../../views/application/rollout/RolloutChart.tsx';
-import { useSize } from '../../base/kit/useSize.ts';
+import { RolloutPicture } from '../../views/application/rollout/picture/RolloutPicture.tsx';
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
 import { Figure } from './Figure.tsx';
 import { useFigureFacts } from './useFigureFacts.ts';
 import { rewind, useTrials } from './useTrials.ts';
-import '../../views/application/rollout/rollout.css';
 
 const LIMITS = [0, 1, 2];
 
@@ -88,26 +86,11 @@ function Pad({ chosen, choose, seconds }: PadProps) {
   );
 }
 
-function Legend() {
-  const { t } = useTranslation('figures');
-  return (
-    <p className="rollout-legend side-text flex-wrap">
-      {(['old', 'starting', 'updated'] as const).map((count) => (
-        <span key={count}>
-          <i className={`rollout-${count}`} /> {t(`rollout.${count}`)}
-        </span>
-      ))}
-    </p>
-  );
-}
-
 /** The two limits of a rollout. Each choice replaces the same four Pods again. */
 export function RolloutFigure() {
   const { t } = useTranslation('figures');
   const [chosen, choose] = useState<Limits>({ maxSurge: 1, maxUnavailable: 0 });
   const [seconds, setSeconds] = useState<PadProps['seconds']>({});
-  const [box, setBox] = useState<HTMLElement | null>(null);
-  const { width } = useSize(box);
   const { result: trial, error } = useTrials(chosen, roll);
   const newest = useFigureFacts(read, trial !== undefined);
   const isOfTrial =
@@ -127,11 +110,8 @@ export function RolloutFigure() {
       control={<Pad {...{ chosen, choose, seconds }} />}
       {...{ caption, error }}
     >
-      <div className="rollout" ref={setBox}>
-        {r && <RolloutChart rollout={r} stuck={false} width={width} />}
-        {r && <Legend />}
-        {trial?.refusal && <samp className="error-note spaced">{trial.refusal}</samp>}
-      </div>
+      {r && <RolloutPicture rollout={r} stuck={false} />}
+      {trial?.refusal && <samp className="error-note spaced">{trial.refusal}</samp>}
     </Figure>
   );
 }

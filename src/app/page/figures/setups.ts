@@ -4,24 +4,7 @@ import { isEmbeddedScene } from '../../base/link/blockPanels.ts';
 import type { Setup } from '../../views/scenes/Examples.ts';
 import { loadExamples, prepared } from '../../views/scenes/Examples.ts';
 import { PROBED, probedPod, SERVICE } from '../../views/scenes/probe/probedPods.ts';
-
-const DEPLOYMENT = `apiVersion: apps/v1
-kind: Deployment
-metadata: { name: web }
-spec:
-  replicas: 4
-  selector: { matchLabels: { app: web } }
-  template:
-    metadata: { labels: { app: web } }
-    spec:
-      containers:
-        - name: web
-          image: nginx:1.27
-          readinessProbe:
-            httpGet: { path: /, port: 80 }
-            initialDelaySeconds: 3
-            periodSeconds: 1
-`;
+import { slowDeployment } from '../../views/scenes/rollout/slowDeployment.ts';
 
 /** Pulls the next image, so that only the limits decide how long a rollout takes. */
 const PULL = `apiVersion: batch/v1
@@ -45,7 +28,7 @@ spec:
 
 const SETUPS: Record<OwnFigure, Setup> = {
   probe: { scenario: 'small', steps: prepared(SERVICE, ...PROBED.map((name) => probedPod(name))) },
-  rollout: { scenario: 'small', steps: prepared(DEPLOYMENT, PULL) },
+  rollout: { scenario: 'small', steps: prepared(slowDeployment('web'), PULL) },
   room: { scenario: 'lesson', steps: prepared(...['2900m', '1400m', '2400m'].map(tenant)) },
   election: { scenario: 'default', steps: prepared() },
 };

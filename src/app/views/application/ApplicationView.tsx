@@ -26,7 +26,8 @@ import { Reach } from './reach/Reach.tsx';
 import { Browser } from './request/Browser.tsx';
 import { RequestPanel } from './request/RequestPanel.tsx';
 import { followRollouts } from './rollout/followRollouts.ts';
-import { RolloutPanel } from './rollout/RolloutPanel.tsx';
+import { RolloutList, RolloutPanel } from './rollout/RolloutPanel.tsx';
+import { useOpenedRollout } from './rollout/rolloutStore.ts';
 import { Strip, StripButton } from './strip/Strip.tsx';
 import './application.css';
 
@@ -82,7 +83,12 @@ function AccessRegion() {
   );
 }
 
-function Body(props: ComponentProps<typeof Diagram>) {
+function Body({
+  hasRollouts,
+  ...props
+}: ComponentProps<typeof Diagram> & { hasRollouts: boolean }) {
+  const opened = useOpenedRollout();
+  const rollout = hasRollouts ? opened : undefined;
   const shows = useShows();
   const pod = useApplication((s) => s.pod);
   if (pod) return <PodInside pod={pod} />;
@@ -92,14 +98,14 @@ function Body(props: ComponentProps<typeof Diagram>) {
       <div className="application-side">
         {can('request') && <Browser />}
         <div className="application-stack flex-column">
-          {!props.scrolls && <SpareCallouts />}
-          <Find />
+          {(!props.scrolls || rollout) && <SpareCallouts all={rollout !== undefined} />}
+          {!rollout && <Find />}
           <RequestPanel />
-          <RolloutPanel />
+          <RolloutList />
           <LoadPanel />
         </div>
       </div>
-      <Diagram {...props} />
+      {rollout ? <RolloutPanel rollout={rollout} /> : <Diagram {...props} />}
     </>
   );
 }
@@ -129,8 +135,8 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   );
   const scrolls = width < SCROLLS_BELOW;
   // A slide is inert, and hides the browser.
-  const hasBrowser =
-    shows === 'diagram' && !hasPod && can('request') && !element?.closest('[inert]');
+  const isSlide = !!element?.closest('[inert]');
+  const hasBrowser = shows === 'diagram' && !hasPod && can('request') && !isSlide;
   const stacked = scrolls || (alone && hasBrowser && hasTiers && width < TIERS_FROM);
   const isShort = height < STRIP_FROM || inLesson;
   const strip =
@@ -159,7 +165,9 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
         >
           {isAccess && <AccessRegion />}
           {!isAccess && content === 'nothing' && <NothingApplied />}
-          {!isAccess && content === 'some' && <Body {...{ stacked, scrolls, alone }} />}
+          {!isAccess && content === 'some' && (
+            <Body {...{ stacked, scrolls, alone }} hasRollouts={!isSlide && !hidden} />
+          )}
         </div>
         {strip === 'row' && <Strip width={width} />}
         {strip === 'button' && <StripButton worded />}

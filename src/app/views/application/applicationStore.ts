@@ -8,6 +8,8 @@ interface ApplicationState {
   readonly shows: 'diagram' | 'reach';
   /** The key of the opened Pod, or ''. */
   readonly pod: string;
+  /** The key of the workload whose rollout is drawn in place of the diagram, or ''. */
+  readonly rollout: string;
   /** Namespaces that the user has opened or folded. */
   readonly unfolded: Readonly<Record<string, boolean>>;
   /** A request is being drawn, so no column may move. */
@@ -22,6 +24,7 @@ export const useApplication = create<ApplicationState>(() => ({
   facts: undefined,
   shows: 'diagram',
   pod: '',
+  rollout: '',
   unfolded: {},
   holding: false,
   needed: [],
@@ -35,10 +38,10 @@ export function setFacts(facts: Application | undefined): void {
   useApplication.setState({ facts });
 }
 
-/** Shows the diagram or Who may talk, and leaves an opened Pod. */
+/** Shows the diagram or Who may talk, and leaves an opened Pod or rollout. */
 export function showApplicationTab(shows: ApplicationState['shows']): void {
   setAccessShown(false);
-  useApplication.setState({ shows, pod: '' });
+  useApplication.setState({ shows, pod: '', rollout: '' });
 }
 
 /** Shows Who may talk as soon as no Pod is open. */
@@ -49,6 +52,11 @@ export function preferMatrix(): void {
 /** Shows the inside of a Pod; '' for none. */
 export function setOpenedPod(pod: string): void {
   useApplication.setState({ pod });
+}
+
+/** Shows the rollout of a workload; '' for none. */
+export function setOpenedRollout(rollout: string): void {
+  useApplication.setState({ rollout });
 }
 
 /** Opens or folds a Namespace. */

@@ -6,6 +6,7 @@ import { lease } from './lease/entry.ts';
 import { probe } from './probe/entry.ts';
 import { reconcile } from './reconcile/entry.ts';
 import { legEntry, request } from './request/entry.ts';
+import { rollout } from './rollout/entry.ts';
 import { schedule } from './schedule/entry.ts';
 import { write } from './write/entry.ts';
 import type { SceneEntry } from './SceneEntry.ts';
@@ -23,4 +24,5 @@ export const SCENES: Readonly<Record<SceneName, SceneEntry>> = {
   gates,
   reconcile,
   probe,
+  rollout,
 };

@@ -12,7 +12,8 @@ import {
   sizeAnnotations,
 } from './replicaSets.ts';
 
-const HISTORY = 'deployment.kubernetes.io/revision-history';
+/** Lists the earlier revisions of a ReplicaSet that was used again. */
+export const HISTORY = 'deployment.kubernetes.io/revision-history';
 const HISTORY_CHARS = 2000;
 const NAME_CHARS = 253;
 

@@ -19,7 +19,7 @@ function storedNumber(revision: Stored | undefined): number {
 }
 
 /** Returns whether a Pod is made from a ReplicaSet or a ControllerRevision. */
-function isMadeFrom(pod: Stored, { kind, metadata }: Stored): boolean {
+export function isMadeFrom(pod: Stored, { kind, metadata }: Stored): boolean {
   if (kind === 'ReplicaSet') return controllerOf(pod) === metadata?.uid;
   return `-${metadata?.name}`.endsWith(`-${pod.metadata?.labels?.['controller-revision-hash']}`);
 }

@@ -18,6 +18,15 @@ export function partitionOf(w: Rolled): number {
   return (w as StatefulSet).spec?.updateStrategy?.rollingUpdate?.partition ?? 0;
 }
 
+/** Returns the limits that a workload gives as percentages. */
+export function percentagesOf(w: Rolled): Rollout['percentages'] {
+  const given = (w.spec?.strategy ?? (w as DaemonSet).spec?.updateStrategy)?.rollingUpdate;
+  const [surge, unavailable] = [given?.maxSurge, given?.maxUnavailable].map((limit) =>
+    typeof limit === 'string' ? limit : undefined,
+  );
+  return { surge, unavailable };
+}
+
 /** Returns a workload's strategy with the limits that its controller keeps. */
 export function limitsOf(
   w: Rolled,

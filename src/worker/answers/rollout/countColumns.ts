@@ -19,8 +19,13 @@ export interface Course {
   readonly isNew: (pod: Stored) => boolean;
 }
 
+/** Returns whether a Pod counts toward the limits: it is neither terminating nor finished. */
+export function isCounted(pod: Stored): boolean {
+  return !pod.metadata?.deletionTimestamp && !isPodTerminal(pod as Pod);
+}
+
 function countOf(o: Stored | undefined, { isNew }: Course): Count | undefined {
-  if (!o || o.metadata?.deletionTimestamp || isPodTerminal(o as Pod)) return undefined;
+  if (!o || !isCounted(o)) return undefined;
   if (isNew(o)) return isPodReady(o as Pod) ? 'updated' : 'starting';
   return isPodReady(o as Pod) ? 'old' : 'unready';
 }

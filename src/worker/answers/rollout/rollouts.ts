@@ -1,12 +1,16 @@
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
-import { equalTemplates, HASH_LABEL } from '../../../engine/controllers/deployment/replicaSets.ts';
-import type { Rollout, RolloutSet } from '../../../protocol/rollout.ts';
+import { isPodAvailable } from '../../../engine/controllers/common/pods.ts';
+import { equalTemplates } from '../../../engine/controllers/deployment/replicaSets.ts';
+import { HISTORY } from '../../../engine/controllers/deployment/revision.ts';
+import type { Rollout } from '../../../protocol/rollout.ts';
 import type { ObjectSource, PastChange, Stored } from '../../read/ObjectSource.ts';
 import { objectKey, StoredObjects } from '../../read/StoredObjects.ts';
-import { countColumns } from './countColumns.ts';
+import { countColumns, isCounted } from './countColumns.ts';
 import { Revisions } from './Revisions.ts';
 import type { Rolled } from './Rolled.ts';
-import { limitsOf, ROLLED } from './Rolled.ts';
+import { limitsOf, partitionOf, percentagesOf, ROLLED } from './Rolled.ts';
+import { rolloutService } from './rolloutService.ts';
+import { rolloutSets } from './rolloutSets.ts';
 
 /** Of a longer history only the end is read. */
 const CHANGES_MAX = 30_000;
@@ -36,31 +40,12 @@ function lastReady(pods: readonly Stored[]): number {
   return Math.max(1, ...times);
 }
 
-function setsOf(
-  revisions: Revisions,
-  changes: readonly PastChange[],
-  versions: ReturnType<Revisions['versions']>,
-): readonly RolloutSet[] {
-  const size = (o: unknown): number => (o as Rolled | undefined)?.spec?.replicas ?? 0;
-  const sets = revisions.all.filter((o) => o.kind === 'ReplicaSet');
-  return sets
-    .sort((a, b) => revisions.numberOf(a) - revisions.numberOf(b))
-    .flatMap((set) => {
-      const { uid, labels } = set.metadata ?? {};
-      const first = changes.find((c) => subjectOf(c).metadata?.uid === uid);
-      const [from, to] = [size(first ? first.old : set), size(set)];
-      const isNew = set === revisions.newest;
-      const version = isNew ? versions.to : versions.old.get(revisions.numberOf(set));
-      const hash = labels?.[HASH_LABEL] ?? '';
-      return version ? { key: objectKey(set), hash, version, isNew, from, to } : [];
-    });
-}
-
 function rolloutOf(
   objects: StoredObjects,
   key: string,
   history: readonly PastChange[],
   start: PastChange | undefined,
+  evenAtRest = false,
 ): Rollout | undefined {
   const entry = objects.entry(key);
   if (!entry || !ROLLED.includes(entry.resource)) return undefined;
@@ -77,7 +62,7 @@ function rolloutOf(
   const pods = before(podsNow, podChanges);
   const isNew = (pod: Stored): boolean => revisions.isNew(pod);
   const oldPods = pods.filter((pod) => !isNew(pod));
-  if (oldPods.length === 0) return undefined;
+  if (oldPods.length === 0 && !evenAtRest) return undefined;
   const ownChanges = since.filter(
     (c) => c.resource === entry.resource && objectKey(subjectOf(c)) === key,
   );
@@ -88,21 +73,43 @@ function rolloutOf(
     changes: [...ownChanges, ...podChanges].sort((a, b) => a.revision - b.revision),
     isNew,
   });
-  if (isComplete && columns.length === 1) return undefined;
+  if (isComplete && columns.length === 1 && !evenAtRest) return undefined;
   const end = columns.at(-1)!.revision;
   const later = podChanges.filter((c) => c.revision > end);
   const versions = revisions.versions(oldPods);
   const { old, ...next } = versions;
+  const uids = new Set(revisions.all.map((r) => r.metadata?.uid));
+  const earlier = before(
+    revisions.all,
+    since.filter((c) => uids.has(subjectOf(c).metadata?.uid)),
+  );
+  const newest = revisions.newest?.metadata;
+  const rolled = isComplete ? workload : present;
+  const limits = limitsOf(rolled);
+  const minReadySeconds = rolled.spec?.minReadySeconds ?? 0;
+  const counted = podsNow.filter(isCounted) as Pod[];
+  const available = counted.filter((pod) =>
+    isPodAvailable(pod, minReadySeconds, objects.source.now),
+  );
   return {
     key,
     began,
-    ...limitsOf(isComplete ? workload : present),
+    ...limits,
+    percentages: percentagesOf(rolled),
+    minReadySeconds,
+    kept: Math.min(partitionOf(rolled), limits.wanted),
+    now: { pods: counted.length, available: available.length },
+    isRollback:
+      began > 0
+        ? earlier.some((r) => r.metadata?.uid === newest?.uid)
+        : newest?.annotations?.[HISTORY] !== undefined,
+    service: rolloutService(objects, present, podsNow),
     from: [...old].sort(([a], [b]) => a - b).map(([, version]) => version),
     ...next,
     paused: present.spec?.paused === true,
     endedAt: isComplete ? lastReady(before(podsNow, later)) : 0,
     columns,
-    sets: setsOf(revisions, since, versions),
+    sets: rolloutSets(revisions, versions, { pods, revisions: earlier }, podsNow),
   };
 }
 
@@ -120,4 +127,15 @@ export function rollouts(source: ObjectSource, keys: readonly string[]): readonl
   return [...new Set([...keys, ...starts.keys()])]
     .flatMap((key) => rolloutOf(objects, key, changes, starts.get(key)) ?? [])
     .sort((a, b) => a.began - b.began);
+}
+
+/**
+ * Returns a workload's last rollout or, if none is known, the workload at rest. Without a key it
+ * returns the newest rollout, or else that of the first workload in the default namespace.
+ */
+export function oneRollout(source: ObjectSource, key: string | undefined): Rollout | undefined {
+  const objects = new StoredObjects(source);
+  const keys = key ? [key] : objects.byAge(ROLLED, 'default').map(objectKey);
+  const known = rollouts(source, keys).findLast((rollout) => !key || rollout.key === key);
+  return known ?? (keys[0] ? rolloutOf(objects, keys[0], [], undefined, true) : undefined);
 }

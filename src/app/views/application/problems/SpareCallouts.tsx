@@ -9,12 +9,12 @@ const useSpare = create<readonly string[]>(() => []);
 const bringIntoView = (callout: HTMLElement | null): void =>
   callout?.scrollIntoView({ block: 'nearest' });
 
-/** Renders those callouts beside the diagram. Their octagons show where they belong. Problems of components have no place in it. */
-export function SpareCallouts() {
+/** Renders those callouts beside the diagram. Their octagons show where they belong. Problems of components have no place in it. `all`: the diagram is not shown. */
+export function SpareCallouts({ all }: { readonly all: boolean }) {
   const keys = useSpare();
   const current = useCurrentProblem((s) => s.key);
   return useProblems()
-    .filter((problem) => problem.component ?? keys.includes(problemKey(problem)))
+    .filter((problem) => all || (problem.component ?? keys.includes(problemKey(problem))))
     .map((problem) => (
       <div
         key={problemKey(problem)}

@@ -2,7 +2,8 @@ import { useTranslation } from 'react-i18next';
 import type { AppWorkload } from '../../../../protocol/application.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { COUNTS, countsText } from './counts.ts';
-import { isStuck, useRollouts } from './rolloutStore.ts';
+import { isStuck } from './isStuck.ts';
+import { useRollouts } from './rolloutStore.ts';
 import './rollout.css';
 
 /** More Pods than this share a segment for each count. */
@@ -11,8 +12,9 @@ const SEGMENTS_MAX = 16;
 /** The old, new and starting Pods of a rollout, above its workload's card. */
 export function RolloutBar({ workload: { key } }: { readonly workload: AppWorkload }) {
   const { t } = useTranslation('rollout');
-  const column = useRollouts((s) => s.all.find((r) => r.key === key && !r.endedAt)?.columns.at(-1));
-  const stuck = useProblems((all) => isStuck(all, key));
+  const rollout = useRollouts((s) => s.all.find((r) => r.key === key && !r.endedAt));
+  const stuck = useProblems((all) => isStuck(all, rollout));
+  const column = rollout?.columns.at(-1);
   if (!column) return null;
   const isSingle = COUNTS.reduce((n, count) => n + column[count], 0) <= SEGMENTS_MAX;
   const segments = COUNTS.flatMap((count) => {

@@ -1,52 +1,53 @@
-import { ChevronRight, SquareCheck, Undo2 } from 'lucide-react';
-import { useState } from 'react';
+import { ArrowLeft, ChevronRight, Undo2 } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../../protocol/rollout.ts';
-import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import { setPaused } from '../../../base/session/actions.ts';
-import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { setOpenedRollout, useApplication } from '../applicationStore.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
-import { RolloutChart } from './RolloutChart.tsx';
-import { closeRollout, isStuck, leadingRollout, rolloutId, useRollouts } from './rolloutStore.ts';
+import { isStuck } from './isStuck.ts';
+import { RolloutPicture } from './picture/RolloutPicture.tsx';
+import { stateOf } from './picture/words.ts';
+import { openRollout, useRollouts } from './rolloutStore.ts';
 import './rollout.css';
 
-function Version({ name, isNew }: { name: string; isNew: boolean }) {
-  return (
-    <code className={`version-chip rollout-version cut ${isNew ? 'new' : ''}`} title={name}>
-      {name}
-    </code>
+const MARKS = { running: 'creating', paused: 'pending', stuck: 'error', done: 'ready' } as const;
+/** Only the newest rollouts have a button. */
+const LISTED_MAX = 3;
+
+/** Opening and closing replace the pressed button, so its counterpart takes the focus. */
+function focusSoon(id: string): void {
+  requestAnimationFrame(() =>
+    document.querySelector<HTMLElement>(`[data-id="button/${id}"]`)?.focus({ preventScroll: true }),
   );
 }
 
-function ReplicaSets({ sets }: Pick<Rollout, 'sets'>) {
-  if (sets.length === 0) return null;
-  return (
-    <div className="rollout-sets">
-      <h4 className="subheading">ReplicaSet</h4>
-      {sets.map(({ key, hash, version, isNew, from, to }) => (
-        <Button key={key} className="flex-row" look="row" onClick={() => selectWhenThere(key)}>
-          <Version name={version} isNew={isNew} />
-          <code className="cut">{hash}</code>
-          <b>{`${from} → ${to}`}</b>
-        </Button>
-      ))}
-    </div>
-  );
+function open(key: string): void {
+  openRollout(key, { isPinned: true });
+  focusSoon('close-rollout');
+}
+
+function close(): void {
+  if (document.activeElement?.closest('.rollout')) focusSoon('unfold-rollout');
+  setOpenedRollout('');
 }
 
 async function rollBack(key: string): Promise<void> {
   await (await fetchClicked(() => import('../problems/takeRemedy.ts')))?.rollBack(key);
 }
 
-function Buttons({ rollout: { key, paused, endedAt } }: { rollout: Rollout }) {
+function Buttons({ rollout: { key, paused, endedAt, revision } }: { rollout: Rollout }) {
   const { t } = useTranslation('rollout');
   const toggle = paused ? 'resume' : 'pause';
   return (
-    <div className="rollout-buttons flex-row">
+    <>
       {key.startsWith('Deployment/') && (paused || endedAt === 0) && (
         <Button
           size="small"
@@ -61,73 +62,73 @@ function Buttons({ rollout: { key, paused, endedAt } }: { rollout: Rollout }) {
         size="small"
         icon={Undo2}
         data-id="button/roll-back"
-        disabled={paused}
+        disabled={paused || revision === 1}
         title={paused ? t('resumeFirst') : undefined}
         onClick={() => void rollBack(key)}
       >
         {t('rollBack')}
       </Button>
-    </div>
+    </>
   );
 }
 
-function Finished({ name, onUnfold }: { name: string; onUnfold: () => void }) {
+function Folded({ rollout }: { rollout: Rollout }) {
   const { t } = useTranslation('rollout');
+  const state = useProblems((all) => stateOf(rollout, isStuck(all, rollout)));
+  const name = nameInKey(rollout.key);
   return (
-    <section className="rollout-finished" aria-label={t('name', { name })}>
+    <section className="rollout-folded" aria-label={t('name', { name })}>
       <Button
-        icon={SquareCheck}
         data-id="button/unfold-rollout"
         aria-expanded={false}
         title={name}
-        onClick={onUnfold}
+        onClick={() => open(rollout.key)}
       >
-        <b className="cut">
-          {t('title')} {name}
-        </b>
-        <span className="dim grow">{t('done')}</span>
+        <Mark name={MARKS[state]} />
+        <span className="flex-column grow">
+          <b className="cut">
+            {t('title')} {name}
+          </b>
+          <span className="dim">{t(`state.${state}`)}</span>
+        </span>
         <ChevronRight className="ic" size={14} aria-hidden="true" />
       </Button>
     </section>
   );
 }
 
-/** The newest rollout: its versions, its course between its limits, and its buttons. Once done, it is one line. */
-export function RolloutPanel() {
+/** A button for each recent rollout whose picture is closed. */
+export function RolloutList() {
+  const all = useRollouts((s) => s.all);
+  const opened = useApplication((s) => s.rollout);
+  if (useCausesHidden()) return null;
+  return all
+    .filter(({ key }) => key !== opened)
+    .sort((a, b) => Number(a.endedAt === 0) - Number(b.endedAt === 0))
+    .slice(-LISTED_MAX)
+    .map((rollout) => <Folded key={rollout.key} rollout={rollout} />);
+}
+
+/** The picture of a rollout with its buttons, in place of the diagram. */
+export function RolloutPanel({ rollout }: { rollout: Rollout }) {
   const { t } = useTranslation('rollout');
-  const r = useRollouts(leadingRollout);
-  const stuck = useProblems((all) => r?.endedAt === 0 && isStuck(all, r.key));
-  const isHidden = useCausesHidden();
-  const inLesson = useLessonOpen();
-  const [unfolded, unfold] = useState('');
-  if (!r || isHidden) return null;
-  const name = nameInKey(r.key);
-  // A lesson's text explains the finished chart.
-  if (r.endedAt > 0 && !r.paused && !inLesson && unfolded !== rolloutId(r))
-    return <Finished name={name} onUnfold={() => unfold(rolloutId(r))} />;
-  const close = (): void => closeRollout(r);
+  const stuck = useProblems((all) => isStuck(all, rollout));
+  useEscape(close, 'view');
   return (
     <section
-      className={`rollout surface flex-column ${stuck ? 'stuck' : ''}`}
-      aria-label={t('name', { name })}
+      className="rollout flex-column"
+      style={{ '--sets': Math.max(2, rollout.sets.length) } as React.CSSProperties}
+      aria-label={t('name', { name: nameInKey(rollout.key) })}
     >
-      <header className="flex-row">
-        <h3>{t('title')}</h3>
-        <span className="dim cut grow">{name}</span>
-        <CloseButton size="small" label={t('close')} onClick={close} />
-      </header>
-      <p className="rollout-versions flex-row">
-        {r.from.map((version) => (
-          <Version key={version} name={version} isNew={false} />
-        ))}
-        → <Version name={r.to} isNew />
-        {r.image && r.revision > 0 && (
-          <span className="dim">{t('revision', { n: r.revision })}</span>
-        )}
-      </p>
-      <RolloutChart rollout={r} stuck={stuck} />
-      <ReplicaSets sets={r.sets} />
-      {can('change') && <Buttons rollout={r} />}
+      <div className="rollout-box">
+        <RolloutPicture {...{ rollout, stuck }} onSelect={selectWhenThere} />
+      </div>
+      <div className="rollout-buttons flex-row" data-no-picture>
+        <Button size="small" icon={ArrowLeft} data-id="button/close-rollout" onClick={close}>
+          {t('close')}
+        </Button>
+        {can('change') && <Buttons rollout={rollout} />}
+      </div>
     </section>
   );
 }

@@ -13,10 +13,17 @@ import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
-import { useApplication } from '../applicationStore.ts';
+import { setOpenedRollout, useApplication } from '../applicationStore.ts';
 import { useLoad } from '../load/loadStore.ts';
+import { isStuck } from './isStuck.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
-import { rolloutId, isStuck, leadingRollout, showRollouts, useRollouts } from './rolloutStore.ts';
+import {
+  leadingRollout,
+  openRollout,
+  rolloutId,
+  showRollouts,
+  useRollouts,
+} from './rolloutStore.ts';
 
 /** A rollout stays after its end until both times have passed: the cluster's in µs, the real in ms. */
 const STAYS_US = 30e6;
@@ -28,11 +35,19 @@ const HOPS_MAX = 200;
 
 const workloads = () => useApplication.getState().facts?.namespaces.flatMap((n) => n.workloads);
 
-function ask(): Promise<readonly Rollout[]> {
-  if (!workloads()?.length) return Promise.resolve([]);
+async function ask(): Promise<readonly Rollout[]> {
+  if (!workloads()?.length) return [];
   const mixed = workloads()?.filter((w) => w.pods.some((p) => !p.updated)) ?? [];
   const lasting = useRollouts.getState().all.filter((r) => r.endedAt === 0);
-  return session.order({ ask: 'rollouts', keys: [...mixed, ...lasting].map((w) => w.key) });
+  const all = await session.order({
+    ask: 'rollouts',
+    keys: [...mixed, ...lasting].map((w) => w.key),
+  });
+  // An open picture goes on showing the present Pods when its rollout has left the history.
+  const key = useApplication.getState().rollout;
+  if (key === '' || all.some((r) => r.key === key)) return all;
+  const atRest = await session.order({ ask: 'rollout', key });
+  return atRest ? [atRest, ...all] : all;
 }
 
 async function stepToNextColumn({ key, columns }: Rollout): Promise<void> {
@@ -58,7 +73,7 @@ function lightLines({ key, image }: Rollout): void {
 
 /** Returns a rollout with the columns that have left etcd's history since the last answer. */
 function withEarlier(r: Rollout, known: Rollout | undefined): Rollout {
-  if (r.began > 0 || !known || known.began === 0) return r;
+  if (r.began > 0 || !known || known.began === 0 || r.from.length === 0) return r;
   const last = known.columns.at(-1)!.revision;
   const columns = [...known.columns, ...r.columns.filter((c) => c.change && c.revision > last)];
   const sets = r.sets.map((s) => ({
@@ -66,6 +81,11 @@ function withEarlier(r: Rollout, known: Rollout | undefined): Rollout {
     from: known.sets.find((k) => k.key === s.key)?.from ?? 0,
   }));
   return { ...r, began: known.began, columns, sets };
+}
+
+/** A new image for running replicas is worth the whole view. A restart or the fix of a broken workload is not. */
+function opensByItself({ image, wanted, endedAt, columns }: Rollout): boolean {
+  return image !== undefined && wanted > 1 && endedAt === 0 && columns[0]!.old > 0;
 }
 
 /** Chooses the rollouts that are shown, and writes their captions. */
@@ -76,6 +96,8 @@ class Following {
   /** The epoch of the last answer, and the rollout whose lines were lit. */
   #epoch = -1;
   #lit = '';
+  /** The rollouts that were in the last answer. Each opens only once, so that the user can close it. */
+  #seen: readonly string[] = [];
   #said = { text: '', at: 0, now: 0 };
 
   take(answer: readonly Rollout[]): void {
@@ -93,6 +115,7 @@ class Following {
     const compacted = known.filter((k) => k.endedAt > 0 && !fresh.some((r) => r.key === k.key));
     const all = [...compacted, ...fresh].filter((r) => this.#stays(r, isFirst) && drawn.has(r.key));
     showRollouts(all);
+    if (useApplication.getState().facts) this.#choosePicture(all);
     // The captions of a real cluster are its Events.
     if (can('seeInside'))
       this.#say(useCausesHidden.getState() ? undefined : leadingRollout(useRollouts.getState()));
@@ -103,9 +126,21 @@ class Following {
     showRollouts([]);
   }
 
+  #choosePicture(all: readonly Rollout[]): void {
+    const idOf = ({ key, to }: Rollout): string => `${key} ${to}`;
+    const begun = all.findLast((r) => opensByItself(r) && !this.#seen.includes(idOf(r)));
+    this.#seen = all.map(idOf);
+    const { rollout: key } = useApplication.getState();
+    const opened = all.find((r) => r.key === key);
+    const isFree = !opened || (opened.endedAt > 0 && !useRollouts.getState().isPinned);
+    if (begun && isFree && !useCausesHidden.getState()) openRollout(begun.key, { isPinned: false });
+    else if (!opened && key !== '') setOpenedRollout('');
+  }
+
   /** What had ended before the view was opened gets no real time. */
   #stays(r: Rollout, isFirst: boolean): boolean {
-    if (r.endedAt === 0) return true;
+    const isPinned = useRollouts.getState().isPinned && useApplication.getState().rollout === r.key;
+    if (r.endedAt === 0 || isPinned) return true;
     const seenAt = this.#endedAt.get(rolloutId(r)) ?? (isFirst ? -Infinity : pageClock.now());
     this.#endedAt.set(rolloutId(r), seenAt);
     return readTime().now - r.endedAt < STAYS_US || pageClock.now() - seenAt < STAYS_MS;
@@ -115,7 +150,7 @@ class Following {
     if (!r) return this.#endCaption();
     if (r.endedAt === 0 && this.#lit !== rolloutId(r)) lightLines(r);
     this.#lit = rolloutId(r);
-    const beat = rolloutBeat(r, r.endedAt === 0 && isStuck(useProblems.getState(), r.key));
+    const beat = rolloutBeat(r, isStuck(useProblems.getState(), r));
     const [text, at] = [JSON.stringify(beat), pageClock.now()];
     const { now, running } = readTime();
     if (text === this.#said.text) {

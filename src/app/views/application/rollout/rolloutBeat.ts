@@ -14,12 +14,17 @@ function sentenceOf({
   wanted,
   paused,
   endedAt,
+  from,
+  isRollback,
+  minReadySeconds,
 }: Rollout): TextKeys['rollout'] {
   const { change, old, updated, unready } = columns.at(-1)!;
-  if (endedAt > 0) return 'ended';
+  if (from.length === 0) return 'rest';
+  if (endedAt > 0) return isRollback ? 'ended.rollback' : 'ended';
   if (paused) return 'paused';
   if (!change) return `begins.${strategy}`;
   if (change.what === 'unready') return 'unready';
+  if (change.what === 'ready' && minReadySeconds > 0) return 'ready.waits';
   if (change.what === 'ready')
     return change.isNew && old + updated > wanted - unavailable && old > 0 ? 'ready.goes' : 'ready';
   if (change.what === 'removed') {
@@ -45,8 +50,9 @@ export function rolloutBeat(r: Rollout, isStuck: boolean): Beat {
     old,
     updated,
     wanted: r.wanted,
+    seconds: r.minReadySeconds,
   };
   const sentence = isStuck && !r.paused ? 'stuck' : sentenceOf(r);
-  const result = sentence === 'ended' ? 'good' : isStuck || r.paused ? 'waiting' : 'progress';
+  const result = r.endedAt > 0 ? 'good' : isStuck || r.paused ? 'waiting' : 'progress';
   return { name: 'rollout:title', caption: `rollout:${sentence}`, params, ms: READ_MS, result };
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
-import { isStuck, showRollouts } from './rolloutStore.ts';
+import { isStuck } from './isStuck.ts';
 
 const key = 'Deployment/default/api';
 
@@ -10,10 +10,10 @@ it.each([
   ['the template before', 'aaa', false],
 ])('a problem of a Pod of %s (%s) makes a rollout stuck: %s', (_, hash, expected) => {
   const sets = [
-    { hash: 'aaa', isNew: false },
-    { hash: 'bbb', isNew: true },
+    { pods: [{ name: 'api-aaa-x', class: 'failed' }], isNew: false },
+    { pods: [{ name: 'api-bbb-x', class: 'waiting' }], isNew: true },
   ];
-  showRollouts([{ key, revision: 2, sets } as unknown as Rollout]);
+  const rollout = { key, revision: 2, endedAt: 0, sets } as unknown as Rollout;
   const problem = { id: 'rollout-stuck', at: key, pods: [`Pod/default/api-${hash}-x`] };
-  expect(isStuck([problem as unknown as Finding], key)).toBe(expected);
+  expect(isStuck([problem as unknown as Finding], rollout)).toBe(expected);
 });

@@ -7,11 +7,14 @@ import type { Rollout } from '../../../../protocol/rollout.ts';
 import { applicationAnswer } from '../../../../worker/answers/application/applicationAnswer.ts';
 import { clusterProblems } from '../../../../worker/answers/components/clusterProblems.ts';
 import { Observer } from '../../../../worker/Observer.ts';
-import { rollouts } from '../../../../worker/answers/rollout/rollouts.ts';
+import { oneRollout, rollouts } from '../../../../worker/answers/rollout/rollouts.ts';
 import type { Origin } from '../../../../worker/run/Run.ts';
 import { Run } from '../../../../worker/run/Run.ts';
 import { sourceOf } from '../../../../worker/simulated/sourceOf.ts';
+import { overlaps } from '../../../base/kit/geometry.ts';
 import { podVersion } from '../../../base/stores/podVersion.ts';
+import { isStuck } from './isStuck.ts';
+import { layOutRollout } from './picture/layout.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
 
 const workload = (kind: string, name: string, spec: string): string => `---
@@ -70,6 +73,17 @@ function world() {
         .sort(),
     problems: () => clusterProblems(driver.run.cluster),
     read: (...keys: string[]) => rollouts(sourceOf(driver.run.cluster), keys),
+    one: (key?: string) => oneRollout(sourceOf(driver.run.cluster), key),
+    /** Returns the words of each line that `kubectl get` prints. */
+    async get(line: string): Promise<string[][]> {
+      let text = '';
+      const out = (part: string) => void (text += part);
+      await shell.run(`kubectl get ${line}`, { ...io, out }, new AbortController().signal);
+      return text
+        .split('\n')
+        .filter(Boolean)
+        .map((row) => row.split(/ +/));
+    },
     wait: (seconds: number) => driver.sleep(seconds * 1e6),
     async kubectl(line: string, seconds: number) {
       await shell.run(`kubectl ${line}`, io, new AbortController().signal);
@@ -173,4 +187,120 @@ describe('a rollout', () => {
     const [back] = w.read();
     expect([back!.from, back!.to, drawn(back!)]).toEqual([['1.277'], '1.27', ['onnnn', 'nnnn']]);
   });
+});
+
+const BOXES = [
+  { width: 1184, height: 452 },
+  { width: 620, height: 360 },
+  { width: 366, height: 538 },
+];
+
+/** Checks that each Pod has one card inside its set, and that exactly the endpoints have a wire. */
+function expectDrawn(rollout: Rollout): void {
+  for (const box of BOXES) {
+    const { sets, wires, chart, width } = layOutRollout(rollout, box);
+    const frames = [chart, ...sets.map(({ rect }) => rect)];
+    expect(
+      frames.filter((a) => a.x + a.w > width || frames.some((b) => a !== b && overlaps(a, b))),
+    ).toEqual([]);
+    for (const { set, rect, cards } of sets) {
+      expect(new Set(cards.flatMap((card) => card.pods))).toEqual(new Set(set.pods));
+      expect(cards.filter((card) => card.rect.x + card.rect.w > rect.x + rect.w)).toEqual([]);
+    }
+    const tips = wires.map((wire) => ({ x: wire.at(-1)![0], y: wire.at(-1)![1], w: 0, h: 4 }));
+    const wired = sets
+      .flatMap(({ cards }) => cards)
+      .filter(({ rect }) => tips.some((tip) => overlaps(tip, rect)));
+    expect(wired.flatMap(({ pods }) => pods.map((pod) => pod.name)).sort()).toEqual(
+      rollout.service!.endpoints,
+    );
+  }
+}
+
+describe('the picture of a rollout', () => {
+  const ENDPOINTS = `-o jsonpath='{.items[*].endpoints[?(@.conditions.ready==true)].targetRef.name}'`;
+
+  it.each([
+    ['a rolling update', 'deploy/web', ['1.28'], 2],
+    ['percentages', 'deploy/wide', ['1.28'], 2],
+    ['Recreate', 'deploy/once', ['1.28'], 1],
+    ['an update of a stuck update', 'deploy/wide', ['1.277', '1.28'], 3],
+    ['a rollback', 'deploy/wide', ['1.277', '1.27'], 2],
+    ['a StatefulSet', 'sts/db', ['1.28'], 2],
+    ['a DaemonSet', 'ds/agent', ['1.28'], 2],
+  ])('agrees with kubectl throughout %s', async (_, target, tags, mostSets) => {
+    const w = world();
+    const name = target.split('/')[1]!;
+    const own = `-l app=${name} --no-headers`;
+    await w.kubectl(`create service clusterip ${name} --tcp=80`, 1);
+    const compared = new Map<string, Rollout>();
+    for (const tag of tags) {
+      await w.kubectl(`set image ${target} c=nginx:${tag}`, 0);
+      for (let i = 0; i < (tag === '1.277' ? 30 : 600) && !w.one()!.endedAt; i++) {
+        await w.wait(0.1);
+        const rollout = w.one()!;
+        const state = JSON.stringify(rollout);
+        if (compared.has(state)) continue;
+        const pods = await w.get(`pods ${own}`);
+        const sets = await w.get(`rs ${own}`);
+        const endpoints = await w.get(`endpointslices -l app=${name} ${ENDPOINTS}`);
+        // kubectl's requests take time, in which the cluster may have moved on.
+        if (JSON.stringify(w.one()) !== state) continue;
+        compared.set(state, rollout);
+        const rows = rollout.sets
+          .flatMap((set) => set.pods)
+          .map((pod) => `${pod.name} ${pod.status}`);
+        expect(rows.sort()).toEqual(pods.map(([pod, , status]) => `${pod} ${status}`));
+        expect(rollout.service!.endpoints).toEqual(endpoints.flat().sort());
+        for (const [set, desired] of sets) {
+          const shown = rollout.sets.find(({ key }) => key === `ReplicaSet/default/${set}`);
+          expect([shown?.to ?? 0, shown?.pods.length ?? 0]).toEqual([
+            Number(desired),
+            pods.filter(([pod]) => pod!.startsWith(set!)).length,
+          ]);
+        }
+        expect(drawn(rollout).at(-1)).toHaveLength(rollout.now.pods);
+        expectDrawn(rollout);
+      }
+    }
+    expect(compared.size).toBeGreaterThan(2);
+    const filled = [...compared.values()].map(
+      ({ sets }) => sets.filter((set) => set.pods.length > 0).length,
+    );
+    expect(Math.max(...filled)).toBe(mostSets);
+    expect(w.one()!.endedAt).toBeGreaterThan(0);
+    expect(w.one()!.isRollback).toBe(tags.at(-1) === '1.27');
+  });
+
+  it('shows a workload at rest, and nothing for other objects', () => {
+    const w = world();
+    expect(w.one('Deployment/default/wide')).toMatchObject({
+      from: [],
+      service: undefined,
+      percentages: { surge: '25%', unavailable: '25%' },
+      sets: [{ from: 7, to: 7, image: 'nginx:1.27' }],
+    });
+    expect([w.one('Deployment/default/none'), w.one('Node/worker-1')]).toEqual([
+      undefined,
+      undefined,
+    ]);
+  });
+
+  it('counts a ready Pod as available only after minReadySeconds', async () => {
+    const w = world();
+    await w.kubectl(`patch deploy/web -p '{"spec":{"minReadySeconds":20}}'`, 1);
+    await w.kubectl('rollout restart deploy/web', 10);
+    const [[, ready, , available] = []] = await w.get('deploy/web --no-headers');
+    expect([ready, available, w.one()!.now]).toEqual(['5/4', '4', { pods: 5, available: 4 }]);
+    expect(isStuck(w.problems(), w.one())).toBe(false);
+  });
+
+  it.each(['deploy/web', 'sts/db', 'ds/agent'])(
+    'of %s is stuck on a missing image',
+    async (target) => {
+      const w = world();
+      await w.kubectl(`set image ${target} c=nginx:1.277`, 30);
+      expect(isStuck(w.problems(), w.one())).toBe(true);
+    },
+  );
 });

@@ -1,0 +1,154 @@
+import type { Rollout, RolloutPod, RolloutSet } from '../../../../../protocol/rollout.ts';
+import type { Point, Rect, Size } from '../../../../base/kit/geometry.ts';
+import { clamp, rectAt } from '../../../../base/kit/geometry.ts';
+
+/** One Pod, or several in the same state if there is no room for each. */
+export interface PodGroup {
+  readonly pods: readonly RolloutPod[];
+  readonly isEndpoint: boolean;
+}
+
+export interface PlacedSet {
+  readonly set: RolloutSet;
+  readonly rect: Rect;
+  readonly cards: readonly (PodGroup & { readonly rect: Rect })[];
+}
+
+/** The parts of the picture in its own units, of which one is `scale` px. */
+export interface RolloutLayout extends Size {
+  readonly scale: number;
+  readonly upright: boolean;
+  readonly service: Rect;
+  readonly sets: readonly PlacedSet[];
+  /** From the Service to each card of ready endpoints. */
+  readonly wires: readonly (readonly Point[])[];
+  readonly chart: Rect;
+}
+
+/** The margin of the picture, and the padding of a ReplicaSet. */
+export const MARGIN = 2;
+export const PADDING = 8;
+/** The space between two ReplicaSets side by side. */
+export const SET_GAP = 22;
+
+const GAP = 6;
+const CARD = { least: 76, most: 150, height: 44, top: 20 };
+const SET = { width: 184, height: 112 };
+const SERVICE = { width: 270, height: 46 };
+const TITLE_HEIGHT = 44;
+/** The room for the wires: below the Service, or left of stacked ReplicaSets. */
+const WIRE_ROOM = 18;
+const CHART = { least: 176, most: 340 };
+/** Boxes from this width on have the ReplicaSets side by side, px. */
+const WIDE_FROM = 600;
+/** The width in units above which the picture grows instead of spreading out. */
+const USUAL_WIDTH = { wide: 860, upright: 400 };
+/** At this scale the smallest type has 12 px. */
+const SCALE_LEAST = 12 / 13;
+
+/** Which Pods share a card, from the most detailed form to the most compact. */
+const FORMS: readonly ((pod: RolloutPod) => boolean)[] = [
+  () => false,
+  (pod) => pod.class === 'leaving',
+  () => true,
+];
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** Pods read from left to right as they are replaced: terminating, ready, starting. */
+const rankOf = (pod: RolloutPod): number =>
+  pod.class === 'leaving' ? 0 : pod.class === 'good' ? 1 : 2;
+
+function groupsOf(
+  { pods }: RolloutSet,
+  endpoints: ReadonlySet<string>,
+  shares: (pod: RolloutPod) => boolean,
+): readonly PodGroup[] {
+  const groups = new Map<string, PodGroup & { pods: RolloutPod[] }>();
+  for (const pod of pods.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    const isEndpoint = endpoints.has(pod.name);
+    const id = shares(pod) ? `${pod.status} ${pod.class} ${isEndpoint}` : pod.name;
+    if (!groups.has(id)) groups.set(id, { pods: [], isEndpoint });
+    groups.get(id)!.pods.push(pod);
+  }
+  return [...groups.values()];
+}
+
+function setWidth({ length }: readonly PodGroup[], card: number): number {
+  return Math.max(SET.width, length * (card + GAP) - GAP + 2 * PADDING);
+}
+
+function placeCards(groups: readonly PodGroup[], { x, y, w }: Rect): PlacedSet['cards'] {
+  const pitch = Math.min(CARD.most + GAP, (w - 2 * PADDING + GAP) / groups.length);
+  return groups.map((group, i) => ({
+    ...group,
+    rect: rectAt(x + PADDING + i * pitch, y + CARD.top, pitch - GAP, CARD.height),
+  }));
+}
+
+function wireTo(card: Rect, set: Rect, service: Rect, upright: boolean): readonly Point[] {
+  const end = card.x + card.w / 2;
+  const bus = upright ? set.y + 6 : set.y - WIRE_ROOM / 2;
+  const trunk = upright ? MARGIN + 4 : service.x + service.w / 2;
+  const middle = service.y + service.h / 2;
+  const start: Point[] = upright
+    ? [
+        [service.x, middle],
+        [trunk, middle],
+      ]
+    : [[trunk, service.y + service.h]];
+  return [...start, [trunk, bus], [end, bus], [end, card.y - 2]];
+}
+
+/** Lays out a rollout in a box. Pods are grouped before the type gets smaller. */
+export function layOutRollout(rollout: Rollout, box: Size): RolloutLayout {
+  const { sets, service: hasService } = rollout;
+  const upright = box.width < WIDE_FROM && box.width < box.height * 1.25;
+  const endpoints = new Set(rollout.service?.endpoints);
+  const forms = FORMS.map((shares) => sets.map((set) => groupsOf(set, endpoints, shares)));
+  const left = MARGIN + (upright && hasService ? WIRE_ROOM : 0);
+  const widthOf = (form: (typeof forms)[number], card = CARD.least): number => {
+    const widths = form.map((groups) => setWidth(groups, card));
+    return (
+      left + MARGIN + (upright ? Math.max(0, ...widths) : sum(widths) + SET_GAP * (sets.length - 1))
+    );
+  };
+
+  const serviceTop = upright ? TITLE_HEIGHT : MARGIN;
+  const top = hasService
+    ? serviceTop + SERVICE.height + (upright ? GAP : WIRE_ROOM)
+    : TITLE_HEIGHT + GAP;
+  const chartTop = top + (upright ? sets.length : 1) * (SET.height + GAP) + MARGIN;
+  const scale = Math.min(
+    Math.max(SCALE_LEAST, box.width / USUAL_WIDTH[upright ? 'upright' : 'wide']),
+    box.width / widthOf(forms.at(-1)!),
+    box.height / (chartTop + CHART.least + MARGIN),
+  );
+  const width = box.width / scale;
+  const height = Math.min(box.height / scale, chartTop + CHART.most);
+
+  const form = forms.find((one) => widthOf(one) <= width) ?? forms.at(-1)!;
+  let card = CARD.most;
+  while (card > CARD.least && widthOf(form, card) > width) card--;
+  const spare = (width - widthOf(form, card)) / sets.length;
+  const widths = form.map((groups) => setWidth(groups, card) + spare);
+  const placed = sets.map((set, i) => {
+    const rect = upright
+      ? rectAt(left, top + i * (SET.height + GAP), width - left - MARGIN, SET.height)
+      : rectAt(left + sum(widths.slice(0, i)) + i * SET_GAP, top, widths[i]!, SET.height);
+    return { set, rect, cards: placeCards(form[i]!, rect) };
+  });
+
+  const serviceWidth = upright ? width - left - MARGIN : clamp(width * 0.36, 230, SERVICE.width);
+  const service = rectAt(
+    upright ? left : (width - serviceWidth) / 2,
+    serviceTop,
+    serviceWidth,
+    SERVICE.height,
+  );
+  const wires = placed.flatMap(({ rect, cards }) =>
+    cards.filter((one) => one.isEndpoint).map((one) => wireTo(one.rect, rect, service, upright)),
+  );
+  const chart = rectAt(MARGIN, chartTop, width - 2 * MARGIN, height - chartTop - MARGIN);
+  return { width, height, scale, upright, service, sets: placed, wires, chart };
+}

@@ -1,0 +1,9 @@
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import type { SceneEntry } from '../SceneEntry.ts';
+
+const code = withTexts(['rollout'], () => import('./rolloutScene.tsx'));
+
+export const rollout: SceneEntry = {
+  view: 'application',
+  find: async ({ select }) => (await code()).rolloutScene(select),
+};
