@@ -119,6 +119,8 @@ export interface Reconciliation {
   readonly deployment:
     | { readonly replicas: number; readonly did?: 'created' | 'scaled' }
     | undefined;
+  /** The numbers of Pods in the Deployment's other ReplicaSets: when the gap had opened, and when the new Pods had started. */
+  readonly otherSets: Readonly<Record<'opened' | 'settled', readonly number[]>>;
   /** The Pods that counted when the gap had opened, and those whose loss opened it. */
   readonly present: readonly KeptPod[];
   readonly lost: readonly (KeptPod & {

@@ -19,10 +19,10 @@ chapters:
           en: What a cluster is made of, and what happens after you apply a file.
           ko: 클러스터는 무엇으로 이루어져 있고, 파일을 적용하면 무슨 일이 일어날까요?
         notes:
-          en: Every picture comes from a simulated cluster that runs in this tab. Questions are answered by that cluster, so let the room vote before you press.
+          en: Every picture comes from a simulated cluster running in this tab. The cluster also answers the questions, so have the class vote before you advance.
           ko: 오늘 보는 그림은 모두 이 탭에서 실행되는 시뮬레이션 클러스터에서 나옵니다. 질문의 답도 클러스터가 내므로, 넘기기 전에 먼저 손을 들게 하세요.
         ask:
-          en: You run 100 containers with Docker, and a server fails at night. Who starts them again?
+          en: You run 100 containers with Docker, and a server fails at night. Who restarts them?
           ko: Docker로 컨테이너 100개를 운영하는데 밤중에 서버 한 대가 고장 났습니다. 누가 다시 띄울까요?
       - id: control-plane
         kind: tour
@@ -30,18 +30,18 @@ chapters:
         light: [control-plane]
         parts: []
         remarks:
-          etcd: { en: stores, ko: 저장 }
+          etcd: { en: stores data, ko: 저장 }
           kube-apiserver: { en: takes requests, ko: 요청 접수 }
           kube-scheduler: { en: picks nodes, ko: 노드 선택 }
-          kube-controller-manager: { en: mends differences, ko: 상태 유지 }
+          kube-controller-manager: { en: reconciles, ko: 상태 유지 }
         text:
-          en: '**The control plane decides.** It is also called the master. One node is enough; three keep it available.'
+          en: '**The control plane manages the cluster.** It is also called the master. One node is enough; three make it highly available.'
           ko: '**컨트롤 플레인은 클러스터 전체를 관리합니다.** 마스터 노드라고도 부릅니다. 1대로도 되지만 가용성을 위해 보통 3대를 둡니다.'
         notes:
-          en: Name the four programs once. etcd stores, the API server is the only door, the scheduler picks nodes, and the controller manager keeps things as they were asked for. They need not share a machine.
+          en: Introduce the four components. etcd stores the data, the API server is the only way in, the scheduler picks nodes, and the controller manager maintains the desired state. They do not have to run on the same machine.
           ko: 네 가지 컴포넌트를 한 번씩 짚어 주세요. etcd는 저장하고, API 서버는 유일한 창구이고, 스케줄러는 노드를 고르고, 컨트롤러 매니저는 원하는 상태를 유지합니다. 꼭 한 머신에 모여 있을 필요는 없습니다.
         ask:
-          en: Follow the lines. Which program is connected to etcd?
+          en: Follow the lines. Which component is connected to etcd?
           ko: 선을 따라가 보세요. etcd와 연결된 컴포넌트는 무엇인가요?
       - id: workers
         kind: tour
@@ -53,13 +53,13 @@ chapters:
         parts: []
         remarks:
           kubelet: { en: manages the Pods, ko: Pod 관리 }
-          kube-proxy: { en: routes to them, ko: 트래픽 전달 }
+          kube-proxy: { en: routes traffic, ko: 트래픽 전달 }
           containerd: { en: runs containers, ko: 컨테이너 실행 }
         text:
           en: '**Worker nodes run the Pods.** A Pod is one or more containers. Each node has a kubelet, a kube-proxy and a container runtime.'
           ko: '**워커 노드는 Pod를 실행합니다.** Pod는 컨테이너 하나 이상의 묶음입니다. 노드마다 kubelet, kube-proxy, 컨테이너 런타임이 있습니다.'
         notes:
-          en: The three programs of a worker always sit on the same machine. The controller manager is not among them; it belongs to the control plane.
+          en: These three components run on every worker. The controller manager is not one of them; it belongs to the control plane.
           ko: 워커 노드의 세 컴포넌트는 반드시 한 머신에 함께 있습니다. 컨트롤러 매니저는 워커가 아니라 컨트롤 플레인에 있다는 점도 짚어 주세요.
       - id: add-ons
         kind: tour
@@ -76,17 +76,17 @@ chapters:
           ingress: { en: lets HTTP in, ko: 외부 HTTP 받기 }
         takes: 40s
         text:
-          en: '**Add-ons complete the cluster.** Here they are a network plugin, CoreDNS and an Ingress controller.'
+          en: '**Add-ons extend the cluster.** This one has a network plugin, CoreDNS and an Ingress controller.'
           ko: '**애드온은 클러스터에 기능을 더합니다.** 여기서는 네트워크 플러그인, CoreDNS, Ingress 컨트롤러입니다.'
         notes:
-          en: Add-ons are ordinary Pods. Each tag is on a machine that runs one.
+          en: Add-ons are ordinary Pods. The tags show which machines run them.
           ko: 애드온도 평범한 Pod로 실행됩니다. 이름표가 붙은 머신에서 실행 중입니다.
       - id: ingress
         kind: lab
         view: service
         takes: 35s
         text:
-          en: '**An Ingress leads to a Service, and the Service to its Pods.** Both are objects; the add-on is the controller that serves the Ingress.'
+          en: '**An Ingress routes to a Service, and the Service to its Pods.** Both are objects; the add-on is the Ingress controller.'
           ko: '**Ingress는 Service로, Service는 Pod로 이어집니다.** 둘 다 오브젝트이고, 애드온은 Ingress를 처리하는 컨트롤러입니다.'
         notes:
           en: Service and Ingress are sometimes listed among the add-ons. A Service works in every cluster; an Ingress does nothing until a controller is installed.
@@ -97,16 +97,16 @@ chapters:
         parts: []
         remarks:
           etcd: { en: all three are active, ko: 3개 모두 동작 }
-          kube-apiserver: { en: all three take requests, ko: 3개 모두 요청 처리 }
+          kube-apiserver: { en: all three serve requests, ko: 3개 모두 요청 처리 }
         takes: 30s
         do:
           - run: minikube addons disable ingress
           - wait: 40s
         text:
-          en: '**All API servers and all members of etcd work in parallel.** A client may use any of them.'
+          en: '**All API servers and etcd members are active at the same time.** A client can use any of them.'
           ko: '**API 서버와 etcd는 모두 동시에 일합니다.** 클라이언트는 어느 것에 접속해도 됩니다.'
         notes:
-          en: None of them stands by. The leader of etcd only puts the writes in order; the next chapter shows that.
+          en: None of them is on standby. The etcd leader only orders the writes, as the next chapter shows.
           ko: 대기만 하는 인스턴스는 없습니다. etcd의 리더는 쓰기의 순서를 정할 뿐이며, 다음 장에서 봅니다.
       - id: three-schedulers
         kind: question
@@ -114,7 +114,7 @@ chapters:
         light: [kube-scheduler]
         parts: []
         text:
-          en: There are three schedulers. How many of them work?
+          en: There are three schedulers. How many are active?
           ko: 스케줄러가 3개 있습니다. 실제로 일하는 것은 몇 개일까요?
         measure: { working: kube-scheduler }
         options:
@@ -122,7 +122,7 @@ chapters:
           - { value: 2, text: { en: 'A majority, two', ko: 과반수인 2개 } }
           - { value: 3, text: { en: All three, ko: 3개 모두 } }
         after:
-          en: The one with the key, a Lease, works. The others wait.
+          en: Only the one that holds the Lease (the key) is active.
           ko: Lease(열쇠)를 쥔 리더만 일하고, 나머지는 대기합니다.
         notes:
           en: Schedulers and controller managers elect a leader through the Lease API.
@@ -140,10 +140,10 @@ chapters:
           - fault: { kind: stop, target: '${{ old }}', how: power }
         hops: []
         text:
-          en: "**We power off the leader's machine.** The Pods keep running, but no scheduler works now."
+          en: '**We power off the leader’s machine.** The Pods keep running, but no scheduler is active now.'
           ko: '**리더가 있는 머신의 전원을 끕니다.** Pod는 계속 실행되지만, 지금은 일하는 스케줄러가 없습니다.'
         notes:
-          en: A machine without power sends no farewell. The other two API servers still answer.
+          en: A machine that loses power cannot notify the others. The other two API servers still respond.
           ko: 전원이 나간 머신은 아무것도 알리지 못합니다. 남은 API 서버 2개는 그대로 요청을 받습니다.
         ask:
           en: How can the others find out that the leader is gone?
@@ -155,13 +155,13 @@ chapters:
         do: [wait: 25s]
         beats: [renewed, silence, expired, taken]
         text:
-          en: The Lease moves
+          en: Another scheduler takes over the Lease
           ko: Lease 넘겨받기
         notes:
-          en: There is no vote here. A Lease is an object with a name and a time, and the first to write its own name after the expiry has it. The leaders' Leases are in `kube-system`.
+          en: There is no vote here. A Lease is an object that records a holder and a renewal time. After it expires, the first candidate to write its own name becomes the leader. These Leases are in `kube-system`.
           ko: 여기에는 투표가 없습니다. Lease는 보유자와 갱신 시각을 적은 오브젝트이고, 만료된 뒤 먼저 자기 이름을 쓴 쪽이 리더가 됩니다. 리더의 Lease는 `kube-system`에 있습니다.
         ask:
-          en: Why not wait one second in place of fifteen?
+          en: Why not wait one second instead of fifteen?
           ko: 15초가 아니라 1초만 기다리면 안 될까요?
 
   - title: 2 etcd
@@ -173,13 +173,13 @@ chapters:
         kind: title
         takes: 10s
         text:
-          en: 'etcd: the memory of the cluster'
+          en: 'etcd: the cluster’s data store'
           ko: 'etcd: 클러스터의 저장소'
         about:
-          en: It holds the state of every object, and its members agree by Raft.
+          en: It stores the state of every object, and its members reach consensus with Raft.
           ko: 모든 오브젝트의 상태를 보관하고, 멤버끼리 Raft로 합의합니다.
         notes:
-          en: Whoever has the data of etcd can rebuild the cluster. That is why it is kept on several machines.
+          en: You can rebuild the cluster from the data in etcd. That is why it is replicated across several machines.
           ko: etcd의 데이터만 있으면 클러스터를 복구할 수 있습니다. 그래서 여러 머신에 나눠 보관합니다.
       - id: write
         kind: scene
@@ -190,13 +190,13 @@ chapters:
           - run: kubectl create namespace team-a
           - wait: 1s
         text:
-          en: Let us follow one write
+          en: Following a single write
           ko: 쓰기 요청 하나를 따라가 봅시다
         notes:
           en: One confirmation from a follower is enough, so the leader does not wait for the slowest member. We have slowed cp-3 down to show that.
           ko: 팔로워 하나만 응답해도 충분하므로 리더는 가장 느린 멤버를 기다리지 않습니다. 이를 보여 주려고 cp-3을 일부러 느리게 했습니다.
         ask:
-          en: Would the write succeed with one follower off? With both?
+          en: Would the write succeed with one follower down? With both?
           ko: 팔로워 하나가 꺼져 있어도 쓸 수 있을까요? 둘 다 꺼져 있다면 어떨까요?
       - id: election
         kind: scene
@@ -211,13 +211,13 @@ chapters:
           - wait: 8s
         beats: [heartbeats, silence, pre, vote, elected]
         text:
-          en: The leader of etcd fails
+          en: The etcd leader fails
           ko: etcd 리더의 장애와 선출
         notes:
-          en: Unlike the Lease, this is a real vote. The timers are random so that two members rarely stand at once. The pre-vote keeps a member that is cut off from disturbing the others.
+          en: Unlike the Lease, this is a real vote. The timeouts are random, so two members rarely become candidates at once. The pre-vote keeps an isolated member from disrupting the others.
           ko: Lease와 달리 이번에는 진짜 투표입니다. 타이머가 무작위여서 두 멤버가 동시에 후보가 되는 일은 드뭅니다. 사전 투표는 고립된 멤버가 나머지를 방해하지 못하게 합니다.
         ask:
-          en: Watch the timers. Which member will stand first?
+          en: Watch the timers. Which member will become a candidate first?
           ko: 타이머를 보세요. 어느 멤버가 먼저 후보가 될까요?
       - id: alone
         kind: scene
@@ -237,7 +237,7 @@ chapters:
           en: A second machine fails
           ko: 두 번째 머신까지 고장 나면
         notes:
-          en: One of three is no majority. The Pods keep running, but nothing can be changed until a second member returns.
+          en: One out of three is not a majority. The Pods keep running, but nothing can be changed until a second member is back.
           ko: 3개 중 1개는 과반수가 아닙니다. Pod는 계속 실행되지만, 멤버가 하나 더 돌아올 때까지 아무것도 바꿀 수 없습니다.
       - id: four-members
         kind: question
@@ -251,10 +251,10 @@ chapters:
           - { value: 2, text: { en: Two failures, ko: 2대까지 } }
           - { value: 1, text: { en: Still only one, ko: 똑같이 1대까지 } }
         after:
-          en: A majority of four is three, so still only one may fail.
+          en: A majority of four is three, so still only one can fail.
           ko: 멤버 4개의 과반수는 3개이므로, 여전히 머신 1대까지만 버팁니다.
         notes:
-          en: The answer comes from a second cluster with four members, which loses one machine after the other. The next step shows that run.
+          en: The answer comes from a second cluster with four members, whose machines are powered off one by one. The next step shows that run.
           ko: 멤버가 4개인 클러스터를 따로 만들어 머신을 하나씩 꺼 본 결과입니다. 다음 단계에서 그 과정을 봅니다.
       - id: even
         kind: scene
@@ -262,10 +262,10 @@ chapters:
         takes: 30s
         beats: [off, off]
         text:
-          en: Three members beside four
+          en: Three members compared with four
           ko: 멤버 3개와 4개 비교
         notes:
-          en: Both clusters lose the same machines. The fourth machine costs money and gains nothing.
+          en: Both clusters lose the same machines. The fourth machine adds cost but no fault tolerance.
           ko: 두 클러스터에서 같은 머신을 끕니다. 네 번째 머신은 비용만 들고 얻는 것이 없습니다.
       - id: odd
         kind: lab
@@ -273,10 +273,10 @@ chapters:
         members: [1, 2, 3, 4, 5, 6]
         takes: 30s
         text:
-          en: '**etcd gets an odd number of members: 1, 3 or 5.** An even number costs one more machine and survives no more failures.'
+          en: '**Run etcd with an odd number of members: 1, 3 or 5.** An even number costs an extra machine and adds no fault tolerance.'
           ko: '**etcd 멤버는 1, 3, 5개처럼 홀수로 둡니다.** 짝수는 머신만 한 대 더 들고, 견디는 장애 수는 그대로입니다.'
         notes:
-          en: Each row is a cluster that lost one machine after the other. The filled squares are its majority.
+          en: Each row is a cluster whose machines were powered off one by one. The filled squares are its majority.
           ko: 줄마다 클러스터를 따로 만들어 머신을 하나씩 꺼 본 결과입니다. 칠해진 칸이 과반수입니다.
         ask:
           en: How many members are needed to survive three failures?
@@ -285,7 +285,7 @@ chapters:
   - title: { en: '3 API, scheduler', ko: 3 API·스케줄러 }
     start:
       cluster: mixed
-      steps: [apply: neighbours, wait: 30s]
+      steps: [apply: neighbors, wait: 30s]
     steps:
       - id: api-server
         kind: title
@@ -297,7 +297,7 @@ chapters:
           en: From a file, through the API server and the scheduler, to a running Pod.
           ko: 파일 하나가 API 서버와 스케줄러를 거쳐 실행 중인 Pod가 됩니다.
         notes:
-          en: We follow one Pod all the way. Ask the room to watch which program every message passes.
+          en: We follow one Pod from start to finish. Ask the class to watch which component every message goes through.
           ko: Pod 하나를 끝까지 따라갑니다. 모든 메시지가 어느 컴포넌트를 지나는지 지켜보게 하세요.
       - id: nginx
         kind: file
@@ -309,10 +309,10 @@ chapters:
           8: { en: what to run, ko: 실행할 이미지 }
           10: { en: what it needs, ko: 필요한 자원 }
         text:
-          en: '**This file asks for one Pod with nginx.** It says what to run and what that needs, and nothing about where.'
+          en: '**This file describes one nginx Pod.** It says what to run and which resources it needs, but not where to run it.'
           ko: '**nginx Pod 하나를 요청하는 파일입니다.** 무엇을 얼마의 자원으로 실행할지만 있고, 어디서 실행할지는 적혀 있지 않습니다.'
         notes:
-          en: Point at the three lit lines only. The last chapter reads a file line by line.
+          en: Point out only the three highlighted lines. The last chapter goes through a file line by line.
           ko: 강조된 세 줄만 짚어 주세요. 파일의 구조는 마지막 장에서 자세히 봅니다.
       - id: apply
         kind: tour
@@ -336,17 +336,17 @@ chapters:
           en: The API server checks the request
           ko: API 서버가 요청을 검사하는 순서
         notes:
-          en: Every write passes these gates, also that of a controller. No other component talks to etcd.
+          en: Every write goes through these checks, including writes from controllers. No other component talks to etcd.
           ko: 컨트롤러가 보낸 것까지 모든 쓰기 요청이 이 검사를 거칩니다. etcd와 통신하는 컴포넌트는 API 서버뿐입니다.
       - id: created
         kind: tour
         hop: answer
         takes: 25s
         text:
-          en: '**kubectl gets its answer: 201, created.** So far the Pod is only a record: it is Pending and has no node.'
+          en: '**kubectl gets the response 201 Created.** So far the Pod is only a record: it is Pending and has no node.'
           ko: '**kubectl이 201(created) 응답을 받습니다.** Pod는 아직 기록일 뿐이어서 노드 없이 Pending 상태입니다.'
         notes:
-          en: The API server does not choose the node itself; that is the job of the scheduler.
+          en: The API server does not choose the node; the scheduler does.
           ko: 노드를 고르는 것은 API 서버가 아니라 스케줄러입니다.
         ask:
           en: kubectl has printed “created”. Is nginx running?
@@ -355,21 +355,21 @@ chapters:
         kind: question
         takes: 40s
         light: [kube-scheduler]
-        parts: [kube-apiserver]
+        parts: []
         text:
           en: The scheduler has picked a node. What does it do next?
           ko: 스케줄러가 노드를 골랐습니다. 이 결정을 누구에게 알릴까요?
         measure: { receivers: kube-scheduler }
         options:
-          - { value: kubelet, text: { en: Inform the kubelet, ko: kubelet에 알린다 } }
+          - { value: kubelet, text: { en: Notify the kubelet, ko: kubelet에 알린다 } }
           - { value: etcd, text: { en: Write to etcd, ko: etcd에 직접 쓴다 } }
-          - { value: kube-apiserver, text: { en: Inform the API server, ko: API 서버에 알린다 } }
+          - { value: kube-apiserver, text: { en: Notify the API server, ko: API 서버에 알린다 } }
         hop: bind
         after:
           en: Like every component, it talks only to the API server.
           ko: 모든 컴포넌트가 그렇듯 API 서버에만 알립니다.
         notes:
-          en: The answer is read from all messages that the scheduler sent for this Pod. It asks the API server to write the name of the node into the Pod; that is a Binding.
+          en: The answer comes from all the messages that the scheduler sent for this Pod. It asks the API server to record the node name in the Pod, which is called binding.
           ko: 이 Pod 때문에 스케줄러가 보낸 메시지를 모두 확인한 결과입니다. 스케줄러는 Pod에 노드 이름을 적어 달라고 API 서버에 요청할 뿐이고, 이를 바인딩이라고 합니다.
       - id: schedule
         kind: scene
@@ -377,40 +377,40 @@ chapters:
         takes: 55s
         beats: [filter, score, choose, bind]
         text:
-          en: 'A moment before: the scheduler chose by size'
+          en: 'A moment earlier: the scheduler chose by size'
           ko: '조금 전: 스케줄러가 크기로 노드를 고른 과정'
         notes:
-          en: First it rules nodes out, then it ranks the rest. A taint keeps ordinary Pods off the control plane, worker-1 is too full, and of the other two the larger one wins. It counts what Pods have requested, not what they use.
-          ko: 먼저 조건에 맞지 않는 노드를 거르고, 남은 노드에 점수를 매깁니다. 컨트롤 플레인은 테인트 때문에, worker-1은 자리가 없어서 제외되고, 나머지 둘 중 더 큰 노드가 뽑힙니다. 실제 사용량이 아니라 Pod의 요청량으로 계산합니다.
+          en: The scheduler first filters the nodes, then scores the rest. A taint keeps ordinary Pods off the control plane, worker-1 is too full, and the larger of the other two wins. It counts what Pods request, not what they use.
+          ko: 먼저 조건에 맞지 않는 노드를 거르고, 남은 노드에 점수를 매깁니다. 컨트롤 플레인은 taint 때문에, worker-1은 자리가 없어서 제외되고, 나머지 둘 중 더 큰 노드가 뽑힙니다. 실제 사용량이 아니라 Pod의 요청량으로 계산합니다.
       - id: start-pod
         kind: tour
         hop: assign
         takes: 20s
         text:
-          en: '**The API server reports the new Pod to the kubelet of its node.** The kubelet was watching for it.'
+          en: '**The API server notifies the kubelet on the chosen node.** The kubelet watches for Pods assigned to its node.'
           ko: '**API 서버가 그 노드의 kubelet에 새 Pod를 알립니다.** kubelet은 자기 노드의 Pod를 watch하고 있었습니다.'
         notes:
-          en: No component gave the kubelet an order. Each one watches the API server and acts on what concerns it.
+          en: No component gives the kubelet orders. Each one watches the API server and acts on the changes that concern it.
           ko: kubelet에 명령을 내린 컴포넌트는 없습니다. 각자 API 서버를 지켜보다가 자기 일이 생기면 처리합니다.
       - id: start-container
         kind: tour
         hop: start
         takes: 20s
         text:
-          en: '**The kubelet has the runtime start the container.** From here on, the node does the work.'
+          en: '**The kubelet tells the runtime to start the container.** From here on, the node does the work.'
           ko: '**kubelet이 런타임에 컨테이너 시작을 지시합니다.** 이제부터는 그 노드가 할 일입니다.'
         notes:
-          en: Before that, the runtime has pulled the image.
+          en: The runtime has already pulled the image.
           ko: 그 전에 런타임이 이미지를 내려받았습니다.
       - id: running
         kind: tour
         hop: running
         takes: 20s
         text:
-          en: '**The kubelet reports: Running.** This too goes to the API server.'
+          en: '**The kubelet reports that the Pod is Running.** This report also goes to the API server.'
           ko: '**kubelet이 Running 상태를 보고합니다.** 이 보고도 API 서버로 갑니다.'
         notes:
-          en: '`kubectl get pods` shows what the kubelet has last reported.'
+          en: '`kubectl get pods` shows the last status that the kubelet reported.'
           ko: '`kubectl get pods`에 나오는 것은 kubelet이 마지막으로 보고한 상태입니다.'
       - id: logs
         kind: tour
@@ -418,10 +418,10 @@ chapters:
         hop: relay
         takes: 30s
         text:
-          en: '**`exec` passes through the API server too, and so does `logs`.** It relays them to the kubelet.'
+          en: '**`exec` and `logs` also go through the API server.** It relays them to the kubelet.'
           ko: '**`exec`와 `logs`도 API 서버를 거칩니다.** API 서버가 kubelet에 중계합니다.'
         notes:
-          en: kubectl never connects to a node. So the same permissions also protect logs and debugging.
+          en: kubectl never connects to a node, so the same permissions also protect logs and debugging.
           ko: kubectl은 노드에 직접 접속하지 않습니다. 그래서 로그 조회와 디버깅에도 같은 권한 검사가 적용됩니다.
       - id: refused
         kind: scene
@@ -435,7 +435,7 @@ chapters:
           en: A user without a role
           ko: 권한이 없는 사용자의 요청
         notes:
-          en: A refused request ends at its gate, and etcd never sees it.
+          en: A rejected request stops at the check that it fails, and never reaches etcd.
           ko: 거부된 요청은 그 검사에서 끝나고, etcd까지 가지 않습니다.
       - id: by-load
         kind: scene
@@ -448,10 +448,10 @@ chapters:
           - wait: 10s
         beats: [choose]
         text:
-          en: 'A choice by load: the largest node is now busy'
+          en: 'Choosing by load: the largest node is now busy'
           ko: '부하에 따른 선택: 가장 큰 노드가 붐빌 때'
         notes:
-          en: The Pod cache now requests half of worker-3. The next Pod is as large as nginx, but goes to the smaller worker-2, because a larger share of that node stays free.
+          en: The cache Pod now requests half of worker-3. The next Pod requests the same as nginx but goes to the smaller worker-2, because a larger share of that node stays free.
           ko: 이제 cache Pod가 worker-3의 절반을 요청하고 있습니다. 다음 Pod는 nginx와 요청량이 같지만 더 작은 worker-2에 배정됩니다. 남는 자원의 비율이 더 높기 때문입니다.
       - id: picky
         kind: file
@@ -462,13 +462,13 @@ chapters:
           7: { en: only on a node, ko: 노드에 거는 조건 }
           8: { en: that has this label, ko: 이 레이블이 있어야 함 }
         text:
-          en: '**A Pod can set conditions.** This one wants a node with the label `disktype: ssd`.'
+          en: '**A Pod can restrict where it runs.** This one requires a node with the label `disktype: ssd`.'
           ko: '**Pod는 노드에 조건을 걸 수 있습니다.** 이 Pod는 `disktype: ssd` 레이블이 있는 노드를 원합니다.'
         notes:
-          en: CPU, memory and the number of Pods on a node are conditions too.
+          en: CPU, memory and the number of Pods on a node are constraints too.
           ko: CPU와 메모리, 노드의 Pod 수도 같은 방식으로 조건이 됩니다.
         ask:
-          en: No node has this label. Will the API server refuse the Pod?
+          en: No node has this label. Will the API server reject the Pod?
           ko: 이 레이블이 있는 노드는 없습니다. API 서버가 이 Pod를 거부할까요?
       - id: pending
         kind: scene
@@ -493,7 +493,7 @@ chapters:
           - wait: 10s
         beats: [filter, bind]
         text:
-          en: 'A choice by label: worker-1 gets disktype=ssd'
+          en: 'Choosing by label: worker-1 gets disktype=ssd'
           ko: '레이블에 따른 선택: worker-1에 disktype=ssd 추가'
         notes:
           en: We ran `kubectl label node worker-1 disktype=ssd`. The smallest and fullest node gets the Pod, because filters come before scores.
@@ -509,10 +509,10 @@ chapters:
           en: The controller manager
           ko: 컨트롤러 매니저
         about:
-          en: Controllers compare what is with what was asked for, and close the gap.
+          en: Controllers compare the current state with the desired state, and close the gap.
           ko: 컨트롤러는 현재 상태를 원하는 상태와 비교하고 그 차이를 메웁니다.
         notes:
-          en: One program holds dozens of controllers. Each works like a thermostat.
+          en: One process runs dozens of controllers. Each works like a thermostat.
           ko: 프로그램 하나에 컨트롤러 수십 개가 들어 있습니다. 하나하나가 온도 조절기처럼 동작합니다.
       - id: deployment
         kind: scene
@@ -523,10 +523,10 @@ chapters:
           - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
         until: { ready: deployment/web }
         text:
-          en: We ask for a Deployment with three replicas
+          en: We create a Deployment with three replicas
           ko: 레플리카가 3개인 Deployment를 요청하면
         notes:
-          en: The controller decides that a Pod exists, and the scheduler only where it runs. The ReplicaSet keeps the number; the Deployment changes versions.
+          en: The controller decides how many Pods exist; the scheduler only decides where they run. The ReplicaSet maintains the count, and the Deployment rolls out new versions.
           ko: Pod를 몇 개 둘지는 컨트롤러가 정하고, 스케줄러는 어디서 실행할지만 정합니다. ReplicaSet은 개수를 유지하고, Deployment는 버전 교체를 맡습니다.
       - id: delete-one
         kind: question
@@ -545,10 +545,10 @@ chapters:
           cel: "items.size() < 3 ? 'two' : items.exists(p, p.metadata.name == vars.pod) ? 'same' : 'new'"
         options:
           - { value: two, text: { en: It stays at two, ko: 계속 2개로 남는다 } }
-          - { value: same, text: { en: That Pod returns, ko: 그 Pod가 되살아난다 } }
+          - { value: same, text: { en: That Pod comes back, ko: 그 Pod가 되살아난다 } }
           - { value: new, text: { en: A new Pod is created, ko: 새 Pod가 생긴다 } }
         after:
-          en: The ReplicaSet counted two, and made a Pod with a new name.
+          en: The ReplicaSet was one short, so it created a new Pod.
           ko: 하나가 부족해지자 ReplicaSet이 새 이름의 Pod를 만들었습니다.
         notes:
           en: Compare the two names. A Pod is never revived; it is replaced.
@@ -562,10 +562,10 @@ chapters:
         beats: [delete, replace]
         takes: 30s
         text:
-          en: 'A moment before: how the ReplicaSet noticed'
+          en: 'A moment earlier: how the ReplicaSet noticed'
           ko: '조금 전: ReplicaSet이 알아차린 과정'
         notes:
-          en: It is the same loop as before. The controller does not ask why a Pod is missing.
+          en: This is the same loop as before. It does not matter to the controller why a Pod is missing.
           ko: 앞에서 본 것과 같은 과정입니다. 컨트롤러는 Pod가 왜 없어졌는지 따지지 않습니다.
       - id: scale
         kind: scene
@@ -576,7 +576,7 @@ chapters:
           - run: kubectl scale deployment web --replicas=4
         until: { ready: deployment/web }
         text:
-          en: We change only the desired number, to four
+          en: We change the desired number of replicas to four
           ko: 원하는 개수만 4개로 바꾸면
         notes:
           en: This is what declarative means. We never said “start one more”.
@@ -592,10 +592,10 @@ chapters:
           en: 'kubelet: the agent on each node'
           ko: 'kubelet: 노드의 관리자'
         about:
-          en: It runs the Pods of its node, checks them, and reports their state.
+          en: It runs the Pods on its node, checks their health, and reports their status.
           ko: 자기 노드의 Pod를 실행하고, 상태를 점검하고, 컨트롤 플레인에 보고합니다.
         notes:
-          en: A process can run and still be stuck. The kubelet finds that out with a probe.
+          en: A process can be running and still be stuck. The kubelet detects this with a probe.
           ko: 프로세스가 살아 있어도 응답하지 못할 수 있습니다. kubelet은 프로브로 이를 알아냅니다.
       - id: probe
         kind: file
@@ -606,10 +606,10 @@ chapters:
         until: { ready: pod/app }
         remarks:
           11: { en: is it still alive?, ko: 살아 있는지 검사 }
-          13: { en: by an HTTP request, ko: HTTP 요청으로 }
+          13: { en: with an HTTP request, ko: HTTP 요청으로 }
           14: { en: every 5 seconds, ko: 5초마다 }
         text:
-          en: '**A `livenessProbe` asks: are you alive?** Here the kubelet requests `/` from nginx every 5 seconds.'
+          en: '**A `livenessProbe` checks that a container is alive.** Here the kubelet requests `/` from nginx every 5 seconds.'
           ko: '**`livenessProbe`는 살아 있는지 묻는 검사입니다.** 여기서는 kubelet이 5초마다 nginx에 `/`를 요청합니다.'
         notes:
           en: A probe can be an HTTP request, a TCP connection or a command. The kubelet runs it itself, without the control plane.
@@ -625,13 +625,13 @@ chapters:
             mayFail: true
           - wait: 30s
         text:
-          en: We delete the page that the probe asks for
+          en: We delete the page that the probe requests
           ko: 프로브가 요청하는 페이지를 지우면
         notes:
-          en: Compare it with the last chapter. A controller replaces a Pod; the kubelet replaces a container inside one. It starts from the image, so the page is back.
+          en: Compare this with the previous chapter. A controller replaces a Pod; the kubelet replaces a container inside one. The new container starts from the image, so the page is back.
           ko: 앞 장과 비교해 주세요. 컨트롤러는 Pod를 교체하고, kubelet은 Pod 안의 컨테이너를 교체합니다. 이미지에서 다시 시작하므로 지운 페이지도 돌아옵니다.
         ask:
-          en: Will the Pod have a new name afterwards? Is the scheduler involved?
+          en: Will the Pod have a new name afterward? Is the scheduler involved?
           ko: Pod의 이름이 바뀔까요? 스케줄러도 관여할까요?
       - id: break-again
         kind: scene
@@ -643,7 +643,7 @@ chapters:
           en: We delete it again and again
           ko: 같은 장애가 반복되면
         notes:
-          en: The last chapter meets this wait again, as CrashLoopBackOff.
+          en: This delay comes up again in the last chapter, as CrashLoopBackOff.
           ko: 이 대기 시간은 마지막 장에서 CrashLoopBackOff라는 이름으로 다시 나옵니다.
       - id: readiness
         kind: scene
@@ -659,10 +659,10 @@ chapters:
           - run: kubectl exec web-1 -- mv /tmp/index.html /usr/share/nginx/html
           - wait: 7s
         text:
-          en: The same fault with a `readinessProbe`
+          en: The same failure with a `readinessProbe`
           ko: '`readinessProbe`에서 같은 장애가 나면'
         notes:
-          en: We move the page away, and later put it back. This probe restarts nothing. It only decides whether the Pod gets requests, which leads to the next chapter.
+          en: We move the page away and later put it back. This probe never restarts a container. It only decides whether the Pod receives traffic, which is the subject of the next chapter.
           ko: 페이지를 치웠다가 나중에 되돌려 놓습니다. 이 프로브는 아무것도 재시작하지 않습니다. Pod가 요청을 받을지만 정하며, 이 내용은 다음 장으로 이어집니다.
 
   - title: 6 kube-proxy
@@ -679,13 +679,13 @@ chapters:
         kind: title
         takes: 15s
         text:
-          en: 'kube-proxy: the way to a Pod'
+          en: 'kube-proxy: how traffic reaches a Pod'
           ko: 'kube-proxy: Pod로 가는 길'
         about:
-          en: 'It leads from a Service to its Pods, in one of four modes: userspace, iptables, ipvs, nftables.'
+          en: 'It routes traffic from a Service to its Pods in one of four modes: userspace, iptables, ipvs or nftables.'
           ko: Service에서 Pod로 가는 길을 만듭니다. 모드는 userspace, iptables, ipvs, nftables 네 가지입니다.
         notes:
-          en: Pods come and go, and their addresses with them. Clients need an address that stays.
+          en: Pods come and go, and so do their IP addresses. Clients need a stable address.
           ko: Pod는 수시로 교체되고 그때마다 IP도 바뀝니다. 클라이언트에게는 변하지 않는 주소가 필요합니다.
       - id: service
         kind: lab
@@ -694,10 +694,10 @@ chapters:
           ip: { get: service/web, jsonpath: '{.spec.clusterIP}' }
         takes: 35s
         text:
-          en: '**The Service `web` gives three Pods one address.** No process listens on it. kube-proxy makes it work, on every node.'
+          en: '**The `web` Service gives three Pods one address.** No process listens on it; kube-proxy implements it on every node.'
           ko: '**Service `web`은 Pod 3개를 주소 하나로 묶습니다.** 이 주소를 리슨하는 프로세스는 없습니다. 노드마다 있는 kube-proxy가 길을 만듭니다.'
         notes:
-          en: The address, `${{ ip }}`, is the cluster IP. We now send the same request from `client` in four modes, in the order of their age.
+          en: This address, `${{ ip }}`, is the cluster IP. Next we send the same request from `client` in all four modes, from oldest to newest.
           ko: 이 주소(`${{ ip }}`)가 클러스터 IP입니다. 이제 `client`에서 같은 요청을 네 가지 모드로, 등장한 순서대로 보내 봅니다.
       - id: userspace
         kind: scene
@@ -710,10 +710,10 @@ chapters:
             run: kubectl exec client -- curl -s ${{ ip }}
         beats: [send, find, climb, pick, arrive, reply]
         text:
-          en: 'userspace: kube-proxy relays'
+          en: 'userspace: kube-proxy relays the traffic'
           ko: 'userspace 모드: kube-proxy가 직접 중계'
         notes:
-          en: This mode gave kube-proxy its name. Every byte climbs out of the kernel into a process and back, and the Pods take turns. It was removed in 1.26.
+          en: This mode gave kube-proxy its name. Every byte is copied from the kernel to a process and back, and Pods are chosen round-robin. It was removed in 1.26.
           ko: kube-proxy라는 이름이 여기서 나왔습니다. 모든 데이터가 커널에서 프로세스로 올라갔다 내려오고, Pod는 라운드 로빈으로 고릅니다. 1.26에서 제거되었습니다.
         ask:
           en: How many connections does this one request need?
@@ -761,15 +761,15 @@ chapters:
           - { mode: ipvs, scheduler: rr }
           - wait: 5s
         remarks:
-          rr: { en: 'in turn, the default of ipvs', ko: 돌아가며 하나씩(ipvs의 기본값) }
+          rr: { en: 'round-robin, the ipvs default', ko: 돌아가며 하나씩(ipvs의 기본값) }
           mh: { en: hash of address and port, ko: 출발지 주소와 포트의 해시 }
           sh: { en: hash of the client's address, ko: 출발지 주소의 해시 }
         takes: 35s
         text:
-          en: '**ipvs has several algorithms to pick a Pod.** With `sh`, all twelve requests of one client reach the same Pod.'
+          en: '**ipvs offers several load-balancing algorithms.** With `sh`, all twelve requests from one client reach the same Pod.'
           ko: '**ipvs는 분산 알고리즘을 고를 수 있습니다.** `sh`에서는 한 클라이언트의 요청 12개가 모두 같은 Pod로 갑니다.'
         notes:
-          en: '`rr` takes the Pods in turn; the order differs between clusters. `lc` takes the Pod with the fewest connections (closed ones count for two minutes, so short requests spread evenly), `dh` hashes the destination, `sed` takes the shortest expected delay, and `nq` an idle Pod first.'
+          en: '`rr` picks the Pods in turn; the order differs between clusters. `lc` picks the Pod with the fewest connections (closed ones count for two minutes, so short requests spread evenly), `dh` hashes the destination, `sed` picks the shortest expected delay, and `nq` prefers an idle Pod.'
           ko: '`rr`은 Pod를 차례로 고르며 순서는 클러스터마다 다릅니다. 그 밖에 연결이 가장 적은 Pod를 고르는 `lc`(닫힌 연결도 2분간 세므로 짧은 요청도 고르게 나뉩니다), 목적지를 해시하는 `dh`, 예상 지연이 가장 짧은 곳을 고르는 `sed`, 쉬고 있는 Pod부터 고르는 `nq`가 있습니다.'
       - id: nftables
         kind: scene
@@ -778,7 +778,7 @@ chapters:
         takes: 30s
         do: [mode: nftables, wait: 3s, *request]
         text:
-          en: 'nftables: the successor of both'
+          en: 'nftables: the successor to iptables and ipvs'
           ko: 'nftables 모드: iptables와 ipvs의 후속'
         notes:
           en: Older introductions end with ipvs. Kubernetes has since moved on to nftables, which keeps all Services in one map and is planned as the default (KEP-5343).
@@ -800,7 +800,7 @@ chapters:
           - wait: 3s
           - *dozen
         text:
-          en: One of three Pods refuses connections. Which mode tries again?
+          en: One of three Pods refuses connections. Which mode retries?
           ko: Pod 3개 중 하나가 연결을 거부합니다. 어느 모드가 재시도할까요?
         measure: { retries: web }
         options: [value: userspace, value: iptables, value: ipvs]
@@ -808,7 +808,7 @@ chapters:
           en: 'Only userspace retries: its process holds the connection.'
           ko: 연결을 직접 중계하는 userspace만 다른 Pod로 재시도합니다.
         notes:
-          en: Each mode gets twelve requests. The broken Pod has the label of the Service and counts as ready, but listens on no port.
+          en: Each mode gets twelve requests. The broken Pod matches the Service’s selector and counts as ready, but it is not listening on any port.
           ko: 모드마다 요청을 12개씩 보냅니다. 고장 난 Pod는 Service의 레이블을 달고 준비된 상태이지만, 어떤 포트도 리슨하지 않습니다.
       - id: retry
         kind: scene
@@ -817,10 +817,10 @@ chapters:
         takes: 40s
         do: [mode: userspace, wait: 3s, *dozen]
         text:
-          en: A broken Pod under userspace
+          en: A broken Pod in userspace mode
           ko: 고장 난 Pod와 userspace 모드
         notes:
-          en: The client's own connection ends at kube-proxy, so it never learns of the refusal.
+          en: The client’s connection ends at kube-proxy, so the client never sees the failure.
           ko: 클라이언트의 연결은 kube-proxy에서 끝나므로, 클라이언트는 거부가 있었다는 사실조차 모릅니다.
       - id: no-retry
         kind: scene
@@ -829,10 +829,10 @@ chapters:
         takes: 35s
         do: [mode: iptables, wait: 3s, *dozen, *dozen]
         text:
-          en: A broken Pod under iptables
+          en: A broken Pod in iptables mode
           ko: 고장 난 Pod와 iptables 모드
         notes:
-          en: A rule rewrites an address and is done. That is why Pods need a `readinessProbe`, which takes a broken one out of the rules.
+          en: A rule only rewrites the address; it does not check the result. That is why Pods need a `readinessProbe`, which removes a broken Pod from the rules.
           ko: 규칙은 주소를 바꿀 뿐 결과를 지켜보지 않습니다. 그래서 고장 난 Pod를 규칙에서 빼 주는 `readinessProbe`가 필요합니다.
         ask:
           en: How could we keep requests away from this Pod?
@@ -842,7 +842,7 @@ chapters:
         view: race
         takes: 30s
         text:
-          en: '**With few Services, only userspace is slow.** The three modes in the kernel hardly differ.'
+          en: '**With few Services, only userspace is slow.** The three kernel modes perform about the same.'
           ko: '**Service가 적을 때는 userspace만 느립니다.** 커널에서 처리하는 세 모드는 거의 차이가 없습니다.'
         notes:
           en: The times are from a model that is fitted to measurements on one small machine. The time of ipvs is estimated from instruction counts, so its bar is dashed.
@@ -869,7 +869,7 @@ chapters:
         do:
           - run: kubectl exec client -- dig +search +short web.default
         text:
-          en: 'Before the Service: from a name to its address'
+          en: 'Before the Service: resolving the name'
           ko: 'Service 앞 구간: 이름에서 주소로'
         notes:
           en: The client looks up `web.default`. It appends each search domain in turn, and the second name exists.
@@ -894,10 +894,11 @@ chapters:
   - title: { en: 7 Objects, ko: 7 오브젝트 }
     start:
       steps:
-        - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+        - run: kubectl create deployment web --image=nginx:1.27 --replicas=4
         - run: kubectl expose deployment web --port=80
         - run: kubectl create job backup --image=busybox:1.36 -- true
         - run: kubectl create namespace team-a
+        - run: kubectl run api --image=nginx:1.27 -n team-a
         - apply: workloads
         - wait: 30s
     steps:
@@ -908,10 +909,10 @@ chapters:
           en: Objects and controllers
           ko: 오브젝트와 컨트롤러
         about:
-          en: You write down the desired state, and the cluster keeps it.
+          en: You declare the desired state, and the cluster maintains it.
           ko: 관리자가 원하는 상태를 적어 두면 클러스터가 그 상태를 유지합니다.
         notes:
-          en: So far we have seen the programs. Now we look at what they work on.
+          en: So far we have looked at the components. Now we turn to the objects that they manage.
           ko: 지금까지는 클러스터를 움직이는 프로그램을 보았습니다. 이제 그 프로그램들이 다루는 대상을 봅니다.
       - id: basic-objects
         kind: tour
@@ -919,32 +920,31 @@ chapters:
         takes: 40s
         remarks:
           Pod: { en: runs containers, ko: 컨테이너 실행 }
-          Service: { en: gives an address, ko: 고정 주소 }
-          PersistentVolumeClaim: { en: keeps data, ko: 데이터 보관 }
+          Service: { en: a stable address, ko: 고정 주소 }
+          PersistentVolumeClaim: { en: persistent storage, ko: 데이터 보관 }
           Namespace: { en: divides a cluster, ko: 클러스터 분할 }
         text:
-          en: '**Four basic objects: Pod, Service, volume and namespace.** A volume that lasts is requested with a PersistentVolumeClaim.'
+          en: '**The four basic objects are Pod, Service, volume and namespace.** A Pod requests persistent storage with a PersistentVolumeClaim.'
           ko: '**기본 오브젝트는 Pod, Service, 볼륨, 네임스페이스입니다.** 오래 남는 볼륨은 PersistentVolumeClaim으로 요청합니다.'
         notes:
-          en: Other volumes are only a field of a Pod, and end with it.
-          ko: 그 밖의 볼륨은 Pod의 필드일 뿐이어서 Pod와 함께 사라집니다.
+          en: The Service selects the web Pods, and each db Pod has its own claim. Other volumes are just a field of the Pod and go away with it.
+          ko: Service는 web Pod를 선택하고, db Pod에는 저마다 클레임이 있습니다. 그 밖의 볼륨은 Pod의 필드일 뿐이어서 Pod와 함께 사라집니다.
       - id: workloads
         kind: tour
         view: objects
-        light: [Deployment, ReplicaSet, StatefulSet, DaemonSet, Job]
         takes: 50s
         remarks:
-          Deployment: { en: changes versions, ko: 버전 교체 }
-          ReplicaSet: { en: keeps the number, ko: 개수 유지 }
-          StatefulSet: { en: fixed names and data, ko: 고정된 이름과 데이터 }
-          DaemonSet: { en: one for each node, ko: 노드마다 하나 }
-          Job: { en: runs to its end, ko: 끝날 때까지 한 번 }
+          Deployment: { en: rolls out updates, ko: 버전 교체 }
+          ReplicaSet: { en: keeps the count, ko: 개수 유지 }
+          StatefulSet: { en: stable names and storage, ko: 고정된 이름과 데이터 }
+          DaemonSet: { en: one Pod per node, ko: 노드마다 하나 }
+          Job: { en: runs to completion, ko: 끝날 때까지 한 번 }
         text:
-          en: Controllers manage Pods, each by its own rule.
+          en: Each kind of controller manages its Pods by a different rule.
           ko: 컨트롤러는 저마다의 규칙으로 Pod를 관리합니다.
         notes:
-          en: Compare the names of the Pods. Those of the StatefulSet are numbered, and the Pod of the Job has completed.
-          ko: Pod 이름을 비교해 보세요. StatefulSet의 Pod에는 번호가 붙어 있고, Job의 Pod는 이미 완료되었습니다.
+          en: The Deployment’s four Pods go wherever they fit, while the DaemonSet has exactly one on each worker. The StatefulSet’s Pods are numbered and have their own claims, and the Job’s Pod has completed.
+          ko: Deployment의 Pod 4개는 자리가 있는 곳에 배정되고, DaemonSet의 Pod는 워커마다 정확히 하나입니다. StatefulSet의 Pod에는 번호와 전용 클레임이 있고, Job의 Pod는 이미 완료되었습니다.
         ask:
           en: Which would you choose for a log collector? For a database?
           ko: 로그 수집기에는 무엇이 어울릴까요? 데이터베이스라면 어떨까요?
@@ -953,25 +953,25 @@ chapters:
         view: profiles
         takes: 40s
         text:
-          en: '**Namespaces divide one cluster.** A profile, as in the practice tool minikube, is a whole cluster of its own.'
+          en: '**Namespaces divide one cluster.** A minikube profile, on the other hand, is a separate cluster.'
           ko: '**네임스페이스는 한 클러스터를 논리적으로 나눕니다.** 반면 실습 도구 minikube의 프로필은 저마다 독립된 클러스터입니다.'
         notes:
-          en: The profile on the right is your own. Nothing in one profile is visible from another.
-          ko: 오른쪽은 원래 쓰던 프로필입니다. 한 프로필의 내용은 다른 프로필에서 보이지 않습니다.
+          en: The second profile is your own. Nothing in one profile is visible from another.
+          ko: 두 번째는 원래 쓰던 프로필입니다. 한 프로필의 내용은 다른 프로필에서 보이지 않습니다.
       - id: first-namespaces
         kind: lab
         view: profiles
         remarks:
-          default: { en: where kubectl acts, ko: kubectl이 기본으로 쓰는 곳 }
-          kube-node-lease: { en: the heartbeats of the nodes, ko: 노드의 하트비트 }
+          default: { en: used unless you name another, ko: kubectl이 기본으로 쓰는 곳 }
+          kube-node-lease: { en: node heartbeats, ko: 노드의 하트비트 }
           kube-public: { en: readable by everyone, ko: 누구나 읽어도 되는 정보 }
-          kube-system: { en: the components of the cluster, ko: 클러스터의 시스템 컴포넌트 }
+          kube-system: { en: system components, ko: 클러스터의 시스템 컴포넌트 }
         takes: 40s
         text:
-          en: Every cluster begins with these four namespaces.
+          en: Every cluster starts with these four namespaces.
           ko: 모든 클러스터에는 처음부터 이 네임스페이스 4개가 있습니다.
         notes:
-          en: '`kube-node-lease` has one Lease for each node. The Leases of the leaders, which we saw in the first chapter, are in `kube-system`.'
+          en: '`kube-node-lease` has one Lease for each node. The leader election Leases from the first chapter are in `kube-system`.'
           ko: '`kube-node-lease`에는 노드마다 Lease가 하나씩 있습니다. 첫 장에서 본 리더의 Lease는 `kube-system`에 있습니다.'
       - id: docker
         kind: do
@@ -983,10 +983,10 @@ chapters:
             mayFail: true
         takes: 20s
         text:
-          en: '**Any other namespace exists only if someone creates it.** We made `team-a`. Some guides also list `docker`, which is not there.'
+          en: '**Other namespaces exist only if someone creates them.** We created `team-a`. Some guides also list `docker`, which does not exist here.'
           ko: '**그 밖의 네임스페이스는 누군가 만들어야 생깁니다.** `team-a`는 우리가 만들었고, 일부 자료에 나오는 `docker`는 없습니다.'
         notes:
-          en: If you see `docker` in a cluster, another tool has added it. minikube's driver of that name creates no namespace.
+          en: If you see a `docker` namespace, another tool added it. The docker driver of minikube does not create one.
           ko: 어떤 클러스터에 `docker`가 있다면 다른 도구가 만든 것입니다. minikube의 docker 드라이버는 네임스페이스를 만들지 않습니다.
       - id: same-name
         kind: question
@@ -999,11 +999,11 @@ chapters:
           - wait: 10s
           - run: kubectl get pods -A -l run=nginx
         text:
-          en: The same name in two namespaces. What happens to the second?
+          en: Two Pods, one name, two namespaces. What happens to the second?
           ko: 두 네임스페이스에 같은 이름으로 만들면 두 번째 Pod는 어떻게 될까요?
         observe: { run: kubectl get pods -A -l run=nginx -o name | wc -l }
         options:
-          - { value: 1, text: { en: It is refused, ko: 이름이 겹쳐 거부된다 } }
+          - { value: 1, text: { en: It is rejected, ko: 이름이 겹쳐 거부된다 } }
           - { value: 2, text: { en: It is created too, ko: 따로 만들어진다 } }
         after:
           en: A name has to be unique only within its namespace.
@@ -1023,10 +1023,10 @@ chapters:
           en: The template
           ko: 템플릿
         about:
-          en: A YAML file of the desired state, much like a Docker Compose file.
+          en: A YAML file that describes the desired state, much like a Docker Compose file.
           ko: Docker Compose 파일처럼, 원하는 상태를 YAML로 적은 파일입니다.
         notes:
-          en: The example is as short as a Pod can be, apart from its labels. It has a flaw, which the room will find.
+          en: Apart from its labels, this is the shortest possible Pod manifest. It has a flaw for the class to find.
           ko: 레이블만 빼면 가장 짧은 Pod 예제입니다. 함정이 하나 있는데, 학생들이 찾게 됩니다.
       - id: kind
         kind: file
@@ -1034,7 +1034,7 @@ chapters:
         lines: [1, 2]
         takes: 25s
         remarks: &comments
-          1: { en: the version of the API, ko: API 버전 }
+          1: { en: the API version, ko: API 버전 }
           2: { en: the kind of object, ko: 오브젝트의 종류 }
           3: { en: what identifies it, ko: 오브젝트를 구별하는 정보 }
           4: { en: its name, ko: 이름 }
@@ -1058,7 +1058,7 @@ chapters:
           en: '**`metadata` gives it a name and labels.** Services and controllers find their Pods by labels.'
           ko: '**`metadata`에는 이름과 레이블을 적습니다.** Service와 컨트롤러는 레이블로 자기 Pod를 찾습니다.'
         notes:
-          en: Keys and values of labels are your own choice. Indentation carries meaning, and tabs are not allowed.
+          en: You choose the keys and values of labels. Indentation matters, and tabs are not allowed.
           ko: 레이블의 키와 값은 자유롭게 정합니다. 들여쓰기가 곧 구조이며 탭은 쓸 수 없습니다.
       - id: spec
         kind: file
@@ -1067,10 +1067,10 @@ chapters:
         takes: 25s
         remarks: *comments
         text:
-          en: '**`spec` is the desired state.** One container, from the image `ubuntu:20.04`.'
+          en: '**`spec` is the desired state.** This Pod runs one container from the `ubuntu:20.04` image.'
           ko: '**`spec`이 원하는 상태입니다.** `ubuntu:20.04` 이미지로 컨테이너 하나를 실행합니다.'
         notes:
-          en: The dash begins an item of a list, so a Pod can have several containers. The cluster adds `status`, the present state.
+          en: The dash starts a list item, so a Pod can have several containers. The cluster adds `status`, the current state.
           ko: 하이픈은 목록의 항목이므로 컨테이너를 여러 개 둘 수도 있습니다. 현재 상태인 `status`는 클러스터가 채웁니다.
       - id: no-command
         kind: question
@@ -1083,7 +1083,7 @@ chapters:
           cel: object.status.containerStatuses.all(c, c.restartCount > 2 && has(c.state.waiting))
         within: 10m
         text:
-          en: This file names no command. What will the Pod do?
+          en: This file has no command. What will the Pod do?
           ko: command가 없는 이 Pod를 적용하면 어떻게 될까요?
         observe:
           get: pod/ubuntu
@@ -1093,10 +1093,10 @@ chapters:
           - { value: Succeeded, text: { en: Run once and stop, ko: 한 번 실행되고 끝난다 } }
           - { value: restarts, text: { en: Keep restarting, ko: 재시작을 반복한다 } }
         after:
-          en: 'Its shell ends at once, so it keeps restarting: CrashLoopBackOff.'
+          en: 'Its shell exits at once, so it keeps restarting: CrashLoopBackOff.'
           ko: '셸이 곧바로 끝나 재시작을 반복합니다: CrashLoopBackOff'
         notes:
-          en: The command of this image is bash, which ends when it has no input. By default a Pod has `restartPolicy` Always.
+          en: The default command of this image is bash, which exits when it has no input. A Pod’s `restartPolicy` defaults to Always.
           ko: 이 이미지의 기본 명령은 bash인데, 입력이 없으면 바로 끝납니다. Pod의 `restartPolicy`는 기본값이 Always입니다.
         ask:
           en: What does `docker run ubuntu` do without `-it`?
@@ -1110,10 +1110,10 @@ chapters:
           - run: kubectl describe pod ubuntu | grep -E '^Name:|State|Reason:|Exit'
         lines: [3, 6, 8]
         text:
-          en: '**CrashLoopBackOff: the container has ended, and waits for its next restart.** The wait doubles from 10 s up to 5 minutes.'
+          en: '**CrashLoopBackOff: the container has exited and is waiting to restart.** The delay doubles from 10 seconds up to 5 minutes.'
           ko: '**CrashLoopBackOff는 끝난 컨테이너가 재시작을 기다린다는 뜻입니다.** 대기 시간은 10초부터 최대 5분까지 두 배씩 늡니다.'
         notes:
-          en: The exit code is 0, so nothing has crashed. A container lives exactly as long as its main process. Only the first restart comes at once.
+          en: The exit code is 0, so nothing crashed. A container runs only as long as its main process does. Only the first restart is immediate.
           ko: 종료 코드가 0이므로 오류가 난 것은 아닙니다. 컨테이너는 메인 프로세스가 실행되는 동안에만 살아 있습니다. 첫 재시작만 즉시 이루어집니다.
         ask:
           en: What do we have to add to the file?
@@ -1131,7 +1131,7 @@ chapters:
         until: { ready: pod/ubuntu }
         hops: []
         text:
-          en: With a command that never ends, the Pod keeps running.
+          en: With a command that never exits, the Pod keeps running.
           ko: 끝나지 않는 명령을 추가하면 Pod가 계속 실행됩니다.
         notes:
           en: The command of an existing Pod cannot be changed, so we delete the Pod and create it again. A Deployment would do that for us.
@@ -1143,22 +1143,22 @@ chapters:
           en: What to remember
           ko: 오늘의 정리
         points:
-          - en: You write the **desired state**, and **etcd** keeps it by majority.
+          - en: You declare the **desired state**, and **etcd** stores it by consensus.
             ko: 템플릿에 적은 **원하는 상태**는 **etcd**가 과반수 합의로 보관합니다.
           - en: All components talk only through the **API server**.
             ko: 모든 컴포넌트는 **API 서버**를 통해서만 통신합니다.
-          - en: '**Controllers** create Pods, and the **scheduler** gives them nodes.'
+          - en: '**Controllers** create Pods, and the **scheduler** assigns them to nodes.'
             ko: '**컨트롤러**가 Pod를 만들고, **스케줄러**가 노드를 배정합니다.'
-          - en: The **kubelet** runs and checks the containers of its node.
+          - en: The **kubelet** runs and checks the containers on its node.
             ko: '**kubelet**이 자기 노드의 컨테이너를 실행하고 점검합니다.'
-          - en: '**kube-proxy** writes the rules that lead from a Service to its Pods.'
+          - en: '**kube-proxy** writes the rules that route from a Service to its Pods.'
             ko: '**kube-proxy**가 Service에서 Pod로 가는 규칙을 관리합니다.'
         link: '?lesson=template'
         notes:
-          en: The link opens a lesson in which students repeat the last experiment themselves, and leads to the other lessons. It needs only a browser.
+          en: The link opens a lesson in which students repeat the last experiment and can go on to the other lessons. All they need is a browser.
           ko: 링크를 열면 방금 본 실험을 학생이 직접 해 보는 수업이 시작되고, 다른 수업으로도 이어집니다. 브라우저만 있으면 됩니다.
         ask:
-          en: Who can name the components that a Pod passes, from Apply to Running?
+          en: Who can name the components that handle a Pod, from Apply to Running?
           ko: 적용부터 Running까지 Pod가 거치는 컴포넌트를 순서대로 말해 볼까요?
 
 files:
@@ -1174,7 +1174,7 @@ files:
           resources:
             requests:
               {cpu: 1, memory: 1Gi}
-  neighbours: |
+  neighbors: |
     apiVersion: v1
     kind: Pod
     metadata: {name: db}

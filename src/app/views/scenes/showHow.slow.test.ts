@@ -290,6 +290,16 @@ describe('the scene of a controller [WO45]', () => {
     return { facts, all, beats, said, counts: beats.map((b) => b.actual) };
   }
 
+  it('counts the Pods of the old ReplicaSet during a rollout', async () => {
+    await start(1);
+    const made = await reconcile('kubectl create deployment web --image=nginx:1.27 --replicas=4');
+    expect(made.beats.flatMap((beat) => beat.otherSets)).toEqual([]);
+    const { hops } = await act('kubectl set image deployment/web nginx=nginx:1.28', 20);
+    const first = offered('reconcile', hops, hops.toReversed());
+    const beats = reconcileBeats((await world.order({ ...first, ask: 'reconciliation' }))!);
+    expect([beats[0]!.otherSets, beats.at(-1)!.otherSets]).toEqual([[4], [3]]);
+  });
+
   it.each(SEEDS)('has the Pods and Bindings of the trace (seed %i)', async (seed) => {
     await start(seed, seed % 4 === 0 ? 3 : 1, 3);
     const n = 2 + (seed % 5);

@@ -94,6 +94,37 @@ function podFacts(past: KeeperPast, keeper: Keeper, { opening, closing }: Gap) {
   return { present, created, removed, isInTurn, settled: [...newest.values()] };
 }
 
+/** Counts the Pods of the other ReplicaSets with the same owner, which have some during a rollout. */
+function otherSetsOf(
+  source: ObjectSource,
+  keeper: Keeper,
+  past: KeeperPast,
+  { opening, closing }: Gap,
+): Reconciliation['otherSets'] {
+  const { uid, namespace } = keeper.metadata!;
+  const owner = controllerOf(keeper);
+  const others = source
+    .entries('replicasets', `${namespace}/`)
+    .filter(
+      ({ object }) =>
+        owner !== '' && controllerOf(object) === owner && object.metadata!.uid !== uid,
+    )
+    .map(({ object }) => ({ set: object, own: keeperPast(source, object) }));
+  const countsAt = (revision: number): number[] =>
+    others
+      .map(
+        ({ set, own }) =>
+          [...podsUntil(own, revision).values()].filter((pod) => counts(pod, set)).length,
+      )
+      .filter((pods) => pods > 0);
+  const opened = (opening.at(-1) ?? closing[0]!).change.revision;
+  const created = new Set(closing.map(({ change }) => change.object?.metadata?.uid));
+  const last = past.turns.findLast(
+    ({ change }) => change.object && created.has(change.object.metadata?.uid),
+  );
+  return { opened: countsAt(opened), settled: countsAt(last?.change.revision ?? opened) };
+}
+
 /** Returns the message of a keeper's newest Event about a refused Pod, without the Pod's name. */
 function refusalOf(source: ObjectSource, { metadata }: Keeper): string {
   const events = source
@@ -133,6 +164,7 @@ function gapAt(
       replicas: deployment.spec?.replicas ?? 1,
       ...(own && { did: own.old ? ('scaled' as const) : ('created' as const) }),
     },
+    otherSets: otherSetsOf(source, keeper, past, gap),
     lost: changes
       .filter((c) => c.resource === 'pods' && counts(c.old, keeper))
       .map((c) => lossOf(run, c)),

@@ -250,7 +250,11 @@ describe('the picture of a rollout', () => {
         const rows = rollout.sets
           .flatMap((set) => set.pods)
           .map((pod) => `${pod.name} ${pod.status}`);
-        expect(rows.sort()).toEqual(pods.map(([pod, , status]) => `${pod} ${status}`));
+        // The page says Terminating until a deleted Pod is gone. kubectl briefly prints how it ended.
+        const printed = pods.map(([pod, , status]) =>
+          `${pod} ${status}`.replace(/Completed|ContainerStatusUnknown/, 'Terminating'),
+        );
+        expect(rows.sort()).toEqual(printed);
         expect(rollout.service!.endpoints).toEqual(endpoints.flat().sort());
         for (const [set, desired] of sets) {
           const shown = rollout.sets.find(({ key }) => key === `ReplicaSet/default/${set}`);

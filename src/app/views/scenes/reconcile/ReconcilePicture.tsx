@@ -11,6 +11,7 @@ import { textWidth } from '../../../base/kit/textWidth.ts';
 import { IDLE, SERVER } from '../stage/Client.tsx';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import type { SketchProps } from '../stage/sketchScene.tsx';
+import { OtherSets } from './OtherSets.tsx';
 import { LINE_PITCH, PodLines } from './PodLines.tsx';
 import type { ReconcileBeat } from './reconcileBeats.ts';
 
@@ -107,8 +108,9 @@ function Objects(props: Props) {
         font="sans"
         tone="ink-2"
       >
-        {t('keeps')}
+        {upright && beat.otherSets.length > 0 ? '' : t('keeps')}
       </Text>
+      {beat.otherSets.length > 0 && <OtherSets sets={beat.otherSets} upright={upright} />}
       <Line path={`M${deployment[0] + width} ${y}H${keeper[0]}`} tone="line-3" />
       {owned.length > 0 && (
         <Line
@@ -249,7 +251,7 @@ function Programs(props: Props) {
         >
           <Box rect={rectAt(18, 62, 44, 48)} round={8} fill="api" />
           <Text at={[78, 86]} size={26}>
-            {t('oneSet')}
+            {t('sets', { count: beat.otherSets.length + 1 })}
           </Text>
         </Program>
       )}

@@ -18,6 +18,8 @@ export type PodLine =
 export interface ReconcileBeat extends SketchBeat<Step> {
   /** The Pods that the controller counts. */
   readonly actual: number;
+  /** The numbers of Pods in the Deployment's other ReplicaSets. */
+  readonly otherSets: readonly number[];
   readonly lines: readonly PodLine[];
 }
 
@@ -71,6 +73,7 @@ export function reconcileBeats(r: Reconciliation): readonly ReconcileBeat[] {
       says,
       params: { kind, wanted, actual, count, refusal },
       actual,
+      otherSets: r.otherSets[step === 'run' ? 'settled' : 'opened'],
       lines: fitting([...gone, ...own, ...missing]),
     };
   };

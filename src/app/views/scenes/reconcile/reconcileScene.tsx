@@ -1,6 +1,7 @@
 import type { Reconciliation } from '../../../../protocol/scenes.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import { sketchScene } from '../stage/sketchScene.tsx';
+import { otherSetsTexts } from './OtherSets.tsx';
 import { reconcileBeats } from './reconcileBeats.ts';
 import { ReconcilePicture } from './ReconcilePicture.tsx';
 
@@ -12,7 +13,7 @@ export function reconcileScene(facts: Reconciliation): Scene {
     beats: reconcileBeats(facts),
     Picture: ReconcilePicture,
     bottom: 806,
-    table: ({ lines, actual }, t) => [
+    table: ({ lines, actual, otherSets }, t) => [
       (['pod', 'status', 'node'] as const).map((name) => t(`facts.${name}`)),
       ...lines.flatMap((line) => {
         if (line.is === 'gone') return [[`${line.pod.name} (${t(`gone.${line.how}`)})`, '', '']];
@@ -21,6 +22,7 @@ export function reconcileScene(facts: Reconciliation): Scene {
           : [];
       }),
       [facts.kind, `${t('wanted')} ${facts.wanted}, ${t('actual')} ${actual}`, ''],
+      ...(otherSets.length > 0 ? [[...otherSetsTexts(otherSets, t), '']] : []),
     ],
   });
 }
