@@ -12,6 +12,7 @@ const INK_EM = 0.72;
 const FRAMES = [
   ['.scene-box', '*'],
   ['.inside-room', '*'],
+  ['.rollout-box', '*'],
   ['.reach-body', '*'],
   // The browser's wire begins at the frame's edge, however small the drawing is.
   ['[data-id=diagram]', '.dg-content [role=tree] *'],

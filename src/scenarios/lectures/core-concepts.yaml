@@ -381,7 +381,7 @@ chapters:
           ko: '조금 전: 스케줄러가 크기로 노드를 고른 과정'
         notes:
           en: The scheduler first filters the nodes, then scores the rest. A taint keeps ordinary Pods off the control plane, worker-1 is too full, and the larger of the other two wins. It counts what Pods request, not what they use.
-          ko: 먼저 조건에 맞지 않는 노드를 거르고, 남은 노드에 점수를 매깁니다. 컨트롤 플레인은 taint 때문에, worker-1은 자리가 없어서 제외되고, 나머지 둘 중 더 큰 노드가 뽑힙니다. 실제 사용량이 아니라 Pod의 요청량으로 계산합니다.
+          ko: 먼저 조건에 맞지 않는 노드를 거르고, 남은 노드에 점수를 매깁니다. 컨트롤 플레인은 테인트 때문에, worker-1은 자리가 없어서 제외되고, 나머지 둘 중 더 큰 노드가 뽑힙니다. 실제 사용량이 아니라 Pod의 요청량으로 계산합니다.
       - id: start-pod
         kind: tour
         hop: assign

@@ -5,6 +5,7 @@ import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import type { Entrance } from './readEntrance.ts';
+import type { ListedObject } from './readNamespaces.ts';
 
 /** What one press of the clicker shows. */
 export interface Slide {
@@ -24,6 +25,8 @@ export interface Slide {
   /** How clusters with the step's numbers of members lose their machines. */
   readonly losses?: readonly LossRun[];
   readonly entrance?: Entrance | undefined;
+  /** What the namespaces contain besides Pods. */
+  readonly listed?: readonly ListedObject[];
   /** The text of the step's file. */
   readonly file?: string | undefined;
   /** The step's commands with what they printed. */

@@ -31,7 +31,7 @@ function openScene(now: number): PictureFields | undefined {
 }
 
 function application(): PictureFields {
-  const { pod, shows, unfolded } = useApplication.getState();
+  const { pod, rollout, shows, unfolded } = useApplication.getState();
   const view = { kind: 'tour', view: 'application' } as const;
   if (pod) return { ...view, inside: pod };
   if (useAccessShown.getState()) return { ...view, show: 'access' };
@@ -39,6 +39,7 @@ function application(): PictureFields {
     const { namespace, cell } = useReach.getState();
     return { ...view, show: 'matrix', namespace, cell: cell && { from: cell.from, to: cell.to } };
   }
+  if (rollout) return { kind: 'scene', scene: 'rollout', beat: 'last', select: rollout };
   const { journey, stop } = useRequest.getState();
   const namespace = Object.keys(unfolded).findLast((name) => unfolded[name]);
   return { ...view, namespace, select: selection(), stop: journey?.stops[stop] && stop + 1 };

@@ -3,6 +3,7 @@ import type { Variables } from '../../../../lessons/variables.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { readLosses } from './measures.ts';
 import { readEntrance } from './readEntrance.ts';
+import { readNamespaces } from './readNamespaces.ts';
 import type { Slide } from './Slide.ts';
 
 interface Reading {
@@ -28,6 +29,8 @@ export async function readPicture(
   if (!('view' in step)) return { finish: async () => ({ before: {}, after: {} }) };
   const file = step.file ? await manifest(step.file) : undefined;
   const losses = step.view === 'members' ? await readLosses(step.members, order) : [];
+  const readListed = async () => (step.view === 'profiles' ? readNamespaces(order) : []);
+  const listed = await readListed();
   const had = step.view === 'objects' ? await readPods(order) : [];
   return {
     async finish() {
@@ -37,8 +40,13 @@ export async function readPicture(
       const created = has.filter((pod) => !had.some(({ uid }) => uid === pod.uid));
       const both = { file, losses, entrance };
       return {
-        before: { ...both, markedPods: gonePods.map((pod) => pod.uid) },
-        after: { ...both, gonePods, markedPods: created.map((pod) => pod.uid) },
+        before: { ...both, listed, markedPods: gonePods.map((pod) => pod.uid) },
+        after: {
+          ...both,
+          listed: await readListed(),
+          gonePods,
+          markedPods: created.map((pod) => pod.uid),
+        },
       };
     },
   };

@@ -132,7 +132,9 @@ class Following {
     this.#seen = all.map(idOf);
     const { rollout: key } = useApplication.getState();
     const opened = all.find((r) => r.key === key);
-    const isFree = !opened || (opened.endedAt > 0 && !useRollouts.getState().isPinned);
+    const isPinned = useRollouts.getState().isPinned && workloads()?.some((w) => w.key === key);
+    if (isPinned) return;
+    const isFree = !opened || opened.endedAt > 0;
     if (begun && isFree && !useCausesHidden.getState()) openRollout(begun.key, { isPinned: false });
     else if (!opened && key !== '') setOpenedRollout('');
   }

@@ -1,13 +1,18 @@
 import { useTranslation } from 'react-i18next';
 import type { ProfileRow } from '../../../../../protocol/profiles.ts';
+import { shortName } from '../../../../base/kit/shortName.ts';
+import type { Moment } from '../lectureCluster.ts';
+import type { Slide } from '../Slide.ts';
+import { FittedPicture } from './objects/FittedPicture.tsx';
+import { NamespaceRows } from './objects/NamespaceRows.tsx';
+import { NAME_MAX } from './objects/parts.tsx';
 import type { Remarks } from './Remarks.ts';
 
 const NAMESPACES_MAX = 6;
 
-function Profile({ profile, remarks }: { profile: ProfileRow; remarks: Remarks }) {
+function Profile({ profile }: { profile: ProfileRow }) {
   const { t } = useTranslation('lecture');
-  const { name, open, controlPlanes, workers } = profile;
-  const namespaces = profile.namespaces.filter((ns) => remarks.size === 0 || remarks.has(ns.name));
+  const { name, open, controlPlanes, workers, namespaces } = profile;
   const more = namespaces.length - NAMESPACES_MAX;
   return (
     <li className={open ? 'open' : undefined}>
@@ -22,8 +27,8 @@ function Profile({ profile, remarks }: { profile: ProfileRow; remarks: Remarks }
           {namespaces.slice(0, NAMESPACES_MAX - (more > 0 ? 1 : 0)).map((ns) => (
             <li key={ns.name}>
               {open && <small>{t('namespace')}</small>}
-              <b className="cut">{ns.name}</b>
-              {open && <span>{remarks.get(ns.name) ?? t('pods', { count: ns.pods })}</span>}
+              <b title={ns.name}>{shortName(ns.name, NAME_MAX)}</b>
+              {open && <span>{t('pods', { count: ns.pods })}</span>}
             </li>
           ))}
           {more > 0 && <li>+{more + 1}</li>}
@@ -33,20 +38,31 @@ function Profile({ profile, remarks }: { profile: ProfileRow; remarks: Remarks }
   );
 }
 
-/** The lecture's profile with its cluster and namespaces, beside another of the visitor's profiles. Remarks leave only their namespaces. */
+interface Props {
+  readonly moment: Moment;
+  readonly slide: Slide;
+  readonly remarks: Remarks;
+}
+
+/** The lecture's profile beside another of the visitor's. With remarks, their namespaces and what is in them. */
 export function ProfileTree({
-  profiles,
+  moment: { profiles, cluster },
+  slide: { listed = [] },
   remarks,
-}: {
-  profiles: readonly ProfileRow[];
-  remarks: Remarks;
-}) {
-  const shown = [profiles.find((p) => p.open), profiles.find((p) => !p.open && remarks.size === 0)];
+}: Props) {
+  const shown = [profiles.find((p) => p.open), profiles.find((p) => !p.open)];
+  const names = (shown[0]?.namespaces ?? [])
+    .map(({ name }) => name)
+    .filter((name) => remarks.has(name));
   return (
-    <ul className={`slide-profiles grow ${remarks.size > 0 ? 'remarked' : ''}`}>
-      {shown.map(
-        (profile) => profile && <Profile key={profile.name} profile={profile} remarks={remarks} />,
+    <FittedPicture>
+      {names.length > 0 ? (
+        <NamespaceRows {...{ names, listed, remarks }} pods={[...cluster.pods.values()]} />
+      ) : (
+        <ul className="objects-profiles">
+          {shown.map((profile) => profile && <Profile key={profile.name} profile={profile} />)}
+        </ul>
       )}
-    </ul>
+    </FittedPicture>
   );
 }

@@ -91,7 +91,7 @@ export function StepPicture(props: Props) {
     case 'service':
       return <ServiceChain entrance={slide.entrance!} cluster={moment.cluster} />;
     case 'profiles':
-      return <ProfileTree profiles={moment.profiles} remarks={remarks} />;
+      return <ProfileTree {...{ moment, slide, remarks }} />;
     case 'requests':
       return <RequestRows requests={requests} isBefore={isBefore} />;
     case 'picks':
