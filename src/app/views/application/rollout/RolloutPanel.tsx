@@ -10,6 +10,7 @@ import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { select, useView } from '../../../base/stores/viewStore.ts';
 import { setOpenedRollout, useApplication } from '../applicationStore.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
 import { isStuck } from './isStuck.ts';
@@ -113,7 +114,7 @@ export function RolloutList() {
 export function RolloutPanel({ rollout }: { rollout: Rollout }) {
   const { t } = useTranslation('rollout');
   const stuck = useProblems((all) => isStuck(all, rollout));
-  useEscape(close, 'view');
+  useEscape(() => (useView.getState().selected === '' ? close() : select('')), 'view');
   return (
     <section
       className="rollout flex-column"

@@ -15,6 +15,7 @@ import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { setOpenedRollout, useApplication } from '../applicationStore.ts';
 import { useLoad } from '../load/loadStore.ts';
+import { useRequest } from '../request/requestStore.ts';
 import { isStuck } from './isStuck.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
 import {
@@ -185,6 +186,10 @@ export function followRollouts(): () => void {
       if (facts?.namespaces !== was.facts?.namespaces) refresh();
     }),
     useProblems.subscribe(refresh),
+    // A request is drawn on the diagram, also one from the terminal.
+    useRequest.subscribe(({ journey }, was) => {
+      if (journey && journey.root !== was.journey?.root) setOpenedRollout('');
+    }),
   ];
   return () => {
     stop();

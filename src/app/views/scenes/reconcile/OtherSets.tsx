@@ -17,11 +17,11 @@ export function otherSetsTexts(
 /** The Deployment's other ReplicaSets during a rollout: below the Deployment, or upright above it. */
 export function OtherSets({ sets, upright }: { sets: readonly number[]; upright: boolean }) {
   const { t } = useTranslation('reconcile');
-  const rect = upright ? rectAt(222, 138, 350, 38) : rectAt(140, 340, 206, 70);
+  const rect = upright ? rectAt(246, 138, 326, 38) : rectAt(140, 340, 206, 70);
   const texts = otherSetsTexts(sets, t);
   return (
     <>
-      <Line path={upright ? 'M250 176V186' : 'M220 322V340'} tone="line-3" />
+      <Line path={upright ? 'M262 176V186' : 'M220 322V340'} tone="line-3" />
       <Box rect={rect} fill="panel" tone="line-3" width={1.5} />
       {(upright ? [texts.join(': ')] : texts).map((text, i) => (
         <Text key={text} at={[rect.x + 12, rect.y + 20 + i * 30]} size={22} max={rect.w - 24}>

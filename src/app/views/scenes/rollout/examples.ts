@@ -20,10 +20,10 @@ export default ((named) => {
     scenario: 'small',
     steps: prepared(slowDeployment(named('web'))),
     variants: {
-      rolling: (trial) => pictures(trial, [update('1.28'), 9], [`get ${web}`, 30]),
+      rolling: (trial) => pictures(trial, [update('1.28'), 6], [`get ${web}`, 30]),
       stuck: (trial) => pictures(trial, [update('1.277'), 30], [`rollout undo ${web}`, 0.2]),
       async three(trial) {
-        await trial.run(update('1.28'), 9);
+        await trial.run(update('1.28'), 6);
         return pictures(trial, [update('1.29'), 0.2], [`rollout pause ${web}`, 1]);
       },
       async recreate(trial) {

@@ -14,6 +14,8 @@ const PITCH = { least: 5, labeled: 36, most: 78 };
 const NOW_WIDTH = 46;
 /** In lower rows, Pods of one state merge into a bar. */
 const ROW_LEAST = 15;
+/** A narrower block has no text, and a thinner outline. */
+const BLOCK_NARROW = 22;
 const TYPE = 13;
 
 const LOOKS = {
@@ -39,7 +41,7 @@ function Block({ kind, rect, text }: { kind: BlockKind; rect: Rect; text: string
   const { fill, ink, tone, mark } = LOOKS[kind];
   const [x, y] = middleOf(rect);
   const width = textWidth(text, TYPE);
-  const hasText = rect.h >= 14 && width + 2 <= rect.w;
+  const hasText = rect.h >= 14 && Math.max(width + 2, BLOCK_NARROW) <= rect.w;
   const hasMark = rect.h >= 14 && (hasText ? width + 22 : 15) <= rect.w && mark !== undefined;
   return (
     <>
@@ -47,7 +49,7 @@ function Block({ kind, rect, text }: { kind: BlockKind; rect: Rect; text: string
         rect={rect}
         round={Math.min(4, rect.w / 4)}
         {...{ fill, tone }}
-        width={1.25}
+        width={rect.w < BLOCK_NARROW ? 0.6 : 1.25}
         className={`rollout-block-${kind}`}
       />
       {hasMark && (

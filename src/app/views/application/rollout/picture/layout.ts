@@ -33,12 +33,12 @@ export const SET_GAP = 22;
 
 const GAP = 6;
 const CARD = { least: 76, most: 150, height: 44, top: 20 };
-const SET = { width: 184, height: 112 };
+const SET = { width: 184, height: 116 };
 const SERVICE = { width: 270, height: 46 };
 const TITLE_HEIGHT = 44;
 /** The room for the wires: below the Service, or left of stacked ReplicaSets. */
 const WIRE_ROOM = 18;
-const CHART = { least: 176, most: 340 };
+const CHART = { least: 176, most: 310 };
 /** Boxes from this width on have the ReplicaSets side by side, px. */
 const WIDE_FROM = 600;
 /** The width in units above which the picture grows instead of spreading out. */
@@ -88,7 +88,7 @@ function placeCards(groups: readonly PodGroup[], { x, y, w }: Rect): PlacedSet['
 
 function wireTo(card: Rect, set: Rect, service: Rect, upright: boolean): readonly Point[] {
   const end = card.x + card.w / 2;
-  const bus = upright ? set.y + 6 : set.y - WIRE_ROOM / 2;
+  const bus = upright ? set.y + 6 : (set.y + service.y + service.h) / 2;
   const trunk = upright ? MARGIN + 4 : service.x + service.w / 2;
   const middle = service.y + service.h / 2;
   const start: Point[] = upright
@@ -115,16 +115,22 @@ export function layOutRollout(rollout: Rollout, box: Size): RolloutLayout {
   };
 
   const serviceTop = upright ? TITLE_HEIGHT : MARGIN;
-  const top = hasService
+  const tightTop = hasService
     ? serviceTop + SERVICE.height + (upright ? GAP : WIRE_ROOM)
     : TITLE_HEIGHT + GAP;
-  const chartTop = top + (upright ? sets.length : 1) * (SET.height + GAP) + MARGIN;
+  const setsHeight = (upright ? sets.length : 1) * (SET.height + GAP) + MARGIN;
+  const leastHeight = tightTop + setsHeight + CHART.least + MARGIN;
   const scale = Math.min(
     Math.max(SCALE_LEAST, box.width / USUAL_WIDTH[upright ? 'upright' : 'wide']),
     box.width / widthOf(forms.at(-1)!),
-    box.height / (chartTop + CHART.least + MARGIN),
+    box.height / leastHeight,
   );
   const width = box.width / scale;
+  // A box with height to spare gives some of it to the wires.
+  const air =
+    upright || !hasService ? 0 : Math.min(WIRE_ROOM * 1.5, (box.height / scale - leastHeight) / 4);
+  const top = tightTop + air;
+  const chartTop = top + setsHeight + air / 4;
   const height = Math.min(box.height / scale, chartTop + CHART.most);
 
   const form = forms.find((one) => widthOf(one) <= width) ?? forms.at(-1)!;

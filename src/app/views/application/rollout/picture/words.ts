@@ -29,13 +29,13 @@ export function limitTexts(
   t: T,
 ): readonly [string, string] {
   const { wanted, surge, unavailable, percentages, strategy, minReadySeconds } = rollout;
+  const floor =
+    wanted <= unavailable ? 'floor.none' : minReadySeconds > 0 ? 'floor.available' : 'floor';
   const [limit, field, pods, percentage] =
     of === 'ceiling'
       ? [t('ceiling', { count: wanted + surge }), '+ maxSurge', surge, percentages.surge]
       : [
-          t(minReadySeconds > 0 ? 'floor.available' : 'floor', {
-            n: Math.max(0, wanted - unavailable),
-          }),
+          t(floor, { n: wanted - unavailable }),
           '− maxUnavailable',
           unavailable,
           percentages.unavailable,

@@ -1,3 +1,4 @@
+import { useTranslation } from 'react-i18next';
 import { hasLabels } from '../../../../../../engine/api/helpers/labelSelector.ts';
 import type { ObjectRow, PodRow } from '../../../../../../protocol/rows.ts';
 import { ServiceCard } from '../../../../../base/draw/cards.tsx';
@@ -5,7 +6,7 @@ import type { Remarks } from '../Remarks.ts';
 import { SlidePod } from '../SlidePod.tsx';
 import type { Ownership } from './ownership.ts';
 import { podsIn } from './ownership.ts';
-import { Arrow, Claim, More, ObjectCard } from './parts.tsx';
+import { Arrow, Claim, ObjectCard } from './parts.tsx';
 
 const CLAIM = 'PersistentVolumeClaim';
 const NAMESPACES_MAX = 3;
@@ -41,8 +42,9 @@ function groupsOf({ pods, objects }: Contents) {
 }
 
 function Inside({ light, remarks, ...contents }: Contents & Props) {
+  const { t } = useTranslation('lecture');
   const groups = groupsOf(contents);
-  const shown = new Set(groups.flatMap((group) => group.pods));
+  const rest = contents.pods.length - new Set(groups.flatMap((group) => group.pods)).size;
   const unused = contents.objects.filter(
     ({ kind, name }) => kind === CLAIM && !contents.pods.some((pod) => pod.claims?.includes(name)),
   );
@@ -79,8 +81,8 @@ function Inside({ light, remarks, ...contents }: Contents & Props) {
           ))}
         </div>
       ))}
-      <div data-column="Pod">
-        <More count={contents.pods.length - shown.size} />
+      <div data-column="Pod" className="objects-rest dim">
+        {rest > 0 && `+ ${t('pods', { count: rest })}`}
       </div>
       <div data-column={CLAIM}>
         {unused.slice(0, PODS_MAX).map(({ name }) => (

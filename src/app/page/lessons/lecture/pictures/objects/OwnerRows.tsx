@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ObjectRow } from '../../../../../../protocol/rows.ts';
-import { PodCard } from '../../../../../base/draw/cards.tsx';
+import { PodCard, ServiceCard } from '../../../../../base/draw/cards.tsx';
 import type { Slide } from '../../Slide.ts';
 import type { Remarks } from '../Remarks.ts';
 import { SlidePod } from '../SlidePod.tsx';
@@ -94,7 +94,20 @@ export function OwnerRows({ families, others, light, remarks, slide }: Props) {
         </li>
       ))}
       <li className="objects-others">
-        {shown.map(card)}
+        {shown.map((object) =>
+          object.kind === 'Service' ? (
+            <div
+              key={object.uid}
+              className="flex-row"
+              data-lit={light.includes('Service') || undefined}
+            >
+              <ServiceCard service={{ name: object.name }} />
+              {remarks.get('Service')}
+            </div>
+          ) : (
+            card(object)
+          ),
+        )}
         <More count={listed.length - shown.length + Math.max(0, families.length - FAMILIES_MAX)} />
       </li>
     </ul>

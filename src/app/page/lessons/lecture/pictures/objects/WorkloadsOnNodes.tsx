@@ -24,14 +24,17 @@ export function WorkloadsOnNodes({ families, nodes, light, remarks }: Props) {
     isLit: light.includes(kind),
   });
   return (
-    <div className="objects-matrix" style={{ '--nodes': nodes.length } as React.CSSProperties}>
+    <div
+      className="objects-matrix"
+      style={{ '--nodes': nodes.length, '--rows': families.length } as React.CSSProperties}
+    >
       <div className="objects-tanks">
         {nodes.map((node) => (
           <NodeCard key={node.name} node={{ name: node.name, state: nodeStateOf(node) }} />
         ))}
       </div>
-      {families.map((family) => (
-        <div key={family.top?.uid ?? ''} className="objects-row">
+      {families.map((family, i) => (
+        <div key={family.top?.uid ?? ''} className="objects-row" style={{ gridRow: i + 2 }}>
           <div className="objects-via">
             {[family.top, ...family.branches.map(({ via }) => via)].map(
               (owner) =>
