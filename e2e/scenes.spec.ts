@@ -140,7 +140,7 @@ test('Show how opens the scene of a step, which has the keys of the others', asy
   for (const [step, name, first, second] of [
     ['checks it', /^A request passes/, 'asks who you are', 'allow'],
     ['write to its etcd', /^A write reaches/, 'API servers are active', 'The leader logs'],
-    ['create ReplicaSet', /^A controller closes/, 'makes a ReplicaSet', 'wants one Pod'],
+    ['create ReplicaSet', /^A controller closes/, 'creates a ReplicaSet', 'needs one Pod'],
     ['Unhealthy', 'A probe fails', 'One failure is tolerated', 'After 3 failures'],
   ] as const) {
     for (
