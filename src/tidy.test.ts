@@ -270,7 +270,8 @@ function foreignWrites({
   const found: SourceNode[] = [];
   visit(program, (n) => {
     const made = (n['init'] as SourceNode | null | undefined)?.['callee'];
-    if (n.type === 'VariableDeclarator' && nameOf(made) === 'create') own.add(nameOf(n['id']));
+    if (n.type === 'VariableDeclarator' && /^create(?:Pinnable)?$/.test(String(nameOf(made))))
+      own.add(nameOf(n['id']));
     if (n.type === 'CallExpression') called.add(n['callee']);
     if (nameOf(n.type === 'Property' ? n['key'] : n['property']) === 'setState') found.push(n);
   });

@@ -47,7 +47,7 @@ export const LIT_NAMES: readonly string[] = [
 
 const services = v.optional(whole(1, 30_000));
 const select = v.optional(
-  v.pipe(words, v.regex(/^\S+\/\S+$/, 'expected Pod/default/web, Node/worker-1 …')),
+  v.pipe(words, v.regex(/^.+\/.+$/, 'expected Pod/default/web, Node/worker-1 …')),
 );
 
 /** The fields of a step that draws a view. */
@@ -82,8 +82,16 @@ export const drawing = {
   details: v.optional(v.boolean()),
   system: v.optional(v.boolean()),
   inside: v.optional(v.pipe(words, v.regex(/^Pod\/[^/]+\/[^/]+$/, 'expected Pod/default/web'))),
-  show: v.optional(v.picklist(['matrix', 'access'])),
+  show: v.optional(v.picklist(['workers', 'matrix', 'access'])),
   cell: v.optional(v.strictObject({ from: words, to: words })),
+  access: v.optional(
+    v.strictObject({
+      verb: words,
+      resource: words,
+      namespace: v.optional(v.string(), 'default'),
+      name: v.optional(v.string(), ''),
+    }),
+  ),
   stop: v.optional(whole(1, 999)),
   members: v.optional(between(whole(1, 6), 1, 6), [3, 4]),
 };

@@ -1,4 +1,4 @@
-import { create } from 'zustand';
+import { createPinnable } from './pinnable.ts';
 
 /** In a window up to this size, type has the sizes of `tokens.css`. */
 const USUAL = { width: 1600, height: 900 };
@@ -11,7 +11,7 @@ export function typeScaleFor(width: number, height: number): number {
 }
 
 /** The scale of this window. Stylesheets read it as `--type-scale`. */
-export const useTypeScale = create(() => 1);
+export const useTypeScale = createPinnable(() => 1);
 
 /** Returns a length that grows with the type, px. */
 export const withType = (px: number): number => Math.round(px * useTypeScale.getState());

@@ -19,3 +19,11 @@ export function selectionOfKey(key: string): string {
   if (pod) return pod.uid;
   return Object.values(objects).find((o) => keyOfRow(o.kind, o) === key)?.uid ?? '';
 }
+
+/** Generated names differ between versions, so `Pod/default/web` also finds `web-6d4b7-x2k9p`. */
+export function findSelection(key: string): string {
+  const generated = [...readCluster().pods.values()].find((p) =>
+    keyOfRow('Pod', p).startsWith(`${key}-`),
+  );
+  return selectionOfKey(key) || (generated?.uid ?? '');
+}

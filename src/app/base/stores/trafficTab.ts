@@ -1,6 +1,6 @@
-import { create } from 'zustand';
 import type { PathRule } from '../../../protocol/requestPath.ts';
 import { select, showView } from './viewStore.ts';
+import { createPinnable } from '../kit/pinnable.ts';
 
 /** The tabs of the view Traffic, in their order. */
 export const TRAFFIC_TABS = ['path', 'race', 'load'] as const;
@@ -22,7 +22,7 @@ interface TrafficChoice {
 }
 
 /** What the view Traffic shows. Nothing here changes the cluster. */
-export const useTrafficTab = create<TrafficChoice>(() => ({
+export const useTrafficTab = createPinnable<TrafficChoice>(() => ({
   tab: 'path',
   leg: 'service',
   services: undefined,

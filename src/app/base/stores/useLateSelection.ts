@@ -1,5 +1,6 @@
 import { startTransition, useEffect, useState } from 'react';
 import { useView } from './viewStore.ts';
+import { useIsPinned } from '../kit/pinnable.ts';
 
 const readSelection = (): string => useView.getState().selected;
 
@@ -14,5 +15,6 @@ export function useLateSelection(): string {
     follow();
     return useView.subscribe((now, was) => now.selected !== was.selected && follow());
   }, []);
-  return selected;
+  const isPinned = useIsPinned();
+  return useView((s) => (isPinned ? s.selected : selected));
 }

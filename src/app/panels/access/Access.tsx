@@ -9,6 +9,7 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { useRowsOf } from '../../base/stores/wanted.ts';
 import { Table } from '../../base/kit/Table.tsx';
+import { setAccessForm, useAccessForm } from './accessForm.ts';
 import '../../base/kit/fields.css';
 import './access.css';
 
@@ -113,12 +114,7 @@ function GrantRow({
 /** Lists who may do an action, and by which binding, role and rule. */
 export function Access() {
   const { t } = useTranslation('access');
-  const [form, setForm] = useState({
-    verb: 'list',
-    resource: 'pods',
-    namespace: 'default',
-    name: '',
-  });
+  const form = useAccessForm();
   const [withComponents, setWithComponents] = useState(false);
   useRowsOf('Namespace/*');
   const objects = useCluster((s) => s.objects);
@@ -146,7 +142,8 @@ export function Access() {
   const bind = (key: keyof typeof form) => ({
     'data-id': `access/${key}`,
     value: form[key],
-    onChange: (e: { target: { value: string } }) => setForm({ ...form, [key]: e.target.value }),
+    onChange: (e: { target: { value: string } }) =>
+      setAccessForm({ ...form, [key]: e.target.value }),
   });
   return (
     <div className="access">

@@ -69,10 +69,8 @@ function wayOf(layout: Layout, a: DOMRect, b: DOMRect, to: Element): Pick<Drawn,
 
 /** Rectangles in the diagram's own pixels. */
 function measure(layout: Layout, root: Element, lines: readonly KinLine[]): readonly Drawn[] {
-  const view = root.querySelector('.react-flow__viewport');
-  const origin = view?.getBoundingClientRect();
-  if (!view || !origin) return [];
-  const zoom = new DOMMatrix(getComputedStyle(view).transform).a || 1;
+  const origin = root.getBoundingClientRect();
+  const zoom = origin.width / Number.parseFloat(getComputedStyle(root).width) || 1;
   const rect = (el: Element): DOMRect => {
     const r = el.getBoundingClientRect();
     const x = (r.x - origin.x) / zoom;
@@ -99,7 +97,10 @@ function lineOf(key: string): KinLine {
   return { why: why === 'owns' ? why : 'selects', from, to };
 }
 
-function useLines(layout: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn[] } {
+function useLines(
+  layout: Layout,
+  root: Element | null,
+): { lines: readonly KinLine[]; drawn: readonly Drawn[] } {
   const selected = useLateSelection();
   const uid = useView((s) => s.hovered) || selected;
   const hidden = useCausesHidden();
@@ -108,7 +109,6 @@ function useLines(layout: Layout): { lines: readonly KinLine[]; drawn: readonly 
     useShallow((s) => kinOf(uid, s.objects, s.pods).filter(isShown).map(keyOf)),
   );
   const lines = useMemo(() => keys.map(lineOf), [keys]);
-  const root = useStore((s) => s.domNode);
   const [drawn, setDrawn] = useState<readonly Drawn[]>(NONE);
   useEffect(() => {
     if (!root || lines.length === 0) return;
@@ -138,10 +138,10 @@ function useLines(layout: Layout): { lines: readonly KinLine[]; drawn: readonly 
   return { lines, drawn: drawn.filter((x) => lines.includes(x.line)) };
 }
 
-/** Renders dotted owner and selector lines while something is selected or hovered. */
-export function KinLines({ layout }: { layout: Layout }) {
+/** Renders dotted owner and selector lines while something is selected or hovered. `root` holds the diagram. */
+export function KinLinesIn({ layout, root }: { layout: Layout; root: Element | null }) {
   const { t } = useTranslation('canvas');
-  const { lines, drawn } = useLines(layout);
+  const { lines, drawn } = useLines(layout, root);
   if (drawn.length === 0) return null;
   const counts = new Map<string, { n: number; at: Drawn['label']; why: KinLine['why'] }>();
   const labels = new Map(drawn.map((x) => [x.line, x.label]));
@@ -177,4 +177,10 @@ export function KinLines({ layout }: { layout: Layout }) {
       )}
     </>
   );
+}
+
+/** The same lines under the live map's camera. */
+export function KinLines({ layout }: { layout: Layout }) {
+  const flow = useStore((s) => s.domNode);
+  return <KinLinesIn layout={layout} root={flow?.querySelector('.react-flow__viewport') ?? null} />;
 }

@@ -1,7 +1,6 @@
 import { useEffect, useEffectEvent } from 'react';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
-import { routePathData } from '../../base/graph/route.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { traffic } from '../../base/stores/traffic.ts';
 import { openMessage } from '../../base/stores/viewStore.ts';
@@ -9,6 +8,7 @@ import { Button } from '../../base/kit/Button.tsx';
 import { useEndedProcess } from './useEndedProcess.ts';
 import { useLitEnds } from './useLitEnds.ts';
 import { useLitWays } from './useLitWays.ts';
+import { LitRoutes } from './LitRoutes.tsx';
 
 /** Renders the highlighted hop: its line with a halo, its ends and its flag. */
 export function LitHop({ layout }: { layout: Layout }) {
@@ -27,14 +27,7 @@ export function LitHop({ layout }: { layout: Layout }) {
   const hue = hop.failed ? 'fail' : first.kind;
   return (
     <>
-      <svg className="wires lit" width={layout.width} height={layout.height} aria-hidden="true">
-        {[...new Set(routes.map(routePathData))].map((d) => (
-          <g key={d} className={`w-${hue}`}>
-            <path className="halo" d={d} />
-            <path className="core" d={d} />
-          </g>
-        ))}
-      </svg>
+      <LitRoutes {...{ layout, routes, hue }} />
       {flag && (
         <Button
           look="plain"

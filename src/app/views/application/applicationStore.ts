@@ -1,6 +1,6 @@
-import { create } from 'zustand';
 import type { Application } from '../../../protocol/application.ts';
 import { setAccessShown, useAccessShown } from '../../base/stores/accessShown.ts';
+import { createPinnable } from '../../base/kit/pinnable.ts';
 
 interface ApplicationState {
   /** Undefined until the worker has answered. Parts that did not change keep their identity. */
@@ -20,7 +20,7 @@ interface ApplicationState {
   readonly reached: readonly string[];
 }
 
-export const useApplication = create<ApplicationState>(() => ({
+export const useApplication = createPinnable<ApplicationState>(() => ({
   facts: undefined,
   shows: 'diagram',
   pod: '',

@@ -4,7 +4,7 @@ import { setLinkedShow, useView } from '../../base/stores/viewStore.ts';
 import { keepUnfolded, preferMatrix, setOpenedPod, useApplication } from './applicationStore.ts';
 
 /** Generated names differ between versions, so `Pod/shop/web` also finds `web-6d4b7-x2k9p`. */
-function podNamed(facts: Application | undefined, key: string): string | undefined {
+export function podNamed(facts: Application | undefined, key: string): string | undefined {
   const keys = facts?.namespaces.flatMap((n) =>
     n.workloads.flatMap((w) => w.pods.map((p) => p.key)),
   );

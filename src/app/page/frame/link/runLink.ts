@@ -5,9 +5,8 @@ import type { Link } from '../../../base/link/parseLink.ts';
 import { parseLink } from '../../../base/link/parseLink.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
-import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { panelNamed } from '../../../base/stores/panels.ts';
-import { keyOfSelection, selectionOfKey } from '../../../base/stores/selectedKey.ts';
+import { findSelection, keyOfSelection } from '../../../base/stores/selectedKey.ts';
 import { readTime, useTime } from '../../../base/stores/timeStore.ts';
 import { openPanel } from '../../../base/stores/panelPlaces.ts';
 import { select, useView } from '../../../base/stores/viewStore.ts';
@@ -34,20 +33,13 @@ function until(condition: () => boolean): Promise<void> {
   });
 }
 
-/** Generated names differ between versions, so `Pod/default/web` also finds `web-6d4b7-x2k9p`. */
-function find(key: string): string {
-  const generated = [...readCluster().pods.values()].find((p) =>
-    keyOfRow('Pod', p).startsWith(`${key}-`),
-  );
-  return selectionOfKey(key) || (generated?.uid ?? '');
-}
-
 async function selectWhenCreated(key: string): Promise<void> {
   want('link', key);
   const deadline = (await session.order({ ask: 'now' })) * 1000 + SELECT_WAIT_US;
-  await until(() => find(key) !== '' || readTime().now > deadline);
-  if (find(key) === '') reportLinkProblems([{ name: 'select', value: key, reason: 'absent' }]);
-  else select(find(key));
+  await until(() => findSelection(key) !== '' || readTime().now > deadline);
+  if (findSelection(key) === '')
+    reportLinkProblems([{ name: 'select', value: key, reason: 'absent' }]);
+  else select(findSelection(key));
 }
 
 async function show(link: Link): Promise<void> {

@@ -29,6 +29,9 @@ const OF_CLUSTER = new Set([
   'application',
   'controlplane',
   'race',
+  'path',
+  'load',
+  'rules',
 ]);
 
 /** Returns whether a step's picture needs the cluster of its moment. */

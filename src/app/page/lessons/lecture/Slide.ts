@@ -4,8 +4,8 @@ import type { LossRun } from '../../../../protocol/failover.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
-import type { Entrance } from './readEntrance.ts';
 import type { ListedObject } from './readNamespaces.ts';
+import type { Journey } from '../../../../protocol/journey.ts';
 
 /** What one press of the clicker shows. */
 export interface Slide {
@@ -24,9 +24,10 @@ export interface Slide {
   readonly gonePods?: readonly { readonly name: string; readonly owner: string }[];
   /** How clusters with the step's numbers of members lose their machines. */
   readonly losses?: readonly LossRun[];
-  readonly entrance?: Entrance | undefined;
   /** What the namespaces contain besides Pods. */
   readonly listed?: readonly ListedObject[];
+  /** The request that the Application view draws. */
+  readonly journey?: Journey | undefined;
   /** The text of the step's file. */
   readonly file?: string | undefined;
   /** The step's commands with what they printed. */

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LectureStep, StepOf } from '../../../../lessons/lecture/Lecture.ts';
@@ -8,8 +8,8 @@ import type { DrawnSlide } from './Deck.ts';
 import { needsCluster } from './Deck.ts';
 import { commandsOf, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
-import { Copy } from './SlideCopy.tsx';
-import { pictureHeight } from './slideSize.ts';
+import { Cover } from './pictures/Cover.tsx';
+import { pictureHeight, pictureWidth } from './slideSize.ts';
 import { SlideText } from './SlideText.tsx';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
 
@@ -93,6 +93,7 @@ interface ViewProps extends DrawnSlide {
 /** Draws a slide: its picture, its sentence and a question's choices. */
 export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
   const { t } = useTranslation('lecture');
+  const [box, setBox] = useState<HTMLElement | null>(null);
   const { language } = lecture;
   const { step, chapter } = outline[shown.step]!;
   const slide = shown.slides[shown.slide]!;
@@ -106,7 +107,7 @@ export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
   const copied = isAway && away.photo?.querySelector('.slide-picture');
   return (
     <div className={`slide flex-column fills ${below ? '' : 'tall'}`}>
-      <div className="slide-picture" style={{ height }}>
+      <div className="slide-picture" style={{ height }} ref={setBox}>
         {slide.error !== undefined && (
           <div className="slide-error" role="alert">
             <b>{t('failed')}</b>
@@ -114,10 +115,13 @@ export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
           </div>
         )}
         {slide.scene && <SceneBox key={shown.step} scene={slide.scene} />}
-        {copied && slide.error === undefined && <Copy of={copied} className="slide-picture" />}
+        {slide.error === undefined && (
+          <Cover key={`${shown.step}.${shown.slide}`} copy={copied || undefined} box={box} />
+        )}
         {step.kind !== 'scene' && !isAway && slide.error === undefined && (
           <StepPicture
-            {...{ step, slide, language, height }}
+            {...{ step, slide, language }}
+            box={{ width: pictureWidth(size), height }}
             chapter={lecture.chapters[chapter]!}
             moment={shown.view!}
           />

@@ -12,6 +12,7 @@ import { useRequest } from '../../../views/application/request/requestStore.ts';
 import { hasPicture } from '../../../views/traffic/legs/legStates.ts';
 import { useTraffic } from '../../../views/traffic/view/trafficStore.ts';
 import { uniqueBeatNames } from './beatNames.ts';
+import { useAccessForm } from '../../../panels/access/accessForm.ts';
 
 const SCENE_OF_LEG = { name: 'lookup', service: 'request', network: 'network' } as const;
 
@@ -34,7 +35,8 @@ function application(): PictureFields {
   const { pod, rollout, shows, unfolded } = useApplication.getState();
   const view = { kind: 'tour', view: 'application' } as const;
   if (pod) return { ...view, inside: pod };
-  if (useAccessShown.getState()) return { ...view, show: 'access' };
+  if (useAccessShown.getState())
+    return { ...view, show: 'access', access: useAccessForm.getState() };
   if (shows === 'reach') {
     const { namespace, cell } = useReach.getState();
     return { ...view, show: 'matrix', namespace, cell: cell && { from: cell.from, to: cell.to } };

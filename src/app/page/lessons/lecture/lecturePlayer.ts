@@ -13,7 +13,7 @@ import { discardFile, openFile, useEditor } from '../../../base/stores/editorSto
 import { beginLiveUse, setLectureMode, useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
-import { setServices, setTrafficTab, useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { beginTyping } from '../../../base/stores/panelPlaces.ts';
 import {
   select,
@@ -30,7 +30,7 @@ import { leaveLectureCluster, rehearseChapter, seekTo } from './lectureCluster.t
 import { isPrivate, lectureAddress, lectureFragment, slideUrl } from './lectureLink.ts';
 import type { LectureEntry } from './lectureList.ts';
 import { DRAFT_LECTURE } from './lectureList.ts';
-import { fileAt, showViewOf } from './liveView.ts';
+import { fileAt, rememberView, showRequestOf, showViewOf } from './liveView.ts';
 import type { Photo } from './photograph.tsx';
 import { photograph, photographChapter } from './photograph.tsx';
 import type { SlowCommand } from './Rehearsal.ts';
@@ -76,8 +76,8 @@ let branching: Promise<unknown> | undefined;
 /** The step's file, while it is in the editor for live use. */
 let lent: { readonly id: number; readonly text: string } | undefined;
 
-/** The visitor's assumed number of Services, while a slide's number replaces it. */
-let own: { readonly services: number | undefined } | undefined;
+/** Restores the view that the user had before the lecture. */
+let restoreView: (() => void) | undefined;
 
 function update(change: Partial<OpenLecture>): void {
   useOpenLecture.setState((open) => ({ ...open!, ...change }), true);
@@ -99,8 +99,6 @@ function setAddress(address: string): void {
 
 /** Takes back what the page was given for live use. */
 function takeBack(): void {
-  if (own) setServices(own.services);
-  own = undefined;
   const { files } = useEditor.getState();
   if (lent && files.some((f) => f.id === lent!.id && f.text === lent!.text)) discardFile(lent.id);
   lent = undefined;
@@ -108,6 +106,7 @@ function takeBack(): void {
 
 /** Gives the window to the script. Views that send requests or have the caption are closed first. */
 function enterScript(): void {
+  restoreView ??= rememberView();
   setTrafficTab('path');
   setPresenting(false);
   showView('cluster');
@@ -202,22 +201,23 @@ export async function goLive(): Promise<void> {
   const text =
     name && (Object.hasOwn(lecture.files, name) ? lecture.files[name] : await templateText(name));
   if (open !== useOpenLecture.getState() || useLectureMode.getState() !== 'script') return;
-  const { scene, at: end } = shown.slides[shown.slide]!;
+  const slide = shown.slides[shown.slide]!;
+  const { scene, at: end } = slide;
   const at = scene?.of.beats[scene.beat]!.at ?? end;
   if (name && text) lendFile(name, text);
   walk.forgetCluster();
   // The slide's race gives the visitor's number back as it closes.
   flushSync(() => beginLiveUse(Boolean(text), at));
-  own = { services: useTrafficTab.getState().services };
   // After a reload, the selection of the visitor's own cluster may have been restored.
   select('');
-  showViewOf(outline[shown.step]!.step);
   beginTyping();
+  showViewOf(outline[shown.step]!.step, slide);
   if (error !== '') return;
   // Without a branch, the clock would repeat the rest of the chapter.
   branching = seekTo(at, current!.abort.signal, true).catch(reportFailure);
   await branching;
   if (walk !== current?.walk || useLectureMode.getState() !== 'live') return;
+  showRequestOf(slide);
   choosePace('story');
   director.play();
 }
@@ -339,6 +339,8 @@ export function leaveLecture(): Promise<unknown> {
     await leaveLectureCluster().finally(() => {
       if (current) return;
       if (useView.getState().job === 'type') setDockOpen(false);
+      restoreView?.();
+      restoreView = undefined;
       setLectureMode('off');
       useOpenLecture.setState(undefined, true);
     });

@@ -15,17 +15,12 @@ import type { Slide } from './Slide.ts';
 import { isUpright } from './slideSize.ts';
 import { SlideView } from './SlideView.tsx';
 import type { Shown } from './Walk.ts';
+import { isDrawn } from './pictures/isDrawn.ts';
 import './lecture.css';
 
-/** What a view has once its code and its facts have come. */
-const COMPLETE: Readonly<Record<string, string>> = {
-  application: '.application-body > *',
-  controlplane: '.slide-lab > .body > * > *',
-  race: '.race',
-  recap: '.slide-recap:not(:has(.scanned)), .qr-code',
-};
-/** A scene is drawn once its box has been measured. */
-const UNMEASURED = '.scene-stage:not(:has(> .stage-picture))';
+/** What is complete only some frames after it first appears, and a QR code that is still loading. */
+const LATE = '.slide-lab, .race, .shelf';
+const WITHOUT_CODE = '.slide-recap:has(.scanned):not(:has(.qr-code))';
 /** The frames without a change after which a slide is complete, and the most to wait for. */
 const FRAMES = { own: 2, late: 8, most: 400 };
 /** A hidden window has no frames, ms. */
@@ -39,22 +34,25 @@ function nextFrame(): Promise<void> {
   });
 }
 
-async function settle(element: Element, step: LectureStep): Promise<void> {
-  const complete = COMPLETE['view' in step ? step.view : step.kind];
+async function settle(element: Element): Promise<void> {
   let quiet = 0;
   const observer = new MutationObserver(() => (quiet = 0));
   observer.observe(element, { subtree: true, childList: true });
-  for (let n = 0; n < FRAMES.most && quiet < (complete ? FRAMES.late : FRAMES.own); n++) {
+  for (
+    let n = 0;
+    n < FRAMES.most && quiet < FRAMES[element.querySelector(LATE) ? 'late' : 'own'];
+    n++
+  ) {
     await nextFrame();
-    if (element.querySelector(UNMEASURED)) continue;
-    if (!complete || element.querySelector(`${complete}, [role='alert']`)) quiet++;
+    const isComplete = isDrawn(element) && !element.querySelector(WITHOUT_CODE);
+    if (isComplete || element.querySelector("[role='alert']")) quiet++;
   }
   observer.disconnect();
 }
 
 /** Draws a slide out of sight, from the cluster as it is now, and returns a copy of its elements. */
 export async function photograph(drawn: DrawnSlide): Promise<Element> {
-  await loadTexts(i18next.language, ['lecture', 'keys', 'presenter', 'canvas']);
+  await loadTexts(i18next.language, ['lecture', 'keys', 'presenter', 'canvas', 'tags']);
   const element = document.createElement('div');
   element.className = 'lecture-slide unseen';
   const { size = SLIDE } = drawn;
@@ -73,7 +71,7 @@ export async function photograph(drawn: DrawnSlide): Promise<Element> {
         </Guard>,
       ),
     );
-    await settle(element, drawn.outline[drawn.shown.step]!.step);
+    await settle(element);
     const copy = element.cloneNode(true) as Element;
     // Scripts and screen readers must find only the slide that is shown.
     for (const name of ['data-id', 'data-actor', 'aria-live'])

@@ -2,9 +2,11 @@ import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import type { Variables } from '../../../../lessons/variables.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { readLosses } from './measures.ts';
-import { readEntrance } from './readEntrance.ts';
 import { readNamespaces } from './readNamespaces.ts';
 import type { Slide } from './Slide.ts';
+import type { Journey } from '../../../../protocol/journey.ts';
+import { LIT_NAMES } from '../../../../lessons/lecture/picture.ts';
+import { filledPicture } from './filledPicture.ts';
 
 interface Reading {
   /** Is called after the step's actions. Returns the facts for the slides before and after them. */
@@ -20,6 +22,34 @@ async function readPods(order: SendOrder) {
   }));
 }
 
+/** The newest request is looked for among this many packets. */
+const PACKETS_MAX = 4000;
+
+async function readJourney(order: SendOrder): Promise<Journey> {
+  const rows = await order({ ask: 'trace', kinds: ['packet', 'lost'], limit: PACKETS_MAX });
+  const roots = [...new Set(rows.map((row) => row.root))].filter(Boolean).sort((a, b) => b - a);
+  for (const root of roots) {
+    const journey = await order({ ask: 'journey', root });
+    if (journey?.stops.length) return journey;
+  }
+  throw new Error('stop needs a request, but none has been sent');
+}
+
+/** Throws if a name is not a part, a node or a zone. Nodes can be added by steps, so the schema cannot tell. */
+async function checkLit(light: readonly string[], order: SendOrder): Promise<void> {
+  const names = light.filter((name) => !LIT_NAMES.includes(name) && !name.includes('/'));
+  if (names.length === 0) return;
+  const { objects } = await order({ ask: 'scene', kinds: ['Node'] });
+  const known = new Set(
+    objects.flatMap(({ metadata }) =>
+      [metadata?.name, metadata?.labels?.['topology.kubernetes.io/zone']].filter(Boolean),
+    ),
+  );
+  const unknown = names.find((name) => !known.has(name));
+  if (unknown)
+    throw new Error(`light: ${unknown} is not one of ${[...known, ...LIT_NAMES].join(', ')}`);
+}
+
 /** Starts to read what a step's picture needs besides the cluster's rows. Call it before the step's actions. */
 export async function readPicture(
   step: LectureStep,
@@ -33,17 +63,19 @@ export async function readPicture(
   const listed = await readListed();
   const had = step.view === 'objects' ? await readPods(order) : [];
   return {
-    async finish() {
+    async finish(vars) {
+      await checkLit(filledPicture(step, vars).light, order);
       const has = step.view === 'objects' ? await readPods(order) : [];
-      const entrance = step.view === 'service' ? await readEntrance(order) : undefined;
+      const journey = step.stop ? await readJourney(order) : undefined;
       const gonePods = had.filter((pod) => !has.some(({ uid }) => uid === pod.uid));
       const created = has.filter((pod) => !had.some(({ uid }) => uid === pod.uid));
-      const both = { file, losses, entrance };
+      const both = { file, losses };
       return {
         before: { ...both, listed, markedPods: gonePods.map((pod) => pod.uid) },
         after: {
           ...both,
           listed: await readListed(),
+          journey,
           gonePods,
           markedPods: created.map((pod) => pod.uid),
         },

@@ -27,3 +27,8 @@ export function pictureHeight(below: 'choices' | 'commands' | undefined, size = 
   const rest = size.height - UPRIGHT_ROOM.text - (below ? UPRIGHT_ROOM[below] : 0);
   return Math.max(UPRIGHT_PICTURE_MIN, rest);
 }
+
+/** Returns the width of a slide's picture: that of the slide without its margins. */
+export function pictureWidth(size = SLIDE): number {
+  return size.width - (isUpright(size) ? 24 : 96);
+}

@@ -25,6 +25,9 @@ import { matchesOf } from './matches.ts';
 import { type Spot, thingAt } from './moves.ts';
 import { elementAt, goBack, press, pressKey, spotOf } from './presses.ts';
 import { type Panel, useFrames } from './useFrames.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { Scaled } from '../../../base/kit/Scaled.tsx';
+import { useProblems } from '../../../base/stores/problemStore.ts';
 import './diagram.css';
 import './ink.css';
 
@@ -138,6 +141,8 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const isEnlarged = useDiagram((s) => s.opened !== '');
   const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');
   if (!isNarrowed && isFull !== wasFull) setWasFull(isFull);
+  const isPinned = useIsPinned();
+  const hasProblems = useProblems((all) => all.length > 0);
   const scrolls = panel.height === Infinity;
   useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
   useSought(root, frames);
@@ -178,7 +183,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
         ))}
       </div>
       <Leads frames={frames} places={places} />
-      <LoadLayer places={places} />
+      {!isPinned && <LoadLayer places={places} />}
       {can('request') && <RequestLayer places={places} />}
       <Callouts places={places} height={scrolls ? 0 : room.height} />
       {isNarrowed && root && <SelectionInView root={root} />}
@@ -186,6 +191,15 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   );
   if (scrolls) return content;
   const height = Math.max(places.height, room.height);
+  if (isPinned)
+    return (
+      <Scaled
+        size={{ width: places.width, height: hasProblems ? height : places.height }}
+        box={panel}
+      >
+        {content}
+      </Scaled>
+    );
   return (
     <FittedView width={places.width} height={height} panel={panel} isNarrowed={isNarrowed}>
       {content}

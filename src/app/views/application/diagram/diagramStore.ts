@@ -1,4 +1,4 @@
-import { create } from 'zustand';
+import { createPinnable } from '../../../base/kit/pinnable.ts';
 
 interface DiagramState {
   /** The key of the small card that is shown at full size, or ''. */
@@ -11,7 +11,7 @@ interface DiagramState {
   readonly sought: string;
 }
 
-export const useDiagram = create<DiagramState>(() => ({
+export const useDiagram = createPinnable<DiagramState>(() => ({
   opened: '',
   shelves: [],
   query: '',

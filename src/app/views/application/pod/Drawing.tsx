@@ -16,6 +16,8 @@ import type { Wiring } from './wiring.ts';
 import { GAP, PADDING, PATH_MAX, wire } from './wiring.ts';
 import { podLook } from '../../../base/draw/things.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
+import './pod.css';
+import './podParts.css';
 
 /** The width of the Services beside the Pod, px. */
 const PLUGS_W = 112;

@@ -23,8 +23,6 @@ import { leavePod } from './leavePod.ts';
 import { openPod } from './openPod.ts';
 import { podSentence } from './podSentence.ts';
 import { podNameEnd } from '../../../../protocol/podName.ts';
-import './pod.css';
-import './podParts.css';
 
 /** Offers the newest other Pod of a workload. With `follows` it opens that by itself. */
 function Successor({ workload, of, follows }: { workload: string; of: string; follows?: boolean }) {

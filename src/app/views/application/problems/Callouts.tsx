@@ -17,6 +17,7 @@ import { placeBelow, placeCallouts } from './placeCallouts.ts';
 import { ProblemText } from './ProblemText.tsx';
 import { setSpareCallouts } from './SpareCallouts.tsx';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
 
 const OPEN_MAX = 4;
 
@@ -123,6 +124,7 @@ interface CalloutsProps {
 export function Callouts({ places, height }: CalloutsProps) {
   const worded = useWorded();
   const problems = useProblems();
+  const isPinned = useIsPinned();
   const current = useCurrentProblem();
   const layer = useRef<HTMLDivElement>(null);
   const [spots, setSpots] = useState<ReadonlyMap<string, Spot | undefined>>(new Map());
@@ -153,10 +155,11 @@ export function Callouts({ places, height }: CalloutsProps) {
       below,
     );
     setSpots(new Map(open.map(({ key }, i) => [key, placed[i]])));
+    if (isPinned) return undefined;
     setSpareCallouts(open.flatMap(({ key }, i) => (placed[i] ? [] : key)));
     return () => setSpareCallouts([]);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the language changes the sizes
-  }, [open, places, height, current.key, worded]);
+  }, [open, places, height, current.key, worded, isPinned]);
   const reveal = use(Reveal);
   const isCurrentPlaced = spots.get(current.key) !== undefined;
   useEffect(() => {

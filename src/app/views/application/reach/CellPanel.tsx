@@ -12,6 +12,7 @@ import { PassageIcon } from './PassageIcon.tsx';
 import { PolicyLines } from './PolicyLines.tsx';
 import { useFollowed } from './useFollowed.ts';
 import { captionText, caseText, partyName, portsText, reasonText } from './wording.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
 
 interface QuestionProps {
   readonly shown: ReachCase;
@@ -66,7 +67,7 @@ export function CellPanel({ namespace, from, to, onClose }: Props) {
   const [chosen, choose] = useState<number>();
   const shown = cases[chosen ?? -1] ?? cases.find((c) => c.passage === 'dropped') ?? cases[0];
   const names = { from: partyName(t, from), to: partyName(t, to) };
-  useCaption(cases.length > 0 ? captionText(t, cases, names) : undefined);
+  useCaption(!useIsPinned() && cases.length > 0 ? captionText(t, cases, names) : undefined);
   const panel = useRef<HTMLElement>(null);
   const isFilled = shown !== undefined;
   useEffect(() => {

@@ -15,6 +15,8 @@ import type { Leg } from './trail.ts';
 import { legsOf, looseEnd, stopOutline, symptomWay } from './trail.ts';
 import { useEnding } from './useEnding.ts';
 import { isGone, workloadOf } from './workloadOf.ts';
+import { useApplication } from '../applicationStore.ts';
+import type { Application } from '../../../../protocol/application.ts';
 import './request.css';
 
 interface Drawn {
@@ -27,11 +29,12 @@ const at = ([left, top]: Point) => ({ left, top });
 const isAnswer = ({ code }: Stop): boolean => code.startsWith('answer.');
 
 /** The diagram would put a deleted Pod at the head of its Namespace. */
-function withoutGone(places: Places): Places {
+function withoutGone(places: Places, facts: Application | undefined): Places {
   return {
     ...places,
-    box: (key) => (isGone(key) ? undefined : places.box(key)),
-    way: (from, to) => (isGone(from) || isGone(to) ? undefined : places.way(from, to)),
+    box: (key) => (isGone(key, facts) ? undefined : places.box(key)),
+    way: (from, to) =>
+      isGone(from, facts) || isGone(to, facts) ? undefined : places.way(from, to),
   };
 }
 
@@ -111,7 +114,8 @@ function Dot({ journey, index, leg }: { journey: Journey; index: number; leg: Le
 
 /** A name or an address that leads nowhere. It follows its loose wire, or else hangs on the caller's card. */
 function LooseEnd({ caller, name, places }: { caller: string; name: string; places: Places }) {
-  const box = isGone(caller) ? undefined : places.box(workloadOf(caller));
+  const facts = useApplication((s) => s.facts);
+  const box = isGone(caller, facts) ? undefined : places.box(workloadOf(caller, facts));
   if (!box) return null;
   const drawn = `Service/${parseKey(caller).namespace}/${name}`;
   const wire = places.row(drawn) && places.way(caller, drawn);
@@ -139,7 +143,11 @@ function LooseEnd({ caller, name, places }: { caller: string; name: string; plac
 function Trail({ journey, places }: Drawn) {
   const current = useRequest((s) => s.stop);
   const ending = useEnding(journey);
-  const legs = useMemo(() => legsOf(journey, withoutGone(places), workloadOf), [journey, places]);
+  const facts = useApplication((s) => s.facts);
+  const legs = useMemo(
+    () => legsOf(journey, withoutGone(places, facts), (key) => workloadOf(key, facts)),
+    [journey, places, facts],
+  );
   const passed = journey.stops.flatMap((stop, i) =>
     i > current || isAnswer(stop) ? [] : { stop, i, leg: legs[i]!, tone: stop.last ? ending : '' },
   );
@@ -175,10 +183,11 @@ function Trail({ journey, places }: Drawn) {
 /** A failure without its cause: what the client saw, on the whole way and at no place of it. */
 function Symptom({ journey, places }: Drawn) {
   const { t } = useTranslation('request');
+  const facts = useApplication((s) => s.facts);
   const { client, from, host, outcome, answer } = journey;
   if (outcome === 'unresolved' && from)
     return <LooseEnd caller={from} name={host} places={places} />;
-  const way = symptomWay(journey, withoutGone(places));
+  const way = symptomWay(journey, withoutGone(places, facts));
   if (!way || isGood(journey) || outcome === 'pending') return null;
   const [x] = way.middle;
   const translate = `clamp(${-x}px, -50%, ${places.width - x}px - 100%) -50%`;

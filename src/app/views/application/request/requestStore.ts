@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
-import { create } from 'zustand';
 import type { Journey, OutsideAddress } from '../../../../protocol/journey.ts';
+import { createPinnable } from '../../../base/kit/pinnable.ts';
 
 /** What the browser's page shows: an answer, or why nothing was sent. */
 export type Visited =
@@ -29,7 +29,7 @@ interface RequestState {
 
 const TRIED_MAX = 6;
 
-export const useRequest = create<RequestState>(() => ({
+export const useRequest = createPinnable<RequestState>(() => ({
   typed: undefined,
   repeated: undefined,
   addresses: [],

@@ -28,6 +28,7 @@ import { lastByMode, partsOf } from './readings.ts';
 import { RulesInForce } from './RulesInForce.tsx';
 import { useLoadCourse } from './useLoadCourse.ts';
 import { useLoadNote, useSteady } from './useLoadNote.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import '../../../base/kit/fields.css';
 import './loadTab.css';
 
@@ -113,7 +114,7 @@ export function LoadTab() {
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- a failure belongs to its moment and cluster
   useEffect(() => forgetError, [epoch]);
   const note = useSteady(useLoadNote(parties, course));
-  useCaption('load', note, stepSecond);
+  useCaption('load', useIsPinned() ? undefined : note, stepSecond);
   const { periods = [], load, generator = '' } = course ?? {};
   const isBrowser = runs && load?.pod === '';
   const last = isBrowser ? undefined : periods.at(-1);

@@ -113,7 +113,7 @@ function callOf(parties: Parties): Call {
 }
 
 /** Without a client, a node takes its place, and without a Service the cluster's DNS. */
-function questionOf(parties: Parties): PathQuestion {
+export function questionOf(parties: Parties): PathQuestion {
   const { target, client, entry } = parties;
   const service = target ? `${target.namespace}/${target.name}` : 'kube-system/kube-dns';
   if (!target || client === '') return { from: { at: 'node', name: entry?.name ?? '' }, service };

@@ -1,4 +1,3 @@
-import { create } from 'zustand';
 import type { PodNetworkBackend } from '../../../../engine/api/ClusterCommand.ts';
 import type { Parties } from '../../../../protocol/parties.ts';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
@@ -8,6 +7,7 @@ import { NO_TALLY, tallied } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
 import type { Kept } from './keptTimes.ts';
 import { keeping, keptFor, NOTHING_KEPT } from './keptTimes.ts';
+import { createPinnable } from '../../../base/kit/pinnable.ts';
 
 /** What the view draws. */
 interface TrafficState {
@@ -34,7 +34,7 @@ interface TrafficState {
 
 const IDLE = { busy: 0, nextMode: undefined, nextCase: undefined, nextPodNetwork: undefined };
 
-export const useTraffic = create<TrafficState>(() => ({
+export const useTraffic = createPinnable<TrafficState>(() => ({
   parties: undefined,
   setting: undefined,
   whole: undefined,

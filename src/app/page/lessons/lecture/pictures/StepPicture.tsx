@@ -1,13 +1,12 @@
+import { use, useMemo } from 'react';
 import type { Chapter, PicturedStep } from '../../../../../lessons/lecture/Lecture.ts';
 import { fill } from '../../../../../lessons/variables.ts';
-import { LateApplicationView } from '../../../../views/application/LateApplicationView.ts';
 import { withTexts } from '../../../../base/i18n/withTexts.ts';
 import { late } from '../../../../base/kit/late.tsx';
 import { LessonText } from '../../LessonText.tsx';
 import type { Moment } from '../lectureCluster.ts';
 import { applyLine } from '../Rehearsal.ts';
 import type { Slide } from '../Slide.ts';
-import { handedIn } from '../../../../base/session/handedIn.ts';
 import { FileCard, leavesRoom } from './FileCard.tsx';
 import { MemberRows } from './MemberRows.tsx';
 import { ObjectTree } from './ObjectTree.tsx';
@@ -15,25 +14,52 @@ import { PickRows } from './PickRows.tsx';
 import { ProfileTree } from './ProfileTree.tsx';
 import type { Remarks } from './Remarks.ts';
 import { RequestRows } from './RequestRows.tsx';
-import { ServiceChain } from './ServiceChain.tsx';
-import { SlideMap } from './SlideMap.tsx';
+import { MapPicture } from './MapPicture.tsx';
 import { TerminalCard } from './TerminalCard.tsx';
+import { Loading } from '../../../../base/kit/Loading.tsx';
+import { pin, pinFields } from '../../../../base/kit/pinnable.ts';
+import { useView } from '../../../../base/stores/viewStore.ts';
+import { useCluster } from '../../../../base/stores/clusterStore.ts';
+import { IsCopied } from '../../../../base/stores/motion.ts';
+import { useScene } from '../../../../base/stores/sceneStore.ts';
+import { useProblems } from '../../../../base/stores/problemStore.ts';
+import { useTrafficTab } from '../../../../base/stores/trafficTab.ts';
+import { findSelection } from '../../../../base/stores/selectedKey.ts';
+import { ControlPlaneFolded } from '../../../../panels/canvas/useLayout.ts';
+import { load as loadControlPlane } from '../../../../views/controlplane/panel.ts';
+import { filledPicture } from '../filledPicture.ts';
+import { Enlarged } from './Enlarged.tsx';
+import { Pinned } from './Pinned.tsx';
+import type { ViewProps } from './ViewProps.ts';
 import './pictures.css';
 
 const RaceCard = late(
   withTexts(['race', 'trafficView'], async () => (await import('./RaceCard.tsx')).RaceCard),
 );
 
-/** The map's width when it is alone and beside a file, px. */
-const MAP_WIDTH = { alone: 1184, beside: 720 };
+const ApplicationPicture = late(
+  withTexts(
+    ['application', 'pod', 'diagram', 'problems', 'request', 'reach', 'appLoad', 'access'],
+    async () => (await import('./ApplicationPicture.tsx')).ApplicationPicture,
+  ),
+  Loading,
+);
+const TrafficPicture = late(
+  withTexts(
+    ['trafficView', 'path', 'race', 'load', 'loadResults', 'finder', 'usage', 'rules', 'kernel'],
+    async () => (await import('./TrafficPicture.tsx')).TrafficPicture,
+  ),
+  Loading,
+);
+const ControlPlaneLab = late(loadControlPlane, Loading);
 
-interface Props {
-  readonly step: PicturedStep;
+/** The map's width beside a file, px. */
+const MAP_BESIDE_FILE = 720;
+
+interface Props extends ViewProps {
   readonly chapter: Chapter;
-  readonly slide: Slide;
   readonly moment: Moment;
   readonly language: string;
-  readonly height: number;
 }
 
 /** Returns the command lines among the actions of a step. */
@@ -43,10 +69,12 @@ export function commandsOf({ do: actions }: PicturedStep, { vars }: Slide): read
   );
 }
 
-function ClusterPicture({ step, chapter, slide, height, remarks }: Props & { remarks: Remarks }) {
+function ClusterPicture({ step, chapter, slide, box, remarks }: Props & { remarks: Remarks }) {
   const { file, hop, isBefore = false } = slide;
   const commands = commandsOf(step, slide);
-  const hasRoom = file === undefined || (remarks.size === 0 && leavesRoom(file, step.lines));
+  const hasRoom =
+    file === undefined ||
+    (box.width > MAP_BESIDE_FILE && remarks.size === 0 && leavesRoom(file, step.lines));
   // If the wrong answers of a question were pale, the map would give the right one away.
   const choices = step.kind === 'question' ? step.options.map((option) => option.value) : [];
   const showsFile = file !== undefined && !(hop && !hasRoom);
@@ -54,23 +82,34 @@ function ClusterPicture({ step, chapter, slide, height, remarks }: Props & { rem
     <>
       {showsFile && <FileCard name={step.file!} text={file} lit={step.lines} remarks={remarks} />}
       {(hasRoom || !showsFile) && (
-        <SlideMap
+        <MapPicture
           parts={[...(step.parts ?? chapter.parts), ...choices]}
           light={step.light}
           remarks={file === undefined ? remarks : new Map()}
           hop={hop}
           command={step.kind === 'do' || commands.length !== 1 ? undefined : commands[0]}
           hidesRoles={isBefore && step.kind === 'question'}
-          width={showsFile ? MAP_WIDTH.beside : MAP_WIDTH.alone}
-          height={height}
+          width={showsFile ? MAP_BESIDE_FILE : box.width}
+          height={box.height}
         />
       )}
     </>
   );
 }
 
-/** Draws the view of a step. The page's own views are only looked at: their buttons would change the cluster. */
-export function StepPicture(props: Props) {
+function PageView(props: ViewProps) {
+  const { step, box } = props;
+  if (step.view === 'controlplane')
+    return (
+      <Enlarged box={box} wideFrom={900}>
+        <ControlPlaneLab />
+      </Enlarged>
+    );
+  const isApplication = step.view === 'application' || step.view === 'service';
+  return isApplication ? <ApplicationPicture {...props} /> : <TrafficPicture {...props} />;
+}
+
+function Picture(props: Props) {
   const { step, slide, moment, language } = props;
   const { isBefore = false, requests = [], output = '', losses = [], vars } = slide;
   const remarks: Remarks = new Map(
@@ -84,12 +123,16 @@ export function StepPicture(props: Props) {
       return <ClusterPicture {...props} remarks={remarks} />;
     case 'terminal': {
       const typed = commandsOf(step, slide).map((line) => `$ ${line}`);
-      return <TerminalCard output={isBefore ? typed.join('\n') : output} lit={step.lines} />;
+      return (
+        <TerminalCard
+          box={props.box}
+          output={isBefore ? typed.join('\n') : output}
+          lit={step.lines}
+        />
+      );
     }
     case 'objects':
       return <ObjectTree cluster={moment.cluster} light={step.light} {...{ slide, remarks }} />;
-    case 'service':
-      return <ServiceChain entrance={slide.entrance!} cluster={moment.cluster} />;
     case 'profiles':
       return <ProfileTree {...{ moment, slide, remarks }} />;
     case 'requests':
@@ -100,17 +143,38 @@ export function StepPicture(props: Props) {
       return <MemberRows runs={losses} isBefore={isBefore} />;
     case 'race':
       return <RaceCard services={step.services} />;
-    default: {
-      const { PanelBody } = handedIn();
+    default:
+      // The buttons of the page's own views would change the cluster.
       return (
-        <div className="slide-lab grow" data-view={step.view} inert>
-          {step.view === 'application' ? (
-            <LateApplicationView alone />
-          ) : (
-            <PanelBody tab="controlplane" />
-          )}
+        <div key={slide.at} className="slide-lab flex-column grow" data-view={step.view} inert>
+          <PageView {...props} />
         </div>
       );
-    }
   }
+}
+
+/** Draws the view of a step, whatever the user has chosen in the page. */
+export function StepPicture(props: Props) {
+  const { vars } = props.slide;
+  const step = useMemo(() => filledPicture(props.step, vars), [props.step, vars]);
+  const { select, namespace = '', details = false, system = false, services } = step;
+  const selected = useCluster(() => (select ? findSelection(select) : ''));
+  // During a lecture, the race's slider can be moved.
+  const hasSlider = !use(IsCopied) && step.view === 'race';
+  const pins = useMemo(
+    () => [
+      pinFields(useView, { selected, namespace, details, system }),
+      pinFields(useScene),
+      pin(useProblems, []),
+      ...(hasSlider ? [] : [pinFields(useTrafficTab, { services })]),
+    ],
+    [selected, namespace, details, system, services, hasSlider],
+  );
+  return (
+    <Pinned pins={pins}>
+      <ControlPlaneFolded value={step.show === 'workers'}>
+        <Picture {...props} step={step} />
+      </ControlPlaneFolded>
+    </Pinned>
+  );
 }

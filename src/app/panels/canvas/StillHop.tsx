@@ -1,12 +1,13 @@
-import { rectStyle } from '../../../../base/kit/geometry.ts';
-import { flagPlace } from '../../../../base/graph/flagPlace.ts';
-import type { Layout } from '../../../../base/graph/layout.ts';
-import type { Route } from '../../../../base/graph/route.ts';
-import { along, routePathData } from '../../../../base/graph/route.ts';
-import { machineOf } from '../../../../base/story/actors.ts';
-import type { Hop } from '../../../../base/story/Hop.ts';
-import { hopFlag } from '../../../../panels/canvas/hopFlag.ts';
-import { useWaitingCount, waysOf } from '../../../../panels/canvas/useLitWays.ts';
+import { rectStyle } from '../../base/kit/geometry.ts';
+import { flagPlace } from '../../base/graph/flagPlace.ts';
+import type { Layout } from '../../base/graph/layout.ts';
+import type { Route } from '../../base/graph/route.ts';
+import { along } from '../../base/graph/route.ts';
+import { machineOf } from '../../base/story/actors.ts';
+import type { Hop } from '../../base/story/Hop.ts';
+import { hopFlag } from './hopFlag.ts';
+import { useWaitingCount, waysOf } from './useLitWays.ts';
+import { LitRoutes } from './LitRoutes.tsx';
 
 /** The distance between two arrowheads, and that of the last one from the middle of the receiver. */
 const PITCH = 70;
@@ -30,7 +31,7 @@ export function flagText(hop: Hop): string {
 }
 
 /** The routes of a hop with their direction, and its flag. */
-export function SlideHop({ l, hop }: { l: Layout; hop: Hop }) {
+export function StillHop({ l, hop }: { l: Layout; hop: Hop }) {
   const { pairs, routes } = waysOf(l, hop);
   const waiting = useWaitingCount();
   const last = routes.at(-1);
@@ -45,15 +46,7 @@ export function SlideHop({ l, hop }: { l: Layout; hop: Hop }) {
   const x = isCovered ? Math.min(...xs) - flag.w - FROM_END : flag.x;
   return (
     <>
-      <svg className="wires lit" width={l.width} height={l.height} aria-hidden="true">
-        {[...new Map(routes.map((route) => [routePathData(route), route]))].map(([d, route]) => (
-          <g key={d} className={`w-${hue}`} style={{ color: `var(--${hue})` }}>
-            <path className="halo" d={d} />
-            <path className="core" d={d} />
-            <Arrowheads route={route} />
-          </g>
-        ))}
-      </svg>
+      <LitRoutes layout={l} routes={routes} hue={hue} Marks={Arrowheads} />
       {text !== '' && (
         <b className={`flag ${hue}`} style={rectStyle({ ...flag, x })}>
           {text}

@@ -1,0 +1,17 @@
+import type { PicturedStep } from '../../../../lessons/lecture/Lecture.ts';
+import type { Variables } from '../../../../lessons/variables.ts';
+import { fill } from '../../../../lessons/variables.ts';
+
+/** Returns a step with the variables in its picture's fields filled in. `inside` implies its view. */
+export function filledPicture(step: PicturedStep, vars: Variables): PicturedStep {
+  const { view, light, select, inside, namespace, stop, show } = step;
+  const isOfApplication = inside || stop || (show && show !== 'workers');
+  return {
+    ...step,
+    view: view === 'cluster' && isOfApplication ? 'application' : view,
+    light: light.map((name) => fill(name, vars)),
+    select: select && fill(select, vars),
+    inside: inside && fill(inside, vars),
+    namespace: namespace && fill(namespace, vars),
+  };
+}

@@ -1,0 +1,152 @@
+import { Globe } from 'lucide-react';
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Journey } from '../../../../../protocol/journey.ts';
+import { Loading } from '../../../../base/kit/Loading.tsx';
+import { pin, pinFields } from '../../../../base/kit/pinnable.ts';
+import { computedKey } from '../../../../base/kit/translate.ts';
+import { useTypeScale } from '../../../../base/kit/typeScale.ts';
+import { useAsked } from '../../../../base/session/useAsked.ts';
+import { useProblems } from '../../../../base/stores/problemStore.ts';
+import { workloadNamed } from '../../../../base/stores/workloads.ts';
+import { Access } from '../../../../panels/access/Access.tsx';
+import { ownNamespaces } from '../../../../views/application/applicationStatus.ts';
+import { useApplication } from '../../../../views/application/applicationStore.ts';
+import { Diagram } from '../../../../views/application/diagram/Diagram.tsx';
+import { useDiagram } from '../../../../views/application/diagram/diagramStore.ts';
+import { nameInKey, namespaceInKey } from '../../../../views/application/diagram/layout/keys.ts';
+import { podNamed } from '../../../../views/application/followShown.ts';
+import { NothingApplied } from '../../../../views/application/NothingApplied.tsx';
+import { Drawing } from '../../../../views/application/pod/Drawing.tsx';
+import { Reach } from '../../../../views/application/reach/Reach.tsx';
+import { useReach } from '../../../../views/application/reach/reachStore.ts';
+import { useRequest } from '../../../../views/application/request/requestStore.ts';
+import { isGood } from '../../../../views/application/request/results.ts';
+import { Enlarged } from './Enlarged.tsx';
+import { Pinned } from './Pinned.tsx';
+import type { ViewProps } from './ViewProps.ts';
+import { useAccessForm } from '../../../../panels/access/accessForm.ts';
+import '../../../../views/application/application.css';
+
+const STACKED_BELOW = 700;
+/** The diagram's usual scale on a wide slide. */
+const HALL_SCALE = 1.3;
+
+function Inside({ step, slide, box }: ViewProps) {
+  const { t } = useTranslation('pod');
+  const key = useApplication((s) => podNamed(s.facts, step.inside!)) ?? step.inside!;
+  const { value: pod, asking } = useAsked({ ask: 'podInside', key }, slide.at);
+  if (asking) return <Loading />;
+  if (!pod)
+    return <p className="empty-state slide-absent">{t('gone', { name: nameInKey(key) })}</p>;
+  const workload = workloadNamed(pod.namespace, nameInKey(pod.workload));
+  return (
+    <Enlarged box={box}>
+      {(size) => (
+        <div className="inside flex-column">
+          <div className="inside-room fills">
+            <Drawing {...{ pod, size, workload }} />
+          </div>
+        </div>
+      )}
+    </Enlarged>
+  );
+}
+
+/** Takes the place of the page's browser: what was requested, and at the last stop the result. */
+function RequestLine({ journey }: { journey: Journey }) {
+  const { t } = useTranslation('request');
+  const { client, method, host, path, answer, outcome, stops } = journey;
+  const hasEnded = useRequest((s) => s.stop === stops.length - 1);
+  return (
+    <p className="slide-request flex-row">
+      {client || <Globe aria-hidden />}
+      <code className="cut">
+        {method} {host}
+        {path}
+      </code>
+      {hasEnded && (
+        <b data-good={isGood(journey)}>
+          {answer
+            ? `${answer.status} ${answer.reason}`
+            : t(computedKey(`request:result.${outcome}`))}
+        </b>
+      )}
+    </p>
+  );
+}
+
+function Body(props: ViewProps) {
+  const { step, slide, box } = props;
+  const isEmpty = useApplication((s) => ownNamespaces(s.facts!).length === 0);
+  if (step.inside) return <Inside {...props} />;
+  if (step.show === 'access')
+    return (
+      <Enlarged box={box} wideFrom={860} isList>
+        <Access />
+      </Enlarged>
+    );
+  if (isEmpty && !step.namespace)
+    return (
+      <Enlarged box={box}>
+        <NothingApplied />
+      </Enlarged>
+    );
+  if (step.show === 'matrix')
+    return (
+      <Enlarged box={box} wideFrom={step.cell ? 860 : 720}>
+        <Reach />
+      </Enlarged>
+    );
+  return (
+    <>
+      {slide.journey && <RequestLine journey={slide.journey} />}
+      <Diagram alone stacked={box.width < STACKED_BELOW} scrolls={false} />
+    </>
+  );
+}
+
+/** The Application view at the moment of a slide. */
+export function ApplicationPicture(props: ViewProps) {
+  const { step, slide, box } = props;
+  const { journey, at } = slide;
+  const namespace = step.namespace ?? (step.view === 'service' ? 'default' : '');
+  const needed = useMemo(
+    () =>
+      [step.select, step.inside, ...(journey?.stops.map((stop) => stop.at) ?? [])].flatMap(
+        (key) => key || [],
+      ),
+    [step, journey],
+  );
+  const open = [...new Set([namespace, ...needed.map(namespaceInKey)])].filter(Boolean);
+  const all = useAsked({ ask: 'application', open, known: 0 }, at).value?.facts;
+  const problems = useAsked({ ask: 'followedProblems' }, at).value;
+  const pins = useMemo(() => {
+    if (!all || !problems) return undefined;
+    const named = new Set([namespace, ...needed.map(namespaceInKey)]);
+    const isAlone = step.view === 'service';
+    const namespaces = all.namespaces.filter(
+      (one) => named.has(one.name) || !(one.system || isAlone),
+    );
+    const stop = Math.min(step.stop ?? 1, journey?.stops.length ?? 1) - 1;
+    return [
+      pinFields(useApplication, {
+        facts: { ...all, namespaces },
+        needed,
+        unfolded: { [namespace]: true },
+      }),
+      pinFields(useRequest, { journey, stop }),
+      pinFields(useReach, { namespace, cell: step.cell }),
+      pinFields(useDiagram),
+      pinFields(useAccessForm, step.access),
+      pin(useProblems, problems === 'unexamined' || isAlone ? [] : problems),
+      pin(useTypeScale, box.width < STACKED_BELOW ? 1 : HALL_SCALE),
+    ];
+  }, [all, problems, namespace, needed, journey, step, box.width]);
+  if (!pins) return <Loading />;
+  return (
+    <Pinned pins={pins}>
+      <Body {...props} />
+    </Pinned>
+  );
+}

@@ -1,0 +1,14 @@
+/** What a picture has while it waits for its code, its facts or its size. */
+const WAITING = [
+  '.skeleton',
+  '.slide-picture:empty',
+  '.slide-enlarged:empty',
+  '.dg:empty',
+  '.sched-large:empty',
+  '.scene-stage:not(:has(> .stage-picture))',
+].join();
+
+/** Returns whether the pictures in an element have all that they need. */
+export function isDrawn(element: Element): boolean {
+  return !element.querySelector(WAITING);
+}

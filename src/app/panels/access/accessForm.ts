@@ -1,0 +1,16 @@
+import { createPinnable } from '../../base/kit/pinnable.ts';
+
+type AccessForm = Readonly<Record<'verb' | 'resource' | 'namespace' | 'name', string>>;
+
+/** The action that the Access tab asks about. */
+export const useAccessForm = createPinnable<AccessForm>(() => ({
+  verb: 'list',
+  resource: 'pods',
+  namespace: 'default',
+  name: '',
+}));
+
+/** Asks about another action. */
+export function setAccessForm(form: AccessForm): void {
+  useAccessForm.setState(form);
+}
