@@ -33,7 +33,7 @@ export interface ReachCell {
   };
 }
 
-/** Who may talk in a Namespace. Only running Pods count, and only those that listen have a column. */
+/** Connectivity in a Namespace. Only running Pods count, and only those that listen have a column. */
 export interface ReachMatrix {
   readonly rows: readonly ReachParty[];
   readonly columns: readonly ReachParty[];

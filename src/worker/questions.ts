@@ -224,7 +224,7 @@ export const QUESTIONS = {
   restingPath: ({ cluster }: Run, q: { readonly of: PathQuestion }) => restingPath(cluster, q.of),
   /** Objects of some kinds, processes and commands: the input of a lesson's checks. */
   scene: sceneAnswer,
-  /** Who may talk in a Namespace, from the kernels' policy tables. */
+  /** Connectivity in a Namespace, from the kernels' policy tables. */
   reach: ({ cluster }: Run, q: { readonly namespace: string }) => reachMatrix(cluster, q.namespace),
   /** The rules that decide one cell of that matrix. */
   reachCases: ({ cluster }: Run, q: ReachPair) => reachCases(cluster, q),
@@ -238,7 +238,7 @@ export const QUESTIONS = {
   forkRun,
   /** Returns the outcome for applied objects in the copy. */
   forkOutlook,
-  /** The cells of "Who may talk" that differ in the copy. */
+  /** The cells of "Connectivity" that differ in the copy. */
   forkReach,
   endFork,
   /** The figures of a preset's experiments. */

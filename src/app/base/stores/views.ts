@@ -8,5 +8,5 @@ export function domName(id: string): string {
   return id === 'traffic' ? 'traffic-view' : id;
 }
 
-/** The value of `show=` for Who may talk. */
+/** The value of `show=` for Connectivity. */
 export const MATRIX = 'matrix';

@@ -81,7 +81,7 @@ function hasPolicies({ workloads }: AppNamespace): boolean {
   return workloads.some((w) => w.ingress ?? w.egress);
 }
 
-/** Who may talk: a matrix of the connections that NetworkPolicies allow, for one Namespace. */
+/** Connectivity: a matrix of the connections that NetworkPolicies allow, for one Namespace. */
 export function Reach() {
   const { t } = useTranslation('reach');
   const own = useApplication(useShallow(({ facts }) => (facts ? ownNamespaces(facts) : [])));
