@@ -15,6 +15,7 @@ import { lateFilesPlugin } from './src/build/lateFilesPlugin.ts';
 import { retryStylesPlugin } from './src/build/retryStylesPlugin.ts';
 import { revisionPlugin } from './src/build/revisionPlugin.ts';
 import { schemaPlugin } from './src/build/reference/schemaPlugin.ts';
+import { searchPlugin } from './src/build/search/searchPlugin.ts';
 import { splitWorkerPlugin } from './src/build/split/splitWorkerPlugin.ts';
 import { spreadPlugin } from './src/build/spreadPlugin.ts';
 import { trimFlowPlugin } from './src/build/trimFlowPlugin.ts';
@@ -106,6 +107,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     cspMeta(),
     lateFilesPlugin(),
     schemaPlugin(),
+    searchPlugin(),
     revisionPlugin(),
     isTest(mode) && bindImportsPlugin(),
     licenses.main,

@@ -54,6 +54,7 @@ interface TextFiles {
   request: typeof import('./views/application/request/request.en.json');
   rollout: typeof import('./views/application/rollout/rollout.en.json');
   rules: typeof import('./views/traffic/rules/rules.en.json');
+  search: typeof import('./page/frame/search/search.en.json');
   security: typeof import('./views/application/request/security.en.json');
   sequence: typeof import('./panels/sequence/sequence.en.json');
   share: typeof import('./panels/share/share.en.json');

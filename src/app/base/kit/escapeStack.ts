@@ -23,7 +23,7 @@ export function closeOnEscape(close: () => void, level: EscapeLevel = 'front'): 
 }
 
 /** Returns whether the target is an editor or a terminal, which gets every Escape. */
-function isInEditor(target: EventTarget | null): boolean {
+export function isInEditor(target: EventTarget | null): boolean {
   return hasOwnKeys(target) || (target as Element).closest?.('.monaco-editor, .xterm') != null;
 }
 

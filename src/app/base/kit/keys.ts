@@ -11,6 +11,7 @@ export const KEYS = {
     stepBack: ['ArrowLeft', ','],
     apply: ['Mod+Enter'],
     undo: ['Mod+z'],
+    search: ['Mod+k'],
     keys: ['?'],
   },
   map: {

@@ -33,6 +33,7 @@ import { followApplied } from './followApplied.ts';
 import { openLink } from './link/openLink.ts';
 import { linkSelection } from './linkSelection.ts';
 import { Narrow } from './narrow/Narrow.tsx';
+import { SearchOverlay } from './search/SearchButton.tsx';
 import { startCluster } from './startCluster.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
@@ -194,7 +195,7 @@ export function App({ settings }: { settings: Settings }) {
   const lecture = useLectureMode();
   const presenting = useView((s) => s.presenting);
   const hasStrip = useStripOpen() && !embed && !presenting && lecture !== 'script';
-  useShortcuts();
+  useShortcuts(embed === '');
   useEffect(() => {
     void begin(settings);
   }, [settings]);
@@ -213,6 +214,7 @@ export function App({ settings }: { settings: Settings }) {
       <LinkOverlays />
       <EditedNode />
       <Keys />
+      <SearchOverlay />
       <SavedWork />
       <Download />
       <LateNotice />

@@ -18,6 +18,7 @@ import { LessonsButton } from './LessonsButton.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
 import { PageButtons } from './PageButtons.tsx';
 import { PastNote } from './PastNote.tsx';
+import { SearchButton } from './search/SearchButton.tsx';
 import { Transport } from './Transport.tsx';
 import { useBegun } from './useBegun.ts';
 
@@ -92,6 +93,7 @@ export function Bar() {
         {hasTransport && <Reached />}
         <span className="grow" />
         <div className="icons">
+          <SearchButton />
           <PageButtons language={<LanguageMenu short={false} />} />
           <HelpButton />
         </div>

@@ -1,8 +1,10 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
+import { isInEditor } from '../../base/kit/escapeStack.ts';
 import { keyIn } from '../../base/kit/keys.ts';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
+import { setSearchOpen, useSearch } from './search/searchStore.ts';
 import { undo } from './undo.ts';
 
 /** Elements in which every key types text. */
@@ -27,11 +29,16 @@ const ACTIONS = {
 } as const;
 
 /** The keys that work anywhere on the page, unless what has the focus uses them itself. */
-export function useShortcuts(): void {
+export function useShortcuts(hasSearch: boolean): void {
   useEffect(() => {
     const press = (e: KeyboardEvent): void => {
       const on = e.target as HTMLElement;
       const meant = keyIn('page', e);
+      if (meant === 'search') {
+        if (!hasSearch || isInEditor(on)) return;
+        e.preventDefault();
+        return setSearchOpen(!useSearch.getState().isOpen);
+      }
       // The editor handles Apply.
       if (!meant || meant === 'apply' || e.defaultPrevented || on.closest?.(WRITES)) return;
       if (meant !== 'keys' && on.closest?.(MOVES)) return;
@@ -42,7 +49,7 @@ export function useShortcuts(): void {
     };
     window.addEventListener('keydown', press);
     return () => window.removeEventListener('keydown', press);
-  }, []);
+  }, [hasSearch]);
 }
 
 /** Opens or closes the list of keys. */

@@ -19,6 +19,7 @@ import { PastNote } from '../PastNote.tsx';
 import { ProxyMenu } from '../ProxyMenu.tsx';
 import { SaveViewButton } from '../SaveViewButton.tsx';
 import { ScenarioMenu } from '../ScenarioMenu.tsx';
+import { SearchButton } from '../search/SearchButton.tsx';
 import { Transport } from '../Transport.tsx';
 import { UndoButton } from '../UndoButton.tsx';
 import { useBegun } from '../useBegun.ts';
@@ -73,6 +74,7 @@ function Settings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void 
         </>
       )}
       <div className="icons">
+        {hasTime && <SearchButton />}
         <SaveViewButton />
         <PageButtons language={hasTime && <LanguageMenu short={false} />} />
         {details && <KeysButton />}
@@ -82,7 +84,7 @@ function Settings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void 
   );
 }
 
-/** The name and the menu. After the first command, the transport replaces language and help. */
+/** The name and the menu. After the first command, the transport replaces search, language and help. */
 export function Head() {
   const { t } = useTranslation('frame');
   const [open, setOpen] = useState(false);
@@ -96,6 +98,7 @@ export function Head() {
           <Transport />
         ) : (
           <>
+            <SearchButton />
             <LanguageMenu short={false} />
             <HelpButton />
           </>

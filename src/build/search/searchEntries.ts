@@ -1,0 +1,186 @@
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { parse } from 'yaml';
+import type { Lecture } from '../../lessons/lecture/Lecture.ts';
+import type { Lesson, Text } from '../../lessons/Lesson.ts';
+import { plainText } from '../../protocol/markup.ts';
+import { SCENE_NAMES } from '../../protocol/sceneNames.ts';
+import { TEMPLATES } from '../../scenarios/templates.ts';
+import type { SearchEntry, SearchLanguage, Translated } from '../../search/SearchEntry.ts';
+import { filesBelow } from '../filesBelow.ts';
+import { readManual } from './readManual.ts';
+
+const SRC = join(import.meta.dirname, '../..');
+
+/** These pages mention almost every topic without explaining it. */
+const LISTING_PAGES = new Set([
+  'index',
+  'changes',
+  'contributing',
+  'dependencies',
+  'korean',
+  'measured',
+]);
+
+/** When the words match equally well, a picture or a lesson is a better answer than a reference. */
+const WEIGHTS = {
+  picture: 1.08,
+  introduction: 1.05,
+  lecture: 0.95,
+  template: 0.85,
+  manual: 0.95,
+  listing: 0.65,
+};
+
+/** The contents of `keywords.yaml` for one kind of entry. */
+type Keywords = Readonly<Record<string, string>>;
+
+/** An item of `pictures.yaml`. */
+type Picture = Pick<SearchEntry, 'title' | 'text' | 'keywords'> & { readonly url?: string };
+
+function readData(path: string): unknown {
+  return parse(readFileSync(join(SRC, path), 'utf8'));
+}
+
+function yamlFiles(folder: string): readonly string[] {
+  return filesBelow(join(SRC, folder))
+    .filter((file) => file.endsWith('.yaml'))
+    .map((file) => `${folder}/${file}`);
+}
+
+/** Joins the texts of a lesson or lecture, without their markup and variables. */
+function translated(...texts: readonly (Text | undefined)[]): Translated {
+  const inLanguage = (language: SearchLanguage): string =>
+    texts
+      .flatMap((text) => (typeof text === 'object' ? text[language] : text) ?? [])
+      .map((text) => plainText(text.replace(/\$\{\{.*?\}\}/g, '…')))
+      .join(' ');
+  return { en: inLanguage('en'), ko: inLanguage('ko') };
+}
+
+function inBothLanguages(...texts: readonly (Text | undefined)[]): string {
+  return Object.values(translated(...texts)).join(' ');
+}
+
+function pictureEntries(lectures: readonly Lecture[]): readonly SearchEntry[] {
+  const pictures = readData('build/search/pictures.yaml') as Record<
+    'scene' | 'view',
+    Record<string, Picture>
+  >;
+  const slides = lectures.flatMap(({ id, chapters }) =>
+    chapters.flatMap(({ steps }) =>
+      steps.map((step) => ({ step, url: `?lecture=${id}&step=${step.id}` })),
+    ),
+  );
+  const entry = (kind: 'scene' | 'view', name: string): SearchEntry => {
+    const picture = pictures[kind][name];
+    const url =
+      picture?.url ?? slides.find(({ step }) => step.kind === 'scene' && step.scene === name)?.url;
+    if (!picture || !url)
+      throw new Error(`Add the ${kind} "${name}" with a url to src/build/search/pictures.yaml.`);
+    return { ...picture, kind, page: `${kind}/${name}`, url, weight: WEIGHTS.picture };
+  };
+  return [
+    ...SCENE_NAMES.map((name) => entry('scene', name)),
+    ...Object.keys(pictures.view).map((name) => entry('view', name)),
+  ];
+}
+
+function lessonEntries(keywords: Keywords): readonly SearchEntry[] {
+  const courses = yamlFiles('scenarios/courses').filter((path) => path.endsWith('/course.yaml'));
+  return courses.flatMap((path) => {
+    const course = readData(path) as { title: Text; lessons: string[] };
+    return course.lessons.map((file): SearchEntry => {
+      const { id, title, about, tasks } = readData(posix.join(path, '..', file)) as Lesson;
+      return {
+        kind: 'lesson',
+        page: `lesson/${id}`,
+        url: `?lesson=${id}`,
+        title: translated(title),
+        context: translated(course.title),
+        text: translated(about),
+        keywords: keywords[id] ?? '',
+        weight: /\/(first|concepts)\//.test(path) ? WEIGHTS.introduction : 1,
+        details: inBothLanguages(...tasks.flatMap(({ text, after }) => [text, after])),
+      };
+    });
+  });
+}
+
+/** Each slide is an entry, so a chapter opens at the slide that matches best. */
+function lectureEntries(lecture: Lecture): readonly SearchEntry[] {
+  return lecture.chapters.flatMap((chapter, index) => {
+    const { en, ko } = translated(chapter.title);
+    return chapter.steps.map((step, at): SearchEntry => ({
+      kind: 'lecture',
+      page: `lecture/${lecture.id}/${index}`,
+      url: `?lecture=${lecture.id}&step=${step.id}`,
+      title: { en: en.replace(/^\d+ /, ''), ko: ko.replace(/^\d+ /, '') },
+      context: translated(lecture.title),
+      text: translated((step.kind === 'title' && step.about) || step.text),
+      keywords: index + at === 0 ? inBothLanguages('lecture', lecture.title) : '',
+      details: inBothLanguages(step.notes),
+      weight: WEIGHTS.lecture,
+    }));
+  });
+}
+
+function templateEntries(keywords: Keywords): readonly SearchEntry[] {
+  const [en, ko] = ['en', 'ko'].map(
+    (language) =>
+      readData(`app/panels/editor/templates.${language}.json`) as Record<string, string>,
+  );
+  const text = (key: string): Translated => translated({ en: en![key]!, ko: ko![key]! });
+  return TEMPLATES.map(({ id, group }) => ({
+    kind: 'template',
+    page: `template/${id}`,
+    url: `?details=0#template=${id}`,
+    title: text(`${id}.title`),
+    context: text(`group.${group}`),
+    text: text(`${id}.about`),
+    keywords: `template example YAML ${keywords[id] ?? ''}`,
+    weight: WEIGHTS.template,
+  }));
+}
+
+/** Returns what the home pages say about a page, which gives English pages a Korean description too. */
+function descriptions(page: string): string {
+  return ['index.md', 'index.ko.md']
+    .flatMap((home) => readFileSync(join(SRC, 'docs', home), 'utf8').split('\n'))
+    .filter((line) => line.startsWith('- ') && line.includes(`](${page}.`))
+    .join(' ')
+    .replace(/\]\(.*?\)/g, '');
+}
+
+function manualEntries(keywords: Keywords): readonly SearchEntry[] {
+  return readManual().flatMap(({ name, language, title, url, sections }) =>
+    sections.map(({ anchor, heading, text }, at): SearchEntry => ({
+      kind: 'manual',
+      page: `manual/${name}`,
+      url: at === 0 ? url : `${url}#${anchor}`,
+      language,
+      title: { [language]: at === 0 ? title : heading },
+      text: { [language]: text.replace(/\s+/g, ' ') },
+      weight: LISTING_PAGES.has(name) ? WEIGHTS.listing : WEIGHTS.manual,
+      ...(at === 0
+        ? { keywords: keywords[name] ?? '', details: descriptions(name) }
+        : { context: { [language]: title } }),
+    })),
+  );
+}
+
+/** Reads everything that the search can find from the sources. */
+export function searchEntries(): readonly SearchEntry[] {
+  const keywords = readData('build/search/keywords.yaml') as Record<
+    'lesson' | 'template' | 'manual',
+    Keywords
+  >;
+  const lectures = yamlFiles('scenarios/lectures').map((path) => readData(path) as Lecture);
+  return [
+    ...pictureEntries(lectures),
+    ...lessonEntries(keywords.lesson),
+    ...lectures.flatMap(lectureEntries),
+    ...templateEntries(keywords.template),
+    ...manualEntries(keywords.manual),
+  ];
+}

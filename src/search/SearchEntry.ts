@@ -1,0 +1,27 @@
+export type SearchLanguage = 'en' | 'ko';
+
+export type Translated = Readonly<Record<SearchLanguage, string>>;
+
+export type SearchKind = 'scene' | 'view' | 'lesson' | 'lecture' | 'template' | 'manual';
+
+/** Something that the search can find: a scene, a view, a lesson, a template, a slide or a section. */
+export interface SearchEntry {
+  readonly kind: SearchKind;
+  /** Entries of the same page, such as the sections of a manual page, produce one result. */
+  readonly page: string;
+  /** Relative to the root of the site. */
+  readonly url: string;
+  /** Is set if the URL leads to a text in only one language. */
+  readonly language?: SearchLanguage;
+  readonly title: Partial<Translated>;
+  /** The title of the course, lecture or page that contains the entry. */
+  readonly context?: Partial<Translated>;
+  /** The text that the snippet is taken from. */
+  readonly text: Partial<Translated>;
+  /** Ranks almost like the title, and is never shown. */
+  readonly keywords?: string;
+  /** Ranks below the text, and is never shown, because it may contain the answer to a task. */
+  readonly details?: string;
+  /** Multiplies the score. The default is 1. */
+  readonly weight?: number;
+}

@@ -1,0 +1,97 @@
+import entries from 'virtual:search-entries';
+import { describe, expect, it } from 'vitest';
+import { loadSearch } from './loadSearch.ts';
+import QUESTIONS from './questions.txt?raw';
+import type { SearchLanguage } from './SearchEntry.ts';
+
+const search = await loadSearch();
+
+const languageOf = (text: string): SearchLanguage => (/[가-힣]/.test(text) ? 'ko' : 'en');
+
+function topThree(query: string): readonly string[] {
+  return search
+    .find(query, languageOf(query))
+    .slice(0, 3)
+    .map(({ url }) => url);
+}
+
+describe('the search', () => {
+  it.each([
+    ['DNS', /DNS/],
+    ['taint', /taint/],
+    ['롤링 업데이트', /롤링 업데이트/],
+    ['파드', /Pod/],
+    ['Pending', /Pending/],
+  ])('leads from %s to a picture or a lesson', (query, title) => {
+    const [first] = search.find(query, languageOf(query));
+    expect(['scene', 'view', 'lesson']).toContain(first!.kind);
+    expect(first!.title).toMatch(title);
+  });
+
+  // The margin lets the manual be edited without retuning the ranking.
+  it.each(['en', 'ko'])('answers 27 of 30 questions within three results (%s)', (language) => {
+    const questions = QUESTIONS.split(/\r?\n/)
+      .filter((line) => line.includes(' | ') && languageOf(line) === language)
+      .map((line) => line.split(' | '));
+    const missed = questions.filter(([question = '', answers = '']) => {
+      const urls = topThree(question).join(' ');
+      return !answers.split(' ').some((answer) => urls.includes(answer));
+    });
+    expect(questions).toHaveLength(30);
+    expect(missed.length, missed.join('\n')).toBeLessThanOrEqual(3);
+  });
+
+  it.each([
+    ['롤링업데이트를', '롤링 업데이트'],
+    ['네임 스페이스에서는', '네임스페이스'],
+    ['인그래스', '인그레스'],
+    ['디플로ㅇ', '디플로이먼트'],
+    ['볼륨'.normalize('NFD') + ' 삭제', '볼륨 삭제'],
+    ['draining the nodes', 'drain node'],
+    ['kustom', 'kustomize'],
+    ['ingerss', 'ingress'],
+  ])('understands %s as %s', (typed, meant) => {
+    expect(topThree(typed)).toContain(topThree(meant)[0]);
+  });
+
+  it('returns each page of the manual once, in Korean if it is translated', () => {
+    const results = search.find('학생 강의 준비', 'ko').filter(({ kind }) => kind === 'manual');
+    const pages = results.map(({ url }) => url.split('.')[0]);
+    expect(pages).toEqual([...new Set(pages)]);
+    expect(results[pages.indexOf('docs/teachers')]!.url).toContain('.ko.html');
+  });
+
+  it('finds every scene, view, lesson and template by its title in both languages', () => {
+    const titled = entries.filter(({ kind }) => kind !== 'manual' && kind !== 'lecture');
+    const missed = (['en', 'ko'] as const).flatMap((language) =>
+      titled
+        .map(({ title }) => title[language]!)
+        .filter((title) => !search.find(title, language).some((found) => found.title === title)),
+    );
+    expect(missed).toEqual([]);
+  });
+
+  it('links pictures only to slides that exist', () => {
+    const slides = entries.filter(({ kind }) => kind === 'lecture').map(({ url }) => url);
+    const linked = entries.map(({ url }) => url).filter((url) => url.startsWith('?lecture='));
+    expect(linked.filter((url) => !slides.includes(url))).toEqual([]);
+  });
+
+  it('highlights a word that was typed in the other language', () => {
+    expect(search.find('파드', 'en')[0]!.snippet).toContainEqual({ text: 'Pod', isMatch: true });
+  });
+
+  it('does not show the answer of a troubleshooting lesson', () => {
+    const lesson = search
+      .find('CoreDNS scaled to 0', 'en')
+      .find(({ url }) => url.endsWith('broken-dns'));
+    expect(JSON.stringify(lesson)).not.toContain('CoreDNS');
+  });
+
+  it.each(['', '  ', '(*[\\', 'qqqzzzxxx', '뷁뷁뷁', 'q'.repeat(100_000)])(
+    'finds nothing for meaningless input %#',
+    (query) => {
+      expect(search.find(query, 'en')).toEqual([]);
+    },
+  );
+});

@@ -1,0 +1,165 @@
+import MiniSearch from 'minisearch';
+import type { Concept, Variant } from './readQuery.ts';
+import { asksAboutProduct, readQuery } from './readQuery.ts';
+import type { SearchEntry, SearchKind, SearchLanguage, Translated } from './SearchEntry.ts';
+import type { SnippetPart } from './snippet.ts';
+import { indexTerms, makeSnippet } from './snippet.ts';
+
+const RESULTS_MAX = 12;
+
+/** Results that score less than this share of the best one are left out. */
+const CUTOFF = 0.25;
+
+const BOOSTS = { title: 1.6, keywords: 1.5, context: 0.3, text: 0.8, details: 0.5 };
+
+/** The score at which a word counts half. Matching one more word then beats repeating the same one. */
+const SATURATION = 9;
+
+/** How much a word counts if it appears only in another section of the same page. */
+const ELSEWHERE = 0.35;
+
+/** How much the manual is favored for a question about Kubarium itself. */
+const MANUAL_BOOST = 1.3;
+
+/** A section in the reader's language is shown if it scores this share of the page's best section. */
+const OWN_LANGUAGE = 0.6;
+
+/** What the search shows for a page. */
+export interface SearchResult {
+  readonly kind: SearchKind;
+  readonly title: string;
+  /** The course, lecture or page that contains the result, or ''. */
+  readonly context: string;
+  readonly snippet: readonly SnippetPart[];
+  /** The language of these texts. Most of the manual is only in English. */
+  readonly language: SearchLanguage;
+  /** Relative to the root of the site. */
+  readonly url: string;
+}
+
+interface Scored {
+  readonly entry: SearchEntry;
+  readonly score: number;
+}
+
+/** The scores for one word of the query. */
+interface Matches {
+  readonly entries: ReadonlyMap<SearchEntry, number>;
+  readonly pages: ReadonlyMap<string, number>;
+  readonly terms: readonly string[];
+}
+
+function inAllLanguages(text: Partial<Translated> = {}): string {
+  return Object.values(text).join(' ');
+}
+
+function keepHighest<K>(scores: Map<K, number>, key: K, score: number): void {
+  scores.set(key, Math.max(score, scores.get(key) ?? 0));
+}
+
+function totalScore(entry: SearchEntry, matches: readonly Matches[]): number {
+  const scores = matches.map(({ entries, pages }) =>
+    Math.max(entries.get(entry) ?? 0, ELSEWHERE * (pages.get(entry.page) ?? 0)),
+  );
+  return (entry.weight ?? 1) * scores.reduce((sum, score) => sum + score, 0);
+}
+
+/** Returns one entry for each page, with the best page first. */
+function bestOfPages(ranked: readonly Scored[], language: SearchLanguage): readonly SearchEntry[] {
+  const relevant = ranked.filter(({ score }) => score >= CUTOFF * ranked[0]!.score);
+  return [...new Set(relevant.map(({ entry }) => entry.page))].slice(0, RESULTS_MAX).map((page) => {
+    const sections = ranked.filter(({ entry }) => entry.page === page);
+    const best = sections[0]!;
+    const own = sections.find(({ entry }) => entry.language === language);
+    const isEnough = own && (language === 'en' || own.score >= OWN_LANGUAGE * best.score);
+    return (isEnough ? own : best).entry;
+  });
+}
+
+function present(entry: SearchEntry, reader: SearchLanguage, terms: Set<string>): SearchResult {
+  const language = entry.language ?? reader;
+  return {
+    kind: entry.kind,
+    title: entry.title[language] ?? '',
+    context: entry.context?.[language] ?? '',
+    snippet: makeSnippet(entry.text[language] ?? '', terms),
+    language,
+    url: entry.url.replace(/^\?/, `?lang=${language}&`),
+  };
+}
+
+/** One full-text index of everything that can be found, for questions in Korean and English. */
+export class SearchIndex {
+  private readonly entries: readonly SearchEntry[];
+  private readonly index = new MiniSearch({
+    fields: Object.keys(BOOSTS),
+    tokenize: indexTerms,
+    searchOptions: { boost: BOOSTS, tokenize: (term) => [term], bm25: { k: 1.2, b: 0.4, d: 0.2 } },
+  });
+
+  private constructor(entries: readonly SearchEntry[]) {
+    this.entries = entries;
+  }
+
+  /** Indexes the entries in batches, so that the user can keep typing. */
+  static async build(entries: readonly SearchEntry[]): Promise<SearchIndex> {
+    const search = new SearchIndex(entries);
+    const documents = entries.map((entry, id) => ({
+      ...entry,
+      id,
+      title: inAllLanguages(entry.title),
+      context: inAllLanguages(entry.context),
+      text: inAllLanguages(entry.text),
+    }));
+    await search.index.addAllAsync(documents, { chunkSize: 60 });
+    return search;
+  }
+
+  /** Returns the best results for a query, in the reader's language where possible. */
+  find(query: string, language: SearchLanguage): readonly SearchResult[] {
+    const concepts = readQuery(query, (term) => this.index.search(term).length > 0);
+    const matches = concepts.map((concept) => this.match(concept));
+    const manualBoost = asksAboutProduct(query) ? MANUAL_BOOST : 1;
+    const ranked = this.entries
+      .filter((entry) => matches.some(({ entries }) => entries.has(entry)))
+      .map((entry) => ({
+        entry,
+        score: totalScore(entry, matches) * (entry.kind === 'manual' ? manualBoost : 1),
+      }))
+      .sort((a, b) => b.score - a.score);
+    const terms = new Set(matches.flatMap((match) => match.terms));
+    return bestOfPages(ranked, language).map((entry) => present(entry, language, terms));
+  }
+
+  private lookUp({ term, isLoose }: Variant) {
+    if (!isLoose) return this.index.search(term);
+    const weights = { prefix: 1, fuzzy: 1 };
+    const typosMax = term.length < 4 ? 0 : term.length < 5 ? 1 : 2;
+    for (let fuzzy = 0; fuzzy <= typosMax; fuzzy++) {
+      const hits = this.index.search(term, { prefix: true, fuzzy, weights });
+      if (hits.length > 0) return hits;
+    }
+    return [];
+  }
+
+  private match(concept: Concept): Matches {
+    const entries = new Map<SearchEntry, number>();
+    const pages = new Map<string, number>();
+    const terms: string[] = [];
+    let hitsMin = 0;
+    for (const variant of concept) {
+      const hits = this.lookUp(variant);
+      // A rare synonym must not count more than the word that was typed.
+      hitsMin ||= hits.length;
+      const rarity = Math.log(1 + this.entries.length / (Math.max(hits.length, hitsMin) + 8));
+      for (const hit of hits) {
+        const entry = this.entries[hit.id as number]!;
+        const score = (variant.weight * rarity * hit.score) / (hit.score + SATURATION);
+        keepHighest(entries, entry, score);
+        keepHighest(pages, entry.page, score);
+        terms.push(...hit.terms);
+      }
+    }
+    return { entries, pages, terms };
+  }
+}

@@ -1,0 +1,66 @@
+import { englishWords, stem } from './english.ts';
+import { guessTranslation, koreanWords, syllablePairs } from './korean.ts';
+import { replacePhrases, synonymsOf } from './vocabulary.ts';
+
+const QUERY_LENGTH_MAX = 300;
+const SYNONYM_WEIGHT = 0.6;
+const PREFIX_WEIGHT = 0.6;
+
+/** An unknown Korean word is often a rare inflection of an unimportant verb. */
+const PAIR_WEIGHT = 0.4;
+
+/** One way in which a word of the query may appear in the index. */
+export interface Variant {
+  readonly term: string;
+  readonly weight: number;
+  /** Also matches longer terms and terms with a typo. */
+  readonly isLoose?: boolean;
+}
+
+/** A word of the query. Only its best variant counts toward the score of an entry. */
+export type Concept = readonly Variant[];
+
+type IsIndexed = (term: string) => boolean;
+
+function variants(terms: readonly string[], weight = 1): Concept {
+  return terms.map((term, at) => ({ term, weight: at === 0 ? weight : weight * SYNONYM_WEIGHT }));
+}
+
+function englishConcepts(query: string, isIndexed: IsIndexed): readonly Concept[] {
+  const words = englishWords(replacePhrases(query)).map((word): Concept => {
+    const term = stem(word);
+    const exact = variants([term, ...synonymsOf(term)]);
+    const isKnown = exact.some((variant) => isIndexed(variant.term));
+    if (isKnown && word !== query.toLowerCase()) return exact;
+    const weight = isKnown ? PREFIX_WEIGHT : 1;
+    return [...exact, ...[term, word].map((typed) => ({ term: typed, weight, isLoose: true }))];
+  });
+  // "roll back" also means rollback, and "not ready" also means NotReady.
+  const compounds = [...query.toLowerCase().matchAll(/\b([a-z]{2,})[ -](?=([a-z]{2,}))/g)]
+    .map(([, first, second]) => stem(`${first}${second}`))
+    .filter((term) => term.length > 5 && isIndexed(term));
+  return [...words, ...compounds.map((term) => variants([term]))];
+}
+
+function koreanConcepts(query: string, isIndexed: IsIndexed): readonly Concept[] {
+  return koreanWords(query).map(({ word, english }) => {
+    if (english) return variants(english);
+    const pairs = syllablePairs(word);
+    const guessed = word !== query && pairs.every(isIndexed) ? [] : guessTranslation(word);
+    return guessed.length > 0 ? variants(guessed) : variants(pairs, PAIR_WEIGHT);
+  });
+}
+
+/** Returns whether a question is about using Kubarium rather than about Kubernetes. */
+export function asksAboutProduct(query: string): boolean {
+  return /kubarium|simulator|\b(this|here|students?)\b|쿠바리움|시뮬레이터|여기|학생/i.test(query);
+}
+
+/** Splits a question in Korean, English or both into the things that it asks about. */
+export function readQuery(typed: string, isIndexed: IsIndexed): readonly Concept[] {
+  const query = typed.trim().slice(0, QUERY_LENGTH_MAX).normalize('NFC');
+  const concepts = [...englishConcepts(query, isIndexed), ...koreanConcepts(query, isIndexed)];
+  // A question such as "What is Kubernetes?" consists of stop words.
+  if (concepts.length === 0 && /kub[ae]r|k8s|쿠버|쿠바/i.test(query)) return [variants(['intro'])];
+  return [...new Map(concepts.map((concept) => [concept[0]!.term, concept])).values()];
+}
