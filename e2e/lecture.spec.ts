@@ -173,12 +173,14 @@ test('Present offers the lecture, which goes live with its file and view and is 
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await page.getByRole('button', { name: 'Handout' }).click();
   const handout = byId(page, 'handout');
-  await expect(handout).toContainText(/The control plane decides.*The one with the key/);
+  await expect(handout).toContainText(
+    /The control plane manages.*Only the one that holds the Lease/,
+  );
   await byId(page, 'handout/answers').uncheck();
-  await expect(handout).toContainText('How many of them work?');
-  await expect(handout).not.toContainText('The one with the key');
+  await expect(handout).toContainText('How many are active?');
+  await expect(handout).not.toContainText('Only the one that holds the Lease');
   await byId(page, 'handout/chapter').selectOption('2 etcd');
-  await expect(handout).not.toContainText('The control plane decides');
+  await expect(handout).not.toContainText('The control plane manages');
   await byId(page, 'handout/chapter').selectOption({ index: 1 });
   await expect(handout.locator('[data-scene="lease"]')).toHaveCount(1);
   await byId(page, 'handout/everySlide').check();

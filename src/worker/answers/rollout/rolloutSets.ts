@@ -1,5 +1,6 @@
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import { isPodReady } from '../../../engine/controllers/common/podCondition.ts';
+import { isPodTerminal } from '../../../engine/controllers/common/pods.ts';
 import type { RolloutPod, RolloutSet } from '../../../protocol/rollout.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
@@ -16,7 +17,9 @@ interface Owned {
 }
 
 function rolloutPod(pod: Pod): RolloutPod {
-  const { status, class: state } = podState(pod);
+  const { class: state } = podState(pod);
+  // Recreate goes on once the old Pods have stopped, so those show how they ended, as in kubectl.
+  const { status } = podState(isPodTerminal(pod) ? { ...pod, metadata: {} } : pod);
   // The containers of a Pod on a lost node still report that they are ready.
   const isCutOff = state === 'good' && !isPodReady(pod);
   return { name: pod.metadata?.name ?? '', status, class: isCutOff ? 'waiting' : state };

@@ -40,12 +40,47 @@ function lastReady(pods: readonly Stored[]): number {
   return Math.max(1, ...times);
 }
 
+function revisionsBefore({ all }: Revisions, changes: readonly PastChange[]): readonly Stored[] {
+  const uids = new Set(all.map((r) => r.metadata?.uid));
+  return before(
+    all,
+    changes.filter((c) => uids.has(subjectOf(c).metadata?.uid)),
+  );
+}
+
+/** Returns whether the newest revision existed before the rollout. `earlier` is unknown once its start has left the history. */
+function isRestored({ newest }: Revisions, earlier: readonly Stored[] | undefined): boolean {
+  const { uid, annotations = {} } = newest?.metadata ?? {};
+  return earlier?.some((r) => r.metadata?.uid === uid) ?? HISTORY in annotations;
+}
+
+/** Returns a workload's limits, and the Pods that count toward them at a time. */
+function strategyFacts(workload: Rolled, pods: readonly Stored[], at: number) {
+  const limits = limitsOf(workload);
+  const minReadySeconds = workload.spec?.minReadySeconds ?? 0;
+  const counted = pods.filter(isCounted) as Pod[];
+  const available = counted.filter((pod) => isPodAvailable(pod, minReadySeconds, at)).length;
+  return {
+    ...limits,
+    percentages: percentagesOf(workload),
+    minReadySeconds,
+    kept: Math.min(partitionOf(workload), limits.wanted),
+    now: { pods: counted.length, available },
+  };
+}
+
+interface Known {
+  readonly history: readonly PastChange[];
+  /** The workload's last change of its template. */
+  readonly start?: PastChange | undefined;
+  /** Also describes a workload that has no old Pods. */
+  readonly evenAtRest?: boolean;
+}
+
 function rolloutOf(
   objects: StoredObjects,
   key: string,
-  history: readonly PastChange[],
-  start: PastChange | undefined,
-  evenAtRest = false,
+  { history, start, evenAtRest }: Known,
 ): Rollout | undefined {
   const entry = objects.entry(key);
   if (!entry || !ROLLED.includes(entry.resource)) return undefined;
@@ -78,31 +113,12 @@ function rolloutOf(
   const later = podChanges.filter((c) => c.revision > end);
   const versions = revisions.versions(oldPods);
   const { old, ...next } = versions;
-  const uids = new Set(revisions.all.map((r) => r.metadata?.uid));
-  const earlier = before(
-    revisions.all,
-    since.filter((c) => uids.has(subjectOf(c).metadata?.uid)),
-  );
-  const newest = revisions.newest?.metadata;
-  const rolled = isComplete ? workload : present;
-  const limits = limitsOf(rolled);
-  const minReadySeconds = rolled.spec?.minReadySeconds ?? 0;
-  const counted = podsNow.filter(isCounted) as Pod[];
-  const available = counted.filter((pod) =>
-    isPodAvailable(pod, minReadySeconds, objects.source.now),
-  );
+  const earlier = revisionsBefore(revisions, since);
   return {
     key,
     began,
-    ...limits,
-    percentages: percentagesOf(rolled),
-    minReadySeconds,
-    kept: Math.min(partitionOf(rolled), limits.wanted),
-    now: { pods: counted.length, available: available.length },
-    isRollback:
-      began > 0
-        ? earlier.some((r) => r.metadata?.uid === newest?.uid)
-        : newest?.annotations?.[HISTORY] !== undefined,
+    ...strategyFacts(isComplete ? workload : present, podsNow, objects.source.now),
+    isRollback: isRestored(revisions, began > 0 ? earlier : undefined),
     service: rolloutService(objects, present, podsNow),
     from: [...old].sort(([a], [b]) => a - b).map(([, version]) => version),
     ...next,
@@ -125,7 +141,7 @@ export function rollouts(source: ObjectSource, keys: readonly string[]): readonl
   if (starts.size + keys.length === 0) return [];
   const objects = new StoredObjects(source);
   return [...new Set([...keys, ...starts.keys()])]
-    .flatMap((key) => rolloutOf(objects, key, changes, starts.get(key)) ?? [])
+    .flatMap((key) => rolloutOf(objects, key, { history: changes, start: starts.get(key) }) ?? [])
     .sort((a, b) => a.began - b.began);
 }
 
@@ -137,5 +153,7 @@ export function oneRollout(source: ObjectSource, key: string | undefined): Rollo
   const objects = new StoredObjects(source);
   const keys = key ? [key] : objects.byAge(ROLLED, 'default').map(objectKey);
   const known = rollouts(source, keys).findLast((rollout) => !key || rollout.key === key);
-  return known ?? (keys[0] ? rolloutOf(objects, keys[0], [], undefined, true) : undefined);
+  return (
+    known ?? (keys[0] ? rolloutOf(objects, keys[0], { history: [], evenAtRest: true }) : undefined)
+  );
 }

@@ -1,5 +1,6 @@
 import type { Lecture, LectureStep, PicturedStep } from '../../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
+import { fill } from '../../../../lessons/variables.ts';
 import {
   openRules,
   setLeg,
@@ -30,6 +31,7 @@ import {
 } from '../../../views/application/applicationStore.ts';
 import { showMatrix, useReach } from '../../../views/application/reach/reachStore.ts';
 import { drawJourney } from '../../../views/application/request/requestStore.ts';
+import { openRollout } from '../../../views/application/rollout/rolloutStore.ts';
 import { filledPicture } from './filledPicture.ts';
 import type { Slide } from './Slide.ts';
 
@@ -80,6 +82,8 @@ export function showViewOf(step: LectureStep, { vars }: Slide): void {
   if ('do' in step) setServices(step.services);
   if ('view' in step) showPicture(filledPicture(step, vars));
   else showView(view);
+  if (step.kind === 'scene' && step.scene === 'rollout' && step.select)
+    openRollout(fill(step.select, vars), { isPinned: true });
 }
 
 /** Draws a slide's request in the live page. Call it after the seek, which removes requests. */

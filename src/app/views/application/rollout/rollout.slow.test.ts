@@ -250,11 +250,7 @@ describe('the picture of a rollout', () => {
         const rows = rollout.sets
           .flatMap((set) => set.pods)
           .map((pod) => `${pod.name} ${pod.status}`);
-        // The page says Terminating until a deleted Pod is gone. kubectl briefly prints how it ended.
-        const printed = pods.map(([pod, , status]) =>
-          `${pod} ${status}`.replace(/Completed|ContainerStatusUnknown/, 'Terminating'),
-        );
-        expect(rows.sort()).toEqual(printed);
+        expect(rows.sort()).toEqual(pods.map(([pod, , status]) => `${pod} ${status}`));
         expect(rollout.service!.endpoints).toEqual(endpoints.flat().sort());
         for (const [set, desired] of sets) {
           const shown = rollout.sets.find(({ key }) => key === `ReplicaSet/default/${set}`);
@@ -269,7 +265,7 @@ describe('the picture of a rollout', () => {
     }
     expect(compared.size).toBeGreaterThan(2);
     const filled = [...compared.values()].map(
-      ({ sets }) => sets.filter((set) => set.pods.length > 0).length,
+      ({ sets }) => sets.filter((set) => set.pods.some((pod) => pod.status !== 'Completed')).length,
     );
     expect(Math.max(...filled)).toBe(mostSets);
     expect(w.one()!.endedAt).toBeGreaterThan(0);
