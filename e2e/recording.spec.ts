@@ -39,7 +39,6 @@ test('a lecture made with clicks and kubectl shows the same cluster in another b
   terminal,
   cluster,
 }) => {
-  test.slow();
   await page.goto('/?lang=en&pace=1&details=1');
   await editor.apply.click();
   await expect(editor.answers).toContainText('created');
@@ -73,6 +72,7 @@ test('a lecture made with clicks and kubectl shows the same cluster in another b
 
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
+  await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await byId(page, 'button/add-node').press('Enter');
   await page.locator('.node-editor').getByRole('button', { name: 'Add node' }).click();
   await page.locator('.node-editor').getByRole('button', { name: 'Done' }).click();
