@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { test } from './fixtures/test.ts';
 
-test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+test.use({ viewport: { width: 1440, height: 1000 }, reducedMotion: 'reduce' });
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 
@@ -72,7 +72,7 @@ test('a lecture made with clicks and kubectl shows the same cluster in another b
 
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
-  await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
+  await page.getByRole('switch', { name: 'Details' }).click();
   await byId(page, 'button/add-node').press('Enter');
   await page.locator('.node-editor').getByRole('button', { name: 'Add node' }).click();
   await page.locator('.node-editor').getByRole('button', { name: 'Done' }).click();

@@ -1,4 +1,4 @@
-import { ImagePlus } from 'lucide-react';
+import { CopyPlus } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../kit/Button.tsx';
@@ -19,7 +19,7 @@ export function AddSlideButton({ className }: { className?: string }) {
   };
   return (
     <IconButton
-      icon={ImagePlus}
+      icon={CopyPlus}
       label={t('addSlide')}
       className={className}
       data-id="button/add-slide"

@@ -193,8 +193,8 @@ export function App({ settings }: { settings: Settings }) {
   const shared = useShare((s) => s.state.is !== 'none');
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
   const lecture = useLectureMode();
-  const presenting = useView((s) => s.presenting);
-  const hasStrip = useStripOpen() && !embed && !presenting && lecture !== 'script';
+  const isWorking = useView((s) => !s.presenting && s.inPlace !== 'lessons');
+  const hasStrip = useStripOpen() && !embed && isWorking && lecture !== 'script';
   useShortcuts(embed === '');
   useEffect(() => {
     void begin(settings);

@@ -1,4 +1,4 @@
-import { ImagePlus, Pencil, Presentation } from 'lucide-react';
+import { CopyPlus, Pencil, Presentation } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.ts';
@@ -76,7 +76,7 @@ function RecordButton() {
   const { t } = useTranslation('recording');
   const hasBegun = useRecording((state) => state.recording !== undefined);
   return (
-    <Button look="primary" icon={ImagePlus} data-id="lecture/record" onClick={record}>
+    <Button look="primary" icon={CopyPlus} data-id="lecture/record" onClick={record}>
       {t(hasBegun ? 'continue' : 'strip')}
     </Button>
   );

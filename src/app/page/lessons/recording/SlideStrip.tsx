@@ -1,4 +1,4 @@
-import { Ellipsis, ImagePlus, Play, Presentation, Share2, Trash2 } from 'lucide-react';
+import { Ellipsis, CopyPlus, Play, Presentation, Share2, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
@@ -156,7 +156,7 @@ export function SlideStrip() {
           <Button
             look="plain"
             className="recorded-add"
-            icon={ImagePlus}
+            icon={CopyPlus}
             data-id="recording/add"
             onClick={() => void addSlide()}
           >
