@@ -8,6 +8,7 @@ import { bindImportsPlugin } from './src/build/bindImportsPlugin.ts';
 import { layersPlugin } from './src/build/layersPlugin.ts';
 import { libraryPlugin } from './src/build/libraryPlugin.ts';
 import { licensePlugins } from './src/build/licensePlugins.ts';
+import { manualPlugin } from './src/build/manual/manualPlugin.ts';
 import { newerApisPlugin } from './src/build/newerApis.ts';
 import { previewPlugin } from './src/build/previewPlugin.ts';
 import { standalonePlugin } from './src/build/standalonePlugin.ts';
@@ -115,6 +116,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
       ? [spreadPlugin(), libraryPlugin()]
       : [
           previewPlugin(),
+          manualPlugin(),
           standalonePlugin(),
           newerApisPlugin(),
           retryStylesPlugin(),

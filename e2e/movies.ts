@@ -83,16 +83,3 @@ test('movie modes', async ({ page }) => {
     }
   });
 });
-
-test('movie application, as one picture', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto(
-    '/?lang=en&theme=light&seed=1&paused=1&details=0&view=application#template=shop&wait=90s',
-  );
-  await page.evaluate(() => window.kubarium.ready);
-  await page.locator('[data-id="browser/address"]').fill('books.example.com/books/');
-  await page.keyboard.press('Enter');
-  await page.locator('[data-id="stop/5"]').click();
-  await page.waitForTimeout(2500);
-  await page.screenshot({ path: 'e2e/pictures/application.png' });
-});

@@ -21,6 +21,7 @@ import { ClusterPanel } from './fixtures/ClusterPanel.ts';
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const SOURCES = [
   'src',
+  'e2e',
   'public',
   'index.html',
   'vite.config.ts',
@@ -94,6 +95,8 @@ async function expectPage(page: Page): Promise<void> {
     expect(await page.evaluate(() => window.kubarium.ready.then(window.kubarium.hash))).toBe(hash);
     await page.getByRole('button', { name: 'Help' }).click();
     await expect(page.getByRole('dialog')).toContainText(`Version ${version}`);
+    await page.goto(`${address}docs`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Kubarium manual');
     await page.close();
   } finally {
     server.kill();

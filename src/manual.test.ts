@@ -1,20 +1,44 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { basename, join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { LinkedPage } from './app/base/kit/manualUrl.ts';
+import { LINKED_PAGES, manualUrl } from './app/base/kit/manualUrl.ts';
 import { filesBelow } from './build/filesBelow.ts';
+import { readNavigation } from './build/manual/navigation.ts';
+import { readManual } from './build/manual/readManual.ts';
 import { brokenLinks } from './testing/markdownLinks.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
-const PAGES = readdirSync(join(ROOT, 'src/docs')).map((name) => `src/docs/${name}`);
+const PAGES = readManual();
 
 it('has no link without its file or heading', () => {
   expect(brokenLinks(ROOT)).toEqual([]);
 });
 
-it('reaches every page from a README', () => {
-  const readmes = read('README.md') + read('README.ko.md');
-  expect(PAGES.filter((page) => !readmes.includes(`](${page})`))).toEqual([]);
+describe.each(['en', 'ko'])('in the language %s', (language) => {
+  const pageNamed = (name: string) =>
+    PAGES.find((page) => page.name === name && page.language === language) ??
+    PAGES.find((page) => page.name === name)!;
+
+  it('lists every page once on the home page', () => {
+    const listed = readNavigation(pageNamed('index')).flatMap(({ links }) => links);
+    const names = new Set(PAGES.map(({ name }) => name).filter((name) => name !== 'index'));
+    expect(listed.map(({ href }) => href).sort()).toEqual(
+      [...names].map((name) => basename(pageNamed(name).file)).sort(),
+    );
+  });
+
+  it('links from the product to pages that exist, and prefers translations', () => {
+    for (const name of Object.keys(LINKED_PAGES) as LinkedPage[])
+      expect(manualUrl(name, language)).toBe(pageNamed(name).url);
+  });
+});
+
+it('shows every generated picture', () => {
+  const text = PAGES.map(({ file }) => readFileSync(file, 'utf8')).join('');
+  const pictures = readdirSync(join(ROOT, 'src/docs/pictures'));
+  expect(pictures.filter((name) => !text.includes(`](pictures/${name})`))).toEqual([]);
 });
 
 it('describes every key under which the page stores something', () => {

@@ -12,6 +12,13 @@ const SOURCES = [
   'vite.config.ts',
   'package.json',
   'package-lock.json',
+  // The manual links to these.
+  'e2e/examples',
+  'e2e/pictures',
+  'e2e/recipes',
+  ...readdirSync(join(ROOT, 'e2e'), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => `e2e/${name}/README.md`),
 ];
 
 /** Returns the time of the last change at or below a path, deletions included; 0 if it is missing. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { Plugin } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 import { minify, transformWithOxc } from 'vite';
 
 /** Files of `public` that the page loads. */
@@ -10,7 +10,7 @@ const PUBLIC_FILES = ['favicon.svg', 'plainWords.js'];
 const STORED_ON_USE = /^assets\/(?!kubarium-).*\.woff2?$/;
 
 /** Compiles a file of `src/standalone` to a classic script without global names. */
-async function compile(name: string, prelude = ''): Promise<string> {
+export async function compileStandalone(name: string, prelude = ''): Promise<string> {
   const source = readFileSync(new URL(`../standalone/${name}`, import.meta.url), 'utf8');
   const { code } = await transformWithOxc(source, name, { sourceType: 'script' });
   return (await minify('script.js', `(() => {${prelude}\n${code}\n})();`)).code;
@@ -29,18 +29,24 @@ export function standalonePlugin(): Plugin {
         );
         const index = bundle['index.html'];
         const hash = createHash('sha256').update(index?.type === 'asset' ? index.source : '');
+        const manual = Object.keys(bundle).filter((f) => f.startsWith('docs/'));
+        for (const page of manual) hash.update((bundle[page] as Rolldown.OutputAsset).source);
         const build = {
           version: hash.digest('hex').slice(0, 12),
           entry: Object.values(bundle).find((o) => o.type === 'chunk' && o.isEntry)!.fileName,
           files: [...PUBLIC_FILES, ...assets.sort()],
+          manual,
           onUse: Object.keys(bundle).filter((f) => STORED_ON_USE.test(f)),
         };
-        const source = await compile('serviceWorker.ts', `const BUILD = ${JSON.stringify(build)};`);
+        const source = await compileStandalone(
+          'serviceWorker.ts',
+          `const BUILD = ${JSON.stringify(build)};`,
+        );
         this.emitFile({ type: 'asset', fileName: 'sw.js', source });
         this.emitFile({
           type: 'asset',
           fileName: 'embed.js',
-          source: await compile('clusterElement.ts'),
+          source: await compileStandalone('clusterElement.ts'),
         });
       },
     },

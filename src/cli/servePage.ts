@@ -12,6 +12,9 @@ export const MEDIA_TYPES: Readonly<Record<string, string>> = {
   '.json': 'application/json',
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
+  '.jpg': 'image/jpeg',
+  '.gif': 'image/gif',
+  '.webp': 'image/webp',
   '.woff2': 'font/woff2',
   '.ttf': 'font/ttf',
   '.webmanifest': 'application/manifest+json',
@@ -35,7 +38,7 @@ function parseTarget(target: string): { path: string; query: URLSearchParams } |
 
 /** Returns the file at a path below a folder, or undefined if it is outside or not a file. */
 function findFile(folder: string, path: string): Found | undefined {
-  const file = normalize(join(folder, path === '/' ? 'index.html' : path));
+  const file = normalize(join(folder, ['/', '/docs/'].includes(path) ? `${path}index.html` : path));
   if (!file.startsWith(folder + sep) || path.includes('\0')) return undefined;
   const s = statSync(file, { throwIfNoEntry: false });
   if (!s?.isFile()) return undefined;
@@ -72,6 +75,8 @@ function answer(folder: string, request: IncomingMessage, response: ServerRespon
   response.setHeader('Content-Security-Policy', pagePolicy(base) + framing);
   response.setHeader('X-Content-Type-Options', 'nosniff');
   if (!target) return refuse(response, 400, 'malformed address');
+  // The manual's relative links need the slash.
+  if (target.path === '/docs') return void response.writeHead(302, { Location: 'docs/' }).end();
   if (!file) return refuse(response, 404, 'not found');
   if (request.method !== 'GET' && request.method !== 'HEAD') {
     return refuse(response, 405, 'method not allowed');

@@ -11,7 +11,13 @@ afterEach(() => void vi.unstubAllGlobals());
 async function dispatch(stored: Stored, version: string, event: string, isWhole = true) {
   const listeners = new Map<string, (e: object) => void>();
   const done = async (): Promise<void> => undefined;
-  vi.stubGlobal('BUILD', { version, entry: 'main.js', files: ['main.js'], onUse: [] });
+  vi.stubGlobal('BUILD', {
+    version,
+    entry: 'main.js',
+    files: ['main.js'],
+    manual: ['docs/missing.html'],
+    onUse: [],
+  });
   vi.stubGlobal('self', {
     registration: { scope: SCOPE },
     addEventListener: listeners.set.bind(listeners),

@@ -5,6 +5,7 @@ declare const BUILD: {
   version: string;
   entry: string;
   files: readonly string[];
+  manual: readonly string[];
   onUse: readonly string[];
 };
 
@@ -25,7 +26,7 @@ const isHashed = (path: string): boolean => /^assets\/[^/]+-[\w-]{8}\.\w+$/.test
 /** Some hosts answer a missing file with their start page and status 200. */
 function isFile(path: string, response: Response): boolean {
   const html = response.headers.get('content-type')?.includes('text/html') === true;
-  return response.status === 200 && html === (path === INDEX);
+  return response.status === 200 && html === path.endsWith('.html');
 }
 
 async function download(path: string): Promise<Response> {
@@ -34,6 +35,21 @@ async function download(path: string): Promise<Response> {
     stored ?? (await fetch(path, { cache: isHashed(path) ? 'force-cache' : 'no-cache' }));
   if (!isFile(path, response)) throw new Error(`${path} is missing`);
   return response;
+}
+
+/** Makes a new response, because a redirected one must not answer a navigation. The policy is in the HTML. */
+const htmlResponse = (html: string): Response =>
+  new Response(html, { headers: { 'content-type': 'text/html' } });
+
+async function storeManualPage(cache: Cache, path: string): Promise<void> {
+  const html = await (await download(path)).text();
+  const isStartPage = html.includes(BUILD.entry);
+  if (!isStartPage) await cache.put(path, htmlResponse(html));
+}
+
+/** Returns the file of the manual at a path. Some hosts remove `.html` from their URLs. */
+function manualPageAt(path: string): string | undefined {
+  return [path, path + INDEX, `${path}.html`].find((file) => BUILD.manual.includes(file));
 }
 
 /** The start page is stored last. */
@@ -52,8 +68,9 @@ async function install(): Promise<void> {
     if (!(await isWhole(CACHE))) await caches.delete(CACHE);
     throw error;
   }
-  // A new response: a redirected one must not answer a navigation. The policy is in the HTML.
-  await cache.put(INDEX, new Response(html, { headers: { 'content-type': 'text/html' } }));
+  // The product works offline even if a host leaves out the manual.
+  await Promise.allSettled(BUILD.manual.map((path) => storeManualPage(cache, path)));
+  await cache.put(INDEX, htmlResponse(html));
   await worker.skipWaiting();
 }
 
@@ -106,9 +123,13 @@ worker.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
   const path = request.url.slice(scope.length).replace(/[?#].*/, '');
   const isOwn = BUILD.files.includes(path) || BUILD.onUse.includes(path);
+  const manualPage = manualPageAt(path);
   if (isHashed(path))
     event.respondWith(isOwn ? cacheFirst(event, path) : lastVersionFirst(request, path));
   else if (isOwn) event.respondWith(networkFirst(request, path));
+  else if (manualPage) event.respondWith(networkFirst(request, manualPage));
+  else if (path === 'docs')
+    event.respondWith(fetch(request).catch(() => Response.redirect(`${scope}docs/`)));
   else if (request.mode === 'navigate' && (path === '' || path === INDEX)) {
     event.respondWith(networkFirst(request, INDEX));
   }

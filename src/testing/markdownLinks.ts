@@ -1,5 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { brokenLinksIn } from '../build/manual/links.ts';
+import { readMarkdown } from '../build/manual/markdown.ts';
 
 const SKIPPED = new Set(['node_modules', 'dist', 'test-results', 'recipes', 'charts']);
 
@@ -11,34 +13,9 @@ function markdownFiles(folder: string): readonly string[] {
   });
 }
 
-const prose = (file: string): string =>
-  readFileSync(file, 'utf8').replace(/^ *(`{3,})[^]*?^ *\1|^ {4}.*/gm, '');
-
-/** Returns the anchors that GitHub gives the headings of a file. */
-function anchorsOf(file: string): readonly string[] {
-  return [...prose(file).matchAll(/^#+ (.*)/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
-}
-
-function leadsSomewhere(file: string, link: string): boolean {
-  const [path, anchor] = link.split('#');
-  const target = path ? join(dirname(file), path) : file;
-  return existsSync(target) && (anchor === undefined || anchorsOf(target).includes(anchor));
-}
-
 /** Returns the relative links of the Markdown files below a folder that lack their file or heading. */
 export function brokenLinks(root: string): readonly string[] {
   return markdownFiles(root).flatMap((file) =>
-    [
-      ...prose(file)
-        .replace(/`[^`\n]*`/g, '')
-        .matchAll(/\]\((?!\w+:)([^)\s]+)\)/g),
-    ]
-      .filter(([, link = '']) => !leadsSomewhere(file, link))
-      .map(([, link]) => `${relative(root, file)}: ${link}`),
+    brokenLinksIn(file, readMarkdown).map((link) => `${relative(root, file)}: ${link}`),
   );
 }

@@ -8,7 +8,7 @@ import { SCENE_NAMES } from '../../protocol/sceneNames.ts';
 import { TEMPLATES } from '../../scenarios/templates.ts';
 import type { SearchEntry, SearchLanguage, Translated } from '../../search/SearchEntry.ts';
 import { filesBelow } from '../filesBelow.ts';
-import { readManual } from './readManual.ts';
+import { readManual } from '../manual/readManual.ts';
 
 const SRC = join(import.meta.dirname, '../..');
 

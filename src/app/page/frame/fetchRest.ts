@@ -1,3 +1,4 @@
+import { savesData, storeForOffline } from '../../base/kit/offline.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { whenIdle } from '../../base/kit/whenIdle.ts';
 import { session } from '../../base/session/session.ts';
@@ -45,16 +46,6 @@ async function fetchPart(file: string): Promise<boolean> {
   });
 }
 
-/** Returns whether the user enabled data saving; only Chromium exposes this. */
-function savesData(): boolean {
-  return (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
-}
-
-/** Registers the service worker. Browsers refuse it without HTTPS; the page then needs its server. */
-function storeForOffline(): void {
-  navigator.serviceWorker?.register('sw.js').catch(() => undefined);
-}
-
 /** Splits parts into what is fetched together. Styles are one group: each arrival restyles the page. */
 function groupsOf(parts: readonly string[]): string[][] {
   const scripts = parts.filter((file) => !isStyle(file));
@@ -79,7 +70,7 @@ export function fetchRest(): void {
     // A stylesheet restyles the whole page, which would delay input.
     if (session.pictures.yielding) return void pageClock.after(YIELD_MS, next);
     const job = jobs.shift();
-    if (!job) return storeForOffline();
+    if (!job) return storeForOffline('./');
     // The first failure ends it: the rest is fetched with its first use.
     whenIdle(() => void job().then((came) => void (came.every(Boolean) && next())), PATIENCE_MS);
   };

@@ -2,6 +2,7 @@ import { Download } from 'lucide-react';
 import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
+import { ManualLink } from '../../base/kit/ManualLink.tsx';
 import type { KeyAfter } from '../../base/kit/translate.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button } from '../../base/kit/Button.tsx';
@@ -133,6 +134,7 @@ export function Lessons() {
           <Button icon={Download} data-id="lessons/export" onClick={exportProgress}>
             {t('export')}
           </Button>
+          <ManualLink page="lessons" />
         </div>
         <nav className="surface flex-column" aria-label={t('courses')}>
           {courses.map((c) => (

@@ -2,6 +2,7 @@ import { setLogin } from '../../base/stores/login.ts';
 import './terminal.css';
 import { useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ManualLink } from '../../base/kit/ManualLink.tsx';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { LateVi } from './LateVi.tsx';
@@ -68,6 +69,7 @@ export function Terminal() {
         <output className={waits || slow ? '' : 'keys-hint'}>
           {!editing && t(waits ? 'standing' : slow ? 'story' : 'hint')}
         </output>
+        <ManualLink page="terminal" />
         <label className="flex-row nowrap">
           <input type="checkbox" checked={plain} onChange={(e) => choose(e.target.checked)} />
           {t('plain')}

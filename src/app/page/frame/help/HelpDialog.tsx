@@ -1,5 +1,6 @@
 import { History, MousePointerClick, Play, SquareTerminal, ToggleRight, Zap } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { ManualLink } from '../../../base/kit/ManualLink.tsx';
 import { DownloadAnswers } from '../../../base/download/DownloadAnswers.tsx';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
@@ -24,7 +25,7 @@ const USES = [
 
 const WORDS = ['pod', 'node', 'controlPlane', 'etcd', 'lease', 'service'] as const;
 
-function Manual() {
+function Overview() {
   const { t } = useTranslation('help');
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a text that scrolls is scrolled by keys
@@ -50,9 +51,6 @@ function Manual() {
           </div>
         ))}
       </dl>
-      <p className="fine-print">
-        <RichText text={t('manual')} />
-      </p>
     </section>
   );
 }
@@ -69,9 +67,15 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
     <Dialog className="help prose" title={t('title')} about={t('about')} onClose={onClose}>
       <CloseButton className="dialog-corner" onClick={onClose} />
       <DownloadAnswers />
-      <Manual />
+      <Overview />
       <footer>
-        <p className="fine-print help-version">{t('version', { version: PACKAGE_VERSION })}</p>
+        <p className="fine-print help-version">
+          {t('version', { version: PACKAGE_VERSION })} ·{' '}
+          <a className="link" href="licenses.txt" target="_blank" rel="noreferrer">
+            {t('licenses')}
+          </a>
+        </p>
+        <ManualLink page="index" hasText />
         <Button data-id="help/keys" onClick={leaveFor(() => setKeysOpen(true))}>
           {t('keys', { ns: 'frame' })}
         </Button>

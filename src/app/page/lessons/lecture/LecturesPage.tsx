@@ -1,6 +1,7 @@
 import { CopyPlus, Pencil, Presentation } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ManualLink } from '../../../base/kit/ManualLink.tsx';
 import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.ts';
 import { editLesson } from '../editor/draft.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
@@ -101,6 +102,7 @@ export function LecturesPage() {
         <Button icon={Pencil} data-id="lecture/write" onClick={() => editLesson(EXAMPLE)}>
           {t('index.write')}
         </Button>
+        <ManualLink page="lectures" hasText />
       </p>
     </>
   );

@@ -1,0 +1,18 @@
+/** The pages of the manual that the product links to, with the languages that they exist in. */
+export const LINKED_PAGES = {
+  index: ['en', 'ko'],
+  'first-minutes': ['en', 'ko'],
+  application: ['en'],
+  traffic: ['en', 'ko'],
+  lessons: ['en'],
+  lectures: ['en', 'ko'],
+  terminal: ['en'],
+};
+
+export type LinkedPage = keyof typeof LINKED_PAGES;
+
+/** Returns the relative URL of a page of the manual, in the reader's language if possible. */
+export function manualUrl(page: LinkedPage, language: string): string {
+  const isTranslated = language !== 'en' && LINKED_PAGES[page].includes(language);
+  return `docs/${page}${isTranslated ? `.${language}` : ''}.html`;
+}

@@ -1,0 +1,31 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { linkPages } from './linkPages.ts';
+import { renderArticle } from './renderArticle.ts';
+
+const project = mkdtempSync(join(tmpdir(), 'kubarium-manual-'));
+mkdirSync(join(project, 'src/docs'), { recursive: true });
+writeFileSync(join(project, 'src/SPEC.md'), '# Rules\n\n## 첫 `Pod`\n\n[Example](example.txt)');
+writeFileSync(join(project, 'src/example.txt'), '<b>\n```\n[not a link](missing.md)');
+afterAll(() => rmSync(project, { recursive: true }));
+
+function render(text: string): readonly string[] {
+  writeFileSync(join(project, 'src/docs/index.md'), `# Home\n\n${text}`);
+  return linkPages(project, (file) => file).map(renderArticle);
+}
+
+it('publishes the files that the manual links to, directly or indirectly', () => {
+  const [home, rules, example] = render('[Rules](../SPEC.md#첫-pod)');
+  expect(home).toContain('href="src-SPEC.html#첫-pod"');
+  expect(rules).toMatch(/id="첫-pod"[^]*href="src-example-txt.html"/);
+  expect(example).toContain('&lt;b&gt;\n```\n[not a link](missing.md)');
+});
+
+it.each(['[a](missing.md)', '[a](#missing)', '[a](../SPEC.md#missing)', '![a](missing.webp)'])(
+  'fails for %s',
+  (link) => {
+    expect(() => render(link)).toThrow(/broken links:\n.*index\.md: .*missing/);
+  },
+);

@@ -1,0 +1,50 @@
+import { readFileSync } from 'node:fs';
+import { basename, extname, relative } from 'node:path';
+import { brokenLinksIn, localLinks } from './links.ts';
+import { parseMarkdown } from './markdown.ts';
+import type { ManualPage } from './readManual.ts';
+import { readManual } from './readManual.ts';
+
+const PICTURE = /\.(webp|png|jpg|gif|svg)$/;
+
+/** Longer than any fence inside a file that is shown as code. */
+const FENCE = '`'.repeat(8);
+
+/** Makes a page for a file outside the manual. Anything but a document with a title is shown as code. */
+function readSourcePage(project: string, file: string): ManualPage {
+  const path = relative(project, file).replaceAll('\\', '/');
+  const text = readFileSync(file, 'utf8');
+  const listing = `# \`${basename(file)}\`\n\n\`${path}\`\n\n${FENCE}${extname(file).slice(1)}\n${text.trimEnd()}\n${FENCE}`;
+  const markdown = parseMarkdown(file.endsWith('.md') && text.startsWith('# ') ? text : listing);
+  const name = path.replace(/\.md$/, '').replaceAll(/\W/g, '-');
+  const title = markdown.sections[0]!.heading;
+  return { ...markdown, file, name, title, language: 'en', url: `docs/${name}.html` };
+}
+
+/**
+ * Returns the pages of the manual and of all files that they link to, with links that work in the
+ * site. `publish` returns the URL of a picture. Throws if a link is broken.
+ */
+export function linkPages(
+  project: string,
+  publish: (file: string) => string,
+): readonly ManualPage[] {
+  const pages = new Map(readManual(project).map((page) => [page.file, page]));
+  const read = (file: string): ManualPage => {
+    if (!pages.has(file)) pages.set(file, readSourcePage(project, file));
+    return pages.get(file)!;
+  };
+  const errors: string[] = [];
+  // The loop also visits the pages that `read` adds.
+  for (const [file, page] of pages) {
+    const broken = brokenLinksIn(file, read);
+    errors.push(...broken.map((link) => `${relative(project, file)}: ${link}`));
+    if (broken.length > 0) continue;
+    for (const { token, attribute, target, anchor } of localLinks(file, page)) {
+      const url = PICTURE.test(target) ? publish(target) : basename(read(target).url);
+      token.attrSet(attribute, anchor ? `${url}#${anchor}` : url);
+    }
+  }
+  if (errors.length > 0) throw new Error(`The manual has broken links:\n${errors.join('\n')}`);
+  return [...pages.values()];
+}
