@@ -80,6 +80,7 @@ function PresentBar(props: { presenter: Presenter; status: ReactNode; children: 
           id: 'button/lectures',
           label: t('lectures'),
           icon: Presentation,
+          named: true,
           act: () => void showLectures(),
         },
       ]}

@@ -26,6 +26,8 @@ export interface Tool {
   readonly icon: LucideIcon;
   readonly shortcut?: string;
   readonly checked?: boolean;
+  /** The bar shows the label beside the icon. */
+  readonly named?: boolean;
   readonly act: () => void;
 }
 
@@ -48,7 +50,7 @@ export function keepFocusOffButtons(event: MouseEvent): void {
 }
 
 /** Draws a tool, with its key in the tooltip. */
-export function ToolButton({ id, label, icon, shortcut, checked, act }: Tool) {
+export function ToolButton({ id, label, icon, shortcut, checked, named, act }: Tool) {
   return (
     <IconButton
       icon={icon}
@@ -57,7 +59,9 @@ export function ToolButton({ id, label, icon, shortcut, checked, act }: Tool) {
       aria-pressed={checked}
       data-id={id}
       onClick={act}
-    />
+    >
+      {named && label}
+    </IconButton>
   );
 }
 
@@ -91,8 +95,12 @@ export function PresenterBar(props: Props) {
   });
   const all = [
     ...tools,
-    ...SWITCHES.map((name) => ({ ...tool(name), checked: Boolean(presenter[name]) })),
     ...(document.fullscreenEnabled ? [tool('fullScreen')] : []),
+    ...SWITCHES.map((name, index) => ({
+      ...tool(name),
+      checked: Boolean(presenter[name]),
+      apart: index === 0,
+    })),
   ];
   return (
     <footer className="presenter-bar flex-wrap" onMouseDownCapture={keepFocusOffButtons}>

@@ -9,8 +9,10 @@ import { LanguageMenu } from '../../../base/i18n/LanguageMenu.tsx';
 import { KEYS } from '../../../base/kit/keys.ts';
 import { useLiveSlot } from '../../../base/stores/lectureMode.ts';
 import { SavePictureButton } from '../../../base/kit/picture/SavePictureButton.tsx';
+import { useMedia } from '../../../base/kit/useMedia.ts';
 import type { Tool } from '../../presenter/PresenterBar.tsx';
 import { PresenterBar, ToolButton } from '../../presenter/PresenterBar.tsx';
+import { COMPACT } from '../../presenter/screens.ts';
 import type { Presenter } from '../../presenter/usePresenter.ts';
 import type { LectureActions } from './lectureKeys.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
@@ -67,11 +69,12 @@ export function LectureTools({ open, presenter, actions }: Props) {
 /** The way back to the script, during live use: in the page's bar, or above a layout that has none. */
 export function LiveBar() {
   const { t } = useTranslation('lecture');
+  const isCompact = useMedia(COMPACT);
   const slot = useLiveSlot();
   const bar = (
     <aside className="lecture-live flex-row surface" aria-label={t('live')}>
       <Button look="primary" data-id="lecture/return" onClick={returnToScript}>
-        {t('return')} <kbd>{keyName(KEYS.live.back[0])}</kbd>
+        {t('return')} {!isCompact && <kbd>{keyName(KEYS.live.back[0])}</kbd>}
       </Button>
       <Button look="bare" icon={X} data-id="lecture/leave" onClick={() => void leaveLecture()}>
         {t('leave')}

@@ -6,7 +6,7 @@ const UPRIGHT = { width: 390, height: 790 };
 /** The height of a wide slide's picture, with and without choices or commands below it, px. */
 const WIDE_PICTURE = { low: 452, tall: 496 };
 /** What an upright slide needs besides its picture, px. */
-const UPRIGHT_ROOM = { text: 250, commands: 40, choices: 100 };
+const UPRIGHT_ROOM = { text: 236, commands: 40, choices: 76 };
 const UPRIGHT_PICTURE_MIN = 220;
 
 /** Returns whether a slide of this size has the layout for upright screens. */
