@@ -48,6 +48,8 @@ export interface AppEndpoint {
 export interface AppService extends Named {
   readonly type: 'ClusterIP' | 'Headless' | 'NodePort' | 'LoadBalancer' | 'ExternalName';
   readonly ports: readonly AppServicePort[];
+  /** Its cluster IP, in a picture that is about addresses. */
+  readonly address?: string | undefined;
   /** `app=api`; empty without a selector. */
   readonly selector: readonly string[];
   /** The workloads whose template or Pods match the selector. */
@@ -67,6 +69,8 @@ export interface AppSocket {
 
 export interface AppPod extends Pick<PodRow, 'node' | 'status' | 'class' | 'restarts'>, Named {
   readonly sockets: readonly AppSocket[];
+  /** Its IP, which replaces its node in a picture that is about addresses. */
+  readonly address?: string | undefined;
   /** The image tag, or `rev 2`, while the workload has Pods of several revisions; else ''. */
   readonly version: string;
   /** It is made from the workload's newest template. */

@@ -72,7 +72,7 @@ export const drawing = {
     'cluster',
   ),
   parts: v.optional(list(part)),
-  light: v.optional(list(words), []),
+  light: v.optional(list(v.union([v.picklist(LIT_NAMES), words])), []),
   file: v.optional(words),
   lines: v.optional(list(whole(1, 9999)), []),
   remarks: v.optional(v.record(v.string(), text), {}),

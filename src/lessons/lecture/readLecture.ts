@@ -3,15 +3,22 @@ import type { Located, Path, Problem, Read } from '../readDocument.ts';
 import { isPayload, readDocument, validate, withHints } from '../readDocument.ts';
 import { stringsIn } from '../readLesson.ts';
 import { variablesIn } from '../variables.ts';
-import type { Lecture } from './Lecture.ts';
+import type { Chapter, Lecture } from './Lecture.ts';
 import { LECTURE } from './Lecture.ts';
 import { neverEnds } from './neverEnds.ts';
+import { LIT_NAMES } from './picture.ts';
 
 /** Returns whether a file is meant as a lecture, and not as a lesson. */
 export function isLecture(text: string): boolean {
   const isMisspelt =
     !/^\uFEFF?(?:tasks?|lessons?|start):/m.test(text) && /^ +(?:- )?steps:/m.test(text);
   return /^\uFEFF?chapters?:/m.test(text) || isMisspelt;
+}
+
+/** Returns whether a name is a part or a key, or can be a node or zone of a chapter. Its run tells for sure. */
+function mayBeLit(name: string, { start, steps }: Chapter): boolean {
+  if (LIT_NAMES.includes(name) || /\/|\$\{\{|-\d+$|^zone-/.test(name)) return true;
+  return JSON.stringify([start, steps.map((step) => 'do' in step && step.do)]).includes(name);
 }
 
 /** Finds repeated ids, questions without one source, and names of missing files and variables. */
@@ -39,6 +46,15 @@ function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Prob
       ids.add(step.id);
       if (step.kind === 'question' && !step.observe === !step.measure)
         add(path, 'oneOf', 'observe, measure');
+      if (step.kind === 'scene' && step.beat && step.beats)
+        add([...path, 'beat'], 'oneOf', 'beat, beats');
+      for (const [i, name] of ('light' in step ? step.light : []).entries())
+        if (!mayBeLit(name, lecture.chapters[c]!))
+          add(
+            [...path, 'light', i],
+            'expected',
+            [...LIT_NAMES, 'worker-1', 'zone-a', 'Pod/default/web'].join(' | '),
+          );
       if ('let' in step) defined.push(...Object.keys(step.let));
       // Titles and recaps are shown without a cluster.
       visit(step, path, 'let' in step ? defined : []);

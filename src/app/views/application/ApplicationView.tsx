@@ -134,9 +134,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     ({ facts }) => !!facts && ownNamespaces(facts).some((ns) => ns.workloads.length >= COLUMNS_MAX),
   );
   const scrolls = width < SCROLLS_BELOW;
-  // A slide is inert, and hides the browser.
-  const isSlide = !!element?.closest('[inert]');
-  const hasBrowser = shows === 'diagram' && !hasPod && can('request') && !isSlide;
+  const hasBrowser = shows === 'diagram' && !hasPod && can('request');
   const stacked = scrolls || (alone && hasBrowser && hasTiers && width < TIERS_FROM);
   const isShort = height < STRIP_FROM || inLesson;
   const strip =
@@ -166,7 +164,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
           {isAccess && <AccessRegion />}
           {!isAccess && content === 'nothing' && <NothingApplied />}
           {!isAccess && content === 'some' && (
-            <Body {...{ stacked, scrolls, alone }} hasRollouts={!isSlide && !hidden} />
+            <Body {...{ stacked, scrolls, alone }} hasRollouts={!hidden} />
           )}
         </div>
         {strip === 'row' && <Strip width={width} />}

@@ -6,6 +6,7 @@ import type { Scene } from '../../../base/stores/Scene.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import type { ListedObject } from './readNamespaces.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
+import type { Application } from '../../../../protocol/application.ts';
 
 /** What one press of the clicker shows. */
 export interface Slide {
@@ -26,6 +27,8 @@ export interface Slide {
   readonly losses?: readonly LossRun[];
   /** What the namespaces contain besides Pods. */
   readonly listed?: readonly ListedObject[];
+  /** The part of the application that the view `service` draws. */
+  readonly service?: Application | undefined;
   /** The request that the Application view draws. */
   readonly journey?: Journey | undefined;
   /** The text of the step's file. */

@@ -72,6 +72,9 @@ export async function photograph(drawn: DrawnSlide): Promise<Element> {
       ),
     );
     await settle(element);
+    // A copy has only attributes, and not what is chosen in a list.
+    for (const option of element.querySelectorAll('option:checked'))
+      option.setAttribute('selected', '');
     const copy = element.cloneNode(true) as Element;
     // Scripts and screen readers must find only the slide that is shown.
     for (const name of ['data-id', 'data-actor', 'aria-live'])

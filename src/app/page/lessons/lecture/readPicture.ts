@@ -7,6 +7,7 @@ import type { Slide } from './Slide.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import { LIT_NAMES } from '../../../../lessons/lecture/picture.ts';
 import { filledPicture } from './filledPicture.ts';
+import { readService } from './readService.ts';
 
 interface Reading {
   /** Is called after the step's actions. Returns the facts for the slides before and after them. */
@@ -64,12 +65,14 @@ export async function readPicture(
   const had = step.view === 'objects' ? await readPods(order) : [];
   return {
     async finish(vars) {
-      await checkLit(filledPicture(step, vars).light, order);
+      const { light, select } = filledPicture(step, vars);
+      await checkLit(light, order);
+      const service = step.view === 'service' ? await readService(order, select) : undefined;
       const has = step.view === 'objects' ? await readPods(order) : [];
       const journey = step.stop ? await readJourney(order) : undefined;
       const gonePods = had.filter((pod) => !has.some(({ uid }) => uid === pod.uid));
       const created = has.filter((pod) => !had.some(({ uid }) => uid === pod.uid));
-      const both = { file, losses };
+      const both = { file, losses, service };
       return {
         before: { ...both, listed, markedPods: gonePods.map((pod) => pod.uid) },
         after: {

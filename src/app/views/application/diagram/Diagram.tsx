@@ -26,8 +26,7 @@ import { type Spot, thingAt } from './moves.ts';
 import { elementAt, goBack, press, pressKey, spotOf } from './presses.ts';
 import { type Panel, useFrames } from './useFrames.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { Scaled } from '../../../base/kit/Scaled.tsx';
-import { useProblems } from '../../../base/stores/problemStore.ts';
+import { StillView } from './StillView.tsx';
 import './diagram.css';
 import './ink.css';
 
@@ -142,7 +141,6 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');
   if (!isNarrowed && isFull !== wasFull) setWasFull(isFull);
   const isPinned = useIsPinned();
-  const hasProblems = useProblems((all) => all.length > 0);
   const scrolls = panel.height === Infinity;
   useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
   useSought(root, frames);
@@ -193,12 +191,9 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const height = Math.max(places.height, room.height);
   if (isPinned)
     return (
-      <Scaled
-        size={{ width: places.width, height: hasProblems ? height : places.height }}
-        box={panel}
-      >
+      <StillView {...{ frames, panel }} size={{ width: places.width, height }}>
         {content}
-      </Scaled>
+      </StillView>
     );
   return (
     <FittedView width={places.width} height={height} panel={panel} isNarrowed={isNarrowed}>

@@ -109,8 +109,8 @@ function Body(props: ViewProps) {
 /** The Application view at the moment of a slide. */
 export function ApplicationPicture(props: ViewProps) {
   const { step, slide, box } = props;
-  const { journey, at } = slide;
-  const namespace = step.namespace ?? (step.view === 'service' ? 'default' : '');
+  const { journey, service, at } = slide;
+  const namespace = step.namespace ?? service?.namespaces[0]!.name ?? '';
   const needed = useMemo(
     () =>
       [step.select, step.inside, ...(journey?.stops.map((stop) => stop.at) ?? [])].flatMap(
@@ -119,15 +119,14 @@ export function ApplicationPicture(props: ViewProps) {
     [step, journey],
   );
   const open = [...new Set([namespace, ...needed.map(namespaceInKey)])].filter(Boolean);
-  const all = useAsked({ ask: 'application', open, known: 0 }, at).value?.facts;
+  const all =
+    useAsked(service ? undefined : { ask: 'application', open, known: 0 }, at).value?.facts ??
+    service;
   const problems = useAsked({ ask: 'followedProblems' }, at).value;
   const pins = useMemo(() => {
     if (!all || !problems) return undefined;
     const named = new Set([namespace, ...needed.map(namespaceInKey)]);
-    const isAlone = step.view === 'service';
-    const namespaces = all.namespaces.filter(
-      (one) => named.has(one.name) || !(one.system || isAlone),
-    );
+    const namespaces = all.namespaces.filter((one) => named.has(one.name) || !one.system);
     const stop = Math.min(step.stop ?? 1, journey?.stops.length ?? 1) - 1;
     return [
       pinFields(useApplication, {
@@ -139,7 +138,7 @@ export function ApplicationPicture(props: ViewProps) {
       pinFields(useReach, { namespace, cell: step.cell }),
       pinFields(useDiagram),
       pinFields(useAccessForm, step.access),
-      pin(useProblems, problems === 'unexamined' || isAlone ? [] : problems),
+      pin(useProblems, problems === 'unexamined' || step.view === 'service' ? [] : problems),
       pin(useTypeScale, box.width < STACKED_BELOW ? 1 : HALL_SCALE),
     ];
   }, [all, problems, namespace, needed, journey, step, box.width]);

@@ -27,7 +27,7 @@ interface Props extends Emphasis, Size {
 }
 
 /** The heights at which the map is laid out before it is enlarged, and the part of its control plane. */
-const HEIGHT = { least: 323, most: 470, controlPlane: 110 };
+const HEIGHT = { least: 323, most: 410, withShelf: 470, controlPlane: 110 };
 const UPRIGHT_WIDTH = 366;
 /** The height that the map needs for each further row in a tank, of which the tanks get only a part. */
 const ROW_H = 1.9 * FITTING_H;
@@ -51,11 +51,14 @@ function rowsInTanks(cluster: ClusterView): number {
 
 /** Returns the smallest room with the box's shape in which the tanks show what they hold. */
 function useRoom({ width, height }: Size): Size {
-  const details = useView((s) => s.details);
+  const { details, selected } = useView();
+  const hasShelf = useCluster((s) => selected in s.objects) || details;
   const extra =
     (rowsInTanks(useCluster()) - ROWS_LEAST) * ROW_H -
     (use(ControlPlaneFolded) ? HEIGHT.controlPlane : 0);
-  const needed = details ? HEIGHT.most : Math.min(HEIGHT.most, HEIGHT.least + Math.max(0, extra));
+  const needed = hasShelf
+    ? HEIGHT.withShelf
+    : Math.min(HEIGHT.most, HEIGHT.least + Math.max(0, extra));
   const zoom =
     width < NARROW_BELOW ? width / UPRIGHT_WIDTH : Math.min(width / NARROW_BELOW, height / needed);
   return { width: Math.round(width / zoom), height: Math.round(height / zoom) };

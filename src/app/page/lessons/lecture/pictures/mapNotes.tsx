@@ -22,9 +22,12 @@ export function AddOns({ l, named }: { l: Layout; named: readonly string[] }) {
         named.includes(id) && pods.some((p) => p.node === name && p.name.startsWith(addOn.pods)),
     );
     const cni = !controlPlane && named.includes('cni') && stationOf(l, `${name}/cni`);
+    const upright = controlPlane
+      ? { left: x + w - 4, top: y - 14 }
+      : { left: x + 4, top: y + h - 20, translate: '0' };
     return (
       <div key={name} className="add-ons">
-        <p style={{ left: x + w - 4, top: y + (controlPlane ? 3 : 14) }}>
+        <p style={l.narrow ? upright : { left: x + w - 4, top: y + (controlPlane ? 3 : 14) }}>
           {own.map(([id, addOn]) => (
             <b key={id} data-of={id}>
               {addOn.name}

@@ -100,7 +100,7 @@ function portLines(sheet: Sheet, s: AppService): Span[][] {
 function typeLine(sheet: Sheet, s: AppService): Span[] {
   const { t } = sheet.setting;
   if (!s.uid) return [span(sheet.absenceOf('Service'), 'dim')];
-  if (s.type === 'ClusterIP') return [];
+  if (s.type === 'ClusterIP') return s.address ? [span(s.address, 'title')] : [];
   if (s.type === 'Headless') return [span(t('headless'), 'dim')];
   const nodePorts = s.ports.map((p) => `:${p.nodePort}`).join(' ');
   const address = s.type === 'NodePort' ? nodePorts : (s.outside[0] ?? '<pending>');

@@ -91,7 +91,13 @@ function flatText(name: readonly Span[], reason: Span, inner: number) {
 function tileText(sheet: Sheet, pod: AppPod, w: AppWorkload, width: number) {
   // The longest status would take two lines.
   const reason = podReason(pod, sheet.setting).replace(/CreateContainer(?=Config)/, '…');
-  const state = [span(reason || pod.node, reason ? 'plain' : 'dim', TONES[pod.class])];
+  const state = [
+    span(
+      reason || pod.address || pod.node,
+      reason || pod.address ? 'plain' : 'dim',
+      TONES[pod.class],
+    ),
+  ];
   const claims = pod.claims.map((key) => claimLine(sheet, key));
   const inner = width - PADDING - (pod.sockets.length > 0 ? SOCKET_W : 0);
   const narrow = inner - CHIP_W - MARK_W;

@@ -1,0 +1,50 @@
+import { expect } from '@playwright/test';
+import { test } from './fixtures/test.ts';
+
+test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
+
+const LECTURE = `id: views
+title: Views
+chapters:
+  - title: One
+    start:
+      steps:
+        - run: kubectl taint node worker-1 gpu=true:NoSchedule
+        - run: kubectl create deployment web --image=nginx:1.27 --replicas=4
+        - run: kubectl expose deployment web --port=80
+        - run: kubectl run client --image=busybox:1.36 -- sleep 3600
+        - wait: 30s
+    steps:
+      - { id: map, kind: tour, text: Map, light: [worker-1] }
+      - { id: request, kind: tour, text: Request, stop: 99, do: [run: kubectl exec client -- wget -qO- web] }
+      - { id: rules, kind: tour, text: Rules, view: rules }
+      - { id: inside, kind: tour, text: Inside, inside: Pod/default/web }
+`;
+
+test("slides draw the page's views, in the handout too, and go live in them", async ({ page }) => {
+  await page.route('**/views.yaml', (route) => route.fulfill({ body: LECTURE }));
+  await page.goto('/?lang=en&lecture=views.yaml');
+  const slide = (id: string) => page.locator(`[data-step="${id}.1"][aria-busy="false"]`);
+  await expect(slide('map').locator('[data-id="Node/worker-1"][data-lit]')).toContainText('gpu');
+
+  await page.keyboard.press('PageDown');
+  await expect(slide('request').locator('[data-id="request/dot"]')).toContainText('200');
+  const pods = slide('request').locator('[data-id^="Pod/default/web-"]');
+  await expect(pods).toHaveCount(4);
+  for (const pod of await pods.all()) await expect(pod).toBeInViewport({ ratio: 0.99 });
+
+  await page.keyboard.press('End');
+  await expect(slide('inside')).toContainText('nginx:1.27');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-id="region/pod"]')).toContainText('nginx:1.27');
+  await page.keyboard.press('F2');
+  await expect(slide('inside')).toBeVisible();
+
+  await page.keyboard.press('p');
+  await expect(page.locator('[data-id="handout"] .slide-picture')).toHaveText([
+    /gpu/,
+    /200 OK/,
+    /KUBE-SERVICES/,
+    /nginx:1.27/,
+  ]);
+});
