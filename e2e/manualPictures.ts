@@ -21,6 +21,20 @@ async function sendRequest(page: Page): Promise<void> {
   await byId(page, 'stop/5').click();
 }
 
+async function rollOut(page: Page): Promise<void> {
+  await page.waitForTimeout(SETTLE_MS);
+  await page.evaluate(() => window.kubarium.kubectl('set image deployment/shop shop=nginx:1.28'));
+  await page.evaluate(() => window.kubarium.advance('1s'));
+  await byId(page, 'rollout').waitFor();
+  await page.evaluate(() => window.kubarium.advance('3s'));
+  await page.waitForTimeout(SETTLE_MS);
+}
+
+async function sendToService(page: Page): Promise<void> {
+  await byId(page, 'button/send-dozen').click();
+  await page.waitForTimeout(2 * SETTLE_MS);
+}
+
 async function recordRollout(page: Page): Promise<void> {
   let count = 0;
   const addSlide = async (): Promise<void> => {
@@ -35,14 +49,15 @@ async function recordRollout(page: Page): Promise<void> {
   await byId(page, 'tab/application').click();
   await page.waitForTimeout(SETTLE_MS);
   await addSlide();
-  await page.evaluate(() => window.kubarium.kubectl('set image deployment/web *=nginx:1.28'));
-  await page.evaluate(() => window.kubarium.advance('6s'));
-  await page.waitForTimeout(SETTLE_MS);
+  await rollOut(page);
   await addSlide();
 }
 
+const ROLLOUT = '#template=rollout&do=kubectl+expose+deployment+shop+--port=80&wait=40s';
+const LOAD = `kubectl run load --image=busybox:1.28 -- sh -c 'while sleep 0.01; do wget -qO- php-apache; done'`;
 const SHOP = '#template=shop&wait=90s';
-const SERVICE = '#template=service&wait=20s';
+const SERVICE =
+  '#template=service&do=kubectl+run+client+--image=nicolaka/netshoot+--+sleep+infinity&wait=60s';
 const DEPLOYMENT = '#template=deployment&wait=20s';
 
 const PICTURES: Readonly<Record<string, Picture>> = {
@@ -51,15 +66,29 @@ const PICTURES: Readonly<Record<string, Picture>> = {
   pod: { link: `view=application&show=Pod/bookshop/web${SHOP}` },
   connectivity: { link: `view=application&show=matrix${SHOP}` },
   gateway: { link: 'view=application#template=gateway-canary&wait=60s' },
-  autoscaling: { link: 'view=application#template=metrics-server&template=autoscaling&wait=3m' },
-  rollout: { link: 'embed=rollout' },
-  scheduling: { link: 'lecture=core-concepts&step=pending', hasKorean: true },
-  traffic: { link: `view=traffic${SERVICE}`, hasKorean: true },
-  race: { link: `view=traffic&tab=race${SERVICE}`, hasKorean: true },
+  autoscaling: {
+    link: `view=application#template=autoscaling&wait=1m&do=${encodeURIComponent(LOAD)}&wait=3m`,
+  },
+  rollout: { link: `view=application${ROLLOUT}`, act: rollOut },
+  scheduling: {
+    link: 'lecture=core-concepts&step=schedule.3',
+    hasKorean: true,
+    act: (page) =>
+      expect(page.locator('[data-step="schedule.3"][aria-busy="false"]')).toBeVisible(),
+  },
+  traffic: { link: `view=traffic${SERVICE}`, hasKorean: true, act: sendToService },
+  race: {
+    link: `view=traffic&tab=race${SERVICE}`,
+    hasKorean: true,
+    act: (page) => page.getByRole('slider', { name: 'Service' }).fill('30000'),
+  },
   'control-plane': { link: `panel=controlplane${DEPLOYMENT}` },
-  nodes: { link: `scenario=mixed&select=Node/worker-2${DEPLOYMENT}` },
+  nodes: {
+    link: `scenario=mixed${DEPLOYMENT}`,
+    act: (page) => byId(page, 'button/edit-node/worker-2').click(),
+  },
   lessons: { link: 'panel=lessons', hasKorean: true },
-  slides: { link: 'scenario=mixed#template=rollout&wait=40s', hasKorean: true, act: recordRollout },
+  slides: { link: `scenario=mixed${ROLLOUT}`, hasKorean: true, act: recordRollout },
 };
 
 test.use({ reducedMotion: 'reduce', actionTimeout: 15_000 });
@@ -72,7 +101,7 @@ for (const [name, { link, hasKorean, act }] of Object.entries(PICTURES)) {
       await page.waitForFunction(() => 'kubarium' in window);
       await page.evaluate(() => window.kubarium.ready);
       await act?.(page);
-      await expect(page.locator('[aria-busy="true"]:visible, .skeleton:visible')).toHaveCount(0);
+      await expect(page.locator('.skeleton:visible')).toHaveCount(0);
       await page.mouse.move(0, 0);
       await page.waitForTimeout(SETTLE_MS);
       const browser = await page.context().newCDPSession(page);

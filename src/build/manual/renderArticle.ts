@@ -16,6 +16,9 @@ highlighter.registerAliases(['js', 'mjs', 'json'], { languageName: 'typescript' 
 /** Inline code up to this length never wraps, so that a flag does not break at its hyphens. */
 const SHORT_CODE = 24;
 
+/** This paragraph is for readers of the repository. The site has the link in its header. */
+const LANGUAGE_LINK = /<p><a [^>]*>(English|한국어)<\/a><\/p>/;
+
 function renderCode({ info: language, content }: Token, copy: string): string {
   const code = highlighter.getLanguage(language)
     ? highlighter.highlight(content, { language }).value
@@ -46,7 +49,7 @@ export function renderArticle({ tokens, language, name }: ManualPage): string {
     const anchor = String(all[at - 2]!.attrGet('id'));
     return `<a class="anchor" href="#${anchor}" aria-hidden="true" tabindex="-1"></a></${all[at]!.tag}>\n`;
   };
-  const html = renderer.render(tokens, options, {});
+  const html = renderer.render(tokens, options, {}).replace(LANGUAGE_LINK, '');
   // The home page shows each "Title: description" as a card with two lines.
   return name === 'index' ? html.replaceAll('</a>: ', '</a> ') : html;
 }

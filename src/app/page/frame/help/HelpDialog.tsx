@@ -71,7 +71,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
       <footer>
         <p className="fine-print help-version">
           {t('version', { version: PACKAGE_VERSION })} ·{' '}
-          <a className="link" href="licenses.txt" target="_blank" rel="noreferrer">
+          <a href="licenses.txt" target="_blank" rel="noreferrer">
             {t('licenses')}
           </a>
         </p>

@@ -6,6 +6,7 @@ import { startConfig } from '../../../../lessons/startConfig.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
+import MANUAL from '../../../../docs/writing-lectures.md?raw';
 import type { LectureEntry } from './lectureList.ts';
 import { readEntry, useLectures } from './lectureList.ts';
 import { survivedBy } from './measures.ts';
@@ -156,6 +157,13 @@ describe('a lecture of a teacher', () => {
       'POST',
       undefined,
     ]);
+    expect(slides['delete']![1]!.answer).toBe('3');
+  });
+
+  it('runs as the manual prints it', async () => {
+    const examples = MANUAL.match(/(?<=^```yaml\n).*?(?=^```)/gms)!;
+    expect(examples).toHaveLength(1);
+    const slides = await rehearse(entryOf(examples[0]));
     expect(slides['delete']![1]!.answer).toBe('3');
   });
 
