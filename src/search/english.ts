@@ -27,7 +27,7 @@ export function stem(word: string): string {
   if (UNINFLECTED.has(singular)) return singular;
   return singular
     .replace(/(?<=[aeiouy].*)(?<=.{3})(ing|ed)$|(?<=.{3}t)ion$|(?<=.{3})e$/, '')
-    .replace(/(?<=..)([bdglmnprt])\1$/, '$1');
+    .replace(/(?<=..)([bdgmnprt])\1$/, '$1');
 }
 
 /** Returns the lowercase words of a text that are written in Latin letters or digits, without stop words. */

@@ -13,7 +13,7 @@ manual:
   formats: privacy data stored upload
   glossary: terms definition
   hosting: publish deploy own school server site offline internet host students upload static
-  large: thousands nodes maximum size
+  large: thousands nodes maximum size many
   lectures: create own slides record demonstrate present handout print share class material phone notes
   lessons: practice exam CKA CKAD progress hints solution submit grade
   library: JavaScript TypeScript API automated unit test code CI
@@ -57,6 +57,7 @@ lesson:
   init-and-sidecar: multiple containers
   jobs: CronJob batch
   kubelet: liveness health check
+  leaders: control plane node power failure
   limits: ResourceQuota LimitRange resource requests CPU memory
   logs-and-debug: CrashLoopBackOff crash exec container
   lost-node: stuck Terminating delete

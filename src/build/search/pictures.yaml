@@ -131,7 +131,7 @@ view:
       en: Trace a permission from a user or ServiceAccount through its binding to a Role.
       ko: 사용자나 ServiceAccount의 권한을 바인딩을 거쳐 Role까지 따라갑니다.
     keywords: RoleBinding ClusterRole
-    url: ?details=0&panel=access#template=shop&wait=45s
+    url: ?details=0&panel=access#template=deployment&do=kubectl+create+rolebinding+readers+--clusterrole=view+--user=intern&wait=20s
   traffic:
     title: { en: The Traffic view, ko: 트래픽 화면 }
     text:

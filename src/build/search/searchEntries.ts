@@ -12,6 +12,9 @@ import { readManual } from '../manual/readManual.ts';
 
 const SRC = join(import.meta.dirname, '../..');
 
+/** A translated page begins with a link to its other version. */
+const TRANSLATION_LINK = /^(English|한국어)\s/;
+
 /** These pages mention almost every topic without explaining it. */
 const LISTING_PAGES = new Set([
   'index',
@@ -160,7 +163,7 @@ function manualEntries(keywords: Keywords): readonly SearchEntry[] {
       url: at === 0 ? url : `${url}#${anchor}`,
       language,
       title: { [language]: at === 0 ? title : heading },
-      text: { [language]: text.replace(/\s+/g, ' ') },
+      text: { [language]: text.replace(TRANSLATION_LINK, '').replace(/\s+/g, ' ') },
       weight: LISTING_PAGES.has(name) ? WEIGHTS.listing : WEIGHTS.manual,
       ...(at === 0
         ? { keywords: keywords[name] ?? '', details: descriptions(name) }
