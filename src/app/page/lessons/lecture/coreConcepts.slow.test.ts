@@ -126,9 +126,9 @@ describe('the lecture core-concepts', () => {
       slides[id]![0]!.hop!.pairs.map(({ from, to }) => `${binaryOf(from)} ${binaryOf(to)}`);
     expect(ends('logs')).toEqual(['kubectl kube-apiserver', 'kube-apiserver kubelet']);
     expect(ends('start-pod')).toEqual(['kube-apiserver kubelet']);
-    expect(slides['ingress']![0]!.entrance).toMatchObject({
-      ingress: { host: 'shop.example.com' },
-      endpoints: { length: 3 },
+    expect(slides['ingress']![0]!.service!.namespaces[0]).toMatchObject({
+      entrances: [{ routes: [{ host: 'shop.example.com' }] }],
+      services: [{ address: expect.stringMatching(/^10\./), endpoints: { length: 3 } }],
     });
     const picked = (scheduler: string): number[] =>
       slides['algorithms']![0]!.requests!.filter((r) => r.setting.scheduler === scheduler).map(
