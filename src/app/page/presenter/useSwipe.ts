@@ -20,9 +20,14 @@ function isDraggable(element: Element | null): boolean {
 export function useSwipe({ step, stepBack }: Moves) {
   const start = useRef<Point>(undefined);
   return {
-    onTouchStartCapture({ touches, target }: TouchEvent): void {
+    onTouchStartCapture(event: TouchEvent): void {
+      const { touches } = event;
+      const target = event.target as Element;
+      // Present's map moves its own camera, so one finger swipes there instead of panning.
+      const map = target.closest('[data-swipes]');
       const isZoomed = (window.visualViewport?.scale ?? 1) > ZOOM_MAX;
-      const counts = touches.length === 1 && !isZoomed && !isDraggable(target as Element);
+      const counts = touches.length === 1 && !isZoomed && !isDraggable(map ?? target);
+      if (counts && map) event.stopPropagation();
       start.current = counts ? [touches[0]!.clientX, touches[0]!.clientY] : undefined;
     },
     onTouchEndCapture({ changedTouches }: TouchEvent): void {

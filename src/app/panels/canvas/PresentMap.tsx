@@ -66,7 +66,7 @@ export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spo
       data-id="region/cluster"
       ref={setBox}
     >
-      <div className="stage">
+      <div className="stage" data-swipes>
         <Stage layout={layout} camera={camera} bare />
       </div>
     </section>
