@@ -72,6 +72,7 @@ test('results open a scene and a lesson without changing the lesson in progress'
 
 test('on a phone, the search explains a failed download and works after a reload', async ({
   page,
+  guard,
 }) => {
   const index = /search-entries/;
   await page.setViewportSize({ width: 390, height: 844 });
@@ -84,4 +85,6 @@ test('on a phone, the search explains a failed download and works after a reload
   await searchButton(page).click();
   await field(page).fill('파드');
   await expect(results(page).first()).toBeInViewport({ ratio: 1 });
+  // The browser logs the download that this test aborted.
+  expect(guard.splice(0).filter((error) => !error.includes('ERR_FAILED'))).toEqual([]);
 });
