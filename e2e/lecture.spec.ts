@@ -163,7 +163,7 @@ test('Present offers the lecture, which goes live with its file and view and is 
   await byId(page, 'lecture/leave').click();
   await byId(page, 'button/lessons-page').click();
   await page.getByRole('button', { name: /^Lectures/ }).click();
-  await page.getByRole('button', { name: 'Edit a copy' }).click();
+  await page.getByRole('button', { name: 'Edit a copy' }).first().click();
   await expect(byId(page, 'editor/as-file')).toContainText('too long for a link');
   const saved = page.waitForEvent('download');
   await byId(page, 'editor/save').click();
@@ -171,7 +171,7 @@ test('Present offers the lecture, which goes live with its file and view and is 
 
   // The handout begins while the lecture's first chapter is still being run.
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  await page.getByRole('button', { name: 'Handout' }).click();
+  await page.getByRole('button', { name: 'Handout' }).first().click();
   const handout = byId(page, 'handout');
   await expect(handout).toContainText(
     /The control plane manages.*Only the one that holds the Lease/,

@@ -2,10 +2,9 @@ import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
 import type { Read } from '../../../../lessons/readDocument.ts';
 import { refusal } from '../../../../lessons/readDocument.ts';
 import type { LectureEntry } from './lectureList.ts';
-import { BUILT_IN } from './lectureList.ts';
 import type { Place } from './Walk.ts';
 
-/** The steps of the built-in lecture as it was first released. Links number them in this order. */
+/** The steps of core-concepts as it was first released. Links number them in this order. */
 const RELEASED =
   `start control-plane workers add-ons three-schedulers power-off lease etcd write election
   four-members even api-server nginx apply whom-it-tells schedule start-pod picky pending
@@ -21,7 +20,7 @@ const RELEASED =
 export function findPlace({ name: lectureName, lecture }: LectureEntry, text: string): Read<Place> {
   const [, name = '.', slide = '1'] = /^([^.]*)(?:\.([1-9]\d*))?$/.exec(text) ?? [];
   const ids = lectureOutline(lecture).map(({ step }) => step.id);
-  const numbered = lectureName === BUILT_IN ? RELEASED : ids;
+  const numbered = lectureName === 'core-concepts' ? RELEASED : ids;
   const id = ids.includes(name) || numbered.includes(name) ? name : numbered[Number(name || 1) - 1];
   if (id === undefined) return refusal('noStep', text, 0);
   if (ids.includes(id)) return { value: { step: ids.indexOf(id), slide: Number(slide) - 1 } };

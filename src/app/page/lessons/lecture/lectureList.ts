@@ -4,15 +4,13 @@ import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import type { Read } from '../../../../lessons/readDocument.ts';
 import CORE_CONCEPTS from '../../../../scenarios/lectures/core-concepts.yaml?raw';
+import RUNNING_APPS from '../../../../scenarios/lectures/running-apps.yaml?raw';
 import { storage } from '../../../base/kit/storage.ts';
 
 const KEY = 'kubarium.lectures.1';
 
 /** Prefix of the names of lectures that the visitor opened, so that they replace no built-in one. */
 const OWN = 'own:';
-
-/** The name of the lecture that comes with the page. */
-export const BUILT_IN = 'core-concepts';
 
 /** The name of the lecture in the lesson editor. */
 export const DRAFT_LECTURE = 'draft';
@@ -38,7 +36,11 @@ export function readEntry(source: string, name?: string): Read<LectureEntry> {
 
 function firstEntries(): readonly LectureEntry[] {
   const stored = v.parse(v.fallback(v.array(v.string()), []), storage.readJson(KEY));
-  const all = [readEntry(CORE_CONCEPTS, BUILT_IN), ...stored.map((s) => readEntry(s))];
+  const all = [
+    readEntry(CORE_CONCEPTS, 'core-concepts'),
+    readEntry(RUNNING_APPS, 'running-apps'),
+    ...stored.map((s) => readEntry(s)),
+  ];
   return all.flatMap((read) => ('value' in read ? read.value : []));
 }
 
