@@ -66,7 +66,7 @@ chapters:
         select: Deployment/default/web
         text:
           en: '**Once a new Pod is ready, an old one shuts down.** For now, the Service sends traffic to both versions.'
-          ko: '**새 Pod가 준비되면 기존 Pod 1개를 종료합니다.** 이 동안 Service는 두 버전 모두에 트래픽을 보냅니다.'
+          ko: '**새 Pod가 준비되면 기존 Pod 1개를 종료합니다.** 그동안 Service는 두 버전 모두에 트래픽을 보냅니다.'
         notes:
           en: Follow the arrows to two old Pods and one new Pod. The terminating Pod no longer counts toward the limit, so the next new Pod is already starting.
           ko: 화살표가 기존 Pod 2개와 새 Pod 1개로 이어집니다. 종료 중인 Pod는 개수 제한에 포함되지 않으므로 다음 Pod가 벌써 시작되고 있습니다.
@@ -94,11 +94,11 @@ chapters:
         observe: { get: deployment/web, cel: object.status.readyReplicas }
         options: [{ value: 0 }, { value: 2 }, { value: 3 }]
         after:
-          en: '**All three old Pods are still ready.** Only the new Pod fails to pull its image.'
-          ko: '**기존 Pod 3개는 모두 준비 상태입니다.** 새 Pod만 이미지를 받지 못합니다.'
+          en: Only the new Pod fails. All three old Pods are still ready.
+          ko: 새 Pod만 실패하고, 기존 Pod 3개는 모두 준비 상태입니다.
         text:
-          en: '**We mistype the next tag as `1.299`.** How many Pods are ready a minute later?'
-          ko: '**다음 태그를 `1.299`로 잘못 입력합니다.** 1분 뒤 준비된 Pod는 몇 개일까요?'
+          en: We update to a tag that does not exist. How many Pods are ready a minute later?
+          ko: 없는 이미지 태그로 업데이트하면 1분 뒤 준비된 Pod는 몇 개일까요?
         notes:
           en: Have the class vote before you advance. The API server accepts the change because it does not check whether an image exists. The error appears when a node tries to pull it.
           ko: 넘기기 전에 손을 들게 하세요. API 서버는 이미지가 있는지 확인하지 않으므로 변경을 받아들입니다. 오류는 노드가 이미지를 받을 때 드러납니다.
@@ -113,8 +113,8 @@ chapters:
         beat: last
         select: Deployment/default/web
         text:
-          en: '**The rollout is stuck, but the app is still up.** The limits allow neither another new Pod nor one fewer old Pod.'
-          ko: '**롤아웃은 막혔지만 앱은 계속 동작합니다.** 두 제한 때문에 새 Pod를 더 만들 수도, 기존 Pod를 줄일 수도 없습니다.'
+          en: '**The rollout is stuck, but the app is still up.** No old Pod can be removed until the new one is ready.'
+          ko: '**롤아웃은 막혔지만 앱은 계속 동작합니다.** 새 Pod가 준비되기 전에는 기존 Pod를 줄이지 않습니다.'
         notes:
           en: Kubernetes does not roll back automatically. After ten minutes without progress, by default, the Deployment reports `ProgressDeadlineExceeded` and keeps trying.
           ko: 쿠버네티스는 자동으로 롤백하지 않습니다. 기본 설정에서는 10분 동안 진전이 없으면 `ProgressDeadlineExceeded`를 보고할 뿐, 시도는 계속합니다.
@@ -128,7 +128,7 @@ chapters:
           en: '**A rollback restores the previous version.** `kubectl rollout undo` removes the broken Pod and keeps the healthy ones.'
           ko: '**롤백하면 이전 버전으로 돌아갑니다.** `kubectl rollout undo`를 실행하자 실패한 Pod만 사라졌습니다.'
         notes:
-          en: 'Compare the Pod names with the previous slide: they are the same. A rollback restores only the Pod template. Fix your manifest too, or the next apply could bring the mistake back.'
+          en: 'Compare the Pod names with the previous slide: they are the same. A rollback restores only the Pod template. If the typo is in your manifest, fix it there too.'
           ko: 앞 슬라이드와 Pod 이름이 같다는 점을 짚어 주세요. 롤백은 Pod 템플릿만 되돌립니다. 매니페스트에도 오타가 있다면 함께 고쳐야 다음에 같은 문제가 생기지 않습니다.
         do:
           - run: kubectl rollout undo deployment/web
@@ -247,14 +247,15 @@ chapters:
         kind: question
         takes: 75s
         show: workers
+        light: [zone-c]
         observe: { get: deployment/shop, cel: object.status.readyReplicas }
         options: [{ value: 0 }, { value: 2 }, { value: 3 }]
         after:
-          en: '**Two Pods keep the app running.** The third has not been replaced yet.'
-          ko: '**남은 Pod 2개로 앱이 동작합니다.** 나머지 1개는 아직 교체되지 않았습니다.'
+          en: Two Pods keep the app running. The third has not been replaced yet.
+          ko: 남은 Pod 2개로 앱이 동작합니다. 나머지 1개는 아직 교체되지 않았습니다.
         text:
-          en: '**The only worker in zone-c loses power.** How many Pods are ready a minute later?'
-          ko: '**zone-c의 유일한 워커가 정전됩니다.** 1분 뒤 준비된 Pod는 몇 개일까요?'
+          en: The worker in zone-c loses power. How many Pods are ready a minute later?
+          ko: zone-c의 워커 전원이 꺼지면 1분 뒤 준비된 Pod는 몇 개일까요?
         notes:
           en: Three is a tempting answer, but Kubernetes waits in case the node comes back. The lost Pod is marked as not ready. It still says Running because that is the last status its kubelet reported.
           ko: 3개라고 생각하기 쉽지만, 쿠버네티스는 노드가 돌아올 수도 있으므로 기다립니다. 그 노드의 Pod는 준비 상태에서 빠집니다. 여전히 Running으로 보이는 것은 kubelet이 마지막으로 보고한 상태이기 때문입니다.
@@ -426,7 +427,7 @@ chapters:
             ko: '**롤링 업데이트**는 새 Pod가 준비되기를 기다리며 진행됩니다.'
           - en: A **taint** keeps out Pods that have no **toleration** for it.
             ko: '**테인트**는 **톨러레이션**이 없는 Pod를 막습니다.'
-          - en: Replicas in several **zones** keep an app up during an outage.
+          - en: Replicas in several **zones** protect against outages.
             ko: 레플리카를 여러 **존**에 분산하면 장애가 나도 앱이 동작합니다.
           - en: A **claim** outlives its Pod, but an **emptyDir** does not.
             ko: Pod를 삭제하면 **emptyDir**은 사라지고 **PVC**는 남습니다.

@@ -102,7 +102,7 @@ export const Bands = memo(function Bands({ layout }: { layout: Layout }) {
       <Band layout={layout} name="workers" />
       {layout.trays.map(({ zone, nameY, nameWidth, ...box }) => (
         <Fragment key={`${box.x} ${box.y}`}>
-          <div className="zone-tray" style={rectStyle(box)} />
+          <div className="zone-tray" data-zone={zone} style={rectStyle(box)} />
           <p
             className="zone-tray-name"
             style={{ left: box.x + 6, top: nameY, maxWidth: nameWidth }}

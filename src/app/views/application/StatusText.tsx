@@ -32,10 +32,19 @@ export function StatusText({ facts }: { facts: Application }) {
   const { t } = useTranslation('application');
   const status = useMemo(() => applicationStatus(facts), [facts]);
   const problems = useProblems((all) => all.length);
-  const hasDiagram = useApplication((s) => s.shows === 'diagram' && s.pod === '');
+  const hasDiagram = useApplication(
+    (s) => s.shows === 'diagram' && s.pod === '' && s.rollout === '',
+  );
   const isApplying = useApplying((s) => s.pending);
   if (isApplying && status.state === 'empty') return <RichText text={t('status.applying')} />;
   const invites = hasDiagram && problems === 0 && status.state === 'up' && status.services > 0;
   const hint = invites ? ` ${t(status.isExposed ? 'hint.browser' : 'hint.service')}` : '';
-  return <RichText text={sentence(status, problems, t) + hint} />;
+  return (
+    <>
+      <RichText text={sentence(status, problems, t)} />
+      <span data-hint>
+        <RichText text={hint} />
+      </span>
+    </>
+  );
 }

@@ -24,8 +24,11 @@ export function markLit(map: HTMLElement, { parts, light, hop }: Emphasis, layou
     const isNamed = parts.includes(binaryOf(id)) || light.includes(bandOf(id));
     element.dataset['look'] = isLit ? 'lit' : isNamed && !hop ? 'plain' : 'pale';
   }
+  for (const tray of map.querySelectorAll<HTMLElement>('.zone-tray'))
+    tray.toggleAttribute('data-lit', light.includes(tray.dataset['zone']!));
+  const trayless = light.filter((name) => !layout.trays.some(({ zone }) => zone === name));
   const nodes = [...layout.places.values()]
-    .filter(({ name, zone = '' }) => light.includes(name) || light.includes(zone))
+    .filter(({ name, zone = '' }) => light.includes(name) || trayless.includes(zone))
     .map(({ name }) => `Node/${name}`);
   const keys = [...light, ...nodes];
   for (const element of map.querySelectorAll<HTMLElement>('.host, [data-id^="Pod/"]')) {
