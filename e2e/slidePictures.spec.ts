@@ -15,7 +15,7 @@ chapters:
         - run: kubectl run client --image=busybox:1.36 -- sleep 3600
         - wait: 30s
     steps:
-      - { id: map, kind: tour, text: Map, light: [worker-1] }
+      - { id: map, kind: tour, text: Map, light: [worker-1, zone-c], select: Node/worker-2 }
       - { id: request, kind: tour, text: Request, stop: 99, do: [run: kubectl exec client -- wget -qO- web] }
       - { id: rules, kind: tour, text: Rules, view: rules }
       - { id: inside, kind: tour, text: Inside, inside: Pod/default/web }
@@ -26,6 +26,8 @@ test("slides draw the page's views, in the handout too, and go live in them", as
   await page.goto('/?lang=en&lecture=views.yaml');
   const slide = (id: string) => page.locator(`[data-step="${id}.1"][aria-busy="false"]`);
   await expect(slide('map').locator('[data-id="Node/worker-1"][data-lit]')).toContainText('gpu');
+  await expect(slide('map').locator('.zone-tray[data-lit] + p')).toHaveText('zone-c');
+  await expect(slide('map').locator('.host.sel')).toHaveCSS('outline-style', 'solid');
 
   await page.keyboard.press('PageDown');
   await expect(slide('request').locator('[data-id="request/dot"]')).toContainText('200');

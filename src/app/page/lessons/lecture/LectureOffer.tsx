@@ -6,7 +6,7 @@ import { openLecture } from './lecturePlayer.ts';
 import { LectureTitle } from './LectureTitle.tsx';
 import './lecturesPage.css';
 
-const OFFERED_MAX = 4;
+const OFFERED_MAX = 3;
 
 /** Offers the first lectures of the index by name. */
 export function LectureOffer() {
