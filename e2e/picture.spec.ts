@@ -52,7 +52,7 @@ async function expectPicture(page: Page, button: Locator, of: Locator, name: str
   await page.evaluate(() => window.kubarium.shown());
   const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
   expect(file.suggestedFilename()).toBe(`kubarium-${name}.png`);
-  const style = '[data-no-picture], .lecture-tools { visibility: hidden }';
+  const style = '[data-no-picture], .presenter-bar { visibility: hidden }';
   const both = [readFileSync(await file.path()), await of.screenshot({ style })];
   // These rows have a text in place of their controls.
   const rows = await of.evaluate((all) => {
@@ -98,7 +98,7 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   const slide = page.locator('.lecture-stage .lecture-slide');
   await slide.locator('svg text').first().waitFor();
   await page.mouse.move(640, 700);
-  await expectPicture(page, page.locator(`.lecture-tools ${button}`), slide, 'slide-84');
+  await expectPicture(page, page.locator(`.presenter-bar ${button}`), slide, 'slide-84');
 });
 
 test('a picture is saved when its fonts cannot be fetched again', async ({ page, guard }) => {

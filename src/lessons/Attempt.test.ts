@@ -101,8 +101,15 @@ describe('an attempt', () => {
     const { attempt: opened, world } = await open(lesson(`check: [run: "${LOOP}"]`));
     // Like a worker, it answers in a later turn of the event loop.
     const order: SendOrder = (o) => nextTurn().then(() => world.order(o));
-    const { transport, hurried, files } = world;
-    const port = { order, transport, hurried, files, template: (id: string) => world.template(id) };
+    const { transport, hurried, passive, files } = world;
+    const port = {
+      order,
+      transport,
+      hurried,
+      passive,
+      files,
+      template: (id: string) => world.template(id),
+    };
     const attempt = new Attempt(opened.lesson, port, opened.records);
     const named: string[] = [];
     attempt.onEndless = (command) => named.push(command);
