@@ -2,7 +2,7 @@ import { createContext, use } from 'react';
 import type { StoreApi, UseBoundStore } from 'zustand';
 import { createStore, useStore } from 'zustand';
 
-/** The stores that replace the page's own inside a slide, by the hook that reads them. */
+/** The stores that replace the page's own inside a slide, keyed by the `getState` of the replaced store. */
 export const Pins = createContext<ReadonlyMap<unknown, unknown> | undefined>(undefined);
 
 /** Returns whether a component is drawn on a slide, where it must leave the page's state alone. */
@@ -12,14 +12,14 @@ export const useIsPinned = (): boolean => use(Pins) !== undefined;
 export function createPinnable<State>(initial: () => State): UseBoundStore<StoreApi<State>> {
   const store = createStore(initial);
   function usePinnable(selector: (state: State) => unknown): unknown {
-    return useStore((use(Pins)?.get(usePinnable) ?? store) as StoreApi<State>, selector);
+    return useStore((use(Pins)?.get(store.getState) ?? store) as StoreApi<State>, selector);
   }
   return Object.assign(usePinnable, store) as UseBoundStore<StoreApi<State>>;
 }
 
 /** Returns an entry of `Pins`: a fixed state for a store from `createPinnable`. */
 export function pin<State>(store: StoreApi<State>, state: State): readonly [unknown, unknown] {
-  return [store, createStore(() => state)];
+  return [store.getState, createStore(() => state)];
 }
 
 /** Pins a store to its initial state, except for the given fields. */

@@ -106,42 +106,56 @@ function Body(props: ViewProps) {
   );
 }
 
+function neededKeys(step: ViewProps['step'], journey: Journey | undefined): readonly string[] {
+  const stops = journey?.stops.map((stop) => stop.at) ?? [];
+  return [step.select, step.inside, ...stops].flatMap((key) => key || []);
+}
+
+interface Shown {
+  readonly step: ViewProps['step'];
+  readonly journey: Journey | undefined;
+  readonly namespace: string;
+  readonly all: NonNullable<ViewProps['slide']['service']>;
+  readonly problems: ReturnType<typeof useProblems.getState> | 'unexamined';
+  readonly isStacked: boolean;
+}
+
+function pinsOf({ step, journey, namespace, all, problems, isStacked }: Shown) {
+  const needed = neededKeys(step, journey);
+  const named = new Set([namespace, ...needed.map(namespaceInKey)]);
+  const namespaces = all.namespaces.filter((one) => named.has(one.name) || !one.system);
+  const stop = Math.min(step.stop ?? 1, journey?.stops.length ?? 1) - 1;
+  return [
+    pinFields(useApplication, {
+      facts: { ...all, namespaces },
+      needed,
+      unfolded: { [namespace]: true },
+    }),
+    pinFields(useRequest, { journey, stop }),
+    pinFields(useReach, { namespace, cell: step.cell }),
+    pinFields(useDiagram),
+    pinFields(useAccessForm, step.access),
+    pin(useProblems, problems === 'unexamined' || step.view === 'service' ? [] : problems),
+    pin(useTypeScale, isStacked ? 1 : HALL_SCALE),
+  ];
+}
+
 /** The Application view at the moment of a slide. */
 export function ApplicationPicture(props: ViewProps) {
   const { step, slide, box } = props;
   const { journey, service, at } = slide;
   const namespace = step.namespace ?? service?.namespaces[0]!.name ?? '';
-  const needed = useMemo(
-    () =>
-      [step.select, step.inside, ...(journey?.stops.map((stop) => stop.at) ?? [])].flatMap(
-        (key) => key || [],
-      ),
-    [step, journey],
-  );
+  const needed = neededKeys(step, journey);
   const open = [...new Set([namespace, ...needed.map(namespaceInKey)])].filter(Boolean);
   const all =
     useAsked(service ? undefined : { ask: 'application', open, known: 0 }, at).value?.facts ??
     service;
   const problems = useAsked({ ask: 'followedProblems' }, at).value;
-  const pins = useMemo(() => {
-    if (!all || !problems) return undefined;
-    const named = new Set([namespace, ...needed.map(namespaceInKey)]);
-    const namespaces = all.namespaces.filter((one) => named.has(one.name) || !one.system);
-    const stop = Math.min(step.stop ?? 1, journey?.stops.length ?? 1) - 1;
-    return [
-      pinFields(useApplication, {
-        facts: { ...all, namespaces },
-        needed,
-        unfolded: { [namespace]: true },
-      }),
-      pinFields(useRequest, { journey, stop }),
-      pinFields(useReach, { namespace, cell: step.cell }),
-      pinFields(useDiagram),
-      pinFields(useAccessForm, step.access),
-      pin(useProblems, problems === 'unexamined' || step.view === 'service' ? [] : problems),
-      pin(useTypeScale, box.width < STACKED_BELOW ? 1 : HALL_SCALE),
-    ];
-  }, [all, problems, namespace, needed, journey, step, box.width]);
+  const isStacked = box.width < STACKED_BELOW;
+  const pins = useMemo(
+    () => all && problems && pinsOf({ step, journey, namespace, all, problems, isStacked }),
+    [step, journey, namespace, all, problems, isStacked],
+  );
   if (!pins) return <Loading />;
   return (
     <Pinned pins={pins}>

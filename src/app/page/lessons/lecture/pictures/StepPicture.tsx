@@ -153,23 +153,25 @@ function Picture(props: Props) {
   }
 }
 
+function pinsOf(step: PicturedStep, selected: string, hasSlider: boolean) {
+  const { namespace = '', details = false, system = false, services } = step;
+  return [
+    pinFields(useView, { selected, namespace, details, system }),
+    pinFields(useScene),
+    pin(useProblems, []),
+    ...(hasSlider ? [] : [pinFields(useTrafficTab, { services })]),
+  ];
+}
+
 /** Draws the view of a step, whatever the user has chosen in the page. */
 export function StepPicture(props: Props) {
   const { vars } = props.slide;
   const step = useMemo(() => filledPicture(props.step, vars), [props.step, vars]);
-  const { select, namespace = '', details = false, system = false, services } = step;
+  const { select } = step;
   const selected = useCluster(() => (select ? findSelection(select) : ''));
   // During a lecture, the race's slider can be moved.
   const hasSlider = !use(IsCopied) && step.view === 'race';
-  const pins = useMemo(
-    () => [
-      pinFields(useView, { selected, namespace, details, system }),
-      pinFields(useScene),
-      pin(useProblems, []),
-      ...(hasSlider ? [] : [pinFields(useTrafficTab, { services })]),
-    ],
-    [selected, namespace, details, system, services, hasSlider],
-  );
+  const pins = useMemo(() => pinsOf(step, selected, hasSlider), [step, selected, hasSlider]);
   return (
     <Pinned pins={pins}>
       <ControlPlaneFolded value={step.show === 'workers'}>

@@ -13,6 +13,10 @@ import { Pinned } from './Pinned.tsx';
 import type { ViewProps } from './ViewProps.ts';
 import '../../../../views/traffic/services/serviceSlider.css';
 
+function pinsOf(traffic: Partial<ReturnType<typeof useTraffic.getState>>) {
+  return [pinFields(useTraffic, traffic)];
+}
+
 /** The parts of the Traffic view that are not scenes: the path before a request, a node's rules, and load. */
 export function TrafficPicture({ step, slide, box }: ViewProps) {
   const { kind, fullName } = parseKey(step.select ?? '');
@@ -32,7 +36,7 @@ export function TrafficPicture({ step, slide, box }: ViewProps) {
       </Enlarged>
     );
   return (
-    <Pinned pins={[pinFields(useTraffic, { parties, setting })]}>
+    <Pinned pins={pinsOf({ parties, setting })}>
       <Enlarged box={box} wideFrom={900}>
         <LoadTab />
       </Enlarged>
