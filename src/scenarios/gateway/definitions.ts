@@ -43,7 +43,7 @@ const GATEWAY_CLASS: Definition = {
     'controllerName!': checked(about('The controller. It cannot be changed.', CONTROLLER_NAME), {
       'Value is immutable': 'self == oldSelf',
     }),
-    description: about('A human-readable description.', text(0, 64)),
+    description: about('A note for people.', text(0, 64)),
     parametersRef: about(
       'An object with settings that the controller defines.',
       object({ ...REFERENCE, namespace: NAMESPACE }),
@@ -51,7 +51,7 @@ const GATEWAY_CLASS: Definition = {
   }),
   status: pendingStatus(['Accepted'], {
     supportedFeatures: about(
-      'The features that the controller supports.',
+      'The features that the controller has.',
       keyedList('name', object({ 'name!': about('The name of a feature.', STRING) }), 64),
     ),
   }),
@@ -68,7 +68,7 @@ const GATEWAY: Definition = {
   plural: 'gateways',
   shortNames: ['gtw'],
   description:
-    'An entry point to the cluster: an address with listeners. Routes attach to it and decide where its requests go.',
+    'An entrance to the cluster: an address with listeners. Routes attach to it and decide where its requests go.',
   spec: GATEWAY_SPEC,
   status: GATEWAY_STATUS,
   columns: {
@@ -93,7 +93,7 @@ const REFERENCE_GRANT: Definition = {
   plural: 'referencegrants',
   shortNames: ['refgrant'],
   description:
-    'Permits routes and Gateways in other namespaces to use Services and Secrets in this one.',
+    'Permits routes and Gateways of other namespaces to use Services and Secrets of its own.',
   spec: object({
     'from!': about(
       'Who may refer to them.',

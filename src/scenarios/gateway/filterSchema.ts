@@ -38,9 +38,9 @@ const HEADERS = keyedList(
 );
 
 const HEADER_CHANGES = object({
-  add: about('Appends values to a header.', HEADERS),
+  add: about('Appends values to those that a header has.', HEADERS),
   remove: about('Removes the headers with these names.', setOf(STRING, 16)),
-  set: about('Replaces the values of a header.', HEADERS),
+  set: about('Replaces the values that a header has.', HEADERS),
 });
 
 const lowerFirst = (word: string): string => word[0]!.toLowerCase() + word.slice(1);
@@ -101,7 +101,7 @@ const CORS = object({
     "AllowOrigins cannot contain '*' alongside other origins",
   ),
   exposeHeaders: about('The response headers that scripts may read.', setOf(HEADER_NAME, 64)),
-  maxAge: about('How many seconds a browser caches the response.', integer(1), { default: 5 }),
+  maxAge: about('Seconds for which a browser keeps the answer.', integer(1), { default: 5 }),
 });
 
 const MIRROR = checked(
@@ -111,15 +111,15 @@ const MIRROR = checked(
       about(
         'The share of the requests that is copied.',
         object({
-          denominator: about('The denominator.', integer(1), { default: 100 }),
-          'numerator!': about('The numerator.', integer(0)),
+          denominator: about('The whole.', integer(1), { default: 100 }),
+          'numerator!': about('The part.', integer(0)),
         }),
       ),
       {
         'numerator must be less than or equal to denominator': 'self.denominator >= self.numerator',
       },
     ),
-    percent: about('The same share as a percentage.', integer(0, 100)),
+    percent: about('The same share in percent.', integer(0, 100)),
   }),
   {
     'Only one of percent or fraction may be specified in HTTPRequestMirrorFilter':
@@ -140,13 +140,13 @@ const REDIRECT = object({
 });
 
 const REWRITE = object({
-  hostname: about('Replaces the Host header.', DOMAIN_NAME),
+  hostname: about('Replaces the header Host.', DOMAIN_NAME),
   path: about('Replaces the path or its prefix.', PATH_CHANGE),
 });
 
 /** Each type of filter with its field. */
 const FILTERS: readonly (readonly [type: string, field: string, schema: Schema])[] = [
-  ['CORS', 'cors', about('Responds to cross-origin requests. Not modelled.', CORS)],
+  ['CORS', 'cors', about('Answers cross-origin requests. Not modelled.', CORS)],
   [
     'RequestHeaderModifier',
     'requestHeaderModifier',
@@ -165,7 +165,7 @@ const FILTERS: readonly (readonly [type: string, field: string, schema: Schema])
   [
     'RequestRedirect',
     'requestRedirect',
-    about('Responds with a redirect; no backend is called.', REDIRECT),
+    about('Answers with a redirect; no backend is called.', REDIRECT),
   ],
   ['URLRewrite', 'urlRewrite', about('Changes the host or path that the backend sees.', REWRITE)],
   [

@@ -98,10 +98,10 @@ const LISTENER = object({
     { default: { namespaces: { from: 'Same' } } },
   ),
   hostname: about(
-    'The host name to match. If omitted, all names match. `*.example.com` stands for one or more labels. Of the listeners on a port, the most specific one gets a request.',
+    'The host name that it takes; all when absent. `*.example.com` stands for one or more labels. Of the listeners on a port, the most specific one gets a request.',
     HOSTNAME,
   ),
-  'name!': about('Routes refer to this name in sectionName.', DOMAIN_NAME),
+  'name!': about('A route names it as sectionName.', DOMAIN_NAME),
   'port!': about('The port to which clients connect.', PORT),
   'protocol!': about(
     'HTTP or HTTPS. TLS, TCP and UDP are for other kinds of route.',
@@ -142,7 +142,7 @@ const CLIENT_CHECK = object({
 
 const GATEWAY_TLS = object({
   backend: about(
-    'TLS settings for connections to backends.',
+    'TLS towards the backends.',
     object({
       clientCertificateRef: about(
         'The certificate that the Gateway presents.',
@@ -151,12 +151,12 @@ const GATEWAY_TLS = object({
     }),
   ),
   frontend: about(
-    'TLS settings for connections from clients.',
+    'TLS towards the clients.',
     object({
       'default!': about('For all HTTPS ports.', CLIENT_CHECK),
       perPort: checked(
         about(
-          'Replaces the default for individual ports.',
+          'Replaces the default for single ports.',
           keyedList(
             'port',
             object({

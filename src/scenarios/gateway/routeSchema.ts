@@ -97,8 +97,8 @@ const DURATION = { ...STRING, pattern: '^([0-9]{1,5}(h|m|s|ms)){1,4}$' };
 
 const TIMEOUTS = checked(
   object({
-    backendRequest: about('The timeout for one request to a backend.', DURATION),
-    request: about('The timeout for the whole request.', DURATION),
+    backendRequest: about('The limit for one call of a backend.', DURATION),
+    request: about('The limit for the whole request.', DURATION),
   }),
   {
     'backendRequest timeout cannot be longer than request timeout':
@@ -134,10 +134,10 @@ const BACKEND = backend({
 const RULE = checked(
   object({
     backendRefs: about(
-      'The Services that get the requests. Requests for an invalid backend get status 500.',
+      'The Services that get the requests. The share of an invalid one gets the status 500.',
       list(BACKEND, 16),
     ),
-    filters: about('Changes to requests and responses, applied in order.', FILTER_LIST),
+    filters: about('Changes to requests and responses, in their order.', FILTER_LIST),
     matches: about(
       'Alternatives: one must match, with all its fields. Among all rules the exact path wins, then the longest prefix, a method, the most headers, the most query parameters, the oldest route and the first rule.',
       list(MATCH, 64),
@@ -168,7 +168,7 @@ const MATCH_COUNT = Array.from(
 
 export const ROUTE_SPEC = object({
   hostnames: about(
-    'The host names that the route matches. Defaults to those of its listeners.',
+    'The host names for which the route answers. By default all that its listeners take.',
     list(HOSTNAME, 16),
   ),
   parentRefs: about('The Gateways to which the route attaches.', PARENTS),

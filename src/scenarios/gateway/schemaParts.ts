@@ -111,14 +111,10 @@ export const SELECTOR = about(
 
 const CONDITION = object({
   'lastTransitionTime!': about('When the status last changed.', STRING, { format: 'date-time' }),
-  'message!': about('A human-readable message.', text(0, 32_768)),
-  observedGeneration: about(
-    'The metadata.generation that the controller has observed.',
-    integer(0),
-    {
-      format: 'int64',
-    },
-  ),
+  'message!': about('The details, for people.', text(0, 32_768)),
+  observedGeneration: about('The metadata.generation that the controller has judged.', integer(0), {
+    format: 'int64',
+  }),
   'reason!': about(
     'The cause, as one word.',
     text(1, 1024, '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'),
