@@ -114,7 +114,7 @@ test('a troubleshooting lesson names no cause in any view, until they are asked 
   expect((await problems(page)).map((p) => p.object)).toContain('Service/default/web');
   await tab(page, 'Cluster').click();
   await byId(page, 'Pod/default/unready').getByRole('button').click();
-  await expect(page.getByRole('region', { name: 'Containers' })).toContainText('probe fails');
+  await expect(page.getByRole('region', { name: 'Containers' })).toContainText('probe is failing');
 });
 
 test('the exam hides the causes and has no button for them', async ({ page }) => {

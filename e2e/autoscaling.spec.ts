@@ -59,7 +59,7 @@ test('the walkthrough of the autoscaler scales up, and down five minutes after t
 
   await run(page, 'kubectl delete pod load-generator --now --wait=false');
   expect(await replicas(page, 4, '70s')).toEqual([peak, peak, peak, peak]);
-  await expect(decision).toContainText('An earlier, higher recommendation holds the count');
+  await expect(decision).toContainText('An earlier, higher recommendation keeps the replica count');
   expect(await replicas(page, 1, '80s')).toEqual([1]);
   const pods = page.locator('[data-id^="Pod/default/php-apache"]');
   // Deleted Pods fade out.

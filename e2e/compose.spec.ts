@@ -48,7 +48,7 @@ test('a Compose file is converted beside its manifests, and Apply ends in Applic
   await expect(titles).toHaveText(['Deployment db', 'Service db', 'Claim pgdata']);
   await expect(both).toContainText('value: dropped');
   await expect(both.getByRole('status')).toHaveText(
-    'db becomes a Deployment, a Service and a claim. 2 lines of the file do not carry over.',
+    'db becomes a Deployment, a Service and a claim. 2 lines of the file could not be converted.',
   );
   await expect(both.locator('[data-id="compose/unset"]')).toContainText('no value: SUFFIX');
   await expect(both.locator('.compare-ties path')).toHaveCount(3);

@@ -88,7 +88,7 @@ test('an exception in a reader is reported once, and the cluster runs on', async
   };
   const note = page.locator('[data-id="notice/failed"]');
   await failOnceMore();
-  await expect(note).toContainText('An error in Kubarium itself');
+  await expect(note).toContainText('An internal error');
   await expect(note).toContainText('TypeError');
   await note.getByRole('button', { name: 'Close' }).click();
   // A question is sent only after the one before it has failed.

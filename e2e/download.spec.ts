@@ -89,7 +89,7 @@ test('asks once for what the user types or pastes, until that is taken back; a s
   const link = await page.getByRole('textbox', { name: 'Link to this moment' }).inputValue();
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.getByText('This is exactly the shared moment')).toBeVisible();
+  await expect(page.getByText('identical to the one that was shared')).toBeVisible();
   expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
   await expect(page.locator('[data-id="Node/node01"]').first()).toBeVisible();
 
@@ -101,7 +101,7 @@ test('asks once for what the user types or pastes, until that is taken back; a s
   await editor.paste(`${EXAMPLES}/five.yaml`);
   await answer(page, 'five.yaml', "Don't allow");
   await expect(editor.region.getByRole('alert').first()).toContainText('five.yaml was not opened');
-  await expect(editor.region).toContainText('To be asked again');
+  await expect(editor.region).toContainText('To change your choice');
   await expect(editor.region).toContainText('{name: four}');
   await editor.region.getByRole('button', { name: 'Apply' }).click();
   await expect(editor.region).not.toContainText('five.yaml was not opened');

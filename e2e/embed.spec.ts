@@ -198,7 +198,7 @@ foreign('each small figure answers its control', async ({ page, show }) => {
   await probe.block.getByRole('radio', { name: 'web-2 is broken' }).click();
   await expect(probe.block.locator('[data-id="figure/failed"]')).toHaveText(/^[1-9]/);
   await probe.advance('8s');
-  await expect(probe.caption).toContainText('the Service leaves it out');
+  await expect(probe.caption).toContainText('the Service stops sending it requests');
 });
 
 foreign('the blocks of the example post open in a column of a blog', async ({ page, show }) => {

@@ -266,7 +266,7 @@ test('copying without a clipboard, as on plain http; where no script may copy, t
 
   await page.evaluate(() => void (document.execCommand = () => false));
   await page.locator('[data-id="button/copy"]').click();
-  const byHand = page.getByRole('dialog', { name: /press Ctrl\+C/ });
+  const byHand = page.getByRole('dialog', { name: /copy it with Ctrl\+C/ });
   await expect(byHand).toBeVisible();
   const selected = await byHand.getByRole('textbox').evaluate((el) => {
     const { value, selectionStart, selectionEnd } = el as HTMLTextAreaElement;

@@ -127,7 +127,7 @@ test("ubuntu's restarts are explained on the map, fixed in one press and undone 
   await editor.region.getByRole('button', { name: 'ubuntu.yaml' }).click();
   await expect(editor.region).not.toContainText(/live in your tab|CrashLoopBackOff/);
   await page.keyboard.press('ControlOrMeta+Enter');
-  await expect(byId(page, 'caption')).toContainText('ubuntu does not stay up.');
+  await expect(byId(page, 'caption')).toContainText('ubuntu keeps restarting.');
   await expect(page.getByRole('button', { name: /sleep infinity/ })).toHaveCount(1);
   await page.getByRole('group', { name: 'Restart loop' }).getByText('sleep infinity').click();
   await expect(editor.region).toContainText('command: ["sleep", "infinity"]');

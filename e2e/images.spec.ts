@@ -69,7 +69,7 @@ test('own code calls a wrong host, and the button of its problem mends the Confi
   await page.goto('/?lang=en&seed=1&pace=10&details=0&view=application');
   await editor.paste(APPLICATION);
   await editor.region.getByText('A stand-in replaces your code in api').click();
-  await expect(editor.region).toContainText('Code for python does not run here');
+  await expect(editor.region).toContainText('Kubarium cannot run python code');
   await editor.apply.click();
   const wire = (to: string) =>
     page.locator(`[data-wire="Deployment/default/api>Service/default/${to}"]`);

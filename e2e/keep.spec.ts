@@ -62,7 +62,7 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   await page.reload();
   await page.evaluate(() => window.kubarium.ready);
   const note = page.locator('[data-id="note/keep"]');
-  await expect(note).toContainText('Restored as you left it');
+  await expect(note).toContainText('restored as you left it');
   expect(await hash(page)).toBe(before);
   await expect(cluster.pod('default/web', 'Running')).toBeVisible();
   await expect(page).toHaveURL(/#Pod\/default\/web$/);
@@ -75,7 +75,7 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   await expect(note).toContainText('This is a new cluster');
   await expect(cluster.pod('default/web')).toHaveCount(0);
   await page.getByRole('button', { name: 'Go back to it' }).click();
-  await expect(note).toContainText('Restored as you left it');
+  await expect(note).toContainText('restored as you left it');
   await expect(cluster.pod('default/web', 'Running')).toBeVisible();
   expect(await hash(page)).toBe(before);
   await type(page, 'history');
@@ -282,7 +282,9 @@ test('links, snapshots and files of the first release open', async ({ page, clus
   // The cluster serves once the shared run was repeated.
   await open(page, `/?lang=en${link}`);
   await expect(
-    page.getByText(/exactly the shared moment|differs from the original|hash does not match/),
+    page.getByText(
+      /identical to the one that was shared|differs from the original|hash does not match/,
+    ),
   ).toBeVisible();
   await expect(cluster.node('worker-3')).toBeVisible();
   const shared = await page.evaluate(() => window.kubarium.kubectl('get deployment web'));

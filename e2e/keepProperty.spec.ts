@@ -89,7 +89,7 @@ class Visitor {
 async function closeOutcome(page: Page): Promise<void> {
   const outcome = page.locator('[data-id="note/share"]');
   await expect(outcome).toContainText(
-    /exactly the shared moment|differs from the original|hash does not match/,
+    /identical to the one that was shared|differs from the original|hash does not match/,
   );
   await outcome.getByRole('button', { name: 'Close' }).click();
 }

@@ -137,7 +137,7 @@ test("a teacher's lecture plays from the editor, goes live and leaves the visito
 
   const endless = OWN.replace('kubectl delete pod web --wait=false', 'kubectl get pods -w');
   await page.getByRole('textbox', { name: 'Lesson file' }).fill(endless);
-  await expect(page.getByRole('alert')).toContainText(/15.*never ends.*kubectl get pods -w/);
+  await expect(page.getByRole('alert')).toContainText(/15.*never exits.*kubectl get pods -w/);
   await expect(preview).toContainText('later: did not end within 3 s: kubectl get pods -w');
 });
 

@@ -325,7 +325,7 @@ test('thirty dropped progress files become a table and a CSV file', async ({ pag
 
   const again = { name: 'kubarium-progress.json', mimeType: 'application/json' };
   await byId(page, 'class/add').setInputFiles({ ...again, buffer: Buffer.from(texts[1]!) });
-  await expect(byId(page, 'class/replaced')).toContainText('has replaced the row of 학생 1');
+  await expect(byId(page, 'class/replaced')).toContainText('has replaced the row for 학생 1');
   await page.getByRole('button', { name: 'Keep both' }).click();
   await expect(byId(page, 'class/table').locator('tbody tr')).toHaveCount(31);
 });

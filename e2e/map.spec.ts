@@ -37,7 +37,7 @@ test('every part of the map says what it does, by mouse and by keys', async ({ p
   const sentences = {
     'part/controlPlane': 'The control plane stores',
     'part/raft': 'elect a leader',
-    'client/kubectl': 'your tool',
+    'client/kubectl': 'command-line tool',
     'part/api': 'carries requests',
     'part/data': 'from Pod to Pod',
     'part/workers': 'run your Pods',
@@ -50,7 +50,7 @@ test('every part of the map says what it does, by mouse and by keys', async ({ p
   await page.keyboard.press('ArrowUp');
   await expect(callout).toHaveCount(0);
   await page.keyboard.press('Enter');
-  await expect(callout).toContainText('your tool');
+  await expect(callout).toContainText('command-line tool');
 
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await byId(page, 'worker-1/containerd').click();

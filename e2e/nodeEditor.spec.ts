@@ -31,7 +31,7 @@ test('the node editor makes a Pending Pod fit, refuses a bad taint, and undoes a
 
   await taints.getByRole('textbox').fill('a b');
   await page.keyboard.press('Enter');
-  await expect(taints.getByRole('alert')).toContainText('Write key=value:Effect');
+  await expect(taints.getByRole('alert')).toContainText('Use the format key=value:Effect');
   await expect(taints.getByRole('textbox')).toHaveValue('a b');
 
   await dialog.getByRole('button', { name: 'Resize to 2 CPU' }).click();
@@ -89,7 +89,7 @@ test('Add node and Done submit what is typed, and Drain asks before it deletes a
   await field('New label').fill('team=a');
   await field('New taint').fill('spot');
   await press('Done');
-  await expect(field('New taint')).toHaveAccessibleDescription(/^Write key=value:Effect/);
+  await expect(field('New taint')).toHaveAccessibleDescription(/^Use the format key=value:Effect/);
   await field('New taint').fill('spot:PreferNoSchedule');
   await press('Done');
   await expect(editor).toBeHidden();
@@ -98,7 +98,7 @@ test('Add node and Done submit what is typed, and Drain asks before it deletes a
   await page.locator('[data-id="button/edit-node/worker-4"]').press('Enter');
   await expect(editor.getByRole('button', { name: 'Remove the taint spot' })).toBeVisible();
   await press('Drain');
-  await expect(editor.getByRole('alert')).toContainText('nothing recreates them: search');
+  await expect(editor.getByRole('alert')).toContainText('no controller to recreate them: search');
   await press('Cancel');
   await expect(editor.getByRole('alert')).toBeHidden();
   await expect(editor.getByRole('switch')).not.toBeChecked();

@@ -138,7 +138,7 @@ test('Show how opens the scene of a step, which has the keys of the others', asy
   }, JSON.stringify(web));
   const caption = page.locator('.caption');
   for (const [step, name, first, second] of [
-    ['checks it', /^A request passes/, 'asks who you are', 'allow'],
+    ['checks the request', /^A request passes/, 'asks who you are', 'allow'],
     ['write to its etcd', /^A write reaches/, 'API servers are active', 'The leader logs'],
     ['create ReplicaSet', /^A controller closes/, 'creates a ReplicaSet', 'needs one Pod'],
     ['Unhealthy', 'A probe fails', 'One failure is tolerated', 'After 3 failures'],
@@ -170,7 +170,7 @@ test('Show how opens the scene of a step, which has the keys of the others', asy
   await page.keyboard.press('Escape');
   await page.locator('.pod[data-id^="Pod/default/web-"] > button').click();
   const summary = page.getByRole('region', { name: 'Containers', exact: true });
-  await expect(summary).toContainText('killed it, because its liveness probe failed');
+  await expect(summary).toContainText('killed the container because its liveness probe failed');
   await summary.getByRole('button', { name: 'Show how the probe fails' }).click();
   await expect(page.getByRole('group', { name: 'A probe fails' })).toContainText('TCP :81');
 });

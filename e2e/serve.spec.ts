@@ -50,12 +50,12 @@ test('the page and a real client share a served cluster, also after kill -9', as
   ).toMatchObject({ from: 'page' });
 
   await page.keyboard.press('ControlOrMeta+Z');
-  await expect(page.getByText('cannot go back in time')).toBeVisible();
+  await expect(page.getByText('cannot rewind it')).toBeVisible();
 
   await api.createNamespacedPod({ namespace, body: { ...body, metadata: { name: 'last' } } });
   child.kill('SIGKILL');
   await once(child, 'exit');
-  await expect(page.getByText('No connection to kubarium serve')).toBeVisible();
+  await expect(page.getByText('Trying to reconnect to kubarium serve')).toBeVisible();
   const again = await serve(home, servers.signal);
   await page.goto(`${again.url.href}&lang=en`);
   await expect(cluster.pod('default/last', 'Running')).toBeVisible();

@@ -32,7 +32,7 @@ test('a link and a file reproduce the run: same state, same selection, and they 
 
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.getByText('This is exactly the shared moment')).toBeVisible();
+  await expect(page.getByText('identical to the one that was shared')).toBeVisible();
   expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
   await expect(cluster.pod('default/shared', 'Running')).toBeVisible();
   await expect(page).toHaveURL(/#Pod\/default\/shared$/);
@@ -40,13 +40,13 @@ test('a link and a file reproduce the run: same state, same selection, and they 
   await page.goto('/?lang=en&seed=1&paused=1');
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByLabel('Open a file…').setInputFiles(file);
-  await expect(page.getByText('This is exactly the shared moment')).toBeVisible();
+  await expect(page.getByText('identical to the one that was shared')).toBeVisible();
   await expect(cluster.pod('default/shared')).toBeVisible();
 });
 
 test('a broken link is explained and the page still opens', async ({ page, cluster }) => {
   await page.goto('/?lang=en&seed=1#run=1.abcdefg');
-  const alert = page.getByRole('alert').filter({ hasText: 'The shared run cannot be opened' });
+  const alert = page.getByRole('alert').filter({ hasText: 'The shared cluster cannot be opened' });
   await expect(alert).toBeVisible();
   await expect(cluster.node('worker-1')).toBeVisible();
 });

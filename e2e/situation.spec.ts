@@ -86,7 +86,7 @@ test('Application folds a finished rollout, copies a Pod’s name, presents its 
   await terminal.enter('echo typed');
   await byId(page, 'button/undo').click();
   await expect(byId(page, 'caption')).toContainText('Undone: changing deployments/web.');
-  await expect(terminal.region).toContainText('note: the last change is undone');
+  await expect(terminal.region).toContainText('note: the last change was undone');
   await expect(terminal.line).toBeFocused();
   await byId(page, 'tab/history').click();
   await byId(page, 'button/changes').click();

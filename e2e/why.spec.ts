@@ -75,7 +75,7 @@ test("the scheduler's configuration: mistakes in its words, who would move, and 
   await page.getByRole('button', { name: 'Which Pods would move?' }).click();
   await expect(page.getByText(/would go to a different node/)).toBeVisible();
   await page.getByRole('button', { name: 'Use it' }).click();
-  await expect(page.getByText('The schedulers use it now.')).toBeVisible();
+  await expect(page.getByText('The schedulers now use this configuration.')).toBeVisible();
 });
 
 test('a preemption is shown: candidates, victims, the nominated node', async ({

@@ -12,14 +12,18 @@ import ko from './lessons.ko.json';
 
 const CASES = [
   ['get: pod/none', 'pod/none exists', 'none does not exist.'],
-  ['get: pods, labels: {a: b}, namespace: x', 'There are pods with a=b in x', 'None were found.'],
-  ['get: svc/web, fails: true', 'svc/web does not exist', 'web is still there.'],
+  [
+    'get: pods, labels: {a: b}, namespace: x',
+    'There are pods with a=b in x',
+    'No matching objects were found.',
+  ],
+  ['get: svc/web, fails: true', 'svc/web does not exist', 'web still exists.'],
   ['ready: deploy/web', 'deploy/web is ready', 'Ready Pods: 0 of 1.'],
   ['ready: pod/picky', 'pod/picky is ready', 'picky is Pending, 0/1 ready.'],
   [
     'get: deploy/web, jsonpath: "{.spec.replicas}", equals: 2',
     'deploy/web exists · spec.replicas is 2',
-    'It is 1.',
+    'The value is 1.',
   ],
   [
     'get: svc/web, cel: object.spec.x',
@@ -37,13 +41,17 @@ const CASES = [
     'A request to http://none from client succeeds',
     'The name does not resolve.',
   ],
-  ['run: "false"', 'false succeeds', 'It fails without a message.'],
+  ['run: "false"', 'false succeeds', 'The command fails without a message.'],
   [
     'run: echo "**a**", contains: b',
     'echo "**a**" succeeds · the result contains b',
-    'It is **a**.',
+    'The value is **a**.',
   ],
-  ['sent: curl', 'You have sent a request like curl', 'You have not sent one in this task.'],
+  [
+    'sent: curl',
+    'You have sent a request like curl',
+    'You have not sent a matching request in this task.',
+  ],
   ['run: echo a, equals: b, label: L, found: F', 'L', 'F'],
   ['get: cm/none, jsonpath: "{.data}", label: L, found: F', 'L', 'none does not exist.'],
   ['run: echo, equals: b, label: L, found: "${{ value }}"', 'L', 'No value is set.'],

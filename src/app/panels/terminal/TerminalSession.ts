@@ -240,7 +240,7 @@ export class TerminalSession {
     if (this.entries.at(-1)?.text.endsWith('\n') === false) this.#add('out', '\n');
     if (this.shell.exited && code !== 0) {
       this.#queue.length = 0;
-      this.#add('err', `The shell ended with code ${code}; this is a new one.\n`);
+      this.#add('err', `The shell exited with code ${code}. A new shell has started.\n`);
     }
     this.#running = undefined;
     this.#interrupted = false;

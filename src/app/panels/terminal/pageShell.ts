@@ -94,7 +94,7 @@ export function resetTerminals(keep: (name: string, text: string) => string): vo
   }
   const { shown } = useTerminals.getState();
   for (const name of kept)
-    shown.print(`hint: the text that was not saved is now your own file ${name}\n`, 'err');
+    shown.print(`hint: your unsaved text was saved in the file ${name}\n`, 'err');
 }
 
 function showIdleTerminal(): TerminalSession {
@@ -102,7 +102,10 @@ function showIdleTerminal(): TerminalSession {
   if (!shown.isRunning) return shown;
   const idle = all.find((s) => !s.isRunning) ?? addTerminal();
   if (!all.includes(idle)) lent.add(idle);
-  idle.print(`hint: shell ${all.indexOf(shown) + 1} is busy, so this runs in another one\n`, 'err');
+  idle.print(
+    `hint: shell ${all.indexOf(shown) + 1} is busy, so this command runs in another shell\n`,
+    'err',
+  );
   showTerminal(idle);
   return idle;
 }
@@ -124,7 +127,10 @@ function typeWaitingLines(lines: readonly string[]): void {
 usePlayback.subscribe(({ undoneAction }, was) => {
   const { shown } = useTerminals.getState();
   if (undoneAction !== was.undoneAction && shown.entries.length > 0 && shown.prompt !== undefined)
-    shown.print('note: the last change is undone; the output above is from before that\n', 'err');
+    shown.print(
+      'note: the last change was undone, so the output above may be out of date\n',
+      'err',
+    );
 });
 
 useTerminalLines.subscribe(typeWaitingLines);

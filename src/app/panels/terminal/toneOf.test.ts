@@ -10,7 +10,7 @@ test.each([
     'note',
   ],
   ['Warning: Immediate deletion does not wait for confirmation\n', 'hint'],
-  ['hint: shell 1 is busy, so this runs in another one\n', 'hint'],
+  ['hint: shell 1 is busy, so this command runs in another shell\n', 'hint'],
   ['error: not modelled: kubectl alpha\n', 'err'],
   ['Error from server (NotFound): pods "web" not found\n', 'err'],
   ['curl: the download from a.example was not allowed\n', 'err'],
