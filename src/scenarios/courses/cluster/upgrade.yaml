@@ -118,7 +118,7 @@ tasks:
       - run: ssh cp-1 "systemctl daemon-reload && systemctl restart kubelet"
       - run: kubectl uncordon cp-1
     after:
-      en: The kubelet is an operating system package, so you upgrade it with apt and systemd. Kubernetes requires you to drain a node before a minor version upgrade.
+      en: The kubelet is an operating system package, so you upgrade it with apt and systemd. Kubernetes requires you to drain a node before you upgrade its kubelet to a new minor version.
       ko: kubelet은 머신의 패키지이므로 apt와 systemd로 올립니다. 마이너 버전을 올릴 때 쿠버네티스는 드레인한 노드에서 하는 경우만 지원합니다.
 
   - id: worker

@@ -6,7 +6,7 @@ minutes: 2
 domains: [kcna/fundamentals, cka/architecture]
 about:
   en: Power off the active scheduler and watch a standby take over its Lease.
-  ko: 스케줄러의 Lease가 다른 머신으로 넘어갑니다.
+  ko: 리더 스케줄러가 있는 머신의 전원을 끄고, 대기하던 스케줄러가 Lease를 넘겨받는 과정을 봅니다.
 start:
   cluster: default
   pace: story

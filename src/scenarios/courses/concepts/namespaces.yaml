@@ -6,7 +6,7 @@ minutes: 2
 domains: [kcna/fundamentals]
 about:
   en: Create two Pods with the same name in different namespaces, then delete one namespace.
-  ko: 이름이 같은 Pod 2개 중 하나가 네임스페이스와 함께 사라집니다.
+  ko: 서로 다른 네임스페이스에 이름이 같은 Pod를 만든 뒤, 네임스페이스 하나를 삭제해 봅니다.
 start:
   cluster: default
   pace: story

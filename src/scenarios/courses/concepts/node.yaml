@@ -6,7 +6,7 @@ minutes: 3
 domains: [kcna/fundamentals, cka/troubleshooting]
 about:
   en: Power off a node and see why it stays Ready for almost a minute.
-  ko: 전원이 꺼진 노드가 1분 가까이 Ready로 남아 있습니다.
+  ko: 노드의 전원을 끄고, 그 노드가 1분 가까이 Ready로 남아 있는 이유를 알아봅니다.
 start:
   cluster: default
   pace: story

@@ -6,7 +6,7 @@ minutes: 4
 domains: [kcna/fundamentals, ckad/design]
 about:
   en: Compare how three kinds of workload create their Pods.
-  ko: Pod가 노드마다 하나씩, 순서대로, 한 번에 2개씩 만들어집니다.
+  ko: 세 종류의 워크로드가 Pod를 만드는 방식을 비교합니다.
 start:
   cluster: lesson
   pace: story

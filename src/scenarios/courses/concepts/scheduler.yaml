@@ -6,7 +6,7 @@ minutes: 2
 domains: [kcna/fundamentals, cka/workloads]
 about:
   en: A Pod stays Pending until a node has the label that it requires.
-  ko: 맞는 레이블이 붙은 노드가 생길 때까지 Pod가 노드 밖에서 기다립니다.
+  ko: 필요한 레이블이 붙은 노드가 생길 때까지 Pod는 Pending 상태로 남습니다.
 start:
   cluster: default
   pace: story

@@ -6,7 +6,7 @@ minutes: 4
 domains: [cka/storage, ckad/design]
 about:
   en: See when a PersistentVolumeClaim gets its volume, and what happens when you delete the claim.
-  ko: 볼륨은 Pod의 노드가 정해져야 생기고 PVC와 함께 사라집니다.
+  ko: PVC에 볼륨이 언제 생기는지, PVC를 삭제하면 어떻게 되는지 알아봅니다.
 tasks:
   - id: claim
     text:

@@ -6,7 +6,7 @@ minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
   en: Mount a ConfigMap as a volume and see how changes reach a running Pod.
-  ko: 같은 Pod가 재시작 없이 새 페이지를 응답합니다.
+  ko: ConfigMap을 볼륨으로 마운트하고, 바뀐 내용이 실행 중인 Pod에 반영되는 과정을 봅니다.
 start:
   steps:
     - run: kubectl create configmap page --from-literal=index.html=Open

@@ -6,7 +6,7 @@ minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
   en: Set an environment variable from a ConfigMap, then get a changed value into the Pods.
-  ko: 템플릿이 바뀌면 Pod가 교체되지만 ConfigMap이 바뀌면 그대로입니다.
+  ko: ConfigMap으로 환경 변수를 설정한 뒤, 바뀐 값을 Pod에 반영합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=nginx:1.27 --replicas=2

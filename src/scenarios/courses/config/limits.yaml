@@ -6,7 +6,7 @@ minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
   en: Limit the CPU requests in a namespace with a ResourceQuota and a LimitRange.
-  ko: 네임스페이스의 한도에 이를 때까지만 Pod가 생깁니다.
+  ko: ResourceQuota와 LimitRange로 네임스페이스의 CPU request를 제한합니다.
 tasks:
   - id: quota
     text:

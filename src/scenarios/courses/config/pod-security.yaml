@@ -6,7 +6,7 @@ minutes: 4
 domains: [ckad/configuration, cka/architecture]
 about:
   en: Enforce a Pod Security level and see how it affects privileged Pods.
-  ko: 특권 Pod는 계속 실행되지만 새 Pod는 생기지 않습니다.
+  ko: Pod 보안 수준을 적용하고, 특권 Pod에 어떤 영향이 있는지 봅니다.
 start:
   steps:
     - apply: web

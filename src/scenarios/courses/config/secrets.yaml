@@ -6,7 +6,7 @@ minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
   en: Give a database its password from a Secret, then mount the Secret as a file.
-  ko: 계속 종료되던 데이터베이스가 Secret과 선으로 이어지면서 시작됩니다.
+  ko: Secret으로 데이터베이스에 비밀번호를 전달한 뒤, Secret을 파일로도 마운트합니다.
 start:
   steps:
     - run: kubectl create deployment db --image=postgres:17

@@ -6,7 +6,7 @@ minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
   en: Use a securityContext to run a container as a non-root user with a read-only file system.
-  ko: API 서버가 받아들인 컨테이너를 kubelet이 거부합니다.
+  ko: securityContext를 써서 root가 아닌 사용자와 읽기 전용 파일 시스템으로 컨테이너를 실행합니다.
 tasks:
   - id: refuse
     text:

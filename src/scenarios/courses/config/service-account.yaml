@@ -6,7 +6,7 @@ minutes: 5
 domains: [ckad/configuration, cka/architecture]
 about:
   en: Give a Pod its own identity and grant it permissions with RBAC.
-  ko: Pod가 새 신원으로 교체되고, 그 신원이 권한 탭에 나타납니다.
+  ko: Pod에 고유한 신원을 주고 RBAC으로 권한을 부여합니다.
 start:
   steps:
     - run: kubectl create deployment monitor --image=nginx:1.27

@@ -6,7 +6,7 @@ minutes: 4
 domains: [cka/storage, ckad/design]
 about:
   en: Compare how long files last in a container, in an emptyDir and on a PersistentVolume.
-  ko: 열어 본 Pod 안에서 파일 하나는 컨테이너와, 하나는 Pod와 함께 사라지고 하나는 남습니다.
+  ko: 컨테이너, emptyDir, PersistentVolume에 쓴 파일이 각각 언제까지 남는지 비교합니다.
 start:
   steps:
     - apply: app

@@ -6,7 +6,7 @@ minutes: 5
 domains: [cka/architecture, ckad/configuration]
 about:
   en: Trace a user's permission to the rule that grants it, then revoke it.
-  ko: 권한의 근거가 되는 규칙을 찾고, 거부된 요청이 API 서버에서 끝나는 것을 봅니다.
+  ko: 사용자의 권한이 어느 규칙에서 오는지 찾아 회수합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2

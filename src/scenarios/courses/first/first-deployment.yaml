@@ -8,7 +8,7 @@ domains:
 captions: state
 about:
   en: Scale to three Pods, then delete one and see what happens.
-  ko: Pod 3개 중 하나를 지워도 다시 3개가 됩니다.
+  ko: Pod를 3개로 늘린 뒤, 하나를 지우면 어떻게 되는지 봅니다.
 tasks:
   - id: apply
     text:

@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, ckad/observability]
 causes: hidden
 about:
   en: A Deployment's Pods are scheduled, but their containers never start.
-  ko: 시작하지 못하던 빨간 Pod가 새 Pod로 교체됩니다.
+  ko: Deployment의 Pod가 노드에 배정되었는데도 컨테이너가 시작되지 않습니다.
 start:
   steps:
     - run: kubectl create deployment web --image=nginx:1.277 --replicas=2

@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, ckad/observability]
 causes: hidden
 about:
   en: The Pods are Running, but they never become ready and receive no traffic.
-  ko: 트래픽을 받지 못하던 Pod가 준비된 Pod로 교체됩니다.
+  ko: Pod가 Running인데도 준비 상태가 되지 않아 트래픽을 받지 못합니다.
 start:
   steps:
     - apply: web

@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, cka/architecture]
 causes: hidden
 about:
   en: The application keeps running, but every kubectl command fails.
-  ko: 컨트롤 플레인의 프로세스가 중지되어도 Pod는 계속 실행됩니다.
+  ko: 애플리케이션은 계속 실행되는데 kubectl 명령은 모두 실패합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2

@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, cka/architecture]
 causes: hidden
 about:
   en: A node has failed permanently, and its StatefulSet Pod is not replaced.
-  ko: 꺼진 노드에 묶여 있던 Pod가 다른 노드에서 시작됩니다.
+  ko: 노드가 완전히 고장 났는데도 그 노드에 있던 StatefulSet의 Pod가 교체되지 않습니다.
 start:
   steps:
     - run: kubectl cordon worker-1 worker-3

@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
 about:
   en: The image has been pulled, but the Pods report CreateContainerConfigError.
-  ko: Pod가 교체되지 않고 그 자리에서 정상으로 바뀝니다.
+  ko: 이미지는 받았는데 Pod에 CreateContainerConfigError가 표시됩니다.
 start:
   steps:
     - apply: web

@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
 about:
   en: A container keeps getting killed and restarted, even though its node is healthy.
-  ko: 노드에 메모리가 남아 있는데도 Pod가 limit에 걸려 계속 종료됩니다.
+  ko: 노드는 정상인데 컨테이너가 계속 강제 종료되고 재시작됩니다.
 start:
   steps:
     - apply: cache

@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, cka/workloads]
 causes: hidden
 about:
   en: A Pod stays Pending instead of running on the node that is dedicated to it.
-  ko: 다른 Pod가 피하는 노드에 Pod 하나만 들어갑니다.
+  ko: Pod가 전용 노드에서 실행되지 않고 Pending 상태로 남아 있습니다.
 start:
   steps:
     - run: kubectl taint node worker-3 dedicated=batch:NoSchedule

@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, cka/workloads]
 causes: hidden
 about:
   en: Pods cannot be scheduled, even though the nodes are empty.
-  ko: 빈 노드 옆에서 기다리던 Pod가 노드마다 배정됩니다.
+  ko: 노드가 비어 있는데도 Pod가 배정되지 않습니다.
 start:
   steps:
     - apply: web

@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, ckad/networking, ckne/services]
 causes: hidden
 about:
   en: The Pods are ready, but requests to their Service fail.
-  ko: 제대로 고치면 Service와 Pod를 잇는 선이 나타납니다.
+  ko: Pod는 준비되었는데 Service로 보낸 요청이 실패합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2

@@ -6,7 +6,7 @@ minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
 about:
   en: Reach a Service in another namespace by its DNS name, then create a headless Service.
-  ko: 요청이 다른 네임스페이스의 Service를 찾아가고, 이름이 Pod를 직접 가리킵니다.
+  ko: 다른 네임스페이스의 Service에 DNS 이름으로 접속한 뒤, 헤드리스 Service를 만듭니다.
 start:
   steps:
     - run: kubectl create namespace shop

@@ -6,7 +6,7 @@ minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
 about:
   en: Create a Service and see how labels determine which Pods are its endpoints.
-  ko: Service의 선이 레이블이 일치하는 Pod에 연결됩니다.
+  ko: Service를 만들고, 레이블에 따라 어떤 Pod가 엔드포인트가 되는지 봅니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=3

@@ -6,7 +6,7 @@ minutes: 5
 domains: [cka/networking, ckad/networking]
 about:
   en: Use an Ingress to route HTTP requests to Services by host and path.
-  ko: 브라우저의 요청이 Ingress를 지나 경로에 맞는 Service에 도착합니다.
+  ko: Ingress로 HTTP 요청을 호스트와 경로에 맞는 Service에 전달합니다.
 start:
   steps:
     - apply: ingress

@@ -6,7 +6,7 @@ minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
 about:
   en: Expose a Service outside the cluster, first with a NodePort and then with a LoadBalancer.
-  ko: 외부 요청이 노드 포트로, 그다음에는 로드 밸런서로 Pod에 도착합니다.
+  ko: Service를 NodePort로, 그다음에는 LoadBalancer로 클러스터 외부에 노출합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=1

@@ -6,7 +6,7 @@ minutes: 3
 domains: [cka/networking, ckne/core]
 about:
   en: See how Pods on different nodes communicate by IP address.
-  ko: 패킷이 주소를 바꾸지 않고 다른 노드로 건너갑니다.
+  ko: 서로 다른 노드의 Pod가 IP 주소로 통신하는 과정을 봅니다.
 start:
   steps:
     - run: kubectl cordon worker-2 worker-3

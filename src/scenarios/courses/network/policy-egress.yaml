@@ -6,7 +6,7 @@ minutes: 5
 domains: [cka/networking, ckad/networking, ckne/policy]
 about:
   en: Restrict a Pod's outgoing traffic without breaking the connections that it needs.
-  ko: 요청이 클라이언트 자신의 울타리 문에서 막힙니다.
+  ko: 필요한 연결은 유지하면서 Pod에서 나가는 트래픽을 제한합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=1

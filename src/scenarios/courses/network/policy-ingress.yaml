@@ -6,7 +6,7 @@ minutes: 5
 domains: [cka/networking, ckad/networking, ckne/policy]
 about:
   en: Block all incoming traffic to a set of Pods, then allow a single client.
-  ko: Pod 둘레에 울타리가 생기고, 그 문으로 한 클라이언트만 들어옵니다.
+  ko: Pod로 들어오는 트래픽을 모두 차단한 뒤, 클라이언트 하나만 허용합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2

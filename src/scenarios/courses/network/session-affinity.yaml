@@ -6,7 +6,7 @@ minutes: 3
 domains: [ckne/services, cka/networking]
 about:
   en: Use sticky sessions to send all requests from a client to the same Pod.
-  ko: Pod 3개로 흩어지던 요청이 한 Pod로만 갑니다.
+  ko: 한 클라이언트의 요청이 모두 같은 Pod로 가도록 설정합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=3

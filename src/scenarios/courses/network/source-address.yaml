@@ -6,7 +6,7 @@ minutes: 4
 domains: [ckne/services, cka/networking]
 about:
   en: Make a Pod see the real IP address of an external client.
-  ko: 외부 요청이 더는 다른 노드를 거치지 않습니다.
+  ko: Pod가 외부 클라이언트의 실제 IP 주소를 볼 수 있게 합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=1

@@ -6,7 +6,7 @@ minutes: 5
 domains: [cka/workloads]
 about:
   en: Run Pods on suitable nodes, and spread them across zones to survive an outage.
-  ko: Pod를 알맞은 노드에만 두고, 영역 하나에 장애가 나도 버티도록 분산합니다.
+  ko: Pod를 알맞은 노드에만 두고, 존 하나에 장애가 나도 버티도록 분산합니다.
 start:
   steps:
     - run: kubectl label node worker-1 disk=hdd topology.kubernetes.io/zone=a --overwrite
@@ -70,12 +70,12 @@ tasks:
   - id: zones
     text:
       en: All 4 Pods of `web` are in zone `a` (`worker-1` and `worker-2`), so one outage would take them all down. Require an even spread over the node label `topology.kubernetes.io/zone`.
-      ko: '`web`의 Pod 4개가 모두 영역 `a`(`worker-1`, `worker-2`)에 있어 장애 한 번에 전부 사라질 수 있습니다. 노드 레이블 `topology.kubernetes.io/zone`을 기준으로 반드시 고르게 분산되게 하세요.'
+      ko: '`web`의 Pod 4개가 모두 존 `a`(`worker-1`, `worker-2`)에 있어 장애 한 번에 전부 사라질 수 있습니다. 노드 레이블 `topology.kubernetes.io/zone`을 기준으로 반드시 고르게 분산되게 하세요.'
     exam: true
     open: web
     hints:
       - en: A topology spread constraint counts the Pods that its selector matches in each zone. `maxSkew` is the largest difference allowed.
-        ko: 토폴로지 분산 제약은 셀렉터에 맞는 Pod를 영역별로 셉니다. `maxSkew`는 허용하는 최대 차이입니다.
+        ko: 토폴로지 분산 제약은 셀렉터에 맞는 Pod를 존별로 셉니다. `maxSkew`는 허용하는 최대 차이입니다.
       - en: 'Next to `containers`, add `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]`.'
         ko: '`containers`와 같은 깊이에 `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]`를 넣으세요.'
     check:
@@ -95,10 +95,10 @@ tasks:
         equals: '2'
         label:
           en: 2 of them are in zone `b`
-          ko: 그중 2개가 영역 `b`에 있습니다
+          ko: 그중 2개가 존 `b`에 있습니다
         found:
           en: Zone `b` has ${{ value }}.
-          ko: 영역 `b`에 ${{ value }}개가 있습니다.
+          ko: 존 `b`에 ${{ value }}개가 있습니다.
       - get: deployment/web
         cel: has(object.spec.template.spec.topologySpreadConstraints) && object.spec.template.spec.topologySpreadConstraints.exists(c, c.topologyKey == 'topology.kubernetes.io/zone' && c.maxSkew == 1 && c.whenUnsatisfiable == 'DoNotSchedule' && has(c.labelSelector))
         label:
@@ -106,12 +106,12 @@ tasks:
           ko: 새 Pod도 반드시 따라야 하는 규칙이 있습니다
         found:
           en: No constraint with a selector limits the skew between zones to 1.
-          ko: 셀렉터를 갖추고 영역 간 차이를 1로 제한하는 제약이 없습니다.
+          ko: 셀렉터를 갖추고 존 간 차이를 1로 제한하는 제약이 없습니다.
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"web"}}}]}}}}'
     after:
       en: '`worker-3` has as many Pods as the other two combined, because the constraint counts Pods per zone, not per node. The scheduler never moves a Pod: these are new ones. In a rolling update old Pods count too, unless you add `matchLabelKeys: [pod-template-hash]`.'
-      ko: '노드가 아니라 영역을 세기 때문에 `worker-3`의 Pod 수가 나머지 두 노드의 합과 같습니다. 스케줄러는 Pod를 옮기지 않으므로 모두 새로 만든 Pod입니다. 롤링 업데이트에서는 `matchLabelKeys: [pod-template-hash]`를 넣지 않으면 이전 Pod도 함께 셉니다.'
+      ko: '노드가 아니라 존을 세기 때문에 `worker-3`의 Pod 수가 나머지 두 노드의 합과 같습니다. 스케줄러는 Pod를 옮기지 않으므로 모두 새로 만든 Pod입니다. 롤링 업데이트에서는 `matchLabelKeys: [pod-template-hash]`를 넣지 않으면 이전 Pod도 함께 셉니다.'
 files:
   db: |
     apiVersion: apps/v1

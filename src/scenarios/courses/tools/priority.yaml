@@ -50,7 +50,7 @@ tasks:
 
   - id: preempt
     text:
-      en: Get `checkout` running by using the PriorityClass `urgent`. Leave its request and the Deployment `batch` as they are.
+      en: Get `checkout` running with the PriorityClass `urgent`. Leave its request and the Deployment `batch` as they are.
       ko: PriorityClass `urgent`를 이용해 `checkout`이 실행되게 하세요. `checkout`의 request와 Deployment `batch`는 그대로 두세요.
     exam: true
     question:

@@ -6,7 +6,7 @@ minutes: 6
 domains: [cka/workloads, ckad/observability]
 about:
   en: Watch a HorizontalPodAutoscaler add Pods under load and remove them afterward.
-  ko: 부하가 걸리면 Pod가 늘고, 부하가 끝나고 5분 뒤에 줄어듭니다.
+  ko: HorizontalPodAutoscaler가 부하에 따라 Pod를 늘리고 줄이는 과정을 봅니다.
 start:
   steps:
     - apply: metrics-server

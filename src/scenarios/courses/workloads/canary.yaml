@@ -6,7 +6,7 @@ minutes: 5
 domains: [ckad/deployment, cka/workloads]
 about:
   en: Send part of a Service's traffic to a new version before you release it fully.
-  ko: Service 하나가 두 Deployment의 Pod에 연결됩니다.
+  ko: 새 버전을 전체에 배포하기 전에 Service 트래픽의 일부만 보내 봅니다.
 start:
   steps:
     - apply: shop

@@ -6,7 +6,7 @@ minutes: 3
 domains: [ckad/design, cka/workloads]
 about:
   en: Use labels and tolerations to control which nodes a DaemonSet runs on.
-  ko: 노드의 레이블에 따라 Pod가 생기고 사라집니다.
+  ko: 레이블과 톨러레이션으로 DaemonSet이 실행될 노드를 정합니다.
 start:
   steps:
     - run: kubectl label node worker-1 logs=collect

@@ -6,7 +6,7 @@ minutes: 5
 domains: [cka/architecture, cka/workloads]
 about:
   en: Use a PodDisruptionBudget to keep an application available during node maintenance.
-  ko: 대체 Pod가 준비될 때마다 Pod가 하나씩 노드를 떠납니다.
+  ko: PodDisruptionBudget으로 노드 점검 중에도 애플리케이션의 가용성을 유지합니다.
 start:
   steps:
     - run: kubectl cordon worker-2 worker-3

@@ -6,7 +6,7 @@ minutes: 5
 domains: [ckad/design, cka/workloads]
 about:
   en: See how a Job retries after a failure, then run a task on a schedule.
-  ko: 실패한 Pod가 한도까지 쌓이고, 매분 새 Pod가 나타납니다.
+  ko: 실패한 Job이 재시도하는 과정을 보고, 작업을 일정에 따라 실행합니다.
 tasks:
   - id: retries
     text:

@@ -6,7 +6,7 @@ minutes: 4
 domains: [ckad/deployment, cka/workloads]
 about:
   en: Configure a rollout so that a new Pod is ready before each old one is removed.
-  ko: 새 Pod가 하나 준비될 때마다 이전 Pod가 하나 사라집니다.
+  ko: 새 Pod가 준비된 뒤에만 이전 Pod를 내리도록 롤아웃을 설정합니다.
 start:
   steps:
     - apply: web

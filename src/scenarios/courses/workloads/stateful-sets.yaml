@@ -6,7 +6,7 @@ minutes: 3
 domains: [ckad/design, cka/workloads, cka/storage]
 about:
   en: See what a StatefulSet preserves when you delete a Pod or scale down.
-  ko: Pod가 같은 이름으로 같은 노드에 돌아오고, 줄일 때는 역순으로 사라집니다.
+  ko: Pod를 삭제하거나 개수를 줄일 때 StatefulSet이 무엇을 유지하는지 봅니다.
 start:
   steps:
     - apply: statefulset
