@@ -65,6 +65,8 @@ test.describe('online', () => {
     await page.getByRole('textbox').fill('테인트');
     const result = page.locator('dialog a').first();
     await result.waitFor();
+    // This is how Safari reports the Enter that completes a syllable.
+    await page.getByRole('textbox').dispatchEvent('keydown', { key: 'Enter', keyCode: 229 });
     await page.keyboard.press('ArrowDown');
     await expect(result).toBeFocused();
     expect(await violations()).toEqual([]);
@@ -99,5 +101,9 @@ test.describe('online', () => {
     await page.click('[data-id="button/help"]');
     await expectTab('[data-id="manual/index"]', '/docs/index.ko.html');
     await expectTab('text=라이선스', '/licenses.txt');
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.click('[data-id="button/settings"]');
+    await expectTab('[data-id="manual/traffic"]', '/docs/traffic.ko.html');
   });
 });

@@ -35,6 +35,12 @@ async function sendToService(page: Page): Promise<void> {
   await page.waitForTimeout(2 * SETTLE_MS);
 }
 
+async function showSlideAlone(page: Page): Promise<void> {
+  await expect(page.locator('.lecture[data-step][aria-busy="false"]')).toBeVisible();
+  // The bar appears whenever the mouse moves.
+  await page.locator('.presenter-bar').evaluate((bar) => (bar.style.visibility = 'hidden'));
+}
+
 async function recordRollout(page: Page): Promise<void> {
   let count = 0;
   const addSlide = async (): Promise<void> => {
@@ -73,8 +79,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
   scheduling: {
     link: 'lecture=core-concepts&step=schedule.3',
     hasKorean: true,
-    act: (page) =>
-      expect(page.locator('[data-step="schedule.3"][aria-busy="false"]')).toBeVisible(),
+    act: showSlideAlone,
   },
   traffic: { link: `view=traffic${SERVICE}`, hasKorean: true, act: sendToService },
   race: {

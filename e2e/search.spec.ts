@@ -66,8 +66,27 @@ test('results open a scene and a lesson without changing the lesson in progress'
   await lesson.close();
 
   expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
+  // Only six lessons are stored, so opening five more results has this effect.
+  await page.evaluate(() => localStorage.removeItem('kubarium.attempts.1'));
   await page.reload();
   await strip.expectPhase('done');
+});
+
+test('a result opens the manual', async ({ page, context }) => {
+  await page.goto('/?lang=en&paused=1');
+  await searchButton(page).click();
+  await field(page).fill('docker compose');
+  const result = results(page).and(page.locator('[href^="docs/compose"]'));
+  const [manual] = await Promise.all([context.waitForEvent('page'), result.click()]);
+  await expect(manual.getByRole('heading', { level: 1 })).toContainText('Compose');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});
+
+test('the example of the Traffic view is ready to send requests', async ({ page }) => {
+  await page.goto('/?lang=en&paused=1');
+  const traffic = await openFirstResult(page, 'Traffic view', 'Send a request to a Service');
+  await expect(traffic.locator('[data-id="button/send-dozen"]')).toBeEnabled({ timeout: 60_000 });
+  await expect(traffic.locator('[data-id="path"]')).toContainText('client');
 });
 
 test('on a phone, the search explains a failed download and works after a reload', async ({

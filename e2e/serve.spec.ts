@@ -59,4 +59,7 @@ test('the page and a real client share a served cluster, also after kill -9', as
   const again = await serve(home, servers.signal);
   await page.goto(`${again.url.href}&lang=en`);
   await expect(cluster.pod('default/last', 'Running')).toBeVisible();
+
+  await page.goto(`${again.url.origin}/docs`);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Kubarium manual');
 });

@@ -67,6 +67,13 @@ test('kubarium view follows a cluster, also after a restart of its server', asyn
 
   await page.getByRole('tab', { name: 'Application' }).click();
   await expect(page.getByText('later').first()).toBeVisible();
+  const [manual] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.getByRole('link', { name: 'Manual' }).click(),
+  ]);
+  await expect(manual).toHaveURL(`${url.origin}/docs/application.html`);
+  await expect(manual).toHaveTitle(/Kubarium manual/);
+  await manual.close();
   await page.locator('[data-id="button/language"]').click();
   await page.locator('[data-id="language/ko"]').click();
   await expect(page.getByText('실제 클러스터, 읽기 전용')).toBeVisible();

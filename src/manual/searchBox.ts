@@ -1,3 +1,4 @@
+import { isImeKey } from '../search/isImeKey.ts';
 import { loadSearch } from '../search/loadSearch.ts';
 import type { SearchLanguage } from '../search/SearchEntry.ts';
 import type { SearchResult } from '../search/SearchIndex.ts';
@@ -15,9 +16,7 @@ function element(tag: string, ...children: readonly (Node | string)[]): HTMLElem
 }
 
 function renderResult(result: SearchResult, language: SearchLanguage): HTMLElement {
-  const { kind, title, context, snippet } = result;
-  const url = new URL(`../${result.url}`, location.href);
-  if (kind !== 'manual') url.searchParams.set('lang', language);
+  const { kind, title, context, snippet, url } = result;
   const link = element(
     'a',
     element('small', [TEXTS[language][kind], context].filter(Boolean).join(' · ')),
@@ -27,7 +26,8 @@ function renderResult(result: SearchResult, language: SearchLanguage): HTMLEleme
       ...snippet.map(({ text, isMatch }) => (isMatch ? element('mark', text) : text)),
     ),
   );
-  link.setAttribute('href', url.href);
+  link.setAttribute('href', `../${url}`);
+  link.lang = result.language;
   return element('li', link);
 }
 
@@ -46,7 +46,7 @@ async function showResults(pageLanguage: SearchLanguage): Promise<void> {
 }
 
 function moveByKey(event: KeyboardEvent): void {
-  if (event.isComposing) return;
+  if (isImeKey(event)) return;
   const stops = [input, ...list.querySelectorAll('a')];
   const at = stops.findIndex((stop) => stop === event.target);
   if (event.key === 'ArrowDown') stops[(at + 1) % stops.length]?.focus();

@@ -8,6 +8,7 @@ manual:
   command-line: CLI install npm CI local test validate manifests
   compose: Docker convert import kompose manifests
   containers: own custom image registry supported real container
+  credits: license upstream open source
   embeds: blog website iframe LMS add page
   first-minutes: intro beginner getting started tutorial learn
   formats: privacy data stored upload

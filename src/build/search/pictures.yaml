@@ -74,7 +74,6 @@ scene:
       en: A new ReplicaSet replaces the old one within the limits of maxSurge and maxUnavailable.
       ko: maxSurge와 maxUnavailable의 한도 안에서 새 ReplicaSet이 이전 ReplicaSet을 대체합니다.
     keywords: rollout maxSurge maxUnavailable strategy Recreate zero downtime
-    url: ?embed=rollout
 view:
   cluster:
     title: { en: The Cluster view, ko: 클러스터 화면 }
@@ -138,14 +137,14 @@ view:
       en: Send a request to a Service and follow it to a Pod in each kube-proxy mode.
       ko: Service에 요청을 보내고, kube-proxy 모드별로 Pod까지 가는 경로를 따라갑니다.
     keywords: packet path
-    url: ?details=0&view=traffic#template=service&wait=20s
+    url: ?details=0&view=traffic#template=service&do=kubectl+run+client+--image=nicolaka/netshoot+--+sleep+infinity&wait=60s
   race:
     title: { en: Compare the kube-proxy modes, ko: kube-proxy 모드 비교 }
     text:
       en: See how fast iptables, IPVS, nftables and userspace are as the number of Services grows.
       ko: Service가 많아질 때 iptables, IPVS, nftables, userspace의 속도를 비교합니다.
     keywords: iptables IPVS nftables performance latency race
-    url: ?details=0&view=traffic&tab=race#template=service&wait=20s
+    url: ?details=0&view=traffic&tab=race#template=service&do=kubectl+run+client+--image=nicolaka/netshoot+--+sleep+infinity&wait=60s
   sequence:
     title: { en: What happens after kubectl apply, ko: kubectl apply 이후에 일어나는 일 }
     text:

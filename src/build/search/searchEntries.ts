@@ -20,6 +20,7 @@ const LISTING_PAGES = new Set([
   'index',
   'changes',
   'contributing',
+  'credits',
   'dependencies',
   'korean',
   'measured',

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ManualLink } from '../../base/kit/ManualLink.tsx';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { can } from '../../base/stores/realStore.ts';
@@ -13,7 +12,7 @@ import { DetailsSwitch } from './DetailsSwitch.tsx';
 import { OldNote } from './OldNote.tsx';
 import { SaveViewButton } from './SaveViewButton.tsx';
 import { TabList } from '../../base/kit/TabList.tsx';
-import { useBegun } from './useBegun.ts';
+import { ViewManualLink } from './ViewManualLink.tsx';
 import './viewBar.css';
 
 interface Props {
@@ -32,8 +31,6 @@ export function ViewBar({ instead, hasSlots, isFolded, hasPicture, onChosen }: P
   const view = useView((s) => s.view);
   const hidden = useCausesHidden();
   const troubled = useProblems((all) => all.length > 0);
-  const isBegun = useBegun();
-  const hasManual = hasPicture && (isBegun || view !== 'cluster');
   return (
     <div className="view-bar">
       {hasSlots && <div className="view-bar-slot flex-row" ref={setStartSlot} />}
@@ -58,7 +55,7 @@ export function ViewBar({ instead, hasSlots, isFolded, hasPicture, onChosen }: P
         {hidden && <HiddenNote about="bar" />}
         {!hidden && (troubled || view === 'application') && <LateProblemCount />}
         {hasPicture && <SaveViewButton />}
-        {hasManual && <ManualLink page={view === 'cluster' ? 'first-minutes' : view} />}
+        {hasPicture && <ViewManualLink />}
         <DetailsSwitch />
       </div>
     </div>

@@ -125,17 +125,34 @@ export function readSaved(): Saved | undefined {
   );
 }
 
+let lastSaved: Saved | undefined;
+
+function write(visit: string): void {
+  const others = allSaved().filter((s) => s?.visit !== visit);
+  const all = lastSaved ? [lastSaved, ...others] : others;
+  storage.write(KEY, JSON.stringify(all.slice(0, VISITS_MAX)));
+}
+
+/** Each lesson that is opened from the search has its own visit, and would push this one out of the list. */
+function saveAgain(): void {
+  if (lastSaved) write(lastSaved.visit);
+}
+
 /** Stores the open lesson for this tab's visit, or that there is none. */
 export function save(records: TaskRecord[]): void {
   const visit = visitId();
   if (!visit) return;
   const { entry, home, opened, guesses, helped, revealed, exam } = usePlayer.getState();
   const lasting = { home, opened, guesses, helped, revealed, exam };
-  const own: Saved[] = entry
-    ? [{ visit, course: entry.course, source: entry.source, records, lasting }]
-    : [];
-  const others = allSaved().filter((s) => s?.visit !== visit);
-  storage.write(KEY, JSON.stringify([...own, ...others].slice(0, VISITS_MAX)));
+  lastSaved = entry && {
+    visit,
+    course: entry.course,
+    source: entry.source,
+    records: structuredClone(records),
+    lasting,
+  };
+  write(visit);
+  document.addEventListener('visibilitychange', saveAgain);
 }
 
 /** Takes a lesson without the answers to the one before. */

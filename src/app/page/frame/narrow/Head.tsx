@@ -23,6 +23,7 @@ import { SearchButton } from '../search/SearchButton.tsx';
 import { Transport } from '../Transport.tsx';
 import { UndoButton } from '../UndoButton.tsx';
 import { useBegun } from '../useBegun.ts';
+import { ViewManualLink } from '../ViewManualLink.tsx';
 
 const ICON = { size: 20, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
@@ -76,6 +77,7 @@ function Settings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void 
       <div className="icons">
         {hasTime && <SearchButton />}
         <SaveViewButton />
+        <ViewManualLink />
         <PageButtons language={hasTime && <LanguageMenu short={false} />} />
         {details && <KeysButton />}
         {hasTime && <HelpButton />}

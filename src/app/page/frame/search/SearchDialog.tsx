@@ -3,6 +3,7 @@ import { Search } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isImeKey } from '../../../../search/isImeKey.ts';
 import { loadSearch } from '../../../../search/loadSearch.ts';
 import type { SearchIndex } from '../../../../search/SearchIndex.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
@@ -16,9 +17,6 @@ import { setSearchQuery, useSearch } from './searchStore.ts';
 
 const EXAMPLES = ['pending', 'rollout', 'dns', 'taint', 'lecture'] as const;
 const MOVES: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
-
-/** Safari ends a composition before it reports the key that ended it, and gives that key this code. */
-const IME_KEY_CODE = 229;
 
 const optionId = (at: number): string => `search-result-${at}`;
 
@@ -67,7 +65,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
     field.current?.focus();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.nativeEvent.isComposing || event.keyCode === IME_KEY_CODE || !hasResults) return;
+    if (isImeKey(event.nativeEvent) || !hasResults) return;
     const move = MOVES[event.key];
     if (!move && event.key !== 'Enter') return;
     event.preventDefault();
