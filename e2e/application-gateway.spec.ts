@@ -16,7 +16,7 @@ test('a canary shows its weights, why a rule lost, and its shares under load', a
   await address.press('Enter');
   await byId(page, 'stop/3').click();
   await expect(byId(page, 'stop/3')).toContainText('Choice by weight');
-  await expect(byId(page, 'caption')).toContainText('Its weight gives it 90%');
+  await expect(byId(page, 'caption')).toContainText('this backend gets 90%');
   await expect(byId(page, 'loser/HTTPRoute/default/news#1')).toHaveText('header does not match');
 
   await page.getByRole('button', { name: 'Add load' }).click();

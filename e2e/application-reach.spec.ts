@@ -24,8 +24,10 @@ test('who may talk: a cell shows its deciding line, gets a rule, and the preview
   await page.keyboard.press('Enter');
   const panel = page.getByRole('region', { name: 'From stock to catalog' });
   await expect(page.locator('[data-id=caption]')).toContainText('stock cannot call catalog.');
-  await expect(panel).toContainText('Can it leave stock? Yes.');
-  await expect(panel).toContainText('only-web selects catalog. The only rule requires app=web.');
+  await expect(panel).toContainText('Can traffic leave stock? Yes.');
+  await expect(panel).toContainText(
+    'only-web selects catalog. There is one rule, and it allows only app=web.',
+  );
   await expect(panel.locator('[data-lit=true]').last()).toContainText('app: web');
   await expect(editor.region.locator('.lit-line').first()).toBeAttached();
   expect((await (await axeFor(page, '.reach')).analyze()).violations).toEqual([]);

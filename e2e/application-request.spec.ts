@@ -27,7 +27,7 @@ test(
       'The Service web lists 2 ready Pods',
       'forwards the request to catalog:5678',
       'pick 1 of 2 ready Pods',
-      'rule 1 in only-web allows web on port 5678',
+      'Rule 1 in only-web allows web on port 5678',
       'returns 200',
       'returns along the same path',
     ]) {
@@ -52,7 +52,7 @@ test(
     await page.evaluate(() => window.kubarium.advance('15s'));
     await expect(byId(page, 'stop/1')).toContainText('From guest');
     await byId(page, 'stop/3').click();
-    await expect(caption).toContainText('no rule in only-web allows guest on port 5678');
+    await expect(caption).toContainText('No rule in only-web allows guest on port 5678');
     await expect(byId(page, 'request/cross')).toHaveClass(/denied/);
 
     await page.evaluate(() =>

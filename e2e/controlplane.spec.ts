@@ -29,7 +29,7 @@ test(
     await page.locator('[data-id="members/4"]').click();
     await expect(page.locator('.member')).toHaveCount(4);
     await expect(page.locator('.cplane .head')).toContainText(
-      '4 members need 3 for every write: 1 can fail. 3 would tolerate as many failures',
+      'Every write needs 3 of the 4 members, so the cluster can afford to lose 1. A cluster of 3 tolerates just as many failures',
     );
     await page.locator('[data-id="members/3"]').click();
     await expect(page.locator('.member')).toHaveCount(3);

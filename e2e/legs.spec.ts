@@ -51,7 +51,7 @@ test('the map leads to Network, whose interfaces open tcpdump; a failure links t
   await kubectl(page, 'exec client -- curl -s web');
   await expect(leg(page, 'Name')).toHaveAccessibleDescription('web, passed');
   await page.getByRole('radio', { name: 'nftables' }).click();
-  await expect(hops(page)).toContainText('The address is the key');
+  await expect(hops(page)).toContainText('finds the Service by its address');
   await page.getByRole('tab', { name: 'Race' }).click();
   await expect(page).toHaveURL(/tab=race/);
   await page.reload();

@@ -46,7 +46,7 @@ async function openExample(page: Page, query = ''): Promise<void> {
 
 const MODES = {
   userspace: 'kube-proxy opens a second connection',
-  nftables: 'The address is the key',
+  nftables: 'finds the Service by its address',
   iptables: 'reads the rules from the top',
   ipvs: 'The rr scheduler picks the Pods in turn',
 };
@@ -75,11 +75,11 @@ test(
     expect(await kubectl(page, 'get cm kube-proxy -n kube-system -o yaml')).toMatch(/mode: "?ipvs/);
     await page.getByRole('button', { name: '× 12' }).click();
     await expect(byId(page, 'caption')).toContainText(
-      '3 Pods answered 12 requests: they are picked in turn',
+      '3 Pods answered 12 requests. The Pods are picked in turn',
     );
     await expectCounts(page, [4, 4, 4]);
     await page.getByRole('button', { name: 'About DNAT' }).click();
-    await expect(byId(page, 'path/term')).toContainText('replaces a packet’s destination');
+    await expect(byId(page, 'path/term')).toContainText('changes a packet’s destination');
     await page.keyboard.press('Escape');
     await byId(page, 'path/scheduler').click();
     await byId(page, 'scheduler/sh').click();
@@ -95,9 +95,9 @@ test(
     await page.getByRole('button', { name: 'Present' }).click();
     await expect(page.locator('.present [data-id="path"]')).toBeVisible();
     await page.keyboard.press('4');
-    await expect(hops(page)).toContainText('The address is the key');
+    await expect(hops(page)).toContainText('finds the Service by its address');
     await page.keyboard.press('PageDown');
-    await expect(byId(page, 'caption')).toContainText('The address is the key');
+    await expect(byId(page, 'caption')).toContainText('finds the Service by its address');
     for (const first of ['leaves the Pod', 'first search domain', 'calls the ClusterIP']) {
       await page.keyboard.press('End');
       await page.keyboard.press('PageDown');
@@ -184,15 +184,15 @@ test('a rung opens the rules at its line; the drawer follows the mode', async ({
 });
 
 const CASES = {
-  again: 'conntrack knows this connection',
-  refuse: 'the kernel does not try another Pod',
+  again: 'conntrack has an entry for this connection',
+  refuse: 'The kernel does not try another Pod',
   policy: 'The NetworkPolicy web-policy drops the packet',
-  affinity: 'Session affinity keeps this client with one Pod',
+  affinity: 'Session affinity keeps sending this client to Pod',
   empty: 'web-empty has no endpoints',
   headless: 'kube-proxy writes no rules for a headless Service',
-  nodeport: /NodePort of web-nodeport\..*SNAT has hidden/,
+  nodeport: /NodePort of web-nodeport\..*SNAT replaced/,
   'nodeport-local': /NodePort of web-nodeport-local.*the browser’s own address/,
-  balancer: /external address of web-balancer,.*SNAT has hidden/,
+  balancer: /external address of web-balancer,.*SNAT replaced/,
   'balancer-local': /external address of web-balancer-local.*the browser’s own address/,
   many: 'ClusterIP of web-many',
 };
@@ -284,7 +284,7 @@ test('a narrow block has one mode, Send and the time, and one height at every ho
     await expect(page.getByRole('status', { name: 'Response time' })).toContainText('177 µs');
     const first = await size();
     expect(first[0]).toBe(width);
-    for (const caption of ['redirects', 'goes up', 'in turn', 'second', 'The reply', 'relays']) {
+    for (const caption of ['redirects', 'accepts', 'in turn', 'second', 'The reply', 'relays']) {
       await page.keyboard.press('.');
       await expect(byId(page, 'caption')).toContainText(caption);
       expect(await size()).toEqual(first);

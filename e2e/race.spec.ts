@@ -28,7 +28,7 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
   await expect(race.locator('[data-going]')).toHaveCount(0);
   await race.getByRole('button', { name: /^30\s000$/ }).click();
   await expect(verdict).toContainText(
-    /iptables slows down as rules are added: 2\.\d times as long at 30\s000/,
+    /With 30\s000 Services, iptables takes 2\.\d times as long as nftables/,
   );
   expect((await widths()).map((px, i) => px > before[i]!)).toEqual([true, true, false, false]);
   expect(await race.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);

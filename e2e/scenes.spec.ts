@@ -8,22 +8,22 @@ import { test } from './fixtures/test.ts';
 test.use({ waitsForPage: false, viewport: { width: 1280, height: 720 } });
 
 const ELECTION = [
-  'A moment before: the leader sends a heartbeat every 0.1 s.',
-  'cp-2 is off, and the timers count down.',
-  'times out first and asks',
+  'Normally, the leader sends a heartbeat every 0.1 s.',
+  'cp-2 is powered off, so the election timers count down.',
+  'times out first and requests a pre-vote',
   'starts an election and votes for itself.',
   'is the new leader.',
 ];
 const LEASE = [
-  'A moment before: one scheduler is active',
-  'cp-2 is off, and the Lease is not renewed.',
+  'Before the takeover, only one scheduler is active',
+  'cp-2 is powered off and cannot renew the Lease.',
   'The Lease has expired.',
-  'writes its name first and gets the key.',
+  'acquires the Lease by updating it first.',
 ];
 const EVEN = [
   'A write needs 2 of 3 members',
-  'With 1 off, both keep working.',
-  'With 2 off, both stop.',
+  'With 1 powered off, both clusters keep working.',
+  'With 2 powered off, both clusters stop.',
 ];
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
@@ -138,7 +138,7 @@ test('Show how opens the scene of a step, which has the keys of the others', asy
   }, JSON.stringify(web));
   const caption = page.locator('.caption');
   for (const [step, name, first, second] of [
-    ['checks the request', /^A request passes/, 'asks who you are', 'allow'],
+    ['checks the request', /^A request passes/, 'checks who you are', 'allow'],
     ['write to its etcd', /^A write reaches/, 'API servers are active', 'The leader logs'],
     ['create ReplicaSet', /^A controller closes/, 'creates a ReplicaSet', 'needs one Pod'],
     ['Unhealthy', 'A probe fails', 'One failure is tolerated', 'After 3 failures'],

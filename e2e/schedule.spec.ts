@@ -117,7 +117,11 @@ test('a presentation shows each beat of scheduling with one key press, in large 
   }
   await expect(caption).toContainText('The scheduler rules out 3 of 6 nodes.');
   await expect.poll(() => scene.locator('.sched-facts').evaluateAll(cutOff)).toEqual([0, 0, 0]);
-  for (const text of ['It scores the 3 nodes', 'A tie at 450 points.', 'picked at random']) {
+  for (const text of [
+    'scores the 3 remaining nodes',
+    'The top nodes tie at 450 points.',
+    'picked at random',
+  ]) {
     await page.keyboard.press('PageDown');
     await expect(caption).toContainText(text);
   }
@@ -133,7 +137,7 @@ test('a presentation shows each beat of scheduling with one key press, in large 
     );
   expect(smallPrint).toEqual([]);
   await page.keyboard.press('PageUp');
-  await expect(caption).toContainText('A tie at 450 points.');
+  await expect(caption).toContainText('The top nodes tie at 450 points.');
 });
 
 test('a node that a long affinity rules out shows the whole value of its label', async ({

@@ -150,7 +150,9 @@ test('load keeps the times of the race in each mode, and shows who fails by an e
       .toBeLessThan(0.12);
     await expect(page.getByRole('radio', { name: mode })).toHaveAccessibleDescription(/^\d+ µs/);
   }
-  await expect(page.locator('[data-id="caption"]')).toContainText('nftables and ipvs tie');
+  await expect(page.locator('[data-id="caption"]')).toContainText(
+    'nftables and ipvs are about equally fast',
+  );
 
   await breakEndpoint(page, /refuses connections/);
   await advance(page, '20s');
@@ -230,7 +232,7 @@ test('a node has its own mode; its rules show connections, their way, and syncs'
   await expect(page.locator('[data-id="table/syncs"] tbody tr').first()).toContainText(
     /full\d+\d+ lines, [\d.]+ kB/,
   );
-  await expect(rules.getByRole('region', { name: 'What the last one changed' })).toContainText(
+  await expect(rules.getByRole('region', { name: 'Changes in the last sync' })).toContainText(
     'table ip kube-proxy',
   );
 });

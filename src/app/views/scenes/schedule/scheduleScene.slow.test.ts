@@ -183,7 +183,7 @@ describe('the scheduling scene', () => {
   const rack = 'kubectl label node worker-1 worker-2 rack=r1';
   /** What is there, the new Pod's spec, the cause and verdict on worker-1, and words of the caption. */
   const CAUSES: [readonly (object | string)[], object, string, string][] = [
-    [[onWorker('db', { cpu: '2' })], {}, 'db less room left', 'the most room left'],
+    [[onWorker('db', { cpu: '2' })], {}, 'db less room left', 'the largest share'],
     [
       ['kubectl label node worker-1 disk=ssd'],
       PREFERS_DISK,
@@ -263,7 +263,7 @@ describe('the scheduling scene', () => {
     const lab = new SchedulingLab();
     const show = shown(lab.ask(lab.create(workloadWith('big', 12, specWith({ cpu: '5' })))));
     expect(captions(show)).toEqual([
-      '**No node fits, so 12 Pods wait.** 3 nodes are each 1 CPU short.',
+      '**No node fits, so 12 Pods wait.** 3 nodes each need 1 more CPU.',
     ]);
   });
 
@@ -277,7 +277,7 @@ describe('the scheduling scene', () => {
   it('names the closest node only if there is one', async () => {
     const lab = await new SchedulingLab(1, 2).given(onWorker('db', { cpu: '2' }));
     const show = shown(lab.ask(lab.create(podWith('x', specWith({ cpu: '64' })))));
-    expect(captions(show)[0]).toContain('worker-2 comes closest: it is 60 CPU short.');
+    expect(captions(show)[0]).toContain('worker-2 comes closest but needs 60 more CPU.');
     expect(drawn(show, 'pending')['worker-2']).toContain('excess cut-short');
   });
 
@@ -385,7 +385,7 @@ const FILTERS: Record<string, [readonly (object | string)[], object, string, str
   'Pod affinity': [
     [],
     specWith(SMALL, { affinity: { podAffinity: { [REQUIRED]: term('db') } } }),
-    'podAffinity app=db no such Pod is near',
+    'podAffinity app=db no matching Pod nearby',
     ['podAffinity:', `- topologyKey: ${HOSTNAME}`],
   ],
   'anti-affinity': [
@@ -459,7 +459,7 @@ describe('a Pod that fits nowhere', () => {
     const gated = podWith('x', specWith(SMALL, { schedulingGates: [{ name: 'quota' }] }));
     const answer = (await new SchedulingLab(1, 1).given(gated)).ask({ key: 'default/x' });
     expect(words(drawn(shown(answer), 'pending')['worker-1']!)).toContain('schedulingGates quota');
-    expect(captions(shown(answer))[0]).toContain('A gate holds the Pod back');
+    expect(captions(shown(answer))[0]).toContain('A scheduling gate blocks the Pod');
     const refusal = {
       status: { plugin: 'Custom', code: 'Unschedulable', reasons: ['too warm'] },
       finding: { kind: 'other', subject: '', fields: [] },

@@ -212,7 +212,7 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
       expect(find(picture, 'SNAT')).toHaveLength(proxied ? 0 : 1);
       const { src } = w().flights(request.root, 'SYN').at(-1)!.packet;
       expect(src).not.toBe(request.setting.client.ip);
-      expect(textsOf(picture, 'li').join().includes('on the Pod network')).toBe(
+      expect(textsOf(picture, 'li').join().includes('Pod network address')).toBe(
         !proxied && src !== request.setting.node.ip,
       );
       expect(textsOf(picture, 'backend').join()).toContain(`sees ${src}`);
