@@ -42,6 +42,19 @@ it('opens a snapshot of 1.0.0, whose stand-in goes on calling its database', asy
   expect((await call()).stderr).toContain('502 Bad Gateway');
 });
 
+it('opens a snapshot of 1.1.0 with its custom nodes and its stuck rollout', async () => {
+  const cluster = await createCluster({ controlPlanes: 1 });
+  await cluster.restore(gunzipSync(readFileSync(new URL('1.1.0.snapshot.gz', SNAPSHOT))));
+  const output = async (line: string) => (await cluster.kubectl(line)).stdout;
+  expect(await output('describe node big')).toMatch(/disktype=ssd[^]*gpu=true:NoSchedule/);
+  expect(await output('get node big -o jsonpath={.status.capacity.cpu}')).toBe('8');
+  expect(await output('get pods')).toContain('ImagePull');
+  await output('rollout undo deployment web');
+  await cluster.advance('60s');
+  expect(await output('get pods')).not.toContain('ImagePull');
+  expect(await output('exec client -- wget -qO- web')).toContain('Welcome to nginx');
+});
+
 it.each(['14ba4a1', 'e13d8b0b'])(
   '[BO4] gives the nodes of release %s their files',
   async (name) => {

@@ -47,6 +47,7 @@ describe('the search', () => {
     ['인그래스', '인그레스'],
     ['디플로ㅇ', '디플로이먼트'],
     ['볼륨'.normalize('NFD') + ' 삭제', '볼륨 삭제'],
+    ['every 10 minutes', 'every minute'],
     ['draining the nodes', 'drain node'],
     ['kustom', 'kustomize'],
     ['ingerss', 'ingress'],

@@ -19,6 +19,7 @@ export const TRANSLATIONS: ReadonlyMap<string, readonly string[]> = new Map(
 /** Replaces idioms such as "start over", whose words would mislead the search, with one word each. */
 export function replacePhrases(query: string): string {
   let text = `-${query.toLowerCase().replace(/[^a-z\d]+/g, '-')}-`;
+  text = text.replace(/-every-[a-z\d]+-(minute|hour|day|week)s-/, '-every-$1-');
   for (const { word, phrases } of groups)
     for (const phrase of phrases) text = text.replace(`-${phrase}-`, `-${word}-`);
   return text.replaceAll('-', ' ');

@@ -56,7 +56,7 @@ lesson:
   first-way-in: LoadBalancer external access
   ingress: route domain HTTP
   init-and-sidecar: multiple containers
-  jobs: CronJob batch
+  jobs: CronJob batch run task
   kubelet: liveness health check
   leaders: control plane node power failure
   limits: ResourceQuota LimitRange resource requests CPU memory
