@@ -15,7 +15,7 @@ test('who may talk: a cell shows its deciding line, gets a rule, and the preview
     await window.kubarium.apply(text);
     await window.kubarium.advance('30s');
   }, SHOP);
-  const grid = page.getByRole('grid', { name: 'Connectivity' });
+  const grid = page.getByRole('grid', { name: 'Who may talk' });
   await expect(grid.getByRole('button', { name: 'stock to catalog: dropped' })).toBeVisible();
   await grid.getByRole('button', { name: 'web to catalog: allowed' }).focus();
   await page.keyboard.press('ArrowDown');

@@ -12,7 +12,7 @@ test('the empty view runs the shop, and the strip and the address follow', async
   await byId(page, 'button/run-shop').click();
   await expect(byId(page, 'caption')).toContainText('is up: 5 Pods are ready behind 3 Services');
   await expect(byId(page, 'strip').locator('.workload-chip')).toHaveCount(5);
-  await tab(page, 'Connectivity').click();
+  await tab(page, 'Who may talk').click();
   await expect(page).toHaveURL(/show=matrix/);
 
   await page.evaluate(() => window.kubarium.fault({ kind: 'stop', target: 'cp-2', how: 'power' }));

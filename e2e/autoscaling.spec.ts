@@ -69,7 +69,7 @@ test('the walkthrough of the autoscaler scales up, and down five minutes after t
 
   await page.getByRole('tab', { name: 'Traffic lab' }).click();
   await page.getByRole('button', { name: 'Start load' }).click();
-  await page.getByText('Statistics and replicas').click();
+  await page.getByText('Figures and replicas').click();
   await advance(page, '90s');
   await expect(page.getByRole('region', { name: 'Load over time' })).toContainText(
     /Requests per second [45]\d.*Running replicas ([5-9]|10)/,

@@ -54,7 +54,7 @@ test(
     const offers = page.getByRole('group', { name: 'What next?' });
     await expect(offers).toBeVisible();
     await expect(editor.apply).toBeFocused();
-    for (const name of ['Scale to three', 'Send a request', 'Break it']) {
+    for (const name of ['Make it three', 'Send a request', 'Break it']) {
       await page.keyboard.press('Tab');
       await expect(offers.getByRole('button', { name })).toBeFocused();
     }

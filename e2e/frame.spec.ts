@@ -28,7 +28,7 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
   await expect.poll(widthOf(editor.region)).toBe(400);
   const views = await placeOfViews(page);
   await tab(page, 'Application').click();
-  await expect(tab(page, 'Connectivity')).toBeVisible();
+  await expect(tab(page, 'Who may talk')).toBeVisible();
   expect(await placeOfViews(page)).toBe(views);
   await editor.paste(`# ${'x'.repeat(90)}`);
   await expect(editor.region).toContainText('xxx');

@@ -71,7 +71,7 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   expect((await note.boundingBox())!.y).toBeCloseTo(frame.y + frame.height);
   await expect(note).toBeInViewport({ ratio: 1 });
 
-  await page.getByRole('button', { name: 'Start over' }).click();
+  await page.getByRole('button', { name: 'Start afresh' }).click();
   await expect(note).toContainText('This is a new cluster');
   await expect(cluster.pod('default/web')).toHaveCount(0);
   await page.getByRole('button', { name: 'Go back to it' }).click();

@@ -58,7 +58,7 @@ test('movie first-minute', async ({ page }) => {
   await record(page, 'first-minute', async () => {
     await page.waitForTimeout(2000);
     await page.locator('[data-id="button/apply"]').click();
-    await page.getByRole('button', { name: /Scale to three/ }).waitFor();
+    await page.getByRole('button', { name: /Make it three/ }).waitFor();
     await page.waitForTimeout(3500);
   });
 });

@@ -32,13 +32,13 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
   );
   expect((await widths()).map((px, i) => px > before[i]!)).toEqual([true, true, false, false]);
   expect(await race.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
-  await expect(race.getByText('Data and sources')).toBeInViewport({ ratio: 1 });
+  await expect(race.getByText('Figures and sources')).toBeInViewport({ ratio: 1 });
   await slider.press('Home');
   await expect(slider).toHaveAttribute('aria-valuetext', /as in this cluster/);
 
   await page.evaluate(() => window.kubarium.ready);
   await expect(page.getByRole('region', { name: 'Editor' })).toHaveCount(0);
-  await race.getByText('Data and sources').click();
+  await race.getByText('Figures and sources').click();
   await expect(race.getByRole('radio', { name: 'iptables-legacy' })).toBeChecked();
   await race.getByRole('button', { name: /^10\s000$/ }).click();
   const percentiles = race.getByRole('table', { name: /^Percentiles with 10\s000/ });

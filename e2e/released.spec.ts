@@ -13,7 +13,7 @@ async function expectWorkOfRelease(page: Page): Promise<void> {
   expect(stdout.match(/^web-.* Running .* small /gm)).toHaveLength(2);
   await expect(page.locator('[data-id="Node/big"]').first()).toContainText('gpu');
   for (const name of ['note.yaml', 'team.yaml'])
-    await expect(page.getByRole('tab', { name })).toBeAttached();
+    await expect(page.getByRole('button', { name, exact: true })).toBeAttached();
 }
 
 test('a link from 1.1.0 opens with its nodes and files', async ({ page }) => {

@@ -238,7 +238,7 @@ export const QUESTIONS = {
   forkRun,
   /** Returns the outcome for applied objects in the copy. */
   forkOutlook,
-  /** The cells of "Connectivity" that differ in the copy. */
+  /** The cells of "Who may talk" that differ in the copy. */
   forkReach,
   endFork,
   /** The figures of a preset's experiments. */

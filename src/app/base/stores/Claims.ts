@@ -16,7 +16,7 @@ const RANKS = {
   race: 'beats',
   /** One sentence in place of a long story. */
   summary: 'beats',
-  /** The open cell of Connectivity. */
+  /** The open cell of "Who may talk". */
   cell: 'note',
   rollout: 'beats',
   load: 'beats',

@@ -8,5 +8,5 @@ export function domName(id: string): string {
   return id === 'traffic' ? 'traffic-view' : id;
 }
 
-/** The value of `show=` for Connectivity. */
+/** The value of `show=` for "Who may talk". */
 export const MATRIX = 'matrix';

@@ -17,7 +17,7 @@ function useCloseByWork(open: boolean): void {
     const stops = [
       useWork.subscribe((work, before) => work.at > before.at && closeVisitNote()),
       useHistoryVersion.subscribe(() => !useLink.getState().running && closeVisitNote()),
-      // In a lesson, the "Start over" button would look like it restarts the lesson.
+      // In a lesson, the "Start afresh" button would look like it restarts the lesson.
       useContextOf.subscribe(({ profile }, before) => {
         if (profile !== before.profile && useVisit.getState().restored > 0) closeVisitNote();
       }),

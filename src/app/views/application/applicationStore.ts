@@ -38,13 +38,13 @@ export function setFacts(facts: Application | undefined): void {
   useApplication.setState({ facts });
 }
 
-/** Shows the diagram or Connectivity, and leaves an opened Pod or rollout. */
+/** Shows the diagram or "Who may talk", and leaves an opened Pod or rollout. */
 export function showApplicationTab(shows: ApplicationState['shows']): void {
   setAccessShown(false);
   useApplication.setState({ shows, pod: '', rollout: '' });
 }
 
-/** Shows Connectivity as soon as no Pod is open. */
+/** Shows "Who may talk" as soon as no Pod is open. */
 export function preferMatrix(): void {
   useApplication.setState({ shows: 'reach' });
 }

@@ -26,7 +26,7 @@ tasks:
         ko: '`initContainers` 목록의 컨테이너는 `containers`보다 먼저, 하나씩 끝까지 실행됩니다.'
       - en: Rename the line `containers:` to `initContainers:`, and add a new line `containers:` above `nginx`.
         ko: '`containers:` 줄을 `initContainers:`로 바꾸고, `nginx` 위에 `containers:` 줄을 새로 넣으세요.'
-      - en: The containers of an existing Pod cannot be changed. After **Apply**, press **Delete and recreate**.
+      - en: The containers of an existing Pod cannot be changed. After **Apply**, press **Delete and create again**.
         ko: 이미 있는 Pod의 컨테이너는 바꿀 수 없습니다. **적용**을 누른 뒤 **지우고 다시 만들기**를 누르세요.
     check:
       - ready: pod/site
@@ -71,7 +71,7 @@ tasks:
     hints:
       - en: 'A sidecar is an init container with `restartPolicy: Always`. The next container does not wait for it to finish.'
         ko: '사이드카는 `restartPolicy: Always`를 지정한 초기화 컨테이너입니다. 다음 컨테이너는 사이드카가 끝나기를 기다리지 않습니다.'
-      - en: Move `shipper` to `initContainers`, and add that line below its `image`. Then press **Apply** and **Delete and recreate**.
+      - en: Move `shipper` to `initContainers`, and add that line below its `image`. Then press **Apply** and **Delete and create again**.
         ko: '`shipper`를 `initContainers`로 옮기고 `image` 아래에 그 줄을 넣으세요. 그런 다음 **적용**과 **지우고 다시 만들기**를 누르세요.'
     check:
       - ready: job/report

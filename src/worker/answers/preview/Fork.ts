@@ -106,7 +106,7 @@ export class Fork {
     };
   }
 
-  /** Returns the cells of "Connectivity" in which the fork differs from a cluster. */
+  /** Returns the cells of "Who may talk" in which the fork differs from a cluster. */
   reachChanges(from: Cluster): readonly ReachChanges[] {
     return reachChanges(from, this.#cluster);
   }

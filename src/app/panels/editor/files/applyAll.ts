@@ -32,7 +32,7 @@ async function applyStep(
   const results = await send(text);
   if (!build || results.length === 0)
     return appliedOf(results, text).verdicts.map((verdict) => ({ ...verdict, file: name }));
-  // Columns are those of the built text, and Delete and recreate needs a manifest in front.
+  // Columns are those of the built text, and Delete and create again needs a manifest in front.
   return results.flatMap((result) =>
     appliedOf([result], text).verdicts.map(({ recreate: _text, column: _column, ...verdict }) => ({
       ...verdict,
