@@ -33,3 +33,11 @@ test('a stuck rollout is the same in the page, on its slide and after going live
   await page.keyboard.press('l');
   await expect(panel.getByRole('rowheader')).toHaveText(pods);
 });
+
+test('the embed fits a low frame, and asks its host for a higher one', async ({ page }) => {
+  await page.setViewportSize({ width: 696, height: 340 });
+  await page.goto('/?lang=en&embed=rollout');
+  for (const part of ['.rollout-pad', '[data-id="rollout"]', '[data-id="caption"]'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  expect((await page.locator('#root').boundingBox())!.height).toBeGreaterThan(460);
+});

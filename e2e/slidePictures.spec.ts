@@ -18,6 +18,14 @@ chapters:
       - { id: map, kind: tour, text: Map, light: [worker-1, zone-c], select: Node/worker-2 }
       - { id: request, kind: tour, text: Request, stop: 99, do: [run: kubectl exec client -- wget -qO- web] }
       - { id: rules, kind: tour, text: Rules, view: rules }
+      - id: update
+        kind: tour
+        text: Update
+        view: application
+        do:
+          - run: kubectl patch deployment web -p '{"spec":{"minReadySeconds":300}}'
+          - run: kubectl set image deployment/web nginx=nginx:1.27-alpine
+          - wait: 20s
       - { id: inside, kind: tour, text: Inside, inside: Pod/default/web }
 `;
 
@@ -47,6 +55,7 @@ test("slides draw the page's views, in the handout too, and go live in them", as
     /gpu/,
     /200 OK/,
     /KUBE-SERVICES/,
+    /\d old · \d new/,
     /nginx:1.27/,
   ]);
 });

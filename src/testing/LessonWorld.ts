@@ -6,7 +6,7 @@ import { Attempt } from '../lessons/Attempt.ts';
 import type { Lesson } from '../lessons/Lesson.ts';
 import type { Outcome } from '../lessons/runCommand.ts';
 import { runCommand } from '../lessons/runCommand.ts';
-import type { ToPage, ToWorker } from '../protocol/messages.ts';
+import type { Frame, ToPage, ToWorker } from '../protocol/messages.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import { startConfig } from '../lessons/startConfig.ts';
 import { withAddons } from '../scenarios/templates.ts';
@@ -155,6 +155,14 @@ export class LessonWorld implements LessonPort {
   async undo(): Promise<void> {
     const at = await this.order({ ask: 'lastChange' });
     if (at > 0) await this.order({ ask: 'seek', at: at - 1 });
+  }
+
+  /** Seeks to a moment, and returns the rows that the page would get. */
+  async frameAt(at: number): Promise<Frame> {
+    await this.order({ ask: 'seek', at });
+    this.#host.receive({ type: 'drawn' });
+    this.#host.frame();
+    return this.#inbox.splice(0).find((m) => m.type === 'frame')!;
   }
 
   #send(message: ToWorker): ToPage {

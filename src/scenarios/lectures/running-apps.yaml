@@ -165,8 +165,8 @@ chapters:
           en: '**Then the new Pods start together.** The two versions never overlap, at the cost of some downtime.'
           ko: '**그다음 새 Pod를 한꺼번에 시작합니다.** 두 버전이 섞이지 않는 대신 앱이 잠시 중단됩니다.'
         notes:
-          en: Point to the dip in the chart. The outage lasts until the first new Pod is ready. Choose Recreate when two versions must not run at the same time.
-          ko: 그래프가 0까지 내려간 곳을 짚어 주세요. 새 Pod가 하나라도 준비되어야 중단이 끝납니다. Recreate는 두 버전을 동시에 실행하면 안 될 때 씁니다.
+          en: Point to the red part of the chart. The outage lasts until the first new Pod is ready. Choose Recreate when two versions must not run at the same time.
+          ko: 그래프에서 빨간색 구간을 짚어 주세요. 새 Pod가 하나라도 준비되어야 중단이 끝납니다. Recreate는 두 버전을 동시에 실행하면 안 될 때 씁니다.
         at: 177.971715s
   - title:
       en: 2 Taints and zones
@@ -209,7 +209,7 @@ chapters:
         takes: 50s
         show: workers
         file: trainer
-        lines: [6, 7, 8, 9]
+        lines: [5, 6, 7, 8]
         light: [Pod/default/trainer]
         text:
           en: '**A toleration lets a Pod use the tainted node.** The trainer Pod tolerates `gpu` and runs on worker-3.'
@@ -411,7 +411,7 @@ chapters:
         kind: scene
         takes: 45s
         scene: network
-        beat: arrive
+        beat: result
         text:
           en: '**Finally, the Pod network delivers the packet.** It is routed to the other node and keeps the client’s source address.'
           ko: '**마지막으로 Pod 네트워크가 패킷을 전달합니다.** 패킷은 출발지 주소를 유지한 채 다른 노드의 Pod에 도착합니다.'
@@ -474,8 +474,7 @@ files:
   trainer: |
     apiVersion: v1
     kind: Pod
-    metadata:
-      name: trainer
+    metadata: {name: trainer}
     spec:
       tolerations:
         - key: gpu

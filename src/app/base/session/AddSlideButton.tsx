@@ -15,7 +15,6 @@ export function AddSlideButton({ className }: { className?: string }) {
     setBusy(true);
     const addSlide = await fetchClicked(handedIn().loadAddSlide);
     await addSlide?.();
-    setBusy(false);
   };
   return (
     <IconButton
@@ -25,7 +24,7 @@ export function AddSlideButton({ className }: { className?: string }) {
       data-id="button/add-slide"
       data-no-picture
       aria-busy={isBusy}
-      onClick={() => void add()}
+      onClick={() => void add().finally(() => setBusy(false))}
     />
   );
 }

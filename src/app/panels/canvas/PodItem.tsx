@@ -50,7 +50,8 @@ const AROUND_TAG = 8;
 
 function wordOf(pod: PodRow, lost: boolean, roomy: boolean, t: Translate<'canvas'>): string {
   const { status, ready, containers, note } = pod;
-  if (lost) return t('nodeLost', { status });
+  // Unlike other statuses, Terminating does not come from the lost kubelet.
+  if (lost) return status === 'Terminating' ? status : t('nodeLost', { status });
   if (pod.wait?.what === 'pull') return t('pulling');
   if (note === 'volume') return t('awaitsVolume');
   if (pod.class === 'waiting' && status === 'Running') {

@@ -29,6 +29,13 @@ function withoutControls(copy: Node): void {
   Object.assign(style, { alignItems: 'center', lineHeight: '1.15' });
 }
 
+/** The library gives a list its choice as an attribute, which browsers ignore. */
+function keepChoices(copy: HTMLElement): void {
+  for (const list of copy.querySelectorAll('select'))
+    for (const option of list.options)
+      option.toggleAttribute('selected', option.value === list.getAttribute('value'));
+}
+
 /** The library makes one text of a `content`: also of its empty alternative, and in Firefox of `attr()`. */
 function repairContents(svg: SVGSVGElement): void {
   const sheet = svg.querySelector('style')!;
@@ -60,7 +67,10 @@ export async function drawPicture(element: HTMLElement, scale: number) {
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),
     onCreateForeignObjectSvg: repairContents,
     onCloneEachNode: withoutControls,
-    onCloneNode: (copy) => copyMarkColours(style, copy as HTMLElement),
+    onCloneNode: (copy) => {
+      copyMarkColours(style, copy as HTMLElement);
+      keepChoices(copy as HTMLElement);
+    },
   });
 }
 

@@ -181,7 +181,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
         ))}
       </div>
       <Leads frames={frames} places={places} />
-      {!isPinned && <LoadLayer places={places} />}
+      <LoadLayer places={places} />
       {can('request') && <RequestLayer places={places} />}
       <Callouts places={places} height={scrolls ? 0 : room.height} />
       {isNarrowed && root && <SelectionInView root={root} />}

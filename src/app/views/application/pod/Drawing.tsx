@@ -149,17 +149,18 @@ interface Props {
   readonly pod: PodInside;
   readonly workload: Workload;
   readonly size: Size;
+  readonly columnWidth?: number;
 }
 
 /** Draws a Pod with tethers from its containers to its volumes where there is room, else as nested lists. */
-export function Drawing({ pod, workload, size }: Props) {
+export function Drawing({ pod, workload, size, columnWidth = COLUMN_W }: Props) {
   const hidden = useCausesHidden();
   const facts = useApplication((s) => s.facts);
   const plugs = hidden ? [] : plugsOf(facts, pod);
   const volumes = hidden ? [] : pod.volumes;
   const parts = { pod, workload, volumes, plugs };
   const columns = pod.containers.length + new Set(volumes.map((v) => v.outlivesPod)).size;
-  const beside = size.height < SHORT_H && volumes.length > 0 && columns * COLUMN_W <= size.width;
+  const beside = size.height < SHORT_H && volumes.length > 0 && columns * columnWidth <= size.width;
   const room = size.width - (plugs.length > 0 ? PLUGS_W : 0);
   const wiring = beside ? undefined : wire(pod.containers, volumes, room);
   return (

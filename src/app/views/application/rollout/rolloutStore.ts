@@ -1,6 +1,6 @@
-import { create } from 'zustand';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import { setOpenedRollout, useApplication } from '../applicationStore.ts';
+import { createPinnable } from '../../../base/kit/pinnable.ts';
 import { keepUnchanged } from '../keepUnchanged.ts';
 
 interface RolloutState {
@@ -10,7 +10,7 @@ interface RolloutState {
   readonly isPinned: boolean;
 }
 
-export const useRollouts = create<RolloutState>(() => ({ all: [], isPinned: false }));
+export const useRollouts = createPinnable<RolloutState>(() => ({ all: [], isPinned: false }));
 
 /** Returns an id that differs from those of the workload's earlier rollouts. */
 export function rolloutId({ key, to, revision }: Rollout): string {

@@ -2,6 +2,7 @@ import { Globe } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Journey } from '../../../../../protocol/journey.ts';
+import type { Rollout } from '../../../../../protocol/rollout.ts';
 import { Loading } from '../../../../base/kit/Loading.tsx';
 import { pin, pinFields } from '../../../../base/kit/pinnable.ts';
 import { computedKey } from '../../../../base/kit/translate.ts';
@@ -16,12 +17,14 @@ import { Diagram } from '../../../../views/application/diagram/Diagram.tsx';
 import { useDiagram } from '../../../../views/application/diagram/diagramStore.ts';
 import { nameInKey, namespaceInKey } from '../../../../views/application/diagram/layout/keys.ts';
 import { podNamed } from '../../../../views/application/followShown.ts';
+import { useLoad } from '../../../../views/application/load/loadStore.ts';
 import { NothingApplied } from '../../../../views/application/NothingApplied.tsx';
 import { Drawing } from '../../../../views/application/pod/Drawing.tsx';
 import { Reach } from '../../../../views/application/reach/Reach.tsx';
 import { useReach } from '../../../../views/application/reach/reachStore.ts';
 import { useRequest } from '../../../../views/application/request/requestStore.ts';
 import { isGood } from '../../../../views/application/request/results.ts';
+import { useRollouts } from '../../../../views/application/rollout/rolloutStore.ts';
 import { Enlarged } from './Enlarged.tsx';
 import { Pinned } from './Pinned.tsx';
 import type { ViewProps } from './ViewProps.ts';
@@ -31,6 +34,9 @@ import '../../../../views/application/application.css';
 const STACKED_BELOW = 700;
 /** The diagram's usual scale on a wide slide. */
 const HALL_SCALE = 1.3;
+/** Without their buttons, the containers of a Pod need less width than in the page, px. */
+const INSIDE_COLUMN_W = 226;
+const NO_ROLLOUTS: readonly Rollout[] = [];
 
 function Inside({ step, slide, box }: ViewProps) {
   const { t } = useTranslation('pod');
@@ -41,11 +47,11 @@ function Inside({ step, slide, box }: ViewProps) {
     return <p className="empty-state slide-absent">{t('gone', { name: nameInKey(key) })}</p>;
   const workload = workloadNamed(pod.namespace, nameInKey(pod.workload));
   return (
-    <Enlarged box={box}>
+    <Enlarged box={box} wideFrom={680}>
       {(size) => (
         <div className="inside flex-column">
           <div className="inside-room fills">
-            <Drawing {...{ pod, size, workload }} />
+            <Drawing {...{ pod, size, workload }} columnWidth={INSIDE_COLUMN_W} />
           </div>
         </div>
       )}
@@ -117,14 +123,16 @@ interface Shown {
   readonly namespace: string;
   readonly all: NonNullable<ViewProps['slide']['service']>;
   readonly problems: ReturnType<typeof useProblems.getState> | 'unexamined';
+  readonly rollouts: readonly Rollout[];
   readonly isStacked: boolean;
 }
 
-function pinsOf({ step, journey, namespace, all, problems, isStacked }: Shown) {
+function pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked }: Shown) {
   const needed = neededKeys(step, journey);
   const named = new Set([namespace, ...needed.map(namespaceInKey)]);
   const namespaces = all.namespaces.filter((one) => named.has(one.name) || !one.system);
   const stop = Math.min(step.stop ?? 1, journey?.stops.length ?? 1) - 1;
+  const shown = problems === 'unexamined' || step.view === 'service' ? [] : problems;
   return [
     pinFields(useApplication, {
       facts: { ...all, namespaces },
@@ -134,10 +142,24 @@ function pinsOf({ step, journey, namespace, all, problems, isStacked }: Shown) {
     pinFields(useRequest, { journey, stop }),
     pinFields(useReach, { namespace, cell: step.cell }),
     pinFields(useDiagram),
+    pinFields(useLoad),
+    // A problem's callout takes the place of the bar.
+    pinFields(useRollouts, {
+      all: rollouts.filter(({ key }) => !shown.some(({ at }) => at === key)),
+    }),
     pinFields(useAccessForm, step.access),
-    pin(useProblems, problems === 'unexamined' || step.view === 'service' ? [] : problems),
+    pin(useProblems, shown),
     pin(useTypeScale, isStacked ? 1 : HALL_SCALE),
   ];
+}
+
+/** Returns the rollouts of the workloads that have Pods of an old version; undefined while they load. */
+function useRolloutsAt(all: Shown['all'] | undefined, at: number): readonly Rollout[] | undefined {
+  const keys = (all?.namespaces ?? [])
+    .flatMap(({ workloads }) => workloads)
+    .flatMap(({ key, pods }) => (pods.every((pod) => pod.updated) ? [] : key));
+  const { value } = useAsked(keys.length > 0 ? { ask: 'rollouts', keys } : undefined, at);
+  return keys.length > 0 ? value : NO_ROLLOUTS;
 }
 
 /** The Application view at the moment of a slide. */
@@ -151,10 +173,15 @@ export function ApplicationPicture(props: ViewProps) {
     useAsked(service ? undefined : { ask: 'application', open, known: 0 }, at).value?.facts ??
     service;
   const problems = useAsked({ ask: 'followedProblems' }, at).value;
+  const rollouts = useRolloutsAt(all, at);
   const isStacked = box.width < STACKED_BELOW;
   const pins = useMemo(
-    () => all && problems && pinsOf({ step, journey, namespace, all, problems, isStacked }),
-    [step, journey, namespace, all, problems, isStacked],
+    () =>
+      all &&
+      problems &&
+      rollouts &&
+      pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked }),
+    [step, journey, namespace, all, problems, rollouts, isStacked],
   );
   if (!pins) return <Loading />;
   return (

@@ -1,16 +1,8 @@
 import type { PodRow } from '../../../../../protocol/rows.ts';
 import { PodCard } from '../../../../base/draw/cards.tsx';
 
-/** A Pod of the cluster, with its address or the word with which it is marked. */
-export function SlidePod({
-  pod,
-  tag,
-  address,
-}: {
-  pod: PodRow;
-  tag?: string | undefined;
-  address?: string;
-}) {
+/** A Pod of the cluster, with the word with which it is marked. */
+export function SlidePod({ pod, tag }: { pod: PodRow; tag?: string | undefined }) {
   return (
     <PodCard
       pod={{ ...pod, condition: pod }}
@@ -18,7 +10,6 @@ export function SlidePod({
       data-id={`Pod/${pod.namespace}/${pod.name}`}
     >
       {tag && <b className="tag">{tag}</b>}
-      {address && <span className="dim">{address}</span>}
       <span className="sr">{pod.status}</span>
     </PodCard>
   );

@@ -7,7 +7,7 @@ import { LessonText } from '../../LessonText.tsx';
 import type { Moment } from '../lectureCluster.ts';
 import { applyLine } from '../Rehearsal.ts';
 import type { Slide } from '../Slide.ts';
-import { FileCard, leavesRoom } from './FileCard.tsx';
+import { EXCERPT, FileCard, fitsExcerpt, leavesRoom } from './FileCard.tsx';
 import { MemberRows } from './MemberRows.tsx';
 import { ObjectTree } from './ObjectTree.tsx';
 import { PickRows } from './PickRows.tsx';
@@ -39,7 +39,17 @@ const RaceCard = late(
 
 const ApplicationPicture = late(
   withTexts(
-    ['application', 'pod', 'diagram', 'problems', 'request', 'reach', 'appLoad', 'access'],
+    [
+      'application',
+      'pod',
+      'diagram',
+      'problems',
+      'request',
+      'reach',
+      'appLoad',
+      'rollout',
+      'access',
+    ],
     async () => (await import('./ApplicationPicture.tsx')).ApplicationPicture,
   ),
   Loading,
@@ -72,15 +82,22 @@ export function commandsOf({ do: actions }: PicturedStep, { vars }: Slide): read
 function ClusterPicture({ step, chapter, slide, box, remarks }: Props & { remarks: Remarks }) {
   const { file, hop, isBefore = false } = slide;
   const commands = commandsOf(step, slide);
+  const isWide = box.width > MAP_BESIDE_FILE;
+  // An upright slide has room for the whole file, or for its highlighted lines and what they led to.
+  const showsResult = step.kind !== 'file' && !isBefore && !hop && fitsExcerpt(step.lines);
   const hasRoom =
     file === undefined ||
-    (box.width > MAP_BESIDE_FILE && remarks.size === 0 && leavesRoom(file, step.lines));
+    ((isWide || showsResult) && remarks.size === 0 && leavesRoom(file, step.lines));
+  const isExcerpt = file !== undefined && hasRoom && !isWide;
+  const isFolded = step.show === 'workers' || (isExcerpt && step.light.length === 0);
   // If the wrong answers of a question were pale, the map would give the right one away.
   const choices = step.kind === 'question' ? step.options.map((option) => option.value) : [];
   const showsFile = file !== undefined && !(hop && !hasRoom);
   return (
-    <>
-      {showsFile && <FileCard name={step.file!} text={file} lit={step.lines} remarks={remarks} />}
+    <ControlPlaneFolded value={isFolded}>
+      {showsFile && (
+        <FileCard name={step.file!} text={file} lit={step.lines} {...{ remarks, isExcerpt }} />
+      )}
       {(hasRoom || !showsFile) && (
         <MapPicture
           parts={[...(step.parts ?? chapter.parts), ...choices]}
@@ -89,11 +106,11 @@ function ClusterPicture({ step, chapter, slide, box, remarks }: Props & { remark
           hop={hop}
           command={step.kind === 'do' || commands.length !== 1 ? undefined : commands[0]}
           hidesRoles={isBefore && step.kind === 'question'}
-          width={showsFile ? MAP_BESIDE_FILE : box.width}
-          height={box.height}
+          width={showsFile && isWide ? MAP_BESIDE_FILE : box.width}
+          height={box.height - (isExcerpt ? EXCERPT.height : 0)}
         />
       )}
-    </>
+    </ControlPlaneFolded>
   );
 }
 
@@ -146,7 +163,12 @@ function Picture(props: Props) {
     default:
       // The buttons of the page's own views would change the cluster.
       return (
-        <div key={slide.at} className="slide-lab flex-column grow" data-view={step.view} inert>
+        <div
+          key={`${step.id} ${slide.at} ${props.box.width}`}
+          className="slide-lab flex-column grow"
+          data-view={step.view}
+          inert
+        >
           <PageView {...props} />
         </div>
       );
@@ -174,9 +196,7 @@ export function StepPicture(props: Props) {
   const pins = useMemo(() => pinsOf(step, selected, hasSlider), [step, selected, hasSlider]);
   return (
     <Pinned pins={pins}>
-      <ControlPlaneFolded value={step.show === 'workers'}>
-        <Picture {...props} step={step} />
-      </ControlPlaneFolded>
+      <Picture {...props} step={step} />
     </Pinned>
   );
 }

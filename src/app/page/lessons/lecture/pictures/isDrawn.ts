@@ -4,6 +4,7 @@ const WAITING = [
   '.slide-picture:empty',
   '.slide-enlarged:empty',
   '.dg:empty',
+  '.rollout-picture:empty',
   '.sched-large:empty',
   '.scene-stage:not(:has(> .stage-picture))',
 ].join();

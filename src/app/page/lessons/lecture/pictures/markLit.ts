@@ -31,11 +31,16 @@ export function markLit(map: HTMLElement, { parts, light, hop }: Emphasis, layou
     .filter(({ name, zone = '' }) => light.includes(name) || trayless.includes(zone))
     .map(({ name }) => `Node/${name}`);
   const keys = [...light, ...nodes];
-  for (const element of map.querySelectorAll<HTMLElement>('.host, [data-id^="Pod/"]')) {
+  const elements = [...map.querySelectorAll<HTMLElement>('.host, [data-id^="Pod/"]')];
+  // `Pod/default/web` means the Pods of the workload, unless a Pod has exactly that name.
+  const prefixes = light.filter(
+    (key) => key.startsWith('Pod/') && !elements.some(({ dataset }) => dataset['id'] === key),
+  );
+  for (const element of elements) {
     const id = element.dataset['id']!;
     element.toggleAttribute(
       'data-lit',
-      keys.some((key) => id === key || (id.startsWith('Pod/') && id.startsWith(`${key}-`))),
+      keys.includes(id) || prefixes.some((key) => id.startsWith(`${key}-`)),
     );
   }
 }

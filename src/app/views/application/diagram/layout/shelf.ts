@@ -62,6 +62,15 @@ function aboutItem(sheet: Sheet, { uid, kind, keys, size, phase }: AppShelfItem)
   return [span(`${kind} · `, 'dim'), span(keys.slice(0, KEYS_MAX).join(', ') + more, 'code')];
 }
 
+/** Returns the note of a Pending claim that nothing uses, which is usually why it is Pending. */
+function unusedNote({ ns, setting }: Sheet, { key, phase }: AppShelfItem): string[] {
+  const usesIt = ({ uses, pods }: AppWorkload): boolean =>
+    uses.some(({ object }) => object === key) || pods.some(({ claims }) => claims.includes(key));
+  return phase === 'Pending' && ns.complete && !ns.workloads.some(usesIt)
+    ? [setting.t('use.none')]
+    : [];
+}
+
 export function itemThing(
   sheet: Sheet,
   item: AppShelfItem,
@@ -69,7 +78,11 @@ export function itemThing(
 ) {
   const { key, uid, kind, name, phase } = item;
   const about = aboutItem(sheet, item);
-  const text = wrap([[span(name, 'label')], about], at.w - BESIDE_TEXT);
+  const notes = unusedNote(sheet, item);
+  const text = wrap(
+    [[span(name, 'label')], about, ...notes.map((note) => [span(note, 'dim')])],
+    at.w - BESIDE_TEXT,
+  );
   const named = sheet.setting.findings.filter((f) => !uid && f.other === key);
   const w = Math.min(at.w, Math.max(ITEM.w, text.w + BESIDE_TEXT));
   return {
@@ -80,7 +93,7 @@ export function itemThing(
     icon: kind === 'Secret' || kind === 'ConfigMap' ? kind : 'disk',
     look: !uid || (kind === CLAIM && phase !== 'Bound') ? 'outline' : '',
     tone: toneOf([...sheet.findingsAt(key), ...named]),
-    label: `${name}, ${about.map((s) => s.text).join('')}`,
+    label: [name, about.map((s) => s.text).join(''), ...notes].join(', '),
     box: { ...at, w, h: Math.max(ITEM.h, text.h + ITEM.aroundText) },
     text,
   } satisfies Partial<Thing>;

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { Rollout, RolloutColumn } from '../../../../../protocol/rollout.ts';
+import type { Rollout, RolloutColumn, RolloutPod } from '../../../../../protocol/rollout.ts';
 import { Box, Line, Sign, Text } from '../../../../base/draw/shapes.tsx';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { clamp, middleOf, rectAt } from '../../../../base/kit/geometry.ts';
@@ -23,6 +23,8 @@ const LOOKS = {
   updated: { ...VERSION_LOOKS.new, tone: undefined, mark: 'ready' },
   unready: { fill: 'panel', ink: 'ink-2', tone: 'line-3', mark: 'notready' },
   starting: { fill: 'wait-fill 18', ink: 'wait', tone: 'wait', mark: 'notready' },
+  creating: { fill: 'api 10', ink: 'api', tone: 'api', mark: 'creating' },
+  failed: { fill: 'fail 12', ink: 'fail', tone: 'fail', mark: 'error' },
   goal: { fill: 'panel', ink: 'api', tone: 'api', mark: undefined },
 } as const;
 
@@ -30,6 +32,8 @@ type BlockKind = keyof typeof LOOKS;
 
 const totalOf = (column: RolloutColumn): number =>
   COUNTS.reduce((n, count) => n + column[count], 0);
+
+const readyIn = ({ old, updated }: RolloutColumn): number => old + updated;
 
 /** Returns at most so many columns, evenly spread from the first on. */
 function thinned(columns: readonly RolloutColumn[], most: number): readonly RolloutColumn[] {
@@ -97,6 +101,38 @@ function Stack({ rollout: { from, to }, counts, cell }: StackProps) {
   });
 }
 
+const countsOf = (column: RolloutColumn) => COUNTS.map((kind) => [kind, column[kind]] as const);
+
+/** Returns the newest counts, in which the new Pods that are not ready have the colors of their cards. */
+function countsNow({ columns, sets }: Rollout): StackProps['counts'] {
+  const column = columns.at(-1)!;
+  const pods = sets.find((set) => set.isNew)?.pods ?? [];
+  const count = (state: RolloutPod['class']) => pods.filter((pod) => pod.class === state).length;
+  const failed = Math.min(column.starting, count('failed'));
+  const creating = Math.min(column.starting - failed, count('progress'));
+  const starting = column.starting - failed - creating;
+  return [...countsOf({ ...column, starting }), ['creating', creating], ['failed', failed]];
+}
+
+/** Marks a column in which no Pod is ready. */
+function Downtime({ rect, hasLabel }: { rect: Rect; hasLabel: boolean }) {
+  const { t } = useTranslation('rollout');
+  const middle = middleOf(rect);
+  const angle = textWidth(t('downtime'), TYPE) + 4 > rect.w ? -90 : 0;
+  return (
+    <>
+      <Box rect={rect} round={0} fill="fail 18" />
+      {hasLabel && rect.w >= ROW_LEAST && (
+        <g transform={`rotate(${angle} ${middle.join(' ')})`}>
+          <Text at={middle} align="middle" size={TYPE} tone="fail">
+            {t('downtime')}
+          </Text>
+        </g>
+      )}
+    </>
+  );
+}
+
 function ChangeLabel({
   change,
   x,
@@ -147,7 +183,12 @@ function Columns({
   const stack = (counts: StackProps['counts'], x: number, width: number) => (
     <Stack {...{ rollout, counts }} cell={rectAt(x, bottom - row, width, row)} />
   );
-  const countsOf = (column: RolloutColumn) => COUNTS.map((kind) => [kind, column[kind]] as const);
+  const downtime = (column: RolloutColumn, x: number, width: number) =>
+    wanted > 0 &&
+    readyIn(columns[0]!) > 0 &&
+    readyIn(column) === 0 && (
+      <Downtime rect={rectAt(x, plot.y, width, plot.h)} hasLabel={totalOf(column) === 0} />
+    );
   const label = (text: string, x: number, font: 'sans' | 'bold' = 'sans') => (
     <Text
       at={[x, bottom + 11]}
@@ -163,6 +204,7 @@ function Columns({
     <>
       {past.map((column, i) => (
         <g key={column.change ? column.revision : 'start'}>
+          {downtime(column, plot.x + i * pitch, pitch)}
           {stack(countsOf(column), plot.x + i * pitch, pitch)}
           {column.change && pitch >= (upright ? 60 : PITCH.labeled) && (
             <ChangeLabel
@@ -176,7 +218,8 @@ function Columns({
       ))}
       {past.length > 0 &&
         label(t(rollout.began > 0 ? 'start' : 'earlier'), plot.x + Math.max(pitch / 2, 14))}
-      {stack(countsOf(columns.at(-1)!), now, wide)}
+      {downtime(columns.at(-1)!, now, wide)}
+      {stack(countsNow(rollout), now, wide)}
       <Box rect={rectAt(now - 1, plot.y - 5, wide + 2, plot.h + 27)} round={7} tone="ink-1" />
       {label(t(endedAt > 0 && past.length > 0 ? 'end' : 'now'), now + wide / 2, 'bold')}
       {hasGoal &&
@@ -214,7 +257,7 @@ export function LimitsChart({
   const left = 16 + textWidth(`${rows}`, TYPE);
   const plot = upright
     ? rectAt(rect.x + left, rect.y + 30, rect.w - left - 8, rect.h - 76)
-    : rectAt(rect.x + left, rect.y + 16, rect.w - left - aside - 24, rect.h - 53);
+    : rectAt(rect.x + left, rect.y + 16, rect.w - left - aside - 28, rect.h - 53);
   const row = plot.h / rows;
   const yOf = (pods: number): number => plot.y + plot.h - pods * row;
   const across = (pods: number): string => `M${plot.x} ${yOf(pods)}h${plot.w + 4}`;
