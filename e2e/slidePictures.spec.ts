@@ -55,7 +55,7 @@ test("slides draw the page's views, in the handout too, and go live in them", as
     /gpu/,
     /200 OK/,
     /KUBE-SERVICES/,
-    /\d old · \d new/,
+    /3 old · 2 new/,
     /nginx:1.27/,
   ]);
 });

@@ -901,6 +901,8 @@ chapters:
         - run: kubectl run api --image=nginx:1.27 -n team-a
         - apply: workloads
         - wait: 30s
+        # The simulator creates kubelet-config when it is first read, and a slide counts it.
+        - run: kubectl get configmaps -n kube-system
     steps:
       - id: objects
         kind: title

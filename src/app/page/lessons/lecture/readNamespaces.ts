@@ -5,14 +5,12 @@ export const LISTED_KINDS = ['Service', 'Lease', 'ConfigMap'];
 
 export type ListedObject = Readonly<Record<'kind' | 'namespace' | 'name', string>>;
 
-/** Reads the objects of those kinds, except for the ConfigMap that every namespace has. */
+/** Reads the objects of those kinds. */
 export async function readNamespaces(order: SendOrder): Promise<readonly ListedObject[]> {
   const { objects } = await order({ ask: 'scene', kinds: LISTED_KINDS });
-  return objects
-    .map(({ kind = '', metadata: { namespace = '', name = '' } = {} }) => ({
-      kind,
-      namespace,
-      name,
-    }))
-    .filter(({ name }) => name !== 'kube-root-ca.crt');
+  return objects.map(({ kind = '', metadata: { namespace = '', name = '' } = {} }) => ({
+    kind,
+    namespace,
+    name,
+  }));
 }

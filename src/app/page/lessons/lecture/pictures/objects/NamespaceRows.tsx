@@ -11,6 +11,9 @@ import { More, NAME_MAX, ObjectCard } from './parts.tsx';
 const WORKLOADS_MAX = 8;
 const NAMES_MAX = 6;
 
+/** The ConfigMap that every namespace has is counted, but not named. */
+const isNamed = (name: string): boolean => name !== 'kube-root-ca.crt';
+
 /** The Pods of each workload as one card, which has the state of one that is not ready, if there is any. */
 function Workloads({ pods }: { pods: readonly PodRow[] }) {
   // The static Pods of the control plane have their node in their name.
@@ -45,8 +48,7 @@ function Listed({
   names: readonly string[];
   isCounted: boolean;
 }) {
-  if (names.length === 0) return null;
-  const labels = isCounted && names.length > 1 ? [`×${names.length}`] : names;
+  const labels = isCounted && names.length > 1 ? [`×${names.length}`] : names.filter(isNamed);
   return (
     <>
       {labels.slice(0, NAMES_MAX).map((name) => (
@@ -89,7 +91,7 @@ export function NamespaceRows({ names, pods, listed, remarks }: Props) {
                   isCounted={own.length > 0 && objects.length > NAMES_MAX}
                 />
               ))}
-              {own.length + objects.length === 0 && (
+              {own.length === 0 && !objects.some((o) => isNamed(o.name)) && (
                 <span className="dim">{t('pods', { count: 0 })}</span>
               )}
             </div>

@@ -98,17 +98,15 @@ it('counts or names what is in each of the default namespaces', async () => {
   const rows = partsOf(html, 'flow');
   expect(rows).toHaveLength(4);
   for (const [i, row] of rows.entries()) {
-    const namesOf = async (kind: string) =>
-      (await get(`${kind} -n ${names[i]}`, 'metadata.name')).filter(
-        (name) => name !== 'kube-root-ca.crt',
-      );
+    const namesOf = (kind: string) => get(`${kind} -n ${names[i]}`, 'metadata.name');
     const cards = row.split('objects-chip')[0]!.split('pod-card').slice(1);
     const count = cards.reduce((sum, card) => sum + Number(all(card, /×(\d+)/g)[0] ?? 1), 0);
     expect(await namesOf('Pod')).toHaveLength(count);
     for (const kind of ['Service', 'Lease', 'ConfigMap']) {
       const real = await namesOf(kind);
       const labels = all(row, new RegExp(`>${kind}</span><b title="([^"]+)"`, 'g'));
-      expect([real, [`×${real.length}`]]).toContainEqual(labels);
+      const named = real.filter((name) => name !== 'kube-root-ca.crt');
+      expect([named, [`×${real.length}`]]).toContainEqual(labels);
     }
   }
 });
