@@ -35,8 +35,8 @@ async function sendToService(page: Page): Promise<void> {
   await page.waitForTimeout(2 * SETTLE_MS);
 }
 
-async function showSlideAlone(page: Page): Promise<void> {
-  await expect(page.locator('.lecture[data-step][aria-busy="false"]')).toBeVisible();
+async function showSchedulingSlide(page: Page): Promise<void> {
+  await expect(page.locator('[data-step="schedule.3"][aria-busy="false"]')).toBeVisible();
   // The bar appears whenever the mouse moves.
   await page.locator('.presenter-bar').evaluate((bar) => (bar.style.visibility = 'hidden'));
 }
@@ -79,7 +79,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
   scheduling: {
     link: 'lecture=core-concepts&step=schedule.3',
     hasKorean: true,
-    act: showSlideAlone,
+    act: showSchedulingSlide,
   },
   traffic: { link: `view=traffic${SERVICE}`, hasKorean: true, act: sendToService },
   race: {

@@ -54,7 +54,7 @@ const ko: typeof en = {
   none: '검색 결과가 없습니다. 다른 단어로 검색해 보세요.',
   failed: '검색 기능을 불러오지 못했습니다. 연결을 확인하고 새로고침하세요.',
   scene: '장면',
-  view: '화면',
+  view: '보기',
   lesson: '수업',
   lecture: '강의',
   template: '템플릿',

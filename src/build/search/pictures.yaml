@@ -76,7 +76,7 @@ scene:
     keywords: rollout maxSurge maxUnavailable strategy Recreate zero downtime
 view:
   cluster:
-    title: { en: The Cluster view, ko: 클러스터 화면 }
+    title: { en: The Cluster view, ko: 클러스터 보기 }
     text:
       en: See the control plane, the worker nodes and the Pods that run on them.
       ko: 컨트롤 플레인과 워커 노드, 그 위에서 실행되는 Pod를 봅니다.
@@ -104,7 +104,7 @@ view:
     keywords: components
     url: ?details=0&panel=controlplane#template=deployment&wait=20s
   application:
-    title: { en: The Application view, ko: 애플리케이션 화면 }
+    title: { en: The Application view, ko: 애플리케이션 보기 }
     text:
       en: See how the Ingress, Services and Deployments of an example application are connected.
       ko: 예제 애플리케이션의 Ingress, Service, Deployment가 어떻게 연결되는지 봅니다.
@@ -132,7 +132,7 @@ view:
     keywords: RoleBinding ClusterRole
     url: ?details=0&panel=access#template=deployment&do=kubectl+create+rolebinding+readers+--clusterrole=view+--user=intern&wait=20s
   traffic:
-    title: { en: The Traffic view, ko: 트래픽 화면 }
+    title: { en: The Traffic view, ko: 트래픽 보기 }
     text:
       en: Send a request to a Service and follow it to a Pod in each kube-proxy mode.
       ko: Service에 요청을 보내고, kube-proxy 모드별로 Pod까지 가는 경로를 따라갑니다.
