@@ -147,10 +147,14 @@ test('a watched link does not hide work, which the list opens, renames and delet
   await expect(page.getByRole('button', { name: 'My cluster' })).toHaveText('My cluster: Week <2>');
   expect(await hash(page)).toBe(before);
 
+  const journal = () => page.evaluate(() => sessionStorage.getItem('kubarium.scripts.1'));
+  await kubectl(page, 'get secrets');
+  expect(await journal()).toContain('get secrets');
   await saved.show();
   await saved.dialog.getByRole('button', { name: 'Delete Week <2>' }).click();
   await saved.follow(saved.dialog.getByRole('button', { name: 'Delete', exact: true }));
   expect(await kubectl(page, 'get pods -o name')).toBe('');
+  expect(await journal()).not.toContain('get secrets');
   await saved.show();
   await expect(saved.dialog).toContainText('Nothing else is saved yet');
 });

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { swipe } from './fixtures/swipe.ts';
 import { test } from './fixtures/test.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
@@ -262,6 +263,8 @@ test('Present and lectures share their keys, and L keeps its meaning in each', a
   await pressSharedKeys();
   await page.keyboard.press('l');
   await expect(screen).toHaveAttribute('data-spotlight', 'on');
+  // Holding Escape to close a dialog must not end the presentation too.
+  await screen.dispatchEvent('keydown', { key: 'Escape', repeat: true });
   await byId(page, 'lecture/core-concepts').click();
   await expectSlide(page, 'start.1');
   await pressSharedKeys();
@@ -272,16 +275,19 @@ test('Present and lectures share their keys, and L keeps its meaning in each', a
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
+  test('Present moves by swipes over the map', async ({ page }) => {
+    await page.setViewportSize({ width: 1180, height: 820 });
+    await page.goto('/?lang=en&paused=1&scenario=small#template=nginx&wait=10s');
+    await page.evaluate(() => window.kubarium.ready);
+    await byId(page, 'button/present').tap();
+    await expect(page.locator('.present[aria-busy="false"] .hop-bar')).toContainText(/\b1 \//);
+    await swipe(page, -120, 10);
+    await expect(page.locator('.hop-bar')).toContainText(/\b2 \//);
+    await swipe(page, 120, 0);
+    await expect(page.locator('.hop-bar')).toContainText(/\b1 \//);
+  });
+
   test('a lecture is readable, and moves by arrows, swipes and chapters', async ({ page }) => {
-    const input = await page.context().newCDPSession(page);
-    const swipe = async (right: number, down: number): Promise<void> => {
-      for (const [type, touchPoints] of [
-        ['touchStart', [{ x: 195, y: 300 }]],
-        ['touchMove', [{ x: 195 + right, y: 300 + down }]],
-        ['touchEnd', []],
-      ] as const)
-        await input.send('Input.dispatchTouchEvent', { type, touchPoints: [...touchPoints] });
-    };
     await page.goto('/?lang=en&lecture=core-concepts');
     await expectSlide(page, 'start.1');
     await expect(byId(page, 'lecture')).toContainText('Swipe or tap');
@@ -292,10 +298,10 @@ test.describe('on a phone', () => {
     await expectSlide(page, 'three-schedulers.1');
     await expect(page.locator('.lecture-stage > div')).toHaveCSS('scale', '1');
     await expect(byId(page, 'lecture').locator('.slide-choices')).toBeInViewport({ ratio: 1 });
-    await swipe(-120, 10);
+    await swipe(page, -120, 10);
     await expectSlide(page, 'three-schedulers.2');
-    await swipe(-60, 200);
-    await swipe(120, 0);
+    await swipe(page, -60, 200);
+    await swipe(page, 120, 0);
     await expectSlide(page, 'three-schedulers.1');
 
     for (const [width, height] of [

@@ -117,3 +117,80 @@ test('a lecture made with clicks and kubectl shows the same cluster in another b
   }
   await student.close();
 });
+
+test('a slide is added in Present, under load and in another profile', async ({ page }) => {
+  await page.goto('/?lang=en&paused=1&details=0&scenario=small#template=nginx&wait=20s');
+  await page.evaluate(() => window.kubarium.ready);
+  await byId(page, 'button/present').click();
+  await expect(page.locator('.present[aria-busy="false"] .hop-bar')).toContainText(/\b1 \//);
+  // At a response, the page's clock is ahead of the cluster's.
+  for (let hop = 2; hop <= 4; hop++) {
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.hop-bar')).toContainText(`${hop} /`);
+  }
+  await expect(byId(page, 'caption')).toContainText('201');
+  await page.getByRole('button', { name: 'Add as a slide' }).click();
+  await page.waitForFunction(() => localStorage.getItem('kubarium.slideStrip'));
+  await page.keyboard.press('Escape');
+  await expect(byId(page, 'recording/slide')).toContainText('201');
+
+  for (const line of [
+    'minikube start -p other --nodes=2',
+    'create deployment web --image=nginx:1.27',
+    'expose deployment web --port=80',
+    'run client --image=nicolaka/netshoot -- sleep infinity',
+  ])
+    await page.evaluate((text) => window.kubarium.kubectl(text), line);
+  await page.getByRole('tab', { name: 'Application' }).click();
+  await page.getByRole('tab', { name: 'Connectivity' }).click();
+  const slides = [await addSlide(page, 2, '60s')];
+  await expect(byId(page, 'recording').getByRole('alert')).toContainText('new chapter');
+  await expect(byId(page, 'recording/slide').last()).toContainText('Which Pods can connect');
+  await page.getByRole('tab', { name: 'Traffic' }).click();
+  await page.getByRole('tab', { name: 'Load' }).click();
+  await page.getByRole('button', { name: 'Start load' }).click();
+  await expect(page.getByRole('button', { name: 'Start load' })).toBeHidden();
+  slides.push(await addSlide(page, 3, '3s'));
+
+  await byId(page, 'recording/present').click();
+  await expectSlide(page, 'slide-1');
+  for (const [i, { hash }] of slides.entries()) {
+    await page.keyboard.press('PageDown');
+    await expectSlide(page, `slide-${i + 2}`);
+    expect(await hashOf(page)).toBe(hash);
+  }
+});
+
+const released = (name: string) => readFile(new URL(`released/${name}`, import.meta.url), 'utf8');
+
+test('the link to a lecture that 1.1.0 recorded still plays', async ({ page }) => {
+  await page.goto(`/?lang=en${(await released('1.1.0.lecture.link.txt')).trim()}`);
+  await expectSlide(page, 'slide-1');
+  await expect.poll(() => drawnPods(page)).toHaveLength(3);
+  for (const id of ['slide-2', 'slide-3', 'slide-4']) {
+    await page.keyboard.press('PageDown');
+    await expectSlide(page, id);
+  }
+  await expect(byId(page, 'lecture')).toContainText('worker-4');
+});
+
+test('a recording that 1.1.0 stored can be continued, removed and restored', async ({ page }) => {
+  await page.goto('/?lang=en&paused=1&scenario=small&view=application');
+  await page.evaluate(() => window.kubarium.ready);
+  await page.evaluate(
+    (text) => localStorage.setItem('kubarium.recording.1', text),
+    await released('1.1.0.recording.json'),
+  );
+  await page.reload();
+  await page.evaluate(() => window.kubarium.ready);
+  await addSlide(page, 5, '1s');
+  await byId(page, 'button/lessons-page').click();
+  await page.getByRole('button', { name: /^Lectures/ }).click();
+  await page.getByRole('button', { name: 'Remove', exact: true }).click();
+  await expect(page.getByRole('link', { name: /Week 2/ })).toBeHidden();
+  await page.getByRole('button', { name: 'Restore' }).click();
+  await page.getByRole('button', { name: 'Continue recording' }).click();
+  await byId(page, 'recording/present').click();
+  await expectSlide(page, 'slide-1');
+  await expect.poll(() => drawnPods(page)).toHaveLength(3);
+});

@@ -21,6 +21,18 @@ describe('a file of a release', () => {
     });
   });
 
+  it('opens as a recorded lecture', () => {
+    const steps = [
+      { notes: 'Ask where the Pods run.' },
+      { scene: 'rollout', do: [{ run: 'kubectl set image deploy/web *=nginx:1.28' }] },
+      { show: 'matrix' },
+      { do: [{ command: { do: 'addWorker' } }, { request: 'GET /api/v1/nodes/worker-4' }] },
+    ];
+    expect(readLecture(sample('1.1.0.lecture.yaml'))).toMatchObject({
+      value: { chapters: [{ steps }], files: { 'app-env': 'greeting=안녕\n' } },
+    });
+  });
+
   it.each(['b1485f92', '1.0.0'])('opens as the whole progress of %s', (release) => {
     const text = sample(`${release}.progress.json`);
     const stored = JSON.parse(text) as object;

@@ -7,7 +7,7 @@ import { can } from '../stores/realStore.ts';
 import { handedIn } from './handedIn.ts';
 
 /** Adds what the page shows to the lecture that is being recorded. Its code loads with the first press. */
-export function AddSlideButton({ className }: { className?: string }) {
+export function AddSlideButton({ className, onDone }: { className?: string; onDone?: () => void }) {
   const { t } = useTranslation('frame');
   const [isBusy, setBusy] = useState(false);
   if (!can('request') || handedIn().isBlock) return null;
@@ -15,6 +15,7 @@ export function AddSlideButton({ className }: { className?: string }) {
     setBusy(true);
     const addSlide = await fetchClicked(handedIn().loadAddSlide);
     await addSlide?.();
+    if (addSlide) onDone?.();
   };
   return (
     <IconButton

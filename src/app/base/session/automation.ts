@@ -10,6 +10,7 @@ import { afterPaint } from './afterPaint.ts';
 import { durationMs } from './durationMs.ts';
 import { followPuzzle } from './followPuzzle.ts';
 import { endRests } from './repeatAsking.ts';
+import { noteScript } from './scriptJournal.ts';
 import { session } from './session.ts';
 import { sessionTransport } from './transport.ts';
 
@@ -43,23 +44,16 @@ async function apply(yaml: string, options: { readonly wait?: boolean } = {}) {
 }
 
 async function kubectl(line: string) {
-  const [
-    { runLine },
-    { Shell },
-    { clusters },
-    { keptKubeconfig },
-    { pageDownloads },
-    { noteScript },
-  ] = await fetchLate(() =>
-    Promise.all([
-      import('../../../terminal/runLine.ts'),
-      import('../../../terminal/Shell.ts'),
-      import('./clusters.ts'),
-      import('./keptKubeconfig.ts'),
-      import('../download/pageDownloads.ts'),
-      import('./scriptJournal.ts'),
-    ]),
-  );
+  const [{ runLine }, { Shell }, { clusters }, { keptKubeconfig }, { pageDownloads }] =
+    await fetchLate(() =>
+      Promise.all([
+        import('../../../terminal/runLine.ts'),
+        import('../../../terminal/Shell.ts'),
+        import('./clusters.ts'),
+        import('./keptKubeconfig.ts'),
+        import('../download/pageDownloads.ts'),
+      ]),
+    );
   session.separate();
   const shell = new Shell(sessionTransport({ run: true }), {
     config: keptKubeconfig(),

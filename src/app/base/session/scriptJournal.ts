@@ -19,7 +19,9 @@ function readStored(): Entry[] {
   }
 }
 
-let entries = readStored();
+let entries: Entry[] = [];
+/** Embeds and pages of a live cluster have no saved work, so they store nothing. */
+let isStored = false;
 const running = new Set<Entry>();
 
 function sizeOf({ text, files }: Entry): number {
@@ -31,10 +33,17 @@ function store(): void {
   let size = entries.reduce((sum, entry) => sum + sizeOf(entry), 0);
   while (size > KEPT.characters) size -= sizeOf(entries.shift()!);
   try {
-    window.sessionStorage.setItem(KEY, JSON.stringify(entries));
+    if (isStored) window.sessionStorage.setItem(KEY, JSON.stringify(entries));
   } catch {
     // The journal then lasts until the next reload.
   }
+}
+
+/** Stores the journal from now on. The tab's earlier journal is erased, unless its work continues. */
+export function keepScripts(continues: boolean): void {
+  if (continues) entries = [...readStored(), ...entries];
+  isStored = true;
+  store();
 }
 
 /** Notes that the user has started a command line or an Apply. */

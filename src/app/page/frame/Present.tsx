@@ -15,6 +15,7 @@ import { late } from '../../base/kit/late.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { LessonSlot } from '../lessons/LessonSlot.tsx';
+import { AddSlideButton } from '../../base/session/AddSlideButton.tsx';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { ShareButton } from '../../panels/share/ShareButton.tsx';
 import { director } from '../../base/stores/Director.ts';
@@ -51,6 +52,10 @@ const LectureOffer = late(
     ['lecture'],
     async () => (await import('../lessons/lecture/LectureOffer.tsx')).LectureOffer,
   ),
+);
+
+const RecordingToast = late(
+  async () => (await import('../lessons/recording/RecordingToast.tsx')).RecordingToast,
 );
 
 /** The keys that the footer names; `?` lists all. */
@@ -148,9 +153,11 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
   const presenter = usePresenter(PRESENT_ACTIONS);
   useEscape(leavePresent, 'presentation');
   usePresenterKeys(presenter, (event) =>
-    actionOf(event, 'present', { ...PRESENT_ACTIONS, ...presenter.actions }),
+    // Escape goes to the stack of open things, which closes whatever is in front first.
+    actionOf(event, 'present', { ...PRESENT_ACTIONS, ...presenter.actions, leave: undefined }),
   );
   const [began] = useState(() => pageClock.now());
+  const [isRecording, setRecording] = useState(false);
   const preparing = usePreparing();
   const subject = useView(useShallow(subjectOf));
   useEffect(begin, []);
@@ -171,7 +178,11 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
         <h1>
           <CaptionText
             hop={preparing ? undefined : hop}
-            idle={<Invitation preparing={preparing} />}
+            idle={
+              <span data-hint>
+                <Invitation preparing={preparing} />
+              </span>
+            }
           />
         </h1>
         <div className="view" ref={view}>
@@ -197,8 +208,10 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
           }
         >
           <ShareButton />
+          <AddSlideButton className="present-add" onDone={() => setRecording(true)} />
           <SavePictureButton of={() => view.current} name={subject.lab ?? subject.view ?? 'view'} />
         </PresentBar>
+        {isRecording && <RecordingToast />}
       </PresenterScreen>
       <NotesWindow
         {...{ presenter, began, view }}

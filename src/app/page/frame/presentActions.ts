@@ -10,7 +10,6 @@ import { usePlayback } from '../../base/stores/playback.ts';
 import { setTrafficTab, useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
-import { leavePresent } from './presenting.tsx';
 import { presentFile } from './rehearse.ts';
 
 /** Returns whether there is nothing to step through yet, so that a press applies the open file. */
@@ -50,5 +49,4 @@ export const PRESENT_ACTIONS = {
   last: () => jump('last'),
   play: () => (usePlayback.getState().playing ? director.pause() : director.play()),
   even: () => !director.captions.skipsStory && director.scenes.open(loadEven),
-  leave: leavePresent,
 } as const;

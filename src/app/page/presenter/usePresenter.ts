@@ -8,8 +8,8 @@ import { setFullScreen } from './fullScreen.ts';
 type Action = () => unknown;
 
 /** What each key of a place does. */
-type Actions<Place extends keyof typeof KEYS> = Readonly<
-  Record<keyof (typeof KEYS)[Place], Action>
+type Actions<Place extends keyof typeof KEYS, Value = Action> = Readonly<
+  Record<keyof (typeof KEYS)[Place], Value>
 >;
 
 /** How a presentation or a lecture moves. */
@@ -56,7 +56,7 @@ export function usePresenter(moves: Moves): Presenter {
 export function actionOf<Place extends 'present' | 'lecture'>(
   event: KeyboardEvent,
   place: Place,
-  actions: Actions<'presenter'> & Actions<Place>,
+  actions: Actions<'presenter'> & Actions<Place, Action | undefined>,
 ): Action | undefined {
   const name = keyIn('presenter', event) ?? keyIn(place, event);
   return name && !meantFor(event.target, event.key) ? actions[name] : undefined;

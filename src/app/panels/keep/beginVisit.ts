@@ -7,6 +7,7 @@ import type { Settings } from '../../base/link/readSettings.ts';
 import { forNewCluster } from '../../base/link/readSettings.ts';
 import { readSelection, writeSelection } from '../../base/link/selection.ts';
 import { claimFree, heldVisits } from '../../base/session/claim.ts';
+import { keepScripts } from '../../base/session/scriptJournal.ts';
 import { session } from '../../base/session/session.ts';
 import { restoreNamespaces, setOpenProfile } from '../../base/stores/contextStore.ts';
 import {
@@ -161,6 +162,7 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
     restoreWork(row, from !== id, tab?.isChosen === true);
   }
   writeTab({ visit: id, link });
+  keepScripts(row !== undefined && row.id === tab?.visit && !tab.isChosen);
   const isLinked = row ? row.isLinked === true : shared || link !== '';
   const visit = new OpenVisit(store, id, isLinked, (error) => failed(storageProblemOf(error)));
   // Until the worker names the open profile, a kubeconfig would be brought in line with another.

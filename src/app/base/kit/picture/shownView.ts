@@ -2,6 +2,6 @@
 export function shownView(): HTMLElement | null {
   return (
     document.querySelector('.cplane') ??
-    document.querySelector(':is(.map-area, .narrow) [id^="panel-"]')
+    document.querySelector(':is(.map-area, .narrow) [id^="panel-"], .present > .view')
   );
 }

@@ -1,21 +1,23 @@
 import { Presentation } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
-import { useLectures } from './lectureList.ts';
+import { isOwn, useLectures } from './lectureList.ts';
 import { openLecture } from './lecturePlayer.ts';
 import { LectureTitle } from './LectureTitle.tsx';
 import './lecturesPage.css';
 
-const OFFERED_MAX = 3;
+const OWN_MAX = 2;
 
-/** Offers the first lectures of the index by name. */
+/** Offers the built-in lectures and the user's latest ones. The Lectures button lists them all. */
 export function LectureOffer() {
   const { t } = useTranslation('lecture');
+  const all = useLectures();
+  const older = all.filter(isOwn).slice(0, -OWN_MAX);
   return (
     <span className="lecture-offer flex-wrap">
       {t('offer')}
-      {useLectures()
-        .slice(0, OFFERED_MAX)
+      {all
+        .filter((entry) => !older.includes(entry))
         .map((entry) => (
           <Button
             key={entry.name}

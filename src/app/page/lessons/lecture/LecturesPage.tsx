@@ -1,23 +1,25 @@
 import { CopyPlus, Pencil, Presentation } from 'lucide-react';
 import type { MouseEvent } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ManualLink } from '../../../base/kit/ManualLink.tsx';
 import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { plainTitle } from '../class/plainTitle.ts';
 import { editLesson } from '../editor/draft.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import { LessonText } from '../LessonText.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { returnToMap } from '../../../base/stores/viewStore.ts';
-import { endRecording, useRecording } from '../recording/recordingStore.ts';
+import { removeLecture, useRecording } from '../recording/recordingStore.ts';
 import { setStripOpen } from '../recording/stripOpen.ts';
 import type { LectureEntry } from './lectureList.ts';
-import { isOwn, ownName, replaceLecture, useLectures } from './lectureList.ts';
+import { isOwn, useLectures } from './lectureList.ts';
 import { lectureAddress } from './lectureLink.ts';
 import { openLecture, printLecture } from './lecturePlayer.ts';
 import { LectureTitle } from './LectureTitle.tsx';
 import './lecturesPage.css';
 
-function Card({ entry }: { entry: LectureEntry }) {
+function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }) {
   const { t } = useTranslation('lecture');
   const { name, lecture, source } = entry;
   const { about, language, chapters } = lecture;
@@ -25,11 +27,6 @@ function Card({ entry }: { entry: LectureEntry }) {
     if (e.ctrlKey || e.metaKey || e.shiftKey) return;
     e.preventDefault();
     openLecture(entry);
-  };
-  const remove = (): void => {
-    const { recording } = useRecording.getState();
-    if (recording && ownName(recording.id) === name) endRecording();
-    replaceLecture(name);
   };
   const minutes = Math.ceil(secondsOf(chapters) / 60);
   return (
@@ -59,7 +56,7 @@ function Card({ entry }: { entry: LectureEntry }) {
           {t('index.edit')}
         </Button>
         {isOwn(entry) && (
-          <Button look="link" onClick={remove}>
+          <Button look="link" onClick={onRemove}>
             {t('index.remove')}
           </Button>
         )}
@@ -86,6 +83,17 @@ function RecordButton() {
 /** The built-in lectures and those that the visitor has opened. */
 export function LecturesPage() {
   const { t } = useTranslation('lecture');
+  const [removed, setRemoved] = useState<readonly { title: string; restore: () => void }[]>([]);
+  const last = removed.at(-1);
+  const remove = (entry: LectureEntry): void =>
+    setRemoved([
+      ...removed,
+      { title: plainTitle(entry.lecture.title), restore: removeLecture(entry) },
+    ]);
+  const restore = (): void => {
+    last?.restore();
+    setRemoved(removed.slice(0, -1));
+  };
   return (
     <>
       <header className="flex-wrap">
@@ -94,7 +102,7 @@ export function LecturesPage() {
       </header>
       <ul className="lecture-cards spaced">
         {useLectures().map((entry) => (
-          <Card key={entry.name} entry={entry} />
+          <Card key={entry.name} entry={entry} onRemove={() => remove(entry)} />
         ))}
       </ul>
       <p className="flex-wrap">
@@ -103,6 +111,12 @@ export function LecturesPage() {
           {t('index.write')}
         </Button>
         <ManualLink page="lectures" hasText />
+        <output>{last && t('index.removed', { title: last.title })}</output>
+        {last && (
+          <Button look="link" onClick={restore}>
+            {t('index.restore')}
+          </Button>
+        )}
       </p>
     </>
   );

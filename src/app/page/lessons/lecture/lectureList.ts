@@ -34,7 +34,11 @@ export function readEntry(source: string, name?: string): Read<LectureEntry> {
   return { value: { name: name ?? ownName(read.value.id), lecture: read.value, source } };
 }
 
-function firstEntries(): readonly LectureEntry[] {
+/** The stored text as this tab last saw it. */
+let seen: string | null = null;
+
+function readEntries(): readonly LectureEntry[] {
+  seen = storage.read(KEY);
   const stored = v.parse(v.fallback(v.array(v.string()), []), storage.readJson(KEY));
   const all = [
     readEntry(CORE_CONCEPTS, 'core-concepts'),
@@ -45,7 +49,7 @@ function firstEntries(): readonly LectureEntry[] {
 }
 
 /** The lectures of the index. */
-export const useLectures = create(firstEntries);
+export const useLectures = create(readEntries);
 
 /** Returns whether a lecture came from the visitor's file or link. */
 export function isOwn({ name }: Pick<LectureEntry, 'name'>): boolean {
@@ -54,7 +58,10 @@ export function isOwn({ name }: Pick<LectureEntry, 'name'>): boolean {
 
 /** Replaces one of the visitor's lectures in the index, or without `by` removes it. */
 export function replaceLecture(name: string, by?: LectureEntry): void {
-  const all = [...useLectures.getState().filter((e) => e.name !== name), ...(by ? [by] : [])];
+  // Another tab may have added a lecture, which must not be overwritten.
+  const listed = storage.read(KEY) === seen ? useLectures.getState() : readEntries();
+  const all = [...listed.filter((e) => e.name !== name), ...(by ? [by] : [])];
   useLectures.setState(all, true);
   storage.write(KEY, JSON.stringify(all.filter(isOwn).map((e) => e.source)));
+  seen = storage.read(KEY);
 }

@@ -22,6 +22,7 @@ import { ShareRecording } from './ShareRecording.tsx';
 import { SlideDialog } from './SlideDialog.tsx';
 import { setStripOpen } from './stripOpen.ts';
 import '../../../base/kit/fields.css';
+import '../../../base/kit/noteBar.css';
 import './slideStrip.css';
 
 function Title({ recording }: { recording: Recording }) {
@@ -123,7 +124,7 @@ export function SlideStrip() {
     if (added) list.current!.scrollLeft = list.current!.scrollWidth;
   }, [added]);
   return (
-    <section className="recorded-strip" aria-label={t('strip')} data-id="recording">
+    <section className="recorded-strip below-frame" aria-label={t('strip')} data-id="recording">
       {notice?.tone && (
         <p className="recorded-alert flex-spread" role="alert" data-tone={notice.tone}>
           {notice.text}

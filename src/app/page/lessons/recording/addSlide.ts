@@ -4,7 +4,7 @@ import { notedScripts } from '../../../base/session/scriptJournal.ts';
 import { session } from '../../../base/session/session.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { problemText } from './problemText.ts';
-import { readCaption } from './readCaption.ts';
+import { proposeText } from './proposeText.ts';
 import type { Recording } from './Recording.ts';
 import { slidesOf } from './Recording.ts';
 import { saveRecording, setThumbnail, showNotice, useRecording } from './recordingStore.ts';
@@ -48,13 +48,10 @@ async function record(shown: Parameters<typeof recordSlide>[1]): Promise<string>
 
 /** Adds what the page shows as a slide, or says in the strip why it cannot. */
 export function addSlide(): Promise<void> {
-  const { title, text } = readCaption();
-  const shown = {
-    at: readTime().now,
-    picture: slidePicture(),
-    title: title || text ? title : translate('recording:newSlide'),
-    text,
-  };
+  // While a hop is lit, the page's clock shows its arrival, which the cluster has not reached yet.
+  const at = Math.min(readTime().now, session.now);
+  const picture = slidePicture(at);
+  const shown = { at, picture, ...proposeText(picture) };
   // A slide works without its thumbnail.
   const drawing = drawThumbnail().catch(() => undefined);
   adding = adding.then(async () => {

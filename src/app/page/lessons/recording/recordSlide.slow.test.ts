@@ -1,9 +1,12 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import type { Transport } from '../../../../kubectl/client/Transport.ts';
+import { LECTURE_LIMITS } from '../../../../lessons/lecture/Lecture.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
+import { LATEST } from '../../../../lessons/lecture/timed/instants.ts';
 import { startConfig } from '../../../../lessons/startConfig.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
 import { Shell } from '../../../../terminal/Shell.ts';
@@ -85,12 +88,12 @@ class Teacher {
     }
   }
 
-  async addSlide(): Promise<void> {
+  async addSlide(title = 'Look'): Promise<void> {
     const { order } = this.world;
     await this.wait(0);
     await this.wait(0);
     const hash = order({ ask: 'hash' });
-    const shown = { at: this.world.now, picture: { kind: 'tour' }, title: 'Look', text: '' };
+    const shown = { at: this.world.now, picture: { kind: 'tour' }, title, text: '' };
     const sources = { order, scripts: structuredClone(this.scripts), chapterTitle: String };
     const result = await recordSlide(this.recording, shown, sources);
     if (typeof result === 'string') throw new Error(result);
@@ -178,6 +181,54 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
     }
     const source = lectureSource(teacher.recording);
     expect(await play(source), source).toEqual(teacher.hashes);
+  });
+
+  it('continues a full chapter in a new one, and refuses what a lecture cannot replay', async () => {
+    const teacher = new Teacher();
+    await teacher.start(1);
+    const { order, now } = teacher.world;
+    const attempt = (at: number) =>
+      recordSlide(
+        teacher.recording,
+        { at, picture: {}, title: '', text: '' },
+        { order, scripts: [], chapterTitle: String },
+      );
+    expect(await attempt(now + 1e6)).toBe('changed');
+    expect(await attempt(LATEST + 1)).toBe('old');
+
+    for (let i = 0; i < LECTURE_LIMITS.steps; i++) await teacher.addSlide();
+    expect(await attempt(teacher.world.now)).toMatchObject({
+      recording: { chapters: [{ title: '1' }, { title: '2' }] },
+      remark: undefined,
+    });
+    const [full] = teacher.recording.chapters;
+    teacher.recording.chapters = Array.from({ length: LECTURE_LIMITS.chapters }, () => full!);
+    expect(await attempt(teacher.world.now)).toBe('chapters');
+  });
+
+  it('titles a slide with the command that made its last change', async () => {
+    const teacher = new Teacher();
+    await teacher.start(1);
+    for (const lines of [['cordon worker-1', 'get nodes'], [], ['create secret generic key']]) {
+      for (const line of lines) {
+        await teacher.begin('line', `kubectl ${line}`);
+        await teacher.wait(100_000, 10);
+      }
+      await teacher.addSlide('');
+    }
+    const titles = slidesOf(teacher.recording).map(({ title }) => title);
+    expect(titles).toEqual(['`kubectl cordon worker-1`', '', '']);
+  });
+
+  it('shares its player with a released lecture that has no times', async () => {
+    const file = new URL('../../../../../e2e/released/b1485f92.lecture.yaml', import.meta.url);
+    const world = new LessonWorld();
+    for (const hash of (await play(readFileSync(file, 'utf8'), world)).values())
+      expect(hash).toMatch(/^[\da-f]{16}$/);
+    const fields = '{.spec.template.spec.containers[0].image} {.status.readyReplicas}';
+    expect((await world.run(`kubectl get deploy web -o jsonpath='${fields}'`)).output).toBe(
+      'nginx:1.27 3',
+    );
   });
 
   it('lists the lines that were typed, and only the files that they use', async () => {

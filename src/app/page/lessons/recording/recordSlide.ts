@@ -1,11 +1,12 @@
 import { hashHex, hashValue } from '../../../../engine/sim/hash.ts';
 import { LECTURE_LIMITS } from '../../../../lessons/lecture/Lecture.ts';
 import { LATEST } from '../../../../lessons/lecture/timed/instants.ts';
+import { isChange } from '../../../../protocol/isChange.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { RunInput } from '../../../../protocol/RunInput.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
 import { originOf } from '../../../../scenarios/originOf.ts';
-import type { RecordedChapter, RecordedSlide, Recording } from './Recording.ts';
+import type { RecordedAction, RecordedChapter, RecordedSlide, Recording } from './Recording.ts';
 import { transcribe } from './transcribe.ts';
 
 /** Why a slide cannot be added. */
@@ -32,14 +33,25 @@ function historyOf({ config, commands }: RunInput, until: number): string {
 /** Returns whether the cluster has reached a moment by way of a chapter's last slide. */
 function continues({ slides }: RecordedChapter, input: RunInput, at: number): boolean {
   const last = slides.at(-1)!;
-  const hasRoom = slides.length < LECTURE_LIMITS.steps;
-  return hasRoom && last.at <= at && last.history === historyOf(input, last.at);
+  return last.at <= at && last.history === historyOf(input, last.at);
 }
 
 /** Returns the actions that were complete at a chapter's last slide. */
 function settledActions({ actions, slides }: RecordedChapter, { commands }: RunInput) {
   const count = commands.filter(({ at }) => at <= slides.at(-1)!.at).length;
   return actions.filter((action) => !action.isRunning && action.commands.at(-1)! < count);
+}
+
+/** Returns the line that made the last change after a time, if it can be a title. */
+function commandTitle(
+  actions: readonly RecordedAction[],
+  { commands }: RunInput,
+  after = 0,
+): string {
+  const changes = actions.filter((a) => a.commands.some((i) => isChange(commands[i]!.command)));
+  const last = changes.at(-1);
+  if (last?.script?.is !== 'line' || last.at <= after || last.writesSecret) return '';
+  return /^[^`*\n]{1,60}$/.test(last.script.text) ? `\`${last.script.text}\`` : '';
 }
 
 /** Adds a moment of the open cluster as a slide, with all that has led to it. */
@@ -57,7 +69,8 @@ export async function recordSlide(
   if (config.preset || scenario === '') return 'large';
   if (at > LATEST) return 'old';
   const last = recording.chapters.at(-1);
-  const open = last && continues(last, input, at) ? last : undefined;
+  const isContinued = last && continues(last, input, at);
+  const open = isContinued && last.slides.length < LECTURE_LIMITS.steps ? last : undefined;
   const earlier = recording.chapters.filter((chapter) => chapter !== open);
   if (earlier.length >= LECTURE_LIMITS.chapters) return 'chapters';
 
@@ -74,15 +87,27 @@ export async function recordSlide(
   if (until.at < at || history !== historyOf(again, at)) return 'changed';
   const free = new Set(all.filter(({ index }) => !taken.has(index)));
   const actions = [...settled, ...(await transcribe({ all, free, end: at, order }, scripts))];
+  actions.sort((a, b) => a.commands[0]! - b.commands[0]!);
 
+  // At rest, the map's caption only counts nodes and Pods.
+  const isAtRest = !['view', 'scene', 'hop'].some((field) => field in shown.picture);
+  const title =
+    shown.title || (isAtRest ? commandTitle(actions, input, open?.slides.at(-1)!.at) : '');
   const added = recording.added + 1;
   const chapter = {
     title: open?.title ?? chapterTitle(earlier.length + 1),
     start: { cluster: scenario, seed: config.seed, ...(nodes && { nodes }) },
-    actions: actions.sort((a, b) => a.commands[0]! - b.commands[0]!),
-    slides: [...(open?.slides ?? []), { ...shown, id: `slide-${added}`, history, notes: '' }],
+    actions,
+    slides: [
+      ...(open?.slides ?? []),
+      { ...shown, title, id: `slide-${added}`, history, notes: '' },
+    ],
   };
-  const remarks = { inexact: !isExact, chapter: last && !open, slow: until.step > SLOW_STEPS };
+  const remarks = {
+    inexact: !isExact,
+    chapter: last && !isContinued,
+    slow: until.step > SLOW_STEPS,
+  };
   return {
     recording: { ...recording, added, chapters: [...earlier, chapter] },
     remark: (Object.keys(remarks) as Remark[]).find((remark) => remarks[remark]),

@@ -2,10 +2,11 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import type { Problem } from '../../../../lessons/readDocument.ts';
 import { storage } from '../../../base/kit/storage.ts';
+import type { LectureEntry } from '../lecture/lectureList.ts';
 import { ownName, readEntry, replaceLecture } from '../lecture/lectureList.ts';
 import { lectureSource } from './lectureSource.ts';
 import type { Recording } from './Recording.ts';
-import { RECORDING, withSlide } from './Recording.ts';
+import { RECORDING, slidesOf, withSlide } from './Recording.ts';
 
 const KEY = 'kubarium.recording.1';
 
@@ -37,8 +38,14 @@ window.addEventListener('storage', ({ key }) => {
 
 function store(recording: Recording | undefined, undoable: State['undoable']): void {
   useRecording.setState({ recording, undoable });
-  if (recording) storage.write(KEY, JSON.stringify(recording));
-  else storage.remove(KEY);
+  if (!recording) return storage.remove(KEY);
+  if (storage.write(KEY, JSON.stringify(recording))) return;
+  // If storage is full, the slides may still fit without their thumbnails.
+  const plain = slidesOf(recording).reduce(
+    (rest, { id }) => withSlide(rest, id, { thumbnail: undefined }),
+    recording,
+  );
+  storage.write(KEY, JSON.stringify(plain));
 }
 
 /** Stores a recording and lists it as a lecture. If its file would be invalid, only returns why. */
@@ -48,8 +55,8 @@ export function saveRecording(
 ): Problem | undefined {
   const read = recording.chapters.length > 0 ? readEntry(lectureSource(recording)) : undefined;
   if (read && 'problems' in read) return read.problems[0];
-  replaceLecture(ownName(recording.id), read?.value);
   store(recording, undoable);
+  replaceLecture(ownName(recording.id), read?.value);
   showNotice(undefined);
   return undefined;
 }
@@ -75,7 +82,28 @@ export function deleteSlide(id: string): Problem | undefined {
 /** Empties the strip. The lecture stays in the list of lectures. */
 export function endRecording(): void {
   const { recording, undoable } = useRecording.getState();
-  if (recording) store(undefined, [...undoable, recording]);
+  if (!recording) return;
+  store(undefined, [...undoable, recording]);
+  // The list now has the only copy, which may be outdated if storage was full.
+  const read = readEntry(lectureSource(recording));
+  if ('value' in read) replaceLecture(read.value.name, read.value);
+}
+
+/** Returns whether a lecture in the list is the one that is being recorded. */
+export function isBeingRecorded({ name }: LectureEntry): boolean {
+  const { recording } = useRecording.getState();
+  return recording !== undefined && ownName(recording.id) === name;
+}
+
+/** Removes a lecture from the list and from the strip. Returns a function that restores it. */
+export function removeLecture(entry: LectureEntry): () => void {
+  const recording = isBeingRecorded(entry) && useRecording.getState().recording;
+  if (recording) store(undefined, []);
+  replaceLecture(entry.name);
+  return () => {
+    if (recording && !useRecording.getState().recording) saveRecording(recording);
+    else replaceLecture(entry.name, entry);
+  };
 }
 
 /** Reverts the last `deleteSlide` or `endRecording`. */

@@ -1,7 +1,6 @@
 import * as v from 'valibot';
 import { LECTURE_STEP } from '../../../../lessons/lecture/Lecture.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
-import { readTime } from '../../../base/stores/timeStore.ts';
 import { SCENES } from '../../../views/scenes/registry.ts';
 import { currentPicture } from '../lecture/currentPicture.ts';
 import { HOP_NAMES } from '../lecture/hopNames.ts';
@@ -12,11 +11,11 @@ import type { RecordedSlide } from './Recording.ts';
 const HOP_AGE_MAX_US = 1e6;
 
 /** Returns the picture fields for what the page shows, with the hop that is lit on the map. */
-export function slidePicture(): RecordedSlide['picture'] {
-  const picture: RecordedSlide['picture'] = { ...currentPicture() };
+export function slidePicture(at: number): RecordedSlide['picture'] {
+  const picture: RecordedSlide['picture'] = { ...currentPicture(at) };
   const lit = litHop(usePlayback.getState());
   const isMap = picture['kind'] === 'tour' && !picture['view'];
-  if (!isMap || !lit || readTime().now - lit.at > HOP_AGE_MAX_US) return picture;
+  if (!isMap || !lit || at - lit.at > HOP_AGE_MAX_US) return picture;
   const [hop] = Object.entries(HOP_NAMES).find(([, is]) => is(lit)) ?? [];
   return { ...picture, ...(hop && { hop }) };
 }
