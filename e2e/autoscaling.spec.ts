@@ -36,7 +36,7 @@ test('the walkthrough of the autoscaler scales up, and down five minutes after t
   await advance(page, '20s');
   await page.locator('[data-id="HorizontalPodAutoscaler/default/php-apache"]').click();
   const decision = page.getByRole('region', { name: 'Scaling decision' });
-  await expect(decision).toContainText('The cluster has no metrics-server');
+  await expect(decision).toContainText('metrics-server is not installed');
   await run(page, 'minikube addons enable metrics-server');
   await advance(page, '1m');
   expect(await run(page, 'kubectl get hpa')).toContain('cpu: 0%/50%');
@@ -59,7 +59,7 @@ test('the walkthrough of the autoscaler scales up, and down five minutes after t
 
   await run(page, 'kubectl delete pod load-generator --now --wait=false');
   expect(await replicas(page, 4, '70s')).toEqual([peak, peak, peak, peak]);
-  await expect(decision).toContainText('An earlier, higher recommendation keeps the replica count');
+  await expect(decision).toContainText('The autoscaler recently recommended more replicas');
   expect(await replicas(page, 1, '80s')).toEqual([1]);
   const pods = page.locator('[data-id^="Pod/default/php-apache"]');
   // Deleted Pods fade out.

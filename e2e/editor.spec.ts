@@ -59,7 +59,7 @@ spec:
   containers: [{ name: c, image: "nginx:1.27" }]
 `);
   await expect(editor.region.locator('.squiggly-error, .squiggly-warning')).toHaveCount(1);
-  const hint = editor.region.getByText('Press Esc, then Tab to leave.');
+  const hint = editor.region.getByText('To leave the editor, press Esc, then Tab.');
   await editor.region.getByRole('button', { name: 'Apply', exact: true }).focus();
   await expect(hint).toBeHidden();
   await page.keyboard.press('Shift+Tab');
@@ -168,7 +168,7 @@ test("values.yaml is saved and not checked, and a task's line is in sight on a p
     (held) => void page.route('**/ScreenTerminal-*.js', held),
   );
   await page.goto('/?lang=en&lesson=helm');
-  await expect(editor.region).toContainText('This file is not a manifest.');
+  await expect(editor.region).toContainText('This file is not a manifest');
   await expect(editor.apply).toHaveCount(0);
   await editor.text.press('ControlOrMeta+Enter');
   await expect(editor.region).toContainText('Saved.');

@@ -192,7 +192,7 @@ foreign('each small figure answers its control', async ({ page, show }) => {
   await rollout.block.getByRole('radio', { name: 'maxSurge 2, maxUnavailable 1' }).click();
   await expect(rollout.caption).toContainText('at most 6 Pods');
   await rollout.advance('20s');
-  await expect(rollout.caption).toContainText(/Done in \d+ s/);
+  await expect(rollout.caption).toContainText(/The rollout took \d+ s/);
 
   const probe = await start('probe');
   await probe.block.getByRole('radio', { name: 'web-2 is broken' }).click();

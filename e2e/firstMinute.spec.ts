@@ -131,7 +131,7 @@ test("ubuntu's restarts are explained on the map, fixed in one press and undone 
   await expect(page.getByRole('button', { name: /sleep infinity/ })).toHaveCount(1);
   await page.getByRole('group', { name: 'Restart loop' }).getByText('sleep infinity').click();
   await expect(editor.region).toContainText('command: ["sleep", "infinity"]');
-  await expect(editor.region).toContainText('This deletes the Pod and creates it again');
+  await expect(editor.region).toContainText('This action deletes the Pod and creates it again');
   await expect(editor.answers).toHaveText('pod/ubuntu created');
   const command = 'get pod ubuntu -o jsonpath={.metadata.name}{.spec.containers[0].command}';
   expect(await kubectl(page, command)).toBe('ubuntu["sleep","infinity"]');

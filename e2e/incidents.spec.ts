@@ -16,7 +16,7 @@ test('an incident keeps its load through a reload and a reset, and ends when the
   await page.reload();
   await expect(status).toHaveText(/^0%/);
   await page.locator('[data-id="browser/load"]').click();
-  await expect(errors).toContainText('No load is running on books.example.com/books/');
+  await expect(errors).toContainText('No load is being sent to books.example.com/books/');
   await strip.press('menu');
   await strip.press('rebuild');
   await expect(errors).toContainText('100% of the requests fail', { timeout: 30_000 });

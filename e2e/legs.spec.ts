@@ -25,7 +25,7 @@ test('the map leads to Network, whose interfaces open tcpdump; a failure links t
     .getByRole('radiogroup', { name: 'Between nodes' })
     .getByRole('radio', { name: 'VXLAN' })
     .click();
-  await expect(hops(page)).toContainText('flannel.1 wraps the packet');
+  await expect(hops(page)).toContainText('flannel.1 encapsulates the packet');
   const ethernet = page.getByRole('button', { name: /^tcpdump: worker-\d eth0$/ }).first();
   const tcpdump = page.getByRole('region', { name: 'tcpdump' });
   await ethernet.press('Enter');
@@ -83,5 +83,5 @@ test('a request to a Pod is drawn and repeated without any Service', async ({ pa
   await expect(leg(page, 'Network')).toHaveAccessibleDescription(`${ip}, passed`);
   await expect(leg(page, 'Service')).toHaveAccessibleDescription('skipped');
   await page.getByRole('radio', { name: 'VXLAN' }).click();
-  await expect(hops(page)).toContainText('flannel.1 wraps the packet');
+  await expect(hops(page)).toContainText('flannel.1 encapsulates the packet');
 });

@@ -39,7 +39,7 @@ test('mistakes in a link are explained and its other steps run', async ({ page, 
     'rejected at line',
     '"<b>" not found',
     'did not exit',
-    'nothing with this name',
+    'in the cluster has this name',
   ]);
   await expect(cluster.pod('default/nginx', 'Running')).toBeVisible();
 });

@@ -47,8 +47,8 @@ async function openExample(page: Page, query = ''): Promise<void> {
 const MODES = {
   userspace: 'kube-proxy opens a second connection',
   nftables: 'finds the Service by its address',
-  iptables: 'reads the rules from the top',
-  ipvs: 'The rr scheduler picks the Pods in turn',
+  iptables: 'checks the rules from the top',
+  ipvs: 'The IPVS rr scheduler picks the Pods in turn',
 };
 
 test(
@@ -187,7 +187,7 @@ const CASES = {
   again: 'conntrack has an entry for this connection',
   refuse: 'The kernel does not try another Pod',
   policy: 'The NetworkPolicy web-policy drops the packet',
-  affinity: 'Session affinity keeps sending this client to Pod',
+  affinity: 'Session affinity keeps sending this client’s connections to Pod',
   empty: 'web-empty has no endpoints',
   headless: 'kube-proxy writes no rules for a headless Service',
   nodeport: /NodePort of web-nodeport\..*SNAT replaced/,

@@ -8,7 +8,7 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
   const race = page.locator('[data-id="race"]');
   const verdict = page.locator('[data-id="caption"]');
   const rows = race.getByRole('table', { name: 'Race' }).getByRole('row');
-  await expect(verdict).toContainText('the three kernel modes tie');
+  await expect(verdict).toContainText('the three kernel modes are equally fast');
   await expect(rows).toHaveText([
     'modetimebasis',
     /^userspace1\d\d µsfitted to measurements$/,

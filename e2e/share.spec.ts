@@ -46,7 +46,9 @@ test('a link and a file reproduce the run: same state, same selection, and they 
 
 test('a broken link is explained and the page still opens', async ({ page, cluster }) => {
   await page.goto('/?lang=en&seed=1#run=1.abcdefg');
-  const alert = page.getByRole('alert').filter({ hasText: 'The shared cluster cannot be opened' });
+  const alert = page
+    .getByRole('alert')
+    .filter({ hasText: 'The shared cluster could not be opened' });
   await expect(alert).toBeVisible();
   await expect(cluster.node('worker-1')).toBeVisible();
 });

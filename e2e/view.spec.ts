@@ -58,7 +58,7 @@ test('kubarium view follows a cluster, also after a restart of its server', asyn
 
   served.child.kill('SIGKILL');
   await once(served.child, 'exit');
-  await expect(page.getByRole('alert')).toContainText('The cluster cannot be read.');
+  await expect(page.getByRole('alert')).toContainText('Kubarium cannot read the cluster’s state.');
   await expect(cluster.pod('default/hello')).toBeVisible();
   await serve(new URL(config.getCurrentCluster()!.server).port);
   await api.createNamespacedPod(pod('later', { image: 'nginx' }));
