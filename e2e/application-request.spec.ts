@@ -26,8 +26,8 @@ test(
     for (const sentence of [
       'The Service web lists 2 ready Pods',
       'forwards the request to catalog:5678',
-      'pick 1 of 2 ready Pods',
-      'Rule 1 in only-web allows web on port 5678',
+      'pick one of 2 ready Pods',
+      'Rule 1 in only-web permits traffic from web on port 5678',
       'returns 200',
       'returns along the same path',
     ]) {
@@ -42,7 +42,7 @@ test(
     await page.getByRole('button', { name: 'Show the packets' }).click();
     await expect(page.getByRole('list', { name: 'Hops' })).toContainText('ClusterIP of catalog');
     const back = page.getByRole('button', { name: 'Back to the application' });
-    await expectCaptionAfter(page, () => back.click(), 'pick 1 of 2 ready Pods');
+    await expectCaptionAfter(page, () => back.click(), 'pick one of 2 ready Pods');
 
     await page.evaluate(() =>
       window.kubarium.kubectl(
@@ -52,7 +52,9 @@ test(
     await page.evaluate(() => window.kubarium.advance('15s'));
     await expect(byId(page, 'stop/1')).toContainText('From guest');
     await byId(page, 'stop/3').click();
-    await expect(caption).toContainText('No rule in only-web allows guest on port 5678');
+    await expect(caption).toContainText(
+      'No rule in only-web allows traffic from guest on port 5678',
+    );
     await expect(byId(page, 'request/cross')).toHaveClass(/denied/);
 
     await page.evaluate(() =>

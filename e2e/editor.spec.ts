@@ -31,7 +31,7 @@ test('a file dropped onto the page opens, or is refused in words', async ({ page
   await expect(editor.region).toContainText('dropped');
   await drop({ name: 'photo.png', bytes: [0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 13] });
   await expect(editor.region.getByRole('alert')).toHaveText(
-    'photo.png is not a text file (line 1). It is available only in the terminal.',
+    'photo.png is not a text file (binary data on line 1). The file is available only in the terminal.',
   );
   await expect(editor.region).toContainText('dropped');
 });

@@ -215,7 +215,9 @@ foreign('the blocks of the example post open in a column of a blog', async ({ pa
   await expect(caption).toContainText('All 3 API servers are active');
   for (const key of ['Enter', 'ArrowRight', 'ArrowRight'])
     await write.getByRole('button', { name: 'Next' }).press(key);
-  await expect(caption).toContainText('a majority (2 of 3) has the entry');
+  await expect(caption).toContainText(
+    'A majority (2 of 3 members, including the leader) has the entry',
+  );
   await write.getByText('Two are off').click();
   await expect(write.locator('[data-id="figure/place"]')).toHaveText('1/4');
   await expect(write.getByRole('row', { name: /powered off/ })).toHaveCount(2);

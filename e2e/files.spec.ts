@@ -42,7 +42,7 @@ test('the plain terminal keeps 5,000 lines, and dropped bytes survive a reload',
   await page.goto('/?lang=en&paused=1&panel=terminal');
   await page.evaluate(() => window.kubarium.ready);
   await dropFiles(page.getByRole('main'), [['ks.jks', [0xfe, 0xed, 0, 1]]]);
-  await expect(page.getByRole('alert')).toContainText('It is available only in the terminal');
+  await expect(page.getByRole('alert')).toContainText('The file is available only in the terminal');
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
   await page.evaluate(() => window.kubarium.ready);

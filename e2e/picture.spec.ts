@@ -92,7 +92,7 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   await page.evaluate(() => window.kubarium.pause());
   await expectPicture(page, scene.locator(button), scene, 'even-1');
   const said = await page.evaluate(() => sessionStorage.getItem('text'));
-  expect(said).toContain('A write needs 2 of 3 members');
+  expect(said).toContain('A write must reach 2 of 3 members');
 
   await page.goto('/?lang=ko&lecture=core-concepts&step=userspace.2');
   const slide = page.locator('.lecture-stage .lecture-slide');

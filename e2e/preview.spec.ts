@@ -75,7 +75,7 @@ test('a preview can be stopped, and shows what is known by then', async ({ page,
   await editor.paste(maps.join('---\n'));
   const dialog = await preview(page, editor);
   await dialog.getByRole('button', { name: 'Stop' }).click();
-  await expect(dialog).toContainText(/Stopped after \d+ s/);
+  await expect(dialog).toContainText(/The preview stopped after \d+ s/);
   await expect(dialog.getByRole('button', { name: 'Stop' })).toBeHidden();
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();

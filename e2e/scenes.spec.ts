@@ -21,9 +21,9 @@ const LEASE = [
   'acquires the Lease by updating it first.',
 ];
 const EVEN = [
-  'A write needs 2 of 3 members',
-  'With 1 powered off, both clusters keep working.',
-  'With 2 powered off, both clusters stop.',
+  'A write must reach 2 of 3 members',
+  'With 1 of their members off, both clusters keep working.',
+  'With 2 of their members off, both clusters stop',
 ];
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);

@@ -37,7 +37,7 @@ test('a Pod that fits nowhere shows what is missing, and one press gives it a no
     timeout: 20_000,
   });
   await expect(scene.locator('[data-node="worker-1"]')).toContainText('1.1 short');
-  await expect(page.locator('[data-id="caption"]')).toContainText('No node fits');
+  await expect(page.locator('[data-id="caption"]')).toContainText('not fit on any node');
 
   await scene.getByRole('button', { name: 'Close' }).click();
   await expect(scene).toBeHidden();
@@ -88,7 +88,7 @@ test('the scene of a waiting Pod closes with the view Cluster, and comes back in
   await page.getByRole('tab', { name: 'Cluster' }).click();
   await expect(cluster.pod('default/web', 'Running')).toBeVisible();
   await page.clock.runFor(2000);
-  await expect(caption).not.toContainText('No node fits');
+  await expect(caption).not.toContainText('not fit on any node');
   expect(await seen.jsonValue()).toEqual({ openings: 1, isOpen: false });
 
   await cluster.pod('default/web', 'Running').getByRole('button').click();

@@ -188,11 +188,11 @@ describe('the scheduling scene', () => {
       ['kubectl label node worker-1 disk=ssd'],
       PREFERS_DISK,
       'disk=ssd has a preferred label',
-      'those of worker-2',
+      'better than worker-2',
     ],
     [[db], prefers('podAffinity', 'db'), 'db near preferred Pods', 'Pod affinity'],
-    [[db], prefers('podAntiAffinity', 'db'), 'db near a Pod to avoid', 'near worker-1'],
-    [[db], spreadsFrom('db'), 'db crowds the replicas', 'than worker-1'],
+    [[db], prefers('podAntiAffinity', 'db'), 'db near a Pod to avoid', 'score of worker-1'],
+    [[db], spreadsFrom('db'), 'db crowds the replicas', 'instead of worker-1'],
     [
       ['kubectl taint node worker-1 old:PreferNoSchedule'],
       {},
@@ -241,7 +241,9 @@ describe('the scheduling scene', () => {
     const answer = lab.ask(question);
     const show = shown(answer);
     expect(show.steps).toEqual(['filter', 'score', 'choose', 'bind', 'second', 'rest']);
-    expect(captions(show)[4]).toContain(`${show.first.winner!.name} has a replica now`);
+    expect(captions(show)[4]).toContain(
+      `${show.first.winner!.name} scores lower because it already has a replica`,
+    );
     expect(captions(show)[5]).toContain('29 more Pods');
     expect(showOf(answer, { brief: true, withFixes: true }).flights).toHaveLength(30);
     pass(lab.run, 3);
@@ -263,7 +265,7 @@ describe('the scheduling scene', () => {
     const lab = new SchedulingLab();
     const show = shown(lab.ask(lab.create(workloadWith('big', 12, specWith({ cpu: '5' })))));
     expect(captions(show)).toEqual([
-      '**No node fits, so 12 Pods wait.** 3 nodes each need 1 more CPU.',
+      '**12 Pods do not fit on any node, so they wait.** 3 nodes each need 1 more CPU.',
     ]);
   });
 
