@@ -28,6 +28,13 @@ describe('the search', () => {
     expect(first!.title).toMatch(title);
   });
 
+  it.each([
+    ['import my own YAML file', 'docs/page.html#files'],
+    ['클러스터 초기화', 'docs/page.html#reset-the-cluster'],
+  ])('leads from %s to the right section of a long page', (query, url) => {
+    expect(topThree(query)).toContain(url);
+  });
+
   // The margin lets the manual be edited without retuning the ranking.
   it.each(['en', 'ko'])('answers 27 of 30 questions within three results (%s)', (language) => {
     const questions = QUESTIONS.split(/\r?\n/)

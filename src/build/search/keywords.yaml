@@ -22,12 +22,15 @@ manual:
   measured: performance accuracy
   modelled: simulator real cluster difference limitations supported features accuracy version minikube version Kubernetes
   nodes: add remove change worker number size CPU memory
-  page: reset cluster theme language upload open own YAML file
+  page: theme language
+  page#files: import upload open own YAML file
+  page#the-parts-of-the-screen: layout font size zoom
   problems: troubleshooting error cause
   real-cluster: connect view existing kubeconfig EKS GKE AKS
   serve: connect real local kubectl k9s Helm Lens tools client
   teachers: class students progress homework prepare
   terminal: supported kubectl commands
+  terminal#use-the-shell: exec command connect inside container
   tls: HTTPS certificate
   writing-lectures: own slides YAML format
   writing-lessons: create own exercise task quiz course grade

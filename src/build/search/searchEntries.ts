@@ -168,7 +168,7 @@ function manualEntries(keywords: Keywords): readonly SearchEntry[] {
       weight: LISTING_PAGES.has(name) ? WEIGHTS.listing : WEIGHTS.manual,
       ...(at === 0
         ? { keywords: keywords[name] ?? '', details: descriptions(name) }
-        : { context: { [language]: title } }),
+        : { keywords: keywords[`${name}#${anchor}`] ?? '', context: { [language]: title } }),
     })),
   );
 }
