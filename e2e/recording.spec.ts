@@ -142,7 +142,7 @@ test('a slide is added in Present, under load and in another profile', async ({ 
   ])
     await page.evaluate((text) => window.kubarium.kubectl(text), line);
   await page.getByRole('tab', { name: 'Application' }).click();
-  await page.getByRole('tablist', { name: 'Application' }).getByRole('tab').nth(1).click();
+  await page.getByRole('tab', { name: 'Who may talk' }).click();
   const slides = [await addSlide(page, 2, '60s')];
   await expect(byId(page, 'recording').getByRole('alert')).toContainText('new chapter');
   await expect(byId(page, 'recording/slide').last()).toContainText('Which Pods can connect');
