@@ -49,7 +49,9 @@ test(
     await expect(editor.region).toContainText('Press Apply and watch nginx find a node.');
     await editor.apply.press('Enter');
     await expect(editor.answers).toHaveText('pod/nginx created');
-    await expect(byId(page, 'caption')).toHaveText(/^nginx is running on worker-\d\. What next\?$/);
+    await expect(byId(page, 'caption')).toHaveText(
+      /^nginx is running on worker-\d\. Choose what to try next\.$/,
+    );
     await expect(cluster.pod('default/nginx', 'Running')).toBeVisible();
     const offers = page.getByRole('group', { name: 'What next?' });
     await expect(offers).toBeVisible();

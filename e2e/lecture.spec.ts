@@ -290,7 +290,7 @@ test.describe('on a phone', () => {
   test('a lecture is readable, and moves by arrows, swipes and chapters', async ({ page }) => {
     await page.goto('/?lang=en&lecture=core-concepts');
     await expectSlide(page, 'start.1');
-    await expect(byId(page, 'lecture')).toContainText('Swipe or tap');
+    await expect(byId(page, 'lecture')).toContainText('tap the arrows or swipe');
     await byId(page, 'lecture/chapters').tap();
     await byId(page, 'step/parallel').tap();
     await expectSlide(page, 'parallel.1');

@@ -67,7 +67,7 @@ test('movie modes', async ({ page }) => {
   await page.goto('/?lang=en&theme=light&view=traffic');
   await page.getByRole('button', { name: 'Add an example' }).click();
   const caption = page.locator('[data-id="caption"]');
-  await caption.getByText('The client calls').waitFor();
+  await caption.getByText('The client connects to').waitFor();
   await page.locator('[data-id="button/pace"]').click();
   await page.getByRole('menuitemcheckbox', { name: 'Fast' }).click();
   await caption.getByText('only writes them').waitFor();
@@ -77,7 +77,7 @@ test('movie modes', async ({ page }) => {
     await page.waitForTimeout(800);
     for (const name of ['userspace', 'iptables', 'ipvs', 'nftables']) {
       await page.getByRole('radiogroup', { name: 'Mode' }).getByRole('radio', { name }).click();
-      await caption.getByText('The client calls').waitFor();
+      await caption.getByText('The client connects to').waitFor();
       await page.locator('.path-head').waitFor();
       await page.waitForTimeout(name === 'nftables' ? 3500 : 1500);
     }

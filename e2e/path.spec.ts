@@ -41,13 +41,13 @@ async function openExample(page: Page, query = ''): Promise<void> {
   await page.goto(`/?lang=en${query}`);
   await page.getByRole('tab', { name: 'Traffic', exact: true }).click();
   const add = page.getByRole('button', { name: 'Add an example' });
-  await expectCaptionAfter(page, () => add.click(), 'The client calls the ClusterIP of web');
+  await expectCaptionAfter(page, () => add.click(), 'The client connects to the ClusterIP of web');
 }
 
 const MODES = {
   userspace: 'kube-proxy opens a second connection',
   nftables: 'finds the Service by its address',
-  iptables: 'checks the rules from the top',
+  iptables: 'checks the rules one by one until',
   ipvs: 'The IPVS rr scheduler picks the Pods in turn',
 };
 
@@ -98,7 +98,7 @@ test(
     await expect(hops(page)).toContainText('finds the Service by its address');
     await page.keyboard.press('PageDown');
     await expect(byId(page, 'caption')).toContainText('finds the Service by its address');
-    for (const first of ['leaves the Pod', 'first search domain', 'calls the ClusterIP']) {
+    for (const first of ['leaves the Pod', 'first search domain', 'connects to the ClusterIP']) {
       await page.keyboard.press('End');
       await page.keyboard.press('PageDown');
       await expect(byId(page, 'caption')).toContainText(first);
@@ -106,12 +106,12 @@ test(
     await page.keyboard.press('PageUp');
     await expect(byId(page, 'caption')).toContainText('This name exists');
     await page.keyboard.press('PageDown');
-    await expect(byId(page, 'caption')).toContainText('The client calls the ClusterIP');
+    await expect(byId(page, 'caption')).toContainText('The client connects to the ClusterIP');
     await page.keyboard.press('r');
     await expect(page.getByRole('table', { name: 'Race' })).toBeAttached();
     await page.keyboard.press('Escape');
     const back = tab(page, 'Path');
-    await expectCaptionAfter(page, () => back.click(), 'The client calls the ClusterIP');
+    await expectCaptionAfter(page, () => back.click(), 'The client connects to the ClusterIP');
     await page.getByRole('tab', { name: 'Cluster' }).click();
     await expect(editor.apply).toBeVisible();
   },
@@ -190,8 +190,8 @@ const CASES = {
   affinity: 'Session affinity keeps sending this client’s connections to Pod',
   empty: 'web-empty has no endpoints',
   headless: 'kube-proxy writes no rules for a headless Service',
-  nodeport: /NodePort of web-nodeport\..*SNAT replaced/,
-  'nodeport-local': /NodePort of web-nodeport-local.*the browser’s own address/,
+  nodeport: /node port belongs to web-nodeport\..*SNAT replaced/,
+  'nodeport-local': /node port belongs to web-nodeport-local.*the browser’s own address/,
   balancer: /external address of web-balancer,.*SNAT replaced/,
   'balancer-local': /external address of web-balancer-local.*the browser’s own address/,
   many: 'ClusterIP of web-many',
@@ -280,7 +280,7 @@ test('a narrow block has one mode, Send and the time, and one height at every ho
       .poll(() => picture.evaluate((e) => e.clientHeight > e.clientWidth))
       .toBe(width === 360);
     await page.getByRole('button', { name: 'Send', exact: true }).click();
-    await expect(byId(page, 'caption')).toContainText('The client calls');
+    await expect(byId(page, 'caption')).toContainText('The client connects to');
     await expect(page.getByRole('status', { name: 'Response time' })).toContainText('177 µs');
     const first = await size();
     expect(first[0]).toBe(width);

@@ -22,8 +22,8 @@ const LEASE = [
 ];
 const EVEN = [
   'A write must reach 2 of 3 members',
-  'With 1 of their members off, both clusters keep working.',
-  'With 2 of their members off, both clusters stop',
+  'Each cluster keeps working with 1 of its members down.',
+  'Neither cluster accepts writes with 2 of its members down',
 ];
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);

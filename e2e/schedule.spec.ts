@@ -53,7 +53,7 @@ test('a Pod that fits nowhere shows what is missing, and one press gives it a no
   await cluster.pod('default/search', 'Running').getByRole('button').click();
   await expect(scene).toBeHidden();
   const watch = page.getByRole('button', { name: 'Watch it being scheduled' });
-  await expectCaptionAfter(page, () => watch.click(), 'search goes to worker-');
+  await expectCaptionAfter(page, () => watch.click(), 'search is assigned to worker-');
 });
 
 test('the scene of a waiting Pod closes with the view Cluster, and comes back in neither view', async ({
@@ -119,14 +119,14 @@ test('a presentation shows each beat of scheduling with one key press, in large 
   await expect.poll(() => scene.locator('.sched-facts').evaluateAll(cutOff)).toEqual([0, 0, 0]);
   for (const text of [
     'scores the 3 remaining nodes',
-    'The top nodes tie at 450 points.',
+    'The highest-scoring nodes are tied at 450 points.',
     'picked at random',
   ]) {
     await page.keyboard.press('PageDown');
     await expect(caption).toContainText(text);
   }
   const winner = await scene.locator('[data-won]').getAttribute('data-node');
-  await expect(caption).toContainText(`nginx goes to ${winner}`);
+  await expect(caption).toContainText(`nginx is assigned to ${winner}`);
   // A workload's chip is an icon beside the name.
   const smallPrint = await scene
     .locator('b, span:not(.workload-chip), small')
@@ -137,7 +137,7 @@ test('a presentation shows each beat of scheduling with one key press, in large 
     );
   expect(smallPrint).toEqual([]);
   await page.keyboard.press('PageUp');
-  await expect(caption).toContainText('The top nodes tie at 450 points.');
+  await expect(caption).toContainText('The highest-scoring nodes are tied at 450 points.');
 });
 
 test('a node that a long affinity rules out shows the whole value of its label', async ({

@@ -50,7 +50,7 @@ test('the page and a real client share a served cluster, also after kill -9', as
   ).toMatchObject({ from: 'page' });
 
   await page.keyboard.press('ControlOrMeta+Z');
-  await expect(page.getByText('cannot rewind it')).toBeVisible();
+  await expect(page.getByText('cannot rewind this cluster')).toBeVisible();
 
   await api.createNamespacedPod({ namespace, body: { ...body, metadata: { name: 'last' } } });
   child.kill('SIGKILL');

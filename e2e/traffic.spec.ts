@@ -151,7 +151,7 @@ test('load keeps the times of the race in each mode, and shows who fails by an e
     await expect(page.getByRole('radio', { name: mode })).toHaveAccessibleDescription(/^\d+ µs/);
   }
   await expect(page.locator('[data-id="caption"]')).toContainText(
-    'nftables and ipvs are about equally fast',
+    /Response times are similar in nftables mode .* and ipvs mode/,
   );
 
   await breakEndpoint(page, /refuses connections/);

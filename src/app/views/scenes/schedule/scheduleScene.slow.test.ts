@@ -265,7 +265,7 @@ describe('the scheduling scene', () => {
     const lab = new SchedulingLab();
     const show = shown(lab.ask(lab.create(workloadWith('big', 12, specWith({ cpu: '5' })))));
     expect(captions(show)).toEqual([
-      '**12 Pods do not fit on any node, so they wait.** 3 nodes each need 1 more CPU.',
+      '**12 Pods do not fit on any node, so they stay Pending.** 3 nodes each need 1 more CPU.',
     ]);
   });
 
