@@ -46,7 +46,7 @@ test(
   async ({ page, cluster, editor }) => {
     await page.goto('/?lang=en');
     await expect(editor.region).toContainText('A Kubernetes cluster, live in your tab.');
-    await expect(editor.region).toContainText('Press Apply and watch nginx find a node.');
+    await expect(editor.region).toContainText('Press Apply and watch nginx get scheduled.');
     await editor.apply.press('Enter');
     await expect(editor.answers).toHaveText('pod/nginx created');
     await expect(byId(page, 'caption')).toHaveText(
@@ -65,7 +65,7 @@ test(
     await expect(offers).toBeHidden();
     await expect(editor.apply).toBeFocused();
     await page.keyboard.press('ControlOrMeta+Z');
-    await expect(editor.region).toContainText('Press Apply and watch nginx find a node.');
+    await expect(editor.region).toContainText('Press Apply and watch nginx get scheduled.');
   },
 );
 

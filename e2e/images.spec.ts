@@ -38,7 +38,7 @@ test('a stand-in is explained and described in the editor and the inspector', as
   await cluster.pod('default/shop', 'Running').click();
   const containers = page.getByRole('region', { name: 'Containers' });
   await expect(containers).toContainText('Listens on 3000');
-  await expect(containers).toContainText('No process listens on 8080');
+  await expect(containers).toContainText('No process is listening on 8080');
   await containers.getByRole('button', { name: 'Describe what it does' }).click();
   await ports.fill('8080');
   await ports.press('Enter');

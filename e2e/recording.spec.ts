@@ -103,7 +103,7 @@ test('a lecture made with clicks and kubectl shows the same cluster in another b
   const source = await readFile(await (await download).path(), 'utf8');
   for (const line of ['apply -f web.yaml', 'get pod missing', 'rollout status', 'expose deploy'])
     expect(source).toContain(`run: kubectl ${line}`);
-  expect(source).not.toMatch(/Click the paper plane|\*\*Now:/);
+  expect(source).not.toMatch(/Click the paper plane|\*\*Right now,/);
   expect(source).toContain('notes: Ask why it stays empty.');
   await expect(byId(page, 'recording/link')).toHaveValue(/#lecture=/);
 

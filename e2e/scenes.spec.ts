@@ -138,10 +138,10 @@ test('Show how opens the scene of a step, which has the keys of the others', asy
   }, JSON.stringify(web));
   const caption = page.locator('.caption');
   for (const [step, name, first, second] of [
-    ['checks the request', /^A request passes/, 'checks who you are', 'allow'],
-    ['write to its etcd', /^A write reaches/, 'API servers are active', 'The leader logs'],
+    ['API server authenticates', /^A request passes/, 'checks who you are', 'allow'],
+    ['asks its etcd', /^A write reaches/, 'API servers are active', 'The leader logs'],
     ['create ReplicaSet', /^A controller closes/, 'creates a ReplicaSet', 'needs one Pod'],
-    ['Unhealthy', 'A probe fails', 'One failed probe is tolerated', 'After 3 failed probes'],
+    ['Unhealthy', 'A probe fails', 'One failed probe is tolerated', '3 failed probes'],
   ] as const) {
     for (
       let said = await caption.innerText();

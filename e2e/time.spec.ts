@@ -86,7 +86,7 @@ test('a presentation goes hop by hop with a clicker’s keys', async ({ page }) 
   await page.keyboard.press('PageDown');
   await expect(sentence).toContainText('kubectl asks the API server to create Pod default/web');
   await page.keyboard.press('PageDown');
-  await expect(sentence).toContainText('The API server checks the request');
+  await expect(sentence).toContainText('The API server authenticates');
   await page.keyboard.press('PageUp');
   await expect(sentence).toContainText('kubectl asks the API server');
   await page.keyboard.press('Escape');

@@ -42,7 +42,7 @@ const STARTS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   schedule: (page) => page.locator('[data-id="button/apply"]').click(),
   election: (page) => stopLeader(page, 'etcd'),
   lease: (page) => stopLeader(page, 'kube-scheduler'),
-  gates: (page) => showHow(page, UNHEALTHY, 'checks the request'),
+  gates: (page) => showHow(page, UNHEALTHY, 'API server authenticates'),
   write: (page) => showHow(page, UNHEALTHY, 'etcd commits the write'),
   reconcile: (page) => showHow(page, DEPLOYMENT, 'creates ReplicaSet'),
   probe: (page) => showHow(page, UNHEALTHY, 'Unhealthy'),
