@@ -67,7 +67,7 @@ test('asks once for what the user types or pastes, until that is taken back; a s
   await terminal.enter(`kubectl apply -f ${EXAMPLES}/one.yaml`);
   await expect(page.getByRole('dialog')).toBeFocused();
   await page.keyboard.press('Escape');
-  await expect(terminal.region).toContainText('did not allow');
+  await expect(terminal.region).toContainText('was not allowed');
   expect(names).toEqual([]);
 
   await expect(terminal.line).toBeFocused();
