@@ -89,7 +89,7 @@ test('a machine stands aside without lines until it joins, and again after a res
 
 test('nodes show their versions before an upgrade, and while they differ', async ({ page }) => {
   await open(page, 'scenario=old');
-  await expect(byId(page, 'cluster-note/upgrade')).toContainText('older version numbers');
+  await expect(byId(page, 'cluster-note/upgrade')).toContainText('only the version numbers');
   await expect(byId(page, 'Node/worker-1').locator('.release')).toHaveText('v1.35.7');
   await expect(page.locator('.release.newest')).toHaveCount(0);
   const install = 'apt-mark unhold kubelet; apt-get update; apt-get install -y kubelet=1.35.6-*';

@@ -89,7 +89,7 @@ test('asks once for what the user types or pastes, until that is taken back; a s
   const link = await page.getByRole('textbox', { name: 'Link to this moment' }).inputValue();
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.getByText('identical to the one that was shared')).toBeVisible();
+  await expect(page.getByText('identical to the original')).toBeVisible();
   expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
   await expect(page.locator('[data-id="Node/node01"]').first()).toBeVisible();
 

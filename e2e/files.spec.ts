@@ -94,7 +94,7 @@ test('files are opened and applied with one Undo, and a saved run opens beside t
   expect(await maps()).not.toContain('dev-');
 
   await dropFiles(page.getByRole('main'), [['run.kubarium', run]]);
-  await expect(page.getByText('identical to the one that was shared')).toBeVisible();
+  await expect(page.getByText('identical to the original')).toBeVisible();
   await expect(tabs).toHaveText([...Object.keys(files), 'nginx.yaml', 'ubuntu.yaml']);
   expect(await maps()).toContain('configmap/dev-a\nconfigmap/dev-c\n');
 });

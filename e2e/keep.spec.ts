@@ -286,9 +286,7 @@ test('links, snapshots and files of the first release open', async ({ page, clus
   // The cluster serves once the shared run was repeated.
   await open(page, `/?lang=en${link}`);
   await expect(
-    page.getByText(
-      /identical to the one that was shared|differs from the original|hash does not match/,
-    ),
+    page.getByText(/identical to the original|ended in a different state/),
   ).toBeVisible();
   await expect(cluster.node('worker-3')).toBeVisible();
   const shared = await page.evaluate(() => window.kubarium.kubectl('get deployment web'));

@@ -88,9 +88,7 @@ class Visitor {
 /** Waits until a run is replayed, and closes the note about it. */
 async function closeOutcome(page: Page): Promise<void> {
   const outcome = page.locator('[data-id="note/share"]');
-  await expect(outcome).toContainText(
-    /identical to the one that was shared|differs from the original|hash does not match/,
-  );
+  await expect(outcome).toContainText(/identical to the original|ended in a different state/);
   await outcome.getByRole('button', { name: 'Close' }).click();
 }
 

@@ -85,7 +85,7 @@ test("a teacher's lecture plays from the editor, goes live and leaves the visito
   page,
 }) => {
   await page.goto('/?lang=en&paused=1&lecture=none');
-  await expect(byId(page, 'region/lessons')).toContainText('There is no lecture “none”');
+  await expect(byId(page, 'region/lessons')).toContainText('There is no lecture named “none”');
   const own = await hash(page);
   await byId(page, 'lecture/write').click();
   await page.getByRole('textbox', { name: 'Lesson file' }).fill(`${OWN}        vie`);

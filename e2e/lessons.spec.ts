@@ -147,7 +147,7 @@ test('a teacher writes a lesson, and it opens from a link, a folder and a droppe
   const strip = new TaskStrip(page);
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/?lang=en&lesson=none');
-  await expect(byId(page, 'region/lessons')).toContainText('There is no lesson “none”');
+  await expect(byId(page, 'region/lessons')).toContainText('There is no lesson named “none”');
   await byId(page, 'lessons/write').click();
   const text = page.getByRole('textbox', { name: 'Lesson file' });
   await text.fill(`${OWN}    hint: x`);

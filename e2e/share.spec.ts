@@ -32,7 +32,7 @@ test('a link and a file reproduce the run: same state, same selection, and they 
 
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.getByText('identical to the one that was shared')).toBeVisible();
+  await expect(page.getByText('identical to the original')).toBeVisible();
   expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
   await expect(cluster.pod('default/shared', 'Running')).toBeVisible();
   await expect(page).toHaveURL(/#Pod\/default\/shared$/);
@@ -40,7 +40,7 @@ test('a link and a file reproduce the run: same state, same selection, and they 
   await page.goto('/?lang=en&seed=1&paused=1');
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByLabel('Open a file…').setInputFiles(file);
-  await expect(page.getByText('identical to the one that was shared')).toBeVisible();
+  await expect(page.getByText('identical to the original')).toBeVisible();
   await expect(cluster.pod('default/shared')).toBeVisible();
 });
 

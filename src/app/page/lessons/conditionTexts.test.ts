@@ -39,9 +39,9 @@ const CASES = [
   [
     'request: "http://none", from: client',
     'A request to http://none from client succeeds',
-    'The name does not resolve.',
+    'The hostname cannot be resolved.',
   ],
-  ['run: "false"', 'false succeeds', 'The command fails without a message.'],
+  ['run: "false"', 'false succeeds', 'The command fails without an error message.'],
   [
     'run: echo "**a**", contains: b',
     'echo "**a**" succeeds · the result contains b',
