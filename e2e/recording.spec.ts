@@ -149,7 +149,7 @@ test('a slide is added in Present, under load and in another profile', async ({ 
   await page.getByRole('tab', { name: 'Traffic' }).click();
   await page.getByRole('tab', { name: 'Load' }).click();
   await page.getByRole('button', { name: 'Start load' }).click();
-  await expect(page.getByRole('button', { name: 'Start load' })).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   slides.push(await addSlide(page, 3, '3s'));
 
   await byId(page, 'recording/present').click();
