@@ -175,11 +175,11 @@ test('Present offers the lecture, which goes live with its file and view and is 
   await page.getByRole('button', { name: 'Handout' }).first().click();
   const handout = byId(page, 'handout');
   await expect(handout).toContainText(
-    /The control plane manages.*Only the one that holds the Lease/,
+    /The control plane manages.*Only the scheduler with the Lease/,
   );
   await byId(page, 'handout/answers').uncheck();
   await expect(handout).toContainText('How many are active?');
-  await expect(handout).not.toContainText('Only the one that holds the Lease');
+  await expect(handout).not.toContainText('Only the scheduler with the Lease');
   await byId(page, 'handout/chapter').selectOption('2 etcd');
   await expect(handout).not.toContainText('The control plane manages');
   await byId(page, 'handout/chapter').selectOption({ index: 1 });

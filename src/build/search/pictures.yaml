@@ -141,7 +141,7 @@ view:
   race:
     title: { en: Compare the kube-proxy modes, ko: kube-proxy 모드 비교 }
     text:
-      en: See how fast iptables, IPVS, nftables and userspace are as the number of Services grows.
+      en: See how fast iptables, IPVS, nftables, and userspace are as the number of Services grows.
       ko: Service가 많아질 때 iptables, IPVS, nftables, userspace의 속도를 비교합니다.
     keywords: iptables IPVS nftables performance latency race
     url: ?details=0&view=traffic&tab=race#template=service&do=kubectl+run+client+--image=nicolaka/netshoot+--+sleep+infinity&wait=60s

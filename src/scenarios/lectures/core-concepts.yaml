@@ -3,7 +3,7 @@ title:
   en: Core concepts in 45 minutes
   ko: 핵심 개념 45분
 about:
-  en: Architecture, control plane, nodes, objects and templates, for students who know Docker.
+  en: Cluster architecture, the control plane, nodes, objects, and templates, for students who know Docker.
   ko: 아키텍처, 컨트롤 플레인, 노드, 오브젝트, 템플릿을 Docker만 아는 학생에게 설명합니다.
 chapters:
   - title: { en: 1 Architecture, ko: 1 아키텍처 }
@@ -22,7 +22,7 @@ chapters:
           en: Every picture comes from a simulated cluster running in this tab. The cluster also answers the questions, so have the class vote before you advance.
           ko: 오늘 보는 그림은 모두 이 탭에서 실행되는 시뮬레이션 클러스터에서 나옵니다. 질문의 답도 클러스터가 내므로, 넘기기 전에 먼저 손을 들게 하세요.
         ask:
-          en: You run 100 containers with Docker, and a server fails at night. Who restarts them?
+          en: You run 100 containers with Docker, and a server fails at night. Who restarts its containers?
           ko: Docker로 컨테이너 100개를 운영하는데 밤중에 서버 한 대가 고장 났습니다. 누가 다시 띄울까요?
       - id: control-plane
         kind: tour
@@ -38,7 +38,7 @@ chapters:
           en: '**The control plane manages the cluster.** It is also called the master. One node is enough; three make it highly available.'
           ko: '**컨트롤 플레인은 클러스터 전체를 관리합니다.** 마스터 노드라고도 부릅니다. 1대로도 되지만 가용성을 위해 보통 3대를 둡니다.'
         notes:
-          en: Introduce the four components. etcd stores the data, the API server is the only way in, the scheduler picks nodes, and the controller manager maintains the desired state. They do not have to run on the same machine.
+          en: Introduce the four components. etcd stores the data, the API server is the only entry point, the scheduler picks nodes, and the controller manager maintains the desired state. They do not have to run on the same machine.
           ko: 네 가지 컴포넌트를 한 번씩 짚어 주세요. etcd는 저장하고, API 서버는 유일한 창구이고, 스케줄러는 노드를 고르고, 컨트롤러 매니저는 원하는 상태를 유지합니다. 꼭 한 머신에 모여 있을 필요는 없습니다.
         ask:
           en: Follow the lines. Which component is connected to etcd?
@@ -56,10 +56,10 @@ chapters:
           kube-proxy: { en: routes traffic, ko: 트래픽 전달 }
           containerd: { en: runs containers, ko: 컨테이너 실행 }
         text:
-          en: '**Worker nodes run the Pods.** A Pod is one or more containers. Each node has a kubelet, a kube-proxy and a container runtime.'
+          en: '**Worker nodes run the Pods.** A Pod is one or more containers. Each node has a kubelet, a kube-proxy, and a container runtime.'
           ko: '**워커 노드는 Pod를 실행합니다.** Pod는 컨테이너 하나 이상의 묶음입니다. 노드마다 kubelet, kube-proxy, 컨테이너 런타임이 있습니다.'
         notes:
-          en: These three components run on every worker. The controller manager is not one of them; it belongs to the control plane.
+          en: The kubelet, kube-proxy, and the container runtime run on every worker. The controller manager is not one of them; it belongs to the control plane.
           ko: 워커 노드의 세 컴포넌트는 반드시 한 머신에 함께 있습니다. 컨트롤러 매니저는 워커가 아니라 컨트롤 플레인에 있다는 점도 짚어 주세요.
       - id: add-ons
         kind: tour
@@ -76,7 +76,7 @@ chapters:
           ingress: { en: lets HTTP in, ko: 외부 HTTP 받기 }
         takes: 40s
         text:
-          en: '**Add-ons extend the cluster.** This one has a network plugin, CoreDNS and an Ingress controller.'
+          en: '**Add-ons extend the cluster.** Ours has a network plugin, CoreDNS, and an Ingress controller.'
           ko: '**애드온은 클러스터에 기능을 더합니다.** 여기서는 네트워크 플러그인, CoreDNS, Ingress 컨트롤러입니다.'
         notes:
           en: Add-ons are ordinary Pods. The tags show which machines run them.
@@ -86,7 +86,7 @@ chapters:
         view: service
         takes: 35s
         text:
-          en: '**An Ingress routes to a Service, and the Service to its Pods.** Both are objects; the add-on is the Ingress controller.'
+          en: '**An Ingress routes to a Service, which routes to its Pods.** Both are objects. Only the Ingress controller is an add-on.'
           ko: '**Ingress는 Service로, Service는 Pod로 이어집니다.** 둘 다 오브젝트이고, 애드온은 Ingress를 처리하는 컨트롤러입니다.'
         notes:
           en: Service and Ingress are sometimes listed among the add-ons. A Service works in every cluster; an Ingress does nothing until a controller is installed.
@@ -106,7 +106,7 @@ chapters:
           en: '**All API servers and etcd members are active at the same time.** A client can use any of them.'
           ko: '**API 서버와 etcd는 모두 동시에 일합니다.** 클라이언트는 어느 것에 접속해도 됩니다.'
         notes:
-          en: None of them is on standby. The etcd leader only orders the writes, as the next chapter shows.
+          en: No API server or etcd member is on standby. The etcd leader only decides the order of writes, as the next chapter shows.
           ko: 대기만 하는 인스턴스는 없습니다. etcd의 리더는 쓰기의 순서를 정할 뿐이며, 다음 장에서 봅니다.
       - id: three-schedulers
         kind: question
@@ -119,10 +119,10 @@ chapters:
         measure: { working: kube-scheduler }
         options:
           - { value: 1, text: { en: Only one, ko: 1개만 } }
-          - { value: 2, text: { en: 'A majority, two', ko: 과반수인 2개 } }
+          - { value: 2, text: { en: 'Two (a majority)', ko: 과반수인 2개 } }
           - { value: 3, text: { en: All three, ko: 3개 모두 } }
         after:
-          en: Only the one that holds the Lease (the key) is active.
+          en: Only the scheduler with the Lease (the key icon) is active.
           ko: Lease(열쇠)를 쥔 리더만 일하고, 나머지는 대기합니다.
         notes:
           en: Schedulers and controller managers elect a leader through the Lease API.
@@ -146,7 +146,7 @@ chapters:
           en: A machine that loses power cannot notify the others. The other two API servers still respond.
           ko: 전원이 나간 머신은 아무것도 알리지 못합니다. 남은 API 서버 2개는 그대로 요청을 받습니다.
         ask:
-          en: How can the others find out that the leader is gone?
+          en: How can the other schedulers find out that the leader is gone?
           ko: 대기 중인 스케줄러는 리더가 사라진 것을 어떻게 알 수 있을까요?
       - id: lease
         kind: scene
@@ -158,10 +158,10 @@ chapters:
           en: Another scheduler takes over the Lease
           ko: Lease 넘겨받기
         notes:
-          en: There is no vote here. A Lease is an object that records a holder and a renewal time. After it expires, the first candidate to write its own name becomes the leader. These Leases are in `kube-system`.
+          en: There is no vote here. A Lease is an object that records a holder and a renewal time. After the Lease expires, the first candidate to write its own name becomes the leader. These Leases are in `kube-system`.
           ko: 여기에는 투표가 없습니다. Lease는 보유자와 갱신 시각을 적은 오브젝트이고, 만료된 뒤 먼저 자기 이름을 쓴 쪽이 리더가 됩니다. 리더의 Lease는 `kube-system`에 있습니다.
         ask:
-          en: Why not wait one second instead of fifteen?
+          en: Why do the schedulers wait 15 seconds instead of just one?
           ko: 15초가 아니라 1초만 기다리면 안 될까요?
 
   - title: 2 etcd
@@ -179,7 +179,7 @@ chapters:
           en: It stores the state of every object, and its members reach consensus with Raft.
           ko: 모든 오브젝트의 상태를 보관하고, 멤버끼리 Raft로 합의합니다.
         notes:
-          en: You can rebuild the cluster from the data in etcd. That is why it is replicated across several machines.
+          en: You can rebuild the cluster from the data in etcd. That is why etcd is replicated across several machines.
           ko: etcd의 데이터만 있으면 클러스터를 복구할 수 있습니다. 그래서 여러 머신에 나눠 보관합니다.
       - id: write
         kind: scene
@@ -196,7 +196,7 @@ chapters:
           en: One confirmation from a follower is enough, so the leader does not wait for the slowest member. We have slowed cp-3 down to show that.
           ko: 팔로워 하나만 응답해도 충분하므로 리더는 가장 느린 멤버를 기다리지 않습니다. 이를 보여 주려고 cp-3을 일부러 느리게 했습니다.
         ask:
-          en: Would the write succeed with one follower down? With both?
+          en: Would the write succeed with one follower down? What if both were down?
           ko: 팔로워 하나가 꺼져 있어도 쓸 수 있을까요? 둘 다 꺼져 있다면 어떨까요?
       - id: election
         kind: scene
@@ -214,7 +214,7 @@ chapters:
           en: The etcd leader fails
           ko: etcd 리더의 장애와 선출
         notes:
-          en: Unlike the Lease, this is a real vote. The timeouts are random, so two members rarely become candidates at once. The pre-vote keeps an isolated member from disrupting the others.
+          en: Unlike an election that uses a Lease, this one involves a real vote. The timeouts are random, so two members rarely become candidates at once. The pre-vote keeps an isolated member from disrupting the others.
           ko: Lease와 달리 이번에는 진짜 투표입니다. 타이머가 무작위여서 두 멤버가 동시에 후보가 되는 일은 드뭅니다. 사전 투표는 고립된 멤버가 나머지를 방해하지 못하게 합니다.
         ask:
           en: Watch the timers. Which member will become a candidate first?
@@ -237,21 +237,21 @@ chapters:
           en: A second machine fails
           ko: 두 번째 머신까지 고장 나면
         notes:
-          en: One out of three is not a majority. The Pods keep running, but nothing can be changed until a second member is back.
+          en: One member out of three is not a majority. The Pods keep running, but nothing can be changed until a second member is back.
           ko: 3개 중 1개는 과반수가 아닙니다. Pod는 계속 실행되지만, 멤버가 하나 더 돌아올 때까지 아무것도 바꿀 수 없습니다.
       - id: four-members
         kind: question
         takes: 40s
         view: members
         text:
-          en: Three members survive one failure. How many do four survive?
+          en: Three members survive one failure. How many can four members survive?
           ko: 머신이 3대면 1대가 고장 나도 버팁니다. 4대면 몇 대까지 버틸까요?
         measure: { survives: 4 }
         options:
           - { value: 2, text: { en: Two failures, ko: 2대까지 } }
           - { value: 1, text: { en: Still only one, ko: 똑같이 1대까지 } }
         after:
-          en: A majority of four is three, so still only one can fail.
+          en: Four members need three for a majority, so only one can fail.
           ko: 멤버 4개의 과반수는 3개이므로, 여전히 머신 1대까지만 버팁니다.
         notes:
           en: The answer comes from a second cluster with four members, whose machines are powered off one by one. The next step shows that run.
@@ -273,10 +273,10 @@ chapters:
         members: [1, 2, 3, 4, 5, 6]
         takes: 30s
         text:
-          en: '**Run etcd with an odd number of members: 1, 3 or 5.** An even number costs an extra machine and adds no fault tolerance.'
+          en: '**Run etcd with an odd number of members: 1, 3, or 5.** An even number costs an extra machine and adds no fault tolerance.'
           ko: '**etcd 멤버는 1, 3, 5개처럼 홀수로 둡니다.** 짝수는 머신만 한 대 더 들고, 견디는 장애 수는 그대로입니다.'
         notes:
-          en: Each row is a cluster whose machines were powered off one by one. The filled squares are its majority.
+          en: Each row is a cluster whose machines were powered off one by one. The filled squares show how many members make a majority.
           ko: 줄마다 클러스터를 따로 만들어 머신을 하나씩 꺼 본 결과입니다. 칠해진 칸이 과반수입니다.
         ask:
           en: How many members are needed to survive three failures?
@@ -294,7 +294,7 @@ chapters:
           en: The API server and the scheduler
           ko: API 서버와 스케줄러
         about:
-          en: From a file, through the API server and the scheduler, to a running Pod.
+          en: How the API server and the scheduler turn a file into a running Pod.
           ko: 파일 하나가 API 서버와 스케줄러를 거쳐 실행 중인 Pod가 됩니다.
         notes:
           en: We follow one Pod from start to finish. Ask the class to watch which component every message goes through.
@@ -322,10 +322,10 @@ chapters:
         hop: request
         takes: 20s
         text:
-          en: '**kubectl sends the Pod to an API server.** It is an ordinary HTTP request.'
+          en: '**kubectl sends the Pod to an API server.** This is an ordinary HTTP request.'
           ko: '**kubectl이 Pod를 API 서버로 보냅니다.** 평범한 HTTP 요청입니다.'
         notes:
-          en: The workers have 4, 6 and 8 CPUs, and db almost fills the smallest. That will matter when the scheduler chooses.
+          en: The workers have 4, 6 and 8 CPUs, and db almost fills the smallest one. That will matter when the scheduler chooses a node.
           ko: 워커의 CPU는 4개, 6개, 8개이고, 가장 작은 워커는 db가 거의 채우고 있습니다. 스케줄러가 노드를 고를 때 이것이 영향을 줍니다.
       - id: gates
         kind: scene
@@ -369,7 +369,7 @@ chapters:
           en: Like every component, it talks only to the API server.
           ko: 모든 컴포넌트가 그렇듯 API 서버에만 알립니다.
         notes:
-          en: The answer comes from all the messages that the scheduler sent for this Pod. It asks the API server to record the node name in the Pod, which is called binding.
+          en: The answer comes from all the messages that the scheduler sent for this Pod. The scheduler asks the API server to record the node name in the Pod. This is called binding.
           ko: 이 Pod 때문에 스케줄러가 보낸 메시지를 모두 확인한 결과입니다. 스케줄러는 Pod에 노드 이름을 적어 달라고 API 서버에 요청할 뿐이고, 이를 바인딩이라고 합니다.
       - id: schedule
         kind: scene
@@ -377,10 +377,10 @@ chapters:
         takes: 55s
         beats: [filter, score, choose, bind]
         text:
-          en: 'A moment earlier: the scheduler chose by size'
+          en: 'Looking back: the scheduler chose by node size'
           ko: '조금 전: 스케줄러가 크기로 노드를 고른 과정'
         notes:
-          en: The scheduler first filters the nodes, then scores the rest. A taint keeps ordinary Pods off the control plane, worker-1 is too full, and the larger of the other two wins. It counts what Pods request, not what they use.
+          en: The scheduler first filters out unsuitable nodes, then scores the rest. A taint keeps ordinary Pods off the control plane, worker-1 is too full, and the larger of the other two wins. The scheduler counts the resources that Pods request, not what they actually use.
           ko: 먼저 조건에 맞지 않는 노드를 거르고, 남은 노드에 점수를 매깁니다. 컨트롤 플레인은 테인트 때문에, worker-1은 자리가 없어서 제외되고, 나머지 둘 중 더 큰 노드가 뽑힙니다. 실제 사용량이 아니라 Pod의 요청량으로 계산합니다.
       - id: start-pod
         kind: tour
@@ -390,7 +390,7 @@ chapters:
           en: '**The API server notifies the kubelet on the chosen node.** The kubelet watches for Pods assigned to its node.'
           ko: '**API 서버가 그 노드의 kubelet에 새 Pod를 알립니다.** kubelet은 자기 노드의 Pod를 watch하고 있었습니다.'
         notes:
-          en: No component gives the kubelet orders. Each one watches the API server and acts on the changes that concern it.
+          en: No component gives the kubelet orders. Each component watches the API server and acts on the changes that concern it.
           ko: kubelet에 명령을 내린 컴포넌트는 없습니다. 각자 API 서버를 지켜보다가 자기 일이 생기면 처리합니다.
       - id: start-container
         kind: tour
@@ -421,7 +421,7 @@ chapters:
           en: '**`exec` and `logs` also go through the API server.** It relays them to the kubelet.'
           ko: '**`exec`와 `logs`도 API 서버를 거칩니다.** API 서버가 kubelet에 중계합니다.'
         notes:
-          en: kubectl never connects to a node, so the same permissions also protect logs and debugging.
+          en: kubectl never connects to a node, so API permissions also control access to logs and debugging.
           ko: kubectl은 노드에 직접 접속하지 않습니다. 그래서 로그 조회와 디버깅에도 같은 권한 검사가 적용됩니다.
       - id: refused
         kind: scene
@@ -451,7 +451,7 @@ chapters:
           en: 'Choosing by load: the largest node is now busy'
           ko: '부하에 따른 선택: 가장 큰 노드가 붐빌 때'
         notes:
-          en: The cache Pod now requests half of worker-3. The next Pod requests the same as nginx but goes to the smaller worker-2, because a larger share of that node stays free.
+          en: The cache Pod now requests half of worker-3’s capacity. The next Pod requests the same resources as nginx but goes to the smaller worker-2, because a larger share of that node stays free.
           ko: 이제 cache Pod가 worker-3의 절반을 요청하고 있습니다. 다음 Pod는 nginx와 요청량이 같지만 더 작은 worker-2에 배정됩니다. 남는 자원의 비율이 더 높기 때문입니다.
       - id: picky
         kind: file
@@ -465,7 +465,7 @@ chapters:
           en: '**A Pod can restrict where it runs.** This one requires a node with the label `disktype: ssd`.'
           ko: '**Pod는 노드에 조건을 걸 수 있습니다.** 이 Pod는 `disktype: ssd` 레이블이 있는 노드를 원합니다.'
         notes:
-          en: CPU, memory and the number of Pods on a node are constraints too.
+          en: CPU, memory, and the number of Pods on a node are constraints too.
           ko: CPU와 메모리, 노드의 Pod 수도 같은 방식으로 조건이 됩니다.
         ask:
           en: No node has this label. Will the API server reject the Pod?
@@ -496,7 +496,7 @@ chapters:
           en: 'Choosing by label: worker-1 gets disktype=ssd'
           ko: '레이블에 따른 선택: worker-1에 disktype=ssd 추가'
         notes:
-          en: We ran `kubectl label node worker-1 disktype=ssd`. The smallest and fullest node gets the Pod, because filters come before scores.
+          en: We ran `kubectl label node worker-1 disktype=ssd`. The smallest and fullest node gets the Pod, because filtering happens before scoring.
           ko: '`kubectl label node worker-1 disktype=ssd`를 실행했습니다. 점수보다 필터가 먼저이므로 가장 작고 가장 붐비는 노드에 배정됩니다.'
 
   - title: { en: 4 Controllers, ko: 4 컨트롤러 }
@@ -509,7 +509,7 @@ chapters:
           en: The controller manager
           ko: 컨트롤러 매니저
         about:
-          en: Controllers compare the current state with the desired state, and close the gap.
+          en: Controllers compare the current state with the desired state and correct any difference.
           ko: 컨트롤러는 현재 상태를 원하는 상태와 비교하고 그 차이를 메웁니다.
         notes:
           en: One process runs dozens of controllers. Each works like a thermostat.
@@ -544,11 +544,11 @@ chapters:
           get: pods
           cel: "items.size() < 3 ? 'two' : items.exists(p, p.metadata.name == vars.pod) ? 'same' : 'new'"
         options:
-          - { value: two, text: { en: It stays at two, ko: 계속 2개로 남는다 } }
+          - { value: two, text: { en: 'Only two Pods remain', ko: 계속 2개로 남는다 } }
           - { value: same, text: { en: That Pod comes back, ko: 그 Pod가 되살아난다 } }
           - { value: new, text: { en: A new Pod is created, ko: 새 Pod가 생긴다 } }
         after:
-          en: The ReplicaSet was one short, so it created a new Pod.
+          en: The ReplicaSet was one Pod short, so it created a new one.
           ko: 하나가 부족해지자 ReplicaSet이 새 이름의 Pod를 만들었습니다.
         notes:
           en: Compare the two names. A Pod is never revived; it is replaced.
@@ -562,7 +562,7 @@ chapters:
         beats: [delete, replace]
         takes: 30s
         text:
-          en: 'A moment earlier: how the ReplicaSet noticed'
+          en: 'Looking back: how the ReplicaSet noticed'
           ko: '조금 전: ReplicaSet이 알아차린 과정'
         notes:
           en: This is the same loop as before. It does not matter to the controller why a Pod is missing.
@@ -579,7 +579,7 @@ chapters:
           en: We change the desired number of replicas to four
           ko: 원하는 개수만 4개로 바꾸면
         notes:
-          en: This is what declarative means. We never said “start one more”.
+          en: This is what “declarative” means. We never said, “Start one more Pod.”
           ko: 이것이 선언적 방식입니다. “1개를 더 띄워라”가 아니라 “4개여야 한다”고 적었을 뿐입니다.
 
   - title: 5 kubelet
@@ -612,7 +612,7 @@ chapters:
           en: '**A `livenessProbe` checks that a container is alive.** Here the kubelet requests `/` from nginx every 5 seconds.'
           ko: '**`livenessProbe`는 살아 있는지 묻는 검사입니다.** 여기서는 kubelet이 5초마다 nginx에 `/`를 요청합니다.'
         notes:
-          en: A probe can be an HTTP request, a TCP connection or a command. The kubelet runs it itself, without the control plane.
+          en: A probe can be an HTTP request, a TCP connection, or a command. The kubelet runs the probe without involving the control plane.
           ko: 프로브는 HTTP 요청, TCP 연결, 명령 실행 중에서 고릅니다. 컨트롤 플레인을 거치지 않고 kubelet이 직접 실행합니다.
       - id: break-probe
         kind: scene
@@ -628,7 +628,7 @@ chapters:
           en: We delete the page that the probe requests
           ko: 프로브가 요청하는 페이지를 지우면
         notes:
-          en: Compare this with the previous chapter. A controller replaces a Pod; the kubelet replaces a container inside one. The new container starts from the image, so the page is back.
+          en: Compare this with the previous chapter. A controller replaces a Pod; the kubelet replaces a container inside a Pod. The new container starts from the image, so the page is back.
           ko: 앞 장과 비교해 주세요. 컨트롤러는 Pod를 교체하고, kubelet은 Pod 안의 컨테이너를 교체합니다. 이미지에서 다시 시작하므로 지운 페이지도 돌아옵니다.
         ask:
           en: Will the Pod have a new name afterward? Is the scheduler involved?
@@ -640,10 +640,10 @@ chapters:
         takes: 25s
         do: [*break, wait: 16s, *break, wait: 16s, *break, wait: 16s, *break, wait: 16s]
         text:
-          en: We delete it again and again
+          en: We delete the page again and again
           ko: 같은 장애가 반복되면
         notes:
-          en: This delay comes up again in the last chapter, as CrashLoopBackOff.
+          en: This restart delay comes up again in the last chapter, as CrashLoopBackOff.
           ko: 이 대기 시간은 마지막 장에서 CrashLoopBackOff라는 이름으로 다시 나옵니다.
       - id: readiness
         kind: scene
@@ -662,7 +662,7 @@ chapters:
           en: The same failure with a `readinessProbe`
           ko: '`readinessProbe`에서 같은 장애가 나면'
         notes:
-          en: We move the page away and later put it back. This probe never restarts a container. It only decides whether the Pod receives traffic, which is the subject of the next chapter.
+          en: We move the page away and later put it back. A readiness probe never restarts a container. It only decides whether the Pod receives traffic, which is the subject of the next chapter.
           ko: 페이지를 치웠다가 나중에 되돌려 놓습니다. 이 프로브는 아무것도 재시작하지 않습니다. Pod가 요청을 받을지만 정하며, 이 내용은 다음 장으로 이어집니다.
 
   - title: 6 kube-proxy
@@ -682,7 +682,7 @@ chapters:
           en: 'kube-proxy: how traffic reaches a Pod'
           ko: 'kube-proxy: Pod로 가는 길'
         about:
-          en: 'It routes traffic from a Service to its Pods in one of four modes: userspace, iptables, ipvs or nftables.'
+          en: 'It routes traffic from a Service to its Pods in one of four modes: userspace, iptables, ipvs, or nftables.'
           ko: Service에서 Pod로 가는 길을 만듭니다. 모드는 userspace, iptables, ipvs, nftables 네 가지입니다.
         notes:
           en: Pods come and go, and so do their IP addresses. Clients need a stable address.
@@ -694,7 +694,7 @@ chapters:
           ip: { get: service/web, jsonpath: '{.spec.clusterIP}' }
         takes: 35s
         text:
-          en: '**The `web` Service gives three Pods one address.** No process listens on it; kube-proxy implements it on every node.'
+          en: '**The `web` Service gives three Pods one address.** No process listens on that address. kube-proxy implements it on every node.'
           ko: '**Service `web`은 Pod 3개를 주소 하나로 묶습니다.** 이 주소를 리슨하는 프로세스는 없습니다. 노드마다 있는 kube-proxy가 길을 만듭니다.'
         notes:
           en: This address, `${{ ip }}`, is the cluster IP. Next we send the same request from `client` in all four modes, from oldest to newest.
@@ -713,7 +713,7 @@ chapters:
           en: 'userspace: kube-proxy relays the traffic'
           ko: 'userspace 모드: kube-proxy가 직접 중계'
         notes:
-          en: This mode gave kube-proxy its name. Every byte is copied from the kernel to a process and back, and Pods are chosen round-robin. It was removed in 1.26.
+          en: This mode gave kube-proxy its name. Every byte is copied from the kernel to a process and back, and Pods are chosen round-robin. The mode was removed in Kubernetes 1.26.
           ko: kube-proxy라는 이름이 여기서 나왔습니다. 모든 데이터가 커널에서 프로세스로 올라갔다 내려오고, Pod는 라운드 로빈으로 고릅니다. 1.26에서 제거되었습니다.
         ask:
           en: How many connections does this one request need?
@@ -728,7 +728,7 @@ chapters:
           en: 'iptables: kube-proxy only writes rules'
           ko: 'iptables 모드: kube-proxy는 규칙만 관리'
         notes:
-          en: This is the default. The packet stays in the kernel, which reads the rules from the top and picks a Pod at random.
+          en: This is the default mode. The packet stays in the kernel, which reads the rules from the top and picks a Pod at random.
           ko: 기본 모드입니다. 패킷은 커널을 벗어나지 않습니다. 커널이 규칙을 위에서부터 차례로 읽고 Pod를 무작위로 고릅니다.
         ask:
           en: Does this request still work if kube-proxy is stopped?
@@ -743,7 +743,7 @@ chapters:
           en: 'ipvs: a load balancer in the kernel'
           ko: 'ipvs 모드: 커널의 L4 로드 밸런서'
         notes:
-          en: One lookup finds the Service. ipvs is faster only with many Services, and deprecated since 1.35; its removal is planned (KEP-5495).
+          en: One lookup finds the Service. ipvs is faster only with many Services. It has been deprecated since Kubernetes 1.35, and its removal is planned (KEP-5495).
           ko: 한 번의 조회로 Service를 찾습니다. ipvs는 Service가 많을 때만 더 빠르며, 1.35부터 사용 중단 예정이고 앞으로 제거됩니다(KEP-5495).
       - id: algorithms
         kind: lab
@@ -769,7 +769,7 @@ chapters:
           en: '**ipvs offers several load-balancing algorithms.** With `sh`, all twelve requests from one client reach the same Pod.'
           ko: '**ipvs는 분산 알고리즘을 고를 수 있습니다.** `sh`에서는 한 클라이언트의 요청 12개가 모두 같은 Pod로 갑니다.'
         notes:
-          en: '`rr` picks the Pods in turn; the order differs between clusters. `lc` picks the Pod with the fewest connections (closed ones count for two minutes, so short requests spread evenly), `dh` hashes the destination, `sed` picks the shortest expected delay, and `nq` prefers an idle Pod.'
+          en: '`rr` picks the Pods in turn; the order differs between clusters. `lc` picks the Pod with the fewest connections. (Closed connections still count for two minutes, so short requests are spread evenly.) `dh` hashes the destination, `sed` picks the Pod with the shortest expected delay, and `nq` prefers an idle Pod.'
           ko: '`rr`은 Pod를 차례로 고르며 순서는 클러스터마다 다릅니다. 그 밖에 연결이 가장 적은 Pod를 고르는 `lc`(닫힌 연결도 2분간 세므로 짧은 요청도 고르게 나뉩니다), 목적지를 해시하는 `dh`, 예상 지연이 가장 짧은 곳을 고르는 `sed`, 쉬고 있는 Pod부터 고르는 `nq`가 있습니다.'
       - id: nftables
         kind: scene
@@ -781,7 +781,7 @@ chapters:
           en: 'nftables: the successor to iptables and ipvs'
           ko: 'nftables 모드: iptables와 ipvs의 후속'
         notes:
-          en: Older introductions end with ipvs. Kubernetes has since moved on to nftables, which keeps all Services in one map and is planned as the default (KEP-5343).
+          en: Older tutorials end with ipvs. Kubernetes has since moved on to nftables, which keeps all Services in one map and is planned to become the default (KEP-5343).
           ko: 예전 자료는 ipvs에서 끝나지만, 그 뒤 쿠버네티스는 nftables로 방향을 잡았습니다. 모든 Service를 맵 하나에 담으며, 기본 모드가 될 계획입니다(KEP-5343).
       - id: tries-again
         kind: question
@@ -805,7 +805,7 @@ chapters:
         measure: { retries: web }
         options: [value: userspace, value: iptables, value: ipvs]
         after:
-          en: 'Only userspace retries: its process holds the connection.'
+          en: Only userspace retries, because kube-proxy holds the connection.
           ko: 연결을 직접 중계하는 userspace만 다른 Pod로 재시도합니다.
         notes:
           en: Each mode gets twelve requests. The broken Pod matches the Service’s selector and counts as ready, but it is not listening on any port.
@@ -845,10 +845,10 @@ chapters:
           en: '**With few Services, only userspace is slow.** The three kernel modes perform about the same.'
           ko: '**Service가 적을 때는 userspace만 느립니다.** 커널에서 처리하는 세 모드는 거의 차이가 없습니다.'
         notes:
-          en: The times are from a model that is fitted to measurements on one small machine. The time of ipvs is estimated from instruction counts, so its bar is dashed.
+          en: The times come from a model fitted to measurements on one small machine. The time for ipvs is estimated from instruction counts, so its bar is dashed.
           ko: 시간은 작은 머신 한 대의 실측값에 맞춘 모델의 값입니다. ipvs는 CPU 명령어 수로 추정한 값이라 막대가 점선입니다.
         ask:
-          en: Which row will grow with 30,000 Services?
+          en: Which bar will grow with 30,000 Services?
           ko: Service가 30,000개가 되면 어느 줄이 길어질까요?
       - id: race-large
         kind: lab
@@ -856,10 +856,10 @@ chapters:
         services: 30000
         takes: 40s
         text:
-          en: '**With 30,000 Services, the long list of rules takes time.** ipvs and nftables still need one lookup.'
+          en: '**With 30,000 Services, scanning the list of rules is slow.** ipvs and nftables still need only one lookup.'
           ko: '**Service가 30,000개면 규칙 목록이 길어진 만큼 느려집니다.** ipvs와 nftables는 여전히 한 번만 조회합니다.'
         notes:
-          en: This is why ipvs and later nftables were added. userspace finds its Service through iptables rules too, so it grows as well.
+          en: This is why ipvs and later nftables were added. The userspace mode also uses iptables rules to find the Service, so it slows down too.
           ko: ipvs가, 그리고 뒤이어 nftables가 나온 이유입니다. userspace도 iptables 규칙으로 Service를 찾기 때문에 함께 느려집니다.
       - id: name-lookup
         kind: scene
@@ -872,7 +872,7 @@ chapters:
           en: 'Before the Service: resolving the name'
           ko: 'Service 앞 구간: 이름에서 주소로'
         notes:
-          en: The client looks up `web.default`. It appends each search domain in turn, and the second name exists.
+          en: The client looks up `web.default`. It appends each search domain in turn, and the second attempt succeeds.
           ko: 클라이언트가 `web.default`를 조회합니다. 검색 도메인을 하나씩 붙여 보다가 두 번째 이름에서 주소를 얻습니다.
       - id: pod-network
         kind: scene
@@ -888,7 +888,7 @@ chapters:
           en: 'After the Service: from Pod to Pod'
           ko: 'Service 뒤 구간: Pod에서 Pod로'
         notes:
-          en: kube-proxy only picks the Pod. The network plugin provides the veth pairs, the bridge and the routes that carry the packet there.
+          en: kube-proxy only picks the Pod. The network plugin provides the veth pairs, the bridge, and the routes that carry the packet there.
           ko: kube-proxy는 Pod를 고를 뿐입니다. 패킷을 나르는 veth 쌍, 브리지, 라우트는 네트워크 플러그인이 만듭니다.
 
   - title: { en: 7 Objects, ko: 7 오브젝트 }
@@ -926,10 +926,10 @@ chapters:
           PersistentVolumeClaim: { en: persistent storage, ko: 데이터 보관 }
           Namespace: { en: divides a cluster, ko: 클러스터 분할 }
         text:
-          en: '**The four basic objects are Pod, Service, volume and namespace.** A Pod requests persistent storage with a PersistentVolumeClaim.'
+          en: '**The four basic objects are Pod, Service, volume, and namespace.** A Pod requests persistent storage with a PersistentVolumeClaim.'
           ko: '**기본 오브젝트는 Pod, Service, 볼륨, 네임스페이스입니다.** 오래 남는 볼륨은 PersistentVolumeClaim으로 요청합니다.'
         notes:
-          en: The Service selects the web Pods, and each db Pod has its own claim. Other volumes are just a field of the Pod and go away with it.
+          en: The Service selects the web Pods, and each db Pod has its own claim. Other volumes are defined in the Pod itself and are removed with it.
           ko: Service는 web Pod를 선택하고, db Pod에는 저마다 클레임이 있습니다. 그 밖의 볼륨은 Pod의 필드일 뿐이어서 Pod와 함께 사라집니다.
       - id: workloads
         kind: tour
@@ -942,13 +942,13 @@ chapters:
           DaemonSet: { en: one Pod per node, ko: 노드마다 하나 }
           Job: { en: runs to completion, ko: 끝날 때까지 한 번 }
         text:
-          en: Each kind of controller manages its Pods by a different rule.
+          en: Each kind of controller manages its Pods in a different way.
           ko: 컨트롤러는 저마다의 규칙으로 Pod를 관리합니다.
         notes:
           en: The Deployment’s four Pods go wherever they fit, while the DaemonSet has exactly one on each worker. The StatefulSet’s Pods are numbered and have their own claims, and the Job’s Pod has completed.
           ko: Deployment의 Pod 4개는 자리가 있는 곳에 배정되고, DaemonSet의 Pod는 워커마다 정확히 하나입니다. StatefulSet의 Pod에는 번호와 전용 클레임이 있고, Job의 Pod는 이미 완료되었습니다.
         ask:
-          en: Which would you choose for a log collector? For a database?
+          en: Which controller would you choose for a log collector? For a database?
           ko: 로그 수집기에는 무엇이 어울릴까요? 데이터베이스라면 어떨까요?
       - id: namespaces
         kind: lab
@@ -958,7 +958,7 @@ chapters:
           en: '**Namespaces divide one cluster.** A minikube profile, on the other hand, is a separate cluster.'
           ko: '**네임스페이스는 한 클러스터를 논리적으로 나눕니다.** 반면 실습 도구 minikube의 프로필은 저마다 독립된 클러스터입니다.'
         notes:
-          en: The second profile is your own. Nothing in one profile is visible from another.
+          en: The second profile is the one that you normally use. Nothing in one profile is visible from another.
           ko: 두 번째는 원래 쓰던 프로필입니다. 한 프로필의 내용은 다른 프로필에서 보이지 않습니다.
       - id: first-namespaces
         kind: lab
@@ -1001,7 +1001,7 @@ chapters:
           - wait: 10s
           - run: kubectl get pods -A -l run=nginx
         text:
-          en: Two Pods, one name, two namespaces. What happens to the second?
+          en: We reuse a Pod’s name in another namespace. What happens to the new Pod?
           ko: 두 네임스페이스에 같은 이름으로 만들면 두 번째 Pod는 어떻게 될까요?
         observe: { run: kubectl get pods -A -l run=nginx -o name | wc -l }
         options:
@@ -1045,7 +1045,7 @@ chapters:
           9: { en: a list of containers, ko: 컨테이너 목록 }
           11: { en: the image and its tag, ko: 이미지와 태그 }
         text:
-          en: '**`apiVersion` and `kind` say what this is.** Here it is a Pod, in version 1 of the core API.'
+          en: '**`apiVersion` and `kind` identify the object’s type.** This is a Pod, in version 1 of the core API.'
           ko: '**`apiVersion`과 `kind`는 무엇을 만들지 정합니다.** 여기서는 v1 API의 Pod입니다.'
         notes:
           en: Every template begins with these two lines. `kubectl api-resources` lists the kinds.
@@ -1057,7 +1057,7 @@ chapters:
         takes: 25s
         remarks: *comments
         text:
-          en: '**`metadata` gives it a name and labels.** Services and controllers find their Pods by labels.'
+          en: '**`metadata` gives the object a name and labels.** Services and controllers find their Pods by label.'
           ko: '**`metadata`에는 이름과 레이블을 적습니다.** Service와 컨트롤러는 레이블로 자기 Pod를 찾습니다.'
         notes:
           en: You choose the keys and values of labels. Indentation matters, and tabs are not allowed.
@@ -1095,7 +1095,7 @@ chapters:
           - { value: Succeeded, text: { en: Run once and stop, ko: 한 번 실행되고 끝난다 } }
           - { value: restarts, text: { en: Keep restarting, ko: 재시작을 반복한다 } }
         after:
-          en: 'Its shell exits at once, so it keeps restarting: CrashLoopBackOff.'
+          en: The shell exits immediately after every restart (CrashLoopBackOff).
           ko: '셸이 곧바로 끝나 재시작을 반복합니다: CrashLoopBackOff'
         notes:
           en: The default command of this image is bash, which exits when it has no input. A Pod’s `restartPolicy` defaults to Always.
@@ -1112,7 +1112,7 @@ chapters:
           - run: kubectl describe pod ubuntu | grep -E '^Name:|State|Reason:|Exit'
         lines: [3, 6, 8]
         text:
-          en: '**CrashLoopBackOff: the container has exited and is waiting to restart.** The delay doubles from 10 seconds up to 5 minutes.'
+          en: '**CrashLoopBackOff: the container has exited and is waiting to restart.** The delay starts at 10 seconds and doubles, up to 5 minutes.'
           ko: '**CrashLoopBackOff는 끝난 컨테이너가 재시작을 기다린다는 뜻입니다.** 대기 시간은 10초부터 최대 5분까지 두 배씩 늡니다.'
         notes:
           en: The exit code is 0, so nothing crashed. A container runs only as long as its main process does. Only the first restart is immediate.
@@ -1147,17 +1147,17 @@ chapters:
         points:
           - en: You declare the **desired state**, and **etcd** stores it by consensus.
             ko: 템플릿에 적은 **원하는 상태**는 **etcd**가 과반수 합의로 보관합니다.
-          - en: All components talk only through the **API server**.
+          - en: Components communicate only through the **API server**.
             ko: 모든 컴포넌트는 **API 서버**를 통해서만 통신합니다.
           - en: '**Controllers** create Pods, and the **scheduler** assigns them to nodes.'
             ko: '**컨트롤러**가 Pod를 만들고, **스케줄러**가 노드를 배정합니다.'
           - en: The **kubelet** runs and checks the containers on its node.
             ko: '**kubelet**이 자기 노드의 컨테이너를 실행하고 점검합니다.'
-          - en: '**kube-proxy** writes the rules that route from a Service to its Pods.'
+          - en: '**kube-proxy** writes the rules that route traffic from a Service to its Pods.'
             ko: '**kube-proxy**가 Service에서 Pod로 가는 규칙을 관리합니다.'
         link: '?lesson=template'
         notes:
-          en: The link opens a lesson in which students repeat the last experiment and can go on to the other lessons. All they need is a browser.
+          en: The link opens a lesson in which students repeat the last experiment. From there, they can go on to the other lessons. All they need is a browser.
           ko: 링크를 열면 방금 본 실험을 학생이 직접 해 보는 수업이 시작되고, 다른 수업으로도 이어집니다. 브라우저만 있으면 됩니다.
         ask:
           en: Who can name the components that handle a Pod, from Apply to Running?

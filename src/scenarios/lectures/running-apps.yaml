@@ -21,14 +21,14 @@ chapters:
           en: Running apps on Kubernetes
           ko: 쿠버네티스에서 앱 운영하기
         notes:
-          en: 'Students should already know Pods, Deployments and Services. Today has one theme: Pods are replaced all the time, and the app has to keep working anyway.'
+          en: 'Students should already know Pods, Deployments, and Services. This lecture has one theme: Pods are replaced all the time, and the app has to keep working anyway.'
           ko: Pod, Deployment, Service를 이미 배운 학생을 위한 강의입니다. 오늘의 주제는 하나입니다. Pod는 수시로 교체되지만, 그래도 앱은 계속 동작해야 합니다.
       - id: app
         kind: tour
         takes: 35s
         view: application
         text:
-          en: '**Our app is three Pods behind a Service.** They run `nginx:1.27`, and we want to update them without downtime.'
+          en: '**Our app runs as three Pods behind a Service.** They run `nginx:1.27`, and we want to update them without downtime.'
           ko: '**Service 뒤에서 Pod 3개가 요청을 처리합니다.** 지금 실행 중인 `nginx:1.27`을 중단 없이 업데이트해 보겠습니다.'
         notes:
           en: The Service selects Pods by the label `app=web`, whichever version they run. That is what lets us swap the Pods behind it.
@@ -52,7 +52,7 @@ chapters:
           en: '**The rolling update starts by adding one new Pod.** It gets no traffic until its readiness probe passes.'
           ko: '**롤링 업데이트가 먼저 새 Pod를 1개 추가합니다.** readiness 프로브를 통과하기 전에는 트래픽을 받지 않습니다.'
         notes:
-          en: 'We ran `kubectl set image`, and the Deployment created a second ReplicaSet. Point to the two green lines: `maxSurge: 1` allows one extra Pod, and `maxUnavailable: 0` keeps three ready. Both default to 25%.'
+          en: 'We ran `kubectl set image`, and the Deployment created a second ReplicaSet. Point to the two green lines: `maxSurge: 1` allows one extra Pod, and `maxUnavailable: 0` keeps three Pods ready. Both settings default to 25%.'
           ko: '`kubectl set image`를 실행하자 Deployment가 ReplicaSet을 하나 더 만들었습니다. 초록색 선 두 개를 짚어 주세요. `maxSurge: 1`은 Pod를 1개 더 허용하고, `maxUnavailable: 0`은 준비된 Pod 3개를 유지합니다. 기본값은 둘 다 25%입니다.'
         do:
           - run: kubectl set image deployment/web nginx=nginx:1.28
@@ -100,7 +100,7 @@ chapters:
           en: We update to a tag that does not exist. How many Pods are ready a minute later?
           ko: 없는 이미지 태그로 업데이트하면 1분 뒤 준비된 Pod는 몇 개일까요?
         notes:
-          en: Have the class vote before you advance. The API server accepts the change because it does not check whether an image exists. The error appears when a node tries to pull it.
+          en: Have the class vote before you advance. The API server accepts the change because it does not check whether an image exists. The error appears when a node tries to pull the image.
           ko: 넘기기 전에 손을 들게 하세요. API 서버는 이미지가 있는지 확인하지 않으므로 변경을 받아들입니다. 오류는 노드가 이미지를 받을 때 드러납니다.
         do:
           - run: kubectl set image deployment/web nginx=nginx:1.299
@@ -116,7 +116,7 @@ chapters:
           en: '**The rollout is stuck, but the app is still up.** No old Pod can be removed until the new one is ready.'
           ko: '**롤아웃은 막혔지만 앱은 계속 동작합니다.** 새 Pod가 준비되기 전에는 기존 Pod를 줄이지 않습니다.'
         notes:
-          en: Kubernetes does not roll back automatically. After ten minutes without progress, by default, the Deployment reports `ProgressDeadlineExceeded` and keeps trying.
+          en: Kubernetes does not roll back automatically. By default, after ten minutes without progress, the Deployment reports `ProgressDeadlineExceeded` and keeps trying.
           ko: 쿠버네티스는 자동으로 롤백하지 않습니다. 기본 설정에서는 10분 동안 진전이 없으면 `ProgressDeadlineExceeded`를 보고할 뿐, 시도는 계속합니다.
       - id: rollback
         kind: scene
@@ -128,7 +128,7 @@ chapters:
           en: '**A rollback restores the previous version.** `kubectl rollout undo` removes the broken Pod and keeps the healthy ones.'
           ko: '**롤백하면 이전 버전으로 돌아갑니다.** `kubectl rollout undo`를 실행하자 실패한 Pod만 사라졌습니다.'
         notes:
-          en: 'Compare the Pod names with the previous slide: they are the same. A rollback restores only the Pod template. If the typo is in your manifest, fix it there too.'
+          en: The Pod names are the same as on the previous slide. A rollback restores only the Pod template. If the typo is in your manifest, fix it there too.
           ko: 앞 슬라이드와 Pod 이름이 같다는 점을 짚어 주세요. 롤백은 Pod 템플릿만 되돌립니다. 매니페스트에도 오타가 있다면 함께 고쳐야 다음에 같은 문제가 생기지 않습니다.
         do:
           - run: kubectl rollout undo deployment/web
@@ -215,7 +215,7 @@ chapters:
           en: '**A toleration lets a Pod use the tainted node.** The trainer Pod tolerates `gpu` and runs on worker-3.'
           ko: '**톨러레이션이 있는 Pod는 그 노드를 쓸 수 있습니다.** `gpu` 테인트를 허용하는 trainer는 worker-3에서 실행됩니다.'
         notes:
-          en: A toleration allows a node but does not require it. Here, worker-3 won because it was the emptiest. To require it, label the node and add a `nodeSelector`.
+          en: A toleration allows a Pod to run on a tainted node but does not force it there. Here, worker-3 won because it was the emptiest. To require that node, label it and add a `nodeSelector`.
           ko: 톨러레이션은 허용할 뿐 강제하지 않습니다. 여기서는 worker-3이 가장 여유로워서 선택됐습니다. 꼭 이 노드여야 한다면 노드에 레이블을 붙이고 `nodeSelector`도 지정하세요.
         ask:
           en: Could the trainer Pod have been scheduled on worker-1?
@@ -257,7 +257,7 @@ chapters:
           en: The worker in zone-c loses power. How many Pods are ready a minute later?
           ko: zone-c의 워커 전원이 꺼지면 1분 뒤 준비된 Pod는 몇 개일까요?
         notes:
-          en: Three is a tempting answer, but Kubernetes waits in case the node comes back. The lost Pod is marked as not ready. It still says Running because that is the last status its kubelet reported.
+          en: Three is a tempting answer, but Kubernetes waits in case the node comes back. The lost Pod is marked as not ready. It still shows as Running because that is the last status its kubelet reported.
           ko: 3개라고 생각하기 쉽지만, 쿠버네티스는 노드가 돌아올 수도 있으므로 기다립니다. 그 노드의 Pod는 준비 상태에서 빠집니다. 여전히 Running으로 보이는 것은 kubelet이 마지막으로 보고한 상태이기 때문입니다.
         do:
           - fault: { kind: stop, target: worker-3, how: power }
@@ -271,7 +271,7 @@ chapters:
           en: '**About five minutes later, another zone takes over.** The lost Pod is evicted, and its replacement starts on a healthy node.'
           ko: '**약 5분 뒤 다른 존에서 복구됩니다.** 장애가 난 노드의 Pod는 축출되고, 정상 노드에서 새 Pod가 시작됩니다.'
         notes:
-          en: 'An unreachable node gets a `NoExecute` taint, which Pods tolerate for 300 seconds by default. Our constraint sets `nodeTaintsPolicy: Honor`. Without it, the lost zone would still count, and the replacement would stay Pending.'
+          en: 'An unreachable node gets a `NoExecute` taint, which Pods tolerate for 300 seconds by default. Our constraint sets `nodeTaintsPolicy: Honor`. Without that setting, the lost zone would still count, and the replacement would stay Pending.'
           ko: '연결이 끊긴 노드에는 `NoExecute` 테인트가 붙고, Pod는 기본적으로 300초 뒤에 축출됩니다. 이 예제에는 `nodeTaintsPolicy: Honor`를 지정했습니다. 이 설정이 없으면 장애가 난 존도 계산에 포함되어 새 Pod가 Pending에 머뭅니다.'
         at: 484.352426s
   - title:
@@ -298,7 +298,7 @@ chapters:
         takes: 35s
         view: application
         text:
-          en: '**A Pod uses the claim, and it becomes Bound.** The cluster creates a volume and mounts it at `/data`.'
+          en: '**The claim becomes Bound once a Pod uses it.** The cluster creates a volume and mounts it at `/data`.'
           ko: '**Pod가 PVC를 사용하자 Bound 상태가 됩니다.** 클러스터가 볼륨을 만들어 `/data`에 마운트합니다.'
         notes:
           en: The claim is the request, and the PersistentVolume is the storage that fulfills it. The Pod names only the claim, so the same manifest works with other kinds of storage.
@@ -316,7 +316,7 @@ chapters:
           en: '**This volume lives on one node.** It was created on worker-2, where the Pod was scheduled.'
           ko: '**이 볼륨은 노드 1대의 디스크에 있습니다.** Pod가 배정된 worker-2에 만들어졌습니다.'
         notes:
-          en: Point to the disk below the Pod. This cluster uses local storage, so no other node can read it. That will matter at the end of this chapter.
+          en: Point to the disk below the Pod. This cluster uses local storage, so no other node can read the volume. That will matter at the end of this chapter.
           ko: Pod 아래의 디스크를 짚어 주세요. 이 클러스터는 로컬 스토리지를 쓰므로 다른 노드에서는 읽을 수 없습니다. 이 장의 끝에서 그 영향을 확인합니다.
         at: 41.593967s
       - id: files
@@ -328,7 +328,7 @@ chapters:
           en: '**An emptyDir belongs to the Pod, but a claim does not.** We write one file to each: `draft.txt` and `saved.txt`.'
           ko: '**emptyDir은 Pod에 속하고, PVC는 Pod와 별개입니다.** 각각 `draft.txt`와 `saved.txt`를 저장했습니다.'
         notes:
-          en: To the container, both are ordinary directories, and both survive a container restart. Point out which one is inside the Pod’s frame. Next, we delete the Pod.
+          en: To the container, both volumes are ordinary directories, and both survive a container restart. Point out which one is inside the Pod’s frame. Next, we delete the Pod.
           ko: 컨테이너에서는 둘 다 평범한 디렉터리로 보이고, 컨테이너가 재시작돼도 유지됩니다. 어느 쪽이 Pod 테두리 안에 있는지 짚어 주세요. 이제 Pod를 삭제합니다.
         do:
           - run: kubectl exec deployment/notes -- sh -c 'echo hello > /cache/draft.txt; echo hello > /data/saved.txt'
@@ -340,7 +340,7 @@ chapters:
         view: application
         inside: Pod/default/notes
         text:
-          en: '**After we delete the Pod, only the claim keeps its file.** The new Pod finds `saved.txt`, but its emptyDir is empty.'
+          en: '**After we delete the Pod, only the file on the claim survives.** The new Pod finds `saved.txt`, but its emptyDir is empty.'
           ko: '**Pod를 삭제하면 PVC의 파일만 남습니다.** 새 Pod에서도 `saved.txt`는 그대로지만 emptyDir은 비어 있습니다.'
         notes:
           en: The name and IP address show that this is a different Pod. Use an emptyDir for caches and temporary files, and a claim for anything you need to keep.

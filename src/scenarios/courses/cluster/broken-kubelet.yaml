@@ -17,7 +17,7 @@ start:
 tasks:
   - id: service
     text:
-      en: 'After a night of maintenance, all workers are NotReady. Begin with `worker-1`: log in with `ssh worker-1` and make it Ready, in a way that survives a reboot.'
+      en: After a night of maintenance, all workers are NotReady. Begin with `worker-1`. Log in with `ssh worker-1` and get the node back to Ready. Your fix must survive a reboot.
       ko: 야간 점검 뒤로 워커가 모두 NotReady입니다. `worker-1`부터 시작합니다. `ssh worker-1`로 접속해, 재부팅한 뒤에도 Ready가 되도록 고치세요.
     exam: true
     view: cluster
@@ -48,13 +48,13 @@ tasks:
 
   - id: config
     text:
-      en: '`worker-2` is NotReady too, and starting its kubelet does not help. Find out why, and make it Ready.'
+      en: '`worker-2` is NotReady too, and starting its kubelet does not help. Find out why, and get the node back to Ready.'
       ko: '`worker-2`도 NotReady인데 kubelet을 시작해도 소용이 없습니다. 이유를 찾아 Ready로 만드세요.'
     exam: true
     hints:
-      - en: '`activating (auto-restart)` means that the kubelet starts and exits. Its error is in `ssh worker-2 journalctl -u kubelet -n 5`.'
+      - en: '`activating (auto-restart)` means that the kubelet keeps starting and exiting. To see the error, run `ssh worker-2 journalctl -u kubelet -n 5`.'
         ko: '`activating (auto-restart)`는 kubelet이 시작했다가 곧 종료된다는 뜻입니다. `ssh worker-2 journalctl -u kubelet -n 5`에서 마지막 오류를 보세요.'
-      - en: It cannot open a file. See what is there with `ssh worker-2 ls /etc/kubernetes/pki`.
+      - en: The kubelet cannot open a file. List the existing files with `ssh worker-2 ls /etc/kubernetes/pki`.
         ko: 파일 하나를 열지 못합니다. `ssh worker-2 ls /etc/kubernetes/pki`로 실제로 있는 파일을 확인하세요.
       - en: After `ssh worker-2`, run `vi /var/lib/kubelet/config.yaml`. Correct `clientCAFile`. Press `i` to edit. To save, press Esc and type `:wq`.
         ko: '`ssh worker-2`로 접속해 `vi /var/lib/kubelet/config.yaml`을 실행하세요. `i`를 눌러 `clientCAFile`을 고치고, Esc를 누른 뒤 `:wq`로 저장하세요.'
@@ -74,20 +74,20 @@ tasks:
     solution:
       - run: ssh worker-2 "sed -i s/ca.pem/ca.crt/ /var/lib/kubelet/config.yaml; systemctl restart kubelet"
     after:
-      en: The configuration referred to a file that does not exist. A kubelet that exits is started again every 10 seconds, and writes the same error to the journal each time. `systemctl cat kubelet` shows which files it reads.
+      en: The configuration referred to a file that does not exist. systemd restarts a failing kubelet every 10 seconds, and the journal records the same error each time. `systemctl cat kubelet` shows which files the service reads.
       ko: 설정에 없는 파일이 적혀 있었습니다. 종료된 kubelet은 10초마다 다시 시작되고 그때마다 같은 오류를 저널에 남깁니다. kubelet이 읽는 파일은 `systemctl cat kubelet`으로 알 수 있습니다.
 
   - id: address
     text:
-      en: On `worker-3` the kubelet is `active (running)`, and yet the node is NotReady. Make it Ready.
+      en: On `worker-3`, the kubelet is `active (running)`, but the node is NotReady. Get the node back to Ready.
       ko: '`worker-3`의 kubelet은 `active (running)`인데도 노드는 NotReady입니다. Ready로 만드세요.'
     exam: true
     hints:
       - en: A running kubelet can still fail to report its status. Read `ssh worker-3 journalctl -u kubelet -n 5`.
         ko: 실행 중이라고 보고까지 되는 것은 아닙니다. `ssh worker-3 journalctl -u kubelet -n 5`를 읽어 보세요.
-      - en: 'Compare the address in the error with that of a healthy node: `ssh worker-1 grep server: /etc/kubernetes/kubelet.conf`.'
+      - en: 'Compare the address in the error with the one that a healthy node uses: `ssh worker-1 grep server: /etc/kubernetes/kubelet.conf`.'
         ko: '오류에 나온 주소를 정상 노드의 것과 비교하세요. `ssh worker-1 grep server: /etc/kubernetes/kubelet.conf`'
-      - en: 'Correct that file on `worker-3`. The kubelet reads it only when it starts: `systemctl restart kubelet`.'
+      - en: Correct that file on `worker-3`. The kubelet reads the file only at startup, so run `systemctl restart kubelet`.
         ko: '`worker-3`에서 그 파일을 고치세요. kubelet은 시작할 때만 파일을 읽으므로 `systemctl restart kubelet`도 실행해야 합니다.'
     check:
       - ready: node/worker-3
@@ -97,5 +97,5 @@ tasks:
     solution:
       - run: ssh worker-3 "sed -i s/:6553/:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet"
     after:
-      en: 'The kubelet tried to reach the API server on the wrong port. The approach was the same each time: run `systemctl status`, read the journal, fix the file that it points to, and restart the service.'
+      en: 'The kubelet tried to reach the API server on the wrong port. The approach was the same each time: run `systemctl status`, read the journal, fix the file that the error points to, and restart the service.'
       ko: kubelet이 API 서버의 엉뚱한 포트로 접속하고 있었습니다. 순서는 세 번 모두 같았습니다. `systemctl status`, 저널, 저널이 가리키는 파일, 그리고 재시작입니다.

@@ -27,7 +27,7 @@ tasks:
     hints:
       - en: 'The command is `etcdctl snapshot save FILE`, but etcd accepts only clients with a certificate: `ssh cp-1 ls /etc/kubernetes/pki/etcd`.'
         ko: 명령은 `etcdctl snapshot save FILE`이지만 etcd는 인증서가 있는 클라이언트에만 응답합니다. `ssh cp-1 ls /etc/kubernetes/pki/etcd`로 찾아보세요.
-      - en: In that folder on `cp-1`, add `--cacert ca.crt --cert server.crt --key server.key`.
+      - en: Run the command from that directory on `cp-1`, and add `--cacert ca.crt --cert server.crt --key server.key`.
         ko: '`cp-1`의 그 폴더로 이동한 뒤 `--cacert ca.crt --cert server.crt --key server.key`를 붙여 실행하세요.'
     check:
       - run: ssh cp-1 etcdutl snapshot status /opt/backup.db
@@ -66,7 +66,7 @@ tasks:
 
   - id: restore
     text:
-      en: 'Bring the deleted Deployment `shop` back: restore the snapshot `/opt/backup.db` on `cp-1`, and make etcd use the restored data.'
+      en: Recover the deleted Deployment `shop`. Restore the snapshot `/opt/backup.db` on `cp-1`, and make etcd use the restored data.
       ko: 삭제된 Deployment `shop`을 되살리세요. `cp-1`에서 스냅샷 `/opt/backup.db`를 복원하고, etcd가 복원된 데이터를 쓰게 하면 됩니다.
     exam: true
     question:
@@ -88,7 +88,7 @@ tasks:
     hints:
       - en: 'A restore only writes a new data directory: `ssh cp-1 etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored`.'
         ko: 복원은 새 데이터 디렉터리를 만들 뿐입니다. `ssh cp-1 etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored`
-      - en: etcd is a static Pod, and gets its data from the volume `etcd-data`. After `ssh cp-1`, run `vi /etc/kubernetes/manifests/etcd.yaml`.
+      - en: etcd is a static Pod and gets its data from the volume `etcd-data`. After `ssh cp-1`, run `vi /etc/kubernetes/manifests/etcd.yaml`.
         ko: etcd는 스태틱 Pod이고 데이터는 볼륨 `etcd-data`에서 읽습니다. `ssh cp-1`로 접속해 `vi /etc/kubernetes/manifests/etcd.yaml`을 실행하세요.
       - en: Near the end of the file, set the `path` of that volume to the new directory. To save, press Esc and type `:wq`.
         ko: 파일 끝부분에서 그 볼륨의 `path`를 새 디렉터리로 바꾸고, Esc를 누른 뒤 `:wq`로 저장하세요.
@@ -114,5 +114,5 @@ tasks:
       - run: ssh cp-1 etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored
       - run: 'ssh cp-1 "sed -i ''s#path: /var/lib/etcd\$#&-restored#'' /etc/kubernetes/manifests/etcd.yaml"'
     after:
-      en: 'The whole cluster went back to the moment of the snapshot: the kubelet starts the `shop` Pods again and stops `later`. In production, stop the API servers first, restore every member, and restart the other components, whose caches are newer than the snapshot.'
+      en: The whole cluster reverted to the state in the snapshot, so the kubelet starts the `shop` Pods again and stops `later`. In production, stop the API servers first, restore every etcd member, and restart the other components, whose caches are newer than the snapshot.
       ko: 클러스터 전체가 스냅샷 시점으로 돌아갔습니다. kubelet은 `shop`의 Pod를 다시 시작하고 `later`를 중지합니다. 운영 환경에서는 API 서버를 먼저 중지하고 모든 멤버를 복원한 뒤, 스냅샷 이후의 캐시를 가진 다른 컴포넌트도 재시작합니다.

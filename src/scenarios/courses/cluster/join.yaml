@@ -25,7 +25,7 @@ tasks:
     hints:
       - en: 'A new machine needs a token from the control plane: `ssh cp-1 kubeadm token create --print-join-command`.'
         ko: 새 머신에는 컨트롤 플레인이 발급한 토큰이 필요합니다. `ssh cp-1 kubeadm token create --print-join-command`를 실행하세요.
-      - en: Type `ssh node-a`, paste the printed line, and return with `exit`.
+      - en: Type `ssh node-a`, paste the join command, and return with `exit`.
         ko: '`ssh node-a`로 접속해 출력된 줄을 붙여 넣고, `exit`로 돌아오세요.'
     check:
       - ready: node/node-a
@@ -44,12 +44,12 @@ tasks:
     solution:
       - run: ssh node-a $(ssh cp-1 kubeadm token create --print-join-command)
     after:
-      en: 'The machine used the hash to verify the cluster, and its kubelet used the token to request a certificate: see `kubectl get csr`. Then the kubelet created the Node, and the waiting Pod was scheduled.'
+      en: The machine used the hash to verify the cluster, and its kubelet used the token to request a certificate (see `kubectl get csr`). Then the kubelet created the Node, and the waiting Pod was scheduled.
       ko: 머신은 해시로 클러스터가 맞는지 확인했고, kubelet은 토큰으로 자기 인증서를 요청했습니다(`kubectl get csr`). 이어서 kubelet이 Node를 만들자 기다리던 Pod가 배정되었습니다.
 
   - id: leave
     text:
-      en: "`worker-1` is being retired. Join `node-b` to replace it. Then move the Pods off `worker-1`, undo kubeadm's setup on it, and remove it from the cluster."
+      en: '`worker-1` is being retired. Join `node-b` to replace it. Then move the Pods off `worker-1`, undo its kubeadm setup, and remove the node from the cluster.'
       ko: '`worker-1`을 폐기하려 합니다. 대신 `node-b`를 조인하세요. 그런 다음 `worker-1`의 Pod를 옮기고, 그 머신의 kubeadm 설정을 되돌린 뒤, 클러스터에서 제거하세요.'
     exam: true
     hints:
@@ -81,7 +81,7 @@ tasks:
           en: It has no credentials left
           ko: 그 머신에 인증 정보가 남아 있지 않습니다
         found:
-          en: It still has `kubelet.conf`, or is off.
+          en: It still has `kubelet.conf` or is powered off.
           ko: '`kubelet.conf`가 남아 있거나 머신에 접속할 수 없습니다.'
       - get: node/worker-1
         fails: true

@@ -52,7 +52,7 @@ tasks:
         cel: items.filter(p, p.spec.containers[0].image.endsWith(':v1.36.3')).size()
         equals: '3'
         label:
-          en: The API server, controller manager and scheduler are upgraded
+          en: The API server, controller manager, and scheduler are upgraded
           ko: API 서버, 컨트롤러 매니저, 스케줄러도 v1.36.3입니다
         found:
           en: 'Upgraded: ${{ value }} of 3.'
@@ -106,7 +106,7 @@ tasks:
         cel: "object.status.nodeInfo.kubeletVersion + (has(object.spec.unschedulable) ? ', SchedulingDisabled' : '')"
         equals: v1.36.3
         label:
-          en: It is Ready at v1.36.3, and not cordoned
+          en: It is Ready at v1.36.3 and is not cordoned
           ko: v1.36.3으로 Ready이고 cordon이 풀렸습니다
         found:
           en: It is ${{ value }}.
@@ -123,18 +123,18 @@ tasks:
 
   - id: worker
     text:
-      en: "The control plane is at v1.36.3. Upgrade `worker-1` to match: first kubeadm and the node's configuration, then the kubelet on the drained node."
+      en: The control plane is at v1.36.3. Upgrade `worker-1` to match. Start with kubeadm and the node's configuration. Then drain the node and upgrade its kubelet.
       ko: 컨트롤 플레인은 v1.36.3입니다. `worker-1`도 같은 버전으로 올리세요. kubeadm과 노드 설정을 먼저 올리고, 노드를 드레인한 뒤 kubelet을 올립니다.
     exam: true
     hints:
       - en: 'On a worker, `upgrade node` takes the place of `upgrade apply`: `ssh worker-1 "apt-get update && apt-get install -y --allow-change-held-packages kubeadm=''1.36.3-*'' && kubeadm upgrade node"`.'
         ko: 워커에서는 `upgrade apply` 대신 `upgrade node`를 씁니다. `ssh worker-1 "apt-get update && apt-get install -y --allow-change-held-packages kubeadm='1.36.3-*' && kubeadm upgrade node"`
-      - en: 'The rest is the same as on `cp-1`: drain the node, install the kubelet, restart it, and uncordon the node.'
+      - en: 'The remaining steps are the same as on `cp-1`: drain the node, install the kubelet, restart it, and uncordon the node.'
         ko: 나머지는 `cp-1`과 같습니다. 드레인, kubelet 설치, 재시작, uncordon 순서입니다.
     check:
       - run: ssh worker-1 'kubeadm version -o short | grep -q v1.36.3 && ls /etc/kubernetes/tmp | grep -q kubelet-config'
         label:
-          en: kubeadm v1.36.3 has upgraded its configuration
+          en: kubeadm v1.36.3 has upgraded the node's configuration
           ko: kubeadm v1.36.3으로 노드 설정을 올렸습니다
         found:
           en: It has not run on `worker-1`.
@@ -158,7 +158,7 @@ tasks:
         cel: "object.status.nodeInfo.kubeletVersion + (has(object.spec.unschedulable) ? ', SchedulingDisabled' : '')"
         equals: v1.36.3
         label:
-          en: It is Ready at v1.36.3, and not cordoned
+          en: It is Ready at v1.36.3 and is not cordoned
           ko: v1.36.3으로 Ready이고 cordon이 풀렸습니다
         found:
           en: It is ${{ value }}.

@@ -22,7 +22,7 @@ tasks:
         jsonpath: '{.spec.replicas} × {.spec.template.spec.containers[0].image}'
         equals: 3 × nginx:1.27
         label:
-          en: The Deployment `web` has 3 ready Pods of `nginx:1.27`
+          en: The Deployment `web` has 3 ready Pods running `nginx:1.27`
           ko: Deployment `web`의 `nginx:1.27` Pod 3개가 준비되었습니다
     solution:
       - apply: deployment
@@ -32,7 +32,7 @@ tasks:
 
   - id: replace
     text:
-      en: 'Delete one of its Pods: `kubectl delete pod ${{ pod }}`'
+      en: "Delete one of the Deployment's Pods: `kubectl delete pod ${{ pod }}`"
       ko: 'Pod 하나를 삭제하세요: `kubectl delete pod ${{ pod }}`'
     panel: terminal
     let:
@@ -120,5 +120,5 @@ tasks:
     solution:
       - run: kubectl set image deployment/web web=nginx:1.28
     after:
-      en: A second ReplicaSet grew while the first one shrank, so some Pods were always ready. The old one is kept with no replicas for `kubectl rollout undo`.
+      en: A second ReplicaSet grew while the first one shrank, so some Pods were always ready. The old ReplicaSet is kept at zero replicas so that you can run `kubectl rollout undo`.
       ko: 새 ReplicaSet이 늘어나는 동안 이전 ReplicaSet이 줄어들어, 준비된 Pod가 항상 있었습니다. 이전 ReplicaSet은 `kubectl rollout undo`를 위해 빈 채로 남습니다.

@@ -36,7 +36,7 @@ tasks:
 
   - id: restart
     text:
-      en: Wait until `/tmp/healthy` is gone, the probe fails and the kubelet reacts.
+      en: Wait until `/tmp/healthy` is gone, the probe fails, and the kubelet reacts.
       ko: '`/tmp/healthy` 파일이 사라져 프로브가 실패하고 kubelet이 조치할 때까지 기다리세요.'
     view: application
     inside: Pod/default/liveness-exec
@@ -71,5 +71,5 @@ tasks:
           ko: 아직 조치하지 않았습니다.
     within: 100s
     after:
-      en: Three probes in a row failed. The kubelet stopped the container and started a new one, in the same Pod on the same node.
+      en: Three probes in a row failed. The kubelet stopped the container and started a new one in the same Pod on the same node.
       ko: 프로브가 3번 연속 실패했습니다. kubelet은 컨테이너를 종료하고 같은 노드의 같은 Pod 안에서 새로 시작했습니다.

@@ -84,5 +84,5 @@ tasks:
           kind: start
           target: ${{ old }}
     after:
-      en: A scheduler that returns does not take the Lease from its holder. It stays on standby until the Lease expires.
+      en: A scheduler that comes back online does not take the Lease from its holder. It stays on standby until the Lease expires.
       ko: 돌아온 스케줄러는 현재 리더의 Lease를 빼앗지 않습니다. Lease가 만료될 때까지 대기합니다.

@@ -33,7 +33,7 @@ tasks:
     solution:
       - apply: namespace
     after:
-      en: 'Both Pods exist: a name must be unique only within its namespace. If you do not specify a namespace, kubectl uses `default`.'
+      en: Both Pods exist because a name has to be unique only within its namespace. If you do not specify a namespace, kubectl uses `default`.
       ko: 두 Pod가 함께 있습니다. 이름은 네임스페이스 안에서만 겹치지 않으면 됩니다. 네임스페이스를 지정하지 않으면 kubectl은 `default`를 사용합니다.
 
   - id: delete
@@ -50,5 +50,5 @@ tasks:
     solution:
       - run: kubectl delete namespace team-a --wait=false
     after:
-      en: Its contents were deleted first, then the namespace itself. Namespaces share the nodes; a separate cluster would be another minikube profile.
+      en: The namespace's contents were deleted first, and then the namespace itself. All namespaces share the same nodes. For a separate cluster, you would create another minikube profile.
       ko: 안에 있던 오브젝트가 먼저 삭제되고 그다음 네임스페이스가 삭제되었습니다. 네임스페이스는 노드를 공유합니다. 완전히 분리된 클러스터가 필요하면 minikube 프로필을 따로 만듭니다.

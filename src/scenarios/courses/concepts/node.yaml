@@ -69,7 +69,7 @@ tasks:
           ko: Ready 컨디션이 아직 `${{ value }}`입니다.
     within: 70s
     after:
-      en: The node's Lease was not renewed for 50 seconds, so the controller manager marked it NotReady. After 5 more minutes it evicts the Pods, and their ReplicaSet creates new ones elsewhere.
+      en: The node's Lease was not renewed for 50 seconds, so the controller manager marked the node NotReady. After 5 more minutes, the Pods are evicted, and their ReplicaSet creates new ones elsewhere.
       ko: 노드의 Lease가 50초 동안 갱신되지 않자 컨트롤러 매니저가 노드 상태를 바꿨습니다. 5분이 더 지나면 Pod를 축출(evict)하고, ReplicaSet이 다른 노드에 새 Pod를 만듭니다.
 
   - id: back

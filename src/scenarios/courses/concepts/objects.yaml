@@ -5,7 +5,7 @@ title:
 minutes: 4
 domains: [kcna/fundamentals, ckad/design]
 about:
-  en: Compare how three kinds of workload create their Pods.
+  en: Compare how three kinds of workloads create their Pods.
   ko: 세 종류의 워크로드가 Pod를 만드는 방식을 비교합니다.
 start:
   cluster: lesson
@@ -19,7 +19,7 @@ tasks:
     select: DaemonSet/default/node-agent
     question:
       text:
-        en: It has no `replicas`. How many Pods will it create?
+        en: A DaemonSet has no `replicas` field. How many Pods will it create?
         ko: '`replicas`가 없습니다. Pod는 몇 개 생길까요?'
       observe:
         get: daemonset/node-agent
@@ -63,7 +63,7 @@ tasks:
     solution:
       - apply: statefulset
     after:
-      en: '`db-0`, `db-1` and `db-2` started one after another. Each keeps its name and its volume.'
+      en: '`db-0`, `db-1`, and `db-2` started one after another. Each keeps its name and its volume.'
       ko: '`db-0`, `db-1`, `db-2`가 차례로 시작되었습니다. 각 Pod는 자기 이름과 볼륨을 계속 유지합니다.'
 
   - id: job
@@ -77,7 +77,7 @@ tasks:
         jsonpath: '{.status.succeeded}'
         equals: 5
         label:
-          en: The Job `report` is complete after 5 Pods
+          en: The Job `report` is complete, with 5 successful Pods
           ko: Job `report`가 Pod 5개를 실행하고 완료되었습니다
         found:
           en: 'Pods that have succeeded: ${{ value }}.'
@@ -85,5 +85,5 @@ tasks:
     solution:
       - apply: job
     after:
-      en: Five Pods ran, two at a time, and all completed. A Job is complete when the requested number of Pods has succeeded.
+      en: Five Pods ran, two at a time, and all completed. A Job is complete when the requested number of Pods have succeeded.
       ko: Pod 5개가 한 번에 2개씩 실행되어 모두 완료되었습니다. 정해진 횟수만큼 성공하면 Job이 완료됩니다.

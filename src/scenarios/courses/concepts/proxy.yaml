@@ -5,7 +5,7 @@ title:
 minutes: 4
 domains: [kcna/fundamentals, cka/networking, ckne/services]
 about:
-  en: Follow the same request to a Service in iptables, IPVS, nftables and userspace mode.
+  en: Follow the same request to a Service in iptables, IPVS, nftables, and userspace modes.
   ko: 같은 요청을 iptables, userspace, ipvs, nftables 모드로 보내 봅니다.
 start:
   cluster: default
@@ -70,12 +70,12 @@ tasks:
       - wait: 2s
       - run: kubectl exec client -- curl -s web
     after:
-      en: The address is now a virtual server in the kernel, found with one lookup no matter how many Services exist. This mode has been deprecated since 1.35.
+      en: The address is now a virtual server in the kernel, found with one lookup no matter how many Services exist. This mode has been deprecated since Kubernetes 1.35.
       ko: 같은 주소가 이제 커널의 가상 서버입니다. Service가 아무리 많아도 한 번에 찾습니다. 이 모드는 1.35부터 사용 중단 예정입니다.
 
   - id: nftables
     text:
-      en: Choose **nftables**, the successor to both modes.
+      en: Choose **nftables**, the successor to iptables and ipvs.
       ko: 두 모드의 후속인 **nftables**를 고르세요.
     check:
       - cel: proxyModes.join(', ')
@@ -105,7 +105,7 @@ tasks:
       - wait: 2s
       - run: kubectl exec client -- curl -s web
     after:
-      en: One map holds all Services, so this mode also needs only one lookup. Click the blue key to see its rule.
+      en: A single nftables map holds all Services, so this mode also needs only one lookup. Click the blue key to see its rule.
       ko: 맵 하나에 모든 Service가 들어 있어 역시 한 번에 찾습니다. 파란 키를 누르면 그 규칙을 볼 수 있습니다.
 
   - id: userspace
@@ -140,5 +140,5 @@ tasks:
       - wait: 2s
       - run: kubectl exec client -- curl -s web
     after:
-      en: kube-proxy itself accepted the connection and opened a second one to a Pod. This mode can retry, but it is slow and was removed in 1.26. **Race all four** compares the modes.
+      en: kube-proxy itself accepted the connection and opened a second one to a Pod. This mode can retry, but it is slow and was removed in Kubernetes 1.26. **Race all four** compares the modes.
       ko: kube-proxy가 직접 연결을 받고 Pod로 두 번째 연결을 열었습니다. 재시도할 수 있지만 느려서 1.26에서 제거되었습니다. **속도 비교**에서 네 모드를 비교할 수 있습니다.

@@ -5,7 +5,7 @@ title:
 minutes: 3
 domains: [kcna/fundamentals, cka/architecture]
 about:
-  en: Watch etcd elect a leader, lose its majority and recover.
+  en: Watch etcd elect a leader, lose its majority, and recover.
   ko: etcd가 리더를 선출하고, 과반수를 잃었다가 복구됩니다.
 start:
   cluster: default
@@ -59,12 +59,12 @@ tasks:
           target: ${{ first }}
           how: power
     after:
-      en: Each follower waits a random 1 to 2 seconds for a heartbeat. One timed out, requested votes and won a majority (2 of 3), so it is the leader for the next term.
+      en: Each follower waits for a heartbeat, with a random timeout of 1 to 2 seconds. One follower timed out, requested votes, and won a majority (2 of 3), so it is the leader for the next term.
       ko: 팔로워는 저마다 무작위로 정한 1~2초 동안 하트비트를 기다립니다. 시간이 다 된 멤버가 투표를 요청해 과반수(3표 중 2표)를 얻고 다음 term의 리더가 되었습니다.
 
   - id: lost
     text:
-      en: Power off the new leader, `${{ second }}`, too.
+      en: Now power off the new leader, `${{ second }}`.
       ko: 새 리더인 `${{ second }}`의 전원도 끄세요.
     let:
       second:
@@ -110,7 +110,7 @@ tasks:
           target: ${{ second }}
           how: power
     after:
-      en: One of three is not a majority, so nothing can be written, not even the status of the failed nodes. Pods keep running. Clusters have an odd number of members because four members tolerate only one failure, the same as three. See **3 or 4 members?** under **Look inside**.
+      en: One member out of three is not a majority, so nothing can be written, not even the status of the failed nodes. Pods keep running. Clusters have an odd number of members because four members tolerate only one failure, the same as three. See **3 or 4 members?** under **Look inside**.
       ko: 3개 중 1개는 과반수가 아니어서 노드가 꺼졌다는 사실조차 기록할 수 없습니다. Pod는 계속 실행됩니다. 멤버 수는 홀수로 둡니다. 4개여도 3개일 때처럼 1개까지만 잃을 수 있기 때문입니다. **내부 보기**의 **멤버 3개와 4개 비교**에서 확인하세요.
 
   - id: heal

@@ -62,7 +62,7 @@ tasks:
           jsonpath: '{.status.phase}'
           equals: Failed
         text:
-          en: 'The kubelet got the Pod before it saw the new label, and rejected it. A failed Pod is not scheduled again: run `kubectl delete pod picky` and apply it again.'
+          en: The kubelet rejected the Pod because it had not seen the new label yet. A failed Pod is not rescheduled, so run `kubectl delete pod picky` and apply the file again.
           ko: kubelet이 새 레이블을 보기 전에 Pod를 받아 거부했습니다. 실패한 Pod는 다시 스케줄링되지 않으니 `kubectl delete pod picky`를 실행하고 다시 적용하세요.
     check:
       - get: nodes
@@ -84,5 +84,5 @@ tasks:
     solution:
       - run: kubectl label node worker-2 disktype=ssd --overwrite
     after:
-      en: 'The scheduler saw the node change, tried the Pod again and bound it. It never contacts the node: it writes its decision to the API server.'
+      en: When the node changed, the scheduler tried again and bound the Pod to that node. The scheduler never contacts a node. It sends its decision to the API server.
       ko: 스케줄러는 노드가 바뀐 것을 보고 Pod를 다시 검토해 배정했습니다. 노드와 직접 통신하지 않고 결정을 API 서버에 기록할 뿐입니다.

@@ -5,7 +5,7 @@ title:
 minutes: 3
 domains: [kcna/fundamentals, ckad/design]
 about:
-  en: Follow a new Pod through the API server, etcd, the scheduler and the kubelet.
+  en: Follow a new Pod through the API server, etcd, the scheduler, and the kubelet.
   ko: 요청 하나가 API 서버, etcd, 스케줄러, kubelet을 차례로 거칩니다.
 start:
   cluster: default
@@ -51,7 +51,7 @@ tasks:
     solution:
       - apply: ubuntu
     after:
-      en: The API server stored the Pod in etcd, the scheduler chose a node, and its kubelet started the container. The control plane is kept free of ordinary Pods; among workers with the best score the choice is random.
+      en: The API server stored the Pod in etcd, the scheduler chose a node, and that node's kubelet started the container. Ordinary Pods do not run on the control plane. If workers tie for the best score, one is chosen at random.
       ko: API 서버가 Pod를 etcd에 저장하고, 스케줄러가 노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다. 컨트롤 플레인에는 일반 Pod를 배정하지 않으며, 최고점인 워커가 여럿이면 무작위로 고릅니다.
 
   - id: ends
@@ -76,12 +76,12 @@ tasks:
           en: 'Restarts so far: ${{ value }}.'
           ko: 지금까지 ${{ value }}번입니다.
     after:
-      en: 'The image has no long-running command, so its shell exits immediately. The kubelet restarts it: first immediately, then after 10 seconds, 20 seconds and so on, up to 5 minutes.'
+      en: The image has no long-running command, so its shell exits immediately. The kubelet restarts the container right away the first time, then after 10 seconds, 20 seconds, and so on, up to 5 minutes.
       ko: 이 이미지에는 계속 실행되는 명령이 없어서 셸이 바로 종료됩니다. kubelet은 처음에는 즉시, 그다음부터는 10초, 20초 … 최대 5분 간격으로 재시작합니다.
 
   - id: awake
     text:
-      en: The editor now has the Pod `ubuntu-awake`, with a `command`. Apply it.
+      en: The editor now shows the Pod `ubuntu-awake`, which has a `command`. Apply the file.
       ko: 이번에는 편집기에 `command`가 있는 Pod `ubuntu-awake`가 있습니다. 적용하세요.
     open: ubuntu-awake
     select: Pod/default/ubuntu-awake

@@ -34,12 +34,12 @@ tasks:
     solution:
       - apply: claim
     after:
-      en: The default StorageClass has `WaitForFirstConsumer`. Its volumes are local to one node, so the scheduler must choose the node first.
+      en: The default StorageClass uses `WaitForFirstConsumer`. Its volumes are local to one node, so the scheduler must choose the node first.
       ko: 기본 StorageClass는 `WaitForFirstConsumer` 방식입니다. 볼륨이 한 노드에만 있으므로 스케줄러가 먼저 노드를 골라야 합니다.
 
   - id: bind
     text:
-      en: Apply the Pod `app` in the editor, which uses the claim.
+      en: Apply the Pod `app` in the editor. This Pod uses the claim.
       ko: 이 PVC를 사용하는 편집기의 Pod `app`을 적용하세요.
     open: app
     check:
@@ -56,7 +56,7 @@ tasks:
         jsonpath: '{.spec.volumes[*].persistentVolumeClaim.claimName}'
         equals: data
         label:
-          en: The Pod `app` is ready and uses it
+          en: The Pod `app` is ready and uses the claim
           ko: 이 PVC를 쓰는 Pod `app`이 준비되었습니다
         found:
           en: It does not mount this claim.
@@ -64,7 +64,7 @@ tasks:
     solution:
       - apply: app
     after:
-      en: The scheduler chose a node, the provisioner created a PersistentVolume there, and the claim was bound to it. See its reclaim policy in `kubectl get pv`.
+      en: The scheduler chose a node, the provisioner created a PersistentVolume there, and the claim was bound to that volume. To see the volume's reclaim policy, run `kubectl get pv`.
       ko: 스케줄러가 노드를 고르고, 프로비저너가 그 노드에 PersistentVolume을 만들고, PVC가 여기에 바인딩되었습니다. `kubectl get pv`에서 반환 정책을 확인해 보세요.
 
   - id: retain
@@ -90,7 +90,7 @@ tasks:
       - get: pvc/data
         fails: true
         label:
-          en: The claim `data` is gone, after its Pod
+          en: The Pod and its claim `data` are gone
           ko: Pod에 이어 PVC `data`가 사라졌습니다
       - get: pv/${{ volume }}
         label:
@@ -110,7 +110,7 @@ tasks:
       - run: kubectl patch pv ${{ volume }} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
       - run: kubectl delete pod/app pvc/data --wait=false
     after:
-      en: 'With `Delete`, the default for provisioned volumes, the data is deleted with the claim. With `Retain` the volume is Released: no new claim can bind to it until an administrator clears its `claimRef`.'
+      en: With `Delete`, the default for provisioned volumes, the data is deleted with the claim. With `Retain`, the volume becomes Released, and no new claim can bind to it until an administrator clears its `claimRef`.
       ko: 동적으로 만든 볼륨의 기본값인 `Delete`에서는 데이터가 PVC와 함께 사라집니다. `Retain`이면 Released 상태로 남고, 관리자가 `claimRef`를 지워야 새 PVC가 쓸 수 있습니다.
 files:
   claim: |

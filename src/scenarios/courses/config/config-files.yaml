@@ -17,20 +17,20 @@ start:
 tasks:
   - id: mount
     text:
-      en: nginx serves the folder `/usr/share/nginx/html`. Mount the ConfigMap `page` there in the Deployment `web`. The manifest is in the editor.
+      en: nginx serves files from `/usr/share/nginx/html`. Mount the ConfigMap `page` there in the Deployment `web`. The manifest is in the editor.
       ko: nginx는 `/usr/share/nginx/html` 폴더를 서비스합니다. Deployment `web`의 이 위치에 ConfigMap `page`를 마운트하세요. 매니페스트는 편집기에 있습니다.
     exam: true
     view: application
     panel: terminal
     open: web
     hints:
-      - en: The volume is declared. The container still needs `volumeMounts` with `name` and `mountPath`.
+      - en: The volume is already declared. The container still needs `volumeMounts` with `name` and `mountPath`.
         ko: 볼륨은 이미 선언되어 있습니다. 컨테이너에 `name`과 `mountPath`가 있는 `volumeMounts`를 추가하세요.
     check:
       - ready: deployment/web
         cel: object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.mountPath.matches('^/usr/share/nginx/html/?$') && object.spec.template.spec.volumes.exists(v, v.name == m.name && v.?configMap.name.orValue('') == 'page'))
         label:
-          en: '`web` is ready, with `page` mounted at that folder'
+          en: '`web` is ready, with `page` mounted at that path'
           ko: '`page`가 그 폴더에 마운트되고 `web`이 준비되었습니다'
         found:
           en: The container has no such mount.
@@ -42,17 +42,17 @@ tasks:
           en: "`web` serves the ConfigMap's page, `Open`"
           ko: '`web`이 ConfigMap의 페이지 `Open`을 응답합니다'
         found:
-          en: It serves another page.
+          en: It serves a different page.
           ko: 다른 페이지를 응답합니다.
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","volumeMounts":[{"name":"page","mountPath":"/usr/share/nginx/html"}]}]}}}}'
     after:
-      en: Each key became a file. The mount hides everything that the image had in this folder.
+      en: Each key became a file. The mount hides everything that the image had in this directory.
       ko: 키마다 파일이 하나씩 생겼습니다. 이미지의 이 폴더에 있던 파일은 마운트에 모두 가려집니다.
 
   - id: update
     text:
-      en: Change `index.html` in the ConfigMap to `Closed`, and wait until `kubectl exec client -- curl -s web` shows it. This can take over a minute.
+      en: Change `index.html` in the ConfigMap to `Closed`, and wait until `kubectl exec client -- curl -s web` shows the new text. This can take over a minute.
       ko: ConfigMap의 `index.html`을 `Closed`로 바꾸고 `kubectl exec client -- curl -s web`에 반영될 때까지 기다리세요. 1분 넘게 걸릴 수 있습니다.
     question:
       text:

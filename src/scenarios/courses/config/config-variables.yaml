@@ -32,10 +32,10 @@ tasks:
       - ready: deployment/web
         cel: "object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'COLOR') ? c.env.exists(e, e.name == 'COLOR' && e.?valueFrom.configMapKeyRef.name.orValue('') == 'settings') : c.?envFrom.orValue([]).exists(e, e.?configMapRef.name.orValue('') == 'settings'))"
         label:
-          en: '`web` is ready and takes `COLOR` from it'
+          en: '`web` is ready and takes `COLOR` from the ConfigMap'
           ko: '`web`이 여기에서 `COLOR`를 받고 준비되었습니다'
         found:
-          en: The template does not reference it, or a literal value overrides it.
+          en: The template does not reference that object, or a literal value overrides the reference.
           ko: 템플릿에 참조가 없거나, 직접 적은 값이 참조를 덮어씁니다.
       - run: kubectl exec deploy/web -- sh -c 'echo $COLOR'
         equals: blue
@@ -94,10 +94,10 @@ tasks:
       - ready: deployment/web
         cel: "object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'COLOR') ? c.env.exists(e, e.name == 'COLOR' && e.?valueFrom.configMapKeyRef.name.orValue('') == 'settings') : c.?envFrom.orValue([]).exists(e, e.?configMapRef.name.orValue('') == 'settings'))"
         label:
-          en: '`web` is ready and still takes it from the ConfigMap'
+          en: '`web` is ready and still takes `COLOR` from the ConfigMap'
           ko: '`web`이 계속 ConfigMap에서 값을 받고 준비되었습니다'
         found:
-          en: The template does not reference it, or a literal value overrides it.
+          en: The template does not reference that object, or a literal value overrides the reference.
           ko: 템플릿에 참조가 없거나, 직접 적은 값이 참조를 덮어씁니다.
     solution:
       - run: kubectl rollout restart deployment web

@@ -16,7 +16,7 @@ tasks:
     panel: terminal
     question:
       text:
-        en: What happens to a new Pod without requests?
+        en: What happens to a new Pod without resource requests?
         ko: request가 없는 새 Pod는 어떻게 될까요?
       observe:
         run: kubectl run plain --image=nginx:1.27
@@ -46,7 +46,7 @@ tasks:
     solution:
       - run: kubectl create quota budget --hard=requests.cpu=2
     after:
-      en: Under a CPU quota, every container must specify a request. A LimitRange can supply a default.
+      en: Under a CPU quota, every container must specify a CPU request. A LimitRange can supply a default.
       ko: CPU 쿼터가 있으면 모든 컨테이너가 request를 명시해야 합니다. LimitRange로 기본값을 줄 수 있습니다.
 
   - id: defaults
@@ -75,7 +75,7 @@ tasks:
         jsonpath: '{.items[*].spec.limits[*].defaultRequest.cpu}'
         equals: 500m
         label:
-          en: A LimitRange sets the default request `500m`
+          en: A LimitRange sets the default request to `500m`
           ko: LimitRange가 기본 request를 `500m`으로 정합니다
       - get: deployment/web
         jsonpath: '{.spec.replicas}'
@@ -101,7 +101,7 @@ tasks:
       - apply: defaults
       - run: kubectl create deployment web --image=nginx:1.27 --replicas=6
     after:
-      en: Admission first gave each container the default request, `500m`, and then counted it against the quota. See `kubectl describe quota`.
+      en: Admission control first gave each container the default request, `500m`, and then counted that request against the quota. See `kubectl describe quota`.
       ko: 어드미션이 먼저 컨테이너마다 기본 request `500m`을 채우고, 그 값을 쿼터에서 차감했습니다. `kubectl describe quota`로 확인해 보세요.
 files:
   defaults: |

@@ -54,12 +54,12 @@ tasks:
     solution:
       - run: kubectl label namespace default pod-security.kubernetes.io/enforce=baseline --overwrite
     after:
-      en: Admission checks requests, not running Pods. Existing violations only cause a warning, until a Pod has to be recreated.
+      en: Admission control checks API requests, not running Pods. An existing Pod that violates the level causes only a warning, but its replacement would be rejected.
       ko: 어드미션은 실행 중인 Pod가 아니라 요청을 검사합니다. 기존 Pod의 위반은 경고에 그치고, Pod를 새로 만들 때 문제가 됩니다.
 
   - id: comply
     text:
-      en: Get 3 Pods of the Deployment `web` ready while `default` enforces `baseline`.
+      en: Scale the Deployment `web` to 3 ready Pods while `default` enforces `baseline`.
       ko: '`default`에 `baseline`이 강제된 상태에서 Deployment `web`의 Pod 3개가 준비되게 하세요.'
     exam: true
     open: web

@@ -30,15 +30,15 @@ tasks:
           en: The Secret `db` has `POSTGRES_PASSWORD=example`
           ko: Secret `db`에 `POSTGRES_PASSWORD=example`이 있습니다
         found:
-          en: In base64 it is `${{ value }}`, and `example` is `ZXhhbXBsZQ==`.
+          en: Its base64 value is `${{ value }}`, but `example` encodes to `ZXhhbXBsZQ==`.
           ko: base64 값이 `${{ value }}`입니다. `example`은 `ZXhhbXBsZQ==`입니다.
       - get: deployment/db
         cel: "object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'POSTGRES_PASSWORD') ? c.env.exists(e, e.name == 'POSTGRES_PASSWORD' && e.?valueFrom.secretKeyRef.name.orValue('') == 'db') : c.?envFrom.orValue([]).exists(e, e.?secretRef.name.orValue('') == 'db'))"
         label:
-          en: The Deployment takes the variable from it
+          en: The Deployment takes the variable from the Secret
           ko: Deployment가 이 Secret에서 변수를 받습니다
         found:
-          en: The template does not reference it, or a literal value overrides it.
+          en: The template does not reference that object, or a literal value overrides the reference.
           ko: 템플릿에 참조가 없거나, 직접 적은 값이 참조를 덮어씁니다.
       - ready: deployment/db
         label:
@@ -49,12 +49,12 @@ tasks:
       - run: kubectl create secret generic db --from-literal=POSTGRES_PASSWORD=example
       - run: kubectl set env deployment/db --from=secret/db
     after:
-      en: The Deployment does not contain the password. `kubectl get secret db -o yaml` shows it in base64, which is not encryption. Only access control protects a Secret.
+      en: The Deployment does not contain the password. `kubectl get secret db -o yaml` shows the password in base64, which is not encryption. Only access control protects a Secret.
       ko: Deployment에는 비밀번호가 들어 있지 않습니다. `kubectl get secret db -o yaml`에 보이는 base64는 암호화가 아닙니다. Secret을 보호하는 것은 접근 권한입니다.
 
   - id: file
     text:
-      en: Apply the Pod `backup` in the editor, which mounts the same Secret. Then read the file in `/etc/db` with `kubectl exec` and `cat`.
+      en: Apply the Pod `backup` in the editor. This Pod mounts the same Secret. Then read the file in `/etc/db` with `kubectl exec` and `cat`.
       ko: 같은 Secret을 마운트하는 편집기의 Pod `backup`을 적용하세요. 그다음 `kubectl exec`와 `cat`으로 `/etc/db` 안의 파일을 읽으세요.
     open: backup
     question:

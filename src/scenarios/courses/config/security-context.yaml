@@ -10,14 +10,14 @@ about:
 tasks:
   - id: refuse
     text:
-      en: 'The Deployment in the editor has `runAsNonRoot: true`, but its image runs as root. Apply it.'
+      en: 'The Deployment in the editor has `runAsNonRoot: true`, but its image runs as root. Apply the file.'
       ko: '편집기의 Deployment에는 `runAsNonRoot: true`가 있지만 이미지는 root로 실행됩니다. 적용하세요.'
     view: application
     panel: terminal
     open: worker
     question:
       text:
-        en: What will the Pod show?
+        en: What status will the Pod show?
         ko: Pod에는 어떤 상태가 표시될까요?
       observe:
         get: pods
@@ -43,7 +43,7 @@ tasks:
     solution:
       - apply: worker
     after:
-      en: '`runAsNonRoot` is a check; it does not change the user. Only the kubelet can perform this check, because the user is stored in the image.'
+      en: '`runAsNonRoot` is only a check and does not change the user. Only the kubelet can perform this check, because the user is stored in the image.'
       ko: '`runAsNonRoot`는 검사일 뿐 사용자를 바꾸지 않습니다. 사용자 정보가 이미지 안에 있으므로 kubelet만 이 검사를 할 수 있습니다.'
 
   - id: user
@@ -70,12 +70,12 @@ tasks:
           en: It is ready, with a read-only root file system
           ko: 읽기 전용 루트 파일 시스템으로 준비되었습니다
         found:
-          en: The container can write to it.
+          en: The container can write to its root file system.
           ko: 컨테이너가 루트 파일 시스템에 쓸 수 있습니다.
     solution:
       - run: kubectl patch deployment worker -p '{"spec":{"template":{"spec":{"containers":[{"name":"worker","securityContext":{"runAsUser":1000,"readOnlyRootFilesystem":true}}]}}}}'
     after:
-      en: "`runAsUser` overrides the image's user; see `kubectl exec deploy/worker -- id`. A program that must write files now needs a volume for them."
+      en: "`runAsUser` overrides the image's user. To confirm this, run `kubectl exec deploy/worker -- id`. A program that must write files now needs a volume for them."
       ko: '`runAsUser`는 이미지의 사용자보다 우선합니다. `kubectl exec deploy/worker -- id`로 확인해 보세요. 파일을 써야 하는 프로그램에는 이제 볼륨이 필요합니다.'
 files:
   worker: |

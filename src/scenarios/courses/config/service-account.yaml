@@ -14,7 +14,7 @@ start:
 tasks:
   - id: identity
     text:
-      en: Create a ServiceAccount `monitor`, and run the Deployment `monitor` under it.
+      en: Create a ServiceAccount `monitor`, and run the Deployment `monitor` with that account.
       ko: ServiceAccount `monitor`를 만들고 Deployment `monitor`가 이 계정으로 실행되게 하세요.
     exam: true
     panel: terminal
@@ -46,7 +46,7 @@ tasks:
         jsonpath: '{.spec.template.spec.serviceAccountName}'
         equals: monitor
         label:
-          en: The Deployment is ready and uses it
+          en: The Deployment is ready and uses that account
           ko: Deployment가 이 계정으로 실행되어 준비되었습니다
         found:
           en: It runs under another account.
@@ -66,7 +66,7 @@ tasks:
     hints:
       - en: 'A Role lists verbs and resources: `kubectl create role --verb --resource`.'
         ko: 'Role에는 동사와 리소스를 적습니다: `kubectl create role --verb --resource`'
-      - en: 'A RoleBinding grants it: `kubectl create rolebinding --role --serviceaccount=NAMESPACE:NAME`.'
+      - en: 'A RoleBinding grants the Role: `kubectl create rolebinding --role --serviceaccount=NAMESPACE:NAME`.'
         ko: 'RoleBinding으로 부여합니다: `kubectl create rolebinding --role --serviceaccount=NAMESPACE:NAME`'
     check:
       - run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor
@@ -74,15 +74,15 @@ tasks:
           en: '`monitor` can list Pods in `default`'
           ko: '`monitor`가 `default`의 Pod 목록을 조회할 수 있습니다'
         found:
-          en: The API server denies it.
+          en: The API server denies the request.
           ko: API 서버가 거부합니다.
       - run: kubectl auth can-i delete pods --as=system:serviceaccount:default:monitor
         fails: true
         label:
-          en: It cannot delete them
+          en: It cannot delete Pods
           ko: Pod를 삭제할 수는 없습니다
         found:
-          en: The API server allows it.
+          en: The API server allows the request.
           ko: API 서버가 허용합니다.
       - run: kubectl auth can-i list pods -n kube-system --as=system:serviceaccount:default:monitor
         fails: true
@@ -96,5 +96,5 @@ tasks:
       - run: kubectl create role pod-reader --verb=get,list --resource=pods
       - run: kubectl create rolebinding monitor --role=pod-reader --serviceaccount=default:monitor
     after:
-      en: 'The permission takes effect immediately, without a restart. **Application → Access** shows the chain for `list pods`: subject, binding, role, rule.'
+      en: The permission takes effect immediately, without a restart. **Application → Access** shows the subject, binding, role, and rule that allow `list pods`.
       ko: 권한은 재시작 없이 바로 적용됩니다. **애플리케이션 → 권한**에서 `list pods`를 허용하는 주체, 바인딩, 롤, 규칙을 볼 수 있습니다.

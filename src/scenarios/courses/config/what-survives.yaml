@@ -5,7 +5,7 @@ title:
 minutes: 4
 domains: [cka/storage, ckad/design]
 about:
-  en: Compare how long files last in a container, in an emptyDir and on a PersistentVolume.
+  en: Compare how long files last in a container, in an emptyDir, and on a PersistentVolume.
   ko: 컨테이너, emptyDir, PersistentVolume에 쓴 파일이 각각 언제까지 남는지 비교합니다.
 start:
   steps:
@@ -28,7 +28,7 @@ tasks:
     check:
       - run: kubectl exec deploy/app -- cat /tmp/a /cache/b /data/c
         label:
-          en: The Pod has the three files
+          en: The Pod has all three files
           ko: Pod에 파일 3개가 있습니다
         found:
           en: At least one is missing.
@@ -79,7 +79,7 @@ tasks:
 
   - id: pod
     text:
-      en: Now press **Delete Pod**, then open the Pod that replaces it.
+      en: Press **Delete Pod**, then open the Pod that replaces it.
       ko: 이번에는 **Pod 삭제**를 누른 다음, 그 자리를 대신하는 Pod를 여세요.
     question:
       text:
@@ -101,7 +101,7 @@ tasks:
           en: A new Pod has replaced the old one
           ko: 새 Pod가 이전 Pod를 대신합니다
         found:
-          en: The old one is still there.
+          en: The old Pod is still there.
           ko: 이전 Pod가 아직 있습니다.
       - get: pvc/data
         same: true

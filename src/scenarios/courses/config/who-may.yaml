@@ -17,14 +17,14 @@ start:
 tasks:
   - id: revoke
     text:
-      en: The user `intern` can delete Pods in `default`, but should only read them. Find what grants this permission and remove it. `operator` must keep all permissions.
+      en: The user `intern` can delete Pods in `default`, but should only be able to read them. Find what grants this permission and remove it. `operator` must keep all current permissions.
       ko: 사용자 `intern`은 `default`의 Pod를 읽기만 해야 하는데 삭제도 할 수 있습니다. 원인을 찾아 없애세요. `operator`의 권한은 그대로 둡니다.
     exam: true
     panel: access
     hints:
       - en: In **Application → Access**, choose `delete` and `pods`.
         ko: '**애플리케이션 → 권한**에서 `delete`와 `pods`를 고르세요.'
-      - en: A ClusterRoleBinding applies in every namespace. Delete it in the terminal.
+      - en: A ClusterRoleBinding applies in every namespace. Delete the binding in the terminal.
         ko: ClusterRoleBinding은 모든 네임스페이스에 적용됩니다. 터미널에서 삭제하세요.
     check:
       - run: kubectl auth can-i delete pods --as=intern
@@ -33,31 +33,31 @@ tasks:
           en: '`intern` cannot delete Pods'
           ko: '`intern`이 Pod를 삭제할 수 없습니다'
         found:
-          en: The API server allows it.
+          en: The API server allows the request.
           ko: API 서버가 허용합니다.
       - run: kubectl auth can-i list pods --as=intern
         label:
-          en: '`intern` can list them'
+          en: '`intern` can list Pods'
           ko: '`intern`이 Pod 목록은 조회할 수 있습니다'
         found:
-          en: The API server denies it.
+          en: The API server denies the request.
           ko: API 서버가 거부합니다.
       - run: kubectl auth can-i delete pods --as=operator
         label:
-          en: '`operator` can still delete them'
+          en: '`operator` can still delete Pods'
           ko: '`operator`는 계속 Pod를 삭제할 수 있습니다'
         found:
-          en: The API server denies it.
+          en: The API server denies the request.
           ko: API 서버가 거부합니다.
     solution:
       - run: kubectl delete clusterrolebinding migration
     after:
-      en: 'The forgotten ClusterRoleBinding `migration` granted `edit` everywhere. RBAC has no deny rules: to revoke a permission, remove every binding that grants it.'
+      en: The forgotten ClusterRoleBinding `migration` granted `edit` everywhere. RBAC has no deny rules. To revoke a permission, remove every binding that grants it.
       ko: 잊고 있던 ClusterRoleBinding `migration`이 모든 네임스페이스에서 `edit`을 부여하고 있었습니다. RBAC에는 거부 규칙이 없으므로 권한을 없애려면 허용하는 곳을 모두 없애야 합니다.
 
   - id: try
     text:
-      en: 'Try it as that user, and watch the map: `kubectl delete pods -l app=web --as=intern`'
+      en: 'Try to delete the Pods as `intern`, and watch the map: `kubectl delete pods -l app=web --as=intern`'
       ko: '그 사용자로 삭제를 시도하면서 지도를 보세요: `kubectl delete pods -l app=web --as=intern`'
     panel: terminal
     let:
@@ -78,7 +78,7 @@ tasks:
           en: The same Pods are still running
           ko: 같은 Pod가 계속 실행됩니다
         found:
-          en: 'They were deleted: the request was not sent as `intern`. Use Undo.'
+          en: They were deleted because the request was not sent as `intern`. Use Undo.
           ko: Pod가 삭제되었습니다. `intern`으로 보낸 요청이 아닙니다. 실행을 취소하세요.
     for: 1s
     solution:

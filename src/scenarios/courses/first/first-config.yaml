@@ -19,7 +19,7 @@ start:
 tasks:
   - id: look
     text:
-      en: '`web` is now a shop. Docker would mount its page with `-v`, but a Pod may run on any node. So the cluster holds the file, in a **ConfigMap**. It is the `page` card next to the Pod. Call the shop: `kubectl exec client -- wget -qO- web`'
+      en: '`web` is now a shop. Docker would mount its page with `-v`, but a Pod may run on any node. Instead, the cluster stores the file in a **ConfigMap**, shown as the `page` card next to the Pod. Call the shop: `kubectl exec client -- wget -qO- web`'
       ko: '`web`은 이제 쇼핑몰입니다. Docker라면 페이지를 `-v`로 넣겠지만 Pod는 어느 노드에서 실행될지 몰라 파일을 클러스터의 **ConfigMap**에 둡니다. Pod 옆의 `page` 카드가 그것입니다. 요청을 보내 보세요: `kubectl exec client -- wget -qO- web`'
     let:
       pod:
@@ -36,17 +36,17 @@ tasks:
           en: You have read the shop’s page
           ko: 쇼핑몰의 페이지를 읽었습니다
         found:
-          en: You have not read it.
+          en: You have not read it yet.
           ko: 아직 하지 않았습니다.
     solution:
       - run: kubectl exec client -- wget -qO- web
     after:
-      en: 'The response in the terminal is `Opening soon`, the last line of the file in the editor. The image is still plain nginx: the ConfigMap is mounted into each container as a folder.'
+      en: The response in the terminal is `Opening soon`, the last line of the file in the editor. The image is still plain nginx. The ConfigMap is mounted into each container as a folder.
       ko: 터미널에 나온 `Opening soon`은 편집기에 있는 파일의 마지막 줄입니다. 이미지는 여전히 평범한 nginx이고, ConfigMap이 컨테이너마다 폴더로 마운트되어 있습니다.
 
   - id: change
     text:
-      en: On line 7, change `Opening soon` to `Now open`, and press **Apply**. The nodes take about a minute to update the file; **Fast-forward** skips that wait.
+      en: On line 7, change `Opening soon` to `Now open`, and press **Apply**. The nodes take about a minute to update the file. **Fast-forward** skips that wait.
       ko: 7번째 줄의 `Opening soon`을 `Now open`으로 고치고 **적용**을 누르세요. 새 파일이 Pod에 전달되기까지 1분쯤 걸리니 **빨리 감기**로 건너뛰세요.
     line: 7
     view: application

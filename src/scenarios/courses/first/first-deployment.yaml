@@ -29,12 +29,12 @@ tasks:
     solution:
       - apply: web
     after:
-      en: 'A Pod is running again, and its name has a random suffix. The Deployment that created it is to the left of the nodes: `1/1` means one Pod running out of one desired.'
+      en: A Pod is running again, and its name has a random suffix. The Deployment that created it is to the left of the nodes. `1/1` means that you want one Pod and one is running.
       ko: Pod가 다시 실행되었고 이름 끝에 무작위 글자가 붙었습니다. 노드 왼쪽에는 이 Pod를 만든 Deployment가 있습니다. `1/1`은 원하는 1개 중 1개가 실행 중이라는 뜻입니다.
 
   - id: scale
     text:
-      en: 'With Docker you would start two more containers. Here you declare the result that you want. On line 6, change `replicas: 1` to `replicas: 3`, press **Apply**, and watch the nodes.'
+      en: 'With Docker, you would start two more containers. Here you declare the result that you want. On line 6, change `replicas: 1` to `replicas: 3`, press **Apply**, and watch the nodes.'
       ko: 'Docker라면 컨테이너를 2개 더 띄우겠지만, 여기서는 원하는 결과만 적습니다. 6번째 줄의 `replicas: 1`을 `replicas: 3`으로 고친 뒤 **적용**을 누르고 노드를 지켜보세요.'
     line: 6
     check:
@@ -59,12 +59,12 @@ tasks:
     solution:
       - run: kubectl scale deployment web --replicas=3
     after:
-      en: The cluster saw that you want 3 Pods but have 1, so it created two more and spread them across the nodes. It repeats this check continuously.
+      en: The cluster saw that you wanted three Pods but had only one, so it created two more and spread them across the nodes. It repeats this check continuously.
       ko: 원하는 것은 3개인데 1개뿐이므로, 클러스터가 2개를 더 만들어 노드에 고루 나누었습니다. 클러스터는 이 비교를 쉬지 않고 계속합니다.
 
   - id: replace
     text:
-      en: 'Delete one of the three, and watch the names on the nodes: `kubectl delete pod ${{ pod }}`'
+      en: 'Delete one of the three Pods, and watch the names on the nodes: `kubectl delete pod ${{ pod }}`'
       ko: '셋 중 하나를 삭제하고 노드에 있는 Pod의 이름을 지켜보세요: `kubectl delete pod ${{ pod }}`'
     let:
       pod:
@@ -113,7 +113,7 @@ tasks:
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false
     after:
-      en: The Deployment replaced it immediately. The new Pod has a different name and IP address, so how can a client find it? The next lesson shows how.
+      en: The Deployment replaced the deleted Pod immediately. The new Pod has a different name and IP address, so how can a client find it? The next lesson shows how.
       ko: Deployment가 곧바로 빈자리를 채웠습니다. 그런데 새 Pod는 이름도 IP 주소도 다릅니다. 그러면 어디로 접속해야 할까요? 다음 수업에서 알아봅니다.
 files:
   web: |

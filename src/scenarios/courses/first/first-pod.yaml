@@ -12,7 +12,7 @@ about:
 tasks:
   - id: run
     text:
-      en: Docker runs a container on your machine. Kubernetes runs it in a wrapper called a **Pod**, on one of several machines called **nodes**. The file in the editor replaces `docker run`. Press **Apply** below it, and watch the nodes.
+      en: Docker runs a container on your machine. Kubernetes runs it in a wrapper called a **Pod**, on one of several machines called **nodes**. The file in the editor replaces `docker run`. Press **Apply** below the file, and watch the nodes.
       ko: Docker는 컨테이너를 내 컴퓨터에서 실행합니다. 쿠버네티스는 컨테이너를 **Pod**에 담아 여러 머신, 즉 **노드** 중 한 곳에서 실행합니다. 편집기의 파일이 `docker run`인 셈입니다. 파일 아래의 **적용**을 누르고 노드를 지켜보세요.
     let:
       node:
@@ -34,12 +34,12 @@ tasks:
     solution:
       - apply: pod
     after:
-      en: The green `web` is your Pod, on the node `${{ node }}`. That node was chosen by the **control plane**, which runs on the top node. All four nodes together are the **cluster**. You can ignore the other names on the map for now.
+      en: The green `web` is your Pod, on the node `${{ node }}`. That node was chosen by the **control plane**, which runs on the top node. Together, the four nodes form the **cluster**. You can ignore the other names on the map for now.
       ko: 노드 `${{ node }}`에 생긴 초록색 `web`이 방금 만든 Pod입니다. 실행할 곳은 맨 위 노드에 있는 **컨트롤 플레인**이 골랐습니다. 노드 4개를 합쳐 **클러스터**라고 합니다. 지도의 다른 이름은 아직 몰라도 됩니다.
 
   - id: logs
     text:
-      en: 'This is the inside of the Pod: a frame around your container, with its own IP address. **kubectl** is to a cluster what `docker` is to one machine. Click this command to read the log: `kubectl logs web`'
+      en: 'This view shows the inside of the Pod, which wraps your container and has its own IP address. **kubectl** is to a cluster what `docker` is to one machine. Click this command to read the log: `kubectl logs web`'
       ko: 'Pod의 내부입니다. 컨테이너를 감싼 테두리가 Pod이고, IP 주소도 Pod가 가집니다. 클러스터에서는 `docker` 대신 **kubectl** 명령을 씁니다. 다음 명령을 클릭해 로그를 읽어 보세요: `kubectl logs web`'
     view: application
     inside: Pod/default/web
@@ -49,17 +49,17 @@ tasks:
           en: You have read the log of `web`
           ko: '`web`의 로그를 읽었습니다'
         found:
-          en: You have not read it.
+          en: You have not read it yet.
           ko: 아직 하지 않았습니다.
     solution:
       - run: kubectl logs web
     after:
-      en: 'The terminal below shows what `docker logs` would. You can type there too: `kubectl get pods` is like `docker ps`.'
+      en: 'The terminal below shows the same output as `docker logs`. You can type there too: `kubectl get pods` is like `docker ps`.'
       ko: 아래 터미널에 `docker logs`와 같은 내용이 나왔습니다. 터미널에 직접 입력해도 됩니다. `docker ps`에 해당하는 명령은 `kubectl get pods`입니다.
 
   - id: delete
     text:
-      en: 'Now remove the Pod, as `docker rm` removes a container. This time type the command yourself: open **Terminal**, enter **kubectl delete pod web**, and watch the node.'
+      en: 'Now remove the Pod, as `docker rm` removes a container. This time, type the command yourself: open **Terminal**, enter **kubectl delete pod web**, and watch the node.'
       ko: '`docker rm`으로 컨테이너를 지우듯 Pod를 삭제합니다. 이번에는 **터미널**을 열어 **kubectl delete pod web** 명령을 직접 입력하고 노드를 지켜보세요.'
     hints:
       - en: 'You can also click this command to run it: `kubectl delete pod web`'
@@ -67,7 +67,7 @@ tasks:
     view: cluster
     question:
       text:
-        en: Will it come back?
+        en: Will the Pod come back?
         ko: Pod가 다시 생길까요?
       observe:
         get: pods

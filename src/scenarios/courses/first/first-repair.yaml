@@ -19,7 +19,7 @@ start:
 tasks:
   - id: follow
     text:
-      en: 'A colleague changed something, and customers are complaining even though all Pods are running. The diagram hides its details for now. First see it for yourself: press the arrow in the Browser, and read the response.'
+      en: A colleague changed something, and customers are complaining even though all Pods are running. The diagram hides its details for now. To see the problem, press the arrow in the Browser and read the response.
       ko: 동료가 무언가를 바꾼 뒤로 접속이 안 된다는 문의가 들어옵니다. Pod는 모두 실행 중이고, 구성도의 세부 내용은 잠시 가려 두었습니다. 먼저 직접 확인해 봅시다. 브라우저의 화살표를 누르고 결과를 읽어 보세요.
     let:
       ip:
@@ -41,17 +41,17 @@ tasks:
       - run: curl -sS ${{ ip }}
         mayFail: true
     after:
-      en: 'The connection is refused: green Pods do not prove that a shop works. The diagram now shows more than a customer sees. The lines reach the Pods, but the red plugs show that the ports do not match.'
+      en: The connection is refused even though the Pods are green. The diagram now shows more than a customer sees. The lines reach the Pods, but the red plugs show that the ports do not match.
       ko: 연결이 거부됩니다. Pod가 초록색이어도 접속은 안 될 수 있습니다. 이제 구성도에 원인이 표시됩니다. 선은 Pod까지 이어지지만 빨간 플러그가 소켓에서 어긋나 있습니다.
 
   - id: fix
     text:
-      en: 'A Service has two ports, like the two numbers of `-p` in Docker: `port` is the one that clients use, and **targetPort** is the one that the container listens on. Get the shop working again.'
+      en: A Service has two ports, like the two numbers in Docker’s `-p` option. Clients connect to `port`, and the container listens on **targetPort**. Get the shop working again.
       ko: Docker의 `-p`에 숫자가 둘이듯 Service에도 포트가 둘입니다. `port`는 접속하는 쪽이 쓰는 포트이고, **targetPort**는 컨테이너가 리슨하는 포트입니다. 쇼핑몰이 다시 열리도록 고치세요.
     hints:
-      - en: 'Compare the port at the end of the lines with the port on the Pods. Without a diagram you would run: `kubectl describe service web`'
+      - en: 'Compare the port at the end of the lines with the port on the Pods. Without a diagram, you would run: `kubectl describe service web`'
         ko: '선 끝의 포트와 Pod에 적힌 포트를 비교하세요. 구성도가 없을 때는 이렇게 확인합니다: `kubectl describe service web`'
-      - en: 'nginx listens on 80. Change `targetPort: 8080` on line 11, and press **Apply**.'
+      - en: 'nginx listens on port 80. Change `targetPort: 8080` on line 11, and press **Apply**.'
         ko: 'nginx는 80번 포트를 리슨합니다. 11번째 줄의 `targetPort: 8080`을 고치고 **적용**을 누르세요.'
     check:
       - request: http://${{ ip }}/
@@ -66,7 +66,7 @@ tasks:
       - run: kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
     visit: ${{ ip }}
     after:
-      en: The shop is open again, and you have finished First steps. Under **All lessons**, continue with **Core concepts** to see how the cluster does all this, or with **Break and fix** for more troubleshooting. Or paste your own Compose file into the editor of **My cluster**.
+      en: The shop is open again, and you have finished First steps. Under **All lessons**, continue with **Core concepts** to see how the cluster does all this, or with **Break and fix** for more troubleshooting. Or paste your own Compose file into the editor in **My cluster**.
       ko: 쇼핑몰이 다시 열렸습니다. 첫걸음은 여기까지입니다. **수업 목록**에서 클러스터의 내부 동작이 궁금하면 **핵심 개념**으로, 장애를 더 찾아보고 싶으면 **장애 찾아 고치기**로 이어 가세요. **내 클러스터**의 편집기에 내 Compose 파일을 붙여 넣어 볼 수도 있습니다.
 files:
   service: |

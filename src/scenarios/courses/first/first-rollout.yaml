@@ -48,15 +48,15 @@ tasks:
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.28
     after:
-      en: 'The **Rollout** panel shows how new Pods replaced the old ones. Three were always ready: an old one was removed only after a new one had passed its **probe** (`readinessProbe` on line 18), a test like Docker’s `HEALTHCHECK`.'
+      en: The **Rollout** panel shows how new Pods replaced the old ones. Three Pods were always ready, because an old Pod was removed only after a new one passed its **probe** (`readinessProbe` on line 18), a test like Docker’s `HEALTHCHECK`.
       ko: '**롤아웃** 패널에서 새 Pod가 이전 Pod를 대체한 과정을 볼 수 있습니다. 준비된 Pod는 항상 3개 이상이었습니다. 새 Pod가 18번째 줄의 **프로브**(`readinessProbe`)를 통과해야 이전 Pod를 내리기 때문입니다. 프로브는 Docker의 `HEALTHCHECK`와 비슷한 검사입니다.'
 
   - id: back
     text:
-      en: 'Suppose that the new version has a bug. The Deployment remembers the previous version: press **Roll back** in that panel, and watch the versions on the Pods.'
+      en: Suppose that the new version has a bug. The Deployment remembers the previous version. Press **Roll back** in the **Rollout** panel, and watch the versions on the Pods.
       ko: 새 버전에 버그가 있다고 해 봅시다. Deployment는 이전 버전을 기억하고 있습니다. 패널의 **롤백**을 누르고 Pod에 적힌 버전을 지켜보세요.
     hints:
-      - en: 'This command does the same: `kubectl rollout undo deployment web`'
+      - en: 'This command does the same thing: `kubectl rollout undo deployment web`'
         ko: '다음 명령으로도 됩니다: `kubectl rollout undo deployment web`'
     check:
       - get: deployment/web
@@ -82,7 +82,7 @@ tasks:
     solution:
       - run: kubectl rollout undo deployment web
     after:
-      en: 'Rolling back is a rollout like any other: one Pod at a time, while the shop stays open. Under load, the Browser shows the percentage of successful requests.'
+      en: Rolling back is a rollout like any other. Pods are replaced one at a time while the shop stays open. Under load, the Browser shows the percentage of successful requests.
       ko: 되돌리는 것도 똑같은 롤아웃입니다. 쇼핑몰을 열어 둔 채 Pod를 하나씩 교체했습니다. 부하를 주는 동안 브라우저에는 성공한 요청의 비율이 표시됩니다.
 files:
   web: |

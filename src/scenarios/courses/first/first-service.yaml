@@ -17,7 +17,7 @@ start:
 tasks:
   - id: apply
     text:
-      en: 'In Compose, containers call each other by name. Here a **Service** gives Pods that name. Each of your three Pods has the **label** `app: web`, and the **selector** in this file picks the Pods with that label. Press **Apply**.'
+      en: 'In Compose, containers call each other by name. In Kubernetes, a **Service** gives Pods a shared name. Each of your three Pods has the **label** `app: web`, and the **selector** in this file picks the Pods with that label. Press **Apply**.'
       ko: 'Compose에서는 컨테이너끼리 이름으로 접속합니다. 여기서는 **Service**가 그 이름을 만들어 줍니다. Pod 3개에는 `app: web`이라는 **레이블**이 붙어 있고, 파일의 **셀렉터**(`selector`)가 이 레이블로 Pod를 고릅니다. **적용**을 누르세요.'
     view: application
     open: service
@@ -41,7 +41,7 @@ tasks:
 
   - id: call
     text:
-      en: 'The Pod `client` is there for testing. Call the Service `web` from inside it, as with `docker exec`, and follow the dot in the diagram: `kubectl exec client -- wget -qO- web`'
+      en: 'The Pod `client` is there for testing. Call the Service `web` from inside that Pod, as with `docker exec`, and follow the dot in the diagram: `kubectl exec client -- wget -qO- web`'
       ko: 'Pod `client`는 실험용입니다. `docker exec`처럼 그 안에서 Service `web`에 요청을 보내고, 구성도에서 움직이는 점을 따라가 보세요: `kubectl exec client -- wget -qO- web`'
     check:
       - sent: (curl|wget).*[ /]web\b
@@ -114,7 +114,7 @@ tasks:
     solution:
       - run: kubectl delete pods -l app=web --wait=false
     after:
-      en: The new Pods have the same label, so the lines moved to them. Pods come and go, but clients keep using the name of the Service.
+      en: The new Pods have the same label, so the lines moved to them. Pods come and go, but clients keep using the Service's name.
       ko: 새 Pod에도 같은 레이블이 있으므로 선이 저절로 옮겨 갔습니다. Pod는 바뀌어도 접속하는 쪽은 Service의 이름을 그대로 쓰면 됩니다.
 files:
   web: |

@@ -18,7 +18,7 @@ start:
 tasks:
   - id: apply
     text:
-      en: The shop needs a database. Instead of a Docker volume, you ask the cluster for a disk with a **claim** (PersistentVolumeClaim, PVC). This file has one, and a Deployment `db` that mounts it. Press **Apply**.
+      en: The shop needs a database. Instead of a Docker volume, you ask the cluster for a disk with a **claim** (PersistentVolumeClaim, PVC). This file defines a claim and a Deployment `db` that mounts it. Press **Apply**.
       ko: 쇼핑몰에 데이터베이스를 더합니다. Docker라면 볼륨을 만들겠지만, 여기서는 PersistentVolumeClaim, 줄여서 **PVC**로 클러스터에 디스크를 요청합니다. 파일에는 PVC와 이를 마운트하는 Deployment `db`가 있습니다. **적용**을 누르세요.
     view: application
     open: db
@@ -30,7 +30,7 @@ tasks:
           en: The claim `data` has a disk
           ko: PVC `data`가 디스크를 받았습니다
         found:
-          en: It is waiting for one.
+          en: It is waiting for a disk.
           ko: 디스크를 기다리고 있습니다.
       - get: deployment/db
         cel: 'has(object.status.readyReplicas) ? object.status.readyReplicas : 0'
@@ -82,13 +82,13 @@ tasks:
 
   - id: delete
     text:
-      en: Press **Delete Pod** at the top of the frame. The Deployment will create a new one.
+      en: Press **Delete Pod** at the top of the frame. The Deployment will create a new Pod.
       ko: 테두리 위쪽의 **Pod 삭제**를 누르세요. Deployment가 새 Pod를 만들 것입니다.
     view: application
     inside: Pod/default/${{ pod }}
     question:
       text:
-        en: Which files will it have?
+        en: Which files will the new Pod have?
         ko: 새 Pod에는 어느 파일이 있을까요?
       observe:
         run: kubectl exec deploy/db -- ls /tmp /data
@@ -106,7 +106,7 @@ tasks:
           en: A new Pod has replaced the old one
           ko: 새 Pod가 이전 Pod를 대신합니다
         found:
-          en: The old one is still there.
+          en: The old Pod is still there.
           ko: 이전 Pod가 아직 있습니다.
       - get: pvc/data
         same: true
@@ -116,7 +116,7 @@ tasks:
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false
     after:
-      en: 'The old Pod is gone, and this is the new one: `notes` was lost with the container, and `orders` is still on the disk, next to the file that Redis saved. Use a claim for any data that you need to keep.'
+      en: This is the new Pod. `notes` was lost with the old container, but `orders` is still on the disk, next to the file that Redis saved. Use a claim for any data that you need to keep.
       ko: '이전 Pod는 사라졌고, 지금 보이는 것이 새 Pod입니다. `notes`는 컨테이너와 함께 사라졌고 `orders`는 Redis가 저장한 파일과 함께 디스크에 남았습니다. 남겨야 할 데이터는 PVC에 저장하세요.'
 files:
   db: |

@@ -19,7 +19,7 @@ start:
 tasks:
   - id: open
     text:
-      en: With Docker you publish a port with `-p`. A Service of type **ClusterIP** works only inside the cluster; the type **LoadBalancer** adds an external address. On line 6, change `ClusterIP` to `LoadBalancer`, and press **Apply**.
+      en: With Docker, you publish a port with `-p`. A Service of type **ClusterIP** works only inside the cluster. The type **LoadBalancer** adds an external address. On line 6, change `ClusterIP` to `LoadBalancer`, and press **Apply**.
       ko: Docker에서는 `-p`로 포트를 공개합니다. Service는 타입이 **ClusterIP**이면 클러스터 안에서만 접속되고, **LoadBalancer**이면 외부용 주소도 받습니다. 6번째 줄의 `ClusterIP`를 `LoadBalancer`로 고치고 **적용**을 누르세요.
     line: 6
     let:
@@ -42,12 +42,12 @@ tasks:
     solution:
       - run: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
     after:
-      en: The Service got the external address `${{ ip }}`. In a cloud, the provider supplies it. The database stays private.
+      en: The Service got the external address `${{ ip }}`. In the cloud, your provider assigns this address. The database stays private.
       ko: Service가 받은 외부 주소는 `${{ ip }}`입니다. 클라우드에서는 클라우드 업체가 이 주소를 내줍니다. 데이터베이스는 여전히 공개되지 않습니다.
 
   - id: visit
     text:
-      en: 'Be the first customer. The **Browser** next to the diagram already has the address: press the arrow in its address bar, and follow the dot.'
+      en: Be the first customer. The **Browser** next to the diagram already has the address. Press the arrow in its address bar, and follow the dot.
       ko: 첫 손님이 되어 봅시다. 구성도 옆 **브라우저**에 주소가 입력되어 있습니다. 주소창의 화살표를 누르고 움직이는 점을 따라가 보세요.
     check:
       - sent: '^(curl|POST network) '
@@ -61,7 +61,7 @@ tasks:
     solution:
       - run: curl -s ${{ ip }}
     after:
-      en: 'The dot goes through the Service to one Pod, and brings your page back. Now press **Add load** in the Browser: it sends 20 requests a second, and the three Pods share them.'
+      en: The dot goes through the Service to one Pod and brings your page back. Now press **Add load** in the Browser to send 20 requests per second, spread across the three Pods.
       ko: 점이 Service를 거쳐 Pod 하나에 갔다가 페이지를 가지고 돌아옵니다. 이제 브라우저의 **부하 주기**를 눌러 보세요. 초당 20번 보내는 요청을 Pod 3개가 나누어 받습니다.
 files:
   service: |

@@ -15,7 +15,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: The Deployment `web` should run nginx 1.27 in 2 Pods, but neither starts. Make both ready.
+      en: The Deployment `web` should run nginx 1.27 in 2 Pods, but neither starts. Get both Pods running and ready.
       ko: Deployment `web`은 Pod 2개로 nginx 1.27을 실행해야 하는데 하나도 시작되지 않습니다. 2개 모두 준비되게 하세요.
     exam: true
     view: application
@@ -23,7 +23,7 @@ tasks:
     hints:
       - en: Read the events at the end of `kubectl describe pods -l app=web`.
         ko: '`kubectl describe pods -l app=web` 끝부분의 이벤트를 읽어 보세요.'
-      - en: Check the tag. Correct it in the Deployment, with `kubectl set image`.
+      - en: Check the image tag. Correct it in the Deployment with `kubectl set image`.
         ko: 태그를 확인하세요. `kubectl set image`로 Deployment에서 고칩니다.
     check:
       - ready: deployment/web

@@ -18,7 +18,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: The Pod `client` reaches the Service at `${{ ip }}`, but `kubectl exec client -- curl -sS web` fails. Make the name work.
+      en: The Pod `client` reaches the Service at `${{ ip }}`, but `kubectl exec client -- curl -sS web` fails. Make the Service reachable by name.
       ko: Pod `client`에서 `${{ ip }}` 주소로는 Service에 접속되는데 `kubectl exec client -- curl -sS web`은 실패합니다. 이름으로도 접속되게 하세요.
     exam: true
     view: application
@@ -44,10 +44,10 @@ tasks:
           en: Cluster DNS responds
           ko: 클러스터 DNS가 응답합니다
         found:
-          en: It does not. An entry in `/etc/hosts` helps only one Pod.
+          en: It does not respond. An entry in `/etc/hosts` helps only one Pod.
           ko: 응답하지 않습니다. `/etc/hosts`에 적은 이름은 그 Pod에서만 통합니다.
     solution:
       - run: kubectl scale deployment coredns -n kube-system --replicas=2
     after:
-      en: CoreDNS was scaled to 0, so the Service `kube-dns` had no endpoints. Cluster DNS is an ordinary Deployment behind an ordinary Service. Addresses still worked, because kube-proxy's rules do not depend on DNS.
+      en: CoreDNS was scaled to 0, so the Service `kube-dns` had no endpoints. Cluster DNS is an ordinary Deployment behind an ordinary Service. Connecting by IP address still worked because kube-proxy's rules do not depend on DNS.
       ko: CoreDNS의 레플리카가 0개여서 Service `kube-dns`에 엔드포인트가 없었습니다. 클러스터 DNS도 평범한 Deployment와 Service입니다. kube-proxy의 규칙은 이름을 쓰지 않으므로 IP 접속은 계속 되었습니다.

@@ -17,16 +17,16 @@ start:
 tasks:
   - id: fix
     text:
-      en: The `web` Pods are Running, but their Service does not respond to `client`. Make them ready, and keep a readiness probe. The manifest is in the editor.
+      en: The `web` Pods are Running, but their Service does not respond to `client`. Get the Pods ready without removing the readiness probe. The manifest is in the editor.
       ko: '`web`의 Pod는 Running인데 Service가 `client`에 응답하지 않습니다. readiness 프로브는 남겨 둔 채 Pod가 준비되게 하세요. 매니페스트는 편집기에 있습니다.'
     exam: true
     view: application
     panel: terminal
     open: web
     hints:
-      - en: Which status does the probe get? `kubectl describe pods -l app=web`
+      - en: Which HTTP status code does the probe get? `kubectl describe pods -l app=web`
         ko: 프로브가 어떤 상태 코드를 받나요? `kubectl describe pods -l app=web`
-      - en: This nginx serves `/`, but not the probe's path. Change it in the editor and apply.
+      - en: This nginx serves `/`, but not the probe's path. Change the path in the editor and apply the file.
         ko: 이 nginx에는 `/`만 있고 프로브의 경로는 없습니다. 편집기에서 고치고 적용하세요.
     check:
       - ready: deployment/web
@@ -49,7 +49,7 @@ tasks:
     solution:
       - run: kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/path","value":"/"}]'
     after:
-      en: The probe requested `/ready` and got 404. A failing readiness probe does not restart the container. It marks the endpoint as not ready, and kube-proxy stops sending traffic to it.
+      en: The probe requested `/ready` and got a 404 response. A failing readiness probe does not restart the container. It marks the endpoint as not ready, and kube-proxy stops sending traffic to it.
       ko: 프로브가 `/ready`를 요청해 404를 받았습니다. readiness 프로브는 실패해도 컨테이너를 재시작하지 않습니다. 엔드포인트가 준비되지 않은 것으로 표시되어 트래픽에서 빠질 뿐입니다.
 files:
   web: |

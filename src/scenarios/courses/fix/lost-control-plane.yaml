@@ -24,7 +24,7 @@ start:
 tasks:
   - id: api
     text:
-      en: '`kubectl get pods` fails, although the Pods run. Find the cause on the map and make the API work again.'
+      en: '`kubectl get pods` fails, although the Pods are running. Find the cause on the map and get the API working again.'
       ko: Pod는 실행 중인데 `kubectl get pods`가 실패합니다. 지도에서 원인을 찾아 API가 다시 동작하게 하세요.
     exam: true
     panel: terminal
@@ -54,16 +54,16 @@ tasks:
           kind: start
           target: cp-1/etcd
     after:
-      en: The only etcd member was stopped, so the API server had no storage. Containers do not depend on it. On a kubeadm cluster, check `crictl ps -a` and `/etc/kubernetes/manifests` on that node.
+      en: The only etcd member was stopped, so the API server had no storage. Running containers do not depend on etcd. On a kubeadm cluster, check `crictl ps -a` and `/etc/kubernetes/manifests` on that node.
       ko: 하나뿐인 etcd 멤버가 중지되어 API 서버가 저장소를 쓸 수 없었습니다. 실행 중인 컨테이너는 영향을 받지 않습니다. kubeadm 클러스터라면 그 노드에서 `crictl ps -a`와 `/etc/kubernetes/manifests`를 확인합니다.
 
   - id: scheduler
     text:
-      en: Two Pods of `web` are Pending and have no events. Get all 4 ready.
+      en: Two `web` Pods are Pending and have no events. Get all four Pods ready.
       ko: '`web`의 Pod 2개가 이벤트도 없이 Pending입니다. 4개 모두 준비되게 하세요.'
     exam: true
     hints:
-      - en: Which component would write Scheduled or FailedScheduling? Find it on the map.
+      - en: Which component records the Scheduled and FailedScheduling events? Find it on the map.
         ko: Scheduled나 FailedScheduling 이벤트는 어느 컴포넌트가 남기나요? 지도에서 찾아보세요.
     check:
       - ready: deployment/web
@@ -88,5 +88,5 @@ tasks:
           kind: start
           target: cp-1/kube-scheduler
     after:
-      en: 'Pending without an event means that no scheduler has seen the Pod. Nothing was lost: once it had the Lease, the scheduler found the waiting Pods in the API.'
+      en: If a Pod is Pending and has no events, no scheduler has seen it. Nothing was lost. Once the scheduler acquired the Lease, it found the waiting Pods through the API.
       ko: 이벤트 없는 Pending은 스케줄러가 그 Pod를 본 적이 없다는 뜻입니다. 잃은 것은 없습니다. 스케줄러는 Lease를 얻은 뒤 기다리던 Pod를 API에서 찾아 배정했습니다.

@@ -30,14 +30,14 @@ tasks:
     hints:
       - en: A StatefulSet recreates `queue-0` only when the old Pod object is gone.
         ko: StatefulSet은 이전 Pod 오브젝트가 사라져야 `queue-0`을 다시 만듭니다.
-      - en: A normal deletion waits for the kubelet. Force it, or delete the Node object.
+      - en: A normal deletion waits for the kubelet. Force-delete the Pod, or delete the Node object.
         ko: 일반 삭제는 kubelet의 확인을 기다립니다. 강제로 삭제하거나 Node 오브젝트를 삭제하세요.
     warnings:
       - when:
           get: pod/queue-0
           jsonpath: '{.metadata.deletionTimestamp}'
         text:
-          en: 'The Pod stays Terminating: no kubelet can confirm that it has stopped.'
+          en: The Pod stays Terminating because no kubelet can confirm that it has stopped.
           ko: 종료를 확인해 줄 kubelet이 없어서 Pod가 Terminating에 머뭅니다.
     check:
       - ready: pod/queue-0
@@ -63,7 +63,7 @@ tasks:
     solution:
       - run: kubectl delete pod queue-0 --force --grace-period=0
     after:
-      en: The cluster cannot distinguish a dead node from an unreachable one, and a StatefulSet never runs two Pods with the same name, so it would have waited forever. Remove such a Pod only when you are sure that the machine is off.
+      en: The cluster cannot distinguish a dead node from an unreachable one. A StatefulSet never runs two Pods with the same name, so it would have waited forever. Remove such a Pod only when you are sure that the machine is off.
       ko: 클러스터는 꺼진 노드와 통신만 끊긴 노드를 구별하지 못하고, StatefulSet은 같은 이름의 Pod를 둘 실행하지 않으므로 끝없이 기다립니다. 이런 Pod는 머신이 꺼진 것이 확실할 때만 강제로 지우세요.
 files:
   queue: |

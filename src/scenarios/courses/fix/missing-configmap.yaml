@@ -15,7 +15,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: The `web` Pods have their image but do not start. Make them run, with the variable `MODE` set to `production`.
+      en: The image has been pulled, but the `web` Pods do not start. Get them running with the variable `MODE` set to `production`.
       ko: '`web`의 Pod가 이미지를 받고도 시작되지 않습니다. 환경 변수 `MODE`가 `production`인 상태로 실행되게 하세요.'
     exam: true
     view: application

@@ -15,16 +15,16 @@ start:
 tasks:
   - id: fix
     text:
-      en: The `cache` Pod keeps restarting. Make it stay up for 10 seconds, with the same command and a memory limit of at most 512Mi.
+      en: The `cache` Pod keeps restarting. Keep it running for 10 seconds, with the same command and a memory limit of at most 512Mi.
       ko: '`cache`의 Pod가 계속 재시작됩니다. 명령은 그대로 두고, 메모리 limit은 512Mi 이하로 하여 10초 동안 정상 실행되게 하세요.'
     exam: true
     view: application
     panel: terminal
     open: cache
     hints:
-      - en: Read Last State in `kubectl describe pods -l app=cache`.
+      - en: Check the Last State field in `kubectl describe pods -l app=cache`.
         ko: '`kubectl describe pods -l app=cache`에서 Last State를 확인하세요.'
-      - en: Compare what the command allocates with `limits.memory`.
+      - en: Compare the memory that the command allocates with `limits.memory`.
         ko: 명령이 할당하는 메모리와 `limits.memory`를 비교하세요.
     check:
       - ready: deployment/cache
@@ -53,7 +53,7 @@ tasks:
     solution:
       - run: kubectl set resources deployment cache --limits=memory=256Mi
     after:
-      en: The process needs 200 MB and its limit was 100Mi, so the kernel killed it (OOMKilled). A request reserves capacity for scheduling; the limit is enforced even when the node has memory to spare.
+      en: The process needs 200 MB, but its limit was 100Mi, so the kernel killed it (OOMKilled). A request reserves capacity for scheduling. A limit is enforced even when the node has memory to spare.
       ko: 프로세스는 200MB가 필요한데 limit이 100Mi여서 커널이 강제 종료했습니다(OOMKilled). request는 스케줄링할 때 자리를 예약하는 값이고, limit은 노드에 메모리가 남아도 적용됩니다.
 files:
   cache: |

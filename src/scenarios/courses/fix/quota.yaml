@@ -6,7 +6,7 @@ minutes: 3
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
 about:
-  en: A Deployment is missing replicas, and they do not even show up as Pending.
+  en: A Deployment is missing replicas, and the missing Pods do not even show up as Pending.
   ko: 모자란 Pod가 Pending으로도 나타나지 않습니다.
 start:
   steps:
@@ -25,14 +25,14 @@ tasks:
     hints:
       - en: A Pod that was never created has no events. Try `kubectl describe replicaset`.
         ko: 생성되지 않은 Pod에는 이벤트도 없습니다. `kubectl describe replicaset`을 보세요.
-      - en: See `kubectl get quota`, and raise `spec.hard.pods`.
+      - en: Check `kubectl get quota`, and raise `spec.hard.pods`.
         ko: '`kubectl get quota`를 확인하고 `spec.hard.pods`를 올리세요.'
     warnings:
       - when:
           get: resourcequotas
           cel: items.exists(q, int(q.spec.hard.pods) in [4, 5, 6])
         text:
-          en: 'The quota has room now. The ReplicaSet retries with a growing delay: wait, or press **Fast-forward**.'
+          en: The quota has room now. The ReplicaSet retries with an increasing delay, so wait or press **Fast-forward**.
           ko: 이제 쿼터에 여유가 있습니다. ReplicaSet은 간격을 늘려 가며 재시도하니 기다리거나 **빨리 감기**를 누르세요.
     check:
       - ready: deployment/web
@@ -57,5 +57,5 @@ tasks:
     solution:
       - run: kubectl patch quota team -p '{"spec":{"hard":{"pods":"6"}}}'
     after:
-      en: A ResourceQuota allowed 2 Pods, so the API server rejected the others at admission. The request came from the ReplicaSet controller, which is why the error was in its events and not in your terminal.
+      en: A ResourceQuota allowed 2 Pods, so the API server rejected the others at admission. The request came from the ReplicaSet controller, which is why the error was in the ReplicaSet's events and not in your terminal.
       ko: ResourceQuota가 Pod를 2개까지만 허용해 API 서버가 어드미션에서 나머지를 거부했습니다. 요청한 쪽이 ReplicaSet 컨트롤러여서 오류도 터미널이 아닌 ReplicaSet의 이벤트에 남았습니다.

@@ -17,7 +17,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: '`worker-3` is reserved for the Deployment `batch`, but its Pod is Pending. Make it run there. Other Pods must still be kept off the node.'
+      en: '`worker-3` is reserved for the Deployment `batch`, but the `batch` Pod is Pending. Get the Pod running on that node while keeping other Pods off it.'
       ko: '`worker-3`은 Deployment `batch` 전용 노드인데 그 Pod가 Pending입니다. 이 노드에서 실행되게 하세요. 다른 Pod는 계속 들어올 수 없어야 합니다.'
     exam: true
     panel: terminal
@@ -25,7 +25,7 @@ tasks:
     hints:
       - en: Look at the Taints field in `kubectl describe node worker-3`.
         ko: '`kubectl describe node worker-3`에서 Taints를 확인하세요.'
-      - en: Add `tolerations` next to `nodeSelector`, with the taint's `key`, `value` and `effect`.
+      - en: Add `tolerations` next to `nodeSelector`, with the taint's `key`, `value`, and `effect`.
         ko: '`nodeSelector`와 같은 깊이에 `tolerations`를 추가하고 테인트의 `key`, `value`, `effect`를 적으세요.'
     warnings:
       - when:
@@ -59,7 +59,7 @@ tasks:
         jsonpath: '{.spec.template.spec.tolerations}'
         spoiler: true
         label:
-          en: The scheduler is allowed to place it there
+          en: The scheduler is allowed to place the Pod there
           ko: 스케줄러가 이 노드에 배정할 수 있습니다
         found:
           en: The template has no toleration; `nodeName` only bypasses the scheduler.
@@ -67,7 +67,7 @@ tasks:
     solution:
       - run: kubectl patch deployment batch -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"dedicated","value":"batch","effect":"NoSchedule"}]}}}}'
     after:
-      en: 'The `nodeSelector` ruled out all other nodes, and the taint ruled out this one. A reserved node needs both: a toleration permits the node, and a selector requires it.'
+      en: The `nodeSelector` ruled out all other nodes, and the taint ruled out this one. The Pod needs both a toleration to allow it on the reserved node and a selector to keep it off the others.
       ko: '`nodeSelector` 때문에 다른 노드가, 테인트 때문에 이 노드가 탈락했습니다. 전용 노드에는 둘 다 필요합니다. 톨러레이션은 그 노드를 허용할 뿐이고, 그 노드로 보내는 것은 셀렉터입니다.'
 files:
   batch: |

@@ -15,7 +15,7 @@ start:
 tasks:
   - id: fix
     text:
-      en: Each of the 3 Pods of `web` should reserve half a CPU. All are Pending, although the workers are idle. Make them run with that reservation.
+      en: Each of the three `web` Pods should reserve half a CPU. All are Pending, although the workers are idle. Get them running with that reservation.
       ko: '`web`의 Pod 3개는 CPU를 0.5개씩 예약해야 합니다. 워커가 한가한데도 모두 Pending입니다. 이 예약량으로 실행되게 하세요.'
     exam: true
     panel: terminal
@@ -42,7 +42,7 @@ tasks:
         equals: 500m
         spoiler: true
         label:
-          en: Each reserves half a CPU
+          en: Each Pod reserves half a CPU
           ko: Pod마다 CPU 0.5개를 예약합니다
         found:
           en: They request `${{ value }}`.

@@ -29,7 +29,7 @@ tasks:
           app: web
         jsonpath: '{.items[0].status.podIP}'
     hints:
-      - en: 'Try a Pod directly: `kubectl exec client -- curl -sS ${{ ip }}:80`'
+      - en: 'Try calling a Pod directly: `kubectl exec client -- curl -sS ${{ ip }}:80`'
         ko: 'Pod에 직접 요청해 보세요: `kubectl exec client -- curl -sS ${{ ip }}:80`'
       - en: Which port does the Service forward to? `kubectl describe service web`
         ko: Service는 어느 포트로 전달하나요? `kubectl describe service web`
@@ -46,5 +46,5 @@ tasks:
     solution:
       - run: kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
     after:
-      en: The Service forwarded to `targetPort` 8080, but the process listened on 80, so the Pod reset the connection. Declaring a `containerPort` would not help, because that does not open a port.
+      en: The Service forwarded to `targetPort` 8080, but the process listened on port 80, so the Pod reset the connection. Declaring a `containerPort` would not help, because that does not open a port.
       ko: Service는 `targetPort` 8080으로 전달했지만 프로세스는 80에서 리슨하고 있어 Pod가 리셋으로 응답했습니다. `containerPort`를 선언해도 포트가 열리지는 않습니다.

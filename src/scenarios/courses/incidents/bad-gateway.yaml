@@ -24,17 +24,17 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“This morning everything was fine. Since lunch I only get ‘Bad Gateway’ when I look for a book.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
+      en: '**“This morning everything was fine. Since lunch, all I get is ‘Bad Gateway’ when I look for a book.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
       ko: '**“아침에는 잘 됐는데, 점심 이후로는 책을 찾으면 ‘Bad Gateway’만 떠요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: A proxy returns 502 when its upstream request fails. What did it call? `kubectl logs -n bookshop deploy/web --tail=4`
+      - en: A proxy returns 502 when its upstream request fails. Which upstream did the proxy call? `kubectl logs -n bookshop deploy/web --tail=4`
         ko: 502는 프록시가 뒤쪽 서버를 호출하다 실패했다는 뜻입니다. 어디를 호출했나요? `kubectl logs -n bookshop deploy/web --tail=4`
       - en: The errors started at a specific time, so check what changed. `kubectl rollout history deployment catalog -n bookshop`
         ko: 특정 시점부터 생긴 문제라면 바뀐 것부터 찾으세요. `kubectl rollout history deployment catalog -n bookshop`
-      - en: Compare the port in `kubectl logs -n bookshop deploy/catalog` with the one that is called. Rolling back is the quickest fix.
+      - en: Compare the port in `kubectl logs -n bookshop deploy/catalog` with the port that `web` calls. Rolling back is the quickest fix.
         ko: '`kubectl logs -n bookshop deploy/catalog`에 나온 포트와 호출한 포트를 비교하세요. 가장 빠른 복구는 롤백입니다.'
     check:
       - load: books.example.com/books/
@@ -49,7 +49,7 @@ tasks:
           && has(d.status.readyReplicas) && d.status.readyReplicas >= int(p[2]))).map(p, p[0]).join(', ')
         equals: ''
         label:
-          en: '`web`, `catalog` and `stock` keep running'
+          en: '`web`, `catalog`, and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
           en: '`${{ value }}` has fewer ready Pods than at the start, or runs a different program.'
@@ -76,5 +76,5 @@ tasks:
     solution:
       - run: kubectl rollout undo deployment catalog -n bookshop
     after:
-      en: '**What happened:** Release 2.4 of `catalog` listens on 8080, but its Service forwards to 5678. Without a readiness probe the new Pods counted as ready immediately, so the rollout removed all the working ones. **Prevention:** With a readiness probe on 5678, the rollout would have stalled at its first Pod, and no customer would have noticed.'
+      en: '**What happened:** Release 2.4 of `catalog` listens on port 8080, but its Service forwards to 5678. Without a readiness probe, the new Pods counted as ready immediately, so the rollout removed all the working ones. **Prevention:** With a readiness probe on port 5678, the rollout would have stalled at its first Pod, and no customer would have noticed.'
       ko: '**원인:** `catalog` 2.4는 8080 포트에서 리슨하는데 Service는 5678로 보냅니다. readiness 프로브가 없어 새 Pod가 곧바로 준비된 것으로 처리되었고, 롤아웃이 정상 Pod를 모두 없앴습니다. **재발 방지:** 5678 포트에 readiness 프로브가 있었다면 롤아웃이 첫 Pod에서 더 나아가지 않아 고객은 아무것도 몰랐을 것입니다.'

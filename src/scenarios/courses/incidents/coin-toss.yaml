@@ -6,7 +6,7 @@ minutes: 6
 domains: [cka/troubleshooting, cka/networking, ckne/services]
 causes: hidden
 about:
-  en: For some customers the book list hangs. The shop’s own manifests are all correct.
+  en: For some customers, the book list hangs. The shop’s own manifests are all correct.
   ko: 일부 고객에게만 도서 목록이 뜨지 않습니다. 서점의 매니페스트에는 잘못이 없습니다.
 start:
   steps:
@@ -27,7 +27,7 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“My friend next to me sees the books immediately, and my screen stays blank. A minute later it is the other way around.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
+      en: '**“My friend next to me sees the books immediately, but my screen stays blank. A minute later, it’s the other way around.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
       ko: '**“옆자리 친구는 책이 바로 뜨는데 제 화면은 계속 하얘요. 조금 뒤에는 또 반대고요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
@@ -35,9 +35,9 @@ tasks:
     hints:
       - en: Which `web` Pod gets responses for `/books/`, and which does not? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
         ko: 어느 `web` Pod가 `/books/`에 응답하고, 어느 Pod가 못 하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
-      - en: The only difference is their node. On each node, kube-proxy routes Service traffic. `kubectl get pods -A -o wide | grep -E ' web-|kube-proxy'`
+      - en: The Pods differ only in which node they run on. On each node, kube-proxy routes Service traffic. `kubectl get pods -A -o wide | grep -E ' web-|kube-proxy'`
         ko: 두 Pod는 노드만 다릅니다. Service로 가는 길은 노드의 kube-proxy가 만듭니다. `kubectl get pods -A -o wide | grep -E ' web-|kube-proxy'`
-      - en: Which label keeps it off that node? Remove the label. `kubectl get ds kube-proxy -n kube-system -o yaml | grep -A6 affinity:`
+      - en: Which label keeps kube-proxy off that node? Remove the label. `kubectl get ds kube-proxy -n kube-system -o yaml | grep -A6 affinity:`
         ko: 어떤 레이블 때문에 그 노드만 빠졌나요? 그 레이블을 지우세요. `kubectl get ds kube-proxy -n kube-system -o yaml | grep -A6 affinity:`
     check:
       - load: books.example.com/books/
@@ -52,7 +52,7 @@ tasks:
           && has(d.status.readyReplicas) && d.status.readyReplicas >= int(p[2]))).map(p, p[0]).join(', ')
         equals: ''
         label:
-          en: '`web`, `catalog` and `stock` keep running'
+          en: '`web`, `catalog`, and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
           en: '`${{ value }}` has fewer ready Pods than at the start, or runs a different program.'

@@ -29,7 +29,7 @@ tasks:
         ko: 경로를 한 구간씩 확인하세요. `web`에서 `catalog`에 접속되나요? `kubectl exec -n bookshop deploy/web -- curl -sS -m 2 catalog:5678`
       - en: A closed port refuses connections immediately. A timeout suggests dropped packets. `kubectl get networkpolicies -n bookshop`
         ko: 닫힌 포트는 바로 거부합니다. 응답이 없다면 패킷이 버려지는 것입니다. `kubectl get networkpolicies -n bookshop`
-      - en: 'A connection must be allowed for both egress and ingress. Allow just this one: `kubectl edit networkpolicy audit-egress -n bookshop`'
+      - en: 'A connection must be allowed for both egress and ingress. Allow just the connection from `web` to `catalog`: `kubectl edit networkpolicy audit-egress -n bookshop`'
         ko: 나가는 쪽과 들어오는 쪽이 모두 허용해야 합니다. 이 호출만 허용하세요. `kubectl edit networkpolicy audit-egress -n bookshop`
     check:
       - load: books.example.com/books/
@@ -44,7 +44,7 @@ tasks:
           && has(d.status.readyReplicas) && d.status.readyReplicas >= int(p[2]))).map(p, p[0]).join(', ')
         equals: ''
         label:
-          en: '`web`, `catalog` and `stock` keep running'
+          en: '`web`, `catalog`, and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
           en: '`${{ value }}` has fewer ready Pods than at the start, or runs a different program.'
@@ -79,7 +79,7 @@ tasks:
     solution:
       - apply: web-to-catalog
     after:
-      en: '**What happened:** After an audit, the NetworkPolicy `audit-egress` let `web` call only DNS. `only-web` still allowed the call into `catalog`, but it could no longer leave `web`. **Prevention:** List the calls that an application makes, apply their rules before the one that denies the rest, and test a page that needs them all.'
+      en: '**What happened:** After an audit, the NetworkPolicy `audit-egress` let `web` call only DNS. `only-web` still allowed the call into `catalog`, but the request could no longer leave `web`. **Prevention:** List the calls that an application makes, and allow them before you deny all other traffic. Then test a page that depends on all those calls.'
       ko: '**원인:** 보안 점검 후 추가한 NetworkPolicy `audit-egress`가 `web`에 DNS 호출만 허용했습니다. `catalog`로 들어오는 호출은 `only-web`이 허용했지만, 그 호출이 `web`에서 나가지 못했습니다. **재발 방지:** 애플리케이션에 필요한 호출을 정리해 허용 규칙부터 적용한 뒤 나머지를 차단하고, 그 호출을 모두 거치는 페이지로 테스트하세요.'
 files:
   audit: |

@@ -31,7 +31,7 @@ tasks:
         ko: 서버는 둘인데 절반이 실패합니다. 어느 쪽이 어디를 호출하다 실패하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
       - en: The failing Pod is the newer one. What did it read at startup? `kubectl describe configmap settings -n bookshop | grep -C2 proxy`
         ko: 실패하는 쪽은 나중에 생긴 Pod입니다. 시작할 때 무엇을 읽었나요? `kubectl describe configmap settings -n bookshop | grep -C2 proxy`
-      - en: The list is at `catalog:5678`. Correct it with `kubectl edit configmap settings -n bookshop`, and only then restart `web`.
+      - en: The book list is served at `catalog:5678`. Correct the address with `kubectl edit configmap settings -n bookshop`, and only then restart `web`.
         ko: 도서 목록은 `catalog:5678`에 있습니다. `kubectl edit configmap settings -n bookshop`으로 먼저 고친 다음 `web`을 재시작하세요.
     check:
       - load: books.example.com/books/
@@ -46,7 +46,7 @@ tasks:
           && has(d.status.readyReplicas) && d.status.readyReplicas >= int(p[2]))).map(p, p[0]).join(', ')
         equals: ''
         label:
-          en: '`web`, `catalog` and `stock` keep running'
+          en: '`web`, `catalog`, and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
           en: '`${{ value }}` has fewer ready Pods than at the start, or runs a different program.'
@@ -74,5 +74,5 @@ tasks:
       - run: kubectl get configmap settings -n bookshop -o yaml | sed 's|127.0.0.1:5678|catalog:5678|' | kubectl replace -f -
       - run: kubectl rollout restart deployment web -n bookshop
     after:
-      en: '**What happened:** A developer’s address, `127.0.0.1`, ended up in the ConfigMap. nginx reads its configuration only at startup, so nothing failed until one Pod was replaced. Restarting first would have broken the other one too. **Prevention:** Give each version of a ConfigMap a new name, as Kustomize does. A change then triggers a rollout, so you see the failure right away and can roll back.'
+      en: '**What happened:** A developer’s address, `127.0.0.1`, ended up in the ConfigMap. nginx reads its configuration only at startup, so nothing failed until one Pod was replaced. Restarting `web` first would have broken both Pods. **Prevention:** Give each version of a ConfigMap a new name, as Kustomize does. A change then triggers a rollout, so you see the failure right away and can roll back.'
       ko: '**원인:** 개발용 주소 `127.0.0.1`이 ConfigMap에 들어갔습니다. nginx는 시작할 때만 설정을 읽으므로 Pod 하나가 교체되고 나서야 문제가 드러났습니다. 재시작부터 했다면 남은 Pod도 고장 났을 것입니다. **재발 방지:** Kustomize처럼 ConfigMap의 버전마다 새 이름을 붙이세요. 설정 변경이 곧 롤아웃이 되므로 문제가 바로 드러나고 롤백할 수도 있습니다.'

@@ -19,7 +19,7 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“Your book list says ‘Not Found’. I reload and it is back, and then it is gone again.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
+      en: '**“Your book list says ‘Not Found.’ When I reload, the list comes back, and then it’s gone again.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
       ko: '**“도서 목록을 누르면 페이지가 없다고 나와요. 새로고침하면 됐다가 또 안 돼요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
@@ -29,7 +29,7 @@ tasks:
         ko: 일부만 실패한다면 서버마다 응답이 다른 것입니다. 누가 404로 응답하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
       - en: '`web` should have 2 Pods. How many endpoints does its Service have? `kubectl get endpointslices -n bookshop`'
         ko: '`web`의 Pod는 2개여야 합니다. Service의 엔드포인트는 몇 개인가요? `kubectl get endpointslices -n bookshop`'
-      - en: 'A Service includes every Pod that matches its selector. Remove the one that does not belong: `kubectl get pods -n bookshop --show-labels`'
+      - en: 'A Service includes every Pod that matches its selector. Remove the Pod that does not belong: `kubectl get pods -n bookshop --show-labels`'
         ko: Service는 셀렉터에 맞는 Pod를 모두 씁니다. 잘못 끼어든 Pod를 빼세요. `kubectl get pods -n bookshop --show-labels`
     check:
       - load: books.example.com/books/
@@ -44,7 +44,7 @@ tasks:
           && has(d.status.readyReplicas) && d.status.readyReplicas >= int(p[2]))).map(p, p[0]).join(', ')
         equals: ''
         label:
-          en: '`web`, `catalog` and `stock` keep running'
+          en: '`web`, `catalog`, and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
           en: '`${{ value }}` has fewer ready Pods than at the start, or runs a different program.'
@@ -83,5 +83,5 @@ tasks:
     solution:
       - run: kubectl label pod preview -n bookshop app-
     after:
-      en: '**What happened:** Someone started the test Pod `preview` with the label `app=web`. The Service sent it a third of the requests, and its plain nginx has no `/books/`. **Prevention:** Experiment in another Namespace, and let only the release pipeline create Pods in this one.'
+      en: '**What happened:** Someone started the test Pod `preview` with the label `app=web`. The Service sent a third of the requests to that Pod, which runs plain nginx and has no `/books/` page. **Prevention:** Experiment in another Namespace, and let only the release pipeline create Pods in this one.'
       ko: '**원인:** 누군가 테스트용 Pod `preview`에 `app=web` 레이블을 붙여 실행했습니다. Service가 요청의 3분의 1을 이 Pod로 보냈는데, 기본 설정의 nginx에는 `/books/`가 없습니다. **재발 방지:** 실험은 다른 Namespace에서 하고, 운영 Namespace에는 배포 파이프라인만 Pod를 만들 수 있게 하세요.'

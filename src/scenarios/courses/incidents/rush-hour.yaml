@@ -26,9 +26,9 @@ tasks:
     view: application
     panel: terminal
     hints:
-      - en: The problem depends on the number of customers, so some resource is running out. Is it the machines? `kubectl top nodes`
+      - en: The problem depends on the number of customers, so some resource is running out. Are the machines overloaded? `kubectl top nodes`
         ko: 손님 수에 따라 달라진다면 어떤 자원이 바닥난 것입니다. 머신이 바쁜가요? `kubectl top nodes`
-      - en: The machines are idle. Which Pods are stuck at a constant CPU usage? `kubectl top pods -n bookshop`
+      - en: The machines are idle. Which Pods are stuck at a constant level of CPU usage? `kubectl top pods -n bookshop`
         ko: 머신은 한가합니다. 사용량이 같은 값에 붙어 있는 Pod가 있나요? `kubectl top pods -n bookshop`
       - en: 'Raise the limit with `kubectl set resources`. To see the current limit, run: `kubectl describe deploy catalog -n bookshop | grep -A3 Limits`'
         ko: limit과 비교하고 `kubectl set resources`로 여유를 주세요. `kubectl describe deploy catalog -n bookshop | grep -A3 Limits`
@@ -45,7 +45,7 @@ tasks:
           && has(d.status.readyReplicas) && d.status.readyReplicas >= int(p[2]))).map(p, p[0]).join(', ')
         equals: ''
         label:
-          en: '`web`, `catalog` and `stock` keep running'
+          en: '`web`, `catalog`, and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
           en: '`${{ value }}` has fewer ready Pods than at the start, or runs a different program.'
@@ -83,5 +83,5 @@ tasks:
     solution:
       - run: kubectl set resources deployment catalog -n bookshop --requests=cpu=100m --limits=cpu=500m
     after:
-      en: '**What happened:** To save money, `catalog` was limited to 10m of CPU: 1 ms in every 100 ms, while a request needs 7 ms. A CPU limit does not kill containers or produce events; requests just queue up. Even the autoscaler’s 5 Pods are too few. **Prevention:** Base limits on a load test rather than a quiet night, and alert on throttling.'
+      en: '**What happened:** To save money, `catalog` was limited to 10m of CPU. That is 1 ms out of every 100 ms, but each request needs 7 ms. A CPU limit does not kill containers or produce events; requests just queue up. Even the autoscaler’s 5 Pods are too few. **Prevention:** Base limits on a load test rather than a quiet night, and alert on throttling.'
       ko: '**원인:** 비용을 줄이려고 `catalog`의 CPU limit을 10m로 낮췄습니다. 100ms마다 1ms만 쓸 수 있는데 요청 하나에 7ms가 듭니다. CPU limit은 컨테이너를 종료하지도 이벤트를 남기지도 않고, 요청만 밀립니다. 오토스케일러의 최대치인 Pod 5개로도 모자랍니다. **재발 방지:** limit은 한가한 밤의 사용량이 아니라 부하 테스트로 정하고, 스로틀링에 알림을 설정하세요.'

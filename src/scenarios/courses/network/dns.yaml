@@ -46,7 +46,7 @@ tasks:
     check:
       - sent: (curl|wget).*cart\.shop(\.svc(\.cluster\.local\.?)?)?($|[\s/:])
         label:
-          en: You have called it by a name that works in `default`
+          en: You have called the Service by a name that works in `default`
           ko: '`default`에서 통하는 이름으로 호출했습니다'
       - request: http://cart.shop
         from: client
@@ -57,16 +57,16 @@ tasks:
     solution:
       - run: kubectl exec client -- curl -sS cart.shop
     after:
-      en: 'The resolver appends the search domains in `/etc/resolv.conf`: first `default.svc.cluster.local`, then `svc.cluster.local`. So a short name works only within its namespace.'
+      en: "The resolver appends the search domains in `/etc/resolv.conf`: first `default.svc.cluster.local`, then `svc.cluster.local`. As a result, a short name works only within the Service's own namespace."
       ko: 리졸버는 `/etc/resolv.conf`의 검색 도메인을 `default.svc.cluster.local`, `svc.cluster.local` 순서로 붙여 봅니다. 그래서 짧은 이름은 같은 네임스페이스에서만 통합니다.
 
   - id: headless
     text:
-      en: Create a Service `peers` whose name resolves to the addresses of all 3 Pods of `web`.
+      en: Create a Service `peers` whose name resolves to the addresses of all three `web` Pods.
       ko: 이름을 조회하면 `web`의 Pod 3개의 IP가 모두 나오는 Service `peers`를 만드세요.
     exam: true
     hints:
-      - en: 'A headless Service has `clusterIP: None`. `kubectl expose` has `--cluster-ip` and `--name`.'
+      - en: 'A headless Service has `clusterIP: None`. `kubectl expose` accepts the `--cluster-ip` and `--name` flags.'
         ko: '헤드리스 Service는 `clusterIP: None`입니다. `kubectl expose`의 `--cluster-ip`와 `--name`을 쓰세요.'
     check:
       - get: service/peers
@@ -85,5 +85,5 @@ tasks:
     solution:
       - run: kubectl expose deployment web --name=peers --port=80 --cluster-ip=None
     after:
-      en: A headless Service has no virtual address and no rules. DNS returns the Pod addresses, and the client chooses one. Try `kubectl exec client -- nslookup peers`.
+      en: A headless Service has no virtual address and no kube-proxy rules. DNS returns the Pod addresses, and the client chooses one. Try `kubectl exec client -- nslookup peers`.
       ko: 헤드리스 Service에는 가상 주소도 규칙도 없습니다. DNS가 Pod의 IP를 돌려주고 클라이언트가 직접 고릅니다. `kubectl exec client -- nslookup peers`로 확인해 보세요.

@@ -15,13 +15,13 @@ start:
 tasks:
   - id: expose
     text:
-      en: The Pods of the Deployment `web` listen on port 80. Create a Service `web` through which `client` reaches them on port 8080.
+      en: The Pods of the Deployment `web` listen on port 80. Create a Service `web` that lets `client` reach them on port 8080.
       ko: Deployment `web`의 Pod는 80번 포트에서 리슨합니다. `client`가 8080번 포트로 접속할 수 있는 Service `web`을 만드세요.
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: '`kubectl expose deployment` has `--port` for the Service and `--target-port` for the Pods.'
+      - en: '`kubectl expose deployment` takes `--port` for the Service and `--target-port` for the Pods.'
         ko: '`kubectl expose deployment`에서 `--port`는 Service의 포트, `--target-port`는 Pod의 포트입니다.'
     check:
       - get: service/web
@@ -40,12 +40,12 @@ tasks:
     solution:
       - run: kubectl expose deployment web --port=8080 --target-port=80
     after:
-      en: A controller listed the selected Pods in an EndpointSlice, and each kube-proxy turned it into rules. See `kubectl get endpointslices`.
+      en: A controller listed the selected Pods in an EndpointSlice, and each kube-proxy turned that list into forwarding rules. See `kubectl get endpointslices`.
       ko: 컨트롤러가 셀렉터에 맞는 Pod를 EndpointSlice에 기록하고, 각 노드의 kube-proxy가 이를 규칙으로 만들었습니다. `kubectl get endpointslices`로 확인해 보세요.
 
   - id: isolate
     text:
-      en: Take the Pod `${{ pod }}` out of the Service `web` for debugging. It must keep running.
+      en: Take the Pod `${{ pod }}` out of the Service `web` for debugging. The Pod must keep running.
       ko: 디버깅을 위해 Pod `${{ pod }}`만 Service `web`에서 빼세요. 이 Pod는 계속 실행되어야 합니다.
     exam: true
     let:
@@ -86,5 +86,5 @@ tasks:
     solution:
       - run: kubectl label pod ${{ pod }} app-
     after:
-      en: Without the label, the Pod left the Service and also its ReplicaSet, which created a replacement. Both find their Pods only by labels.
+      en: Without the label, the Pod no longer belongs to the Service or the ReplicaSet, because both select Pods by label. The ReplicaSet created a replacement.
       ko: 레이블이 없어진 Pod는 Service뿐 아니라 ReplicaSet에서도 빠졌고, ReplicaSet은 대신할 Pod를 만들었습니다. 둘 다 레이블로 Pod를 찾기 때문입니다.

@@ -15,7 +15,7 @@ start:
 tasks:
   - id: host
     text:
-      en: An Ingress controller for the class `nginx` is running. Create an Ingress `shop` that sends all paths of `shop.example.com` to the Service `front`, port 80.
+      en: An Ingress controller for the class `nginx` is running. Create an Ingress `shop` that sends all requests for `shop.example.com` to port 80 of the Service `front`.
       ko: '`nginx` 클래스의 Ingress 컨트롤러가 실행 중입니다. `shop.example.com`의 모든 경로를 Service `front`의 80번 포트로 보내는 Ingress `shop`을 만드세요.'
     exam: true
     view: application
@@ -26,7 +26,7 @@ tasks:
         namespace: ingress-nginx
         jsonpath: '{.status.loadBalancer.ingress[0].ip}'
     hints:
-      - en: "`kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'`; the `*` makes the path a prefix."
+      - en: Use `kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'`. The `*` makes the path a prefix.
         ko: "`kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'`를 쓰세요. `*`를 붙이면 Prefix 경로가 됩니다."
     check:
       - get: ingress/shop
@@ -46,7 +46,7 @@ tasks:
         host: shop.example.com
         contains: 'Hostname: front-'
         label:
-          en: Subpaths such as `/about` reach it too
+          en: Subpaths such as `/about` reach `front` too
           ko: '`/about` 같은 하위 경로도 `front`에 도착합니다'
         found:
           en: Another Service responds.
@@ -55,12 +55,12 @@ tasks:
       - run: kubectl create ingress shop --class=nginx --rule='shop.example.com/*=front:80'
     visit: shop.example.com
     after:
-      en: An Ingress is only a rule. The controller of its class accepts the connection, reads the Host header and opens a second connection to a Pod. The **Browser** next to the diagram follows such a request.
+      en: An Ingress is only a rule. The controller for its class accepts the connection, reads the Host header, and opens a second connection to a Pod. The **Browser** next to the diagram traces a request along this path.
       ko: Ingress는 규칙일 뿐입니다. 해당 클래스의 컨트롤러가 연결을 받아 Host 헤더를 읽고 Pod로 두 번째 연결을 엽니다. 구성도 옆의 **브라우저**가 보낸 요청을 따라가 보세요.
 
   - id: path
     text:
-      en: Send `/cart` of `shop.example.com`, and everything below it, to the Service `cart`, port 80. All other paths must still go to `front`.
+      en: Send requests for `/cart` and its subpaths on `shop.example.com` to port 80 of the Service `cart`. All other paths must still go to `front`.
       ko: '`shop.example.com`의 `/cart`와 그 하위 경로를 Service `cart`의 80번 포트로 보내세요. 나머지는 그대로 `front`로 갑니다.'
     exam: true
     question:
@@ -91,7 +91,7 @@ tasks:
         host: shop.example.com
         contains: 'Hostname: cart-'
         label:
-          en: Subpaths such as `/cart/items` reach it too
+          en: Subpaths such as `/cart/items` reach `cart` too
           ko: '`/cart/items` 같은 하위 경로도 `cart`에 도착합니다'
         found:
           en: Another Service responds.
@@ -109,5 +109,5 @@ tasks:
       - run: kubectl create ingress cart --class=nginx --rule='shop.example.com/cart*=cart:80'
     visit: shop.example.com/cart
     after:
-      en: The longest matching path wins, and a prefix matches whole path elements only. The **Browser** has opened `/cart`; compare it with `shop.example.com/cartoon`.
+      en: The longest matching path wins, and a prefix matches whole path elements only. The **Browser** has opened `/cart`. Compare the result with `shop.example.com/cartoon`.
       ko: 가장 길게 일치하는 경로가 우선하며, Prefix는 `/`로 나뉜 단위로만 비교합니다. **브라우저**가 연 `/cart`를 `shop.example.com/cartoon`과 비교해 보세요.

@@ -59,7 +59,7 @@ tasks:
       - run: kubectl patch service web -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'
     visit: 10.0.0.11:30080
     after:
-      en: Every node has the rule and forwards to the Pod, wherever it runs. But clients still need the address of a node that is up.
+      en: Every node forwards traffic on this port to the Pod, wherever the Pod runs. However, clients still need the address of a node that is up.
       ko: 모든 노드에 규칙이 있어서 Pod가 어디에 있든 전달됩니다. 다만 클라이언트가 살아 있는 노드의 주소를 알아야 합니다.
 
   - id: balancer
@@ -91,7 +91,7 @@ tasks:
       - run: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
     visit: ${{ ip }}
     after:
-      en: The cloud controller created a load balancer at `${{ ip }}`; without one, the address would stay `<pending>`. The **Browser** follows a request through it.
+      en: The cloud controller created a load balancer at `${{ ip }}`. Without that controller, the address would stay `<pending>`. The **Browser** traces a request through the load balancer.
       ko: 클라우드의 컨트롤러가 `${{ ip }}`에 로드 밸런서를 만들었습니다. 이런 컨트롤러가 없으면 주소는 `<pending>`에 머뭅니다. **브라우저**가 이 주소로 보낸 요청을 따라가 보세요.
 files:
   web-service: |

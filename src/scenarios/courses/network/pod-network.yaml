@@ -20,7 +20,7 @@ start:
 tasks:
   - id: call
     text:
-      en: 'Call the `web` Pod, on another node, by its address: `kubectl exec client -- curl -s ${{ ip }}`'
+      en: 'The `web` Pod runs on another node. Call the Pod by its IP address: `kubectl exec client -- curl -s ${{ ip }}`'
       ko: '다른 노드에 있는 `web`의 Pod를 IP로 호출하세요: `kubectl exec client -- curl -s ${{ ip }}`'
     view: traffic
     leg: network
@@ -45,11 +45,11 @@ tasks:
       options:
         - value: 'true'
           text:
-            en: The client Pod's
+            en: The client Pod's IP
             ko: client Pod의 주소
         - value: 'false'
           text:
-            en: Its node's
+            en: Its node's IP
             ko: 노드의 주소
     check:
       - sent: curl|wget
@@ -109,7 +109,7 @@ tasks:
           en: A new Pod has replaced the old one
           ko: 새 Pod가 이전 Pod를 대신합니다
         found:
-          en: The old one is still there.
+          en: The old Pod is still there.
           ko: 이전 Pod가 아직 있습니다.
     solution:
       - run: kubectl delete pod -l app=web --wait=false

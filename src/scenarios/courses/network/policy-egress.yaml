@@ -66,12 +66,12 @@ tasks:
     solution:
       - apply: egress
     after:
-      en: '`curl ${{ web }}` works, but resolving a name requires a query to CoreDNS, and that is egress too. Run `kubectl exec client -- curl -m 2 web` and see where it stops.'
+      en: '`curl ${{ web }}` works, but resolving a name requires a query to CoreDNS, and that is egress too. Run `kubectl exec client -- curl -m 2 web` and see where the request stops.'
       ko: '`curl ${{ web }}` 명령은 성공합니다. 하지만 이름을 쓰려면 먼저 CoreDNS에 질의해야 하고, 이것도 나가는 트래픽입니다. `kubectl exec client -- curl -m 2 web`을 실행해 어디에서 막히는지 보세요.'
 
   - id: dns
     text:
-      en: An egress policy breaks `curl web` in the Pod `client`. Make it work, while `billing` stays unreachable.
+      en: An egress policy breaks `curl web` in the Pod `client`. Make the command work while keeping `billing` unreachable.
       ko: egress 정책 때문에 Pod `client`에서 `curl web`이 실패합니다. `billing`은 계속 차단한 채 이 요청이 성공하게 하세요.
     exam: true
     open: egress
@@ -101,7 +101,7 @@ tasks:
           en: The cluster's DNS responds to `client`
           ko: 클러스터 DNS가 `client`에 응답합니다
         found:
-          en: It does not. An entry in `/etc/hosts` helps with only one name.
+          en: It does not respond. An entry in `/etc/hosts` helps with only one name.
           ko: 응답하지 않습니다. `/etc/hosts`는 적어 둔 이름만 해결합니다.
     solution:
       - apply: allow-dns

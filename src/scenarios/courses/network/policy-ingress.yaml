@@ -70,12 +70,12 @@ tasks:
       - run: kubectl exec client -- curl -sS -m 2 web
         mayFail: true
     after:
-      en: Once a policy selects a Pod, the Pod receives only traffic that a policy allows. This one allows nothing, and packets are dropped silently.
+      en: Once a policy selects a Pod, the Pod receives only traffic that a policy allows. This policy allows nothing, so packets are dropped silently.
       ko: 정책이 Pod를 선택하면 어느 정책에서든 허용한 트래픽만 들어올 수 있습니다. 이 정책은 아무것도 허용하지 않으므로 패킷이 응답 없이 버려집니다.
 
   - id: allow
     text:
-      en: All traffic to `web` is denied. Allow it from the Pod `client`, but not from `stranger`. The editor has a draft.
+      en: All traffic to `web` is denied. Allow traffic from the Pod `client`, but not from `stranger`. The editor contains a draft policy.
       ko: '`web`으로 가는 트래픽이 모두 차단되어 있습니다. Pod `client`만 허용하고 `stranger`는 계속 차단하세요. 편집기에 초안이 있습니다.'
     exam: true
     open: allow-draft
@@ -92,7 +92,7 @@ tasks:
         from: stranger
         fails: true
         label:
-          en: '`stranger` cannot reach it'
+          en: '`stranger` cannot reach `web`'
           ko: '`stranger`는 접속되지 않습니다'
         found:
           en: '`stranger` reaches `web` too.'

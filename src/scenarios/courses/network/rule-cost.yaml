@@ -16,7 +16,7 @@ start:
 tasks:
   - id: grow
     text:
-      en: Press **Send**, and read the probabilities next to the dice. Then scale `web` to 5 Pods in the **Terminal**, and send again.
+      en: Press **Send**, and read the probabilities next to the dice. Then scale `web` to 5 Pods in the **Terminal**, and send another request.
       ko: '**보내기**를 누르고 주사위 옆의 확률을 읽어 보세요. 그다음 **터미널**에서 `web`의 Pod를 5개로 늘리고 다시 보내세요.'
     view: traffic
     check:
@@ -43,7 +43,7 @@ tasks:
       - wait: 6s
       - run: kubectl exec client -- curl -s web
     after:
-      en: iptables has one rule for each endpoint, tried in order with the probabilities 1/5, 1/4, 1/3, 1/2 and 1. Before that, a new connection walks a list with one rule for each Service port.
+      en: iptables has one rule for each endpoint, tried in order with the probabilities 1/5, 1/4, 1/3, 1/2, and 1. Before that, a new connection is checked against a list with one rule for each Service port.
       ko: iptables에는 엔드포인트마다 규칙이 있고 1/5, 1/4, 1/3, 1/2, 1의 확률로 차례로 시도합니다. 그에 앞서 새 연결은 Service 포트마다 하나씩 있는 규칙 목록을 위에서부터 훑습니다.
 
   - id: choose
@@ -55,7 +55,7 @@ tasks:
       - when:
           cel: proxyModes == ['ipvs']
         text:
-          en: ipvs stays fast, but it has been deprecated since 1.35.
+          en: ipvs stays fast, but it has been deprecated since Kubernetes 1.35.
           ko: ipvs도 느려지지 않지만 1.35부터 사용 중단 예정입니다.
     check:
       - cel: proxyModes.join(', ')
@@ -75,5 +75,5 @@ tasks:
     solution:
       - mode: nftables
     after:
-      en: "nftables finds a Service with one map lookup. This matters only with thousands of Services, and only for a connection's first packet: conntrack handles the rest."
+      en: nftables finds a Service with one map lookup. This matters only with thousands of Services, and only for a connection's first packet. Later packets are handled by conntrack.
       ko: nftables는 맵 조회 한 번으로 Service를 찾습니다. 차이는 Service가 수천 개일 때, 그것도 연결의 첫 패킷에서만 납니다. 이후의 패킷은 conntrack이 처리합니다.

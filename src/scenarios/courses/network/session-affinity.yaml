@@ -53,7 +53,7 @@ tasks:
           en: Six connections from `client` reach one Pod
           ko: '`client`의 연결 6개가 한 Pod로 갑니다'
         found:
-          en: They reach ${{ value }}.
+          en: They reach ${{ value }} Pods.
           ko: Pod ${{ value }}개로 갑니다.
       - get: endpointslices
         labels:

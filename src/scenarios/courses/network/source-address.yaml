@@ -15,7 +15,7 @@ start:
 tasks:
   - id: keep
     text:
-      en: "Press **Send** to call `${{ ip }}` from outside: the Pod does not see the client's address, 198.51.100.10. In the **Terminal**, change the Service `web` so that its Pod sees this address."
+      en: Press **Send** to call `${{ ip }}` from outside. The Pod does not see the client's address, 198.51.100.10. In the **Terminal**, change the Service `web` so that its Pod sees this address.
       ko: '**보내기**를 눌러 외부에서 `${{ ip }}`에 접속하면 Pod에는 방문자의 주소 198.51.100.10이 보이지 않습니다. 이 주소가 보이도록 **터미널**에서 Service `web`을 고치세요.'
     exam: true
     view: traffic
@@ -43,7 +43,7 @@ tasks:
             en: No
             ko: 아니요
     hints:
-      - en: A node that can forward traffic to other nodes replaces the source address, so that the reply returns through it.
+      - en: A node that can forward traffic to other nodes replaces the source address so that the reply returns through the same node.
         ko: 다른 노드로 전달할 수도 있는 노드는 응답이 자신을 거쳐 돌아오도록 출발지 주소를 바꿉니다.
       - en: See `kubectl explain service.spec.externalTrafficPolicy`.
         ko: '`kubectl explain service.spec.externalTrafficPolicy`를 참고하세요.'
@@ -61,7 +61,7 @@ tasks:
     solution:
       - run: kubectl patch service web -p '{"spec":{"externalTrafficPolicy":"Local"}}'
     after:
-      en: With `Local`, a node delivers only to its own Pods and needs no source NAT. Nodes without a Pod drop the traffic, so the load balancer leaves them out.
+      en: With `Local`, a node delivers traffic only to its own Pods and needs no source NAT. Nodes without a Pod drop the traffic, so the load balancer skips those nodes.
       ko: '`Local`이면 노드는 자기 Pod에만 전달하므로 SNAT가 필요 없습니다. Pod가 없는 노드는 트래픽을 버리기 때문에 로드 밸런서가 대상에서 뺍니다.'
 
   - id: all

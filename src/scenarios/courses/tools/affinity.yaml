@@ -27,7 +27,7 @@ tasks:
     panel: terminal
     open: db
     hints:
-      - en: A `nodeSelector` takes one value for a label. Node affinity has the operator `In`, which takes several.
+      - en: A `nodeSelector` takes one value per label. Node affinity has the operator `In`, which takes several.
         ko: '`nodeSelector`에는 레이블마다 값을 하나만 쓸 수 있습니다. 노드 어피니티의 `In` 연산자는 값을 여러 개 받습니다.'
       - en: 'Next to `containers`, add `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}`.'
         ko: '`containers`와 같은 깊이에 `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}` 줄을 넣으세요.'
@@ -47,7 +47,7 @@ tasks:
         jsonpath: '{.items[*].spec.nodeName}'
         matches: ^worker-2 worker-3$|^worker-3 worker-2$|^(worker-[23] ){2,}worker-[23]$
         label:
-          en: They use both fast nodes, and no other
+          en: They use both fast nodes and no others
           ko: 빠른 노드 두 곳에서만 실행됩니다
         found:
           en: They are on ${{ value }}.
@@ -64,17 +64,17 @@ tasks:
     solution:
       - run: kubectl patch deployment db -p '{"spec":{"template":{"spec":{"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"disk","operator":"In","values":["ssd","nvme"]}]}]}}}}}}}'
     after:
-      en: "A `required` rule filters nodes: if none matches, the Pod stays Pending. A `preferred` rule only adds to a node's score. Both apply only during scheduling, so a running Pod stays when a label changes."
+      en: "A `required` rule filters nodes: if none matches, the Pod stays Pending. A `preferred` rule only adds to a node's score. Both kinds of rules apply only during scheduling, so a running Pod is not moved when a node's labels change."
       ko: '`required` 규칙은 노드를 걸러 내므로 맞는 노드가 없으면 Pod는 Pending으로 남습니다. `preferred` 규칙은 점수만 더합니다. 둘 다 스케줄링할 때만 적용되어, 레이블이 바뀌어도 실행 중인 Pod는 그대로입니다.'
 
   - id: zones
     text:
-      en: All 4 Pods of `web` are in zone `a` (`worker-1` and `worker-2`), so one outage would take them all down. Require an even spread over the node label `topology.kubernetes.io/zone`.
+      en: All four `web` Pods are in zone `a` (`worker-1` and `worker-2`), so one outage would take them all down. Require an even spread across zones, using the node label `topology.kubernetes.io/zone`.
       ko: '`web`의 Pod 4개가 모두 존 `a`(`worker-1`, `worker-2`)에 있어 장애 한 번에 전부 사라질 수 있습니다. 노드 레이블 `topology.kubernetes.io/zone`을 기준으로 반드시 고르게 분산되게 하세요.'
     exam: true
     open: web
     hints:
-      - en: A topology spread constraint counts the Pods that its selector matches in each zone. `maxSkew` is the largest difference allowed.
+      - en: A topology spread constraint counts the Pods that its selector matches in each zone. `maxSkew` is the largest difference allowed between zones.
         ko: 토폴로지 분산 제약은 셀렉터에 맞는 Pod를 존별로 셉니다. `maxSkew`는 허용하는 최대 차이입니다.
       - en: 'Next to `containers`, add `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]`.'
         ko: '`containers`와 같은 깊이에 `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]`를 넣으세요.'
@@ -110,7 +110,7 @@ tasks:
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"web"}}}]}}}}'
     after:
-      en: '`worker-3` has as many Pods as the other two combined, because the constraint counts Pods per zone, not per node. The scheduler never moves a Pod: these are new ones. In a rolling update old Pods count too, unless you add `matchLabelKeys: [pod-template-hash]`.'
+      en: '`worker-3` has as many Pods as the other two workers combined, because the constraint counts Pods per zone, not per node. The scheduler never moves Pods, so the ones you see are replacements. During a rolling update, old Pods count too, unless you add `matchLabelKeys: [pod-template-hash]`.'
       ko: '노드가 아니라 존을 세기 때문에 `worker-3`의 Pod 수가 나머지 두 노드의 합과 같습니다. 스케줄러는 Pod를 옮기지 않으므로 모두 새로 만든 Pod입니다. 롤링 업데이트에서는 `matchLabelKeys: [pod-template-hash]`를 넣지 않으면 이전 Pod도 함께 셉니다.'
 files:
   db: |

@@ -12,7 +12,7 @@ start:
 tasks:
   - id: define
     text:
-      en: Apply the definition in the editor, which adds the kind Backup. Then create a Backup `nightly` for the `database` `orders`, with `keep` set to 7.
+      en: Apply the definition in the editor to add the Backup kind. Then create a Backup `nightly` with `database` set to `orders` and `keep` set to 7.
       ko: 편집기의 정의를 적용해 Backup이라는 종류를 추가하세요. 그런 다음 `database`가 `orders`이고 `keep`이 7인 Backup `nightly`를 만드세요.
     exam: true
     view: cluster
@@ -32,7 +32,7 @@ tasks:
     hints:
       - en: After **Apply**, `kubectl explain backup.spec` describes the new kind like any other.
         ko: '**적용**을 누르고 나면 `kubectl explain backup.spec`이 새 종류도 다른 종류처럼 설명해 줍니다.'
-      - en: 'Its `apiVersion` is the group and the version. In a new file, apply `{apiVersion: example.com/v1, kind: Backup, metadata: {name: nightly}, spec: {database: orders, keep: 7}}`.'
+      - en: "A Backup's `apiVersion` consists of the group and the version. In a new file, apply `{apiVersion: example.com/v1, kind: Backup, metadata: {name: nightly}, spec: {database: orders, keep: 7}}`."
         ko: '`apiVersion`은 그룹과 버전을 이은 것입니다. 새 파일에 `{apiVersion: example.com/v1, kind: Backup, metadata: {name: nightly}, spec: {database: orders, keep: 7}}` 내용을 적고 적용하세요.'
     check:
       - get: crd/backups.example.com
@@ -53,25 +53,25 @@ tasks:
       - wait: 1s
       - apply: nightly
     after:
-      en: '`kubectl get backups` lists it, and that is all: the API server only stores it. Making backups requires a controller that watches this kind. A definition with its controller is called an operator.'
+      en: '`kubectl get backups` lists your Backup, but nothing else happens because the API server only stores the object. Making backups requires a controller that watches this kind. Together, a definition and its controller are called an operator.'
       ko: '`kubectl get backups`에 나오는 것이 전부입니다. API 서버는 저장만 합니다. 실제로 백업하려면 이 종류를 감시하는 컨트롤러가 있어야 하며, 정의와 컨트롤러를 합쳐 오퍼레이터라고 부릅니다.'
 
   - id: validate
     text:
-      en: 'A Backup with `keep: 0` would delete every copy, and the API accepts it. Change the definition `backups.example.com` so that `keep` must be at least 1. `nightly` must survive.'
+      en: 'A Backup with `keep: 0` would delete every copy, yet the API accepts that value. Change the definition `backups.example.com` so that `keep` must be at least 1. Do not lose the Backup `nightly`.'
       ko: '`keep: 0`인 Backup은 사본을 모두 지울 텐데도 API가 받아 줍니다. `keep`이 1 이상이어야 하도록 정의 `backups.example.com`을 고치세요. `nightly`는 남아 있어야 합니다.'
     exam: true
     open: backups
     hints:
-      - en: The schema is OpenAPI. A number can have a `minimum` and a `maximum`.
+      - en: The schema uses OpenAPI, in which a numeric field can have a `minimum` and a `maximum`.
         ko: 스키마는 OpenAPI 형식입니다. 숫자에는 `minimum`과 `maximum`을 줄 수 있습니다.
-      - en: 'Add `minimum: 1` below `type: integer`, and press **Apply**. Do not delete the definition: all its objects would be deleted with it.'
+      - en: 'Add `minimum: 1` below `type: integer`, and press **Apply**. Do not delete the definition, because all its objects would be deleted with it.'
         ko: '`type: integer` 아래에 `minimum: 1`을 넣고 **적용**을 누르세요. 정의를 삭제하면 그 종류의 오브젝트도 모두 삭제되니 주의하세요.'
     check:
       - run: for n in -1 0 1 30; do kubectl patch backups.example.com nightly --type=merge -p "{\"spec\":{\"keep\":$n}}" >/dev/null 2>&1 && echo $n; done | xargs
         equals: 1 30
         label:
-          en: Of -1, 0, 1 and 30, only 1 and 30 are accepted
+          en: 1 and 30 are accepted, but -1 and 0 are not
           ko: '-1, 0, 1, 30 중 1과 30만 허용됩니다'
         found:
           en: 'Accepted: ${{ value }}'

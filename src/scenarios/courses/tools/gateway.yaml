@@ -17,7 +17,7 @@ start:
 tasks:
   - id: listener
     text:
-      en: The Ingress `shop` serves `shop.example.com` over HTTPS, and you are replacing it with a Gateway. Add a listener `https` on port 443 with the same certificate to the Gateway in the editor, and apply it.
+      en: The Ingress `shop` serves `shop.example.com` over HTTPS, and you are replacing it with a Gateway. In the editor, give the Gateway a listener named `https` on port 443 that uses the same certificate. Then apply the file.
       ko: Ingress `shop`이 HTTPS로 서비스하는 `shop.example.com`을 Gateway로 옮기려 합니다. 편집기의 Gateway에 같은 인증서를 쓰는 443번 포트 리스너 `https`를 추가해 적용하세요.
     exam: true
     view: application
@@ -25,7 +25,7 @@ tasks:
     hints:
       - en: The certificate is in a Secret. The diagram shows its name next to the lock on the Ingress.
         ko: 인증서는 Secret에 들어 있습니다. 그 이름은 구성도의 Ingress에서 자물쇠 옆에 나옵니다.
-      - en: 'Copy the listener `http`, and change its name, protocol and port. Then add `tls: {certificateRefs: [{name: shop-tls}]}` to it.'
+      - en: 'Copy the listener `http`, and change its name, protocol, and port. Then add `tls: {certificateRefs: [{name: shop-tls}]}` to it.'
         ko: '리스너 `http`를 복사해 이름, 프로토콜, 포트를 바꾸고 `tls: {certificateRefs: [{name: shop-tls}]}`를 추가하세요.'
     check:
       - run: kubectl get gateway edge -o jsonpath='{.status.listeners[?(@.name=="https")].conditions[?(@.type=="Programmed")].reason}' 2>/dev/null; true
@@ -34,7 +34,7 @@ tasks:
           en: The listener `https` of `edge` is programmed
           ko: '`edge`의 리스너 `https`가 Programmed 상태입니다'
         found:
-          en: 'It is missing or invalid: `kubectl describe gateway edge`.'
+          en: It is missing or invalid. Run `kubectl describe gateway edge`.
           ko: 없거나 올바르지 않습니다. `kubectl describe gateway edge`를 보세요.
       - run: ip=$(kubectl get gateway edge -o jsonpath='{.status.addresses[0].value}' 2>/dev/null) && kubectl get secret shop-tls -o jsonpath='{.data.tls\.crt}' | base64 -d > /tmp/tls.crt && curl -s -m 1 -o /dev/null --cacert /tmp/tls.crt --resolve shop.example.com:443:$ip https://shop.example.com
         label:
@@ -46,12 +46,12 @@ tasks:
     solution:
       - apply: edge-with-https
     after:
-      en: "The Gateway has its own Pod and address, so customers still reach the Ingress. It holds the cluster operator's settings: ports, host names and certificates. Without a route, it returns 404."
+      en: "The Gateway has its own Pod and address, so customers still reach the Ingress. A Gateway holds the cluster operator's settings: ports, hostnames, and certificates. Without a route, it returns 404."
       ko: Gateway에는 Pod와 주소가 따로 있어서 고객은 아직 Ingress로 접속합니다. Gateway에는 포트, 호스트 이름, 인증서처럼 클러스터 운영자가 정하는 것만 담깁니다. 라우트가 없으면 404로 응답합니다.
 
   - id: route
     text:
-      en: Complete the HTTPRoute in the editor, so that the Gateway `edge` sends each path to the same Service as the Ingress `shop` does, and apply it.
+      en: Complete the HTTPRoute in the editor so that the Gateway `edge` sends each path to the same Service as the Ingress `shop` does. Then apply the file.
       ko: Gateway `edge`가 각 경로를 Ingress `shop`과 같은 Service로 보내도록 편집기의 HTTPRoute를 완성해 적용하세요.
     exam: true
     open: shop-route
@@ -62,7 +62,7 @@ tasks:
     hints:
       - en: The Ingress in the diagram has two paths. The route has a rule for only one of them.
         ko: 구성도의 Ingress에는 경로가 둘인데, 라우트에는 규칙이 하나뿐입니다.
-      - en: Copy the rule, with `/cart` and `cart`. Test it with `curl -k --resolve shop.example.com:443:${{ ip }} https://shop.example.com/cart`.
+      - en: Copy the rule, and use the path `/cart` and the Service `cart`. Test it with `curl -k --resolve shop.example.com:443:${{ ip }} https://shop.example.com/cart`.
         ko: 규칙을 복사해 `/cart`와 `cart`로 바꾸세요. `curl -k --resolve shop.example.com:443:${{ ip }} https://shop.example.com/cart`로 시험할 수 있습니다.
     check:
       - run: curl -sSk -m 1 --resolve shop.example.com:443:$(kubectl get gateway edge -o jsonpath='{.status.addresses[0].value}') https://shop.example.com/ | head -1
@@ -84,12 +84,12 @@ tasks:
     solution:
       - apply: shop-route-with-cart
     after:
-      en: Both entry points work now. Paths belong to the application team, in a separate object that attaches to a listener through `parentRefs`. The longest prefix wins, regardless of the order of the rules.
+      en: Both entry points work now. The application team manages the paths in a separate object that attaches to a listener through `parentRefs`. The longest prefix wins, regardless of the order of the rules.
       ko: 이제 두 입구가 모두 동작합니다. 경로는 애플리케이션 팀이 별도의 오브젝트로 관리하며 `parentRefs`로 리스너에 연결합니다. 규칙의 순서와 상관없이 가장 긴 접두사가 우선합니다.
 
   - id: switch
     text:
-      en: The Ingress controller also redirects HTTP to HTTPS automatically; a Gateway does not. Complete the redirect in the editor and apply it. Then delete the Ingress `shop`.
+      en: The Ingress controller also redirects HTTP to HTTPS automatically, but a Gateway does not. Complete the redirect in the editor and apply it. Then delete the Ingress `shop`.
       ko: Ingress 컨트롤러는 HTTP를 알아서 HTTPS로 리다이렉트하지만 Gateway는 그렇지 않습니다. 편집기의 리다이렉트를 완성해 적용한 뒤 Ingress `shop`을 삭제하세요.
     exam: true
     open: shop-redirect

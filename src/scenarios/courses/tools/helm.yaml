@@ -10,7 +10,7 @@ about:
 tasks:
   - id: install
     text:
-      en: The folder `lesson/shop` is a chart with templates and default values, which are open in the editor. Install it as the release `shop`, with 3 replicas.
+      en: The folder `lesson/shop` is a chart with templates and default values. The values are open in the editor. Install the chart as the release `shop`, with 3 replicas.
       ko: '`lesson/shop` 폴더는 템플릿과 기본값으로 이루어진 차트이고, 기본값은 편집기에 열려 있습니다. 이 차트를 레플리카 3개인 릴리스 `shop`으로 설치하세요.'
     exam: true
     view: application
@@ -41,18 +41,18 @@ tasks:
     solution:
       - run: helm install shop lesson/shop --set replicas=3
     after:
-      en: 'Helm rendered the templates on your machine and sent ordinary objects. Helm itself does not run in the cluster; its record of revision 1 is a Secret: `kubectl get secrets`.'
+      en: Helm rendered the templates on your machine and sent ordinary objects to the API server. Helm itself does not run in the cluster. It records revision 1 in a Secret, which you can see with `kubectl get secrets`.
       ko: Helm은 내 컴퓨터에서 템플릿을 채워 평범한 오브젝트로 보냈습니다. 클러스터에서 실행되는 Helm 프로그램은 없고, 리비전 1의 기록만 Secret으로 남습니다. `kubectl get secrets`로 확인하세요.
 
   - id: upgrade
     text:
-      en: Upgrade the release `shop` of the chart `lesson/shop`, so that its `message` is `sale`. It must keep its 3 replicas.
+      en: Upgrade the release `shop` of the chart `lesson/shop` so that its `message` is `sale`. The release must keep its 3 replicas.
       ko: 차트 `lesson/shop`으로 설치한 릴리스 `shop`을 업그레이드해 `message`를 `sale`로 바꾸세요. 레플리카는 3개 그대로여야 합니다.
     exam: true
     hints:
       - en: '`helm upgrade` takes the same arguments as `helm install`.'
         ko: '`helm upgrade`의 인수는 `helm install`과 같습니다.'
-      - en: An upgrade with `--set` starts from the defaults of the chart again. Repeat your earlier values, or add `--reuse-values`.
+      - en: An upgrade with `--set` starts from the chart's defaults again. Repeat your earlier values, or add `--reuse-values`.
         ko: '`--set`을 준 업그레이드는 차트의 기본값에서 다시 시작합니다. 전에 준 값을 다시 쓰거나 `--reuse-values`를 붙이세요.'
     check:
       - run: helm get manifest shop | awk -F= '/-text=/ {print $2}'
@@ -74,7 +74,7 @@ tasks:
       - ready: deployment/shop
         same: true
         label:
-          en: The same Deployment has rolled it out
+          en: The same Deployment has rolled out the change
           ko: 원래의 Deployment가 롤아웃을 마쳤습니다
     solution:
       - run: helm upgrade shop lesson/shop --reuse-values --set message=sale
@@ -85,11 +85,11 @@ tasks:
 
   - id: rollback
     text:
-      en: The sale began too early. Use Helm to return the release `shop` to the message `welcome`, with 3 replicas.
+      en: The sale began too early. Use Helm to revert the release `shop` so that it has the message `welcome` and 3 replicas.
       ko: 세일을 너무 일찍 시작했습니다. Helm으로 릴리스 `shop`을 메시지 `welcome`, 레플리카 3개인 상태로 되돌리세요.
     exam: true
     hints:
-      - en: '`helm history shop` lists the revisions, and `helm get values shop --revision 1` shows what one of them had.'
+      - en: '`helm history shop` lists the revisions, and `helm get values shop --revision 1` shows the values used in revision 1.'
         ko: '`helm history shop`으로 리비전 목록을, `helm get values shop --revision 1`로 그 리비전의 값을 볼 수 있습니다.'
       - en: '`helm rollback shop REVISION` applies the objects of that revision again.'
         ko: '`helm rollback shop REVISION`은 그 리비전의 오브젝트를 다시 적용합니다.'
@@ -113,13 +113,13 @@ tasks:
       - ready: deployment/shop
         same: true
         label:
-          en: The same Deployment has rolled it out
+          en: The same Deployment has rolled out the change
           ko: 원래의 Deployment가 롤아웃을 마쳤습니다
     solution:
       - run: helm rollback shop 1
     visit: ${{ ip }}
     after:
-      en: A rollback is a new revision with old content, for all objects of the release. `kubectl rollout undo` would have changed one Deployment and left Helm's record at `sale`.
+      en: A rollback creates a new revision that restores every object in the release. `kubectl rollout undo` would have changed one Deployment and left Helm's record at `sale`.
       ko: 롤백은 예전 내용을 담은 새 리비전이며, 릴리스의 모든 오브젝트에 적용됩니다. `kubectl rollout undo`를 썼다면 Deployment 하나만 바뀌고 Helm의 기록은 `sale`로 남았을 것입니다.
 files:
   lesson/shop/Chart.yaml: |

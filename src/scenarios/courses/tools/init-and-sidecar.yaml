@@ -15,7 +15,7 @@ start:
 tasks:
   - id: init
     text:
-      en: In the Pod `site`, the container `fetch` writes a page and exits, so it is restarted repeatedly. Make it run once, before `nginx` starts.
+      en: In the Pod `site`, the container `fetch` writes a page and exits, so it is restarted repeatedly. Make `fetch` run once, before `nginx` starts.
       ko: Pod `site`의 컨테이너 `fetch`는 페이지를 쓰고 끝나기 때문에 계속 재시작됩니다. `nginx`가 시작되기 전에 한 번만 실행되게 하세요.
     exam: true
     view: application
@@ -24,7 +24,7 @@ tasks:
     hints:
       - en: Containers in the `initContainers` list run to completion one at a time, before those in `containers` start.
         ko: '`initContainers` 목록의 컨테이너는 `containers`보다 먼저, 하나씩 끝까지 실행됩니다.'
-      - en: Rename the line `containers:` to `initContainers:`, and add a new line `containers:` above `nginx`.
+      - en: Change the line `containers:` to `initContainers:`, and add a new line `containers:` above `nginx`.
         ko: '`containers:` 줄을 `initContainers:`로 바꾸고, `nginx` 위에 `containers:` 줄을 새로 넣으세요.'
       - en: The containers of an existing Pod cannot be changed. After **Apply**, press **Delete and create again**.
         ko: 이미 있는 Pod의 컨테이너는 바꿀 수 없습니다. **적용**을 누른 뒤 **지우고 다시 만들기**를 누르세요.
@@ -37,7 +37,7 @@ tasks:
         jsonpath: '{.status.initContainerStatuses[?(@.name=="fetch")].state.terminated.reason}'
         equals: Completed
         label:
-          en: '`fetch` has finished before `nginx` started'
+          en: '`fetch` finished before `nginx` started'
           ko: '`fetch`가 `nginx`보다 먼저 실행을 마쳤습니다'
         found:
           en: No init container `fetch` has completed.
@@ -53,12 +53,12 @@ tasks:
       - run: kubectl delete pod site --force
       - apply: site-with-init
     after:
-      en: The Pod showed Init:0/1 until `fetch` had exited with 0, and only then did `nginx` start. No request can arrive before the page exists. The containers share the page through a volume.
+      en: The Pod showed Init:0/1 until `fetch` had exited with code 0, and only then did `nginx` start. No request can arrive before the page exists. The containers share the page through a volume.
       ko: '`fetch`가 종료 코드 0으로 끝날 때까지 Pod는 Init:0/1이었고, 그 뒤에야 `nginx`가 시작되었습니다. 그래서 페이지가 없는 동안 요청을 받을 일이 없습니다. 페이지는 볼륨으로 전달되었습니다.'
 
   - id: sidecar
     text:
-      en: 'The Job `report` never completes: `work` has finished, but `shipper` keeps following its log. Make the Job complete, with `shipper` still running alongside `work`, and both commands unchanged.'
+      en: 'The Job `report` never completes: `work` has finished, but `shipper` keeps following its log. Get the Job to complete without changing either command. `shipper` must still run alongside `work`.'
       ko: Job `report`가 완료되지 않습니다. `work`는 끝났지만 `shipper`가 계속 로그를 읽고 있기 때문입니다. 두 명령은 그대로 두고, `shipper`가 `work` 옆에서 실행되면서도 Job이 완료되게 하세요.
     exam: true
     let:
@@ -71,7 +71,7 @@ tasks:
     hints:
       - en: 'A sidecar is an init container with `restartPolicy: Always`. The next container does not wait for it to finish.'
         ko: '사이드카는 `restartPolicy: Always`를 지정한 초기화 컨테이너입니다. 다음 컨테이너는 사이드카가 끝나기를 기다리지 않습니다.'
-      - en: Move `shipper` to `initContainers`, and add that line below its `image`. Then press **Apply** and **Delete and create again**.
+      - en: 'Move `shipper` to `initContainers`, and add `restartPolicy: Always` below its `image`. Then press **Apply** and **Delete and create again**.'
         ko: '`shipper`를 `initContainers`로 옮기고 `image` 아래에 그 줄을 넣으세요. 그런 다음 **적용**과 **지우고 다시 만들기**를 누르세요.'
     check:
       - ready: job/report
@@ -82,7 +82,7 @@ tasks:
         jsonpath: '{.spec.template.spec..command[*]}'
         matches: ^(tail -F /logs/out sh -c date > /logs/out; sleep 5|sh -c date > /logs/out; sleep 5 tail -F /logs/out)$
         label:
-          en: It has both containers, with their commands
+          en: It has both containers, with their original commands
           ko: 두 컨테이너와 명령이 그대로 있습니다
         found:
           en: The commands are `${{ value }}`.

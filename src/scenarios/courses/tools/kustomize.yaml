@@ -15,7 +15,7 @@ start:
 tasks:
   - id: overlay
     text:
-      en: '`web` runs in `default` from the folder `lesson/base`. Complete the overlay `lesson/prod` in the editor, so that it has 3 replicas of `nginx:1.28`, and apply it with `kubectl apply -k lesson/prod`.'
+      en: '`web` runs in `default` from the folder `lesson/base`. Complete the overlay `lesson/prod` in the editor so that it produces 3 replicas of `nginx:1.28`. Then apply it with `kubectl apply -k lesson/prod`.'
       ko: '`default`의 `web`은 `lesson/base` 폴더로 만든 것입니다. 편집기의 오버레이 `lesson/prod`를 `nginx:1.28` 레플리카 3개가 되도록 완성하고, `kubectl apply -k lesson/prod`로 적용하세요.'
     exam: true
     view: application
@@ -57,7 +57,7 @@ tasks:
       - run: 'printf ''%s\n'' ''replicas: [{name: web, count: 3}]'' ''images: [{name: nginx, newTag: "1.28"}]'' >> lesson/prod/kustomization.yaml'
       - run: kubectl apply -k lesson/prod
     after:
-      en: The base is plain YAML without placeholders, and the overlay lists changes to it. A later fix to the base reaches every environment the next time you apply it.
+      en: The base is plain YAML without placeholders, and the overlay lists changes to it. A later fix to the base reaches each environment the next time you apply its overlay.
       ko: 베이스는 빈칸이 없는 평범한 YAML이고, 오버레이에는 바꿀 내용만 있습니다. 나중에 베이스를 고치면 각 환경에 다음번 적용 때 반영됩니다.
 
   - id: generator
@@ -67,7 +67,7 @@ tasks:
     exam: true
     open: lesson/prod/kustomization.yaml
     hints:
-      - en: 'See the generator in `lesson/base/kustomization.yaml`. One with the same name and `behavior: merge` in the overlay changes its values.'
+      - en: 'See the generator in `lesson/base/kustomization.yaml`. To override its values, add a generator with the same name and `behavior: merge` to the overlay.'
         ko: '`lesson/base/kustomization.yaml`의 생성기를 보세요. 오버레이에 같은 이름과 `behavior: merge`로 생성기를 적으면 값이 바뀝니다.'
       - en: 'Add `configMapGenerator: [{name: settings, behavior: merge, literals: [MODE=live]}]`, then run `kubectl apply -k lesson/prod`.'
         ko: '`configMapGenerator: [{name: settings, behavior: merge, literals: [MODE=live]}]`를 추가하고 `kubectl apply -k lesson/prod`를 실행하세요.'

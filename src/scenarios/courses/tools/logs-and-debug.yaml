@@ -18,7 +18,7 @@ start:
 tasks:
   - id: logs
     text:
-      en: The `db` Pod keeps crashing, and its events do not give the reason. Find it in the log, and make PostgreSQL stay up.
+      en: The `db` Pod keeps crashing, and its events do not give the reason. Find the cause in the logs, and fix it so that PostgreSQL keeps running.
       ko: '`db`의 Pod가 계속 종료되는데 이벤트에는 이유가 없습니다. 로그에서 이유를 찾아 PostgreSQL이 계속 실행되게 하세요.'
     exam: true
     view: application
@@ -26,7 +26,7 @@ tasks:
     hints:
       - en: '`kubectl logs deployment/db` prints what the program wrote. If the container has just restarted, `--previous` shows the previous run.'
         ko: '`kubectl logs deployment/db`는 프로그램이 출력한 내용을 보여 줍니다. 컨테이너가 방금 재시작되었다면 `--previous`로 직전 실행의 로그를 보세요.'
-      - en: 'It asks for an environment variable: `kubectl set env deployment/db NAME=VALUE`.'
+      - en: PostgreSQL needs an environment variable. Set it with `kubectl set env deployment/db NAME=VALUE`.
         ko: 환경 변수가 필요하다고 합니다. `kubectl set env deployment/db NAME=VALUE`로 지정하세요.
     check:
       - ready: deployment/db
@@ -51,12 +51,12 @@ tasks:
 
   - id: debug
     text:
-      en: 'The Service `api` refuses connections, and `kubectl exec api -- sh` fails: the image has no shell. Add a `busybox` container to the running Pod `api`, and run `netstat -tln` in it.'
+      en: The Service `api` refuses connections, and `kubectl exec api -- sh` fails because the image has no shell. Add a `busybox` container to the running Pod `api`, and run `netstat -tln` in that container.
       ko: Service `api`가 연결을 거부하는데, 이미지에 셸이 없어 `kubectl exec api -- sh`도 실패합니다. 실행 중인 Pod `api`에 `busybox` 컨테이너를 붙이고 그 안에서 `netstat -tln`을 실행하세요.
     exam: true
     inside: Pod/default/api
     hints:
-      - en: The containers of a running Pod are fixed, but `kubectl debug` can add an ephemeral one.
+      - en: You cannot add a regular container to a running Pod, but `kubectl debug` can add an ephemeral one.
         ko: 실행 중인 Pod의 컨테이너 목록은 바꿀 수 없지만, `kubectl debug`로 임시 컨테이너를 붙일 수 있습니다.
       - en: Run `kubectl debug api -it --image=busybox:1.36 -- netstat -tln`.
         ko: '`kubectl debug api -it --image=busybox:1.36 -- netstat -tln`을 실행하세요.'
@@ -79,19 +79,19 @@ tasks:
       - wait: 4s
       - run: kubectl logs api -c tools
     after:
-      en: An ephemeral container has the files of its own image and the network of the Pod, so `netstat -tln` there lists the ports of `api`. With `--target=api` it would see its processes too.
+      en: An ephemeral container uses its own image but shares the Pod's network, so `netstat -tln` lists the ports that `api` listens on. With `--target=api`, you would also see the processes in that container.
       ko: 임시 컨테이너는 파일은 자기 이미지의 것을, 네트워크는 Pod의 것을 씁니다. 그래서 그 안의 `netstat -tln`에 `api`의 포트가 나옵니다. `--target=api`를 붙이면 프로세스도 보입니다.
 
   - id: port
     text:
-      en: 'Use what `netstat` showed: make `curl api` work in the Pod `client`, without replacing the Pod `api`.'
+      en: Use the `netstat` output to make `curl api` work in the Pod `client`, without replacing the Pod `api`.
       ko: '`netstat`에서 본 것을 이용해, Pod `api`는 그대로 둔 채 Pod `client`에서 `curl api`가 성공하게 하세요.'
     view: application
     panel: terminal
     hints:
       - en: Compare the port in the LISTEN state with TargetPort in `kubectl describe service api`.
         ko: LISTEN 상태인 포트를 `kubectl describe service api`의 TargetPort와 비교하세요.
-      - en: Change `targetPort` in `kubectl edit service api`, and save with `:wq`.
+      - en: Change `targetPort` with `kubectl edit service api`, and save with `:wq`.
         ko: '`kubectl edit service api`에서 `targetPort`를 고치고 `:wq`로 저장하세요.'
     check:
       - request: http://api
@@ -107,5 +107,5 @@ tasks:
     solution:
       - run: kubectl patch service api -p '{"spec":{"ports":[{"port":80,"targetPort":5678}]}}'
     after:
-      en: The program listens on 5678, which no manifest mentioned. You found it in the running Pod; a restart with another image would have destroyed the state that you wanted to see.
+      en: The program listens on port 5678, which no manifest mentioned. You found the port by inspecting the running Pod. Restarting the Pod with another image would have destroyed the state that you wanted to see.
       ko: 프로그램은 어느 매니페스트에도 없는 5678번 포트에서 리슨하고 있었습니다. 다른 이미지로 재시작하면 살펴보려던 상태가 사라지므로, 실행 중인 Pod에서 직접 확인한 것입니다.

@@ -20,12 +20,12 @@ start:
 tasks:
   - id: class
     text:
-      en: '`batch` has filled the only worker, and `checkout`, which handles payments, is Pending. Create a PriorityClass `urgent` with the value 1000, for Pods that ask for it.'
+      en: '`batch` has filled the only worker, and `checkout`, which handles payments, is Pending. Create a PriorityClass `urgent` with the value 1000. It must apply only to Pods that request it.'
       ko: 하나뿐인 워커를 `batch`가 다 차지해서 결제를 맡은 `checkout`이 Pending입니다. 원하는 Pod만 골라 쓸 수 있도록, 값이 1000인 PriorityClass `urgent`를 만드세요.
     view: cluster
     panel: terminal
     hints:
-      - en: '`kubectl create priorityclass NAME --value=NUMBER`. A Pod without a class has the priority 0.'
+      - en: Use `kubectl create priorityclass NAME --value=NUMBER`. A Pod without a class has a priority of 0.
         ko: '`kubectl create priorityclass NAME --value=NUMBER`를 쓰세요. 클래스가 없는 Pod의 우선순위는 0입니다.'
     check:
       - get: priorityclass/urgent
@@ -45,17 +45,17 @@ tasks:
     solution:
       - run: kubectl create priorityclass urgent --value=1000
     after:
-      en: Nothing has moved. A class is only a name for a number, which is copied into a Pod when the Pod is created.
+      en: No Pods have changed. A PriorityClass is only a name for a number, which is copied into a Pod when the Pod is created.
       ko: 아직 아무 일도 일어나지 않았습니다. 클래스는 숫자에 붙인 이름일 뿐이고, 그 숫자는 Pod를 만들 때 Pod에 복사됩니다.
 
   - id: preempt
     text:
-      en: Get `checkout` running with the PriorityClass `urgent`. Leave its request and the Deployment `batch` as they are.
+      en: Get `checkout` running with the PriorityClass `urgent`. Leave its CPU request and the Deployment `batch` as they are.
       ko: PriorityClass `urgent`를 이용해 `checkout`이 실행되게 하세요. `checkout`의 request와 Deployment `batch`는 그대로 두세요.
     exam: true
     question:
       text:
-        en: How many of the 3 Pods of `batch` will still run?
+        en: How many of the three `batch` Pods will still run?
         ko: '`batch`의 Pod 3개 중 몇 개가 계속 실행될까요?'
       observe:
         get: deployment/batch
@@ -65,7 +65,7 @@ tasks:
         - value: 2
         - value: 3
     hints:
-      - en: The field is `priorityClassName`, next to `containers` in the Pod template. Add it in `kubectl edit deployment checkout`.
+      - en: The field is `priorityClassName`, next to `containers` in the Pod template. Add it with `kubectl edit deployment checkout`.
         ko: Pod 템플릿에서 `containers`와 같은 깊이에 있는 `priorityClassName` 필드입니다. `kubectl edit deployment checkout`에서 넣으세요.
     check:
       - ready: deployment/checkout
@@ -93,5 +93,5 @@ tasks:
     solution:
       - run: kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"priorityClassName":"urgent"}}}}'
     after:
-      en: The scheduler preempted only one lower-priority Pod, because that was enough. Its replacement is Pending now, since priority does not add capacity. See `kubectl get events --field-selector reason=Preempted`.
+      en: The scheduler preempted only one lower-priority Pod, because that was enough. That Pod's replacement is now Pending, since priority does not add capacity. See `kubectl get events --field-selector reason=Preempted`.
       ko: 스케줄러는 우선순위가 낮은 Pod를 꼭 필요한 만큼, 즉 1개만 삭제했습니다. 우선순위가 자리를 늘려 주지는 않으므로 그 대체 Pod가 Pending입니다. `kubectl get events --field-selector reason=Preempted`로 확인하세요.

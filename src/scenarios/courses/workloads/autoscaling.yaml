@@ -23,7 +23,7 @@ tasks:
     panel: terminal
     open: web
     hints:
-      - en: Use `kubectl autoscale deployment` with `--cpu`, `--min` and `--max`. The first measurement takes up to 15 seconds.
+      - en: Use `kubectl autoscale deployment` with `--cpu`, `--min`, and `--max`. The first measurement takes up to 15 seconds.
         ko: '`kubectl autoscale deployment`에 `--cpu`, `--min`, `--max`를 지정하세요. 첫 측정까지 최대 15초가 걸립니다.'
     check:
       - get: hpa/web
@@ -53,12 +53,12 @@ tasks:
     solution:
       - run: kubectl autoscale deployment web --cpu=50% --min=1 --max=4
     after:
-      en: The 50% target is relative to the Pod's request, `200m`, not to the node. The controller reads the usage from metrics-server every 15 seconds, as `kubectl top pods` does.
+      en: The 50% target is relative to the Pod's CPU request, `200m`, not to the node's capacity. The controller reads the usage from metrics-server every 15 seconds, as `kubectl top pods` does.
       ko: 50%의 기준은 노드가 아니라 Pod의 request인 `200m`입니다. 컨트롤러는 `kubectl top pods`처럼 metrics-server에서 15초마다 사용량을 읽습니다.
 
   - id: up
     text:
-      en: Apply the Pod `load` in the editor, which sends requests in a loop. Wait until the autoscaler has reached its maximum.
+      en: Apply the Pod `load` in the editor. This Pod sends requests in a loop. Wait until the autoscaler has reached its maximum.
       ko: 요청을 계속 보내는 편집기의 Pod `load`를 적용하고, 오토스케일러가 최대 개수에 이를 때까지 기다리세요.
     open: load
     check:
@@ -128,7 +128,7 @@ tasks:
     solution:
       - run: kubectl delete pod load --wait=false
     after:
-      en: 'Scaling down took over 5 minutes: the autoscaler uses its highest recommendation from the last 300 seconds, so that a brief drop in load does not remove Pods.'
+      en: Scaling down took over 5 minutes. The autoscaler uses its highest recommendation from the last 300 seconds so that a brief drop in load does not remove Pods.
       ko: 줄어드는 데 5분 넘게 걸렸습니다. 부하가 잠깐 줄었다고 Pod를 없애지 않도록, 오토스케일러는 최근 300초의 권장 개수 중 가장 큰 값을 씁니다.
 files:
   web: |

@@ -15,7 +15,7 @@ start:
 tasks:
   - id: share
     text:
-      en: The Service `shop` sends everything to the Deployment `stable`. Send about a quarter of its connections to `canary`, with 4 Pods in total.
+      en: The Service `shop` sends all traffic to the Deployment `stable`. Send about a quarter of the connections to `canary`, with 4 Pods in total.
       ko: Service `shop`은 모든 연결을 Deployment `stable`로 보냅니다. Pod는 모두 4개로 하고, 연결의 약 4분의 1이 `canary`로 가게 하세요.
     exam: true
     view: application
@@ -24,7 +24,7 @@ tasks:
     hints:
       - en: A Service has no weights, so the traffic split depends on the number of Pods.
         ko: Service에는 가중치가 없습니다. 비율은 Pod 수로 정해집니다.
-      - en: Its selector must contain only the label that both Deployments share.
+      - en: The Service's selector must contain only the label that both Deployments share.
         ko: 셀렉터에는 두 Deployment에 공통인 레이블만 있어야 합니다.
     check:
       - get: pods
@@ -65,26 +65,26 @@ tasks:
       - run: kubectl scale deployment canary --replicas=1
       - run: kubectl scale deployment stable --replicas=3
     after:
-      en: One of the four endpoints is the canary. Repeat `kubectl exec client -- curl -s shop` to see it. A share of 1% would need 100 Pods, or a proxy with weights.
+      en: One of the four endpoints is the canary. Repeat `kubectl exec client -- curl -s shop` to see it respond. Sending 1% of the traffic to a canary would take 100 Pods or a proxy that supports weights.
       ko: 엔드포인트 4개 중 1개가 카나리입니다. `kubectl exec client -- curl -s shop`을 반복해 확인해 보세요. 1%만 보내려면 Pod 100개나 가중치를 지원하는 프록시가 필요합니다.
 
   - id: promote
     text:
-      en: The canary works. Update `stable` to its image, `traefik/whoami:v1.11`, with 4 Pods, and remove the canary's Pod.
+      en: The canary works. Update `stable` to run 4 Pods with the canary's image, `traefik/whoami:v1.11`. Then remove the canary's Pod.
       ko: 카나리가 정상입니다. `stable`을 같은 이미지 `traefik/whoami:v1.11`의 Pod 4개로 업데이트하고 카나리 Pod는 없애세요.
     check:
       - ready: deployment/stable
         jsonpath: '{.spec.replicas} × {.spec.template.spec.containers[0].image}'
         equals: 4 × traefik/whoami:v1.11
         label:
-          en: '`stable` has 4 ready Pods of `traefik/whoami:v1.11`'
+          en: '`stable` has 4 ready Pods running `traefik/whoami:v1.11`'
           ko: '`stable`의 `traefik/whoami:v1.11` Pod 4개가 준비되었습니다'
       - get: pods
         labels:
           track: canary
         fails: true
         label:
-          en: '`canary` has no Pod'
+          en: '`canary` has no Pods'
           ko: '`canary`에 Pod가 없습니다'
       - request: http://shop
         from: client
@@ -96,7 +96,7 @@ tasks:
       - run: kubectl scale deployment stable --replicas=4
       - run: kubectl scale deployment canary --replicas=0
     after:
-      en: The Service and its address never changed. A bad canary would have been removed by scaling it to 0.
+      en: The Service and its address never changed. If the canary had failed, you could have scaled it to 0.
       ko: Service의 주소는 한 번도 바뀌지 않았습니다. 카나리에 문제가 있었다면 0개로 줄이기만 하면 됩니다.
 files:
   shop: |

@@ -15,13 +15,13 @@ start:
 tasks:
   - id: workers
     text:
-      en: The DaemonSet `logs` runs on one node only. Without changing it, make it run on all 3 workers.
+      en: The DaemonSet `logs` runs on one node only. Without changing the DaemonSet, make it run on all 3 workers.
       ko: DaemonSet `logs`가 노드 하나에서만 실행됩니다. DaemonSet은 고치지 말고 워커 3개 모두에서 실행되게 하세요.
     exam: true
     panel: terminal
     select: DaemonSet/default/logs
     hints:
-      - en: See NODE SELECTOR in `kubectl get daemonset logs`.
+      - en: Check the NODE SELECTOR column in `kubectl get daemonset logs`.
         ko: '`kubectl get daemonset logs`에서 NODE SELECTOR를 확인하세요.'
     check:
       - ready: daemonset/logs
@@ -45,7 +45,7 @@ tasks:
     solution:
       - run: kubectl label node worker-2 worker-3 logs=collect --overwrite
     after:
-      en: A DaemonSet has no `replicas`. Its controller watches the nodes and creates one Pod for each that matches.
+      en: A DaemonSet has no `replicas`. Its controller watches the nodes and creates one Pod for each matching node.
       ko: DaemonSet에는 `replicas`가 없습니다. 컨트롤러가 노드를 지켜보다가 조건에 맞는 노드마다 Pod를 하나씩 만듭니다.
 
   - id: control-plane

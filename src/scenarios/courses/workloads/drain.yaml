@@ -16,7 +16,7 @@ start:
 tasks:
   - id: budget
     text:
-      en: All 3 Pods of `web` run on one node. Create a PodDisruptionBudget `web` that keeps 2 of them available during maintenance.
+      en: All three `web` Pods run on one node. Create a PodDisruptionBudget `web` that keeps two of them available during maintenance.
       ko: '`web`의 Pod 3개가 모두 한 노드에 있습니다. 점검 중에도 2개는 사용 가능하도록 PodDisruptionBudget `web`을 만드세요.'
     exam: true
     panel: terminal
@@ -50,7 +50,7 @@ tasks:
 
   - id: drain
     text:
-      en: 'Prepare `worker-1` for maintenance: move the `web` Pods away within their budget, and keep new Pods off it.'
+      en: Prepare `worker-1` for maintenance. Move the `web` Pods elsewhere without violating their disruption budget, and keep new Pods off the node.
       ko: '`worker-1`을 점검할 수 있게 준비하세요. PDB를 지키면서 `web`의 Pod를 옮기고 새 Pod도 배정되지 않게 합니다.'
     exam: true
     hints:
@@ -62,10 +62,10 @@ tasks:
           app: web
         cel: items.filter(p, p.spec.nodeName != 'worker-1').size() >= 3 && items.all(p, p.spec.nodeName != 'worker-1')
         label:
-          en: The 3 Pods of `web` are ready on other nodes
+          en: All three `web` Pods are ready on other nodes
           ko: '`web`의 Pod 3개가 다른 노드에서 준비되었습니다'
         found:
-          en: Some are on `worker-1`, or missing.
+          en: Some are missing or still on `worker-1`.
           ko: '`worker-1`에 남아 있거나 모자란 Pod가 있습니다.'
       - get: node/worker-1
         cel: object.spec.?unschedulable.orValue(false)
@@ -87,20 +87,20 @@ tasks:
       - sent: DELETE .*/(pods/web-|poddisruptionbudgets/|replicasets/|deployments/)
         fails: true
         label:
-          en: Nothing has bypassed it
+          en: Nothing has bypassed the budget
           ko: PDB를 우회하지 않았습니다
         found:
-          en: A deletion ignores the budget. Use Undo, or reset the task.
+          en: Deleting a Pod bypasses the budget. Use Undo, or reset the task.
           ko: 삭제는 PDB를 무시합니다. 실행을 취소하거나 과제를 초기화하세요.
     solution:
       - run: kubectl drain worker-1 --ignore-daemonsets
     after:
-      en: A drain cordons the node and requests evictions. The API server rejects them with 429 while the budget is used up, and kubectl retries every 5 seconds.
+      en: A drain cordons the node and requests evictions. The API server rejects them with status 429 while the budget is used up, and kubectl retries every 5 seconds.
       ko: 드레인은 노드를 cordon한 뒤 축출을 요청합니다. PDB에 여유가 없는 동안 API 서버는 429로 거부하고, kubectl은 5초마다 재시도합니다.
 
   - id: uncordon
     text:
-      en: 'The maintenance is over: `kubectl uncordon worker-1`'
+      en: 'The maintenance is over. Uncordon the node: `kubectl uncordon worker-1`'
       ko: '점검이 끝났습니다: `kubectl uncordon worker-1`'
     question:
       text:

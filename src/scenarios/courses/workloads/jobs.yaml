@@ -45,7 +45,7 @@ tasks:
     solution:
       - apply: import
     after:
-      en: The limit counts retries after the first attempt; they happened after 10 seconds and 20 seconds. Failed Pods are kept so that you can read their logs.
+      en: The limit counts retries after the first attempt. The two retries came after delays of 10 and 20 seconds. Failed Pods are kept so that you can read their logs.
       ko: 이 한도는 첫 시도 이후의 재시도 횟수이며, 재시도는 10초와 20초 뒤에 있었습니다. 실패한 Pod는 로그를 볼 수 있도록 남겨 둡니다.
 
   - id: cron
@@ -54,7 +54,7 @@ tasks:
       ko: 매분 `busybox:1.36`에서 `date`를 실행하는 CronJob `tick`을 만들고 첫 실행이 성공할 때까지 기다리세요.
     exam: true
     hints:
-      - en: Use `kubectl create cronjob --image --schedule`. The five fields are minute, hour, day, month and weekday.
+      - en: Use `kubectl create cronjob --image --schedule`. The schedule's five fields are minute, hour, day, month, and weekday.
         ko: '`kubectl create cronjob --image --schedule`을 쓰세요. 다섯 필드는 분, 시, 일, 월, 요일입니다.'
     check:
       - get: cronjob/tick
@@ -87,7 +87,7 @@ tasks:
     solution:
       - run: kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *' -- date
     after:
-      en: At the start of the minute, the CronJob created a Job, and the Job created a Pod. By default the last 3 successful Jobs are kept.
+      en: At the start of the minute, the CronJob created a Job, and the Job created a Pod. By default, the last 3 successful Jobs are kept.
       ko: 매분 0초에 CronJob이 Job을 만들고 Job이 Pod를 만듭니다. 성공한 Job은 기본적으로 최근 3개까지 보관됩니다.
 files:
   import: |

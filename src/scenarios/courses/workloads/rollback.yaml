@@ -5,7 +5,7 @@ title:
 minutes: 3
 domains: [ckad/deployment, cka/workloads]
 about:
-  en: A bad rollout stops halfway while old Pods keep serving.
+  en: A bad rollout stops halfway while old Pods keep serving traffic.
   ko: 잘못된 롤아웃이 중간에 막히고 이전 Pod가 계속 응답합니다.
 start:
   steps:
@@ -40,13 +40,13 @@ tasks:
           en: A new Pod has failed to pull its image
           ko: 새 Pod가 이미지를 받지 못했습니다
         found:
-          en: No Pod reports that.
+          en: No Pod reports a failed image pull.
           ko: 그런 Pod가 없습니다.
     for: 2s
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.99
     after:
-      en: By default 25% of the Pods may be unavailable. The new ones never become ready, so the rollout stops there. Kubernetes does not roll back automatically.
+      en: By default, 25% of the Pods may be unavailable. The new ones never become ready, so the rollout stops there. Kubernetes does not roll back automatically.
       ko: 기본값으로는 Pod의 25%까지 사용 불가여도 됩니다. 새 Pod가 준비되지 않으므로 롤아웃은 더 진행되지 않습니다. 쿠버네티스는 스스로 롤백하지 않습니다.
 
   - id: undo

@@ -78,7 +78,7 @@ tasks:
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":0,"maxSurge":1}}}}'
     after:
-      en: Only a change to `spec.template` starts a rollout. The strategy applies to the next one.
+      en: Only a change to `spec.template` starts a rollout. The strategy applies to the next rollout.
       ko: 롤아웃은 `spec.template` 아래가 바뀔 때만 시작됩니다. 전략은 다음 롤아웃부터 적용됩니다.
 
   - id: update
@@ -104,7 +104,7 @@ tasks:
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.28
     after:
-      en: The controller added one Pod, waited for its readiness probe, and removed an old one, four times. Without a probe, a Pod counts as ready as soon as it starts.
+      en: The controller added one Pod, waited for its readiness probe to pass, and removed an old Pod. It did this four times. Without a probe, a Pod counts as ready as soon as it starts.
       ko: 컨트롤러는 Pod 하나를 추가하고, readiness 프로브를 기다린 뒤, 이전 Pod 하나를 지우기를 4번 반복했습니다. 프로브가 없으면 시작하자마자 준비된 것으로 봅니다.
 files:
   web: |

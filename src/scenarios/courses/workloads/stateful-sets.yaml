@@ -47,12 +47,12 @@ tasks:
           en: A new Pod has replaced `db-1`
           ko: 새 Pod가 `db-1`을 대신합니다
         found:
-          en: It is still the old one.
+          en: It is still the old Pod.
           ko: 아직 이전 Pod입니다.
     solution:
       - run: kubectl delete pod db-1 --wait=false
     after:
-      en: The name, the claim `data-db-1` and the DNS name `db-1.db` stay the same. The IP address is not part of the identity, so peers use the name.
+      en: The Pod name, the claim `data-db-1`, and the DNS name `db-1.db` stay the same. The IP address is not part of a Pod's identity, so peers use the DNS name.
       ko: Pod 이름, PVC `data-db-1`, DNS 이름 `db-1.db`는 유지됩니다. IP는 유지되지 않으므로 서로를 이름으로 찾아야 합니다.
 
   - id: shrink
