@@ -43,7 +43,7 @@ test('without the add-on the editor checks a Gateway, Apply offers to enable it,
   await editor.apply.click();
   await expect(editor.region.locator('.explanation')).toHaveText(/^The Gateway API add-on/);
   await byId(page, 'button/enable-gateway').click();
-  await expect(byId(page, 'problem/1')).toContainText('No controller serves the class nginx');
+  await expect(byId(page, 'problem/1')).toContainText('No controller handles the class nginx');
   // The callout moves while the add-on's objects appear, which can happen in the middle of a click.
   await byId(page, 'problem/1').evaluate((callout) =>
     callout.addEventListener('mousedown', () => (callout.style.translate = '0 150px')),

@@ -26,7 +26,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'ingress-no-controller',
     object: INGRESS,
-    sentence: 'No Ingress controller serves the class nginx.',
+    sentence: 'No Ingress controller handles the class nginx.',
     does: 'install',
     manifest: ingressTo('web'),
     seconds: 5,
@@ -36,7 +36,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     variant: 'another class',
     addon: 'ingress',
     object: INGRESS,
-    sentence: 'No Ingress controller serves the class traefik.',
+    sentence: 'No Ingress controller handles the class traefik.',
     does: 'edit',
     manifest: edited('Name: nginx', 'Name: traefik', ingressTo('web')),
     seconds: 5,
@@ -46,7 +46,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     addon: 'ingress',
     request: 'shop.test/cart',
     object: INGRESS,
-    sentence: 'No rule matches /cart, so the controller answers 404.',
+    sentence: 'No rule matches /cart, so the controller returns 404.',
     does: 'line',
     manifest: ingressTo('web', 80, '/shop'),
     seconds: 5,
@@ -55,7 +55,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'ingress-service-missing',
     addon: 'ingress',
     object: INGRESS,
-    sentence: 'There is no Service website; there is web.',
+    sentence: 'There is no Service website. Did you mean web?',
     does: 'edit',
     manifest: ingressTo('website'),
     seconds: 5,
@@ -64,7 +64,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'ingress-port-missing',
     addon: 'ingress',
     object: INGRESS,
-    sentence: 'The Ingress sends to web:8080, but the Service offers 80.',
+    sentence: 'The Ingress forwards to web:8080, but the Service exposes only 80.',
     does: 'edit',
     manifest: ingressTo('web', 8080),
     seconds: 5,
@@ -73,7 +73,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'load-balancer-no-address',
     object: 'Service/default/web',
-    sentence: 'Nothing in this cluster hands out addresses for the class example.com/lb.',
+    sentence: 'No load balancer assigns addresses for the class example.com/lb.',
     does: 'edit',
     manifest: edited(
       'spec:\n',
@@ -92,7 +92,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'selector-other-namespace',
     object: 'Service/shop/api',
-    sentence: 'The Pods with app=api are in default; this Service is in shop.',
+    sentence: 'The Pods with app=api are in the default Namespace, but this Service is in shop.',
     does: 'line',
     manifest: plus({
       'v1 Namespace shop': '',
@@ -103,7 +103,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'target-port-name-missing',
     object: 'Service/default/web',
-    sentence: 'No container has a port named htp; there is http.',
+    sentence: 'No container has a port named htp. Did you mean http?',
     does: 'edit',
     manifest: edited(
       'targetPort: 80',
@@ -115,7 +115,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'target-port-closed',
     object: 'Service/default/web',
-    sentence: 'The Service sends to 8080, but nginx listens on 80.',
+    sentence: 'The Service targets port 8080, but nginx listens on 80.',
     does: 'edit',
     manifest: edited('targetPort: 80', 'targetPort: 8080'),
     seconds: 12,
@@ -124,7 +124,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'target-port-closed',
     variant: 'a named port',
     object: WEB,
-    sentence: 'The Service sends to 8080 (http), but nginx listens on 80.',
+    sentence: 'The Service targets port 8080 (http), but nginx listens on 80.',
     does: 'edit',
     manifest: edited(
       'targetPort: 80',
@@ -136,7 +136,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'listens-on-loopback',
     object: 'ConfigMap/default/settings',
-    sentence: 'nginx listens on 127.0.0.1, which only its own Pod reaches.',
+    sentence: 'nginx listens on 127.0.0.1, so it is reachable only from its own Pod.',
     does: 'line',
     manifest: edited('listen 80', 'listen 127.0.0.1:80'),
     seconds: 12,
@@ -144,7 +144,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'service-account-missing',
     object: WEB,
-    sentence: 'There is no ServiceAccount reader, so the Pods of web are refused.',
+    sentence: 'There is no ServiceAccount reader, so the Pods of web cannot be created.',
     does: 'create',
     manifest: inWebPod('serviceAccountName: reader'),
     seconds: 5,
@@ -153,7 +153,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'quota-exceeded',
     kubectl: 'scale deploy/web --replicas=6',
     object: WEB,
-    sentence: 'The quota allows 4 Pods; web wants 6.',
+    sentence: 'The quota allows 4 Pods, but web needs 6.',
     does: 'inspect',
     manifest: plus({ 'v1 ResourceQuota small': 'spec: { hard: { pods: 4 } }' }),
     seconds: 8,
@@ -161,7 +161,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'pods-refused',
     object: WEB,
-    sentence: 'The Pods of web are refused: no PriorityClass with name urgent was found.',
+    sentence: 'The Pods of web cannot be created: no PriorityClass with name urgent was found.',
     does: 'line',
     manifest: inWebPod('priorityClassName: urgent'),
     seconds: 5,
@@ -169,7 +169,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'claim-missing',
     object: WEB,
-    sentence: 'There is no PersistentVolumeClaim dta; there is data.',
+    sentence: 'There is no PersistentVolumeClaim dta. Did you mean data?',
     does: 'edit',
     manifest: withClaim('', 'dta'),
     seconds: 5,
@@ -194,7 +194,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'no-node-fits',
     variant: 'a label',
     object: WEB,
-    sentence: 'No node has disk=ssd.',
+    sentence: 'No node is labeled disk=ssd.',
     does: 'why',
     manifest: inWebPod('nodeSelector: { disk: ssd }'),
     seconds: 5,
@@ -202,7 +202,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'config-missing',
     object: API,
-    sentence: 'There is no ConfigMap setings; there is settings.',
+    sentence: 'There is no ConfigMap setings. Did you mean settings?',
     does: 'edit',
     manifest: edited('{ name: settings, key', '{ name: setings, key'),
     seconds: 5,
@@ -210,7 +210,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'config-key-missing',
     object: API,
-    sentence: 'settings has no key GREETNIG; it has GREETING.',
+    sentence: 'settings has no key GREETNIG. It contains GREETING.',
     does: 'edit',
     manifest: edited('key: GREETING', 'key: GREETNIG'),
     seconds: 5,
@@ -234,7 +234,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'image-not-found',
     object: WEB,
-    sentence: 'The registry has no nginx:1.277.',
+    sentence: 'The image nginx:1.277 is not in the registry.',
     does: 'edit',
     manifest: edited('nginx:1.27', 'nginx:1.277'),
     seconds: 8,
@@ -244,7 +244,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     variant: 'in a rollout',
     before: HEALTHY_APP,
     object: WEB,
-    sentence: 'The registry has no nginx:no-such-tag.',
+    sentence: 'The image nginx:no-such-tag is not in the registry.',
     does: 'rollBack',
     manifest: edited('nginx:1.27', 'nginx:no-such-tag'),
     seconds: 8,
@@ -252,7 +252,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'container-cannot-start',
     object: WEB,
-    sentence: 'nginx cannot start: its image has no program serve.',
+    sentence: 'nginx cannot start: its image does not contain the executable serve.',
     does: 'line',
     manifest: inNginx('command: [serve]'),
     seconds: 12,
@@ -261,7 +261,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'container-cannot-start',
     variant: 'as root',
     object: WEB,
-    sentence: 'nginx cannot start: runAsNonRoot needs a numeric user other than 0.',
+    sentence: 'nginx cannot start: runAsNonRoot requires a numeric user ID other than 0.',
     does: 'line',
     manifest: inNginx('securityContext: { runAsNonRoot: true }'),
     seconds: 12,
@@ -280,7 +280,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     variant: 'a directory over a file',
     object: 'Pod/default/page',
     sentence:
-      'page cannot start: the mount at /etc/passwd needs a directory where there is a file. One file needs a subPath that exists.',
+      'page cannot start: the mount at /etc/passwd needs a directory but found a file. To mount a single file, use an existing subPath.',
     does: 'line',
     manifest: plus({
       'v1 Pod page': `spec:
@@ -292,7 +292,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'out-of-memory',
     object: 'Pod/default/cache',
-    sentence: 'cache needed more than its limit of 100Mi and was killed.',
+    sentence: 'cache exceeded its memory limit of 100Mi and was killed.',
     does: 'line',
     manifest: plus({
       'v1 Pod cache': `spec:
@@ -308,7 +308,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'liveness-restarts',
     object: WEB,
     sentence:
-      'The liveness probe failed 3 times, so the kubelet restarted nginx: GET /healthz gets 404.',
+      'The liveness probe failed 3 times, so the kubelet restarted nginx: GET /healthz returns 404.',
     does: 'line',
     manifest: inNginx(`livenessProbe: ${BAD_PROBE}`),
     seconds: 20,
@@ -317,7 +317,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'startup-probe-restarts',
     object: WEB,
     sentence:
-      'The startup probe failed 3 times, so the kubelet restarted nginx: GET /healthz gets 404.',
+      'The startup probe failed 3 times, so the kubelet restarted nginx: GET /healthz returns 404.',
     does: 'line',
     manifest: inNginx(`startupProbe: ${BAD_PROBE}`),
     seconds: 20,
@@ -325,7 +325,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'init-container-fails',
     object: WEB,
-    sentence: 'The init container job keeps failing with exit 1, so web does not start.',
+    sentence: 'The init container job keeps failing with exit code 1, so web cannot start.',
     does: 'logs',
     manifest: inWebPod("initContainers: [{ name: job, image: busybox:1.36, command: ['false'] }]"),
     seconds: 12,
@@ -333,7 +333,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'container-crashes',
     object: WEB,
-    sentence: 'A Pod of web keeps crashing: exit 1, 1 restart.',
+    sentence: 'A Pod of web keeps crashing (exit code 1, 1 restart).',
     does: 'logs',
     manifest: inNginx("command: [sh, -c, 'sleep 2; exit 1']"),
     seconds: 15,
@@ -341,7 +341,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'pod-failed',
     object: 'Pod/default/once',
-    sentence: 'once has failed with exit 3 and is not restarted.',
+    sentence: 'once failed with exit code 3 and will not be restarted.',
     does: 'logs',
     manifest: plus({ 'v1 Pod once': `spec: ${script('exit 3', 'restartPolicy: Never, ')}` }),
     seconds: 10,
@@ -349,7 +349,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'job-failed',
     object: 'Job/default/report',
-    sentence: 'The Job report has failed: exit 2.',
+    sentence: 'The Job report has failed: exit code 2.',
     does: 'logs',
     manifest: plus({
       'batch/v1 Job report': `spec: { backoffLimit: 0, template: { spec: ${script('exit 2', 'restartPolicy: Never, ')} } }`,
@@ -359,7 +359,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
   {
     id: 'readiness-fails',
     object: WEB,
-    sentence: 'The probe GET /healthz gets 404, so this Pod gets no requests.',
+    sentence: 'The probe GET /healthz returns 404, so this Pod receives no requests.',
     does: 'line',
     manifest: inNginx(`readinessProbe: ${BAD_PROBE}`),
     seconds: 20,
@@ -368,7 +368,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'rollout-stuck',
     before: HEALTHY_APP,
     object: WEB,
-    sentence: 'The new Pod is not ready: GET /healthz gets 404; 2 old ones still serve.',
+    sentence: 'The new Pod is not ready: GET /healthz returns 404. 2 old Pods are still serving.',
     does: 'rollBack',
     manifest: inNginx(`readinessProbe: ${BAD_PROBE}`),
     seconds: 20,
@@ -377,7 +377,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'env-outdated',
     before: HEALTHY_APP,
     object: API,
-    sentence: '1 Pod still runs with the old GREETING.',
+    sentence: '1 Pod still runs with the old value of GREETING.',
     does: 'restart',
     manifest: edited('hello', 'welcome'),
     seconds: 5,
@@ -387,7 +387,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     id: 'hpa-target-missing',
     addon: 'metrics-server',
     object: 'HorizontalPodAutoscaler/default/web',
-    sentence: 'The HPA finds no Deployment wbe; there is web.',
+    sentence: 'The HPA cannot find the Deployment wbe. Did you mean web?',
     does: 'edit',
     manifest: withAutoscaler('wbe', inNginx(CPU_REQUEST)),
     seconds: 5,

@@ -14,7 +14,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
   {
     id: 'policy-drops-dns',
     object: POLICY,
-    sentence: 'web cannot look up names: the NetworkPolicy fence closes port 53.',
+    sentence: 'web cannot resolve DNS names: the NetworkPolicy fence blocks port 53.',
     does: 'edit',
     manifest: withPolicy(
       '{ podSelector: { matchLabels: { app: web } }, egress: [{ to: [{ podSelector: {} }] }] }',
@@ -24,7 +24,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
   {
     id: 'name-not-resolved',
     object: API,
-    sentence: 'No Service db in default; there is one in data.',
+    sentence: 'There is no Service db in default, but there is one in data.',
     does: 'edit',
     manifest: plus(
       { 'v1 Namespace data': '', 'v1 Service db data': 'spec: { ports: [{ port: 5432 }] }' },
@@ -36,7 +36,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     id: 'name-not-resolved',
     variant: 'nginx exits',
     object: 'ConfigMap/default/settings',
-    sentence: 'No Service apis in default; there is api.',
+    sentence: 'There is no Service apis in default. Did you mean api?',
     does: 'edit',
     manifest: edited('//api:', '//apis:'),
     seconds: 15,
@@ -45,7 +45,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     id: 'name-not-resolved',
     variant: 'an init container waits',
     object: WEB,
-    sentence: 'No Service queue in default, but web looks it up.',
+    sentence: 'There is no Service queue in default, but web tries to resolve that name.',
     does: 'line',
     manifest: inWebPod(
       "initContainers: [{ name: wait, image: busybox:1.28, command: [sh, -c, 'until nslookup queue; do sleep 2; done'] }]",
@@ -56,7 +56,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     id: 'name-not-resolved',
     variant: 'the image of a Service',
     object: 'ConfigMap/default/settings',
-    sentence: 'DB_HOST names postgres; there is no such Service. Did you mean db?',
+    sentence: 'DB_HOST refers to postgres, but there is no such Service. Did you mean db?',
     does: 'edit',
     manifest: plus(
       { 'v1 ConfigMap settings': 'data: { DB_HOST: postgres }' },
@@ -68,7 +68,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     id: 'listens-on-loopback',
     variant: 'own code',
     object: API,
-    sentence: 'api listens on 127.0.0.1, which only its own Pod reaches.',
+    sentence: 'api listens on 127.0.0.1, so it is reachable only from its own Pod.',
     does: 'line',
     manifest: ownApp({ api: { more: { command: ['uvicorn', 'app:app', '--port', '8080'] } } }),
     seconds: 12,
@@ -77,7 +77,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     id: 'target-port-closed',
     variant: 'own code',
     object: 'Service/default/api',
-    sentence: 'The Service sends to 8080, but api listens on 3000.',
+    sentence: 'The Service targets port 8080, but api listens on 3000.',
     does: 'edit',
     manifest: ownApp({
       api: { image: 'node:22', more: { command: ['node', '-e', 'app.listen(3000)'] } },
@@ -88,7 +88,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     id: 'name-not-resolved',
     variant: 'localhost in an argument',
     object: API,
-    sentence: 'args names localhost, which is the Pod itself. Did you mean db?',
+    sentence: 'args refers to localhost, which is the Pod itself. Did you mean db?',
     does: 'edit',
     manifest: ownApp({
       api: { more: { args: ['--db', 'postgres://localhost/shop'] } },
@@ -100,7 +100,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     id: 'name-not-resolved',
     variant: 'a workload without a Service',
     object: API,
-    sentence: 'DB_URL names db, but db has no Service.',
+    sentence: 'DB_URL refers to db, but db has no Service.',
     does: 'create',
     manifest: ownApp({
       api: { env: { DB_URL: 'postgres://db/shop' } },
@@ -113,7 +113,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     variant: 'a Pod of a StatefulSet',
     object: 'StatefulSet/default/db',
     sentence:
-      'REDIS_HOST names db-0.db, but the serviceName of db is dbb, and there is no such Service.',
+      'REDIS_HOST refers to db-0.db, but the serviceName of db is dbb, and there is no such Service.',
     does: 'line',
     manifest: plus(
       {
@@ -130,7 +130,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     id: 'service-port-missing',
     kubectl: CALL_API,
     object: 'Service/default/api',
-    sentence: 'web calls api:80, but the Service offers 5678.',
+    sentence: 'web calls api:80, but the Service exposes only 5678.',
     does: 'edit',
     manifest: edited('api:5678', 'api'),
     seconds: 5,
@@ -165,7 +165,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
   {
     id: 'policy-drops-call',
     object: POLICY,
-    sentence: 'web’s calls are dropped: the policy admits only app=backend.',
+    sentence: 'web’s calls are dropped: the policy allows ingress only from app=backend.',
     does: 'edit',
     manifest: withPolicy(ONLY_BACKEND),
     seconds: 12,

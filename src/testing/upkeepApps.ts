@@ -11,7 +11,7 @@ export const UPKEEP_APPS: readonly BrokenApp[] = [
     kubectl: 'cordon worker-1',
     object: 'PodDisruptionBudget/default/web',
     sentence:
-      'The disruption budget web lets no Pod leave worker-1, which is cordoned: it needs 2 ready Pods and has 2.',
+      'The disruption budget web blocks evictions from the cordoned node worker-1. The budget requires 2 ready Pods and has 2.',
     does: 'line',
     manifest: plus({ 'policy/v1 PodDisruptionBudget web': BUDGET }, inWebPod('nodeName: worker-1')),
     seconds: 5,
@@ -22,7 +22,7 @@ export const UPKEEP_APPS: readonly BrokenApp[] = [
     kubectl: 'delete role old --wait=false',
     object: 'Role/default/old',
     sentence:
-      'Role old is deleted but stays: the finalizer example.com/audit holds it until a controller removes it.',
+      'Role old is stuck terminating. The finalizer example.com/audit blocks deletion until a controller removes the finalizer.',
     does: 'type',
     manifest: edited(
       'name: old',
@@ -37,7 +37,7 @@ export const UPKEEP_APPS: readonly BrokenApp[] = [
     kubectl: 'delete pvc data --wait=false',
     object: 'PersistentVolumeClaim/default/data',
     sentence:
-      'PersistentVolumeClaim data is deleted but stays: the finalizer kubernetes.io/pvc-protection holds it until Pod user is gone.',
+      'PersistentVolumeClaim data is stuck terminating. The finalizer kubernetes.io/pvc-protection blocks deletion until Pod user is gone.',
     does: 'inspect',
     manifest: plus(
       {
@@ -54,7 +54,7 @@ export const UPKEEP_APPS: readonly BrokenApp[] = [
     fault: { kind: 'pressure', target: 'worker-1', resource: 'memory', available: '10Mi' },
     object: 'Node/worker-1',
     sentence:
-      'worker-1 is short of memory, so its kubelet evicts Pods and refuses some new ones. MemoryPressure',
+      'worker-1 is low on memory, so its kubelet evicts Pods and rejects some new ones. MemoryPressure',
     does: 'inspect',
     manifest: plus({ 'v1 ConfigMap empty': '' }, ''),
     seconds: 25,

@@ -58,8 +58,8 @@ it('reports nodes that are not ready and programs that crash, but no node that j
     object('Node new', ready('False', 'no network'), { creationTimestamp: NOW }),
   ];
   expect(sentences([...programs, ...nodes])).toEqual([
-    'etcd on cp does not run. Error',
-    'kube-scheduler on cp does not run. CrashLoopBackOff',
+    'etcd on cp is not running. Error',
+    'kube-scheduler on cp is not running. CrashLoopBackOff',
     'kubelet on a does not report. Kubelet stopped posting node status.',
     'kubelet on b is not ready. container runtime is down',
   ]);
@@ -74,7 +74,10 @@ function pending(reasons: string): Stored {
 
 it.each([
   ['1 node(s) had untolerated taint {a.io/b: }, 2 Insufficient cpu', 'No node has 2 CPUs free.'],
-  ['1 Insufficient cpu, 2 Insufficient memory', 'No node fits this Pod: 1 Insufficient cpu.'],
+  [
+    '1 Insufficient cpu, 2 Insufficient memory',
+    'This Pod cannot be scheduled: 1 Insufficient cpu.',
+  ],
 ])('without the Pods of other Namespaces, %s is "%s"', (reasons, sentence) => {
   expect(sentences([pending(reasons)], 'shop')).toEqual([sentence]);
 });
@@ -126,7 +129,7 @@ it('believes an IngressClass, and gives a finalizer five minutes', () => {
     held('old', '2026-01-01T00:54:00Z'),
   ];
   expect(sentences(objects)).toEqual([
-    expect.stringMatching(/^ConfigMap old is deleted but stays/),
+    expect.stringMatching(/^ConfigMap old is stuck terminating/),
   ]);
 });
 

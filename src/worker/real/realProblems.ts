@@ -19,7 +19,7 @@ const FAILED = /BackOff$|Err/;
 
 const SILENT = { en: 'does not report', ko: '상태를 보고하지 않습니다' };
 const UNREADY = { en: 'is not ready', ko: '준비되지 않았습니다' };
-const STOPPED = { en: 'does not run', ko: '실행되고 있지 않습니다' };
+const STOPPED = { en: 'is not running', ko: '실행되고 있지 않습니다' };
 
 function finding(at: string, object: string, state: Worded, why: string): Finding {
   const [machine = '', program = ''] = at.split('/');

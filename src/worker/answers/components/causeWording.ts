@@ -6,7 +6,7 @@ import { code } from '../diagnosis/wording.ts';
 const STATES: Readonly<Record<Symptom['kind'], Worded>> = {
   crashing: { en: 'keeps exiting', ko: '계속 종료됩니다' },
   notStarted: { en: 'cannot start', ko: '시작하지 못합니다' },
-  crippled: { en: 'runs, but does not work', ko: '실행 중이지만 동작하지 않습니다' },
+  crippled: { en: 'is running but not working', ko: '실행 중이지만 동작하지 않습니다' },
   noRuntime: { en: 'has no container runtime', ko: '컨테이너 런타임에 연결하지 못합니다' },
 };
 
@@ -18,7 +18,7 @@ function aboutSetting({ kind, setting, log }: ProgramFailure): Worded {
       en: `${name} is not a valid setting.`,
       ko: `${name}[은/는] 존재하지 않는 설정입니다.`,
     };
-  return { en: `${name} is set wrongly.`, ko: `${name} 설정이 잘못되었습니다.` };
+  return { en: `${name} is set incorrectly.`, ko: `${name} 설정이 잘못되었습니다.` };
 }
 
 function aboutFile({ value, log }: ProgramFailure): Worded {
@@ -31,11 +31,11 @@ function aboutFile({ value, log }: ProgramFailure): Worded {
 
 function aboutCertificate({ setting, log }: ProgramFailure): Worded {
   const [en, ko] = setting
-    ? [`: see ${code(setting)}`, ` ${code(setting)} 설정을 확인하세요.`]
+    ? [`. Check ${code(setting)}`, ` ${code(setting)} 설정을 확인하세요.`]
     : [];
   if (log.includes('expired'))
     return { en: 'A certificate has expired.', ko: '인증서가 만료되었습니다.' };
-  return { en: `A certificate is refused${en ?? ''}.`, ko: `인증서가 거부됩니다.${ko ?? ''}` };
+  return { en: `A certificate was rejected${en ?? ''}.`, ko: `인증서가 거부됩니다.${ko ?? ''}` };
 }
 
 function causeOf(failure: ProgramFailure): Worded {
@@ -49,7 +49,7 @@ function causeOf(failure: ProgramFailure): Worded {
       return aboutFile(failure);
     case 'mount':
       return {
-        en: `No volume brings the path ${value}into its container.`,
+        en: `The path ${value}is not mounted in its container.`,
         ko: `${value}경로가 컨테이너에 마운트되지 않습니다.`,
       };
     case 'address':
@@ -57,9 +57,12 @@ function causeOf(failure: ProgramFailure): Worded {
     case 'certificate':
       return aboutCertificate(failure);
     case 'rights':
-      return { en: 'It lacks its rights in the API.', ko: 'API에 대한 권한이 없습니다.' };
+      return {
+        en: 'It lacks the API permissions that it needs.',
+        ko: 'API에 대한 권한이 없습니다.',
+      };
     case 'probe':
-      return { en: 'Its probe fails.', ko: '프로브가 실패합니다.' };
+      return { en: 'Its probe is failing.', ko: '프로브가 실패합니다.' };
     default:
       return aboutSetting(failure);
   }

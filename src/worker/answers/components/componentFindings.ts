@@ -23,7 +23,7 @@ interface Report extends Pick<Finding, 'id' | 'says'> {
 }
 
 const LOG_MAX = 200;
-const NOT_RUNNING = { en: 'does not run', ko: '실행되고 있지 않습니다' };
+const NOT_RUNNING = { en: 'is not running', ko: '실행되고 있지 않습니다' };
 
 /** Returns a button that types a command into the terminal. */
 export function typed(line: string, en: string, ko: string): Action {
@@ -117,7 +117,7 @@ function absent({ program, site }: Ailment): Report {
   return {
     id: 'manifest-missing',
     says: says(
-      `The kubelet finds no manifest for it in ${code(folder || 'staticPodPath')}.`,
+      `The kubelet cannot find a manifest for it in ${code(folder || 'staticPodPath')}.`,
       `kubelet이 ${code(folder || 'staticPodPath')}에서 매니페스트를 찾지 못합니다.`,
     ),
     action: place?.source.line ? openLine(machine, place.source) : list,
@@ -156,7 +156,7 @@ function withOthers(c: Cluster, finding: Finding, ailing: ReadonlySet<string>): 
   if (!isCarried || missingVoters(c).length > 0) return finding;
   const { en, ko } = finding.says;
   const says = {
-    en: `${en} Another control-plane node does its work.`,
+    en: `${en} Another control plane node is handling its work.`,
     ko: `${ko} 다른 컨트롤 플레인 노드가 그 일을 대신합니다.`,
   };
   return { ...finding, says, tone: 'amber' };
@@ -166,7 +166,7 @@ function withoutMajority(c: Cluster, machines: readonly string[]): Finding {
   const { voters, quorum } = etcdMajority(c);
   const up = voters - machines.length;
   const says = aboutProgram('etcd', machines, NOT_RUNNING, {
-    en: `A write needs ${quorum} of ${voters} members, and ${up} can answer. All that uses the API waits.`,
+    en: `Writes require ${quorum} of ${voters} members, but ${up > 0 ? `only ${up}` : 'none'} can respond. All API clients are blocked.`,
     ko: `쓰기에는 멤버 ${voters}개 중 ${quorum}개가 필요한데 ${up}개만 응답합니다. API를 쓰는 모든 것이 기다립니다.`,
   });
   const button = { en: 'Show the members', ko: '멤버 보기' };

@@ -78,7 +78,7 @@ describe('the problems of components', () => {
   it('tell one broken instance of three from a lost majority', async () => {
     const { run, type, problems } = open({ controlPlanes: 3, nodes: 2 });
     await type(`ssh cp-1 mv ${MANIFESTS}/kube-scheduler.yaml /root`, 'sleep 2');
-    expect(problems()[0]?.sentence).toContain('Another control-plane node does its work.');
+    expect(problems()[0]?.sentence).toContain('Another control plane node is handling its work.');
     for (const target of ['cp-2', 'cp-3'])
       run.command({ do: 'fault', fault: { kind: 'stop', target } });
     await type('sleep 30');

@@ -194,24 +194,24 @@ const CAUSES: Readonly<Record<string, readonly [manifest: string, ...problems: s
         '',
       ),
     ),
-    'ingress-no-controller Ingress/default/shop: No Ingress controller serves the class nginx.',
-    'ingress-service-missing Ingress/default/shop: There is no Service db in default; an Ingress cannot use the one in data.',
+    'ingress-no-controller Ingress/default/shop: No Ingress controller handles the class nginx.',
+    'ingress-service-missing Ingress/default/shop: There is no Service db in default. This Ingress cannot use the Service in data.',
   ],
   'a probe of a port on 127.0.0.1': [
     inNginx(PROBE, edited('listen 80', 'listen 127.0.0.1:80')),
-    'listens-on-loopback ConfigMap/default/settings: nginx listens on 127.0.0.1, which only its own Pod reaches.',
+    'listens-on-loopback ConfigMap/default/settings: nginx listens on 127.0.0.1, so it is reachable only from its own Pod.',
   ],
   'a wrong probe and a wrong target port': [
     inNginx(PROBE, edited('targetPort: 80', 'targetPort: 81')),
-    'target-port-closed Service/default/web: The Service sends to 81, but nginx listens on 80.',
-    `readiness-fails ${WEB}: The probe GET /x gets 404, so this Pod gets no requests.`,
+    'target-port-closed Service/default/web: The Service targets port 81, but nginx listens on 80.',
+    `readiness-fails ${WEB}: The probe GET /x returns 404, so this Pod receives no requests.`,
   ],
   'a second container that crashes': [
     edited(
       '      volumes:',
       "        - { name: side, image: busybox:1.36, command: ['false'] }\n      volumes:",
     ),
-    `container-crashes ${WEB}: The container side of web keeps crashing: exit 1, 2 restarts.`,
+    `container-crashes ${WEB}: The container side of web keeps crashing (exit code 1, 2 restarts).`,
   ],
   'a quota that needs requests': [
     plus(
@@ -221,19 +221,19 @@ const CAUSES: Readonly<Record<string, readonly [manifest: string, ...problems: s
       },
       '',
     ),
-    'pods-refused Job/default/once: The Pods of once are refused: the quota cpu needs requests.cpu in the container job.',
+    'pods-refused Job/default/once: The Pods of once cannot be created: the quota cpu requires requests.cpu in the container job.',
   ],
   'a wrong host in a variable of any name': [
     plus({ 'v1 Pod client': `spec: ${calling(LOOP, 'apis')}` }),
-    'name-not-resolved Pod/default/client: API names apis; there is no such Service. Did you mean api?',
+    'name-not-resolved Pod/default/client: API refers to apis, but there is no such Service. Did you mean api?',
   ],
   'a dropped call to a host in a variable of any name': [
     withPolicy(
       '{ podSelector: {}, ingress: [{ from: [{ namespaceSelector: { matchLabels: { team: a } } }] }] }',
       plus({ 'v1 Pod client': `spec: ${calling(LOOP, 'api')}` }),
     ),
-    `policy-drops-call ${FENCE}: web’s calls are dropped: the policy admits only Namespaces with team=a.`,
-    `policy-drops-call ${FENCE}: client’s calls are dropped: the policy admits only Namespaces with team=a.`,
+    `policy-drops-call ${FENCE}: web’s calls are dropped: the policy allows ingress only from Namespaces with team=a.`,
+    `policy-drops-call ${FENCE}: client’s calls are dropped: the policy allows ingress only from Namespaces with team=a.`,
   ],
 };
 

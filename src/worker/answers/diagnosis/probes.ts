@@ -36,10 +36,10 @@ function failureOf(probe: Probe, message = ''): Worded {
   const status = probe.httpGet && /statuscode: (\d+)/.exec(message)?.[1];
   const port = probe.httpGet && REFUSED.exec(message)?.[1];
   if (status)
-    return { en: `${request} gets ${status}`, ko: `${request}[이/가] ${status} 응답으로 실패` };
+    return { en: `${request} returns ${status}`, ko: `${request}[이/가] ${status} 응답으로 실패` };
   if (port)
     return {
-      en: `${request} finds port ${port} closed`,
+      en: `${request} cannot connect to port ${port}`,
       ko: `${request}[이/가] ${port} 포트가 닫혀 실패`,
     };
   if (!/deadline|timeout|timed out/.test(message))

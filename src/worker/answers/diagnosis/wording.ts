@@ -28,7 +28,7 @@ export function counted(n: number, noun: string): string {
 /** Ends a sentence, and names what exists in place of the missing thing if there is such a thing. */
 export function butThereIs(name: string | undefined): Worded {
   if (name === undefined) return { en: '.**', ko: '' };
-  return { en: `;** there is ${code(name)}.`, ko: ` ${code(name)}[은/는] 있습니다.` };
+  return { en: `.** Did you mean ${code(name)}?`, ko: ` ${code(name)}[은/는] 있습니다.` };
 }
 
 /** Returns a problem as programs get it. */

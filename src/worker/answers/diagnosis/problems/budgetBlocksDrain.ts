@@ -36,7 +36,7 @@ export const budgetBlocksDrain: Rule<'budget'> = {
     if (!held[0]) return [];
     const node = held[0].pod.spec!.nodeName!;
     const says = {
-      en: `**The disruption budget ${name} lets no Pod leave ${node},** which is cordoned: it needs ${counted(desiredHealthy, 'ready Pod')} and has ${currentHealthy}.`,
+      en: `**The disruption budget ${name} blocks evictions from the cordoned node ${node}.** The budget requires ${counted(desiredHealthy, 'ready Pod')} and has ${currentHealthy}.`,
       ko: `**PodDisruptionBudget ${name} 때문에 cordon한 ${node}에서 Pod를 축출할 수 없습니다.** 준비된 Pod가 ${desiredHealthy}개 필요한데 ${currentHealthy}개 있습니다.`,
     };
     const field = ['spec', spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable'];

@@ -49,9 +49,12 @@ const subdomain = (name: string) => ({
   at: 'Deployment/web',
   other: 'db-0.db',
   identity: 'StatefulSet/db',
-  says: `API names db-0.db, but the serviceName of db is ${name}, and there is no such Service.`,
+  says: `API refers to db-0.db, but the serviceName of db is ${name}, and there is no such Service.`,
 });
-const LOOKED_UP = { ...FAILED, says: 'No Service api in default, but web looks it up.' };
+const LOOKED_UP = {
+  ...FAILED,
+  says: 'There is no Service api in default, but web tries to resolve that name.',
+};
 
 describeRule('name-not-resolved', {
   usual: {
@@ -65,21 +68,21 @@ describeRule('name-not-resolved', {
     'a mistyped Service': [
       [CALLER, service('apis')],
       {
-        says: 'API names api; there is no such Service. Did you mean apis?',
+        says: 'API refers to api, but there is no such Service. Did you mean apis?',
         fix: 'Use apis: set "http://apis"',
       },
     ],
     'a mistyped Service that only the search path resolves': [
       [CALLER, service('apis'), observed('api', 'resolved')],
       {
-        says: 'API names api; there is no such Service. Did you mean apis?',
+        says: 'API refers to api, but there is no such Service. Did you mean apis?',
         fix: 'Use apis: set "http://apis"',
       },
     ],
     'a Service in another Namespace': [
       [CALLER, service('other/api')],
       {
-        says: 'No Service api in default; there is one in other.',
+        says: 'There is no Service api in default, but there is one in other.',
         fix: 'Use api.other: set "http://api.other"',
       },
     ],
@@ -87,14 +90,14 @@ describeRule('name-not-resolved', {
       [calling('http://api.other'), service('api')],
       {
         ...ofHost('api.other'),
-        says: 'No Service api in other; there is one in default.',
+        says: 'There is no Service api in other, but there is one in default.',
         fix: 'Use api.default: set "http://api.default"',
       },
     ],
     'a workload without a Service': [
       [CALLER, API],
       {
-        says: 'API names api, but api has no Service.',
+        says: 'API refers to api, but api has no Service.',
         fix: 'Create the Service api: create',
         manifest: {
           apiVersion: 'v1',
@@ -108,7 +111,7 @@ describeRule('name-not-resolved', {
       [calling('localhost:5432'), DATABASE],
       {
         ...ofHost('localhost'),
-        says: 'API names localhost, which is the Pod itself. Did you mean db?',
+        says: 'API refers to localhost, which is the Pod itself. Did you mean db?',
         fix: 'Use db: set "db:5432"',
       },
     ],
@@ -120,7 +123,7 @@ describeRule('name-not-resolved', {
       [byFile('proxy_pass http://api;'), API],
       {
         ...IN_FILE,
-        says: 'proxy names api, but api has no Service.',
+        says: 'proxy refers to api, but api has no Service.',
         fix: 'Create the Service api: create',
         manifest: expect.objectContaining({ kind: 'Service' }),
       },
@@ -129,24 +132,27 @@ describeRule('name-not-resolved', {
       [byFile('proxy_pass http://api;'), service('apis')],
       {
         ...IN_FILE,
-        says: 'No Service api in default; there is apis.',
+        says: 'There is no Service api in default. Did you mean apis?',
         fix: 'Use apis and restart web: set "proxy_pass http://apis;", restart Deployment/web',
       },
     ],
     'a host in the annotation of a stand-in': [
       annotated,
-      { ...IN_ANNOTATION, says: 'calls names api; there is no such Service.' },
+      { ...IN_ANNOTATION, says: 'calls refers to api, but there is no such Service.' },
     ],
     'a Secret without its value or a fix': [
       [bySecret('http://api'), service('other/api')],
-      { ...IN_SECRET, says: 'API names a host; there is no such Service. There is one in other.' },
+      {
+        ...IN_SECRET,
+        says: 'API refers to a host, but there is no such Service. There is one in other.',
+      },
     ],
     'localhost in a Secret without saying so': [
       [bySecret('localhost:5432'), DATABASE],
       {
         ...IN_SECRET,
         identity: 'Secret/settings localhost',
-        says: 'API names a host; there is no such Service. Did you mean db?',
+        says: 'API refers to a host, but there is no such Service. Did you mean db?',
       },
     ],
     'the serviceName of a StatefulSet': [memberOf('members'), subdomain('members')],
@@ -175,7 +181,7 @@ describeRule('service-port-missing', {
   usual: {
     object: 'Service/api',
     field: 'spec.ports',
-    says: 'web calls api:81, but the Service offers 8080.',
+    says: 'web calls api:81, but the Service exposes only 8080.',
     fix: `Add port 81: ${APPEND}`,
     other: 'Deployment/web',
     pods: 'web-0',
@@ -202,7 +208,7 @@ describeRule('service-port-missing', {
     ],
     'no fix with two ports': [
       [TO_81, service('api', [{}, { port: 443 }])],
-      { says: 'web calls api:81, but the Service offers 80, 443.', fix: undefined },
+      { says: 'web calls api:81, but the Service exposes only 80, 443.', fix: undefined },
     ],
     'no fix for UDP': [
       [TO_81, service('api', [{ port: 8080, protocol: 'UDP' }])],
@@ -214,7 +220,7 @@ describeRule('service-port-missing', {
     ],
     'a Secret without its port or a fix': [
       [bySecret('http://api:81'), ON_8080],
-      { says: 'web calls api on another port, but the Service offers 8080.', fix: undefined },
+      { says: 'web calls api on another port, but the Service exposes only 8080.', fix: undefined },
     ],
   },
   ignores: {
@@ -255,7 +261,7 @@ describeRule('service-no-endpoints', {
       clusterDns(0),
       {
         object: 'Deployment/kube-system/coredns',
-        says: 'Pods cannot look up names: the Deployment coredns has 0 replicas.',
+        says: 'Pods cannot resolve DNS names: the Deployment coredns has 0 replicas.',
         at: 'Service/kube-system/kube-dns',
         other: undefined,
         pods: undefined,

@@ -19,11 +19,11 @@ export const certificateExpired: Rule<'gateway' | 'ingress'> = {
         if (!isEarly && !evidence.hasPassed(until + 1)) return [];
         const says = isEarly
           ? {
-              en: `**The certificate in ${code(name)} is not valid before ${dayOf(from)},** so clients refuse it.`,
+              en: `**The certificate in ${code(name)} is not valid before ${dayOf(from)},** so clients reject it.`,
               ko: `**${code(name)}의 인증서는 ${dayOf(from)}부터 유효합니다.** 그때까지 클라이언트가 거부합니다.`,
             }
           : {
-              en: `**The certificate in ${code(name)} expired on ${dayOf(until)},** so clients refuse it.`,
+              en: `**The certificate in ${code(name)} expired on ${dayOf(until)},** so clients reject it.`,
               ko: `**${code(name)}의 인증서가 ${dayOf(until)}에 만료되어** 클라이언트가 거부합니다.`,
             };
         return { field, other: key, identity: `${owner} ${key}`, says };

@@ -14,7 +14,7 @@ export const certificateInvalid: Rule<'gateway' | 'ingress'> = {
         if (error === undefined) return [];
         const why = plain(error, ERROR_MAX);
         const says = {
-          en: `**The Secret ${code(name)} holds no certificate with its key:** ${why}.`,
+          en: `**The Secret ${code(name)} has no valid certificate and key pair:** ${why}.`,
           ko: `**Secret ${code(name)}에 짝이 맞는 인증서와 키가 없습니다.** ${why}`,
         };
         return { field, other: key, identity: `${owner} ${key}`, says };

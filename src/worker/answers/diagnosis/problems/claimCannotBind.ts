@@ -38,12 +38,12 @@ function noVolume({ object, evidence }: Claim): Worded {
   const [en, ko] =
     evidence.isReal && name === '' && classOfClaim(object) === ''
       ? [
-          ' Without a StorageClass none is made: create one.',
+          ' The claim has no StorageClass, so create the volume manually.',
           ' StorageClass가 없으면 자동으로 만들어지지 않으니 직접 만드세요.',
         ]
       : ['', ''];
   return {
-    en: `**No free PersistentVolume${name} fits** ${wanted}.${en}`,
+    en: `**No available PersistentVolume${name} matches** ${wanted}.${en}`,
     ko: `${wanted}에 맞는 **사용 가능한 PersistentVolume${name ? `${name}[이/가]` : '이'} 없습니다.**${ko}`,
   };
 }
@@ -63,7 +63,7 @@ function noClass(name: string): Reason {
 
 function noProvisioner(name: string, provisioner: string): Reason {
   const says = {
-    en: `**Nothing here makes volumes of the class ${code(name)}:** it needs ${code(provisioner)}.`,
+    en: `**The StorageClass ${code(name)} cannot create volumes** without the provisioner ${code(provisioner)}.`,
     ko: `**${code(name)} 클래스의 볼륨을 만들 수 없습니다.** ${code(provisioner)}[이/가] 필요합니다.`,
   };
   return { says, ofClass: true };
@@ -79,7 +79,7 @@ function reportedReason(claim: Claim): Reason | undefined {
     const why = plain(message.replace(/^failed to provision volume with [^:]*: /, ''), MESSAGE_MAX);
     return {
       says: {
-        en: `**No volume is made for this claim:** ${why}`,
+        en: `**A volume cannot be provisioned for this claim:** ${why}`,
         ko: `**이 클레임의 볼륨을 만들지 못합니다.** ${why}`,
       },
     };

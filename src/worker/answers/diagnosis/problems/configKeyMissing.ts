@@ -8,14 +8,14 @@ import { code } from '../wording.ts';
 function noKey(name: string, key: string, meant: string | undefined): Worded {
   const has = meant === undefined ? undefined : code(meant);
   return {
-    en: `**${name} has no key ${code(key)}${has ? `;** it has ${has}.` : '.**'}`,
+    en: `**${name} has no key ${code(key)}${has ? `.** It contains ${has}.` : '.**'}`,
     ko: `**${name}에 ${code(key)} 키가 없습니다.**${has ? ` ${has}[은/는] 있습니다.` : ''}`,
   };
 }
 
 function onlyBinary(name: string, key: string): Worded {
   return {
-    en: `**${name} has ${code(key)} only in \`binaryData\`,** which a variable cannot use.`,
+    en: `**${name} has ${code(key)} only in \`binaryData\`,** which environment variables cannot use.`,
     ko: `**${name}의 ${code(key)} 키는 \`binaryData\`에만 있어** 환경 변수로 쓸 수 없습니다.`,
   };
 }

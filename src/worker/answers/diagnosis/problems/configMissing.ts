@@ -32,7 +32,7 @@ function unmadeBy({ evidence, namespace, key }: WorkloadSubject): Worded | undef
     );
   return (
     maker && {
-      en: ` The Job ${maker.name} ran as a stand-in, which creates nothing.`,
+      en: ` The Job ${maker.name} ran a stand-in program, so it created nothing.`,
       ko: ` Job ${maker.name}[은/는] 대체 프로그램으로 실행되어 아무것도 만들지 않습니다.`,
     }
   );

@@ -38,7 +38,7 @@ const job = (argument: string, shape: Shape = {}) =>
 const REFERENCE = `${CONTAINER}.env[0].valueFrom.configMapKeyRef`;
 const SECOND_NAME = `${CONTAINER}.env[1].valueFrom.configMapKeyRef.name`;
 const SIMILAR = {
-  says: 'There is no ConfigMap settings; there is setting.',
+  says: 'There is no ConfigMap settings. Did you mean setting?',
   identity: 'Deployment/web ConfigMap/settings',
 };
 
@@ -104,7 +104,7 @@ describeRule('config-missing', {
         job('', { container: { image: 'acme/setup' }, spec: { serviceAccountName: 'setup' } }),
       ],
       {
-        says: 'There is no ConfigMap settings. The Job setup ran as a stand-in, which creates nothing.',
+        says: 'There is no ConfigMap settings. The Job setup ran a stand-in program, so it created nothing.',
       },
     ],
     'a name of a Job without Pods': [[reading(), job('--name=settings', { pods: [] })]],
@@ -154,18 +154,18 @@ describeRule('config-key-missing', {
     'a similar key': [
       [reading(), configMap({ mode: '' })],
       {
-        says: 'settings has no key MODE; it has mode.',
+        says: 'settings has no key MODE. It contains mode.',
         fix: 'Use mode: set "mode"',
         identity: undefined,
       },
     ],
     'no fix for a StatefulSet': [
       [reading([variable()], { kind: 'StatefulSet' }), configMap({ mode: '' })],
-      { object: 'StatefulSet/web', says: 'settings has no key MODE; it has mode.' },
+      { object: 'StatefulSet/web', says: 'settings has no key MODE. It contains mode.' },
     ],
     'a variable from binaryData': [
       [reading(), BINARY],
-      { says: 'settings has MODE only in binaryData, which a variable cannot use.' },
+      { says: 'settings has MODE only in binaryData, which environment variables cannot use.' },
     ],
     'a variable that the kubelet misses': [
       [real('ConfigMap'), refused("couldn't find key MODE in ConfigMap default/settings")],
@@ -214,7 +214,7 @@ describeRule('env-outdated', {
   usual: {
     ...ofKind('Deployment'),
     field: `${CONTAINER}.env[0]`,
-    says: '1 Pod still runs with the old MODE.',
+    says: '1 Pod still runs with the old value of MODE.',
     other: 'ConfigMap/settings',
     pods: 'web-0',
     tone: 'amber',
@@ -224,7 +224,7 @@ describeRule('env-outdated', {
     'a changed key': [outdated({ others: [{ name: 'logs' }] }), { korean: '이전 MODE 값으로' }],
     'the Pods that are as old as the change or older': [
       outdated({ pods: [startedAgo(59), startedAgo(60), {}] }),
-      { says: '2 Pods still run with the old MODE.', pods: 'web-1 web-2' },
+      { says: '2 Pods still run with the old value of MODE.', pods: 'web-1 web-2' },
     ],
     'the changed one of several variables': [
       [

@@ -22,7 +22,7 @@ const REFUSALS: readonly Refusal[] = [
   [
     /cpu\.max: invalid/,
     'resources',
-    'its CPU limit is more than the kernel accepts',
+    'its CPU limit is higher than the kernel allows',
     'CPU 한도가 커널이 허용하는 값보다 큽니다',
   ],
   [
@@ -52,13 +52,13 @@ const REFUSALS: readonly Refusal[] = [
   [
     /contains nul byte/,
     'env',
-    'a variable contains a zero byte',
+    'an environment variable contains a null byte',
     '환경 변수에 널 바이트가 있습니다',
   ],
   [
     /no (?:users|groups) found/,
     'image',
-    "its image's `USER` names an account that the image lacks",
+    "its image's `USER` refers to an account that is not in the image",
     '이미지의 `USER`에 지정한 계정이 이미지에 없습니다',
   ],
   [
@@ -101,7 +101,7 @@ const SANDBOX_REFUSALS: readonly Refusal[] = [
 function mountFault(path: string, why: string): Worded {
   if (why.includes('cannot create subdirectories')) {
     return {
-      en: `the mount at ${path} needs a directory where there is a file. One file needs a \`subPath\` that exists`,
+      en: `the mount at ${path} needs a directory but found a file. To mount a single file, use an existing \`subPath\``,
       ko: `${path} 마운트에는 디렉터리가 필요한데 그 자리에 파일이 있습니다. 파일 하나만 마운트하려면 실제로 있는 \`subPath\`가 필요합니다`,
     };
   }
@@ -154,7 +154,7 @@ function faultOf(
   });
   if (message.includes('runAsNonRoot') || message.includes('non-root')) {
     return fault('securityContext', {
-      en: '`runAsNonRoot` needs a numeric user other than 0',
+      en: '`runAsNonRoot` requires a numeric user ID other than 0',
       ko: '`runAsNonRoot`에는 0이 아닌 숫자 사용자 ID가 필요합니다',
     });
   }
@@ -164,7 +164,7 @@ function faultOf(
   if (path !== undefined) return fault('volumeMounts', mountFault(code(path), why));
   if (message.includes('no command specified')) {
     return fault('image', {
-      en: 'neither it nor its image has a command',
+      en: 'neither the container nor its image specifies a command',
       ko: '컨테이너에도 이미지에도 명령이 없습니다',
     });
   }
@@ -180,7 +180,7 @@ function faultOf(
     return fault('', { en: code(reason), ko: `이유는 ${code(reason)}입니다` });
   }
   return fault(list, {
-    en: `its image has no program ${code(program)}`,
+    en: `its image does not contain the executable ${code(program)}`,
     ko: `이미지에 ${code(program)} 프로그램이 없습니다`,
   });
 }

@@ -27,12 +27,12 @@ export const containerCrashes: Rule<'workload'> = {
       .map(({ name, field, pod, exitCode, container, status: { restartCount: n = 0 } }) => {
         const who = whoEnds(w, name);
         const [en, ko] =
-          exitCode === 0 ? ['ending', '끝납니다'] : ['crashing', '비정상 종료됩니다'];
+          exitCode === 0 ? ['exiting', '끝납니다'] : ['crashing', '비정상 종료됩니다'];
         return {
           field: [...field, container.command ? 'command' : container.args ? 'args' : 'image'],
           pods: [pod],
           says: {
-            en: `**${who.en} keeps ${en}:** exit ${exitCode}, ${counted(n, 'restart')}.`,
+            en: `**${who.en} keeps ${en}** (exit code ${exitCode}, ${counted(n, 'restart')}).`,
             ko: `**${who.ko} 계속 ${ko}.** 종료 코드 ${exitCode}, 재시작 ${n}번입니다.`,
           },
           action: showLogs(pod, name),

@@ -63,7 +63,7 @@ function outdatedIn(w: WorkloadSubject, c: TemplateContainer): readonly Fault[] 
   if (!first) return [];
   const [n, name] = [stale.length, code(first.key)];
   const says = {
-    en: `**${counted(n, 'Pod')} still ${n > 1 ? 'run' : 'runs'}** ${first.isNew ? 'without' : 'with the old'} ${name}.`,
+    en: `**${counted(n, 'Pod')} still ${n > 1 ? 'run' : 'runs'}** ${first.isNew ? 'without' : 'with the old value of'} ${name}.`,
     ko: `**Pod ${n}개가 아직** ${first.isNew ? `${name} 없이` : `이전 ${name} 값으로`} 실행 중입니다.`,
   };
   const restart: Action = {

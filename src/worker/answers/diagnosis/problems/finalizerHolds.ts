@@ -66,9 +66,9 @@ export const finalizerHolds: Rule<'held'> = {
       if (user === undefined && (OWN.test(finalizer) || mayEnd())) return [];
       const why: Worded = user
         ? { en: `until ${user} is gone`, ko: `${user}[이/가] 사라질 때까지` }
-        : { en: 'until a controller removes it', ko: '컨트롤러가 제거할 때까지' };
+        : { en: 'until a controller removes the finalizer', ko: '컨트롤러가 제거할 때까지' };
       const says = {
-        en: `**${what} is deleted but stays:** the finalizer ${code(finalizer)} holds it ${why.en}.`,
+        en: `**${what} is stuck terminating.** The finalizer ${code(finalizer)} blocks deletion ${why.en}.`,
         ko: `**${what}[을/를] 삭제했지만 남아 있습니다.** ${why.ko} 파이널라이저 ${code(finalizer)}[이/가] 삭제를 막습니다.`,
       };
       const show = {

@@ -25,7 +25,7 @@ export const gatewayNoController: Rule<'gateway'> = {
     const [name, ours] = [code(object.spec.gatewayClassName), code(GATEWAY_CLASS)];
     const hasOurs = objects.gatewayClass(GATEWAY_CLASS)?.spec.controllerName === GATEWAY_CONTROLLER;
     const says = {
-      en: `**No controller serves the class ${name}${hasOurs ? `;** one serves ${ours}.` : '.**'}`,
+      en: `**No controller handles the class ${name}${hasOurs ? `.** The installed controller handles ${ours}.` : '.**'}`,
       ko: `${name} 클래스를 처리할 **컨트롤러가 없습니다.**${hasOurs ? ` ${ours} 클래스에는 있습니다.` : ''}`,
     };
     return [{ field, says, action: hasOurs ? useValue(key, [field], GATEWAY_CLASS) : INSTALL }];

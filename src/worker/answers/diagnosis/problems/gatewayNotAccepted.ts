@@ -18,7 +18,7 @@ const quoted = ({ message, reason }: Failure): string =>
 function ofGateway(failure: Failure): Fault {
   const why = quoted(failure);
   const says = {
-    en: `**The Gateway takes no requests.** ${why}.`,
+    en: `**The Gateway is not accepting requests.** ${why}.`,
     ko: `**Gateway가 요청을 받지 않습니다.** ${why}`,
   };
   return { field: ['spec', ...(failure.reason?.includes('Address') ? ['addresses'] : [])], says };
@@ -27,7 +27,7 @@ function ofGateway(failure: Failure): Fault {
 function ofListener(listener: string, index: number, failure: Failure): Fault {
   const [name, why] = [code(listener), quoted(failure)];
   const says = {
-    en: `**The listener ${name} takes no requests.** ${why}.`,
+    en: `**The listener ${name} is not accepting requests.** ${why}.`,
     ko: `**리스너 ${name}[은/는] 요청을 받지 않습니다.** ${why}`,
   };
   return { field: ['spec', 'listeners', index], says };

@@ -35,7 +35,7 @@ describeRule('gateway-no-controller', {
   usual: {
     object: 'Gateway/edge',
     field: 'spec.gatewayClassName',
-    says: 'No controller serves the class istio.',
+    says: 'No controller handles the class istio.',
     fix: 'Install one: install gateway',
   },
   reports: {
@@ -45,7 +45,7 @@ describeRule('gateway-no-controller', {
     'the class of the add-on as a fix': [
       gateway([{}], ISTIO),
       {
-        says: 'No controller serves the class istio; one serves kubarium.',
+        says: 'No controller handles the class istio. The installed controller handles kubarium.',
         fix: 'Use kubarium: set "kubarium"',
       },
     ],
@@ -87,7 +87,7 @@ const unprogrammed = (seconds: number) =>
   );
 const ofListener = (index: number, name: string, why: string) => ({
   field: `spec.listeners[${index}]`,
-  says: `The listener ${name} takes no requests. ${why}.`,
+  says: `The listener ${name} is not accepting requests. ${why}.`,
 });
 
 describeRule('gateway-not-accepted', {
@@ -95,7 +95,9 @@ describeRule('gateway-not-accepted', {
   reports: {
     'an address of an unknown type': [
       gateway([{}], { spec: { addresses: [{ type: 'Hostname' }] } }),
-      { says: 'The Gateway takes no requests. not modelled: addresses of the type Hostname.' },
+      {
+        says: 'The Gateway is not accepting requests. not modelled: addresses of the type Hostname.',
+      },
     ],
     'an address that cannot be used': [
       gateway(
@@ -105,7 +107,7 @@ describeRule('gateway-not-accepted', {
           message: '192.0.2.1 is taken.',
         }),
       ),
-      { says: 'The Gateway takes no requests. 192.0.2.1 is taken.' },
+      { says: 'The Gateway is not accepting requests. 192.0.2.1 is taken.' },
     ],
     'the only listener, not its Gateway': [
       gateway([{ name: 'db', protocol: 'TCP' }]),
@@ -121,11 +123,11 @@ describeRule('gateway-not-accepted', {
     ],
     'a real Gateway that is refused': [
       [real(), foreign(REFUSED)],
-      { field: 'spec', says: 'The Gateway takes no requests. Too many listeners.' },
+      { field: 'spec', says: 'The Gateway is not accepting requests. Too many listeners.' },
     ],
     'a real Gateway that is not programmed after 300 s': [
       [real(), unprogrammed(300)],
-      { says: 'The Gateway takes no requests. AddressNotAssigned.' },
+      { says: 'The Gateway is not accepting requests. AddressNotAssigned.' },
     ],
   },
   ignores: {
@@ -147,7 +149,7 @@ describeRule('gateway-not-accepted', {
 const HTTPS_ON_80 = { ...https(), port: 80 };
 const conflict = (index: number, names: string, port: number) => ({
   field: `spec.listeners[${index}].port`,
-  says: `The listeners ${names} use port ${port} for HTTP and HTTPS at once, so neither takes requests.`,
+  says: `The listeners ${names} use port ${port} for both HTTP and HTTPS, so neither accepts requests.`,
   identity: `Gateway/edge ${port}`,
 });
 
@@ -208,7 +210,7 @@ describeRule('grant-missing', {
   usual: {
     object: 'HTTPRoute/shop',
     field: 'spec.rules[0].backendRefs[0].namespace',
-    says: 'No ReferenceGrant in other lets HTTPRoutes of default use the Service web.',
+    says: 'No ReferenceGrant in other allows HTTPRoutes in default to use the Service web.',
     fix: 'Add a ReferenceGrant: create',
     manifest: grant('HTTPRoute', 'Service', 'web'),
     other: 'Service/other/web',
@@ -222,7 +224,7 @@ describeRule('grant-missing', {
       {
         object: 'Gateway/edge',
         field: 'spec.listeners[0].tls.certificateRefs[0].namespace',
-        says: 'No ReferenceGrant in other lets Gateways of default use the Secret shop-tls.',
+        says: 'No ReferenceGrant in other allows Gateways in default to use the Secret shop-tls.',
         manifest: grant('Gateway', 'Secret', 'shop-tls'),
         other: 'Secret/other/shop-tls',
         identity: 'Gateway/edge Secret/other/shop-tls',
@@ -277,7 +279,7 @@ const AT_INGRESS = {
   identity: 'Ingress/shop Secret/shop-tls',
 };
 const WRONG_KEY = tlsSecret({}, 'shop-tls', 'another');
-const SIMILAR = 'The certificate’s Secret shop-tls does not exist; there is shop-tsl.';
+const SIMILAR = 'The certificate’s Secret shop-tls does not exist. Did you mean shop-tsl?';
 const SECOND_USE = 'spec.listeners[0].tls.certificateRefs[2].name';
 
 describeRule('certificate-missing', {
@@ -315,7 +317,7 @@ const LONG_LABEL = btoa(toPem('A'.repeat(30), { key: '' }));
 describeRule('certificate-invalid', {
   usual: {
     ...AT_GATEWAY,
-    says: 'The Secret shop-tls holds no certificate with its key: tls: private key does not match public key.',
+    says: 'The Secret shop-tls has no valid certificate and key pair: tls: private key does not match public key.',
   },
   reports: {
     'a wrong key at a Gateway': [[secured(), WRONG_KEY]],
@@ -323,7 +325,7 @@ describeRule('certificate-invalid', {
     'the first 120 characters of the error': [
       [secured(), object('Secret', 'shop-tls', { data: { 'tls.crt': LONG_LABEL } })],
       {
-        says: 'The Secret shop-tls holds no certificate with its key: tls: failed to find "CERTIFICATE" PEM block in certificate input after skipping PEM blocks of the following types: [AAA….',
+        says: 'The Secret shop-tls has no valid certificate and key pair: tls: failed to find "CERTIFICATE" PEM block in certificate input after skipping PEM blocks of the following types: [AAA….',
       },
     ],
   },
@@ -333,7 +335,7 @@ describeRule('certificate-invalid', {
 describeRule('certificate-expired', {
   usual: {
     ...AT_GATEWAY,
-    says: 'The certificate in shop-tls expired on 2025-12-31, so clients refuse it.',
+    says: 'The certificate in shop-tls expired on 2025-12-31, so clients reject it.',
   },
   reports: {
     'the first moment after its end': [[secured(), tlsSecret({ until: EPOCH - 1 })]],
@@ -343,7 +345,7 @@ describeRule('certificate-expired', {
     ],
     'the last moment before its start': [
       [secured(), tlsSecret({ from: EPOCH + 1 })],
-      { says: 'The certificate in shop-tls is not valid before 2026-01-01, so clients refuse it.' },
+      { says: 'The certificate in shop-tls is not valid before 2026-01-01, so clients reject it.' },
     ],
   },
   ignores: {

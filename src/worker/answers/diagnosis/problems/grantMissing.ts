@@ -29,7 +29,7 @@ export const grantMissing: Rule<'gateway' | 'route'> = {
           other: key,
           identity: `${owner} ${key}`,
           says: {
-            en: `**No ReferenceGrant in ${namespace} lets ${object.kind}s of ${own} use the ${kind} ${code(name)}.**`,
+            en: `**No ReferenceGrant in ${namespace} allows ${object.kind}s in ${own} to use the ${kind} ${code(name)}.**`,
             ko: `${own}의 ${object.kind}[이/가] ${kind} ${code(name)}[을/를] 쓰도록 허용하는 **ReferenceGrant가 ${namespace}에 없습니다.**`,
           },
           action: evidence.get(key) ? { button, remedy } : undefined,

@@ -16,7 +16,7 @@ export const hpaTargetMissing: Rule<'autoscaler'> = {
     const { en, ko } = butThereIs(meant);
     const field = ['spec', 'scaleTargetRef', 'name'];
     const says = {
-      en: `**The HPA finds no ${kind} ${code(name)}${en}`,
+      en: `**The HPA cannot find the ${kind} ${code(name)}${en}`,
       ko: `**HPA의 대상인 ${kind} ${code(name)}[이/가] 없습니다.**${ko}`,
     };
     const at = meant === undefined ? hpa.key : hpa.keyOf(kind, meant);

@@ -58,7 +58,7 @@ function sentenceOf(image: string, reason: string, failure?: string): Worded {
   }
   if (reason === 'ErrImageNeverPull') {
     return {
-      en: `**The node has no ${name},** and the pull policy is Never.`,
+      en: `**The image ${name} is not on the node,** and the pull policy is Never.`,
       ko: `**노드에 ${name}[이/가] 없는데** 이미지 풀 정책이 Never입니다.`,
     };
   }
@@ -71,7 +71,7 @@ function sentenceOf(image: string, reason: string, failure?: string): Worded {
   }
   if (lookUpImage(image).kind !== 'private') {
     return {
-      en: `**The registry has no ${name}.**`,
+      en: `**The image ${name} is not in the registry.**`,
       ko: `**레지스트리에 ${name}[이/가] 없습니다.**`,
     };
   }

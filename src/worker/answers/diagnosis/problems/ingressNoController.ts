@@ -44,11 +44,11 @@ export const ingressNoController: Rule<'ingress'> = {
     const says =
       name === undefined
         ? {
-            en: '**No Ingress controller** serves an Ingress without a class.',
+            en: '**No Ingress controller** handles an Ingress without a class.',
             ko: '클래스가 없는 Ingress를 처리할 **Ingress 컨트롤러가 없습니다.**',
           }
         : {
-            en: `**No Ingress controller** serves the class ${code(name)}.`,
+            en: `**No Ingress controller** handles the class ${code(name)}.`,
             ko: `${code(name)} 클래스를 처리할 **Ingress 컨트롤러가 없습니다.**`,
           };
     if (served.length > 0) return [{ field, says, action: useValue(key, [field], only(served)) }];

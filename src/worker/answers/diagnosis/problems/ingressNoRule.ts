@@ -24,7 +24,7 @@ export const ingressNoRule: Rule<'ingress'> = {
     if (isKnown && !serves(object)) return [];
     const what = code(isKnown ? path : host);
     const says = {
-      en: `**No rule matches ${isKnown ? '' : 'the host '}${what},** so the controller answers 404.`,
+      en: `**No rule matches ${isKnown ? '' : 'the host '}${what},** so the controller returns 404.`,
       ko: `**${isKnown ? '' : '호스트 '}${what}에 맞는 규칙이 없어** 컨트롤러가 404로 응답합니다.`,
     };
     const action = goTo('Go to the rules', '규칙으로 가기');

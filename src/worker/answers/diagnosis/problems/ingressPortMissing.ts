@@ -20,7 +20,7 @@ export const ingressPortMissing: Rule<'ingress'> = {
         field: [...field, 'port'],
         other: key,
         says: {
-          en: `**The Ingress sends to ${name}:${asked},** but the Service offers ${offered}.`,
+          en: `**The Ingress forwards to ${name}:${asked},** but the Service exposes only ${offered}.`,
           ko: `**Ingress는 ${name}:${asked}[으로/로] 보내지만** Service의 포트는 ${offered}입니다.`,
         },
         action: port ? setField(button, ingress, [...field, 'port'], { number: port }) : undefined,

@@ -14,7 +14,7 @@ export const ingressServiceMissing: Rule<'ingress'> = {
       const { en, ko } =
         meant === undefined && home !== undefined
           ? {
-              en: ` in ${ingress.namespace};** an Ingress cannot use the one in ${home}.`,
+              en: ` in ${ingress.namespace}.** This Ingress cannot use the Service in ${home}.`,
               ko: ` ${home}에는 있지만 Ingress는 자기 Namespace의 Service만 쓸 수 있습니다.`,
             }
           : butThereIs(meant);

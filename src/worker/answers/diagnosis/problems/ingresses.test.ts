@@ -32,14 +32,17 @@ const annotated = (seconds: number) =>
       },
     },
   );
-const NO_CLASS = { says: 'No Ingress controller serves an Ingress without a class.', identity: '' };
+const NO_CLASS = {
+  says: 'No Ingress controller handles an Ingress without a class.',
+  identity: '',
+};
 const USE_NGINX = { ...NO_CLASS, identity: undefined, fix: 'Use nginx: set "nginx"' };
 
 describeRule('ingress-no-controller', {
   usual: {
     object: 'Ingress/shop',
     field: 'spec.ingressClassName',
-    says: 'No Ingress controller serves the class nginx.',
+    says: 'No Ingress controller handles the class nginx.',
     fix: 'Install one: install ingress',
     identity: 'nginx',
   },
@@ -50,7 +53,7 @@ describeRule('ingress-no-controller', {
     'a class that the add-on would not serve': [
       ingress({ ingressClassName: 'traefik' }),
       {
-        says: 'No Ingress controller serves the class traefik.',
+        says: 'No Ingress controller handles the class traefik.',
         identity: 'traefik',
         fix: undefined,
       },
@@ -116,7 +119,7 @@ describeRule('ingress-no-rule', {
   usual: {
     object: 'Ingress/shop',
     field: 'spec.rules',
-    says: 'No rule matches /cart, so the controller answers 404.',
+    says: 'No rule matches /cart, so the controller returns 404.',
     fix: 'Go to the rules: line',
     tone: 'amber',
     identity: '',
@@ -135,7 +138,7 @@ describeRule('ingress-no-rule', {
     'an unknown host': [
       [SHOP, requested('shp.test', '/shop')],
       {
-        says: 'No rule matches the host shp.test, so the controller answers 404.',
+        says: 'No rule matches the host shp.test, so the controller returns 404.',
         korean: '호스트 shp.test',
       },
     ],
@@ -153,7 +156,10 @@ describeRule('ingress-no-rule', {
 
 const BACKEND = 'spec.rules[0].http.paths[0].backend.service';
 const TO_WEB = ingress({ rules: [rule('shop.test')] });
-const SIMILAR = { says: 'There is no Service web; there is webs.', fix: 'Use webs: set "webs"' };
+const SIMILAR = {
+  says: 'There is no Service web. Did you mean webs?',
+  fix: 'Use webs: set "webs"',
+};
 
 describeRule('ingress-service-missing', {
   usual: {
@@ -171,7 +177,7 @@ describeRule('ingress-service-missing', {
     ],
     'a Service in another Namespace': [
       [TO_WEB, service('other/web')],
-      { says: 'There is no Service web in default; an Ingress cannot use the one in other.' },
+      { says: 'There is no Service web in default. This Ingress cannot use the Service in other.' },
     ],
     'no Namespace if two have the name': [[TO_WEB, service('other/web'), service('third/web')]],
     'each use, and fixes all of them': [
@@ -204,7 +210,7 @@ describeRule('ingress-port-missing', {
   usual: {
     object: 'Ingress/shop',
     field: `${BACKEND}.port`,
-    says: 'The Ingress sends to web:80, but the Service offers 8080.',
+    says: 'The Ingress forwards to web:80, but the Service exposes only 8080.',
     fix: 'Use port 8080: set {"number":8080}',
     other: 'Service/web',
   },
@@ -212,11 +218,14 @@ describeRule('ingress-port-missing', {
     'a wrong number': [[TO_WEB, WEB]],
     'a wrong name': [
       [toPort({ name: 'www' }), WEB],
-      { says: 'The Ingress sends to web:www, but the Service offers 8080.' },
+      { says: 'The Ingress forwards to web:www, but the Service exposes only 8080.' },
     ],
     'two ports without choosing': [
       [toPort({ number: 81 }), service('web', [{}, { port: 443 }])],
-      { says: 'The Ingress sends to web:81, but the Service offers 80, 443.', fix: undefined },
+      {
+        says: 'The Ingress forwards to web:81, but the Service exposes only 80, 443.',
+        fix: undefined,
+      },
     ],
   },
   ignores: {

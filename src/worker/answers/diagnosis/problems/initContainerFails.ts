@@ -13,7 +13,7 @@ export const initContainerFails: Rule<'workload'> = {
         field: [...field, 'command'],
         pods: [pod],
         says: {
-          en: `**The init container ${name} keeps failing** with exit ${exitCode}, so ${w.name} does not start.`,
+          en: `**The init container ${name} keeps failing** with exit code ${exitCode}, so ${w.name} cannot start.`,
           ko: `**초기화 컨테이너 ${name}[이/가] 종료 코드 ${exitCode}[으로/로] 계속 실패해** ${w.name}[이/가] 시작되지 않습니다.`,
         },
         action: showLogs(pod, name),

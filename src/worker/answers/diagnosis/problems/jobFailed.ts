@@ -27,7 +27,7 @@ export const jobFailed: Rule<'workload'> = {
     const failed = w.containersIn(pods).find((c) => c.status.state?.terminated?.exitCode);
     const { exitCode, reason: why = 'Error' } = failed?.status.state?.terminated ?? {};
     const isLate = reason === 'DeadlineExceeded';
-    const detail = failed && !isLate ? (why === 'Error' ? `exit ${exitCode}` : why) : reason;
+    const detail = failed && !isLate ? (why === 'Error' ? `exit code ${exitCode}` : why) : reason;
     const name =
       w.kind === 'Job'
         ? { en: `The Job ${w.name}`, ko: `Job ${w.name}[이/가]` }

@@ -28,7 +28,7 @@ export const listensOnLoopback: Rule<'service'> = {
           pods: w.pods,
           breaks: [w.key, `loopback ${w.key} ${socket.port}`],
           says: {
-            en: `**${container} listens on 127.0.0.1,** which only its own Pod reaches.`,
+            en: `**${container} listens on 127.0.0.1,** so it is reachable only from its own Pod.`,
             ko: `**${container}[은/는] 127.0.0.1에서 리슨하므로** 같은 Pod에서만 접속할 수 있습니다.`,
           },
         };

@@ -8,7 +8,7 @@ const ADDRESS_S = 300;
 const PENDING: Fault = {
   field: ['spec', 'type'],
   says: {
-    en: `**No load balancer has given an address in ${ADDRESS_S / 60} minutes.** A local cluster has none by default.`,
+    en: `**No load balancer has assigned an address after ${ADDRESS_S / 60} minutes.** Local clusters have no load balancer by default.`,
     ko: `**${ADDRESS_S / 60}분 동안 주소를 할당한 로드 밸런서가 없습니다.** 로컬 클러스터에는 기본적으로 로드 밸런서가 없습니다.`,
   },
   breaks: [],
@@ -17,7 +17,7 @@ const PENDING: Fault = {
 function reported(message = ''): Fault {
   const why = plain(message.replace(/^Error syncing load balancer: /, ''), MESSAGE_MAX);
   const says = {
-    en: `**The load balancer gives no address:** ${why}`,
+    en: `**The load balancer cannot assign an address:** ${why}`,
     ko: `**로드 밸런서가 주소를 할당하지 못합니다.** ${why}`,
   };
   return { ...PENDING, says };
@@ -28,7 +28,7 @@ function unservedClass(object: string, name: string): Fault {
   return {
     field,
     says: {
-      en: `**Nothing in this cluster hands out addresses** for the class ${code(name)}.`,
+      en: `**No load balancer assigns addresses** for the class ${code(name)}.`,
       ko: `이 클러스터에는 ${code(name)} 클래스에 **외부 주소를 할당하는 곳이 없습니다.**`,
     },
     action: {
@@ -53,7 +53,7 @@ export const loadBalancerNoAddress: Rule<'service'> = {
     if (evidence.isReal) return [reported(failure.message)];
     const address = spec.loadBalancerIP ? code(spec.loadBalancerIP) : '';
     const says = {
-      en: `**The load balancer ${address ? `cannot give the address ${address}` : 'has no free address'}.**`,
+      en: `**The load balancer ${address ? `cannot assign the address ${address}` : 'has no free address'}.**`,
       ko: `**로드 밸런서가 주소${address ? ` ${address}[을/를]` : '를'} 할당할 수 없습니다.**`,
     };
     return [{ field: ['spec', address ? 'loadBalancerIP' : 'type'], says, breaks: [] }];

@@ -15,8 +15,11 @@ const isSecret = ({ holder }: NamedHost): boolean => holder.startsWith('Secret/'
 /** Begins a sentence with the place of a host. The value of a Secret is left out. */
 function names(named: NamedHost): Worded {
   const where = plain(named.where.slice(named.where.lastIndexOf('/') + 1));
-  if (isSecret(named)) return { en: `${where} names a host`, ko: `${where}에 적힌 호스트` };
-  return { en: `${where} names ${plain(named.host)}`, ko: `${where}에 적힌 ${plain(named.host)}` };
+  if (isSecret(named)) return { en: `${where} refers to a host`, ko: `${where}에 적힌 호스트` };
+  return {
+    en: `${where} refers to ${plain(named.host)}`,
+    ko: `${where}에 적힌 ${plain(named.host)}`,
+  };
 }
 
 function sentenceOf(w: WorkloadSubject, named: NamedHost): Worded {
@@ -42,24 +45,27 @@ function sentenceOf(w: WorkloadSubject, named: NamedHost): Worded {
         ? { en: ` There is one in ${home}.`, ko: ` ${home}에는 있습니다.` }
         : asks;
     return {
-      en: `**${en};** there is no such Service.${there.en}`,
+      en: `**${en},** but there is no such Service.${there.en}`,
       ko: `**${ko}[은/는] 없는 Service입니다.**${there.ko}`,
     };
   }
   const [name = '', namespace = w.namespace] = host.split('.');
   const none = {
-    en: `**No Service ${code(name)} in ${namespace}`,
+    en: `**There is no Service ${code(name)} in ${namespace}`,
     ko: `**${namespace}에 Service ${code(name)}[이/가] 없습니다.**`,
   };
   if (meant?.is === 'elsewhere')
-    return { en: `${none.en};** there is one in ${home}.`, ko: `${none.ko} ${home}에는 있습니다.` };
+    return {
+      en: `${none.en},** but there is one in ${home}.`,
+      ko: `${none.ko} ${home}에는 있습니다.`,
+    };
   if (meant)
     return {
-      en: `${none.en};** there is ${code(other)}.`,
+      en: `${none.en}.** Did you mean ${code(other)}?`,
       ko: `${none.ko} ${code(other)}[은/는] 있습니다.`,
     };
   return {
-    en: `${none.en},** but ${w.name} looks it up.`,
+    en: `${none.en},** but ${w.name} tries to resolve that name.`,
     ko: `${none.ko} ${w.name}[이/가] 이 이름을 조회합니다.`,
   };
 }

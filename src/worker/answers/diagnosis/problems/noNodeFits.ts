@@ -97,7 +97,10 @@ function reasonOf(evidence: Evidence, pod: Pod, message: string): Reason {
     const labels = code(labelTexts(nodeSelector).join(','));
     const { en = '', ko = '' } = nodeSelector['kubernetes.io/hostname'] ? nodeNames(evidence) : {};
     return {
-      says: { en: `**No node has ${labels}.**${en}`, ko: `**${labels}인 노드가 없습니다.**${ko}` },
+      says: {
+        en: `**No node is labeled ${labels}.**${en}`,
+        ko: `**${labels}인 노드가 없습니다.**${ko}`,
+      },
       at: ['nodeSelector'],
     };
   }
@@ -113,7 +116,7 @@ function reasonOf(evidence: Evidence, pod: Pod, message: string): Reason {
       : 'containers';
   return {
     says: {
-      en: `**No node fits this Pod:** ${reason}.`,
+      en: `**This Pod cannot be scheduled:** ${reason}.`,
       ko: `**이 Pod에 맞는 노드가 없습니다.** ${reason}`,
     },
     at: [at],
@@ -125,7 +128,7 @@ function noScheduler(evidence: Evidence, { spec, status, metadata }: Pod): Reaso
   if (name === 'default-scheduler' || status?.conditions?.length) return undefined;
   if (!evidence.hasPassed(timeOf(metadata?.creationTimestamp), 10)) return undefined;
   const says = {
-    en: `**No scheduler named ${code(name)}** has taken this Pod.`,
+    en: `**No scheduler named ${code(name)}** has picked up this Pod.`,
     ko: `이 Pod를 맡을 **스케줄러 ${code(name)}[이/가] 없습니다.**`,
   };
   return { says, at: ['schedulerName'] };

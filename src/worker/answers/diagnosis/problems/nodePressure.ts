@@ -21,7 +21,7 @@ export const nodePressure: Rule<'node'> = {
         identity: `${key} ${type}`,
         other: type,
         says: {
-          en: `**${name} is short of ${lacks.en},** so its kubelet evicts Pods and refuses some new ones. \`${type}\``,
+          en: `**${name} is low on ${lacks.en},** so its kubelet evicts Pods and rejects some new ones. \`${type}\``,
           ko: `**${name}의 ${lacks.ko} 부족합니다.** kubelet이 Pod를 축출하고 일부 새 Pod를 거부합니다. \`${type}\``,
         },
         action: {

@@ -24,7 +24,7 @@ describeRule('hpa-target-missing', {
     ...WARNING,
     object: AUTOSCALER,
     field: 'spec.scaleTargetRef.name',
-    says: 'The HPA finds no Deployment web.',
+    says: 'The HPA cannot find the Deployment web.',
     other: 'Deployment/web',
   },
   reports: {
@@ -32,7 +32,7 @@ describeRule('hpa-target-missing', {
     'a similar name, at that workload': [
       [autoscaler(), workload({ name: 'webs' })],
       {
-        says: 'The HPA finds no Deployment web; there is webs.',
+        says: 'The HPA cannot find the Deployment web. Did you mean webs?',
         fix: 'Use webs: set "webs"',
         at: 'Deployment/webs',
       },
@@ -161,7 +161,7 @@ const budget = (status: object = {}, seconds = 0, spec: object = { minAvailable:
   );
 const draining = (shape: Shape = {}) => [CORDONED, workload(shape)];
 const blocks = (needs: string, has: number) => ({
-  says: `The disruption budget guard lets no Pod leave node-1, which is cordoned: it needs ${needs} and has ${has}.`,
+  says: `The disruption budget guard blocks evictions from the cordoned node node-1. The budget requires ${needs} and has ${has}.`,
 });
 const ELSEWHERE = { spec: { nodeName: 'node-2' } };
 
@@ -232,9 +232,9 @@ const user = (pod: object = {}, claimName = 'data') =>
     spec: { volumes: [{ name: 'cache' }, { persistentVolumeClaim: { claimName } }] },
     pods: [pod],
   });
-const stays = (key: string, finalizer = CLEANUP, until = 'a controller removes it') => ({
+const stays = (key: string, finalizer = CLEANUP, until = 'a controller removes the finalizer') => ({
   object: key,
-  says: `${key.replace('/', ' ')} is deleted but stays: the finalizer ${finalizer} holds it until ${until}.`,
+  says: `${key.replace('/', ' ')} is stuck terminating. The finalizer ${finalizer} blocks deletion until ${until}.`,
   fix: `Show it: inspect ${key}`,
 });
 const removal = (target: string, index = 0) => ({
@@ -295,7 +295,7 @@ describeRule('finalizer-holds', {
 const node = (type: string, status = 'True') =>
   object('Node', 'node-1', { spec: { unschedulable: true } }, condition(type, status));
 const shortOf = (what: string, type: string) => ({
-  says: `node-1 is short of ${what}, so its kubelet evicts Pods and refuses some new ones. ${type}`,
+  says: `node-1 is low on ${what}, so its kubelet evicts Pods and rejects some new ones. ${type}`,
   other: type,
   identity: `Node/node-1 ${type}`,
 });

@@ -12,7 +12,7 @@ export const outOfMemory: Rule<'workload'> = {
       const limit = container.resources?.limits?.['memory'] ?? w.spec.resources?.limits?.['memory'];
       const says = limit
         ? {
-            en: `**${name} needed more than its limit of ${limit}** and was killed.`,
+            en: `**${name} exceeded its memory limit of ${limit}** and was killed.`,
             ko: `**${name}[이/가] 메모리 한도 ${limit}[을/를] 넘어** 종료되었습니다.`,
           }
         : {

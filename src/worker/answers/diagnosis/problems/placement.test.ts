@@ -19,7 +19,7 @@ describeRule('service-account-missing', {
   usual: {
     object: 'Deployment/web',
     field: `${SPEC}.serviceAccountName`,
-    says: 'There is no ServiceAccount robot, so the Pods of web are refused.',
+    says: 'There is no ServiceAccount robot, so the Pods of web cannot be created.',
     fix: 'Create it: create',
     manifest: {
       apiVersion: 'v1',
@@ -69,24 +69,24 @@ describeRule('quota-exceeded', {
   reports: {
     'more replicas than the quota allows': [
       [refused(ONE_POD, 3), TWO_PODS],
-      { says: 'The quota allows 2 Pods; web wants 3.' },
+      { says: 'The quota allows 2 Pods, but web needs 3.' },
     ],
     'Pods that other workloads have taken': [
       [refused(ONE_POD, 2), TWO_PODS],
-      { says: 'The quota allows pods=2, with 2 in use; web needs 1 more.' },
+      { says: 'The quota allows pods=2, with 2 in use, but web needs 1 more.' },
     ],
     'the resource that is still short': [
       [
         refused(exceeded('limits.cpu=1,memory=1Gi,cpu=500m'), 3),
         quota({ memory: '2Gi', cpu: '1' }, { cpu: '600m' }),
       ],
-      { says: 'The quota allows cpu=1, with 600m in use; web needs 500m more.' },
+      { says: 'The quota allows cpu=1, with 600m in use, but web needs 500m more.' },
     ],
     'the resources of a single Pod': [
       [refused(exceeded('cpu=2')), quota({ cpu: '1' })],
       {
         field: `${CONTAINER}.resources`,
-        says: 'The quota allows cpu=1, with 0 in use; web needs 2 more.',
+        says: 'The quota allows cpu=1, with 0 in use, but web needs 2 more.',
       },
     ],
     'the resources of a DaemonSet, which has no replicas': [
@@ -101,12 +101,12 @@ describeRule('quota-exceeded', {
       {
         object: 'DaemonSet/web',
         field: `${CONTAINER}.resources`,
-        says: 'The quota allows cpu=1, with 0 in use; web needs 2 more.',
+        says: 'The quota allows cpu=1, with 0 in use, but web needs 2 more.',
       },
     ],
     'a quota on count/pods': [
       [refused(exceeded('count/pods=1'), 2), quota({ 'count/pods': '1' }, { 'count/pods': '1' })],
-      { says: 'The quota allows 1 Pod; web wants 2.' },
+      { says: 'The quota allows 1 Pod, but web needs 2.' },
     ],
   },
   ignores: {
@@ -120,7 +120,7 @@ describeRule('quota-exceeded', {
   },
 });
 
-const because = (why: string) => ({ says: `The Pods of web are refused: ${why}.` });
+const because = (why: string) => ({ says: `The Pods of web cannot be created: ${why}.` });
 const needsLimit = (container: string) =>
   `failed quota: team: must specify limits.cpu for: ${container}; limits.memory for: app`;
 
@@ -149,12 +149,12 @@ describeRule('pods-refused', {
     ],
     'a limit that a quota needs': [
       refused(needsLimit('app')),
-      because('the quota team needs limits.cpu in the container app'),
+      because('the quota team requires limits.cpu in the container app'),
     ],
     'the container that lacks that limit': [
       refused(needsLimit('log-agent'), 1, { others: [{ name: 'log-agent' }] }),
       {
-        ...because('the quota team needs limits.cpu in the container log-agent'),
+        ...because('the quota team requires limits.cpu in the container log-agent'),
         field: `${SPEC}.containers[1].resources`,
       },
     ],
@@ -188,7 +188,7 @@ const wanting = (cpu: string, reasons = '2 Insufficient cpu', spec: object = {})
   pending(reasons, { container: requests({ cpu }), spec });
 const noFit = (reason: string, field = 'containers') => ({
   field: `${SPEC}.${field}`,
-  says: `No node fits this Pod: ${reason}.`,
+  says: `This Pod cannot be scheduled: ${reason}.`,
 });
 const waitingFor = (schedulerName: string | undefined, pod: object) =>
   workload({ spec: { schedulerName }, pods: [{ ...UNBOUND, ...pod }] });
@@ -277,7 +277,7 @@ describeRule('no-node-fits', {
     ],
     'labels that no node has': [
       [pending(SELECTOR, { spec: SSD }), nodes(2)],
-      { field: `${SPEC}.nodeSelector`, says: 'No node has disk=ssd,zone=a.' },
+      { field: `${SPEC}.nodeSelector`, says: 'No node is labeled disk=ssd,zone=a.' },
     ],
     'the nodes that exist, for a name that none has': [
       [
@@ -286,7 +286,7 @@ describeRule('no-node-fits', {
       ],
       {
         field: `${SPEC}.nodeSelector`,
-        says: 'No node has kubernetes.io/hostname=x. The nodes are a.',
+        says: 'No node is labeled kubernetes.io/hostname=x. The nodes are a.',
         fix: 'Add the node x: addNode x',
       },
     ],
@@ -323,7 +323,7 @@ describeRule('no-node-fits', {
       waitingFor('mine', aged(10)),
       {
         field: `${SPEC}.schedulerName`,
-        says: 'No scheduler named mine has taken this Pod.',
+        says: 'No scheduler named mine has picked up this Pod.',
         fix: undefined,
       },
     ],

@@ -23,7 +23,7 @@ export const podFailed: Rule<'workload'> = {
     const { reason } = pod.status!;
     if (reason !== undefined) {
       const says = {
-        en: `**The kubelet has ended ${w.kind === 'Pod' ? '' : 'the Pods of '}${w.name}:** ${code(reason)}.`,
+        en: `**The kubelet terminated ${w.kind === 'Pod' ? '' : 'the Pods of '}${w.name}:** ${code(reason)}.`,
         ko: `**kubelet이 ${w.name}${w.kind === 'Pod' ? '[을/를]' : '의 Pod를'} 종료했습니다.** 이유는 ${code(reason)}입니다.`,
       };
       return [{ field: w.field, says, pods, action: showPod(pod) }];
@@ -32,7 +32,7 @@ export const podFailed: Rule<'workload'> = {
     const { exitCode, reason: why } = failed?.status.state?.terminated ?? {};
     if (!failed || w.isByHand || why === 'OOMKilled' || lacksModel(w.evidence, pod)) return [];
     const says = {
-      en: `**${w.name} has failed** with exit ${exitCode} and is not restarted.`,
+      en: `**${w.name} failed** with exit code ${exitCode} and will not be restarted.`,
       ko: `**${w.name}[이/가] 종료 코드 ${exitCode}[으로/로] 실패했고** 재시작되지 않습니다.`,
     };
     return [

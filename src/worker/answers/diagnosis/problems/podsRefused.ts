@@ -16,12 +16,12 @@ export const podsRefused: Rule<'workload'> = {
     const [, quota, amounts, container] = QUOTA_NEEDS.exec(refusal) ?? [];
     const why = quota
       ? {
-          en: `the quota ${quota} needs ${code(amounts!)} in the container ${container}`,
+          en: `the quota ${quota} requires ${code(amounts!)} in the container ${container}`,
           ko: `쿼터 ${quota} 때문에 컨테이너 ${container}에 ${code(amounts!)}[이/가] 필요합니다.`,
         }
       : { en: reason, ko: reason };
     const says = {
-      en: `**The Pods of ${w.name} are refused:** ${why.en}.`,
+      en: `**The Pods of ${w.name} cannot be created:** ${why.en}.`,
       ko: `**${w.name}의 Pod 생성이 거부됩니다.** ${why.ko}`,
     };
     if (refusal.includes('PriorityClass'))

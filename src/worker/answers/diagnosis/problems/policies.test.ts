@@ -48,7 +48,7 @@ describeRule('policy-drops-call', {
   usual: {
     object: 'NetworkPolicy/fence',
     field: 'spec.ingress',
-    ...dropped('no rule of the policy fence lets them in'),
+    ...dropped('no rule in the policy fence lets them in'),
     fix: `Allow web: set [${FROM_WEB}]`,
     at: 'Deployment/api',
     other: 'Deployment/web',
@@ -75,15 +75,15 @@ describeRule('policy-drops-call', {
     'a closed port if the open one is dropped too': [[BOTH, DENY, listens(3000, { pod: 'api-0' })]],
     'a real policy without claiming that it is enforced': [
       [real(), BOTH, DENY],
-      { says: 'web’s calls are not allowed: no rule of the policy fence lets them in.' },
+      { says: 'web’s calls are not allowed: no rule in the policy fence lets them in.' },
     ],
     'the only admitted Pods': [
       [BOTH, ingress([{ from: [app('admin')], ports: [tcp(8080)] }])],
-      { ...APPENDS, ...dropped('the policy admits only app=admin') },
+      { ...APPENDS, ...dropped('the policy allows ingress only from app=admin') },
     ],
     'the only admitted Namespaces': [
       [BOTH, ingress([{ from: [TEAM] }])],
-      { ...APPENDS, ...dropped('the policy admits only Namespaces with team=shop') },
+      { ...APPENDS, ...dropped('the policy allows ingress only from Namespaces with team=shop') },
     ],
     'no peer if there are two': [[BOTH, ingress([{ from: [app('admin'), TEAM] }])], APPENDS],
     'no peer with both selectors': [
@@ -103,14 +103,14 @@ describeRule('policy-drops-call', {
       [BOTH, egress([])],
       {
         ...OUTGOING,
-        ...dropped('no rule of the policy fence lets them out'),
+        ...dropped('no rule in the policy fence lets them out'),
         fix: `Allow api: set [${TO_API}]`,
         korean: '나가는',
       },
     ],
     'the only Pods that it may call': [
       [BOTH, egress([{ to: [app('db')] }])],
-      { ...OUTGOING, ...dropped('the policy lets it call only app=db') },
+      { ...OUTGOING, ...dropped('the policy allows egress only to app=db') },
     ],
     'a policy in the Namespace of the Service': [
       [
@@ -194,7 +194,7 @@ const unseen = (rules: object[], spec: object = {}) => [
   egress(rules, spec),
 ];
 const UNSEEN = {
-  says: 'web may not look up names: the NetworkPolicy fence closes port 53.',
+  says: 'web is not allowed to resolve DNS names: the NetworkPolicy fence blocks port 53.',
   fix: `Allow DNS: append {"to":[{"namespaceSelector":{}}],${PORTS}}`,
 };
 
@@ -202,7 +202,7 @@ describeRule('policy-drops-dns', {
   usual: {
     object: 'NetworkPolicy/fence',
     field: 'spec.egress',
-    says: 'web cannot look up names: the NetworkPolicy fence closes port 53.',
+    says: 'web cannot resolve DNS names: the NetworkPolicy fence blocks port 53.',
     fix: ALLOW_DNS,
     at: 'Deployment/web',
     other: 'Service/kube-system/kube-dns',

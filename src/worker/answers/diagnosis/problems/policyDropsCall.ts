@@ -42,7 +42,7 @@ function allowed(
       en: `the policy ${name} does not allow port ${port}`,
       ko: `정책 ${name}[이/가] ${port} 포트를 허용하지 않습니다`,
     };
-  const verb = direction === 'ingress' ? 'admits only' : 'lets it call only';
+  const verb = direction === 'ingress' ? 'allows ingress only from' : 'allows egress only to';
   const places = namespaceSelector && !podSelector ? selectorText(namespaceSelector) : '';
   if (places.includes('='))
     return {
@@ -53,7 +53,7 @@ function allowed(
     const way =
       direction === 'ingress' ? { en: 'in', ko: '들어오는' } : { en: 'out', ko: '나가는' };
     return {
-      en: `no rule of the policy ${name} lets them ${way.en}`,
+      en: `no rule in the policy ${name} lets them ${way.en}`,
       ko: `정책 ${name}에 ${way.ko} 호출을 허용하는 규칙이 없습니다`,
     };
   }

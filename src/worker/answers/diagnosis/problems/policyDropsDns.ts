@@ -59,11 +59,11 @@ export const policyDropsDns: Rule<'workload'> = {
     if (!policy) return [];
     // The API does not show whether the network of a real cluster enforces policies.
     const [en, ko] = evidence.isReal
-      ? ['may not', '조회하도록 허용되지 않습니다']
+      ? ['is not allowed to', '조회하도록 허용되지 않습니다']
       : ['cannot', '조회할 수 없습니다'];
     const by = plain(policy.metadata?.name ?? '');
     const says = {
-      en: `**${name} ${en} look up names:** the NetworkPolicy ${by} closes port 53.`,
+      en: `**${name} ${en} resolve DNS names:** the NetworkPolicy ${by} blocks port 53.`,
       ko: `**${name}[이/가] 이름을 ${ko}.** NetworkPolicy ${by}[이/가] 53번 포트를 막습니다.`,
     };
     const edit = addedRule(policy, { direction: 'egress', peers: [peer!], ports: DNS_PORTS });

@@ -29,11 +29,11 @@ export const quotaExceeded: Rule<'workload'> = {
     const says =
       resource.endsWith('pods') && wanted > Number(limit)
         ? {
-            en: `**The quota allows ${counted(Number(limit), 'Pod')};** ${w.name} wants ${wanted}.`,
+            en: `**The quota allows ${counted(Number(limit), 'Pod')},** but ${w.name} needs ${wanted}.`,
             ko: `**쿼터는 Pod ${limit}개까지 허용하지만** ${w.name}[은/는] ${wanted}개를 원합니다.`,
           }
         : {
-            en: `**The quota allows ${code(`${resource}=${limit}`)}, with ${taken} in use;** ${w.name} needs ${more} more.`,
+            en: `**The quota allows ${code(`${resource}=${limit}`)}, with ${taken} in use,** but ${w.name} needs ${more} more.`,
             ko: `**쿼터 ${code(`${resource}=${limit}`)} 중 ${taken}[이/가] 사용 중인데** ${w.name}에 ${more}[이/가] 더 필요합니다.`,
           };
     const button = { en: 'Show the quota', ko: '쿼터 보기' };

@@ -14,7 +14,7 @@ export const readinessFails: Rule<'workload'> = {
         field: [...field, 'readinessProbe'],
         pods: [pod],
         says: {
-          en: `**The probe ${failure.en},** so this Pod gets no requests.`,
+          en: `**The probe ${failure.en},** so this Pod receives no requests.`,
           ko: `**프로브 ${failure.ko}해** 이 Pod는 요청을 받지 못합니다.`,
         },
         action: GO_TO_PROBE,

@@ -20,7 +20,7 @@ function waitsForOldPod(w: WorkloadSubject): readonly Fault[] {
   if (!broken) return [];
   const name = broken.pod.metadata?.name;
   const says = {
-    en: `**The rollout waits for the old Pod ${name},** which is not ready. Delete that Pod.`,
+    en: `**The rollout is waiting for the old Pod ${name},** which is not ready. Delete that Pod.`,
     ko: `**롤아웃이 준비되지 않은 이전 Pod ${name}[을/를] 기다립니다.** 그 Pod를 삭제하세요.`,
   };
   return [{ field: ['spec', 'template'], says, pods: [broken.pod], action: showPod(broken.pod) }];
@@ -46,7 +46,7 @@ export const rolloutStuck: Rule<'workload'> = {
       ? { en: `: ${unready.failure.en}`, ko: ` ${unready.failure.ko}합니다.` }
       : { en: '', ko: '' };
     const says = {
-      en: `**The new Pod is not ready**${why.en}${n > 0 ? `; ${counted(n, 'old one')} still ${n > 1 ? 'serve' : 'serves'}` : ''}.`,
+      en: `**The new Pod is not ready**${why.en}${n > 0 ? `. ${counted(n, 'old Pod')} ${n > 1 ? 'are' : 'is'} still serving` : ''}.`,
       ko: `**새 Pod가 준비되지 않습니다.**${why.ko}${n > 0 ? ` 이전 Pod ${n}개가 계속 응답합니다.` : ''}`,
     };
     const field = unready ? [...unready.field, 'readinessProbe'] : ['spec', 'template'];

@@ -18,7 +18,7 @@ export const routeGatewayMissing: Rule<'route'> = {
       const home = only(evidence.tagged(`gateway ${name}`))?.metadata?.namespace;
       if (home !== undefined) {
         const says = {
-          en: `**There is no Gateway ${code(name)} in ${namespace};** there is one in ${home}.`,
+          en: `**There is no Gateway ${code(name)} in ${namespace},** but there is one in ${home}.`,
           ko: `**${namespace}에는 Gateway ${code(name)}[이/가] 없습니다.** ${home}에는 있습니다.`,
         };
         const button = { en: `Use the one in ${home}`, ko: `${home}의 Gateway 쓰기` };

@@ -11,14 +11,14 @@ export const routeNoBackend: Rule<'route'> = {
       const rule = ['spec', 'rules', i];
       if (backendRefs.length === 0) {
         const says = {
-          en: `**Rule ${i + 1} has no backend,** so each of its requests fails.`,
+          en: `**Rule ${i + 1} has no backend,** so all matching requests fail.`,
           ko: `**${i + 1}번 규칙에 백엔드가 없어** 요청이 모두 실패합니다.`,
         };
         return [{ field: rule, says }];
       }
       const field = [...rule, 'backendRefs', 0, 'weight'];
       const says = {
-        en: `**Every weight of rule ${i + 1} is 0,** so each of its requests fails.`,
+        en: `**Every backend in rule ${i + 1} has weight 0,** so all matching requests fail.`,
         ko: `**${i + 1}번 규칙의 가중치가 모두 0이어서** 요청이 모두 실패합니다.`,
       };
       const button = { en: 'Use weight 1', ko: '가중치를 1로 바꾸기' };

@@ -9,7 +9,7 @@ export const routeNoParent: Rule<'route'> = {
     if (route.object.spec.parentRefs?.length) return [];
     const name = only(route.namesOf('Gateway'));
     const says = {
-      en: '**The route is attached to no Gateway:** it has no `parentRefs`.',
+      en: '**The route is not attached to a Gateway** because it has no `parentRefs`.',
       ko: '**라우트가 어느 Gateway에도 연결되지 않았습니다.** `parentRefs` 필드가 없습니다.',
     };
     const field = ['spec', 'parentRefs'];

@@ -42,7 +42,7 @@ function noListener({ route, attachment, gateway, at }: Refused): Explanation {
   const button = { en: `Use port ${ports[0]}`, ko: `${ports[0]} 포트로 바꾸기` };
   return {
     field,
-    en: `it asks for port ${port}, but the Gateway listens on ${ports.join(', ')}.`,
+    en: `the route specifies port ${port}, but the Gateway listens on ${ports.join(', ')}.`,
     ko: `${port} 포트를 요구하지만 Gateway는 ${ports.join(', ')} 포트에서 리슨합니다.`,
     action: only(ports) ? setField(button, route.key, field, ports[0]) : undefined,
   };
@@ -81,7 +81,7 @@ function notAllowed(refused: Refused): Explanation {
   if (!open[0])
     return {
       field,
-      en: `the listener ${name} takes no HTTPRoutes.`,
+      en: `the listener ${name} does not allow HTTPRoutes.`,
       ko: `리스너 ${name}[은/는] HTTPRoute를 받지 않습니다.`,
     };
   const { from, selector } = listener.allowedRoutes?.namespaces ?? {};
@@ -89,7 +89,7 @@ function notAllowed(refused: Refused): Explanation {
     const home = gateway.metadata?.namespace;
     return {
       field,
-      en: `the listener ${name} takes routes only from ${home}.`,
+      en: `the listener ${name} allows routes only from ${home}.`,
       ko: `리스너 ${name}[은/는] ${home}의 라우트만 받습니다.`,
       action: only(open) && allowNamespace(refused, listener),
     };
@@ -100,7 +100,7 @@ function notAllowed(refused: Refused): Explanation {
   const wanted = code(selectorText(selector));
   return {
     field,
-    en: `the listener ${name} takes routes only from Namespaces with ${wanted}.`,
+    en: `the listener ${name} allows routes only from Namespaces with ${wanted}.`,
     ko: `리스너 ${name}[은/는] ${wanted}에 맞는 Namespace의 라우트만 받습니다.`,
     action: canLabel ? labelNamespace(route.namespace, matchLabels) : undefined,
   };

@@ -15,7 +15,7 @@ export const routeRedirectClosed: Rule<'route'> = {
         field: [...field, 'scheme'],
         other: `Gateway/${attachment.gateway}`,
         says: {
-          en: `**Rule ${rule + 1} redirects to https,** but the Gateway has no HTTPS listener.`,
+          en: `**Rule ${rule + 1} redirects to HTTPS,** but the Gateway has no HTTPS listener.`,
           ko: `**${rule + 1}번 규칙이 https로 리다이렉트하지만** Gateway에 HTTPS 리스너가 없습니다.`,
         },
       })),

@@ -91,7 +91,7 @@ export const routeRedirectLoop: Rule<'route'> = {
       .map((r) => ({
         field: r.field,
         says: {
-          en: `**Rule ${r.rule + 1} redirects to itself** at the listener ${code(r.listener.name)}, so no request gets a page.`,
+          en: `**Rule ${r.rule + 1} redirects to itself** on the listener ${code(r.listener.name)}, causing a redirect loop.`,
           ko: `**${r.rule + 1}번 규칙이 ${code(r.listener.name)} 리스너에서 같은 주소로 리다이렉트합니다.** 어떤 요청도 페이지를 받지 못합니다.`,
         },
         action: onlyHttp(route, r),

@@ -18,7 +18,7 @@ describeRule('route-no-parent', {
   usual: {
     object: ROUTE,
     field: 'spec.parentRefs',
-    says: 'The route is attached to no Gateway: it has no parentRefs.',
+    says: 'The route is not attached to a Gateway because it has no parentRefs.',
   },
   reports: {
     'the only Gateway as a fix': [
@@ -47,12 +47,12 @@ describeRule('route-gateway-missing', {
     ],
     'a similar name': [
       [route(), named('egde'), named('inner')],
-      { says: 'There is no Gateway edge; there is egde.', fix: 'Use egde: set "egde"' },
+      { says: 'There is no Gateway edge. Did you mean egde?', fix: 'Use egde: set "egde"' },
     ],
     'the only Gateway of the named Namespace': [
       [attached({ namespace: 'other' }), named('other/inner'), named('outer')],
       {
-        says: 'There is no Gateway edge; there is inner.',
+        says: 'There is no Gateway edge. Did you mean inner?',
         fix: 'Use inner: set "inner"',
         other: 'Gateway/other/edge',
       },
@@ -60,7 +60,7 @@ describeRule('route-gateway-missing', {
     'a Gateway in another Namespace': [
       [route(), named('other/edge')],
       {
-        says: 'There is no Gateway edge in default; there is one in other.',
+        says: 'There is no Gateway edge in default, but there is one in other.',
         fix: 'Use the one in other: set spec.parentRefs[0].namespace "other"',
       },
     ],
@@ -74,7 +74,7 @@ const noSection = (name: string, names: string) => ({
 });
 const noPort = (ports: string) => ({
   field: 'spec.parentRefs[0].port',
-  says: `Not accepted: it asks for port 81, but the Gateway listens on ${ports}. NoMatchingParent`,
+  says: `Not accepted: the route specifies port 81, but the Gateway listens on ${ports}. NoMatchingParent`,
 });
 const notAllowed = (why: string) => ({
   says: `Not accepted: the listener ${why}. NotAllowedByListeners`,
@@ -91,7 +91,7 @@ const fromOutside = (listeners: object[], reference: object = {}) => [
 const selecting = (selector: object) =>
   fromOutside([{ allowedRoutes: { namespaces: { from: 'Selector', selector } } }]);
 const onlyWith = (labels: string) =>
-  notAllowed(`http takes routes only from Namespaces with ${labels}`);
+  notAllowed(`http allows routes only from Namespaces with ${labels}`);
 const forHosts = (hostnames: string[], ...offered: string[]) => [
   route({ hostnames }),
   gateway(offered.map((hostname, i) => ({ hostname, name: `http-${i}`, port: 80 + i }))),
@@ -134,19 +134,19 @@ describeRule('route-not-accepted', {
     ],
     'a listener of another protocol': [
       fromOutside([{}, TCP], { port: 5432 }),
-      notAllowed('db takes no HTTPRoutes'),
+      notAllowed('db does not allow HTTPRoutes'),
     ],
     'the listener that could be opened': [
       fromOutside([TCP, {}]),
-      { ...notAllowed('http takes routes only from other'), fix: allowDefault(1) },
+      { ...notAllowed('http allows routes only from other'), fix: allowDefault(1) },
     ],
     'the named one of two closed listeners': [
       fromOutside([{}, https()], { sectionName: 'https' }),
-      { ...notAllowed('https takes routes only from other'), fix: allowDefault(1) },
+      { ...notAllowed('https allows routes only from other'), fix: allowDefault(1) },
     ],
     'two closed listeners without choosing': [
       fromOutside([{}, https()]),
-      notAllowed('http takes routes only from other'),
+      notAllowed('http allows routes only from other'),
     ],
     'a label that the Namespace lacks': [
       selecting({ matchLabels: { team: 'shop' } }),
@@ -226,7 +226,7 @@ const TO_HTTPS = redirects({ scheme: 'https' });
 const LOOP = redirecting({ scheme: 'http' });
 const loop = (rule: number, listener: string) => ({
   field: `spec.rules[${rule - 1}].filters[0].requestRedirect`,
-  says: `Rule ${rule} redirects to itself at the listener ${listener}, so no request gets a page.`,
+  says: `Rule ${rule} redirects to itself on the listener ${listener}, causing a redirect loop.`,
 });
 const ONLY_HTTP = {
   ...loop(1, 'https'),
@@ -343,7 +343,7 @@ describeRule('route-redirect-closed', {
   usual: {
     object: ROUTE,
     field: 'spec.rules[1].filters[0].requestRedirect.scheme',
-    says: 'Rule 2 redirects to https, but the Gateway has no HTTPS listener.',
+    says: 'Rule 2 redirects to HTTPS, but the Gateway has no HTTPS listener.',
     other: 'Gateway/edge',
   },
   reports: { 'a Gateway with only HTTP': [[gateway(), route({ rules: [sendsTo({}), TO_HTTPS] })]] },
@@ -369,12 +369,12 @@ describeRule('route-no-backend', {
   usual: {
     object: ROUTE,
     field: 'spec.rules[1].backendRefs[0].weight',
-    says: 'Every weight of rule 2 is 0, so each of its requests fails.',
+    says: 'Every backend in rule 2 has weight 0, so all matching requests fail.',
   },
   reports: {
     'a rule without backends': [
       withRule({ filters: [HEADERS] }),
-      { field: 'spec.rules[1]', says: 'Rule 2 has no backend, so each of its requests fails.' },
+      { field: 'spec.rules[1]', says: 'Rule 2 has no backend, so all matching requests fail.' },
     ],
     'one backend of weight 0': [withRule(sendsTo(ZERO)), { fix: 'Use weight 1: set 1' }],
     'two backends of weight 0 without choosing': [withRule(sendsTo(ZERO, ZERO))],
@@ -392,10 +392,10 @@ describeRule('route-no-backend', {
 const backends = (...all: object[]) => route({ rules: [sendsTo(...all)] });
 const BACKEND = 'spec.rules[0].backendRefs[0]';
 const SECOND_NAME = 'spec.rules[0].backendRefs[2].name';
-const SIMILAR = 'There is no Service web; there is webs.';
+const SIMILAR = 'There is no Service web. Did you mean webs?';
 const wrongPort = (offered: string) => ({
   field: `${BACKEND}.port`,
-  says: `The route sends to web:80, but the Service offers ${offered}.`,
+  says: `The route forwards to web:80, but the Service exposes only ${offered}.`,
   identity: undefined,
 });
 const BUCKET = { rules: [sendsTo({ kind: 'Bucket' })] };

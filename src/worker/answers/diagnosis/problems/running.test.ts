@@ -35,7 +35,7 @@ describeRule('out-of-memory', {
   usual: {
     ...WEB,
     field: `${CONTAINER}.resources.limits.memory`,
-    says: 'app needed more than its limit of 64Mi and was killed.',
+    says: 'app exceeded its memory limit of 64Mi and was killed.',
     fix: 'Go to the limit: line',
   },
   reports: {
@@ -78,7 +78,7 @@ for (const [id, type, otherType] of [
     usual: {
       ...WEB,
       field: `${CONTAINER}.${type}Probe`,
-      says: `The ${type} probe failed 3 times, so the kubelet restarted app: GET /healthz gets 404.`,
+      says: `The ${type} probe failed 3 times, so the kubelet restarted app: GET /healthz returns 404.`,
       fix: 'Go to the probe: line',
       failedProbes: 3,
     },
@@ -94,7 +94,7 @@ describeRule('init-container-fails', {
   usual: {
     ...WEB,
     field: `${SPEC}.initContainers[0].command`,
-    says: 'The init container setup keeps failing with exit 3, so web does not start.',
+    says: 'The init container setup keeps failing with exit code 3, so web cannot start.',
     fix: 'Logs: logs Pod/web-0 setup',
     dependsOn: CALLS,
   },
@@ -106,14 +106,14 @@ describeRule('container-crashes', {
   usual: {
     ...WEB,
     field: `${CONTAINER}.image`,
-    says: 'A Pod of web keeps crashing: exit 1, 2 restarts.',
+    says: 'A Pod of web keeps crashing (exit code 1, 2 restarts).',
     fix: LOGS,
     dependsOn: CALLS,
   },
   reports: {
     'the second crash': [
       ending(terminated(1), {}, 1),
-      { says: 'A Pod of web keeps crashing: exit 1, 1 restart.', korean: '비정상 종료' },
+      { says: 'A Pod of web keeps crashing (exit code 1, 1 restart).', korean: '비정상 종료' },
     ],
     'the command': [
       ending(terminated(1), { container: { command: ['sh'], args: ['run'] } }),
@@ -126,21 +126,21 @@ describeRule('container-crashes', {
     'a program that ends, whatever its calls do': [
       ending(terminated(0)),
       {
-        says: 'A Pod of web keeps ending: exit 0, 2 restarts.',
+        says: 'A Pod of web keeps exiting (exit code 0, 2 restarts).',
         dependsOn: undefined,
         korean: '끝납니다',
       },
     ],
     'one of several containers': [
       ending(terminated(1), { others: [{ name: 'logs' }] }),
-      { says: 'The container app of web keeps crashing: exit 1, 2 restarts.' },
+      { says: 'The container app of web keeps crashing (exit code 1, 2 restarts).' },
     ],
     'a bare Pod': [
       ending(terminated(1), { kind: 'Pod' }),
       {
         ...BARE,
         field: 'spec.containers[0].image',
-        says: 'web keeps crashing: exit 1, 2 restarts.',
+        says: 'web keeps crashing (exit code 1, 2 restarts).',
         fix: 'Logs: logs Pod/web app',
         dependsOn: ['calls Pod/web'],
       },
@@ -162,7 +162,7 @@ const barePod = (pod: object, patch: object = {}) => workload({ kind: 'Pod', pod
 const REPLACED = {
   object: 'Deployment/web',
   field: SPEC,
-  says: 'The kubelet has ended the Pods of web: Evicted.',
+  says: 'The kubelet terminated the Pods of web: Evicted.',
   fix: 'Show the Pod: inspect Pod/web-0',
   pods: 'web-0 web-1 web-2',
   korean: 'web의 Pod를',
@@ -172,7 +172,7 @@ describeRule('pod-failed', {
   usual: {
     ...BARE,
     field: 'spec.containers[0].command',
-    says: 'web has failed with exit 2 and is not restarted.',
+    says: 'web failed with exit code 2 and will not be restarted.',
     fix: 'Logs: logs Pod/web app',
   },
   reports: {
@@ -199,7 +199,7 @@ describeRule('pod-failed', {
       barePod(EVICTED),
       {
         field: 'spec',
-        says: 'The kubelet has ended web: Evicted.',
+        says: 'The kubelet terminated web: Evicted.',
         fix: 'Show the Pod: inspect Pod/web',
         korean: 'web을 종료',
       },
@@ -246,7 +246,7 @@ const COMPLETE = condition('Complete', 'True');
 const LAST_JOB = {
   object: 'CronJob/web',
   field: `spec.jobTemplate.${CONTAINER}.command`,
-  says: 'The last Job of web has failed: exit 2.',
+  says: 'The last Job of web has failed: exit code 2.',
   identity: 'CronJob/web',
   dependsOn: ['calls CronJob/web'],
 };
@@ -255,7 +255,7 @@ describeRule('job-failed', {
   usual: {
     object: 'Job/web',
     field: `${CONTAINER}.command`,
-    says: 'The Job web has failed: exit 2.',
+    says: 'The Job web has failed: exit code 2.',
     fix: LOGS,
     pods: 'web-0',
     identity: 'Job/web',
@@ -310,7 +310,7 @@ describeRule('readiness-fails', {
   usual: {
     ...WEB,
     field: `${CONTAINER}.readinessProbe`,
-    says: 'The probe GET /healthz gets 404, so this Pod gets no requests.',
+    says: 'The probe GET /healthz returns 404, so this Pod receives no requests.',
     fix: 'Go to the probe: line',
     tone: 'amber',
   },
@@ -318,7 +318,10 @@ describeRule('readiness-fails', {
     'a failing probe': [probed()],
     'a server error, which may follow from a call': [
       probed({}, 'statuscode: 503'),
-      { says: 'The probe GET /healthz gets 503, so this Pod gets no requests.', dependsOn: CALLS },
+      {
+        says: 'The probe GET /healthz returns 503, so this Pod receives no requests.',
+        dependsOn: CALLS,
+      },
     ],
     'a rollout without a ready old Pod': [probed({ oldPods: [unready()] })],
   },
@@ -337,7 +340,7 @@ const LATE = { field: 'spec.template', dependsOn: ['Deployment/web', ...CALLS] }
 const OLD_POD = {
   object: 'StatefulSet/web',
   field: 'spec.template',
-  says: 'The rollout waits for the old Pod web-old-0, which is not ready. Delete that Pod.',
+  says: 'The rollout is waiting for the old Pod web-old-0, which is not ready. Delete that Pod.',
   fix: 'Show the Pod: inspect Pod/web-old-0',
   pods: 'web-old-0',
   identity: undefined,
@@ -348,7 +351,7 @@ describeRule('rollout-stuck', {
   usual: {
     ...WEB,
     field: `${CONTAINER}.readinessProbe`,
-    says: 'The new Pod is not ready: GET /healthz gets 404; 1 old one still serves.',
+    says: 'The new Pod is not ready: GET /healthz returns 404. 1 old Pod is still serving.',
     fix: 'Roll back: rollBack Deployment/web',
     tone: 'amber',
     identity: 'Deployment/web',
@@ -357,7 +360,7 @@ describeRule('rollout-stuck', {
     'a failing probe while an old Pod serves': [probed({ oldPods: [{}, unready()] })],
     'the number of old Pods': [
       probed({ oldPods: [{}, {}] }),
-      { says: 'The new Pod is not ready: GET /healthz gets 404; 2 old ones still serve.' },
+      { says: 'The new Pod is not ready: GET /healthz returns 404. 2 old Pods are still serving.' },
     ],
     'no rollback for a StatefulSet': [
       probed({ kind: 'StatefulSet', oldPods: [{}] }),
@@ -365,7 +368,7 @@ describeRule('rollout-stuck', {
     ],
     'a passed deadline': [
       late({ pods: [unready(), {}], oldPods: [{}] }),
-      { ...LATE, says: 'The new Pod is not ready; 1 old one still serves.' },
+      { ...LATE, says: 'The new Pod is not ready. 1 old Pod is still serving.' },
     ],
     'a passed deadline without old Pods': [
       late({ pods: [unready()] }),

@@ -12,7 +12,7 @@ export const selectorOtherNamespace: Rule<'service'> = {
     if (!found) return [];
     const labels = code(labelTexts(service.selector).join(','));
     const says = {
-      en: `**The Pods with ${labels} are in ${found.namespace};** this Service is in ${service.namespace}.`,
+      en: `**The Pods with ${labels} are in the ${found.namespace} Namespace,** but this Service is in ${service.namespace}.`,
       ko: `**${labels}인 Pod는 ${found.namespace}에 있고,** 이 Service는 ${service.namespace}에 있습니다.`,
     };
     return [{ field: ['metadata', 'namespace'], says, other: found.key }];

@@ -18,7 +18,7 @@ export const serviceAccountMissing: Rule<'workload'> = {
       remedy: { do: 'create', manifest: { apiVersion: 'v1', kind: 'ServiceAccount', metadata } },
     };
     const says = {
-      en: `**There is no ServiceAccount ${code(name)},** so the Pods of ${w.name} are refused.`,
+      en: `**There is no ServiceAccount ${code(name)},** so the Pods of ${w.name} cannot be created.`,
       ko: `**ServiceAccount ${code(name)}[이/가] 없어** ${w.name}의 Pod 생성이 거부됩니다.`,
     };
     return [

@@ -41,7 +41,7 @@ function ofClusterDns(service: ServiceSubject): readonly Fault[] {
   const server = service.key === DNS_SERVICE && !service.evidence.isReal && stoppedBehind(service);
   if (!server) return [];
   const says = {
-    en: `**Pods cannot look up names:** the ${server.kind} ${server.name} has 0 replicas.`,
+    en: `**Pods cannot resolve DNS names:** the ${server.kind} ${server.name} has 0 replicas.`,
     ko: `**Pod가 이름을 조회할 수 없습니다.** ${server.kind} ${server.name}의 레플리카가 0개입니다.`,
   };
   return [{ ...atReplicas(server), says }];

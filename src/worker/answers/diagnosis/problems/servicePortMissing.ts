@@ -44,7 +44,7 @@ export const servicePortMissing: Rule<'workload'> = {
         ? { en: `${service.name} on another port`, ko: `${service.name}의 다른 포트` }
         : { en: `${service.name}:${port}`, ko: `${service.name}:${port}` };
       const says = {
-        en: `**${w.name} calls ${called.en},** but the Service offers ${offered.join(', ')}.`,
+        en: `**${w.name} calls ${called.en},** but the Service exposes only ${offered.join(', ')}.`,
         ko: `**${w.name}[은/는] ${called.ko}[을/를] 호출하지만** Service의 포트는 ${offered.join(', ')}입니다.`,
       };
       const place = {

@@ -27,7 +27,7 @@ const SYNC_FAILED = event(
 const METAL = { loadBalancerClass: 'metal' };
 const UNSERVED = {
   field: 'spec.loadBalancerClass',
-  says: 'Nothing in this cluster hands out addresses for the class metal.',
+  says: 'No load balancer assigns addresses for the class metal.',
   fix: 'Use the default: remove, recreate',
 };
 
@@ -42,19 +42,19 @@ describeRule('load-balancer-no-address', {
       [balancer({ loadBalancerIP: '192.0.2.1' }), SYNC_FAILED],
       {
         field: 'spec.loadBalancerIP',
-        says: 'The load balancer cannot give the address 192.0.2.1.',
+        says: 'The load balancer cannot assign the address 192.0.2.1.',
       },
     ],
     'a simulated class at once': [balancer(METAL), UNSERVED],
     'a real class after 300 s': [[real(), balancer(METAL, aged(300))], UNSERVED],
     'a real failure at once': [
       [real(), balancer(), SYNC_FAILED],
-      { says: 'The load balancer gives no address: no quota' },
+      { says: 'The load balancer cannot assign an address: no quota' },
     ],
     'a real Service after 300 s': [
       [real(), balancer({}, aged(300))],
       {
-        says: 'No load balancer has given an address in 5 minutes. A local cluster has none by default.',
+        says: 'No load balancer has assigned an address after 5 minutes. Local clusters have no load balancer by default.',
       },
     ],
   },
@@ -126,7 +126,7 @@ describeRule('selector-other-namespace', {
   usual: {
     object: 'Service/web',
     field: 'metadata.namespace',
-    says: 'The Pods with app=web,tier=front are in other; this Service is in default.',
+    says: 'The Pods with app=web,tier=front are in the other Namespace, but this Service is in default.',
     other: 'Deployment/other/web',
   },
   reports: {
@@ -169,14 +169,14 @@ const TARGET = {
 describeRule('target-port-name-missing', {
   usual: {
     ...TARGET,
-    says: 'No container has a port named htp; there is http.',
+    says: 'No container has a port named htp. Did you mean http?',
     fix: 'Set targetPort to http: set "http"',
   },
   reports: {
     'a mistyped name': [[sendingTo('htp'), declaring([METRICS, HTTP]), listens(80)]],
     'the only name': [
       [sendingTo('www'), declaring([HTTP, { containerPort: 81 }])],
-      { says: 'No container has a port named www; there is http.' },
+      { says: 'No container has a port named www. Did you mean http?' },
     ],
     'the only reachable port without a name': [
       [sendingTo('www'), workload(), listens(80), listens(81, LOOPBACK)],
@@ -195,7 +195,7 @@ describeRule('target-port-name-missing', {
 });
 
 const closed = (port: number | string, instead: string) => ({
-  says: `The Service sends to ${port}, but ${instead}.`,
+  says: `The Service targets port ${port}, but ${instead}.`,
 });
 const startedAgo = (seconds: number) => ({
   status: {
@@ -204,7 +204,7 @@ const startedAgo = (seconds: number) => ({
     ],
   },
 });
-const SILENT = { ...closed(8080, 'web listens on no port'), fix: undefined };
+const SILENT = { ...closed(8080, 'web is not listening on any port'), fix: undefined };
 const GUESSED = listens(80, { program: 'stand-in' });
 const withPort = (value: string) => ({ env: [{ name: 'LISTEN', value }] });
 const GUNICORN = {
@@ -322,7 +322,7 @@ describeRule('target-port-closed', {
     ],
     'the name if no port is open': [
       [sendingTo('http'), declaring([NAMED])],
-      { ...closed('8080 (http)', 'web listens on no port'), fix: undefined },
+      { ...closed('8080 (http)', 'web is not listening on any port'), fix: undefined },
     ],
   },
   ignores: {
@@ -387,7 +387,7 @@ describeRule('listens-on-loopback', {
   usual: {
     object: 'Deployment/web',
     field: CONTAINER,
-    says: 'app listens on 127.0.0.1, which only its own Pod reaches.',
+    says: 'app listens on 127.0.0.1, so it is reachable only from its own Pod.',
     other: 'Service/web',
     pods: 'web-0',
     breaks: ['Deployment/web', 'loopback Deployment/web 80'],
@@ -416,7 +416,7 @@ describeRule('listens-on-loopback', {
       ],
       {
         field: `${SPEC}.containers[1]`,
-        says: 'helper listens on 127.0.0.1, which only its own Pod reaches.',
+        says: 'helper listens on 127.0.0.1, so it is reachable only from its own Pod.',
       },
     ],
   },

@@ -14,7 +14,7 @@ import {
 const pulling = (image: string, shape: Shape = {}, reason = 'ErrImagePull') =>
   workload({ container: { image }, pods: [waiting(reason)], ...shape });
 const missing = (image: string, meant?: string) => ({
-  says: `The registry has no ${image}.`,
+  says: `The image ${image} is not in the registry.`,
   fix: meant && `Use ${meant}: set "${meant}"`,
 });
 const barePod = (status: object) =>
@@ -52,7 +52,7 @@ describeRule('image-not-found', {
     ],
     'an image that may not be pulled': [
       pulling('nginx:1.27', {}, 'ErrImageNeverPull'),
-      { says: 'The node has no nginx:1.27, and the pull policy is Never.' },
+      { says: 'The image nginx:1.27 is not on the node, and the pull policy is Never.' },
     ],
     'a private registry': [
       pulling('registry.example.com/shop'),
@@ -108,7 +108,7 @@ describeRule('image-not-found', {
     ],
     'no other tag for one that exists': [
       pulling('nginx:1.27.1', {}, 'ErrImageNeverPull'),
-      { says: 'The node has no nginx:1.27.1, and the pull policy is Never.' },
+      { says: 'The image nginx:1.27.1 is not on the node, and the pull policy is Never.' },
     ],
   },
   ignores: {
@@ -142,7 +142,10 @@ const unexplained = (reason: string) => ({
 const mount = (why: string) =>
   notStarted(`error mounting "/var/lib/x" to rootfs at "/data": ${why}`);
 const TOO_LOW = 'its memory limit is too low for the runtime to set it up';
-const NON_ROOT = inContainer('securityContext', 'runAsNonRoot needs a numeric user other than 0');
+const NON_ROOT = inContainer(
+  'securityContext',
+  'runAsNonRoot requires a numeric user ID other than 0',
+);
 const NO_SUB_PATH = inContainer('volumeMounts', 'a subPath cannot be prepared in its volume');
 const NOT_FOUND = 'exec: "serve": executable file not found in $PATH';
 const SERVE = { command: ['serve', '-v'], args: ['fast'] };
@@ -161,7 +164,7 @@ describeRule('container-cannot-start', {
     ],
     'a huge CPU limit': [
       notStarted('write cpu.max: invalid argument'),
-      inContainer('resources', 'its CPU limit is more than the kernel accepts'),
+      inContainer('resources', 'its CPU limit is higher than the kernel allows'),
     ],
     'a seccomp profile': [
       notCreated('cannot load seccomp profile', 'CreateContainerError'),
@@ -181,11 +184,11 @@ describeRule('container-cannot-start', {
     ],
     'a zero byte': [
       notStarted('value contains nul byte'),
-      inContainer('env', 'a variable contains a zero byte'),
+      inContainer('env', 'an environment variable contains a null byte'),
     ],
     'an unknown user': [
       notCreated('no users found'),
-      inContainer('image', "its image's USER names an account that the image lacks"),
+      inContainer('image', "its image's USER refers to an account that is not in the image"),
     ],
     'a subPath': [notCreated('failed to prepare subPath for volumeMount "data"'), NO_SUB_PATH],
     'a subPath in a missing directory': [
@@ -196,7 +199,7 @@ describeRule('container-cannot-start', {
       mount('cannot create subdirectories in "/data": not a directory'),
       inContainer(
         'volumeMounts',
-        'the mount at /data needs a directory where there is a file. One file needs a subPath that exists',
+        'the mount at /data needs a directory but found a file. To mount a single file, use an existing subPath',
       ),
     ],
     'a file over a directory': [
@@ -216,15 +219,15 @@ describeRule('container-cannot-start', {
     ],
     'no command': [
       notCreated('no command specified'),
-      inContainer('image', 'neither it nor its image has a command'),
+      inContainer('image', 'neither the container nor its image specifies a command'),
     ],
     'a missing program': [
       notStarted(NOT_FOUND, SERVE),
-      inContainer('command', 'its image has no program serve'),
+      inContainer('command', 'its image does not contain the executable serve'),
     ],
     'a missing program in arguments': [
       notStarted('exec: "/serve": no such file or directory', { args: ['/serve'] }),
-      inContainer('args', 'its image has no program /serve'),
+      inContainer('args', 'its image does not contain the executable /serve'),
     ],
     'a file that cannot be executed': [
       notStarted('exec: "serve": permission denied', SERVE),

@@ -31,7 +31,7 @@ const claim = (spec: object = {}, patch: object = {}, name = 'data') =>
     { spec },
     patch,
   );
-const SIMILAR = 'There is no PersistentVolumeClaim data; there is date.';
+const SIMILAR = 'There is no PersistentVolumeClaim data. Did you mean date?';
 
 describeRule('claim-missing', {
   usual: {
@@ -99,10 +99,12 @@ const MANUAL = 'kubernetes.io/no-provisioner';
 const LATE = fast('ebs', 'WaitForFirstConsumer');
 const NO_VOLUME = {
   field: 'spec.resources',
-  says: 'No free PersistentVolume fits 1Gi, ReadWriteOnce.',
+  says: 'No available PersistentVolume matches 1Gi, ReadWriteOnce.',
   korean: 'PersistentVolume이 없습니다',
 };
-const NO_PROVISIONER = { says: 'Nothing here makes volumes of the class fast: it needs ebs.' };
+const NO_PROVISIONER = {
+  says: 'The StorageClass fast cannot create volumes without the provisioner ebs.',
+};
 const USE_DEFAULT = { fix: 'Use the default: remove, recreate' };
 const USED = { other: 'Deployment/web', pods: 'web-0', breaks: ['Deployment/web'] };
 const NOT_PROVISIONED = about(
@@ -155,11 +157,14 @@ describeRule('claim-cannot-bind', {
     'a claim without a class': [claim({ storageClassName: '' }), NO_VOLUME],
     'the selector of a claim': [
       [claim({ selector: { matchLabels: { disk: 'ssd' } } }), fast(MANUAL)],
-      { ...NO_VOLUME, says: 'No free PersistentVolume fits 1Gi, ReadWriteOnce, disk=ssd.' },
+      { ...NO_VOLUME, says: 'No available PersistentVolume matches 1Gi, ReadWriteOnce, disk=ssd.' },
     ],
     'a named volume': [
       [claim({ volumeName: 'disk' }), fast(PROVISIONER)],
-      { field: 'spec.resources', says: 'No free PersistentVolume disk fits 1Gi, ReadWriteOnce.' },
+      {
+        field: 'spec.resources',
+        says: 'No available PersistentVolume disk matches 1Gi, ReadWriteOnce.',
+      },
     ],
     'a failure of the provisioner': [
       [claim(), fast(PROVISIONER), NOT_FOUND, NOT_PROVISIONED],
@@ -191,18 +196,21 @@ describeRule('claim-cannot-bind', {
       [real(), claim({ storageClassName: '' })],
       {
         ...NO_VOLUME,
-        says: `${NO_VOLUME.says} Without a StorageClass none is made: create one.`,
+        says: `${NO_VOLUME.says} The claim has no StorageClass, so create the volume manually.`,
         korean: '직접 만드세요',
       },
     ],
     'a real named volume without that advice': [
       [real(), claim({ storageClassName: '', volumeName: 'disk' })],
-      { field: 'spec.resources', says: 'No free PersistentVolume disk fits 1Gi, ReadWriteOnce.' },
+      {
+        field: 'spec.resources',
+        says: 'No available PersistentVolume disk matches 1Gi, ReadWriteOnce.',
+      },
     ],
     'a real class without a provisioner': [[real(), claim(), fast(MANUAL)], NO_VOLUME],
     'the words of a real provisioner': [
       [real(), claim(), fast('ebs'), NOT_PROVISIONED],
-      { field: 'spec.resources', says: 'No volume is made for this claim: no space' },
+      { field: 'spec.resources', says: 'A volume cannot be provisioned for this claim: no space' },
     ],
     'a real provisioner that is silent for 20 s': [asked(20), NO_PROVISIONER],
     'the Events if classes may not be read': [[real('StorageClass'), claim(), NOT_FOUND]],

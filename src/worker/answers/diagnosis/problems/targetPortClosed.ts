@@ -51,7 +51,7 @@ function insteadOf({ workload, sockets }: Listener, meant: number | undefined): 
   const first = sockets.find((s) => s.port === meant) ?? sockets[0];
   if (!first) {
     return {
-      en: `${workload.name} listens on no port`,
+      en: `${workload.name} is not listening on any port`,
       ko: `${workload.name}[은/는] 리슨하는 포트가 없습니다`,
     };
   }
@@ -115,7 +115,7 @@ export const targetPortClosed: Rule<'service'> = {
       return {
         field,
         says: {
-          en: `**The Service sends to ${to},** but ${en}.${sidecar ? ` If ${sidecar} listens on ${port}, declare that port.` : ''}`,
+          en: `**The Service targets port ${to},** but ${en}.${sidecar ? ` If ${sidecar} listens on ${port}, declare that port.` : ''}`,
           ko: `**Service는 ${isNamed ? `${target} 포트인 ` : ''}${port}[으로/로] 보내지만** ${ko}.${sidecar ? ` ${sidecar}의 포트라면 containerPort로 선언하세요.` : ''}`,
         },
         other: first.workload.key,
