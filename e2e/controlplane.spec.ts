@@ -29,7 +29,7 @@ test(
     await page.locator('[data-id="members/4"]').click();
     await expect(page.locator('.member')).toHaveCount(4);
     await expect(page.locator('.cplane .head')).toContainText(
-      'Every write must reach 3 of the 4 members, so etcd can tolerate losing 1 of them. A cluster of size 3 tolerates just as many failures',
+      'Every write must reach 3 of the 4 members, so etcd can tolerate losing 1 of them. A 3-member cluster tolerates just as many failures',
     );
     await page.locator('[data-id="members/3"]').click();
     await expect(page.locator('.member')).toHaveCount(3);

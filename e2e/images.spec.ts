@@ -31,7 +31,7 @@ test('a stand-in is explained and described in the editor and the inspector', as
   const ports = page.getByLabel('Listens on ports');
   await ports.fill('70000');
   await ports.press('Enter');
-  await expect(editor.region.getByRole('form').getByRole('alert')).toContainText('1 to 65535');
+  await expect(editor.region.getByRole('form').getByRole('alert')).toContainText('1–65535');
   await ports.fill('3000');
   await ports.press('Enter');
   await editor.apply.click();

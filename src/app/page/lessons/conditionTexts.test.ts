@@ -19,7 +19,11 @@ const CASES = [
   ],
   ['get: svc/web, fails: true', 'svc/web does not exist', 'web still exists.'],
   ['ready: deploy/web', 'deploy/web is ready', 'Ready Pods: 0 of 1.'],
-  ['ready: pod/picky', 'pod/picky is ready', 'picky is Pending, 0/1 ready.'],
+  [
+    'ready: pod/picky',
+    'pod/picky is ready',
+    'picky has the status Pending, with 0/1 containers ready.',
+  ],
   [
     'get: deploy/web, jsonpath: "{.spec.replicas}", equals: 2',
     'deploy/web exists · spec.replicas is 2',

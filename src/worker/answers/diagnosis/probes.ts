@@ -18,7 +18,7 @@ const REFUSED = /:(\d+): connect: connection refused/;
 
 /** A container whose readiness probe keeps failing. */
 interface Unready extends PodContainer, Required<Pick<Fault, 'dependsOn'>> {
-  /** `GET /healthz gets 404`; the Korean text ends in a verb stem. */
+  /** `GET /healthz returns 404`; the Korean text ends in a verb stem. */
   readonly failure: Worded;
   /** Its server runs, and answers the probe with an error. */
   readonly isAnswered: boolean;

@@ -37,7 +37,7 @@ function noPort(route: RouteSubject, { ref, field: at }: Backend, service: Servi
   return {
     field,
     says: {
-      en: `**The route forwards to ${target},** but the Service exposes only ${offered}.`,
+      en: `**The route forwards to ${target},** but the Service exposes ${ports.length > 0 ? `only ${offered}` : 'no TCP ports'}.`,
       ko: `**라우트는 ${target}[으로/로] 보내지만** Service의 포트는 ${offered}입니다.`,
     },
     action: only(ports) ? setField(button, route.key, field, ports[0]) : undefined,

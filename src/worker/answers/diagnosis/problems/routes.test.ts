@@ -395,7 +395,7 @@ const SECOND_NAME = 'spec.rules[0].backendRefs[2].name';
 const SIMILAR = 'There is no Service web. Did you mean webs?';
 const wrongPort = (offered: string) => ({
   field: `${BACKEND}.port`,
-  says: `The route forwards to web:80, but the Service exposes only ${offered}.`,
+  says: `The route forwards to web:80, but the Service exposes ${offered}.`,
   identity: undefined,
 });
 const BUCKET = { rules: [sendsTo({ kind: 'Bucket' })] };
@@ -442,13 +442,13 @@ describeRule('route-backend-missing', {
     ],
     'the only TCP port as a fix': [
       [route(), service('web', [{ protocol: 'UDP' }, { port: 8080 }])],
-      { ...wrongPort('8080'), fix: 'Use port 8080: set 8080' },
+      { ...wrongPort('only 8080'), fix: 'Use port 8080: set 8080' },
     ],
     'two ports without choosing': [
       [route(), service('web', [{ port: 81 }, { port: 82 }])],
-      wrongPort('81, 82'),
+      wrongPort('only 81, 82'),
     ],
-    'a Service without ports': [[route(), service('web', [])], wrongPort('–')],
+    'a Service without ports': [[route(), service('web', [])], wrongPort('no TCP ports')],
     'an unknown kind': [route(BUCKET), WRONG_KIND],
     'an unknown kind that also lacks a grant': [
       backends({ kind: 'Bucket', namespace: 'other' }),
