@@ -26,7 +26,7 @@ test('a lesson is refused in CP949 and opens in UTF-16, although its check never
   await page.locator('[data-id="lesson/a"]').click();
   const strip = page.locator('[data-id="region/task"]');
   await expect(strip).toContainText('Use */5 * * * * and name it web10');
-  await expect(strip).toContainText('cannot count: while true; do :; done');
+  await expect(strip).toContainText('is still running: while true; do :; done');
 });
 
 test('the plain terminal keeps 5,000 lines, and dropped bytes survive a reload', async ({
