@@ -31,6 +31,14 @@ describe('the search', () => {
   it.each([
     ['import my own YAML file', 'docs/page.html#files'],
     ['클러스터 초기화', 'docs/page.html#reset-the-cluster'],
+    ['dark mode', 'docs/page.html#language-and-theme'],
+    ['아이패드에서도 되나요', 'docs/page.html#browsers-and-devices'],
+    ['설치 안 하고 쓸 수 있어요?', 'docs/page.html#browsers-and-devices'],
+    ['학원 수업에 무료로 써도 되나요', 'docs/teachers.ko.html#비용과-라이선스'],
+    ['jsonpath로 파드 IP만 뽑는 법', 'docs/terminal.html#format-kubectl-output'],
+    ['reorder slides', 'docs/lectures.html#recording-a-lecture'],
+    ['hide notes from students', 'docs/lectures.html#sharing-a-lecture'],
+    ['슬라이드 만들기', 'docs/lectures.ko.html#강의-기록하기'],
   ])('leads from %s to the right section of a long page', (query, url) => {
     expect(topThree(query)).toContain(url);
   });
@@ -60,6 +68,15 @@ describe('the search', () => {
     ['ingerss', 'ingress'],
   ])('understands %s as %s', (typed, meant) => {
     expect(topThree(typed)).toContain(topThree(meant)[0]);
+  });
+
+  it('lets the other words decide what an ambiguous word means', () => {
+    expect(topThree('YAML 파일 가져오기')).toContain('docs/page.html#files');
+    expect(topThree('이미지 가져오기')).toContain('?lang=ko&lesson=bad-image');
+  });
+
+  it('does not mistake an unknown word for a typo of another word', () => {
+    expect(search.find('paint', 'en').map(({ url }) => url)).not.toContain(topThree('taint')[0]);
   });
 
   it('returns each page of the manual once, in Korean if it is translated', () => {

@@ -1,4 +1,5 @@
 import MiniSearch from 'minisearch';
+import { isLikelyTypo } from './english.ts';
 import type { Concept, Variant } from './readQuery.ts';
 import { asksAboutProduct, readQuery } from './readQuery.ts';
 import type { SearchEntry, SearchKind, SearchLanguage, Translated } from './SearchEntry.ts';
@@ -20,6 +21,9 @@ const ELSEWHERE = 0.35;
 
 /** How much the manual is favored for a question about Kubarium itself. */
 const MANUAL_BOOST = 1.3;
+
+/** How much a section counts if it is not in the reader's language. */
+const OTHER_LANGUAGE = 0.94;
 
 /** A section in the reader's language is shown if it scores this share of the page's best section. */
 const OWN_LANGUAGE = 0.6;
@@ -124,7 +128,10 @@ export class SearchIndex {
       .filter((entry) => matches.some(({ entries }) => entries.has(entry)))
       .map((entry) => ({
         entry,
-        score: totalScore(entry, matches) * (entry.kind === 'manual' ? manualBoost : 1),
+        score:
+          totalScore(entry, matches) *
+          (entry.kind === 'manual' ? manualBoost : 1) *
+          ((entry.language ?? language) === language ? 1 : OTHER_LANGUAGE),
       }))
       .sort((a, b) => b.score - a.score);
     const terms = new Set(matches.flatMap((match) => match.terms));
@@ -134,9 +141,11 @@ export class SearchIndex {
   private lookUp({ term, isLoose }: Variant) {
     if (!isLoose) return this.index.search(term);
     const weights = { prefix: 1, fuzzy: 1 };
-    const typosMax = term.length < 4 ? 0 : term.length < 5 ? 1 : 2;
+    const typosMax = term.length < 4 ? 0 : 2;
     for (let fuzzy = 0; fuzzy <= typosMax; fuzzy++) {
-      const hits = this.index.search(term, { prefix: true, fuzzy, weights });
+      const hits = this.index
+        .search(term, { prefix: true, fuzzy, weights })
+        .filter(({ terms }) => terms.some((found) => isLikelyTypo(term, found, fuzzy)));
       if (hits.length > 0) return hits;
     }
     return [];

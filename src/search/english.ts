@@ -5,7 +5,10 @@ const STOP_WORDS = new Set(
   kubernetes let like ll m make me mean means much must my need no not of on or our please possible re s
   say says see should show shows so some someone something t tell than that the their them then there
   these they this those through to too understand us use used uses using ve versus vs want was way we were
-  what when where whether which while who why will with won work works would you your`.split(/\s+/),
+  what when where whether which while who why will with won work works would you your
+  actually best cant doesnt dont good im isnt know meaning ok okay thing things very whats wont`.split(
+    /\s+/,
+  ),
 );
 
 /** Words that only look inflected, and whose stem would be another word. */
@@ -20,8 +23,20 @@ const UNINFLECTED = new Set([
   'setting',
 ]);
 
+const IRREGULAR = new Map([
+  ['broke', 'break'],
+  ['chosen', 'choose'],
+  ['died', 'die'],
+  ['dying', 'die'],
+  ['kept', 'keep'],
+  ['sent', 'send'],
+  ['wrote', 'write'],
+]);
+
 /** Removes the inflection of a lowercase word, so that "scales", "scaled" and "scaling" match "scale". */
 export function stem(word: string): string {
+  const base = IRREGULAR.get(word);
+  if (base) return stem(base);
   if (word.length <= 3 || UNINFLECTED.has(word)) return word;
   const singular = word.replace(/(?<=..)ie[sd]$/, 'y').replace(/(?<![su])s$/, '');
   if (UNINFLECTED.has(singular)) return singular;
@@ -40,4 +55,11 @@ export function englishTerms(text: string): readonly string[] {
   const names = text.match(/\b[A-Za-z]*[a-z][A-Z][A-Za-z]+/g) ?? [];
   const parts = names.join(' ').replace(/(?<=[a-z])(?=[A-Z])/g, ' ');
   return englishWords(`${text} ${parts}`).map(stem);
+}
+
+/** Returns whether a term that is at most two edits away is likely to be what the user meant to type. */
+export function isLikelyTypo(typed: string, term: string, edits: number): boolean {
+  const letters = (word: string): string => word.split('').sort().join('');
+  const hasSwappedLetters = letters(typed) === letters(term);
+  return typed[0] === term[0] && (hasSwappedLetters || typed.length > 4 * edits);
 }

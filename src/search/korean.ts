@@ -1,4 +1,5 @@
 import MiniSearch from 'minisearch';
+import type { Meanings } from './vocabulary.ts';
 import { TRANSLATIONS } from './vocabulary.ts';
 
 const LONGEST_WORD = Math.max(...[...TRANSLATIONS.keys()].map((word) => word.length));
@@ -10,7 +11,7 @@ const ENDING =
 /** A word of a Korean text. `english` is undefined if the vocabulary does not have it. */
 interface KoreanWord {
   readonly word: string;
-  readonly english: readonly string[] | undefined;
+  readonly english: Meanings | undefined;
 }
 
 /** Returns the longest word of the vocabulary that a text starts with. */
@@ -35,9 +36,11 @@ function splitWord(written: string): readonly string[] {
 /** Returns the Korean words of a text without particles and endings, regardless of how terms are spaced. */
 export function koreanWords(text: string): readonly KoreanWord[] {
   const joined: string[] = [];
-  for (const written of text.match(/[가-힣ㄱ-ㅎ]+/g) ?? []) {
+  const spaced = text.match(/[가-힣ㄱ-ㅎ]+/g) ?? [];
+  for (const [at, written] of spaced.entries()) {
     const previous = joined.at(-1) ?? '';
-    const continues = previous && (knownStart(previous + written) ?? '').length > previous.length;
+    const ahead = written + (spaced[at + 1] ?? '');
+    const continues = previous && (knownStart(previous + ahead) ?? '').length > previous.length;
     joined.push(continues ? joined.pop() + written : written);
   }
   return joined
@@ -53,7 +56,7 @@ export function syllablePairs(word: string): readonly string[] {
 
 /** Returns the terms to index. Known words are indexed in English, so both languages share one index. */
 export function koreanTerms(text: string): readonly string[] {
-  return koreanWords(text).flatMap(({ word, english }) => english?.[0] ?? syllablePairs(word));
+  return koreanWords(text).flatMap(({ word, english }) => english?.[0]?.[0] ?? syllablePairs(word));
 }
 
 // Decomposed into letters, a typo or a half-typed syllable differs from the word by one character.
@@ -61,7 +64,7 @@ const spellings = new MiniSearch({ fields: ['id'], processTerm: (word) => word.n
 spellings.addAll([...TRANSLATIONS.keys()].map((id) => ({ id })));
 
 /** Translates a word that is misspelled or not completely typed. */
-export function guessTranslation(word: string): readonly string[] {
+export function guessTranslation(word: string): Meanings {
   const fuzzy = word.length > 4 ? 2 : word.length > 2 && 1;
   const [closest] = spellings.search(word, { prefix: true, fuzzy });
   return TRANSLATIONS.get(closest?.id as string) ?? [];

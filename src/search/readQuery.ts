@@ -7,7 +7,19 @@ const SYNONYM_WEIGHT = 0.6;
 const PREFIX_WEIGHT = 0.6;
 
 /** An unknown Korean word is often a rare inflection of an unimportant verb. */
-const PAIR_WEIGHT = 0.4;
+const PAIR_WEIGHT = 0.3;
+
+/** Words that appear in many titles but say little about the topic of a question. */
+const VAGUE_TERMS = new Set(
+  `one two three many more only once other another same never always still again now up out off put
+  take give set keep run try look check add`
+    .split(/\s+/)
+    .map(stem),
+);
+const VAGUE_WEIGHT = 0.5;
+
+const PRODUCT_WORDS =
+  /kubarium|simulator|\b(this|here|(student|slide|lesson|button|menu|screen|tab|browser)s?)\b|쿠바리움|시뮬레이터|여기|이거|학생|수강생|슬라이드|버튼|메뉴|화면|브라우저/i;
 
 /** One way in which a word of the query may appear in the index. */
 export interface Variant {
@@ -23,7 +35,8 @@ export type Concept = readonly Variant[];
 type IsIndexed = (term: string) => boolean;
 
 function variants(terms: readonly string[], weight = 1): Concept {
-  return terms.map((term, at) => ({ term, weight: at === 0 ? weight : weight * SYNONYM_WEIGHT }));
+  const first = VAGUE_TERMS.has(terms[0]!) ? weight * VAGUE_WEIGHT : weight;
+  return terms.map((term, at) => ({ term, weight: at === 0 ? first : first * SYNONYM_WEIGHT }));
 }
 
 function englishConcepts(query: string, isIndexed: IsIndexed): readonly Concept[] {
@@ -44,16 +57,18 @@ function englishConcepts(query: string, isIndexed: IsIndexed): readonly Concept[
 
 function koreanConcepts(query: string, isIndexed: IsIndexed): readonly Concept[] {
   return koreanWords(query).map(({ word, english }) => {
-    if (english) return variants(english);
+    if (english) return english.flatMap((meaning) => variants(meaning));
     const pairs = syllablePairs(word);
-    const guessed = word !== query && pairs.every(isIndexed) ? [] : guessTranslation(word);
-    return guessed.length > 0 ? variants(guessed) : variants(pairs, PAIR_WEIGHT);
+    // In a sentence, a word of two syllables resembles too many terms: 가요 is not the start of 가용성.
+    const isComplete = word !== query && (word.length < 3 || pairs.every(isIndexed));
+    const [guessed] = isComplete ? [] : guessTranslation(word);
+    return guessed ? variants(guessed) : variants(pairs, PAIR_WEIGHT);
   });
 }
 
 /** Returns whether a question is about using Kubarium rather than about Kubernetes. */
 export function asksAboutProduct(query: string): boolean {
-  return /kubarium|simulator|\b(this|here|students?)\b|쿠바리움|시뮬레이터|여기|학생/i.test(query);
+  return PRODUCT_WORDS.test(query);
 }
 
 /** Splits a question in Korean, English or both into the things that it asks about. */

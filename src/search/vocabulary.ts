@@ -11,10 +11,22 @@ const groups = TERMS.split('\n')
     return { word: words[0], english: words.map(stem), phrases, korean };
   });
 
-/** The English stems for each Korean word, with the closest translation first. Filler words have none. */
-export const TRANSLATIONS: ReadonlyMap<string, readonly string[]> = new Map(
-  groups.flatMap(({ english, korean }) => korean.map((word) => [word, english] as const)),
-);
+/** The English stems for each meaning of a Korean word, with the closest translation first. */
+export type Meanings = readonly (readonly string[])[];
+
+function readTranslations(): ReadonlyMap<string, Meanings> {
+  const translations = new Map<string, Meanings>();
+  for (const { english, korean } of groups)
+    for (const word of korean)
+      translations.set(
+        word,
+        english.length > 0 ? [...(translations.get(word) ?? []), english] : [],
+      );
+  return translations;
+}
+
+/** The meanings of each Korean word. Filler words have none. */
+export const TRANSLATIONS = readTranslations();
 
 /** Replaces idioms such as "start over", whose words would mislead the search, with one word each. */
 export function replacePhrases(query: string): string {

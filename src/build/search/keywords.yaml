@@ -1,66 +1,111 @@
 # Words that people search for and that the title of a page lacks. Korean queries reach them through
 # `src/search/terms.txt`. A troubleshooting lesson lists its symptoms here, not its cause.
+# A section of the manual is `page#anchor`, with the English anchor. Its translation shares the keywords.
 manual:
   application: diagram dependencies visualize
   autoscaling: HPA CPU usage top scale automatically
+  autoscaling#cpu-throttling-oomkilled-and-eviction: node memory pressure
   changes: changelog release notes new version
   cluster: break fault inject failure control plane components puzzle static
   command-line: CLI install npm CI local test validate manifests
   compose: Docker convert import kompose manifests
-  containers: own custom image registry supported real container
+  containers: own custom image registry supported real container code run Java application
+  containers#images: private registry pull Docker Hub
+  containers#liveness-readiness-and-startup-probes: slow start killed
+  containers#processes-and-resource-limits: graceful SIGTERM signal
+  containers#time-zones: timezone
+  containers#volumes: hostPath emptyDir subPath mount
+  containers#why-a-container-fails-to-start: ContainerCreating stuck
   credits: license upstream open source
   embeds: blog website iframe LMS add page
   first-minutes: intro beginner getting started tutorial learn
   formats: privacy data stored upload
+  formats#browser-storage: privacy data server cookies
   glossary: terms definition
   hosting: publish deploy own school server site offline internet host students upload static
   large: thousands nodes maximum size many
-  lectures: create own slides record demonstrate present handout print share class material phone notes
+  lectures: class material built-in
+  lectures#giving-a-lecture: present slides fullscreen speaker notes projector swipe keyboard timer live demo
+  lectures#printing-a-handout: export slides PDF material
+  lectures#recording-a-lecture: create own slides add edit delete order demo notes
+  lectures#sharing-a-lecture: send slides link students hide private speaker notes QR
+  lectures#writing-a-lecture: add quiz translate edit built-in
   lessons: practice exam CKA CKAD progress hints solution submit grade
+  lessons#respond-to-an-incident: practice failure troubleshooting
+  lessons#review-your-students-progress: grade results CSV
+  lessons#save-and-submit-your-progress: homework resume another computer
+  lessons#take-a-cka-practice-exam: time limit score pass
+  lessons#take-a-lesson: stuck hint solution skip reset
   library: JavaScript TypeScript API automated unit test code CI
   links: share send URL cluster state students
+  links#share-your-current-cluster: send friend another computer
   measured: performance accuracy
-  modelled: simulator real cluster difference limitations supported features accuracy version minikube version Kubernetes
+  modelled: simulator real cluster difference limitations supported features accuracy version minikube version Kubernetes production Istio mesh
+  modelled#comparison-with-other-tools: minikube kind Killercoda alternative
   nodes: add remove change worker number size CPU memory
-  page: theme language
-  page#files: import upload open own YAML file
-  page#the-parts-of-the-screen: layout font size zoom
+  page#after-a-reload: page screen stuck refresh
+  page#browsers-and-devices: phone tablet Windows Mac supported requirements install run desktop
+  page#control-the-simulation-speed: animation pause skip caption step play
+  page#files: import upload open own YAML file download export zip
+  page#language-and-theme: change menu screen English Korean dark light background
+  page#nodes-on-the-map: color icon legend
+  page#pods-on-the-map: color letter
+  page#presenting: fullscreen projector clicker speaker notes window
+  page#reset-the-cluster: delete everything clear
+  page#save-a-picture-or-a-slide: export image PNG diagram
+  page#saved-work: lose close tab browser previous cluster resume automatic persist
+  page#simulate-a-failure: kill node power chaos break
+  page#the-parts-of-the-screen: layout font size zoom text small terminal panel resize hide Details multiple clusters profile
+  page#undo-a-change-or-go-back-in-time: mistake history redo
   problems: troubleshooting error cause
   real-cluster: connect view existing kubeconfig EKS GKE AKS
+  scheduling#requests-and-limits: CPU memory resources difference
+  scheduling#reserve-a-node-with-taints-and-tolerations: GPU
+  scheduling#spread-pods-across-zones: replicas same node anti-affinity
   serve: connect real local kubectl k9s Helm Lens tools client
-  teachers: class students progress homework prepare
+  teachers: class students progress homework prepare multiple number
+  teachers#assign-exercises: homework
+  teachers#cost-and-license: free commercial school class account video
+  teachers#create-a-lecture-from-a-demo: slides
   terminal: supported kubectl commands
-  terminal#use-the-shell: exec command connect inside container
-  tls: HTTPS certificate
+  terminal#access-an-application: port-forward localhost curl
+  terminal#add-labels-and-annotations: difference selector filter
+  terminal#edit-files-with-vi-or-nano: Vim quit save
+  terminal#format-kubectl-output: JSONPath extract field sort list YAML JSON wide
+  terminal#nodes: SSH connect
+  terminal#the-kubeconfig: change context default namespace
+  terminal#use-the-shell: exec command connect inside container completion alias copy paste
+  tls: HTTPS certificate site Ingress
   writing-lectures: own slides YAML format
   writing-lessons: create own exercise task quiz course grade
 lesson:
-  affinity: anti-affinity nodeSelector specific node zones topology scheduling
+  affinity: anti-affinity nodeSelector specific node zones topology scheduling replicas same
   autoscaling: HPA scale automatically CPU traffic
   bad-gateway: 502 Bad Gateway error
   bad-image: ImagePullBackOff ErrImagePull image pull error
   broken-dns: DNS resolve Service name fails
   broken-kubelet: kubelet journalctl systemctl
   canary: blue green split traffic
-  claims: PV PVC StorageClass storage reclaim
-  config-variables: change update apply
+  claims: PV PVC StorageClass storage reclaim Pending Bound volume size access mode
+  config-variables: change update apply restart Deployment
   controllers: Deployment ReplicaSet difference self-healing
   custom-resources: CRD operator
-  daemon-sets: every node
+  daemon-sets: every node agent
   dns: CoreDNS discovery headless find Service namespace
   drain: PDB cordon maintenance evict move safely
   endpoints: ClusterIP targetPort labels selector
-  failing-probe: readiness probe fails NotReady
+  failing-probe: readiness probe fails NotReady traffic application start
   first-config: ConfigMap
   first-deployment: replicas scale number Deployment
   first-pod: intro beginner learn start Docker Pod container difference
-  first-service: labels selector Service ClusterIP
+  first-service: labels selector Service ClusterIP IP change stable
   first-storage: volume PVC persistent keep database lost
   first-way-in: LoadBalancer external access
   ingress: route domain HTTP
-  init-and-sidecar: multiple containers
-  jobs: CronJob batch run task
-  kubelet: liveness health check
+  init-and-sidecar: multiple containers wait before start order share volume folder
+  jobs: CronJob batch run task once migration retry
+  kubelet: liveness health check runtime
+  kustomize: environment dev production configuration
   leaders: control plane node power failure
   limits: ResourceQuota LimitRange resource requests CPU memory
   logs-and-debug: CrashLoopBackOff crash exec container
@@ -71,17 +116,19 @@ lesson:
   node-port: Service types ClusterIP LoadBalancer difference expose outside access
   out-of-memory: OOMKilled out of memory limit killed
   pod-network: CNI communicate IP
-  policy-ingress: block traffic communicate Pods
+  policy-egress: block outgoing internet external reach
+  policy-ingress: block traffic communicate Pods access specific database
   raft: Raft quorum leader election
-  rollback: undo previous version deploy stuck
-  rollout: maxSurge maxUnavailable zero downtime strategy
+  rollback: undo previous version deploy stuck history revision
+  rollout: maxSurge maxUnavailable zero downtime strategy change image version
   scheduler: stuck nodeSelector scheduling specific node
-  secrets: password base64
+  secrets: password base64 store database
   service-account: RBAC permissions RoleBinding
+  session-affinity: sticky requests same Pod
   source-address: externalTrafficPolicy SNAT preserve
   stateful-sets: database Deployment difference
   taint: taint toleration
-  template: CrashLoopBackOff keeps restarting container exits lifecycle
+  template: CrashLoopBackOff keeps restarting container exits lifecycle status phase
   unschedulable: FailedScheduling insufficient stuck
   what-survives: emptyDir volume lost
   who-may: RBAC Forbidden user
@@ -90,5 +137,5 @@ lesson:
 template:
   crash: CrashLoopBackOff keeps restarting
   pending: Pending nodeSelector
-  too-large: Pending insufficient
   toleration: taint
+  too-large: Pending insufficient

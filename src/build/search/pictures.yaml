@@ -18,7 +18,7 @@ scene:
     text:
       en: Clusters of three and four members lose the same machines. See which one keeps its majority.
       ko: 멤버가 3개인 클러스터와 4개인 클러스터가 같은 머신을 잃었을 때 과반수가 유지되는지 비교합니다.
-    keywords: quorum control plane three
+    keywords: quorum control plane master three failure
   schedule:
     title: { en: How the scheduler chooses a node, ko: 스케줄러가 노드를 고르는 과정 }
     text:
@@ -73,7 +73,7 @@ scene:
     text:
       en: A new ReplicaSet replaces the old one within the limits of maxSurge and maxUnavailable.
       ko: maxSurge와 maxUnavailable의 한도 안에서 새 ReplicaSet이 이전 ReplicaSet을 대체합니다.
-    keywords: rollout maxSurge maxUnavailable strategy Recreate zero downtime
+    keywords: rollout RollingUpdate maxSurge maxUnavailable strategy Recreate zero downtime
 view:
   cluster:
     title: { en: The Cluster view, ko: 클러스터 보기 }
@@ -150,5 +150,5 @@ view:
     text:
       en: A sequence diagram shows each message between the components until the Pod is running.
       ko: Pod가 실행될 때까지 컴포넌트 사이에 오가는 메시지를 시퀀스 다이어그램으로 봅니다.
-    keywords: Pod creation lifecycle sequence timeline
+    keywords: Pod creation inside flow lifecycle sequence timeline
     url: ?details=0&panel=sequence#template=nginx&wait=20s

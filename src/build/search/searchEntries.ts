@@ -46,6 +46,15 @@ function readData(path: string): unknown {
   return parse(readFileSync(join(SRC, path), 'utf8'));
 }
 
+/** Fails the build if a renamed heading, lesson or template has left its keywords behind. */
+function checkKeys(keywords: Keywords, known: readonly string[]): void {
+  const unknown = Object.keys(keywords).filter((key) => !known.includes(key));
+  if (unknown.length > 0)
+    throw new Error(
+      `Rename or remove these keys in src/build/search/keywords.yaml: ${unknown.join(', ')}`,
+    );
+}
+
 function yamlFiles(folder: string): readonly string[] {
   return filesBelow(join(SRC, folder))
     .filter((file) => file.endsWith('.yaml'))
@@ -90,12 +99,19 @@ function pictureEntries(lectures: readonly Lecture[]): readonly SearchEntry[] {
   ];
 }
 
+/** Returns names such as ReadWriteOnce from a lesson's manifests, hints and solutions. */
+function apiNames(lesson: Lesson): string {
+  const source = JSON.stringify(lesson).replaceAll('\\n', ' ');
+  return [...new Set(source.match(/\b[A-Za-z]*[a-z][A-Z][A-Za-z]+/g))].join(' ').toLowerCase();
+}
+
 function lessonEntries(keywords: Keywords): readonly SearchEntry[] {
   const courses = yamlFiles('scenarios/courses').filter((path) => path.endsWith('/course.yaml'));
   return courses.flatMap((path) => {
     const course = readData(path) as { title: Text; lessons: string[] };
     return course.lessons.map((file): SearchEntry => {
-      const { id, title, about, tasks } = readData(posix.join(path, '..', file)) as Lesson;
+      const lesson = readData(posix.join(path, '..', file)) as Lesson;
+      const { id, title, about, tasks } = lesson;
       return {
         kind: 'lesson',
         page: `lesson/${id}`,
@@ -105,7 +121,7 @@ function lessonEntries(keywords: Keywords): readonly SearchEntry[] {
         text: translated(about),
         keywords: keywords[id] ?? '',
         weight: /\/(first|concepts)\//.test(path) ? WEIGHTS.introduction : 1,
-        details: inBothLanguages(...tasks.flatMap(({ text, after }) => [text, after])),
+        details: `${inBothLanguages(...tasks.flatMap(({ text, after }) => [text, after]))} ${apiNames(lesson)}`,
       };
     });
   });
@@ -157,20 +173,33 @@ function descriptions(page: string): string {
 }
 
 function manualEntries(keywords: Keywords): readonly SearchEntry[] {
-  return readManual().flatMap(({ name, language, title, url, sections }) =>
-    sections.map(({ anchor, heading, text }, at): SearchEntry => ({
+  const pages = readManual();
+  const keys = new Map(
+    pages
+      .filter(({ language }) => language === 'en')
+      .map(({ name, sections }) => [
+        name,
+        sections.map(({ anchor }, at) => (at === 0 ? name : `${name}#${anchor}`)),
+      ]),
+  );
+  checkKeys(keywords, [...keys.values()].flat());
+  return pages.flatMap(({ name, language, title, url, sections }) => {
+    // A translated section gets the keywords of the English section in the same position.
+    const sectionKeys = keys.get(name);
+    if (sectionKeys?.length !== sections.length)
+      throw new Error(`src/docs/${name}.${language}.md must have the same sections as ${name}.md.`);
+    return sections.map(({ anchor, heading, text }, at): SearchEntry => ({
       kind: 'manual',
       page: `manual/${name}`,
       url: at === 0 ? url : `${url}#${anchor}`,
       language,
       title: { [language]: at === 0 ? title : heading },
       text: { [language]: text.replace(TRANSLATION_LINK, '').replace(/\s+/g, ' ') },
+      keywords: keywords[sectionKeys[at]!] ?? '',
       weight: LISTING_PAGES.has(name) ? WEIGHTS.listing : WEIGHTS.manual,
-      ...(at === 0
-        ? { keywords: keywords[name] ?? '', details: descriptions(name) }
-        : { keywords: keywords[`${name}#${anchor}`] ?? '', context: { [language]: title } }),
-    })),
-  );
+      ...(at === 0 ? { details: descriptions(name) } : { context: { [language]: title } }),
+    }));
+  });
 }
 
 /** Reads everything that the search can find from the sources. */
@@ -180,9 +209,18 @@ export function searchEntries(): readonly SearchEntry[] {
     Keywords
   >;
   const lectures = yamlFiles('scenarios/lectures').map((path) => readData(path) as Lecture);
+  const lessons = lessonEntries(keywords.lesson);
+  checkKeys(
+    keywords.lesson,
+    lessons.map(({ page }) => posix.basename(page)),
+  );
+  checkKeys(
+    keywords.template,
+    TEMPLATES.map(({ id }) => id),
+  );
   return [
     ...pictureEntries(lectures),
-    ...lessonEntries(keywords.lesson),
+    ...lessons,
     ...lectures.flatMap(lectureEntries),
     ...templateEntries(keywords.template),
     ...manualEntries(keywords.manual),
