@@ -84,7 +84,10 @@ test('a lecture made with clicks and kubectl shows the same cluster in another b
   await page.getByRole('button', { name: 'Present from here' }).click();
   await expectSlide(page, 'slide-4');
   await expect(byId(page, 'caption')).toContainText('A fourth node joins.');
+  await expect(byId(page, 'lecture/step')).toBeDisabled();
   await page.keyboard.press('l');
+  await expect(byId(page, 'lecture/return')).toBeVisible();
+  await expect(byId(page, 'recording')).toBeHidden();
   await byId(page, 'lecture/leave').click();
   await expect(byId(page, 'lecture/leave')).toBeHidden();
   slides.push(await addSlide(page, 4));
@@ -105,6 +108,7 @@ test('a lecture made with clicks and kubectl shows the same cluster in another b
     expect(source).toContain(`run: kubectl ${line}`);
   expect(source).not.toMatch(/Click the paper plane|\*\*Right now,/);
   expect(source).toContain('notes: Ask why it stays empty.');
+  await page.getByRole('checkbox', { name: 'Include speaker notes' }).uncheck();
   await expect(byId(page, 'recording/link')).toHaveValue(/#lecture=/);
 
   const student = await browser.newPage({ locale: 'en-US' });
@@ -115,6 +119,9 @@ test('a lecture made with clicks and kubectl shows the same cluster in another b
     if (i < 5) await expect.poll(() => drawnPods(student)).toEqual(slides[i]!.pods);
     await student.keyboard.press('PageDown');
   }
+  const received = await student.evaluate(() => localStorage.getItem('kubarium.lectures.1'));
+  expect(received).toContain('A fourth node joins.');
+  expect(received).not.toContain('Ask why');
   await student.close();
 });
 

@@ -64,9 +64,12 @@ const measure = v.pipe(
   v.check((m) => Object.keys(m).length === 1, `oneOf ${MEASURES.join(', ')}`),
 );
 
+/** A line that is only shown, below the text. */
+const command = v.optional(words);
+
 const step = v.variant('kind', [
   v.strictObject({ kind: v.literal('title'), ...common, about: v.optional(text) }),
-  v.strictObject({ kind: v.picklist(['tour', 'lab']), ...pictured, hop: v.optional(hop) }),
+  v.strictObject({ kind: v.picklist(['tour', 'lab']), ...pictured, hop: v.optional(hop), command }),
   v.strictObject({ kind: v.literal('file'), ...pictured, file: words }),
   v.strictObject({
     kind: v.literal('question'),
@@ -89,6 +92,7 @@ const step = v.variant('kind', [
     ...common,
     ...acting,
     ...scenic,
+    command,
   }),
   v.strictObject({
     kind: v.literal('recap'),

@@ -1,12 +1,12 @@
 import type { Span } from '../../../protocol/markup.ts';
 import { parseMarkup } from '../../../protocol/markup.ts';
 
-/** A name with hyphens, and the Korean particle after it. */
-const NAME = /\b([a-z\d]+(?:-[a-z\d]+)+[가-힣]*)/;
+/** A flag or a name with hyphens, and the Korean particle after it. */
+const NAME = /((?:\B--?[a-z][a-z\d-]*|\b[a-z\d]+(?:-[a-z\d]+)+)[가-힣]*)/;
 const UNBROKEN_MAX = 28;
 
 /** A text whose lines do not break at the hyphen of a name such as `worker-3`. */
-function WholeNames({ text }: { text: string }) {
+export function WholeNames({ text }: { text: string }) {
   return [...text.split(NAME).entries()].map(([i, part]) =>
     i % 2 === 1 && part.length <= UNBROKEN_MAX ? (
       <span key={i} className="nowrap">

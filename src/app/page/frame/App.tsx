@@ -194,7 +194,7 @@ export function App({ settings }: { settings: Settings }) {
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
   const lecture = useLectureMode();
   const isWorking = useView((s) => !s.presenting && s.inPlace !== 'lessons');
-  const hasStrip = useStripOpen() && !embed && isWorking && lecture !== 'script';
+  const hasStrip = useStripOpen() && !embed && isWorking && lecture === 'off';
   useShortcuts(embed === '');
   useEffect(() => {
     void begin(settings);

@@ -18,6 +18,7 @@ import { DomainsPage } from './index/DomainsPage.tsx';
 import { ExamPage } from './index/ExamPage.tsx';
 import { OtherEntries } from './index/OtherEntries.tsx';
 import { ProgressPage } from './index/ProgressPage.tsx';
+import { storedLectures } from './lecture/storedLectures.ts';
 import { LessonText } from './LessonText.tsx';
 import { usePlayer } from './playerStore.ts';
 import { Problems } from './Problems.tsx';
@@ -112,8 +113,9 @@ export function Lessons() {
   const all = courses.flatMap(entriesOf);
   const choose = (id: string): void => {
     flushSync(() => turnToPage(id));
-    // Where the parts are stacked, the chosen page may be out of sight.
-    middle.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+    // Where the parts are stacked, the chosen page may be out of sight. The lectures have no height until they load.
+    const block = id === 'lectures' ? 'start' : 'nearest';
+    middle.current?.firstElementChild?.scrollIntoView({ block });
   };
   const link = (id: KeyAfter<'lessons:page.'>, to: string = id, isCurrent = id === page) => (
     <Button data-id={`lessons/${id}`} aria-current={isCurrent} onClick={() => choose(to)}>
@@ -127,6 +129,7 @@ export function Lessons() {
           <h2>{t('title')}</h2>
           {link('courses', course.id, !PAGES.has(page))}
           {link('domains')}
+          {storedLectures().length > 0 && link('saved', 'lectures', page === 'lectures')}
           <p>
             {t('count', { done: all.filter((e) => isFinished(e, done)).length, all: all.length })}
           </p>

@@ -26,6 +26,7 @@ export interface Tool {
   readonly icon: LucideIcon;
   readonly shortcut?: string;
   readonly checked?: boolean;
+  readonly disabled?: boolean;
   /** The bar shows the label beside the icon. */
   readonly named?: boolean;
   readonly act: () => void;
@@ -50,13 +51,14 @@ export function keepFocusOffButtons(event: MouseEvent): void {
 }
 
 /** Draws a tool, with its key in the tooltip. */
-export function ToolButton({ id, label, icon, shortcut, checked, named, act }: Tool) {
+export function ToolButton({ id, label, icon, shortcut, checked, disabled, named, act }: Tool) {
   return (
     <IconButton
       icon={icon}
       label={label}
       title={shortcut ? `${label} (${keyName(shortcut)})` : label}
       aria-pressed={checked}
+      aria-disabled={disabled || undefined}
       data-id={id}
       onClick={act}
     >
@@ -69,8 +71,10 @@ interface Props {
   readonly presenter: Presenter;
   /** The first part of each button's `data-id`. */
   readonly prefix: string;
-  /** The buttons that are called differently here. */
-  readonly names?: Partial<Record<keyof typeof ICONS, Partial<Pick<Tool, 'id' | 'label'>>>>;
+  /** The buttons that are called differently or disabled here. */
+  readonly names?: Partial<
+    Record<keyof typeof ICONS, Partial<Pick<Tool, 'id' | 'label' | 'disabled'>>>
+  >;
   /** What is drawn between the arrows, and after them. */
   readonly between?: ReactNode;
   readonly status?: ReactNode;

@@ -16,6 +16,7 @@ export function ChapterBar({ lecture, outline, shown, onChoose }: Props) {
   const { chapters, language } = lecture;
   const { chapter, begins, step } = outline[shown?.step ?? 0]!;
   const now = begins + (shown ? (step.takes * (shown.slide + 1)) / shown.slides.length : 0);
+  const hasTitleSlide = outline[0]!.step.kind === 'title';
   return (
     <nav
       className="chapter-bar"
@@ -36,7 +37,10 @@ export function ChapterBar({ lecture, outline, shown, onChoose }: Props) {
             <i>
               <i style={{ width: `${share * 100}%` }} />
             </i>
-            <LessonText text={one.title} language={language} />
+            <span>
+              {i === 0 && !hasTitleSlide && `${plainTitle(lecture.title)} · `}
+              <LessonText text={one.title} language={language} />
+            </span>
           </Button>
         );
       })}

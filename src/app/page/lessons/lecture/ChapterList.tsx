@@ -39,6 +39,7 @@ export function ChapterList({ open, onClose }: { open: OpenLecture; onClose: () 
     <Dialog
       className="chapter-list"
       title={t('chapters')}
+      about={<LessonText text={open.lecture.title} language={language} />}
       onClose={onClose}
       onKeyDown={moveFocus}
       onOpenAutoFocus={focusCurrent}

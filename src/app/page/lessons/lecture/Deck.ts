@@ -38,3 +38,8 @@ const OF_CLUSTER = new Set([
 export function needsCluster(step: LectureStep): boolean {
   return 'view' in step && OF_CLUSTER.has(step.view);
 }
+
+/** Returns whether a step was recorded. Its line breaks were typed on purpose, unlike those that wrap a file. */
+export function isRecorded(step: LectureStep): boolean {
+  return 'at' in step && step.at !== undefined;
+}

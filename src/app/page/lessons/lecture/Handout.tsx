@@ -5,6 +5,7 @@ import { plainTitle } from '../class/plainTitle.ts';
 import { LessonText } from '../LessonText.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import type { Deck } from './Deck.ts';
+import { isRecorded } from './Deck.ts';
 import './handout.css';
 import { HandoutRow, PrintedSlide } from './HandoutRow.tsx';
 import { closeHandout, photographLecture } from './lecturePlayer.ts';
@@ -51,7 +52,7 @@ function Notes({ lecture, outline, photo }: Deck & { photo: Photo }) {
   return (['notes', 'ask'] as const).map(
     (field) =>
       step[field] && (
-        <p key={field}>
+        <p key={field} data-recorded={isRecorded(step) || undefined}>
           <b className="dim">{t(field)}</b>{' '}
           <LessonText text={step[field]} vars={photo.slides[0]!.vars} language={lecture.language} />
         </p>

@@ -1,9 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { StepOf } from '../../../../lessons/lecture/Lecture.ts';
 import { slideNumber } from '../../../../lessons/lecture/outline.ts';
+import { WholeNames } from '../../../base/kit/RichText.tsx';
 import { LessonText } from '../LessonText.tsx';
 import type { Deck } from './Deck.ts';
-import { SLIDE } from './Deck.ts';
+import { isRecorded, SLIDE } from './Deck.ts';
 import type { Photo } from './photograph.tsx';
 import { commandsOf } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
@@ -74,10 +75,17 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
           <LessonText text={chapters[entry.chapter]!.title} language={language} /> ·{' '}
           {slideNumber(entry, photo.slide)} / {outline.at(-1)!.last}
         </p>
-        <p>{text}</p>
+        <p data-recorded={isRecorded(step) || undefined}>{text}</p>
+        {'command' in step && step.command && (
+          <pre>
+            <WholeNames text={step.command} />
+          </pre>
+        )}
         {step.kind === 'question' && <Options {...{ step, slide, language }} />}
         {step.kind === 'do' && step.view !== 'terminal' && (
-          <pre>{commandsOf(step, slide).join('\n')}</pre>
+          <pre>
+            <WholeNames text={commandsOf(step, slide).join('\n')} />
+          </pre>
         )}
         {slide.text !== step.text && (
           <p>

@@ -36,6 +36,8 @@ export function LectureTools({ open, presenter, actions }: Props) {
   const [isSharing, setSharing] = useState(false);
   const { shown, outline, isTooLarge } = open;
   const number = shown ? slideNumber(outline[shown.step]!, shown.slide) : '';
+  const isFirst = shown?.step === 0 && shown.slide === 0;
+  const isLast = shown?.step === outline.length - 1 && shown.slide === shown.slides.length - 1;
   const tool = (name: keyof typeof ICONS): Tool => ({
     id: `lecture/${name}`,
     label: t(`keys:lecture.${name}`),
@@ -54,6 +56,7 @@ export function LectureTools({ open, presenter, actions }: Props) {
       <PresenterBar
         presenter={presenter}
         prefix="lecture"
+        names={{ stepBack: { disabled: isFirst }, step: { disabled: isLast && !open.error } }}
         tools={[share, tool('handout'), tool('live')]}
         leave={{ label: t('leave'), act: () => void leaveLecture() }}
       >

@@ -6,11 +6,14 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
 import { NotesWindow } from '../../presenter/NotesWindow.tsx';
 import { keepFocusOffButtons } from '../../presenter/PresenterBar.tsx';
 import { PresenterScreen } from '../../presenter/PresenterScreen.tsx';
 import { usePresenter, usePresenterKeys } from '../../presenter/usePresenter.ts';
 import { LessonText } from '../LessonText.tsx';
+import { showNotice } from '../recording/recordingStore.ts';
+import { RecordingToast } from '../recording/RecordingToast.tsx';
 import { ChapterBar } from './ChapterBar.tsx';
 import { ChapterList } from './ChapterList.tsx';
 import { Handout } from './Handout.tsx';
@@ -138,6 +141,9 @@ export function LectureView() {
   useEscape(!isLive && actions.live, 'presentation');
   useEscape(open?.handout && closeHandout);
   const pointing = usePointing();
+  const isPresenting = useView((s) => s.presenting);
+  // The strip's last notice is not meant for the class.
+  useEffect(() => showNotice(undefined), []);
   const { t, i18n } = useTranslation('lecture');
   useEffect(() => {
     i18n.on('languageChanged', rehearseAgain);
@@ -153,6 +159,7 @@ export function LectureView() {
   return (
     <>
       {isLive && <LiveBar />}
+      {isLive && !isPresenting && <RecordingToast />}
       {handout && <Handout key={i18n.language} lecture={lecture} outline={outline} />}
       {!isLive && !handout && (
         <PresenterScreen

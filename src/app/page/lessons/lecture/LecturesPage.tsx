@@ -15,7 +15,7 @@ import { setStripOpen } from '../recording/stripOpen.ts';
 import type { LectureEntry } from './lectureList.ts';
 import { isOwn, useLectures } from './lectureList.ts';
 import { lectureAddress } from './lectureLink.ts';
-import { openLecture, printLecture } from './lecturePlayer.ts';
+import { leaveLecture, openLecture, printLecture, useOpenLecture } from './lecturePlayer.ts';
 import { LectureTitle } from './LectureTitle.tsx';
 import './lecturesPage.css';
 
@@ -66,6 +66,8 @@ function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }
 }
 
 function record(): void {
+  // The strip is hidden during a lecture.
+  if (useOpenLecture.getState()) void leaveLecture();
   setStripOpen(true);
   returnToMap();
 }

@@ -3,9 +3,10 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LectureStep, StepOf } from '../../../../lessons/lecture/Lecture.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
+import { WholeNames } from '../../../base/kit/RichText.tsx';
 import { LessonText } from '../LessonText.tsx';
 import type { DrawnSlide } from './Deck.ts';
-import { needsCluster } from './Deck.ts';
+import { isRecorded, needsCluster } from './Deck.ts';
 import { commandsOf, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Cover } from './pictures/Cover.tsx';
@@ -70,7 +71,9 @@ function Choices({ step, slide, language }: Props & { step: StepOf<'question'> }
 
 /** The line of verbatim text below the sentence: a hop's message, or the commands of the step. */
 function verbatimOf(step: LectureStep, slide: Slide, isOnly: boolean): string {
-  if (slide.hop) return String(slide.hop.params['message'] ?? '');
+  const message = String(slide.hop?.params['message'] ?? '');
+  if ('command' in step && step.command) return `$ ${step.command}\n${message}`.trim();
+  if (slide.hop) return message;
   if (step.kind !== 'do' || step.view === 'terminal' || !(isOnly || slide.isBefore)) return '';
   const commands = commandsOf(step, slide);
   return commands.length > COMMANDS_MAX ? '' : commands.map((line) => `$ ${line}`).join('\n');
@@ -101,7 +104,9 @@ export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
     return <TitleSlide {...{ step, lecture }} isFirst={shown.step === 0} />;
   if (step.kind === 'recap') return <RecapSlide step={step} language={language} />;
   const verbatim = verbatimOf(step, slide, shown.slides.length === 1);
-  const below = step.kind === 'question' ? 'choices' : verbatim ? 'commands' : undefined;
+  const hasLines = isRecorded(step) && typeof step.text === 'string' && step.text.includes('\n');
+  const below =
+    step.kind === 'question' ? 'choices' : verbatim || hasLines ? 'commands' : undefined;
   const height = pictureHeight(below, size);
   const isAway = away !== undefined && needsCluster(step);
   const copied = isAway && away.photo?.querySelector('.slide-picture');
@@ -138,10 +143,14 @@ export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
             )}
           </p>
         )}
-        <h1 data-id="caption" aria-live="polite">
+        <h1 data-id="caption" aria-live="polite" data-recorded={isRecorded(step) || undefined}>
           <SlideText slide={slide} language={language} />
         </h1>
-        {verbatim !== '' && <pre>{verbatim}</pre>}
+        {verbatim !== '' && (
+          <pre>
+            <WholeNames text={verbatim} />
+          </pre>
+        )}
       </Fitted>
       {step.kind === 'question' && <Choices {...{ step, slide, language }} />}
     </div>

@@ -4,6 +4,7 @@ import { secondsOf } from '../../../../lessons/lecture/outline.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { LessonText } from '../LessonText.tsx';
 import { clockOf } from './clockOf.ts';
+import { isRecorded } from './Deck.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import { photographNext } from './lecturePlayer.ts';
 import { SlideCopy } from './SlideCopy.tsx';
@@ -41,7 +42,7 @@ export function StepNotes({ open }: { open: OpenLecture }) {
           step[field] && (
             <section key={field} className={`of-${field}`}>
               <h2 className="subheading">{t(field)}</h2>
-              <p>
+              <p data-recorded={isRecorded(step) || undefined}>
                 <LessonText text={step[field]} vars={vars} language={language} />
               </p>
             </section>

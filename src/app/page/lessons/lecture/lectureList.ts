@@ -1,4 +1,3 @@
-import * as v from 'valibot';
 import { create } from 'zustand';
 import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
@@ -6,8 +5,7 @@ import type { Read } from '../../../../lessons/readDocument.ts';
 import CORE_CONCEPTS from '../../../../scenarios/lectures/core-concepts.yaml?raw';
 import RUNNING_APPS from '../../../../scenarios/lectures/running-apps.yaml?raw';
 import { storage } from '../../../base/kit/storage.ts';
-
-const KEY = 'kubarium.lectures.1';
+import { LECTURES_KEY, storedLectures } from './storedLectures.ts';
 
 /** Prefix of the names of lectures that the visitor opened, so that they replace no built-in one. */
 const OWN = 'own:';
@@ -38,12 +36,11 @@ export function readEntry(source: string, name?: string): Read<LectureEntry> {
 let seen: string | null = null;
 
 function readEntries(): readonly LectureEntry[] {
-  seen = storage.read(KEY);
-  const stored = v.parse(v.fallback(v.array(v.string()), []), storage.readJson(KEY));
+  seen = storage.read(LECTURES_KEY);
   const all = [
     readEntry(CORE_CONCEPTS, 'core-concepts'),
     readEntry(RUNNING_APPS, 'running-apps'),
-    ...stored.map((s) => readEntry(s)),
+    ...storedLectures().map((s) => readEntry(s)),
   ];
   return all.flatMap((read) => ('value' in read ? read.value : []));
 }
@@ -59,9 +56,9 @@ export function isOwn({ name }: Pick<LectureEntry, 'name'>): boolean {
 /** Replaces one of the visitor's lectures in the index, or without `by` removes it. */
 export function replaceLecture(name: string, by?: LectureEntry): void {
   // Another tab may have added a lecture, which must not be overwritten.
-  const listed = storage.read(KEY) === seen ? useLectures.getState() : readEntries();
+  const listed = storage.read(LECTURES_KEY) === seen ? useLectures.getState() : readEntries();
   const all = [...listed.filter((e) => e.name !== name), ...(by ? [by] : [])];
   useLectures.setState(all, true);
-  storage.write(KEY, JSON.stringify(all.filter(isOwn).map((e) => e.source)));
-  seen = storage.read(KEY);
+  storage.write(LECTURES_KEY, JSON.stringify(all.filter(isOwn).map((e) => e.source)));
+  seen = storage.read(LECTURES_KEY);
 }

@@ -30,6 +30,7 @@ const slide = v.object({
   title: v.string(),
   text: v.string(),
   notes: v.string(),
+  command: v.optional(v.string()),
   thumbnail: v.optional(v.pipe(v.string(), v.startsWith('data:image/'))),
 });
 
@@ -75,4 +76,10 @@ export function withSlide(
     slides: one.slides.flatMap((s) => (s.id !== id ? s : change ? { ...s, ...change } : [])),
   }));
   return { ...recording, chapters: chapters.filter(({ slides }) => slides.length > 0) };
+}
+
+/** Returns a copy for students. It has its own id, so that opening it never replaces the original. */
+export function withoutNotes(recording: Recording): Recording {
+  const copy = { ...recording, id: `${recording.id}-slides` };
+  return slidesOf(recording).reduce((rest, { id }) => withSlide(rest, id, { notes: '' }), copy);
 }

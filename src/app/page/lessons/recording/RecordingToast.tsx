@@ -7,7 +7,7 @@ const SHOWN_MS = 3000;
 
 const dismiss = (): void => showNotice(undefined);
 
-/** Says in Present, which has no strip, whether a slide was added. Warnings stay until they are closed. */
+/** Says in front of a class, where the strip is hidden, whether a slide was added. Warnings stay until they are closed. */
 export function RecordingToast() {
   const notice = useRecording((state) => state.notice);
   useEffect(

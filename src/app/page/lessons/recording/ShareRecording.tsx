@@ -10,6 +10,7 @@ import { hasSecret } from '../../../panels/share/secrets.ts';
 import { lectureFragment } from '../lecture/lectureLink.ts';
 import { lectureSource } from './lectureSource.ts';
 import type { Recording } from './Recording.ts';
+import { slidesOf, withoutNotes } from './Recording.ts';
 
 interface Props {
   readonly recording: Recording;
@@ -19,11 +20,21 @@ interface Props {
 /** Offers the recorded lecture as a link and as a file. */
 export function ShareRecording({ recording, onClose }: Props) {
   const { t } = useTranslation('recording');
-  const source = useMemo(() => lectureSource(recording), [recording]);
-  const [link, setLink] = useState<string | undefined>('');
+  const [includesNotes, setIncludesNotes] = useState(true);
+  const source = useMemo(
+    () => lectureSource(includesNotes ? recording : withoutNotes(recording)),
+    [recording, includesNotes],
+  );
+  const [packed, setPacked] = useState<{ source: string; link: string | undefined }>();
   useEffect(() => {
-    void lectureFragment(source).then((fragment) => setLink(fragment && pageAddress() + fragment));
+    let isWanted = true;
+    void lectureFragment(source).then(
+      (fragment) => isWanted && setPacked({ source, link: fragment && pageAddress() + fragment }),
+    );
+    return () => void (isWanted = false);
   }, [source]);
+  // The previous link may still contain the notes.
+  const link = packed?.source === source ? packed.link : '';
   const isLong = link === undefined;
   const writesSecret = recording.chapters.some(({ actions, slides }) =>
     actions.some((action) => action.writesSecret && action.at <= slides.at(-1)!.at),
@@ -36,6 +47,16 @@ export function ShareRecording({ recording, onClose }: Props) {
       about={t('share.about')}
       onClose={onClose}
     >
+      {slidesOf(recording).some(({ notes }) => notes.trim()) && (
+        <label className="flex-row">
+          <input
+            type="checkbox"
+            checked={includesNotes}
+            onChange={(e) => setIncludesNotes(e.target.checked)}
+          />
+          {t('share.notes')}
+        </label>
+      )}
       {!isLong && (
         <input
           readOnly

@@ -17,7 +17,7 @@ interface Props {
   readonly onMove: (index?: number) => void;
 }
 
-type Field = 'title' | 'text' | 'notes' | 'chapter';
+type Field = 'title' | 'text' | 'command' | 'notes' | 'chapter';
 
 /** Edits the texts of a slide. Every valid change is saved at once. */
 export function SlideDialog({ recording, index, onMove }: Props) {
@@ -31,7 +31,9 @@ export function SlideDialog({ recording, index, onMove }: Props) {
     const chapters = recording.chapters.map((c) => (c === chapter ? { ...c, title: value } : c));
     return { ...recording, chapters };
   };
-  const saved = { ...slide, chapter: chapter.title };
+  const saved = { ...slide, command: slide.command ?? '', chapter: chapter.title };
+  const first = slides.indexOf(chapter.slides[0]!) + 1;
+  const last = first + chapter.slides.length - 1;
   const bind = (field: Field) => ({
     value: refused?.field === field ? refused.value : saved[field],
     'aria-invalid': refused?.field === field,
@@ -56,7 +58,12 @@ export function SlideDialog({ recording, index, onMove }: Props) {
       onClose={() => onMove()}
     >
       <div className="recorded-form">
-        {slide.thumbnail && <img className="surface" src={slide.thumbnail} alt="" />}
+        {slide.thumbnail && (
+          <div className="spaced">
+            <img className="surface" src={slide.thumbnail} alt="" />
+            <p className="fine-print">{t('edit.thumbnail')}</p>
+          </div>
+        )}
         <div className="spaced">
           <label>
             {t('edit.title')}
@@ -67,11 +74,15 @@ export function SlideDialog({ recording, index, onMove }: Props) {
             <textarea rows={3} {...bind('text')} />
           </label>
           <label>
+            {t('edit.command')}
+            <input spellCheck={false} {...bind('command')} />
+          </label>
+          <label>
             {t('edit.notes')}
             <textarea rows={3} {...bind('notes')} />
           </label>
           <label>
-            {t('edit.chapter')}
+            {first === last ? t('edit.chapter') : t('edit.sharedChapter', { first, last })}
             <input {...bind('chapter')} />
           </label>
         </div>

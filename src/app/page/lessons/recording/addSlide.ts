@@ -9,7 +9,7 @@ import type { Recording } from './Recording.ts';
 import { slidesOf } from './Recording.ts';
 import { saveRecording, setThumbnail, showNotice, useRecording } from './recordingStore.ts';
 import { recordSlide } from './recordSlide.ts';
-import { isSceneLost, slidePicture } from './slidePicture.ts';
+import { differenceFromPage, isSceneLost, slidePicture } from './slidePicture.ts';
 import { setStripOpen } from './stripOpen.ts';
 import { drawThumbnail } from './thumbnail.ts';
 
@@ -24,7 +24,10 @@ function newRecording(): Recording {
 }
 
 /** Returns the id of the new slide. Rejects with the reason if there is none. */
-async function record(shown: Parameters<typeof recordSlide>[1]): Promise<string> {
+async function record(
+  shown: Parameters<typeof recordSlide>[1],
+  difference: ReturnType<typeof differenceFromPage>,
+): Promise<string> {
   const isLost = await isSceneLost(shown);
   const before = useRecording.getState().recording;
   const result = await recordSlide(before ?? newRecording(), shown, {
@@ -34,9 +37,9 @@ async function record(shown: Parameters<typeof recordSlide>[1]): Promise<string>
   });
   if (typeof result === 'string') throw new Error(translate(`recording:refusal.${result}`));
   // The teacher has edited or deleted a slide in the meantime.
-  if (useRecording.getState().recording !== before) return record(shown);
+  if (useRecording.getState().recording !== before) return record(shown, difference);
   const { recording } = result;
-  const remark = isLost ? 'scene' : result.remark;
+  const remark = isLost ? 'scene' : (result.remark ?? difference);
   const problem = saveRecording(recording);
   if (problem) throw new Error(problemText(problem));
   const slides = slidesOf(recording);
@@ -52,11 +55,12 @@ export function addSlide(): Promise<void> {
   const at = Math.min(readTime().now, session.now);
   const picture = slidePicture(at);
   const shown = { at, picture, ...proposeText(picture) };
+  const difference = differenceFromPage(picture);
   // A slide works without its thumbnail.
   const drawing = drawThumbnail().catch(() => undefined);
   adding = adding.then(async () => {
     try {
-      const [id, thumbnail] = await Promise.all([record(shown), drawing]);
+      const [id, thumbnail] = await Promise.all([record(shown, difference), drawing]);
       if (thumbnail) setThumbnail(id, thumbnail);
     } catch (error) {
       const reason = (error as Error).message;

@@ -48,6 +48,7 @@ export function lectureSource({ id, title, language, chapters: recorded }: Recor
         id: slide.id,
         ...slide.picture,
         text: slideText(slide),
+        ...(slide.command?.trim() && { command: slide.command.trim() }),
         ...(slide.notes.trim() && { notes: slide.notes.trim() }),
         ...(own.length > 0 && { do: own.map((action) => actionFields(action, ids)) }),
         at: formatInstants([{ at: slide.at }]),

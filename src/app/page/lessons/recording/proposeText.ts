@@ -1,10 +1,12 @@
+import { parseKey } from '../../../../protocol/keys.ts';
 import { translate } from '../../../base/kit/translate.ts';
+import { currentBeat, useScene } from '../../../base/stores/sceneStore.ts';
 import type { RecordedSlide } from './Recording.ts';
 
 type Texts = Pick<RecordedSlide, 'title' | 'text'>;
 
 /** The page's caption does not describe these pictures. */
-const UNCAPTIONED = ['matrix', 'access', 'rules'] as const;
+const UNCAPTIONED = ['matrix', 'access', 'rules', 'path'] as const;
 
 /** Returns the text of a node, with its code in backticks. */
 function markupOf(node: Node): string {
@@ -24,12 +26,20 @@ function readCaption(): Texts {
 }
 
 /** Returns the texts for a new slide: the caption if it is about the picture, or else the picture's subject. */
-export function proposeText({ show, view }: RecordedSlide['picture']): Texts {
-  const subject = UNCAPTIONED.find((name) => name === (show ?? view));
+export function proposeText({ show, view, inside, select, stop }: RecordedSlide['picture']): Texts {
+  const isIdle =
+    view === 'load' && (currentBeat(useScene.getState())?.caption ?? 'load:idle') === 'load:idle';
+  const subject = isIdle ? 'load' : UNCAPTIONED.find((name) => name === (show ?? view));
+  if (subject) return { title: translate(`recording:subject.${subject}`), text: '' };
   const caption = readCaption();
-  if (!subject && (caption.title || caption.text)) return caption;
-  return {
-    title: translate(subject ? `recording:subject.${subject}` : 'recording:newSlide'),
-    text: '',
-  };
+  // The rest of the race's caption tells the user what to try.
+  if (view === 'race') return { title: translate('recording:subject.race'), text: caption.title };
+  const text = `${caption.title} ${caption.text}`.trim();
+  if (typeof inside === 'string')
+    return { title: translate('recording:subject.inside', { name: parseKey(inside).name }), text };
+  if (view === 'application' && typeof select === 'string' && !stop) {
+    const { kind, name } = parseKey(select);
+    return { title: `${kind} \`${name}\``, text };
+  }
+  return text ? caption : { title: translate('recording:newSlide'), text };
 }

@@ -218,6 +218,11 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
     }
     const titles = slidesOf(teacher.recording).map(({ title }) => title);
     expect(titles).toEqual(['`kubectl cordon worker-1`', '', '']);
+    expect(slidesOf(teacher.recording).filter(({ command }) => command)).toEqual([]);
+    await teacher.begin('line', 'kubectl uncordon worker-1');
+    await teacher.wait(100_000, 10);
+    await teacher.addSlide('It has a title already.');
+    expect(lectureSource(teacher.recording)).toContain('command: kubectl uncordon worker-1');
   });
 
   it('shares its player with a released lecture that has no times', async () => {

@@ -42,16 +42,12 @@ function settledActions({ actions, slides }: RecordedChapter, { commands }: RunI
   return actions.filter((action) => !action.isRunning && action.commands.at(-1)! < count);
 }
 
-/** Returns the line that made the last change after a time, if it can be a title. */
-function commandTitle(
-  actions: readonly RecordedAction[],
-  { commands }: RunInput,
-  after = 0,
-): string {
+/** Returns the line that made the last change after a time, if it fits on a slide. */
+function lastChange(actions: readonly RecordedAction[], { commands }: RunInput, after = 0): string {
   const changes = actions.filter((a) => a.commands.some((i) => isChange(commands[i]!.command)));
   const last = changes.at(-1);
   if (last?.script?.is !== 'line' || last.at <= after || last.writesSecret) return '';
-  return /^[^`*\n]{1,60}$/.test(last.script.text) ? `\`${last.script.text}\`` : '';
+  return /^.{1,120}$/.test(last.script.text) ? last.script.text : '';
 }
 
 /** Adds a moment of the open cluster as a slide, with all that has led to it. */
@@ -91,8 +87,9 @@ export async function recordSlide(
 
   // At rest, the map's caption only counts nodes and Pods.
   const isAtRest = !['view', 'scene', 'hop'].some((field) => field in shown.picture);
-  const title =
-    shown.title || (isAtRest ? commandTitle(actions, input, open?.slides.at(-1)!.at) : '');
+  const command = lastChange(actions, input, open?.slides.at(-1)!.at);
+  const isTitle = !shown.title && isAtRest && /^[^`*]{1,60}$/.test(command);
+  const texts = isTitle ? { title: `\`${command}\`` } : { command };
   const added = recording.added + 1;
   const chapter = {
     title: open?.title ?? chapterTitle(earlier.length + 1),
@@ -100,7 +97,7 @@ export async function recordSlide(
     actions,
     slides: [
       ...(open?.slides ?? []),
-      { ...shown, title, id: `slide-${added}`, history, notes: '' },
+      { ...shown, ...texts, id: `slide-${added}`, history, notes: '' },
     ],
   };
   const remarks = {

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { LECTURE_STEP } from '../../../../lessons/lecture/Lecture.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
 import { SCENES } from '../../../views/scenes/registry.ts';
 import { currentPicture } from '../lecture/currentPicture.ts';
 import { HOP_NAMES } from '../lecture/hopNames.ts';
@@ -10,9 +11,26 @@ import type { RecordedSlide } from './Recording.ts';
 /** An older hop is no longer what the map is about, µs. */
 const HOP_AGE_MAX_US = 1e6;
 
+/** In these beats the scheduler draws its reasons on the map, and only its scene has them on a slide. */
+const DECIDING = /^(filter|score|choose|second|pending|preempt)/;
+
+function playsOnMap(): boolean {
+  return useScene.getState().scene?.OnMap !== undefined && !document.querySelector('.scene-cover');
+}
+
+/** Returns how a slide will differ from what the page shows. */
+export function differenceFromPage({ scene }: RecordedSlide['picture']) {
+  if (scene === 'schedule' && playsOnMap()) return 'enlarged';
+  return document.querySelector<HTMLElement>('.inspector:not(:has(.inspector-empty))')?.offsetWidth
+    ? 'inspector'
+    : undefined;
+}
+
 /** Returns the picture fields for what the page shows, with the hop that is lit on the map. */
 export function slidePicture(at: number): RecordedSlide['picture'] {
-  const picture: RecordedSlide['picture'] = { ...currentPicture(at) };
+  const shown = currentPicture(at);
+  const skipsScene = shown.kind === 'scene' && playsOnMap() && !DECIDING.test(shown.beat ?? '');
+  const picture: RecordedSlide['picture'] = { ...(skipsScene ? currentPicture(at, true) : shown) };
   const lit = litHop(usePlayback.getState());
   const isMap = picture['kind'] === 'tour' && !picture['view'];
   if (!isMap || !lit || at - lit.at > HOP_AGE_MAX_US) return picture;
