@@ -75,7 +75,7 @@ function openView(): PictureFields {
 }
 
 /** Returns the fields of a step that draws what the page shows, as one slide. `now` is the slide's moment, µs. */
-export function currentPicture(now = readTime().now, skipsScene = false): PictureFields {
-  const fields = Object.entries((skipsScene ? undefined : openScene(now)) ?? openView());
+export function currentPicture(now = readTime().now): PictureFields {
+  const fields = Object.entries(openScene(now) ?? openView());
   return Object.fromEntries(fields.filter(([, value]) => value)) as PictureFields;
 }

@@ -11,9 +11,6 @@ import type { RecordedSlide } from './Recording.ts';
 /** An older hop is no longer what the map is about, µs. */
 const HOP_AGE_MAX_US = 1e6;
 
-/** In these beats the scheduler draws its reasons on the map, and only its scene has them on a slide. */
-const DECIDING = /^(filter|score|choose|second|pending|preempt)/;
-
 function playsOnMap(): boolean {
   return useScene.getState().scene?.OnMap !== undefined && !document.querySelector('.scene-cover');
 }
@@ -28,9 +25,7 @@ export function differenceFromPage({ scene }: RecordedSlide['picture']) {
 
 /** Returns the picture fields for what the page shows, with the hop that is lit on the map. */
 export function slidePicture(at: number): RecordedSlide['picture'] {
-  const shown = currentPicture(at);
-  const skipsScene = shown.kind === 'scene' && playsOnMap() && !DECIDING.test(shown.beat ?? '');
-  const picture: RecordedSlide['picture'] = { ...(skipsScene ? currentPicture(at, true) : shown) };
+  const picture: RecordedSlide['picture'] = { ...currentPicture(at) };
   const lit = litHop(usePlayback.getState());
   const isMap = picture['kind'] === 'tour' && !picture['view'];
   if (!isMap || !lit || at - lit.at > HOP_AGE_MAX_US) return picture;
