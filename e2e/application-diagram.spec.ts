@@ -134,3 +134,12 @@ test('on a phone the editor folds below the diagram', async ({ page, editor }) =
   await item(page, /^Service web/).press('Escape');
   await expect(editor.apply).toBeInViewport();
 });
+
+test("opening a Service's menu leaves the diagram in place", async ({ page }) => {
+  await page.goto(`/?view=application&${RUNNING_SHOP}`);
+  await expect(item(page, /^Service web,.* 2 of 2 Pods ready/)).toBeVisible();
+  await page.locator('[data-id="send/Service/bookshop/web"]').click();
+  await expect(page.getByRole('menuitem').first()).toBeInViewport();
+  // The zoom buttons appear as soon as the camera moves.
+  await expect(page.locator('.dg .camera-tools')).toHaveCount(0);
+});

@@ -137,6 +137,8 @@ export interface Problem {
 export interface Finding extends Pick<Problem, 'id' | 'object'> {
   /** The wrong field of `object`. The longest part of it that a file has is underlined. */
   readonly field: FieldPath;
+  /** The wrong value of `field`. A file that has a different value there is not underlined. */
+  readonly value?: string;
   readonly says: Worded;
   /** The drawn thing that has the mark: an entrance, a route, a Service, a workload or an item of the shelf. */
   readonly at: string;

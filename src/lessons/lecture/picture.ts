@@ -111,6 +111,7 @@ export const scenic = {
   select,
   services,
   later: v.optional(v.boolean()),
+  tally: v.optional(whole(1, 1_000_000)),
 };
 
 type Written<Fields extends v.ObjectEntries> = v.InferInput<v.ObjectSchema<Fields, undefined>>;

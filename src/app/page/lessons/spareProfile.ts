@@ -25,7 +25,7 @@ export interface Home {
 const isOpen = (name: string): boolean => useContextOf.getState().profile === name;
 
 /** Drops what belongs to the cluster that is left. A running command must not reach the next one. */
-function clearView(changeHues: () => void): void {
+function clearView(changeHues?: () => void): void {
   resetTerminals(addOwnFile);
   select('');
   drawNamespace('');
@@ -35,7 +35,7 @@ function clearView(changeHues: () => void): void {
   const stop = useCluster.subscribe(({ epoch }, was) => {
     if (epoch === was.epoch) return;
     stop();
-    changeHues();
+    changeHues?.();
   });
 }
 
@@ -44,10 +44,11 @@ export async function startInProfile(
   name: string,
   config: ReturnType<typeof scenarioConfig>,
   onLeaving: (home: Home) => void,
+  { keepsHues = false } = {},
 ): Promise<void> {
   const { playing } = usePlayback.getState();
   director.pause();
-  clearView(setHuesAside);
+  clearView(keepsHues && isOpen(name) ? undefined : setHuesAside);
   chooseNamespace('default', name);
   if (isOpen(name)) return void (await session.order({ ask: 'start', config, paused: true }));
   const { profile } = useContextOf.getState();

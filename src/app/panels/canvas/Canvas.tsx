@@ -73,6 +73,9 @@ function useHeightRequest(map: HTMLElement | null, { narrow, leastHeight, rows }
   }, [map, narrow, height]);
 }
 
+/** The zoom buttons fit in a column of this width beside the map, px. */
+const TOOLS_WIDTH = 24;
+
 /** Renders the live cluster: a map of machines, components, Pods and their messages. */
 export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('canvas');
@@ -117,6 +120,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const isShrunk =
     Math.max(layout.width / width, layout.height / height) > (layout.narrow ? NARROW_SHRINK : 1);
   const tools = camera.moved || isShrunk || (details && !layout.narrow);
+  const margin = (width - (layout.width * height) / layout.height) / 2;
   return (
     <section
       className={strip ? 'canvas with-strip' : 'canvas'}
@@ -124,6 +128,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
       data-id="region/cluster"
       data-level={level}
       data-narrow={layout.narrow}
+      data-tools-beside={(!details && !strip && margin >= TOOLS_WIDTH) || undefined}
       data-motion={plain ? 'plain' : 'full'}
       ref={setSection}
       {...keys}

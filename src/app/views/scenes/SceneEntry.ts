@@ -32,6 +32,8 @@ export interface PathChoice {
   readonly services?: number | undefined;
   /** The connection's second packet is drawn. */
   readonly later?: boolean | undefined;
+  /** Only this many of the newest requests are counted. */
+  readonly tally?: number | undefined;
 }
 
 /** How the page finds a scene. Entries are in the first download, so they import their drawings late. */

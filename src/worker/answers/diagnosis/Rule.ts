@@ -32,7 +32,7 @@ export type Action = Pick<Finding, 'button' | 'remedy'>;
 export interface Fault
   extends
     Pick<Finding, 'field' | 'says'>,
-    Partial<Pick<Finding, 'object' | 'at' | 'other' | 'failedProbes'>> {
+    Partial<Pick<Finding, 'object' | 'at' | 'other' | 'failedProbes' | 'value'>> {
   readonly action?: Action | undefined;
   readonly pods?: readonly Pod[];
   /**

@@ -77,6 +77,7 @@ function candidateOf(fault: Fault, rank: number, subject: string): Candidate {
     other,
     pods,
     ...(fault.failedProbes && { failedProbes: fault.failedProbes }),
+    ...(fault.value && { value: fault.value }),
     tone,
     ...texts,
     remedy: action.remedy,

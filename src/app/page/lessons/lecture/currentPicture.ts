@@ -49,7 +49,7 @@ function application(): PictureFields {
 
 function traffic(): PictureFields {
   const { tab, leg, services, rules } = useTrafficTab.getState();
-  const { whole, quick, later, parties, request, setting } = useTraffic.getState();
+  const { whole, quick, later, series, parties, request, setting } = useTraffic.getState();
   const { target } = parties ?? {};
   const select = target && `Service/${target.namespace}/${target.name}`;
   const node = (request?.setting ?? setting)?.node.name;
@@ -62,7 +62,7 @@ function traffic(): PictureFields {
     kind: 'scene',
     scene: SCENE_OF_LEG[leg],
     beat: owner === 'path' && scene && !quick ? uniqueBeatNames(scene.beats)[beat] : 'last',
-    ...(leg === 'service' && { services, later }),
+    ...(leg === 'service' && { services, later, tally: series.size }),
   };
 }
 

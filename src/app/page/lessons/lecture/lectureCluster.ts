@@ -40,11 +40,18 @@ export async function rehearseChapter(
   const chapter = lecture.chapters[index]!;
   const config = startConfig(chapter.start);
   setLessonWorkAside(LECTURE_PROFILE, title);
+  // A chapter that runs again keeps its colors, whichever slide is drawn first.
+  const keepsHues = title === plainTitle(chapter.title);
   title = plainTitle(chapter.title);
-  await startInProfile(LECTURE_PROFILE, config, (left) => {
-    home = left;
-    storage.write(HOME_KEY, JSON.stringify(left));
-  });
+  await startInProfile(
+    LECTURE_PROFILE,
+    config,
+    (left) => {
+      home = left;
+      storage.write(HOME_KEY, JSON.stringify(left));
+    },
+    { keepsHues },
+  );
   const rehearsal = new Rehearsal(lecture, PORT, signal);
   rehearsal.onSlow = onSlow;
   return rehearsal.run(chapter);

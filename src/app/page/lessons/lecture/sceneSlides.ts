@@ -14,7 +14,7 @@ interface History {
 }
 
 async function sceneOf(step: StepOf<'scene'>, slide: Slide, history: History): Promise<Scene> {
-  const { ago, beat, services, later } = step;
+  const { ago, beat, services, later, tally } = step;
   const { requests = [] } = slide;
   const asInView = beat !== undefined || requests.length === 0;
   const scene = await findScene(step.scene, {
@@ -23,7 +23,7 @@ async function sceneOf(step: StepOf<'scene'>, slide: Slide, history: History): P
     requests: asInView ? history.requests : requests,
     select: step.select && fill(step.select, slide.vars),
     at: ago === undefined ? undefined : slide.at - Math.round(ago * 1e6),
-    path: { asInView, services, later },
+    path: { asInView, services, later, tally },
   });
   if (!scene) throw new Error(`nothing has happened that the scene ${step.scene} shows`);
   return scene;

@@ -28,7 +28,9 @@ export function FittedView({ width, height, panel, isNarrowed, children }: Props
   useEffect(() => {
     if (!isNarrowed) fit();
   }, [isNarrowed]);
-  const revealFocus = ({ target }: FocusEvent): void => {
+  const revealFocus = ({ target, currentTarget }: FocusEvent): void => {
+    // React also reports the focus of a menu, which is in a portal and does not move with the camera.
+    if (!currentTarget.contains(target)) return;
     // What the pointer presses is in view. A jump by a link is not, although it has no focus ring.
     if (target.matches(':hover') && !target.matches(':focus-visible')) return;
     // The browser has scrolled to it, which React Flow undoes.

@@ -1,6 +1,6 @@
 import { useDeferredValue, useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
+import { fieldPlace, writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import { setUnderlines } from '../../../panels/editor/underlines.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
@@ -22,10 +22,16 @@ export function FileProblems() {
   const text = useDeferredValue(useEditor((s) => activeFile(s).text));
   const underlines = useMemo(
     () =>
-      (text.length > PARSED_MAX ? [] : problems).flatMap(({ object, field, tone, says }, i) => {
-        const place = fieldPlace(text, object, field, namespace);
-        return place ? { ...place, tone, n: i + 1, sentence: plainText(worded(says)) } : [];
-      }),
+      (text.length > PARSED_MAX ? [] : problems).flatMap(
+        ({ object, field, value, tone, says }, i) => {
+          const written = writtenObjects(text, namespace).get(object);
+          const inFile = written?.doc.tree?.getIn([...written.prefix, ...field]);
+          // After `kubectl set image`, the mistake is in the cluster and not in the file.
+          if (value && typeof inFile === 'string' && inFile !== value) return [];
+          const place = fieldPlace(text, object, field, namespace);
+          return place ? { ...place, tone, n: i + 1, sentence: plainText(worded(says)) } : [];
+        },
+      ),
     [problems, text, namespace, worded],
   );
   useEffect(() => {

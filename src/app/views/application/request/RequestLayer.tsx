@@ -86,12 +86,14 @@ function Wire({ leg: { points, dot, box }, stop, tone }: { leg: Leg; stop: Stop;
 }
 
 /** The dot on its way to stop `index`. An answer is hollow, and a failure vanishes in its cross. */
-function Dot({ journey, index, leg }: { journey: Journey; index: number; leg: Leg }) {
+function Dot({ journey, places, index, leg }: Drawn & { index: number; leg: Leg }) {
   const { answer, client, stops } = journey;
   const points = leg.dot ?? leg.points;
   const end = points.at(-1);
   if (!end) return null;
   const isBack = isAnswer(stops[index]!);
+  // The status must not extend past the right edge of the diagram.
+  const translate = `min(0px, ${places.width - end[0]}px - 100%)`;
   const look = isBack ? `hollow ${isGood(journey) ? '' : 'failed'}` : '';
   return (
     <>
@@ -102,7 +104,7 @@ function Dot({ journey, index, leg }: { journey: Journey; index: number; leg: Le
       >
         {index + 1}
         {isBack && (
-          <span className={client ? undefined : 'fades'}>
+          <span className={client ? undefined : 'fades'} style={{ translate }}>
             {answer?.status} {answer?.reason}
           </span>
         )}
@@ -175,7 +177,9 @@ function Trail({ journey, places }: Drawn) {
       ))}
       {cross && <Cross point={cross} tone={ending} />}
       {loose && <LooseEnd caller={loose.at} name={`${loose.params['target']}`} places={places} />}
-      {legs[current] && <Dot key={current} journey={journey} index={current} leg={legs[current]} />}
+      {legs[current] && (
+        <Dot key={current} {...{ journey, places }} index={current} leg={legs[current]} />
+      )}
     </>
   );
 }

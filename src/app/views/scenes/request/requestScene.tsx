@@ -21,9 +21,9 @@ function newestSeries(requests: readonly RequestPath[]): readonly RequestPath[] 
 /** Returns the scene of a request: by default the first that a backend failed, or else the last one. */
 export async function requestScene(
   requests: readonly RequestPath[],
-  { asInView, services = 1, later = false }: PathChoice = {},
+  { asInView, services = 1, later = false, tally: size = Infinity }: PathChoice = {},
 ): Promise<Scene | undefined> {
-  const counted = asInView ? newestSeries(requests) : untilFailure(requests);
+  const counted = (asInView ? newestSeries(requests) : untilFailure(requests)).slice(-size);
   const request = counted.at(-1);
   if (!request) return undefined;
   const tally = counted.reduce(tallied, NO_TALLY);

@@ -161,7 +161,7 @@ const UPRIGHT: Plan = {
   writer: rectAt(198, 32, 124, 52),
   writes: [240, 198],
   findTitle: [52, 188],
-  pickTitle: { iptables: [222, 337], ipvs: [250, 264], nftables: [14, 342] },
+  pickTitle: { iptables: [222, 333], ipvs: [250, 264], nftables: [14, 342] },
   lookup: [12, 296],
   ladder: { first: rectAt(52, 204, 240, 27), step: 33, rungs: 3, thin: 5 },
   fromRung: (y, across) => [

@@ -18,6 +18,11 @@ export const SLOTS = 12;
 
 export const NO_TALLY: Tally = { counts: {}, slots: [] };
 
+/** Returns how many requests the backends with these addresses have served. */
+export function servedBy({ counts }: Tally, addresses: readonly string[]): number {
+  return addresses.reduce((sum, address) => sum + (counts[address] ?? 0), 0);
+}
+
 /** Returns a tally without a request. */
 export function untallied(tally: Tally, id: string): Tally {
   const served = tally.slots.find((s) => s.id === id)?.served;

@@ -18,6 +18,7 @@ import {
   countRequest,
   drawQuickRequest,
   drawRequest,
+  queueRequests,
   useTraffic,
 } from './trafficStore.ts';
 
@@ -123,6 +124,7 @@ export class RequestPlayer {
     const shown = requests.slice(-SLOTS);
     this.startSeries(shown[0]?.path?.setting);
     this.#waiting = shown;
+    queueRequests(shown);
     const count = requests.length;
     const answered = requests.filter((r) => r.ok);
     const pods = new Set(answered.map((r) => r.crossing?.server.ip)).size;

@@ -22,6 +22,8 @@ interface TrafficState {
   /** The request's second packet is drawn instead of its first. */
   readonly later: boolean;
   readonly tally: Tally;
+  /** The ids of the requests in the tally, and of those that are waiting to be played. */
+  readonly series: ReadonlySet<string>;
   readonly kept: Kept;
   /** The id of a request whose button shows its result only at its last step. */
   readonly withheld: string;
@@ -42,6 +44,7 @@ export const useTraffic = createPinnable<TrafficState>(() => ({
   quick: false,
   later: false,
   tally: NO_TALLY,
+  series: new Set(),
   kept: NOTHING_KEPT,
   withheld: '',
   ...IDLE,
@@ -84,10 +87,20 @@ export function drawLaterPacket(later: boolean): void {
   useTraffic.setState({ later });
 }
 
+function seriesWith({ series }: TrafficState, requests: readonly WholeRequest[]): Set<string> {
+  return new Set([...series, ...requests.flatMap(({ path }) => path?.id ?? [])]);
+}
+
+/** Records requests that will be added to the tally as they are played. */
+export function queueRequests(requests: readonly WholeRequest[]): void {
+  useTraffic.setState((s) => ({ series: seriesWith(s, requests) }));
+}
+
 /** Adds a request to the tally, and keeps it for its mode's button. */
 export function countRequest(request: WholeRequest): void {
   useTraffic.setState((s) => ({
     tally: request.path ? tallied(s.tally, request.path) : s.tally,
+    series: seriesWith(s, [request]),
     kept: keeping(s.kept, request),
   }));
 }
@@ -99,7 +112,7 @@ export function withholdResult(): void {
 
 /** Empties the tally. */
 export function clearTally(): void {
-  useTraffic.setState({ tally: NO_TALLY });
+  useTraffic.setState({ tally: NO_TALLY, series: new Set() });
 }
 
 /** Records that an action has been asked for. */

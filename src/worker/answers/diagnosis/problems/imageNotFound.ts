@@ -99,6 +99,6 @@ export const imageNotFound: Rule<'workload'> = {
       const meant = w.replacesPods || w.kind === 'Pod' ? intendedImage(image) : undefined;
       const back = w.replacesPods && w.oldPods.some(isReady) ? rollBack(w.key) : undefined;
       const action = useValue(w.key, [field], meant) ?? back;
-      return { field, says: sentenceOf(image, reason, failure), pods: [pod], action };
+      return { field, value: image, says: sentenceOf(image, reason, failure), pods: [pod], action };
     }),
 };

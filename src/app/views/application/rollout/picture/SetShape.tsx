@@ -130,7 +130,13 @@ export function SetShape({
         {replicas}
       </Text>
       <Box rect={chip} round={4} fill={look.fill} />
-      <Text at={[left + 6, bottom - 14.5]} size={13} tone={look.ink}>
+      <Text
+        at={[left + chip.w / 2, bottom - 14.5]}
+        align="middle"
+        max={chip.w - 6}
+        size={13}
+        tone={look.ink}
+      >
         {version}
       </Text>
       <Text at={[left + chip.w + 6, bottom - 14]} size={13} font="mono" tone="ink-2">

@@ -15,6 +15,7 @@ import { isStack } from '../layout.ts';
 import { memoByValue } from '../memoByValue.ts';
 import { cardBox } from '../places.ts';
 import { ipOf } from '../steps.ts';
+import { servedBy } from '../tally.ts';
 import { Counter } from './Counter.tsx';
 import type { Drawn } from './marks.tsx';
 import { Wall } from './marks.tsx';
@@ -41,6 +42,11 @@ function Note({ d, card, reached }: CardProps & { reached: PathAttempt | undefin
   const says = (): readonly [text: string, tone: string, font: Font] => {
     if (reached?.end === 'refused') return [t('refuses'), 'fail', 'bold'];
     if (reached?.end === 'ingress') return ['NetworkPolicy', 'fail', 'bold'];
+    // A small card has no room for a counter, so its count appears here once the request has ended.
+    if (!d.plan.large && d.after.slots.length > 1 && (d.quick || d.beat >= d.steps.length - 1)) {
+      const addresses = card.members.map((i) => backends[i]!.address);
+      return [t('servedCount', { requests: servedBy(d.after, addresses) }), 'ink-1', 'bold'];
+    }
     if (isStack(card))
       return [t('ofPods', { pods: formatNumber(backends.length) }), 'ink-2', 'sans'];
     if (reached?.end === 'accepted' && client.at === 'outside' && d.plan.large)

@@ -40,10 +40,10 @@ function Timed({ d, request }: Drawn & { request: RequestPath }) {
       </Text>
       {isRemote(d.setting, request.answeredBy) && (
         <g data-part="hop">
-          <Text at={[right, y + 48]} align="end" tone="ink-2" size={type.text}>
+          <Text at={[right, y + 45]} align="end" tone="ink-2" size={type.text}>
             {`+${formatNumber(hopUs(d.later))} µs`}
           </Text>
-          <Text at={[right, y + 66]} align="end" font="sans" tone="ink-2" size={type.note}>
+          <Text at={[right, y + 67]} align="end" font="sans" tone="ink-2" size={type.note}>
             {t('hop')}
           </Text>
         </g>

@@ -4,7 +4,7 @@ import type { Drawing, Moment } from '../drawing.ts';
 import type { Card } from '../layout.ts';
 import { cardBox } from '../places.ts';
 import type { Slot, Tally } from '../tally.ts';
-import { SLOTS } from '../tally.ts';
+import { servedBy, SLOTS } from '../tally.ts';
 import type { Drawn } from './marks.tsx';
 
 const SLOT_STEP = 9;
@@ -36,7 +36,7 @@ export function Counter({ d, card }: Drawn & { card: Card }) {
   };
   const count = (tally: Tally, tone?: string) => (
     <Text at={[box.x + box.w - 9, y - 6]} align="end" tone={tone} size={28} max={38} whole>
-      {String([...own].reduce((sum, address) => sum + (tally.counts[address] ?? 0), 0))}
+      {servedBy(tally, [...own])}
     </Text>
   );
   const served = newest !== undefined && own.has(newest.served);
