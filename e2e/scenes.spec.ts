@@ -138,7 +138,7 @@ test('Show how opens the scene of a step, which has the keys of the others', asy
   }, JSON.stringify(web));
   const caption = page.locator('.caption');
   for (const [step, name, first, second] of [
-    ['API server authenticates', /^A request passes/, 'checks who you are', 'allow'],
+    ['API server authenticates', /^A request passes/, 'checks who you are', 'authorized'],
     ['asks its etcd', /^A write reaches/, 'API servers are active', 'leader’s log first'],
     ['create ReplicaSet', /^A controller closes/, 'creates a ReplicaSet', 'needs one Pod'],
     ['Unhealthy', 'A probe fails', 'One failed probe is tolerated', '3 failed probes'],
