@@ -191,7 +191,7 @@ describe('the scheduling scene', () => {
       'better than worker-2',
     ],
     [[db], prefers('podAffinity', 'db'), 'db near preferred Pods', 'Pod affinity'],
-    [[db], prefers('podAntiAffinity', 'db'), 'db near a Pod to avoid', 'score of worker-1'],
+    [[db], prefers('podAntiAffinity', 'db'), 'db near a Pod to avoid', 'worker-1 scores lower'],
     [[db], spreadsFrom('db'), 'db crowds the replicas', 'instead of worker-1'],
     [
       ['kubectl taint node worker-1 old:PreferNoSchedule'],
