@@ -68,7 +68,9 @@ function Reached({ leg: { number, points, dot }, n }: { leg: Leg; n: number }) {
 function InView({ point }: { point: Point }) {
   const anchor = useRef<HTMLSpanElement>(null);
   const reveal = use(Reveal);
-  useEffect(() => reveal(anchor.current!), [reveal]);
+  useEffect(() => {
+    reveal(anchor.current!);
+  }, [reveal]);
   return <span ref={anchor} className="request-anchor" style={at(point)} />;
 }
 
