@@ -42,7 +42,7 @@ function offsetOf(node: unknown, [key, ...rest]: Path): number | undefined {
 }
 
 /** Fields that are compared with a text of the cluster. */
-const COMPARED = new Set<unknown>(['equals', 'contains', 'value', 'labels']);
+const COMPARED = new Set<unknown>(['equals', 'contains', 'value', 'answer', 'labels']);
 
 /** The paths at which the value of an experiment's control is defined or chosen. */
 const CONTROL_VALUE =

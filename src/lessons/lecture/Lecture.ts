@@ -9,8 +9,8 @@ import { MOMENT, TIMED_ACTION } from './timed/TimedAction.ts';
 
 const { id, words, scalar, language, text, seconds, step: untimed, check, start, list } = PARTS;
 
-/** The most chapters of a lecture, steps of a chapter, and actions of a step. */
-export const LECTURE_LIMITS = { chapters: 12, steps: 50, actions: 2000 };
+/** The most chapters of a lecture, steps of a chapter, actions of a step, and options of a question. */
+export const LECTURE_LIMITS = { chapters: 200, steps: 200, actions: 2000, options: 4 };
 
 const action = v.lazy((input) => (input && Object.hasOwn(input, 'at') ? TIMED_ACTION : untimed));
 
@@ -74,9 +74,15 @@ const step = v.variant('kind', [
   v.strictObject({
     kind: v.literal('question'),
     ...pictured,
-    options: between(v.strictObject({ value: scalar, text: v.optional(text) }), 2, 3),
+    options: between(
+      v.strictObject({ value: scalar, text: v.optional(text) }),
+      2,
+      LECTURE_LIMITS.options,
+    ),
     observe: v.optional(check),
     measure: v.optional(measure),
+    /** The value of the option that the teacher has marked. The cluster does not confirm it. */
+    answer: v.optional(scalar),
     hop: v.optional(hop),
     after: v.optional(text),
   }),
@@ -120,6 +126,8 @@ const chapter = v.strictObject({
   steps: between(step, 1, LECTURE_LIMITS.steps),
 });
 
+const section = v.strictObject({ title: text, steps: between(id, 1, LECTURE_LIMITS.steps) });
+
 /** The schema of one step. */
 export const LECTURE_STEP = step;
 
@@ -129,13 +137,15 @@ export const LECTURE = v.strictObject({
   title: text,
   language: v.optional(language, 'en'),
   about: v.optional(text),
+  /** The chapters that the audience sees, if they differ from `chapters`. Read it through `outline.ts`. */
+  order: v.optional(between(section, 1, LECTURE_LIMITS.chapters)),
   chapters: between(chapter, 1, LECTURE_LIMITS.chapters),
   files: v.optional(v.record(id, v.string()), {}),
 });
 
 /** A lecture with its defaults filled in. Durations are seconds. */
 export type Lecture = v.InferOutput<typeof LECTURE>;
-/** Steps that run on one cluster. */
+/** One run of one cluster, with its steps in the order of time. */
 export type Chapter = v.InferOutput<typeof chapter>;
 /** One step of a lecture. */
 export type LectureStep = v.InferOutput<typeof step>;

@@ -26,7 +26,7 @@ describe('readLecture', () => {
       expect.stringMatching(/^7 expected title/),
     ]);
     expect(problems('- {id: s, kind: question, text: T, options: [value: 1, value: 2]}')).toEqual([
-      '6 oneOf observe, measure',
+      '6 oneOf observe, measure, answer',
     ]);
   });
 

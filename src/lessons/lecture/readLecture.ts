@@ -7,6 +7,7 @@ import { variablesIn } from '../variables.ts';
 import type { Chapter, Lecture } from './Lecture.ts';
 import { LECTURE } from './Lecture.ts';
 import { neverEnds } from './neverEnds.ts';
+import { lectureOutline } from './outline.ts';
 import { LIT_NAMES } from './picture.ts';
 
 /** Returns whether a file is meant as a lecture, and not as a lesson. */
@@ -48,8 +49,14 @@ function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Prob
       const path = ['chapters', c, 'steps', s];
       if (ids.has(step.id)) add([...path, 'id'], 'twice', step.id);
       ids.add(step.id);
-      if (step.kind === 'question' && !step.observe === !step.measure)
-        add(path, 'oneOf', 'observe, measure');
+      if (step.kind === 'question') {
+        const { observe, measure, answer } = step;
+        const values = step.options.map(({ value }) => value);
+        if ([observe, measure, answer].filter((source) => source !== undefined).length !== 1)
+          add(path, 'oneOf', 'observe, measure, answer');
+        else if (answer !== undefined && !values.includes(answer))
+          add([...path, 'answer'], 'expected', values.join(' | '));
+      }
       if (step.kind === 'experiment' && !experiments.includes(step.experiment)) {
         add([...path, 'experiment'], 'notInLecture', step.experiment);
         add([...path, 'experiment'], 'builtInExperiments', BUILT_IN_EXPERIMENTS.join(', '));
@@ -71,20 +78,45 @@ function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Prob
   return problems;
 }
 
+/** Checks that `order` lists each step exactly once. */
+function orderProblems({ order, chapters }: Lecture, { lineOf }: Located): readonly Problem[] {
+  if (!order) return [];
+  const problems: Problem[] = [];
+  const known = new Set(chapters.flatMap(({ steps }) => steps.map(({ id }) => id)));
+  const listed = new Set<string>();
+  for (const [c, { steps }] of order.entries())
+    for (const [s, id] of steps.entries()) {
+      const code = known.has(id) ? listed.has(id) && 'orderRepeated' : 'orderUnknown';
+      if (code) problems.push({ line: lineOf(['order', c, 'steps', s]), code, detail: id });
+      listed.add(id);
+    }
+  for (const [c, { steps }] of chapters.entries())
+    for (const [s, { id }] of steps.entries())
+      if (!listed.has(id))
+        problems.push({
+          line: lineOf(['chapters', c, 'steps', s, 'id']),
+          code: 'orderMissing',
+          detail: id,
+        });
+  return problems;
+}
+
 function lectureOf(doc: Read<Located>): Read<Lecture> {
   if ('problems' in doc) return doc;
   const read = validate(LECTURE, doc.value);
   if ('problems' in read) return read;
-  const problems = referenceProblems(read.value, doc.value);
+  const problems = [referenceProblems, orderProblems].flatMap((find) =>
+    find(read.value, doc.value),
+  );
   return problems.length > 0 ? { problems } : read;
 }
 
-/** Returns the line of each step of a lecture that was read, and its commands that never end. */
+/** Returns the line of each step in a lecture's outline, and its commands that never end. */
 export function surveyLecture(lecture: Lecture, source: string) {
   const doc = readDocument(normalized(source));
   const lineOf = (path: Path): number => ('value' in doc ? doc.value.lineOf(path) : 0);
-  const stepLines = lecture.chapters.flatMap(({ steps }, c) =>
-    steps.map((_, s) => lineOf(['chapters', c, 'steps', s])),
+  const stepLines = lectureOutline(lecture).map(({ chapter, index }) =>
+    lineOf(['chapters', chapter, 'steps', index]),
   );
   const isTimed = ([, c, , s, field, i]: Path): boolean => {
     const step = field === 'do' && lecture.chapters[c as number]!.steps[s as number]!;

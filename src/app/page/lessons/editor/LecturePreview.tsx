@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Lecture, LectureStep } from '../../../../lessons/lecture/Lecture.ts';
-import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { lectureOutline, lectureSections, secondsOf } from '../../../../lessons/lecture/outline.ts';
 import type { Text } from '../../../../lessons/Lesson.ts';
 import { clockOf } from '../lecture/clockOf.ts';
 import { LessonText } from '../LessonText.tsx';
@@ -24,6 +24,7 @@ interface Props {
 export function LecturePreview({ lecture, onTry }: Props) {
   const { t } = useTranslation(['lecture', 'lessons']);
   const say = (text: Text | undefined) => <LessonText text={text} language={lecture.language} />;
+  const sections = lectureSections(lecture);
   return (
     <>
       <h3 className="heading">{say(lecture.title)}</h3>
@@ -32,12 +33,11 @@ export function LecturePreview({ lecture, onTry }: Props) {
         {t('minutes', { minutes: Math.ceil(secondsOf(lecture.chapters) / 60) })}
       </p>
       <ol>
-        {lectureOutline(lecture).map(({ step, chapter, begins }, i) => (
+        {lectureOutline(lecture).map(({ step, section, begins }, i) => (
           <li key={step.id}>
             <h4 className="flex-spread">
               <span>
-                {clockOf(begins)} · {say(lecture.chapters[chapter]!.title)} ·{' '}
-                {t(`kind.${step.kind}`)}
+                {clockOf(begins)} · {say(sections[section]!.title)} · {t(`kind.${step.kind}`)}
               </span>
               <Button icon={Play} data-id="editor/try" onClick={() => onTry(i)}>
                 {t('lessons:editor.try')}

@@ -124,7 +124,8 @@ function useSurvey(file: Lesson | Lecture | Experiment | undefined, text: string
   }, [file, text]);
   const [last, setLast] = useState(now);
   if (now && now !== last) setLast(now);
-  const step = Math.max(0, last?.stepLines.findLastIndex((first) => first <= line) ?? 0);
+  const stepLine = Math.max(...(last?.stepLines.filter((first) => first <= line) ?? []));
+  const step = Math.max(0, last?.stepLines.indexOf(stepLine) ?? 0);
   return { lecture: last?.lecture, step, warnings: now?.warnings ?? NONE };
 }
 
