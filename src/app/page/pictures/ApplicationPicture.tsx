@@ -22,7 +22,7 @@ function Inside({ step, slide, box }: ViewProps) {
     return <p className="empty-state slide-absent">{t('gone', { name: nameInKey(key) })}</p>;
   return (
     <Enlarged box={box} wideFrom={680}>
-      {(size) => <StillPod {...{ pod, size }} />}
+      {(size) => <StillPod pod={slide.successor ?? pod} size={size} />}
     </Enlarged>
   );
 }

@@ -3,6 +3,7 @@ import type { drawing } from '../../../lessons/lecture/picture.ts';
 import type { Application } from '../../../protocol/application.ts';
 import type { LossRun } from '../../../protocol/failover.ts';
 import type { Journey } from '../../../protocol/journey.ts';
+import type { PodInside } from '../../../protocol/podInside.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import type { ListedObject } from './readNamespaces.ts';
 
@@ -19,6 +20,8 @@ export interface ViewFacts {
   readonly markedPods?: readonly string[];
   /** The names of the Pods that it has deleted, with the uids of their owners. */
   readonly gonePods?: readonly { readonly name: string; readonly owner: string }[];
+  /** The Pod with which it has replaced the one in `inside`, and what became of the files. */
+  readonly successor?: PodInside | undefined;
   /** How clusters with the step's numbers of members lose their machines. */
   readonly losses?: readonly LossRun[];
   /** What the namespaces contain besides Pods. */

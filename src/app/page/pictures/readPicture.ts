@@ -63,6 +63,12 @@ export async function readPicture(
   const readListed = async () => (step.view === 'profiles' ? readNamespaces(order) : []);
   const listed = await readListed();
   const had = step.view === 'objects' ? await readPods(order) : [];
+  // The actions of a recorded step change with its neighbours, so its picture must not depend on them.
+  const isRecorded = 'at' in step && step.at !== undefined;
+  const readSuccessor =
+    step.inside && !isRecorded
+      ? await (await import('./followFiles.ts')).followFiles(step.inside, order)
+      : undefined;
   return {
     async finish(vars) {
       const { light, select } = filledPicture(step, vars);
@@ -80,6 +86,7 @@ export async function readPicture(
           listed: await readListed(),
           journey,
           gonePods,
+          successor: await readSuccessor?.(),
           markedPods: created.map((pod) => pod.uid),
         },
       };

@@ -4,7 +4,7 @@ import { causeOf, placedPods } from '../../../../views/application/image/causeOf
 import { originCaption } from '../../../../views/application/image/sentences.ts';
 import { absentSentence } from '../absentSentence.ts';
 import type { PictureEntry } from '../PictureEntry.ts';
-import { readApplication } from '../readApplication.ts';
+import { readApplication } from '../../../pictures/readApplication.ts';
 import { translateIn } from '../translateIn.ts';
 
 /** Where a workload's image comes from. */

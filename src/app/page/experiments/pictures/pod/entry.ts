@@ -5,8 +5,8 @@ import { podSentence } from '../../../../views/application/pod/podSentence.ts';
 import type { ViewFields } from '../../../pictures/ViewProps.ts';
 import { absentSentence } from '../absentSentence.ts';
 import type { PictureEntry, PictureSource } from '../PictureEntry.ts';
-import { readApplication } from '../readApplication.ts';
-import { withFates } from './withFates.ts';
+import { readApplication } from '../../../pictures/readApplication.ts';
+import { withFates } from '../../../pictures/withFates.ts';
 
 async function readPod({ order, picture }: Pick<PictureSource, 'order' | 'picture'>) {
   const { key } = await readApplication(order, picture.inside ?? '');

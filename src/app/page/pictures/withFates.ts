@@ -1,4 +1,4 @@
-import type { FileList, PodInside } from '../../../../../protocol/podInside.ts';
+import type { FileList, PodInside } from '../../../protocol/podInside.ts';
 
 const NO_FILES: FileList = { first: [], count: 0 };
 
