@@ -1,8 +1,28 @@
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import type { CompatData, Identifier } from '@mdn/browser-compat-data';
 
-/** The oldest browsers that the README names. */
-const OLDEST = { chrome: 117, edge: 117, firefox: 126, safari: 16.4, safari_ios: 16.4 } as const;
+const MANUAL_PAGE = join(import.meta.dirname, '../docs/page.md');
+
+/** Reads the minimum versions from the manual's table, so that what it promises is what is checked. */
+export function readOldestBrowsers(markdown: string) {
+  const rows = [...markdown.matchAll(/^\| (\w+)[^|]*\| ([\d.]+) \|/gm)];
+  const versionOf = (name: string): number => {
+    const row = rows.find(([, browser]) => browser === name);
+    if (!row) throw new Error(`${MANUAL_PAGE} lists no minimum version for ${name}`);
+    return Number(row[2]);
+  };
+  return {
+    chrome: versionOf('Chrome'),
+    edge: versionOf('Edge'),
+    firefox: versionOf('Firefox'),
+    safari: versionOf('Safari'),
+    safari_ios: versionOf('Safari'),
+  };
+}
+
+const OLDEST = readOldestBrowsers(readFileSync(MANUAL_PAGE, 'utf8'));
 
 /** Returns MDN's compatibility tables. They are large, so they are read on first use. */
 export function compatibilityData(): CompatData {
