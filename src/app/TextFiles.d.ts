@@ -31,6 +31,7 @@ interface TextFiles {
   kinds: typeof import('./views/inspector/kinds.en.json');
   newCluster: typeof import('./page/frame/newCluster/newCluster.en.json');
   presenter: typeof import('./page/presenter/presenter.en.json');
+  evidence: typeof import('./page/lessons/recording/evidence/evidence.en.json');
   recording: typeof import('./page/lessons/recording/recording.en.json');
   ownExperiments: typeof import('./page/lessons/experiment/ownExperiments.en.json');
   lecture: typeof import('./page/lessons/lecture/lecture.en.json');

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { PARTS } from '../Lesson.ts';
 import { checkNodes } from '../startConfig.ts';
+import { evidence } from './evidence.ts';
 import { between, whole } from './ranges.ts';
 import { drawing, part, PROGRAMS, scenic } from './picture.ts';
 import { MOMENT, TIMED_ACTION } from './timed/TimedAction.ts';
@@ -49,6 +50,7 @@ const acting = {
   at: v.optional(MOMENT),
   until: v.optional(check),
   within: v.optional(seconds, '60s'),
+  ...evidence,
 };
 
 const pictured = { ...common, ...acting, ...drawing };

@@ -18,6 +18,7 @@ import { useReach } from '../../base/stores/reachStore.ts';
 import { useRequest } from '../../views/application/request/requestStore.ts';
 import { isGood } from '../../views/application/request/results.ts';
 import { useRollouts } from '../../views/application/rollout/rolloutStore.ts';
+import { isHidden } from './hiddenCallouts.ts';
 import { Pinned } from './Pinned.tsx';
 import type { ViewProps } from './ViewProps.ts';
 import { useAccessForm } from '../../base/stores/accessForm.ts';
@@ -85,7 +86,10 @@ function pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked }
   const named = new Set([namespace, ...needed.map(namespaceInKey)]);
   const namespaces = all.namespaces.filter((one) => named.has(one.name) || !one.system);
   const stop = Math.min(step.stop ?? 1, journey?.stops.length ?? 1) - 1;
-  const shown = problems === 'unexamined' || step.view === 'service' ? [] : problems;
+  const shown =
+    problems === 'unexamined' || step.view === 'service'
+      ? []
+      : problems.filter((problem) => !isHidden(problem, step.hide));
   return [
     pinFields(useApplication, {
       facts: { ...all, namespaces },

@@ -1,4 +1,5 @@
 import type { InferOutput, ObjectSchema } from 'valibot';
+import type { EvidenceFields } from '../../../lessons/lecture/evidence.ts';
 import type { drawing } from '../../../lessons/lecture/picture.ts';
 import type { Application } from '../../../protocol/application.ts';
 import type { LossRun } from '../../../protocol/failover.ts';
@@ -8,7 +9,8 @@ import type { Size } from '../../base/kit/geometry.ts';
 import type { ListedObject } from './readNamespaces.ts';
 
 /** The fields with which a lecture's step or an experiment chooses a view. */
-export type ViewFields = InferOutput<ObjectSchema<typeof drawing, undefined>>;
+export type ViewFields = InferOutput<ObjectSchema<typeof drawing, undefined>> &
+  Pick<EvidenceFields, 'hide'>;
 
 /** What a view needs besides the cluster's rows. */
 export interface ViewFacts {

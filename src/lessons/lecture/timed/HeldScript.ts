@@ -9,6 +9,8 @@ import { forgetKinds } from '../../../kubectl/resources/customKinds.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Script } from '../../../protocol/Script.ts';
 import { pageConfig } from '../../../terminal/pageConfig.ts';
+import type { ObjectCall } from './ObjectCall.ts';
+import { objectCall } from './ObjectCall.ts';
 
 /** A watch that a script wants to open. */
 export interface HeldWatch {
@@ -40,6 +42,8 @@ export class HeldScript {
   /** Is undefined until the script has ended by itself. */
   ok: boolean | undefined;
   output = '';
+  readonly script: Script;
+  readonly calls: ObjectCall[] = [];
   /** The names of the given files that it has read. */
   readonly used = new Set<string>();
   readonly #abort = new AbortController();
@@ -53,6 +57,7 @@ export class HeldScript {
   #onChange: (() => void) | undefined;
 
   constructor(script: Script, now: number, order: SendOrder) {
+    this.script = script;
     this.#now = now;
     // The requests must not depend on what this browser's kubectl has discovered before.
     forgetKinds();
@@ -122,6 +127,7 @@ export class HeldScript {
     request: (request) =>
       new Promise((resolve) => {
         const respond = (response: KubeResponse): void => {
+          this.calls.push(...objectCall(request, response));
           this.#unanswered--;
           this.#isStirred = true;
           resolve(response);

@@ -1,9 +1,13 @@
+import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
 import { MS, SECOND } from '../../../engine/sim/time.ts';
+import type { KubeRequest } from '../../../kubectl/client/Transport.ts';
 import type { Instant } from '../../../protocol/Exchange.ts';
 import type { LessonPort } from '../../Attempt.ts';
 import { commandOf } from './commandFields.ts';
 import type { Held, HeldWatch } from './HeldScript.ts';
 import { HeldScript } from './HeldScript.ts';
+import type { ActionResult, ObjectCall } from './ObjectCall.ts';
+import { objectCall } from './ObjectCall.ts';
 import type { TimedAction } from './TimedAction.ts';
 
 interface Running {
@@ -45,15 +49,19 @@ export class Timetable {
   }
 
   /** Starts an action; call `runUntil` with its first time before. Returns what it prints. */
-  async start(action: TimedAction): Promise<{ readonly output: string }> {
+  async start(action: TimedAction): Promise<ActionResult> {
     const { order, manifest, onFailure } = this.#context;
     const { run, apply, namespace = 'default', at } = action;
     if (!run && !apply) {
-      await order({ ask: 'command', command: commandOf(action) }).catch((error: Error) => {
+      const command = commandOf(action);
+      // The page's transport would run the clock for a further page of a list.
+      if (command.do === 'request' && action.request && !command.query?.['continue'])
+        return this.#request(command);
+      await order({ ask: 'command', command }).catch((error: Error) => {
         this.#signal.throwIfAborted();
         onFailure(error.message);
       });
-      return { output: '' };
+      return { output: '', calls: [] };
     }
     const named = Object.entries(action.files ?? {});
     const files = Object.fromEntries(
@@ -91,6 +99,17 @@ export class Timetable {
   /** Ends the commands that are still running. */
   stop(): void {
     for (const { script } of this.#running) script.stop();
+  }
+
+  /** Sends a single request. Its response tells what `kubectl edit` or a button has changed. */
+  #request({ do: _, ...request }: Extract<ClusterCommand, { do: 'request' }>): ActionResult {
+    const calls: ObjectCall[] = [];
+    this.#context.passive.request(request as KubeRequest).then(
+      (response) => calls.push(...objectCall(request, response)),
+      // The cluster was closed before it responded.
+      () => undefined,
+    );
+    return { output: '', calls };
   }
 
   async #now(): Promise<number> {

@@ -1,6 +1,7 @@
 import { ArrowLeft, Printer } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { lectureSections } from '../../../../lessons/lecture/outline.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { LessonText } from '../LessonText.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
@@ -69,8 +70,8 @@ interface Choice {
 }
 
 function isPrinted(photo: Photo, outline: Deck['outline'], choice: Choice): boolean {
-  const { step, chapter } = outline[photo.step]!;
-  if (![-1, chapter].includes(choice.chapter)) return false;
+  const { step, section } = outline[photo.step]!;
+  if (![-1, section].includes(choice.chapter)) return false;
   const slides = photo.slides.filter(({ answer }) => choice.answers || answer === undefined);
   if (choice.everySlide) return photo.slide < slides.length;
   return photo.slide === tellingSlide(slides, step.kind === 'scene' ? step.scene : undefined);
@@ -91,7 +92,7 @@ function Choices({
         onChange={(e) => choose({ ...choice, chapter: Number(e.target.value) })}
       >
         <option value={-1}>{t('handout.all')}</option>
-        {[...lecture.chapters.entries()].map(([i, { title }]) => (
+        {[...lectureSections(lecture).entries()].map(([i, { title }]) => (
           <option key={i} value={i}>
             {plainTitle(title)}
           </option>

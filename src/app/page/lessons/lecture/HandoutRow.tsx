@@ -1,15 +1,20 @@
 import { useTranslation } from 'react-i18next';
 import type { StepOf } from '../../../../lessons/lecture/Lecture.ts';
-import { slideNumber } from '../../../../lessons/lecture/outline.ts';
+import { lectureSections, slideNumber } from '../../../../lessons/lecture/outline.ts';
 import { WholeNames } from '../../../base/kit/RichText.tsx';
 import { LessonText } from '../LessonText.tsx';
 import type { Deck } from './Deck.ts';
 import { isRecorded, SLIDE } from './Deck.ts';
+import { EvidenceCard } from './evidence/EvidenceCard.tsx';
+import { isOnCard } from './evidence/isOnCard.ts';
 import type { Photo } from './photograph.tsx';
 import { commandsOf } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Copy } from './SlideCopy.tsx';
 import { SlideText } from './SlideText.tsx';
+
+/** The characters of output that fit across a page. */
+const PAPER_COLUMNS = 112;
 
 /** A whole slide at the width of the paper. In a row, all but its picture is cropped. */
 export function PrintedSlide({ photo }: { photo: Photo }) {
@@ -40,19 +45,19 @@ function Options({
   if (answer !== undefined)
     return (
       <p>
-        {t('answer')} <b>{wording(answer)}</b>
+        {t(step.answer === undefined ? 'answer' : 'markedAnswer')} <b>{wording(answer)}</b>
       </p>
     );
   return step.options.map(({ value }, index) => (
     <p key={value}>
-      {'ABC'[index]}. {wording(value)}
+      {'ABCD'[index]}. {wording(value)}
     </p>
   ));
 }
 
 /** A step in the short handout: one picture, with its text beside it in a size for reading. */
 export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo }) {
-  const { language, chapters } = lecture;
+  const { language } = lecture;
   const entry = outline[photo.step]!;
   const slide = photo.slides[photo.slide]!;
   const { step = entry.step } = slide;
@@ -72,11 +77,11 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
       <PrintedSlide photo={photo} />
       <div>
         <p className="dim">
-          <LessonText text={chapters[entry.chapter]!.title} language={language} /> ·{' '}
+          <LessonText text={lectureSections(lecture)[entry.section]!.title} language={language} /> ·{' '}
           {slideNumber(entry, photo.slide)} / {outline.at(-1)!.last}
         </p>
         <p data-recorded={isRecorded(step) || undefined}>{text}</p>
-        {'command' in step && step.command && (
+        {'command' in step && step.command && !isOnCard(step.command, slide) && (
           <pre>
             <WholeNames text={step.command} />
           </pre>
@@ -84,7 +89,11 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
         {step.kind === 'question' && <Options {...{ step, slide, language }} />}
         {step.kind === 'do' && step.view !== 'terminal' && (
           <pre>
-            <WholeNames text={commandsOf(step, slide).join('\n')} />
+            <WholeNames
+              text={commandsOf(step, slide)
+                .filter((line) => !isOnCard(line, slide))
+                .join('\n')}
+            />
           </pre>
         )}
         {slide.text !== step.text && (
@@ -93,6 +102,10 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
           </p>
         )}
       </div>
+      {slide.evidence?.map(
+        (card) =>
+          !card.isPending && <EvidenceCard key={card.is} card={card} columns={PAPER_COLUMNS} />,
+      )}
     </div>
   );
 }

@@ -10,6 +10,8 @@ import type {
   StepOf,
 } from '../../../../lessons/lecture/Lecture.ts';
 import { neverEnds } from '../../../../lessons/lecture/neverEnds.ts';
+import type { ObjectCall } from '../../../../lessons/lecture/timed/ObjectCall.ts';
+import { objectCall } from '../../../../lessons/lecture/timed/ObjectCall.ts';
 import { Timetable } from '../../../../lessons/lecture/timed/Timetable.ts';
 import type { Check, Step } from '../../../../lessons/Lesson.ts';
 import { runSteps } from '../../../../lessons/steps.ts';
@@ -25,6 +27,7 @@ import { binaryOf, isClient } from '../../../base/story/actors.ts';
 import type { Hop, Story } from '../../../base/story/Hop.ts';
 import { objectRef } from '../../../base/story/objectKey.ts';
 import { Stories } from '../../../base/story/Stories.ts';
+import type { Performed } from './evidence/withEvidence.ts';
 import { HOP_NAMES } from './hopNames.ts';
 import { readMeasure } from './measures.ts';
 import { readPicture } from '../../pictures/readPicture.ts';
@@ -68,6 +71,8 @@ export class Rehearsal {
   readonly #rows: TraceRowView[] = [];
   /** The requests to Services that the chapter has sent, by id. */
   readonly #requests = new Map<string, RequestPath>();
+  /** The chapter's actions so far, to which a step's `output` and `yaml` refer. */
+  readonly #performed: Performed[] = [];
   #vars: Variables = {};
   /** Is undefined if this engine recorded the chapter, which then runs exactly as it did. */
   #names: ChapterNames | undefined;
@@ -119,6 +124,14 @@ export class Rehearsal {
   }
 
   async #slidesOf(written: LectureStep): Promise<readonly Slide[]> {
+    const slides = await this.#picturesOf(written);
+    const { step = written } = slides[0]!;
+    if (!('do' in step) || !(step.output ?? step.yaml)) return slides;
+    const { withEvidence } = await import('./evidence/withEvidence.ts');
+    return withEvidence(step, slides, this.#performed);
+  }
+
+  async #picturesOf(written: LectureStep): Promise<readonly Slide[]> {
     if (!('do' in written)) return [{ at: this.#shownAt, vars: {}, text: written.text }];
     for (const [name, check] of Object.entries(written.let))
       this.#vars = { ...this.#vars, [name]: await this.#read(check) };
@@ -277,6 +290,7 @@ export class Rehearsal {
       if ('at' in action) {
         const run = action.run && fill(action.run, this.#vars);
         const started = await this.#timetable.start({ ...action, run });
+        this.#performed.push({ step: this.#step, at: action.at[0]!.at, result: started });
         const line = action.apply ? applyLine(action.apply) : run;
         if (line) outputs.push(() => `$ ${line}\n${started.output}`.trim());
       } else {
@@ -294,9 +308,16 @@ export class Rehearsal {
 
   /** Runs an action to its end, and returns what it has printed. */
   async #runAction(action: Step): Promise<string> {
+    const { hurried } = this.#port;
+    const calls: ObjectCall[] = [];
+    const request: typeof hurried.request = async (sent, ...rest) => {
+      const response = await hurried.request(sent, ...rest);
+      calls.push(...objectCall(sent, response));
+      return response;
+    };
     const context = {
       order: this.#order,
-      transport: this.#port.hurried,
+      transport: { ...hurried, request },
       manifest: this.#manifest,
       downloads: this.#port.downloads,
       vars: this.#vars,
@@ -307,6 +328,19 @@ export class Rehearsal {
       ? this.#named(line, (seconds) => withTimeLimit(line, this.#signal, run, seconds))
       : withTimeLimit(line, this.#signal, run));
     if (!ok) throw new Error(output);
+    const text = action.apply
+      ? await this.#manifest(action.apply)
+      : fill(action.run ?? '', this.#vars);
+    if (text !== '') {
+      const script = {
+        is: action.apply ? 'manifest' : 'line',
+        text,
+        namespace: 'default',
+        files: {},
+      } as const;
+      const printed = action.apply ? output : output.slice(`$ ${text}\n`.length);
+      this.#performed.push({ step: this.#step, result: { script, output: printed, calls } });
+    }
     return action.apply ? `$ ${applyLine(action.apply)}\n${output}` : output;
   }
 

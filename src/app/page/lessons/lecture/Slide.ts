@@ -5,6 +5,7 @@ import type { Scene } from '../../../base/stores/Scene.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import type { ViewFacts } from '../../pictures/ViewProps.ts';
+import type { Evidence } from './evidence/Evidence.ts';
 
 /** What one press of the clicker shows. */
 export interface Slide extends ViewFacts {
@@ -15,6 +16,8 @@ export interface Slide extends ViewFacts {
   readonly scene?: { readonly of: Scene; readonly beat: number };
   /** The step's commands with what they printed. */
   readonly output?: string;
+  /** The output and the YAML beside the picture. */
+  readonly evidence?: readonly Evidence[];
   /** The requests to Services that the step has sent. */
   readonly requests?: readonly RequestPath[];
   /** The cluster's answer to a question. */

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LectureStep, StepOf } from '../../../../lessons/lecture/Lecture.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
@@ -10,15 +11,20 @@ import { WholeNames } from '../../../base/kit/RichText.tsx';
 import { LessonText } from '../LessonText.tsx';
 import type { DrawnSlide } from './Deck.ts';
 import { isRecorded, needsCluster } from './Deck.ts';
+import { isOnCard } from './evidence/isOnCard.ts';
 import { commandsOf, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Cover } from './pictures/Cover.tsx';
-import { pictureHeight, pictureWidth } from './slideSize.ts';
+import { isUpright, pictureHeight, pictureWidth } from './slideSize.ts';
 import { SlideText } from './SlideText.tsx';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
 
 const ExperimentPicture = late(
   withTexts(['lessons'], async () => (await import('./ExperimentPicture.tsx')).ExperimentPicture),
+  Loading,
+);
+const PictureWithEvidence = late(
+  async () => (await import('./evidence/PictureWithEvidence.tsx')).PictureWithEvidence,
   Loading,
 );
 
@@ -69,7 +75,9 @@ function Choices({ step, slide, language }: Props & { step: StepOf<'question'> }
               {'ABCD'[i]}
             </i>
           )}
-          {value === answer && <span className="sr">{t('answer')}</span>}
+          {value === answer && (
+            <span className="sr">{t(step.answer === undefined ? 'answer' : 'markedAnswer')}</span>
+          )}
           {text ? <LessonText {...{ text, vars, language }} /> : value}
         </li>
       ))}
@@ -80,10 +88,11 @@ function Choices({ step, slide, language }: Props & { step: StepOf<'question'> }
 /** The line of verbatim text below the sentence: a hop's message, or the commands of the step. */
 function verbatimOf(step: LectureStep, slide: Slide, isOnly: boolean): string {
   const message = String(slide.hop?.params['message'] ?? '');
-  if ('command' in step && step.command) return `$ ${step.command}\n${message}`.trim();
+  if ('command' in step && step.command && !isOnCard(step.command, slide))
+    return `$ ${step.command}\n${message}`.trim();
   if (slide.hop) return message;
   if (step.kind !== 'do' || step.view === 'terminal' || !(isOnly || slide.isBefore)) return '';
-  const commands = commandsOf(step, slide);
+  const commands = commandsOf(step, slide).filter((line) => !isOnCard(line, slide));
   return commands.length > COMMANDS_MAX ? '' : commands.map((line) => `$ ${line}`).join('\n');
 }
 
@@ -99,10 +108,12 @@ function SceneBox({ scene }: { scene: NonNullable<Slide['scene']> }) {
 interface ViewProps extends DrawnSlide {
   /** The cluster is not at the slide's moment. The slide's photograph, if any, has its picture. */
   readonly away?: { readonly photo: Element | undefined } | undefined;
+  /** Takes the place of the picture, so that a preview needs no cluster. */
+  readonly picture?: ReactNode;
 }
 
 /** Draws a slide: its picture, its sentence and a question's choices. */
-export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
+export function SlideView({ lecture, outline, shown, size, away, picture }: ViewProps) {
   const { t } = useTranslation('lecture');
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { language } = lecture;
@@ -123,6 +134,7 @@ export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
         <ExperimentPicture key={step.id} step={step} files={lecture.files} />
       </div>
     );
+  const { evidence: cards = [] } = slide;
   const verbatim = slide.difference
     ? `${t('differs')} ${slide.difference}`
     : verbatimOf(step, slide, shown.slides.length === 1);
@@ -132,6 +144,21 @@ export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
   const height = pictureHeight(below, size);
   const isAway = away !== undefined && needsCluster(step);
   const copied = isAway && away.photo?.querySelector('.slide-picture');
+  const isDrawn = !isAway && slide.error === undefined;
+  const room = { width: pictureWidth(size), height };
+  const draw = (own: Size): ReactNode => {
+    if (picture !== undefined) return picture;
+    if (step.kind === 'scene')
+      return slide.scene && <SceneBox key={shown.step} scene={slide.scene} />;
+    return (
+      <StepPicture
+        {...{ step, slide, language }}
+        box={own}
+        chapter={lecture.chapters[chapter]!}
+        moment={shown.view!}
+      />
+    );
+  };
   return (
     <div className={`slide flex-column fills ${below ? '' : 'tall'}`}>
       <div className="slide-picture" style={{ height }} ref={setBox}>
@@ -141,17 +168,14 @@ export function SlideView({ lecture, outline, shown, size, away }: ViewProps) {
             <pre>{slide.error}</pre>
           </div>
         )}
-        {slide.scene && <SceneBox key={shown.step} scene={slide.scene} />}
         {slide.error === undefined && (
           <Cover key={`${shown.step}.${shown.slide}`} copy={copied || undefined} box={box} />
         )}
-        {step.kind !== 'scene' && !isAway && slide.error === undefined && (
-          <StepPicture
-            {...{ step, slide, language }}
-            box={{ width: pictureWidth(size), height }}
-            chapter={lecture.chapters[chapter]!}
-            moment={shown.view!}
-          />
+        {isDrawn && cards.length === 0 && draw(room)}
+        {isDrawn && cards.length > 0 && (
+          <PictureWithEvidence {...{ step, cards }} box={room} isUpright={isUpright(size)}>
+            {draw}
+          </PictureWithEvidence>
         )}
       </div>
       <Fitted>

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { ACTION_RESULTS } from './evidence/SlideEvidence.ts';
 
 const fields = v.record(v.string(), v.unknown());
 
@@ -19,6 +20,7 @@ const action = v.object({
   /** Its script was still running at the last slide, so the next one records it again. */
   isRunning: v.optional(v.boolean()),
   writesSecret: v.optional(v.boolean()),
+  ...ACTION_RESULTS,
 });
 
 const slide = v.object({

@@ -20,6 +20,7 @@ export interface Match {
   readonly script: Script;
   readonly sent: readonly Exchange[];
   readonly ok: boolean | undefined;
+  readonly output: string;
 }
 
 function commandFor(held: Held, tickets: ReadonlyMap<HeldWatch, number>): ClusterCommand {
@@ -74,5 +75,5 @@ export async function matchScript(noted: NotedScript, tape: Tape): Promise<Match
   if (sent.length === 0 || (noted.ok && differs)) return undefined;
   const files = Object.fromEntries([...script.used].map((name) => [name, noted.files[name]!]));
   const { is, text, namespace } = noted;
-  return { script: { is, text, namespace, files }, sent, ok };
+  return { script: { is, text, namespace, files }, sent, ok, output: script.output };
 }

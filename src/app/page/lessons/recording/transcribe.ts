@@ -3,16 +3,25 @@ import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { LAST_APPLIED } from '../../../../engine/api/meta/lastApplied.ts';
 import { commandFields } from '../../../../lessons/lecture/timed/commandFields.ts';
 import { formatInstants } from '../../../../lessons/lecture/timed/instants.ts';
+import { objectCall } from '../../../../lessons/lecture/timed/ObjectCall.ts';
 import { variablesIn } from '../../../../lessons/variables.ts';
 import type { Exchange } from '../../../../protocol/Exchange.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
 import { writesSecret } from '../../../panels/share/secrets.ts';
+import { editsOf } from '../lecture/evidence/editsOf.ts';
 import type { Tape } from './matchScript.ts';
 import { matchScript } from './matchScript.ts';
 import type { RecordedAction } from './Recording.ts';
 
-function actionOf(sent: readonly Exchange[], fields: object): RecordedAction {
+function callOf({ command, reply }: Exchange) {
+  return command.do === 'request' && reply ? objectCall(command, reply.response) : [];
+}
+
+function actionOf(sent: readonly Exchange[], fields: object, { all }: Tape): RecordedAction {
+  const previous = all.findLast((one) => one.index < sent[0]!.index && callOf(one).length > 0);
+  const edits = editsOf(sent.flatMap(callOf), previous && callOf(previous)[0]);
   return {
+    ...(edits.length > 0 && { edits }),
     commands: sent.map(({ index }) => index),
     at: sent[0]!.instant.at,
     writesSecret: writesSecret(sent),
@@ -44,11 +53,11 @@ export async function transcribe(tape: Tape, scripts: readonly NotedScript[]) {
   const attempt = async (noted: NotedScript | undefined): Promise<void> => {
     const match = noted && (await matchScript(noted, tape));
     if (!match) return;
-    const { script, sent, ok } = match;
+    const { script, sent, ok, output } = match;
     for (const exchange of sent) tape.free.delete(exchange);
     const ending = ok === undefined ? { interrupted: true } : ok ? {} : { mayFail: true };
     const isRunning = ok === undefined && (noted.until ?? Infinity) >= tape.end;
-    actions.push({ ...actionOf(sent, ending), script, isRunning });
+    actions.push({ ...actionOf(sent, ending, tape), script, output, isRunning });
   };
   // Of two scripts at the same virtual time, the older one was undone.
   for (const noted of scripts.toReversed())
@@ -56,6 +65,6 @@ export async function transcribe(tape: Tape, scripts: readonly NotedScript[]) {
   const rest = [...tape.free];
   for (const [i, exchange] of rest.slice(1).entries()) await attempt(appliedBy(exchange, rest[i]!));
   for (const exchange of tape.free)
-    actions.push(actionOf([exchange], commandFields(exchange.command)));
+    actions.push(actionOf([exchange], commandFields(exchange.command), tape));
   return actions;
 }

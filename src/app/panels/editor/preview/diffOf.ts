@@ -37,7 +37,7 @@ function podOf(o: AppliedObject['after']): object | undefined {
 const NOISE = new Set(['resourceVersion', 'uid', 'generation', 'creationTimestamp']);
 
 /** YAML without the status and what every write changes. */
-function readable(o: AppliedObject['after']): string {
+export function readableYaml(o: AppliedObject['after']): string {
   if (!o) return '';
   const { status: _, ...rest } = withoutLastApplied(o) as typeof o & { status?: unknown };
   const own = Object.entries(rest.metadata ?? {}).filter(([k, v]) => {
@@ -47,7 +47,7 @@ function readable(o: AppliedObject['after']): string {
 }
 
 function changes(r: AppliedObject): readonly DiffLine[] {
-  const lines = lineDiff(readable(r.before), readable(r.after));
+  const lines = lineDiff(readableYaml(r.before), readableYaml(r.after));
   return lines.every((l) => l.kind === 'same') ? [] : folded(lines);
 }
 

@@ -2,6 +2,7 @@
 const WAITING = [
   '.skeleton',
   '.slide-picture:empty',
+  '.evidence-picture:empty',
   '.slide-enlarged:empty',
   '.dg:empty',
   '.rollout-picture:empty',

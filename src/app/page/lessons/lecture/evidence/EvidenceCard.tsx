@@ -1,0 +1,34 @@
+import { Card } from '../../../../base/kit/Card.tsx';
+import { YamlLine } from '../../../../base/kit/YamlLine.tsx';
+import { alignTables } from './alignTables.ts';
+import type { Evidence, Row } from './Evidence.ts';
+import './evidence.css';
+
+/** One line of a card. The sign of a change is text, so it survives copying and printing without color. */
+export function EvidenceRow({ is, row: { kind, text } }: { is: Evidence['is']; row: Row }) {
+  const isYaml = is === 'yaml' && kind !== 'heading';
+  return (
+    <span className="evidence-row" data-row={kind}>
+      {isYaml && <b>{kind === 'added' ? '+ ' : kind === 'removed' ? '- ' : '  '}</b>}
+      {isYaml && kind === 'same' ? <YamlLine text={text} /> : text}
+      {'\n'}
+    </span>
+  );
+}
+
+/** A command with its output, or lines of YAML, in a width of `columns` characters. */
+export function EvidenceCard({ card, columns }: { card: Evidence; columns: number }) {
+  const { is, rows, isPending } = card;
+  return (
+    <Card
+      as="pre"
+      className="evidence-card"
+      data-id={`evidence/${is}`}
+      data-pending={isPending || undefined}
+    >
+      {[...alignTables(rows, columns).entries()].map(([i, row]) => (
+        <EvidenceRow key={i} {...{ is, row }} />
+      ))}
+    </Card>
+  );
+}

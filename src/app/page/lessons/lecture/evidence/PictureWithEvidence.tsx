@@ -1,0 +1,75 @@
+import type { ReactNode } from 'react';
+import { useMemo } from 'react';
+import type { LectureStep } from '../../../../../lessons/lecture/Lecture.ts';
+import type { Size } from '../../../../base/kit/geometry.ts';
+import { Scaled } from '../../../../base/kit/Scaled.tsx';
+import type { Evidence } from './Evidence.ts';
+import { EvidenceCard } from './EvidenceCard.tsx';
+import { layOutEvidence } from './layOutEvidence.ts';
+
+/**
+ * `least` is the smallest box in which a picture can be laid out; in less room it is scaled down.
+ * `wanted` is the size below which it gets harder to read.
+ */
+const NEEDS = {
+  diagram: { least: { width: 720, height: 340 }, wanted: { width: 860, height: 440 } },
+  map: { least: { width: 720, height: 452 }, wanted: { width: 860, height: 452 } },
+  other: { least: { width: 1184, height: 452 }, wanted: { width: 1184, height: 452 } },
+  upright: { least: { width: 0, height: 440 }, wanted: { width: 1, height: 520 } },
+};
+/** From this width on, pictures have the layout of a wide slide, px. */
+const UPRIGHT_WIDTH_MAX = 540;
+
+function needsOf(step: LectureStep) {
+  if (!('view' in step) || step.file || step.inside) return NEEDS.other;
+  if (step.show && step.show !== 'workers') return NEEDS.other;
+  if (step.view === 'application' || step.view === 'service' || step.stop) return NEEDS.diagram;
+  return step.view === 'cluster' ? NEEDS.map : NEEDS.other;
+}
+
+interface Props {
+  readonly step: LectureStep;
+  readonly cards: readonly Evidence[];
+  readonly box: Size;
+  readonly isUpright: boolean;
+  /** Draws the picture in a box. */
+  readonly children: (box: Size) => ReactNode;
+}
+
+/** Shares the box of a slide's picture between the picture and its cards. */
+export function PictureWithEvidence({
+  step,
+  cards,
+  box: { width, height },
+  isUpright,
+  children,
+}: Props) {
+  const { least, wanted } = isUpright ? NEEDS.upright : needsOf(step);
+  const layout = useMemo(
+    () => layOutEvidence(cards, { width, height }, wanted, isUpright),
+    [cards, width, height, wanted, isUpright],
+  );
+  const { picture, fontSize, columns } = layout;
+  const scale = Math.min(1, picture.width / least.width, picture.height / least.height);
+  const widest = isUpright ? Math.max(width, UPRIGHT_WIDTH_MAX) : Infinity;
+  const size = {
+    width: Math.min(widest, Math.round(picture.width / scale)),
+    height: Math.round(picture.height / scale),
+  };
+  return (
+    <div className="evidence-split" data-place={layout.place}>
+      <Scaled size={size} box={picture}>
+        <div className="evidence-picture">{children(size)}</div>
+      </Scaled>
+      <div
+        className="evidence-cards"
+        style={{ width: layout.cards.width, maxHeight: layout.cards.height, fontSize }}
+        tabIndex={layout.scrolls ? 0 : undefined}
+      >
+        {cards.map((card) => (
+          <EvidenceCard key={card.is} {...{ card, columns }} />
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest';
+import { isHidden } from '../../../pictures/hiddenCallouts.ts';
+import { alignTables } from './alignTables.ts';
+import { changedLines } from './changedLines.ts';
+import type { Row, Source } from './Evidence.ts';
+import { layOutEvidence } from './layOutEvidence.ts';
+import { outputRows } from './outputRows.ts';
+import { yamlRows } from './yamlRows.ts';
+
+function source(is: 'line' | 'manifest', text: string, output = ''): Source {
+  const script = { is, text, namespace: 'default', files: {} };
+  return { script, at: 0, output, hasFailed: false, edits: [] };
+}
+
+const SIGNS: Record<string, string> = { added: '+', removed: '-' };
+const texts = (rows: readonly Row[]) => rows.map(({ kind, text }) => (SIGNS[kind] ?? '') + text);
+
+const WIDE = source(
+  'line',
+  'kubectl get pods -o wide',
+  `NAME                   READY   STATUS    RESTARTS     AGE   IP           NODE       NOMINATED NODE   READINESS GATES
+web-5566847449-clkhd   1/1     Running   1 (8s ago)   40s   10.244.3.2   worker-1   <none>           <none>
+web-5566847449-nn6cc   0/1     Pending   0            40s                worker-2   <none>           <none>
+web-5566847449-tvmjw   1/1     Running   0            40s   10.244.5.2   worker-3   <none>           <none>
+`,
+);
+
+describe('output', () => {
+  it('keeps the header of a chosen row, and an empty cell in its column', () => {
+    const rows = outputRows(WIDE, { lines: [3], columns: ['STATUS', 'IP', 'NODE'] });
+    expect(texts(alignTables(rows, 80)).slice(1)).toEqual([
+      'STATUS   IP  NODE',
+      '…',
+      'Pending      worker-2',
+      '…',
+    ]);
+  });
+
+  it('continues a wide table below itself', () => {
+    const lines = texts(alignTables(outputRows(WIDE, {}), 50));
+    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(50);
+    expect(lines).toContain('web-5566847449-clkhd  1/1    Running  1 (8s ago)');
+    expect(lines).toContain('web-5566847449-clkhd  40s  10.244.3.2  worker-1');
+  });
+
+  it('shows the end of a log and the beginning of anything else, and marks the cut', () => {
+    const shown = (command: string) =>
+      texts(outputRows(source('line', command, '123456789'.split('').join('\n')), {}))
+        .slice(1)
+        .join('');
+    expect(shown('kubectl logs web')).toBe('…23456789');
+    expect(shown('curl shop.test')).toBe('12345678…');
+  });
+});
+
+const WEB = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  selector:
+    matchLabels: { app: web }
+  template:
+    metadata:
+      labels: { app: web }
+    spec:
+      containers:
+      - name: nginx
+        # The color
+        env:
+        - name: SIZE
+          value: big
+        - name: COLOR
+          value: blue
+`;
+
+describe('YAML', () => {
+  const shown = (...all: Source[]) => texts(yamlRows(changedLines(all.at(-1)!, all)));
+  const [blue, red] = [source('manifest', WEB), source('manifest', WEB.replace('blue', 'red'))];
+  const PARENTS = [
+    'Deployment web',
+    'spec:',
+    '  template:',
+    '    spec:',
+    '      containers:',
+    '      - name: nginx',
+    '        env:',
+  ];
+  const CHANGE = [
+    ...PARENTS,
+    '        - name: COLOR',
+    '-          value: blue',
+    '+          value: red',
+  ];
+
+  it('shows a change below its parent keys', () => {
+    expect(shown(blue, red)).toEqual(CHANGE);
+  });
+
+  it('compares with the same object in any file, but not with a rejected version', () => {
+    const typed = source('line', `kubectl apply -f - <<'EOF'\nkind: Service\n---\n${WEB}EOF`);
+    const rejected = { ...source('manifest', WEB.replace('blue', '1')), hasFailed: true };
+    const other = source('manifest', WEB.replace('name: web', 'name: api'));
+    expect(shown(typed, rejected, other, red)).toEqual(CHANGE);
+  });
+
+  it('leaves out the boilerplate of a new manifest', () => {
+    expect(shown(blue)).toEqual([...PARENTS, ...WEB.trimEnd().split('\n').slice(-4)]);
+  });
+
+  it('finds nothing in text that is not a manifest', () => {
+    for (const text of ['', 'hello', '[: {', '- a'])
+      expect(shown(source('manifest', text))).toEqual([]);
+  });
+});
+
+describe('layout', () => {
+  const [slide, wanted] = [
+    { width: 1184, height: 496 },
+    { width: 860, height: 440 },
+  ];
+  const table = { is: 'output', rows: outputRows(WIDE, {}) } as const;
+  const manifest = source('manifest', WEB);
+  const yaml = { is: 'yaml', rows: yamlRows(changedLines(manifest, [manifest])) } as const;
+
+  it.each([
+    ['below', table],
+    ['beside', yaml],
+  ] as const)('has large type %s the picture', (place, card) => {
+    const layout = layOutEvidence([card], slide, wanted, false);
+    expect(layout).toMatchObject({ place, scrolls: false });
+    expect(layout.fontSize).toBeGreaterThanOrEqual(22);
+  });
+
+  it('fits a wide table on a phone, and scrolls only what cannot fit', () => {
+    const phone = { width: 366, height: 554 };
+    expect(layOutEvidence([table], phone, phone, true).scrolls).toBe(false);
+    expect(layOutEvidence([yaml, yaml, table], phone, phone, true)).toMatchObject({
+      scrolls: true,
+      fontSize: 12,
+    });
+  });
+});
+
+it.each([
+  ['all', true],
+  ['env-outdated', true],
+  ['env-outdated Secret/default/db', true],
+  ['env-outdated ConfigMap/default/db', false],
+  ['Deployment/default/we', false],
+])('hide: %s', (entry, expected) => {
+  const problem = {
+    id: 'env-outdated',
+    object: 'Deployment/default/web',
+    other: 'Secret/default/db',
+  } as const;
+  expect(isHidden(problem, [entry])).toBe(expected);
+});

@@ -1,0 +1,103 @@
+import type { Size } from '../../../../base/kit/geometry.ts';
+import { alignTables, lengthOf } from './alignTables.ts';
+import type { Evidence, Row } from './Evidence.ts';
+
+/** The measures of `evidence.css`, in units of the type size. A character is half a unit wide. */
+const EM = { line: 1.3, gapLine: 0.7, paddingX: 1.2, paddingY: 0.8, between: 0.5 };
+/** The border of a card on both sides, with room for rounding, px. */
+const BORDERS = 4;
+/** Characters by which a wrapped line is indented, and which a line of YAML needs for its sign. */
+const INDENT = 2;
+/** The type sizes, with how well a class can read each. */
+const WIDE_TYPE = [
+  [28, 1],
+  [24, 0.97],
+  [22, 0.92],
+  [20, 0.84],
+  [18, 0.66],
+  [16, 0.45],
+] as const;
+const UPRIGHT_TYPE = [
+  [16, 1],
+  [14, 0.95],
+  [13, 0.85],
+  [12, 0.7],
+] as const;
+/** The shares of the width that cards beside the picture can take, and the greatest share of the height below it. */
+const SHARES = { beside: [0.3, 0.375, 0.44, 0.52, 0.62], below: 0.62 };
+/** Each line that has to be wrapped makes a layout worse by this factor. */
+const WRAPPING = 0.95;
+
+/** How a slide's picture and its cards share a box. */
+export interface EvidenceLayout {
+  readonly place: 'beside' | 'below';
+  readonly fontSize: number;
+  /** The characters that fit on a line. */
+  readonly columns: number;
+  readonly cards: Size;
+  readonly picture: Size;
+  /** The cards need more than their room even in the smallest type. */
+  readonly scrolls: boolean;
+}
+
+function linesOf(text: string, columns: number): number {
+  let [lines, used] = [1, 0];
+  for (const word of text.match(/\S+ *| +/g) ?? []) {
+    const length = lengthOf(word.trimEnd());
+    if (used > INDENT && used + length > columns) [lines, used] = [lines + 1, INDENT];
+    for (; used + length > columns; used -= columns - INDENT) lines++;
+    used += lengthOf(word);
+  }
+  return lines;
+}
+
+function measure(cards: readonly Evidence[], width: number, fontSize: number) {
+  const columns = Math.floor(2 * ((width - BORDERS) / fontSize - EM.paddingX));
+  let [height, wrapped] = [-EM.between, 0];
+  for (const { is, rows } of cards) {
+    const count = ({ text }: Row) => linesOf(text, is === 'yaml' ? columns - INDENT : columns);
+    height += EM.between + EM.paddingY + BORDERS / fontSize;
+    wrapped -= rows.length;
+    for (const row of alignTables(rows, columns)) {
+      height += row.kind === 'gap' ? EM.gapLine : count(row) * EM.line;
+      wrapped += count(row);
+    }
+  }
+  return { columns, wrapped, height: Math.ceil(height * fontSize) };
+}
+
+/** Returns the layout that keeps both the type and the picture largest. `wanted` is the picture's usual size. */
+export function layOutEvidence(
+  cards: readonly Evidence[],
+  box: Size,
+  wanted: Size,
+  isUpright: boolean,
+): EvidenceLayout {
+  const gap = isUpright ? 8 : 16;
+  const shares = isUpright ? [1] : [1, ...SHARES.beside];
+  const candidates = shares.flatMap((share) =>
+    (isUpright ? UPRIGHT_TYPE : WIDE_TYPE).map(([fontSize, legibility]) => {
+      const place = share === 1 ? 'below' : 'beside';
+      const width = Math.floor(box.width * share);
+      const { columns, wrapped, height: needed } = measure(cards, width, fontSize);
+      const height = Math.min(needed, Math.floor(box.height * (share === 1 ? SHARES.below : 1)));
+      const picture =
+        share === 1
+          ? { width, height: box.height - height - gap }
+          : { width: box.width - width - gap, height: box.height };
+      const scale = Math.min(1, picture.width / wanted.width, picture.height / wanted.height);
+      const scrolls = needed > height;
+      const score = scrolls ? height / needed - 1 : legibility * scale * WRAPPING ** wrapped;
+      const layout: EvidenceLayout = {
+        place,
+        fontSize,
+        columns,
+        picture,
+        scrolls,
+        cards: { width, height },
+      };
+      return { layout, score };
+    }),
+  );
+  return candidates.reduce((best, next) => (next.score > best.score ? next : best)).layout;
+}

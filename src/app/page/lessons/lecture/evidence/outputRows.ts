@@ -1,0 +1,99 @@
+import type { Row, Source } from './Evidence.ts';
+
+/** The lines that are shown unless the step chooses others. */
+const USUAL_LINES = 8;
+/** A longer line is cut, so that it cannot push all others off the card. */
+const LINE_MAX = 400;
+const HEADER = /^[A-Z][A-Z\d()%/_. -]*?(?:\((?:cores|bytes)\)[A-Z\d()%/_. -]*?)*$/;
+const ERROR = /^(?:error\b|The .+ is invalid|curl: \(|wget: |command terminated)/i;
+/** The newest lines of these commands are the last ones. */
+const CHRONOLOGICAL = /\s(?:logs|events?|rollout status|-w|--watch)(?:\s|$)/;
+// oxlint-disable-next-line no-control-regex -- programs in containers print colors
+const COLORS = /\u001B\[[\d;]*[A-Za-z]/g;
+
+const cut = (text: string): string =>
+  text.length > LINE_MAX ? `${text.slice(0, LINE_MAX)}…` : text;
+
+/** Returns the command of an action on one line; '' if it has none. */
+export function commandOf({ script }: Pick<Source, 'script'>): string {
+  if (script?.is !== 'line') return script ? 'kubectl apply' : '';
+  const [first, ...rest] = script.text
+    .trim()
+    .replaceAll(/ *\\\n */g, ' ')
+    .split('\n');
+  return cut(rest.length > 0 ? `${first} …` : first!);
+}
+
+/** Splits a line at its header's columns, because cells can be empty or contain spaces. */
+function cellsOf(line: string, starts: readonly number[]): readonly string[] | undefined {
+  // A watch widens its columns as it goes.
+  const spaced = line.split(/ {2,}/);
+  if (spaced.length === starts.length) return spaced;
+  const isAligned = starts.slice(1).every((start) => line.slice(start - 2, start).trim() === '');
+  if (!isAligned || spaced.length < 2) return undefined;
+  return starts.map((start, i) => line.slice(start, starts[i + 1]).trim());
+}
+
+/** Returns all lines of an output, with the cells of those that belong to a table. */
+export function outputLines({ output }: Pick<Source, 'output'>): readonly Row[] {
+  const plain = output.replaceAll(COLORS, '').replaceAll('\t', '  ').replace(/^\n+/, '').trimEnd();
+  let header: { readonly table: number; readonly starts: readonly number[] } | undefined;
+  return (plain === '' ? [] : plain.split('\n')).map((line, index): Row => {
+    const text = cut(line.trimEnd().split('\r').at(-1)!);
+    if (!header && text.includes('  ') && HEADER.test(text)) {
+      const starts = [...text.matchAll(/(?<=^| {2})\S/g)].map((match) => match.index);
+      header = { table: index, starts };
+      return { kind: 'parent', text, cells: text.split(/ {2,}/), table: index };
+    }
+    const cells = header && cellsOf(text, header.starts);
+    if (header && cells) return { kind: 'same', text, cells, table: header.table };
+    header = undefined;
+    return { kind: ERROR.test(text) ? 'error' : 'same', text };
+  });
+}
+
+/** Returns the numbers of the lines that are shown unless the step chooses others. */
+export function usualLines(source: Source, lines: readonly Row[]): readonly number[] {
+  const numbers = lines.flatMap(({ text }, i) => (text === '' ? [] : i + 1));
+  const isLast = source.hasFailed || CHRONOLOGICAL.test(commandOf(source));
+  return isLast ? numbers.slice(-USUAL_LINES) : numbers.slice(0, USUAL_LINES);
+}
+
+/** Returns the names of the columns of all tables. */
+export function columnsOf(lines: readonly Row[]): readonly string[] {
+  return [...new Set(lines.flatMap(({ cells, table }, i) => (table === i ? cells! : [])))];
+}
+
+/** Returns the columns without two that make `-o wide` very wide, unless a Pod has a value there. */
+export function usualColumns(lines: readonly Row[]): readonly string[] {
+  const hasValue = (name: string): boolean =>
+    lines.some(({ cells, table = 0 }) => {
+      const cell = cells?.[lines[table]!.cells!.indexOf(name)];
+      return cell !== undefined && cell !== name && cell !== '<none>';
+    });
+  return columnsOf(lines).filter(
+    (name) => !['NOMINATED NODE', 'READINESS GATES'].includes(name) || hasValue(name),
+  );
+}
+
+interface Choice {
+  readonly lines?: readonly number[] | undefined;
+  readonly columns?: readonly string[] | undefined;
+}
+
+/** Returns a command and the chosen part of its output. A row of a table brings its header. */
+export function outputRows(source: Source, choice: Choice): readonly Row[] {
+  const lines = outputLines(source);
+  const columns = choice.columns ?? usualColumns(lines);
+  const numbers = choice.lines ?? usualLines(source, lines);
+  const shown = new Set(numbers.flatMap((number) => [number - 1, lines[number - 1]?.table]));
+  const rows: Row[] = [{ kind: 'command', text: `$ ${commandOf(source)}` }];
+  for (const [i, line] of lines.entries()) {
+    if (shown.has(i)) {
+      const cells = line.cells?.filter((_, n) => columns.includes(lines[line.table!]!.cells![n]!));
+      rows.push(cells?.length ? { ...line, cells } : line);
+    } else if (line.text !== '' && rows.at(-1)!.kind !== 'gap')
+      rows.push({ kind: 'gap', text: '…' });
+  }
+  return rows;
+}

@@ -1,0 +1,44 @@
+import type { Finding } from '../../../../../protocol/problems.ts';
+import { calloutName } from '../../../pictures/hiddenCallouts.ts';
+import type { Source } from '../../lecture/evidence/Evidence.ts';
+import type { RecordedAction } from '../Recording.ts';
+import { referenceTo, sourcesUntil } from './recordedEvidence.ts';
+import type { SlideEvidence } from './SlideEvidence.ts';
+
+/** A line with which kubectl only confirms a change, or reports its progress. The picture shows that better. */
+const CONFIRMATION =
+  /^(?:[a-z][\w.-]*(?:\/\S+| "[^"]+") [a-z(][\w ()-]*|(?:Warning:|Waiting for|evicting pod) .*|)$/;
+/** A command that may print a credential. It is never put on a slide unasked. */
+const CONFIDENTIAL = /\bsecrets?\b|\btoken\b|--raw\b/i;
+
+function isThePoint({ script, output, hasFailed }: Source): boolean {
+  if (!script || output.trim() === '') return false;
+  if (hasFailed) return true;
+  if (script.is !== 'line') return false;
+  if (CONFIDENTIAL.test(script.text) && !script.text.includes('can-i')) return false;
+  return !output.split('\n').every((line) => CONFIRMATION.test(line));
+}
+
+interface Moment {
+  readonly actions: readonly RecordedAction[];
+  readonly at: number;
+  /** The time of the run's previous slide, or 0. */
+  readonly after: number;
+  readonly picture: Readonly<Record<string, unknown>>;
+  /** The problems that the page shows. */
+  readonly problems: readonly Finding[];
+}
+
+/** Returns the evidence of a new slide: the output of the last action, if it was run for its output or has failed. */
+export function proposeEvidence({ actions, at, after, picture, problems }: Moment): SlideEvidence {
+  const sources = sourcesUntil(actions, at);
+  const action = actions[sources.length - 1];
+  const last = sources.at(-1);
+  const isShown = last && last.at! > after && !action!.writesSecret && isThePoint(last);
+  const hasCallouts = picture['view'] === 'application' && !picture['show'] && !picture['inside'];
+  const named = new Map(problems.map((problem) => [calloutName(problem), problem.says]));
+  return {
+    fields: isShown ? { output: referenceTo(last, sources) } : {},
+    callouts: hasCallouts ? [...named].map(([name, says]) => ({ name, says })) : [],
+  };
+}
