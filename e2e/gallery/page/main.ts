@@ -61,7 +61,7 @@ window.gallery = {
     const { makeShare, recordMoment } = await import('../../../src/app/panels/share/makeShare.ts');
     return (await makeShare(await recordMoment(), [])).address;
   },
-  addSlide: async () => (await handedIn().loadAddSlide())(),
+  addSlide: async () => void (await (await handedIn().loadAddSlide())()),
   measure,
   setPainted: (isPainted) => void (document.documentElement.style.opacity = isPainted ? '1' : ''),
 };

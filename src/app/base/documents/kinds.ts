@@ -6,6 +6,9 @@ const TEXT_FILE = 'text';
 /** The file with the slides and thumbnails of a lecture that is still being recorded. */
 export const RECORDING_FILE = 'recording.json';
 
+/** The same file of a lecture that was put away, and can be revised later. */
+export const FINISHED_FILE = 'finished.json';
+
 /** There is one document of presenter's notes. */
 export const NOTES_KEY = 'presenter';
 
@@ -26,8 +29,9 @@ export function lectureDocument(
   head: Pick<NewDocument, 'key' | 'name'>,
   source: string | undefined,
   recording?: string,
+  file = RECORDING_FILE,
 ): NewDocument {
-  const files = Object.entries({ [TEXT_FILE]: source, [RECORDING_FILE]: recording }).flatMap(
+  const files = Object.entries({ [TEXT_FILE]: source, [file]: recording }).flatMap(
     ([name, content]) => (content === undefined ? [] : { name, content }),
   );
   return { kind: 'lecture', ...head, files };

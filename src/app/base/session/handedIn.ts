@@ -23,7 +23,7 @@ interface HandedIn {
   }>;
   readonly loadDocumentKinds: () => Promise<DocumentKinds>;
   readonly loadDraft: () => Promise<{ readonly editGenerated: (text: string) => Promise<void> }>;
-  readonly loadAddSlide: () => Promise<() => Promise<void>>;
+  readonly loadAddSlide: () => Promise<() => Promise<unknown>>;
   /** A block has no tabs that lead back from another view. */
   readonly isBlock: boolean;
   readonly PanelBody: ComponentType<{ tab: PanelId }>;

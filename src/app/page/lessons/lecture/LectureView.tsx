@@ -12,7 +12,7 @@ import { keepFocusOffButtons } from '../../presenter/PresenterBar.tsx';
 import { PresenterScreen } from '../../presenter/PresenterScreen.tsx';
 import { usePresenter, usePresenterKeys } from '../../presenter/usePresenter.ts';
 import { LessonText } from '../LessonText.tsx';
-import { showNotice } from '../recording/recordingStore.ts';
+import { showNotice } from '../recording/useRecording.ts';
 import { RecordingToast } from '../recording/RecordingToast.tsx';
 import { ChapterBar } from './ChapterBar.tsx';
 import { ChapterList } from './ChapterList.tsx';

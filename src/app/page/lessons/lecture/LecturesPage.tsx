@@ -10,7 +10,8 @@ import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import { LessonText } from '../LessonText.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { returnToMap } from '../../../base/stores/viewStore.ts';
-import { removeLecture, useRecording } from '../recording/recordingStore.ts';
+import { isRevisable, removeLecture, reviseLecture } from '../recording/recordingStore.ts';
+import { useRecording } from '../recording/useRecording.ts';
 import { setStripOpen } from '../recording/stripOpen.ts';
 import type { LectureEntry } from './lectureList.ts';
 import { isOwn, useLectures } from './lectureList.ts';
@@ -20,13 +21,17 @@ import { LectureTitle } from './LectureTitle.tsx';
 import './lecturesPage.css';
 
 function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }) {
-  const { t } = useTranslation('lecture');
+  const { t } = useTranslation(['lecture', 'recording']);
   const { name, lecture, source } = entry;
   const { about, language, chapters } = lecture;
   const open = (e: MouseEvent): void => {
     if (e.ctrlKey || e.metaKey || e.shiftKey) return;
     e.preventDefault();
     openLecture(entry);
+  };
+  const revise = (): void => {
+    reviseLecture(entry);
+    record();
   };
   const minutes = Math.ceil(secondsOf(chapters) / 60);
   return (
@@ -49,6 +54,11 @@ function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }
         <span className="grow dim">
           {t('index.facts', { minutes, slides: lectureOutline(lecture).at(-1)!.last })}
         </span>
+        {isRevisable(entry) && (
+          <Button look="link" data-id="lecture/revise" onClick={revise}>
+            {t('recording:revise')}
+          </Button>
+        )}
         <Button look="link" onClick={() => printLecture(entry)}>
           {t('index.handout')}
         </Button>

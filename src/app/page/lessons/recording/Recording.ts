@@ -23,26 +23,66 @@ const action = v.object({
   ...ACTION_RESULTS,
 });
 
-const slide = v.object({
+const run = v.object({
+  id: v.number(),
+  start: fields,
+  recorded: v.optional(fields),
+  actions: v.array(action),
+});
+
+const common = {
   id: v.string(),
+  title: v.string(),
+  text: v.string(),
+  notes: v.string(),
+  /** The title of the chapter that begins with this slide. The first slide always has one. */
+  chapter: v.optional(v.string()),
+};
+
+const image = v.optional(v.pipe(v.string(), v.startsWith('data:image/')));
+
+const moment = v.object({
+  /** The id of a run, and a time in it, µs. */
+  run: v.number(),
   at: v.number(),
   /** A hash of the cluster's configuration and its commands up to `at`. */
   history: v.string(),
   picture: fields,
-  title: v.string(),
-  text: v.string(),
-  notes: v.string(),
-  command: v.optional(v.string()),
-  thumbnail: v.optional(v.pipe(v.string(), v.startsWith('data:image/'))),
+  thumbnail: image,
+  /** The thumbnail without its callouts, if it has any. */
+  bareThumbnail: image,
 });
 
-const chapter = v.object({
-  title: v.string(),
-  start: fields,
-  recorded: v.optional(fields),
-  actions: v.array(action),
-  slides: v.pipe(v.array(slide), v.nonEmpty()),
-});
+const proposal = v.object({ title: v.string(), text: v.string(), command: v.string() });
+
+const slide = v.variant('kind', [
+  v.object({
+    kind: v.literal('moment'),
+    ...common,
+    ...moment.entries,
+    command: v.optional(v.string()),
+    /** A text that differs from the proposed one is the teacher's own. */
+    proposed: v.optional(proposal),
+  }),
+  v.object({
+    kind: v.literal('question'),
+    ...common,
+    ...moment.entries,
+    options: v.array(v.string()),
+    /** The index of the option that the teacher has marked. */
+    answer: v.number(),
+    explanation: v.string(),
+  }),
+  v.object({ kind: v.literal('title'), ...common }),
+  v.object({
+    kind: v.literal('experiment'),
+    ...common,
+    experiment: v.string(),
+    /** A copy of the experiment's file, unless it is built in. */
+    source: v.optional(v.string()),
+    values: v.optional(v.record(v.string(), v.string())),
+  }),
+]);
 
 /** The schema of the lecture that is being recorded, as the browser stores it. */
 export const RECORDING = v.object({
@@ -51,38 +91,65 @@ export const RECORDING = v.object({
   language: v.string(),
   /** The number of slides that were ever added, so that links to a slide stay valid. */
   added: v.number(),
-  chapters: v.array(chapter),
+  runs: v.array(run),
+  /** In the order of presentation. */
+  slides: v.array(slide),
 });
 
-/** A lecture that is being recorded. Actions belong to chapters, so deleting a slide loses none. */
+/** A lecture that is being recorded. Actions belong to runs, so no slide depends on another one. */
 export type Recording = v.InferOutput<typeof RECORDING>;
-/** Slides that share one history of one cluster. */
-export type RecordedChapter = v.InferOutput<typeof chapter>;
-/** A moment with its picture and texts. */
-export type RecordedSlide = v.InferOutput<typeof slide>;
+/** One history of one cluster. */
+export type RecordedRun = v.InferOutput<typeof run>;
 /** A script or a single command. */
 export type RecordedAction = v.InferOutput<typeof action>;
+/** A slide of any kind. */
+export type RecordedSlide = v.InferOutput<typeof slide>;
+/** A time in a run, with its picture. */
+export type RecordedMoment = v.InferOutput<typeof moment>;
+/** A slide that shows a moment. */
+export type MomentSlide = Extract<RecordedSlide, { run: number }>;
 
-/** Returns all slides in order. */
-export function slidesOf({ chapters }: Recording): readonly RecordedSlide[] {
-  return chapters.flatMap(({ slides }) => slides);
+/** What was recorded for a slide. Its run is new, or replaces the one with the same id. */
+export interface Take {
+  readonly run: RecordedRun;
+  readonly moment: RecordedMoment;
+  readonly proposed: v.InferOutput<typeof proposal>;
 }
 
-/** Changes a slide, or without `change` deletes it. */
-export function withSlide(
-  recording: Recording,
-  id: string,
-  change?: Partial<RecordedSlide>,
-): Recording {
-  const chapters = recording.chapters.map((one) => ({
-    ...one,
-    slides: one.slides.flatMap((s) => (s.id !== id ? s : change ? { ...s, ...change } : [])),
-  }));
-  return { ...recording, chapters: chapters.filter(({ slides }) => slides.length > 0) };
+/** Returns whether a slide shows a moment of a run. */
+export function hasMoment(one: RecordedSlide): one is MomentSlide {
+  return 'run' in one;
+}
+
+/** Returns the run that a moment belongs to. */
+export function runOf({ runs }: Recording, one: RecordedMoment): RecordedRun {
+  return runs.find(({ id }) => id === one.run)!;
+}
+
+/** Returns the time of a run's last slide, µs. */
+export function endOf({ slides }: Recording, { id }: RecordedRun): number {
+  return Math.max(...slides.map((one) => (hasMoment(one) && one.run === id ? one.at : 0)));
+}
+
+/** Returns the actions of a run that the lecture file contains. */
+export function playedActions(recording: Recording, one: RecordedRun): readonly RecordedAction[] {
+  const end = endOf(recording, one);
+  return one.actions.filter(({ at }) => at <= end);
+}
+
+/** Returns the chapters that the audience sees. */
+export function chaptersOf({ slides, title }: Recording) {
+  const chapters: { readonly title: string; readonly slides: RecordedSlide[] }[] = [];
+  for (const one of slides) {
+    if (one.chapter !== undefined || chapters.length === 0)
+      chapters.push({ title: one.chapter ?? title, slides: [] });
+    chapters.at(-1)!.slides.push(one);
+  }
+  return chapters;
 }
 
 /** Returns a copy for students. It has its own id, so that opening it never replaces the original. */
 export function withoutNotes(recording: Recording): Recording {
-  const copy = { ...recording, id: `${recording.id}-slides` };
-  return slidesOf(recording).reduce((rest, { id }) => withSlide(rest, id, { notes: '' }), copy);
+  const slides = recording.slides.map((one) => ({ ...one, notes: '' }));
+  return { ...recording, id: `${recording.id}-slides`, slides };
 }

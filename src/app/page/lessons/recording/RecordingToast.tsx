@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { showNotice, useRecording } from './recordingStore.ts';
+import { showNotice, useRecording } from './useRecording.ts';
 
 const SHOWN_MS = 3000;
 

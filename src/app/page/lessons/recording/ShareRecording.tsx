@@ -11,7 +11,7 @@ import { hasSecret } from '../../../panels/share/secrets.ts';
 import { lectureFragment } from '../lecture/lectureLink.ts';
 import { lectureSource } from './lectureSource.ts';
 import type { Recording } from './Recording.ts';
-import { slidesOf, withoutNotes } from './Recording.ts';
+import { playedActions, withoutNotes } from './Recording.ts';
 
 interface Props {
   readonly recording: Recording;
@@ -37,8 +37,8 @@ export function ShareRecording({ recording, onClose }: Props) {
   // The previous link may still contain the notes.
   const link = packed?.source === source ? packed.link : '';
   const isLong = link === undefined;
-  const writesSecret = recording.chapters.some(({ actions, slides }) =>
-    actions.some((action) => action.writesSecret && action.at <= slides.at(-1)!.at),
+  const writesSecret = recording.runs.some((run) =>
+    playedActions(recording, run).some((action) => action.writesSecret),
   );
   const name = recording.title.match(/[\p{L}\p{N}]+/gu)?.join('-') ?? recording.id;
   return (
@@ -48,7 +48,7 @@ export function ShareRecording({ recording, onClose }: Props) {
       about={t('share.about')}
       onClose={onClose}
     >
-      {slidesOf(recording).some(({ notes }) => notes.trim()) && (
+      {recording.slides.some(({ notes }) => notes.trim()) && (
         <label className="flex-row">
           <input
             type="checkbox"

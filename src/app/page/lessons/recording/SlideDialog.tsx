@@ -7,8 +7,8 @@ import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { presentRecording } from './openRecording.ts';
 import { problemText } from './problemText.ts';
 import type { Recording } from './Recording.ts';
-import { slidesOf, withSlide } from './Recording.ts';
-import { saveRecording } from './recordingStore.ts';
+import { chaptersOf, hasMoment } from './Recording.ts';
+import { editSlide } from './recordingStore.ts';
 
 interface Props {
   readonly recording: Recording;
@@ -22,16 +22,11 @@ type Field = 'title' | 'text' | 'command' | 'notes' | 'chapter';
 /** Edits the texts of a slide. Every valid change is saved at once. */
 export function SlideDialog({ recording, index, onMove }: Props) {
   const { t } = useTranslation('recording');
-  const slides = slidesOf(recording);
+  const { slides } = recording;
   const slide = slides[index]!;
-  const chapter = recording.chapters.find((one) => one.slides.includes(slide))!;
+  const chapter = chaptersOf(recording).find((one) => one.slides.includes(slide))!;
   const [refused, setRefused] = useState<{ field: Field; value: string; reason: string }>();
-  const changed = (field: Field, value: string): Recording => {
-    if (field !== 'chapter') return withSlide(recording, slide.id, { [field]: value });
-    const chapters = recording.chapters.map((c) => (c === chapter ? { ...c, title: value } : c));
-    return { ...recording, chapters };
-  };
-  const saved = { ...slide, command: slide.command ?? '', chapter: chapter.title };
+  const saved = { command: '', ...slide, chapter: chapter.title };
   const first = slides.indexOf(chapter.slides[0]!) + 1;
   const last = first + chapter.slides.length - 1;
   const bind = (field: Field) => ({
@@ -39,7 +34,9 @@ export function SlideDialog({ recording, index, onMove }: Props) {
     'aria-invalid': refused?.field === field,
     'data-id': `recording/slide-${field}`,
     onChange({ target: { value } }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) {
-      const problem = saveRecording(changed(field, value));
+      const problem = editSlide((field === 'chapter' ? chapter.slides[0]! : slide).id, {
+        [field]: value,
+      });
       setRefused(problem && { field, value, reason: problemText(problem) });
     },
   });
@@ -58,7 +55,7 @@ export function SlideDialog({ recording, index, onMove }: Props) {
       onClose={() => onMove()}
     >
       <div className="recorded-form">
-        {slide.thumbnail && (
+        {hasMoment(slide) && slide.thumbnail && (
           <div className="spaced">
             <img className="surface" src={slide.thumbnail} alt="" />
             <p className="fine-print">{t('edit.thumbnail')}</p>

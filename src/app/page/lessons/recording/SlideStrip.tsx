@@ -9,15 +9,9 @@ import { slideText } from './lectureSource.ts';
 import { editRecording, presentRecording } from './openRecording.ts';
 import { problemText } from './problemText.ts';
 import type { RecordedSlide, Recording } from './Recording.ts';
-import { slidesOf } from './Recording.ts';
-import {
-  deleteSlide,
-  endRecording,
-  saveRecording,
-  showNotice,
-  undoDeletion,
-  useRecording,
-} from './recordingStore.ts';
+import { hasMoment } from './Recording.ts';
+import { deleteSlide, endRecording, renameLecture, undo } from './recordingStore.ts';
+import { showNotice, useRecording } from './useRecording.ts';
 import { ShareRecording } from './ShareRecording.tsx';
 import { SlideDialog } from './SlideDialog.tsx';
 import { setStripOpen } from './stripOpen.ts';
@@ -36,7 +30,7 @@ function Title({ recording }: { recording: Recording }) {
       value={typed ?? recording.title}
       onChange={({ target: { value } }) => {
         setTyped(value);
-        if (value.trim()) saveRecording({ ...recording, title: value });
+        if (value.trim()) renameLecture(value);
       }}
       onBlur={() => setTyped(undefined)}
     />
@@ -96,7 +90,11 @@ function SlideCard({ slide, number, beginsChapter, onEdit }: CardProps) {
         onClick={onEdit}
         onKeyDown={(e) => e.key === 'Delete' && remove(e.currentTarget)}
       >
-        {slide.thumbnail ? <img src={slide.thumbnail} alt="" /> : <Presentation aria-hidden />}
+        {hasMoment(slide) && slide.thumbnail ? (
+          <img src={slide.thumbnail} alt="" />
+        ) : (
+          <Presentation aria-hidden />
+        )}
         <span>
           <b>{number}</b> {text}
         </span>
@@ -118,7 +116,7 @@ export function SlideStrip() {
   const { recording, notice, undoable } = useRecording();
   const [edited, setEdited] = useState<number>();
   const list = useRef<HTMLOListElement>(null);
-  const slides = recording ? slidesOf(recording) : [];
+  const slides = recording?.slides ?? [];
   const added = recording?.added;
   useEffect(() => {
     if (added) list.current!.scrollLeft = list.current!.scrollWidth;
@@ -136,7 +134,7 @@ export function SlideStrip() {
         <p className="flex-row fine-print">
           <output>{notice && !notice.tone ? notice.text : slides.length > 0 && t('hint')}</output>
           {undoable.length > 0 && (
-            <Button look="link" data-id="recording/undo" onClick={undoDeletion}>
+            <Button look="link" data-id="recording/undo" onClick={undo}>
               {t('undo')}
             </Button>
           )}
@@ -149,7 +147,7 @@ export function SlideStrip() {
             key={slide.id}
             slide={slide}
             number={i + 1}
-            beginsChapter={i > 0 && recording!.chapters.some((c) => c.slides[0] === slide)}
+            beginsChapter={i > 0 && slide.chapter !== undefined}
             onEdit={() => setEdited(i)}
           />
         ))}

@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { beginComparing, comparing } from '../../../base/stores/comparing.ts';
 import { addSlide } from './addSlide.ts';
 import recording from './recording.en.json';
-import { showNotice } from './recordingStore.ts';
+import { showNotice } from './useRecording.ts';
 import { recordSlide } from './recordSlide.ts';
 import { setStripOpen } from './stripOpen.ts';
 
@@ -20,12 +20,8 @@ vi.mock('./slidePicture.ts', () => ({
   slidePicture: vi.fn(),
 }));
 vi.mock('./thumbnail.ts', () => ({ drawThumbnail: vi.fn() }));
-vi.mock('./recordingStore.ts', () => ({
-  showNotice: vi.fn(),
-  saveRecording: vi.fn(),
-  setThumbnail: vi.fn(),
-  useRecording: {},
-}));
+vi.mock('./recordingStore.ts', () => ({}));
+vi.mock('./useRecording.ts', () => ({ showNotice: vi.fn() }));
 vi.mock('./recordSlide.ts', () => ({ recordSlide: vi.fn() }));
 vi.mock('./stripOpen.ts', () => ({ setStripOpen: vi.fn() }));
 

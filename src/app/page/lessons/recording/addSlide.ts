@@ -1,84 +1,121 @@
-import i18next from 'i18next';
 import { loadDocuments } from '../../../base/documents/loadDocuments.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { notedScripts } from '../../../base/session/scriptJournal.ts';
 import { session } from '../../../base/session/session.ts';
 import { comparing } from '../../../base/stores/comparing.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import type { NewSlide } from './operations.ts';
+import { newestId, withNewSlide, withRetake, withRun } from './operations.ts';
 import { problemText } from './problemText.ts';
 import { proposeText } from './proposeText.ts';
-import type { Recording } from './Recording.ts';
-import { slidesOf } from './Recording.ts';
-import { saveRecording, setThumbnail, showNotice, useRecording } from './recordingStore.ts';
+import type { MomentSlide, Take } from './Recording.ts';
+import { changeRecording, currentRecording } from './recordingStore.ts';
 import { recordSlide } from './recordSlide.ts';
 import { differenceFromPage, isSceneLost, slidePicture } from './slidePicture.ts';
 import { setStripOpen } from './stripOpen.ts';
 import { drawThumbnail } from './thumbnail.ts';
+import { showNotice, useRecording } from './useRecording.ts';
+
+/** The slide that gets what the page shows: a new one at `index`, or the one with the id `retaken`. */
+interface Target {
+  readonly isQuestion: boolean;
+  readonly index?: number | undefined;
+  readonly retaken?: string;
+}
 
 /** Slides are added in the order of the presses. */
-let adding: Promise<void> = loadDocuments();
+let adding: Promise<unknown> = loadDocuments();
 
-function newRecording(): Recording {
-  const { language } = i18next;
-  const date = new Date().toLocaleDateString(language, { month: 'short', day: 'numeric' });
-  const title = translate('recording:untitled', { date });
-  return { id: `lecture-${Date.now().toString(36)}`, title, language, added: 0, chapters: [] };
+function viewBehindScene(): MomentSlide['picture'] {
+  const { view } = useView.getState();
+  if (view === 'traffic') return { kind: 'tour', view: 'path' };
+  return { kind: 'tour', ...(view === 'application' && { view }) };
 }
 
-/** Returns the id of the new slide. Rejects with the reason if there is none. */
-async function record(
-  shown: Parameters<typeof recordSlide>[1],
-  difference: ReturnType<typeof differenceFromPage>,
-): Promise<string> {
-  const isLost = await isSceneLost(shown);
-  const before = useRecording.getState().recording;
-  const result = await recordSlide(before ?? newRecording(), shown, {
-    order: (order) => session.order(order),
-    scripts: notedScripts(),
-    chapterTitle: (number) => translate('recording:chapter', { number }),
-  });
-  if (typeof result === 'string') throw new Error(translate(`recording:refusal.${result}`));
-  // The teacher has edited or deleted a slide in the meantime.
-  if (useRecording.getState().recording !== before) return record(shown, difference);
-  const { recording } = result;
-  const remark = isLost ? 'scene' : (result.remark ?? difference);
-  const problem = saveRecording(recording);
-  if (problem) throw new Error(problemText(problem));
-  const slides = slidesOf(recording);
-  const added = translate('recording:added', { number: slides.length });
-  const text = remark ? `${added} ${translate(`recording:remark.${remark}`)}` : added;
-  showNotice({ text, tone: remark && 'warning' });
-  return slides.at(-1)!.id;
-}
-
-function refuse(reason: string): void {
-  showNotice({ text: `${translate('recording:notAdded')} ${reason}`, tone: 'error' });
-}
-
-/** Adds what the page shows as a slide, or says in the strip why it cannot. */
-export function addSlide(): Promise<void> {
+/** Reads the page at once, because it may have changed when this press has its turn. */
+async function capture({ isQuestion }: Target) {
   // A slide replays the page's own cluster, in which a comparison has never run.
-  if (comparing.getState())
-    return adding.then(() => {
-      refuse(translate('recording:refusal.comparison'));
-      setStripOpen(true);
-    });
+  if (comparing.getState()) throw new Error(translate('recording:refusal.comparison'));
   // While a hop is lit, the page's clock shows its arrival, which the cluster has not reached yet.
   const at = Math.min(readTime().now, session.now);
-  const picture = slidePicture(at);
+  const onPage = slidePicture(at);
+  const losesScene = isQuestion && onPage['kind'] === 'scene';
+  const picture = losesScene ? viewBehindScene() : onPage;
+  const difference = losesScene ? ('question' as const) : differenceFromPage(picture);
   const proposal = proposeText({ at, picture }, (order) => session.order(order));
-  const difference = differenceFromPage(picture);
   // A slide works without its thumbnail.
-  const drawing = drawThumbnail().catch(() => undefined);
-  adding = adding.then(async () => {
-    try {
-      const shown = { at, picture, ...(await proposal) };
-      const [id, thumbnail] = await Promise.all([record(shown, difference), drawing]);
-      if (thumbnail) setThumbnail(id, thumbnail);
-    } catch (error) {
-      refuse((error as Error).message);
-    }
-    setStripOpen(true);
+  const drawing = drawThumbnail()
+    .then((thumbnail) => ({ thumbnail }))
+    .catch(() => undefined);
+  return { shown: { at, picture, ...(await proposal) }, difference, drawing } as const;
+}
+
+function newSlide({ moment, proposed }: Take, { isQuestion }: Target): NewSlide {
+  if (!isQuestion) return { kind: 'moment', ...moment, ...proposed, proposed };
+  const texts = { title: translate('recording:newQuestion'), text: '', explanation: '' };
+  return { kind: 'question', ...moment, ...texts, options: ['', ''], answer: 0 };
+}
+
+/** Returns the id of the slide. Rejects with the reason if nothing was recorded. */
+async function record(page: Awaited<ReturnType<typeof capture>>, target: Target): Promise<string> {
+  const { index, retaken } = target;
+  const isLost = await isSceneLost(page.shown);
+  const before = useRecording.getState().recording;
+  const result = await recordSlide(currentRecording(), page.shown, {
+    order: (order) => session.order(order),
+    scripts: notedScripts(),
+    retaken,
   });
-  return adding;
+  if (typeof result === 'string') throw new Error(translate(`recording:refusal.${result}`));
+  const take = { ...result, moment: { ...result.moment, ...(await page.drawing) } };
+  // The teacher has deleted a slide or used Undo in the meantime.
+  if (useRecording.getState().recording?.runs !== before?.runs) return record(page, target);
+  const problem = retaken
+    ? changeRecording((one) => withRetake(one, retaken, take), { discards: true })
+    : changeRecording((one) => withNewSlide(withRun(one, take), newSlide(take, target), index));
+  if (problem) throw new Error(problemText(problem));
+
+  const recording = currentRecording();
+  const id = retaken ?? newestId(recording);
+  const number = recording.slides.findIndex((slide) => slide.id === id) + 1;
+  if (number === 0) throw new Error(translate('recording:refusal.deleted'));
+  const done = translate(retaken ? 'recording:retaken' : 'recording:added', { number });
+  const remark = isLost ? 'scene' : (result.remark ?? page.difference);
+  const text = remark ? `${done} ${translate(`recording:remark.${remark}`)}` : done;
+  showNotice({ text, tone: remark && 'warning' });
+  return id;
+}
+
+function recordPage(target: Target): Promise<string | undefined> {
+  const page = capture(target);
+  const turn = Promise.allSettled([adding, page]).then(async () => {
+    try {
+      return await record(await page, target);
+    } catch (error) {
+      const failed = translate(target.retaken ? 'recording:notRetaken' : 'recording:notAdded');
+      showNotice({ text: `${failed} ${(error as Error).message}`, tone: 'error' });
+      return undefined;
+    } finally {
+      setStripOpen(true);
+    }
+  });
+  adding = turn;
+  return turn;
+}
+
+/** Adds what the page shows as a slide and returns its id, or says in the strip why it cannot. */
+export function addSlide(index?: number): Promise<string | undefined> {
+  return recordPage({ isQuestion: false, index });
+}
+
+/** Like `addSlide`, for a question about what the page shows. */
+export function addQuestion(index?: number): Promise<string | undefined> {
+  return recordPage({ isQuestion: true, index });
+}
+
+/** Like `addSlide`, but replaces the moment and the picture of an existing slide. */
+export function retakeSlide(id: string): Promise<string | undefined> {
+  const { kind } = currentRecording().slides.find((slide) => slide.id === id) ?? {};
+  return recordPage({ isQuestion: kind === 'question', retaken: id });
 }

@@ -1,19 +1,31 @@
 import { Document, isCollection, isScalar, visit } from 'yaml';
+import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { formatInstants } from '../../../../lessons/lecture/timed/instants.ts';
-import type { RecordedAction, RecordedSlide, Recording } from './Recording.ts';
+import type {
+  MomentSlide,
+  RecordedAction,
+  RecordedRun,
+  RecordedSlide,
+  Recording,
+} from './Recording.ts';
+import { chaptersOf, hasMoment } from './Recording.ts';
 
-/** The ids of a lecture's files, by their text. */
-type FileIds = Map<string, string>;
+interface FileIds {
+  /** The ids of a lecture's files, by their text. */
+  readonly ids: Map<string, string>;
+  /** The built-in experiments of the lecture, which a file with the same id would hide. */
+  readonly reserved: readonly string[];
+}
 
 /** A value of these fields is written on one line if its JSON is no longer than `INLINE_MAX`. */
 const INLINE =
   /^(start|recorded|fault|query|headers|body|command|from|node|beats|show|light|parts)$/;
 const INLINE_MAX = 90;
 
-function fileId(ids: FileIds, name: string, text: string): string {
+function fileId({ ids, reserved }: FileIds, name: string, text: string): string {
   const words = name.toLowerCase().replace(/\.ya?ml$/, '');
   const base = (words.match(/[a-z\d]+/g) ?? ['file']).join('-').slice(0, 50);
-  const taken = new Set(ids.values());
+  const taken = new Set([...ids.values(), ...reserved]);
   let id = base;
   for (let n = 2; taken.has(id); n++) id = `${base}-${n}`;
   if (!ids.has(text)) ids.set(text, id);
@@ -38,26 +50,101 @@ export function slideText({ title, text }: Pick<RecordedSlide, 'title' | 'text'>
   return [title.trim() && `**${title.trim()}**`, text.trim()].filter(Boolean).join(' ');
 }
 
-/** Writes a recording as a lecture file. Each slide gets the actions since the slide before it. */
-export function lectureSource({ id, title, language, chapters: recorded }: Recording): string {
-  const ids: FileIds = new Map();
-  const chapters = recorded.map(({ actions, slides, ...chapter }) => ({
-    ...chapter,
-    steps: slides.map((slide, i) => {
-      const own = actions.filter(({ at }) => at > (slides[i - 1]?.at ?? 0) && at <= slide.at);
-      return {
-        id: slide.id,
-        ...slide.picture,
-        text: slideText(slide),
-        ...(slide.command?.trim() && { command: slide.command.trim() }),
-        ...(slide.notes.trim() && { notes: slide.notes.trim() }),
-        ...(own.length > 0 && { do: own.map((action) => actionFields(action, ids)) }),
-        at: formatInstants([{ at: slide.at }]),
-      };
+/** Returns a field with a text, or none if the text is blank. */
+function optional(name: string, text = ''): object {
+  return text.trim() ? { [name]: text.trim() } : {};
+}
+
+const letterOf = (index: number): string => (10 + index).toString(36).toUpperCase();
+
+function contentFields(slide: RecordedSlide): object {
+  const { kind } = slide;
+  const text = slideText(slide);
+  if (kind === 'moment') return { ...slide.picture, text, ...optional('command', slide.command) };
+  if (kind === 'experiment')
+    return { kind, experiment: slide.experiment, values: slide.values, text };
+  if (kind === 'title')
+    return slide.title.trim()
+      ? { kind, text: slide.title.trim(), ...optional('about', slide.text) }
+      : { kind, text };
+  return {
+    ...slide.picture,
+    kind,
+    text,
+    options: slide.options.map((one, i) => ({ value: letterOf(i), ...optional('text', one) })),
+    answer: letterOf(slide.answer),
+    ...optional('after', slide.explanation),
+  };
+}
+
+/** Returns a slide's step as it is written in a file. */
+export function stepOf(slide: RecordedSlide, actions: readonly object[] = []) {
+  return {
+    id: slide.id,
+    ...contentFields(slide),
+    ...optional('notes', slide.notes),
+    ...(actions.length > 0 && { do: actions }),
+    ...(hasMoment(slide) && { at: formatInstants([{ at: slide.at }]) }),
+  };
+}
+
+/** Returns the slides in the order of time. One without a moment is written next to a neighbor's. */
+function inOrderOfTime(recording: Recording) {
+  let moment: MomentSlide | undefined = recording.slides.find(hasMoment);
+  const placed = chaptersOf(recording).flatMap(({ slides }) =>
+    slides.map((slide, i) => {
+      moment = slides.slice(i).find(hasMoment) ?? moment;
+      return { slide, run: moment?.run, at: moment?.at ?? 0 };
     }),
+  );
+  return placed.sort((a, b) => a.at - b.at);
+}
+
+/** Gives each moment of a run the actions since the moment before it. */
+function stepsOf(slides: readonly RecordedSlide[], run: RecordedRun | undefined, ids: FileIds) {
+  let reached = 0;
+  return slides.map((slide) => {
+    if (slide.kind === 'experiment' && slide.source !== undefined)
+      return stepOf({ ...slide, experiment: fileId(ids, slide.experiment, slide.source) });
+    if (!run || !hasMoment(slide)) return stepOf(slide);
+    const own = run.actions.filter(({ at }) => at > reached && at <= slide.at);
+    reached = slide.at;
+    return stepOf(
+      slide,
+      own.map((action) => actionFields(action, ids)),
+    );
+  });
+}
+
+/** Returns a chapter for each run, and `order` unless the audience sees exactly these chapters. */
+function chapterFields(recording: Recording, ids: FileIds): object {
+  const placed = inOrderOfTime(recording);
+  const runs = (recording.runs.length > 0 ? recording.runs : [undefined]).map((run) => {
+    const own = placed.filter((one) => one.run === run?.id).map(({ slide }) => slide);
+    return { start: run?.start, recorded: run?.recorded, steps: stepsOf(own, run, ids) };
+  });
+  const order = chaptersOf(recording).map(({ title, slides }) => ({
+    title,
+    steps: slides.map(({ id }) => id),
   }));
+  const isInOrder = equalJson(
+    order.map(({ steps }) => steps),
+    runs.map(({ steps }) => steps.map(({ id }) => id)),
+  );
+  if (isInOrder) return { chapters: runs.map((run, i) => ({ title: order[i]!.title, ...run })) };
+  return { order, chapters: runs.map((run, i) => ({ title: `Run ${i + 1}`, ...run })) };
+}
+
+/** Writes a recording as a lecture file. */
+export function lectureSource(recording: Recording): string {
+  const { id, title, language, slides } = recording;
+  const ids = new Map<string, string>();
+  const reserved = slides.flatMap((slide) =>
+    slide.kind === 'experiment' && slide.source === undefined ? slide.experiment : [],
+  );
+  const chapters = chapterFields(recording, { ids, reserved });
   const files = Object.fromEntries([...ids].map(([text, name]) => [name, text]));
-  const lecture = { id, title, language, chapters, ...(ids.size > 0 && { files }) };
+  const lecture = { id, title, language, ...chapters, ...(ids.size > 0 && { files }) };
   const document = new Document(lecture, { aliasDuplicateObjects: false });
   visit(document, {
     Pair(_, { key, value }) {

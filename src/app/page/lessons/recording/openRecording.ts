@@ -1,7 +1,7 @@
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { readEntry } from '../lecture/lectureList.ts';
 import { lectureSource } from './lectureSource.ts';
-import { useRecording } from './recordingStore.ts';
+import { useRecording } from './useRecording.ts';
 
 /** Opens the recorded lecture at a slide, or its handout. */
 export async function presentRecording(from: number | 'handout'): Promise<void> {

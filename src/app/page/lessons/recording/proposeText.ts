@@ -12,9 +12,9 @@ import { hopSentence } from '../../../base/stores/useSay.ts';
 import { isClient } from '../../../base/story/actors.ts';
 import { fullName, kindNameOf } from '../../../base/story/objectKey.ts';
 import { describeObjects } from './describeObjects.ts';
-import type { RecordedSlide } from './Recording.ts';
+import type { MomentSlide } from './Recording.ts';
 
-type Texts = Pick<RecordedSlide, 'title' | 'text'>;
+type Texts = Pick<MomentSlide, 'title' | 'text'>;
 
 /** The page's caption does not describe these pictures. */
 const UNCAPTIONED = ['matrix', 'access', 'rules', 'path'] as const;
@@ -52,7 +52,7 @@ function claimedCaption(): string {
 }
 
 /** Returns the texts for a picture that has a subject of its own. */
-function aboutPicture(picture: RecordedSlide['picture']): Texts | undefined {
+function aboutPicture(picture: MomentSlide['picture']): Texts | undefined {
   const { show, view, inside, select, stop, hop } = picture;
   const isIdle =
     view === 'load' && (currentBeat(useScene.getState())?.caption ?? 'load:idle') === 'load:idle';
@@ -104,7 +104,7 @@ function aboutAction(action: ActionWithTargets | undefined): Texts {
  * action. The page's caption would not do, because it has often moved on to a side effect.
  */
 export async function proposeText(
-  { picture, at }: Pick<RecordedSlide, 'picture' | 'at'>,
+  { picture, at }: Pick<MomentSlide, 'picture' | 'at'>,
   order: SendOrder,
 ): Promise<Texts> {
   const own = aboutPicture(picture);

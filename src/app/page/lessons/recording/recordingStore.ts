@@ -1,127 +1,181 @@
-import * as v from 'valibot';
-import { create } from 'zustand';
+import i18next from 'i18next';
 import type { Problem } from '../../../../lessons/readDocument.ts';
 import {
   deleteDocument,
-  documentsOf,
   importDocument,
   restoreDocument,
-  saveDocument,
 } from '../../../base/documents/documents.ts';
-import { contentOf, lectureDocument, RECORDING_FILE } from '../../../base/documents/kinds.ts';
-import { followDocuments } from '../../../base/documents/loadDocuments.ts';
-import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';
+import { translate } from '../../../base/kit/translate.ts';
 import type { LectureEntry } from '../lecture/lectureList.ts';
-import { readEntry } from '../lecture/lectureList.ts';
-import { lectureSource } from './lectureSource.ts';
+import { isOwn } from '../lecture/lectureList.ts';
+import type { NewSlide, SlideChange } from './operations.ts';
+import { withChange, withCopy, withMove, withNewSlide, withoutSlide } from './operations.ts';
+import { readRecording } from './readRecording.ts';
 import type { Recording } from './Recording.ts';
-import { RECORDING, withSlide } from './Recording.ts';
+import {
+  finishTyping,
+  followRecording,
+  putAway,
+  storedRecording,
+  storeRecording,
+  storeTexts,
+} from './recordingDocument.ts';
+import { typedField } from './typedTexts.ts';
+import { useRecording } from './useRecording.ts';
 
-const STORED = v.pipe(v.string(), v.parseJson(), RECORDING);
+// Each change can be undone. One that would make the lecture's file invalid only returns why.
 
-/** The result of the last action in the strip. */
-export interface Notice {
-  readonly text: string;
-  readonly tone?: 'warning' | 'error' | undefined;
-}
+const UNDO_MAX = 200;
 
-interface State {
-  readonly recording: Recording | undefined;
-  /** The recording before each of the latest deletions, the newest last. */
-  readonly undoable: readonly Recording[];
-  readonly notice: Notice | undefined;
-}
+/** The text that the last change was typed into. Further typing there is undone together with it. */
+let typedInto: string | undefined;
 
-/** The lecture that is being recorded. */
-export const useRecording = create<State>(() => ({
-  recording: undefined,
-  undoable: [],
-  notice: undefined,
-}));
-
-/** The stored form of the recording in the strip. */
-let shown: string | undefined;
-
-/** Returns the lectures that are being recorded. Restoring one can make it several; the strip has the last. */
-function unfinished(): readonly SavedDocument[] {
-  return documentsOf('lecture').filter((lecture) => contentOf(lecture, RECORDING_FILE));
-}
-
-// Another tab can add slides, and Saved work can delete or restore the lecture.
-followDocuments('lecture', () => {
-  const stored = contentOf(unfinished().at(-1), RECORDING_FILE);
-  if (stored === shown) return;
-  shown = stored;
-  const read = v.safeParse(STORED, stored);
-  const recording = read.success ? read.output : undefined;
-  useRecording.setState({ recording, undoable: [], notice: undefined });
+followRecording((recording) => {
+  typedInto = undefined;
+  useRecording.setState({ recording, undoable: [], redoable: [], notice: undefined });
 });
 
-function sourceOf(recording: Recording): string | undefined {
-  return recording.chapters.length > 0 ? lectureSource(recording) : undefined;
+/** Returns the recording in the strip, or else a new one without slides. */
+export function currentRecording(): Recording {
+  const { recording } = useRecording.getState();
+  if (recording) return recording;
+  const { language } = i18next;
+  const date = new Date().toLocaleDateString(language, { month: 'short', day: 'numeric' });
+  const title = translate('recording:untitled', { date });
+  const id = `lecture-${Date.now().toString(36)}`;
+  return { id, title, language, added: 0, runs: [], slides: [] };
 }
 
-/** Shows a recording in the strip, and returns its document. */
-function show(recording: Recording, undoable: State['undoable'], source = sourceOf(recording)) {
-  shown = JSON.stringify(recording);
-  useRecording.setState({ recording, undoable });
-  return lectureDocument({ key: recording.id, name: recording.title }, source, shown);
+function show(
+  recording: Recording | undefined,
+  before: Recording | undefined,
+  field?: string,
+): void {
+  const { undoable: earlier } = useRecording.getState();
+  const undoable = field && field === typedInto ? earlier : [...earlier, before].slice(-UNDO_MAX);
+  typedInto = field;
+  useRecording.setState({ recording, undoable, redoable: [], notice: undefined });
 }
 
-/** Stores a recording and lists it as a lecture. If its file would be invalid, only returns why. */
-export function saveRecording(
-  recording: Recording,
-  undoable: State['undoable'] = [],
-  save = saveDocument,
+function withFirstChapter(recording: Recording): Recording {
+  const [first] = recording.slides;
+  if (!first || first.chapter !== undefined) return recording;
+  return withChange(recording, first.id, {
+    chapter: translate('recording:chapter', { number: 1 }),
+  });
+}
+
+/** Applies an operation. If it `discards` a moment, the version before it also goes to the trash. */
+export function changeRecording(
+  operation: (recording: Recording) => Recording,
+  { discards = false } = {},
 ): Problem | undefined {
-  const source = sourceOf(recording);
-  const read = source === undefined ? undefined : readEntry(source);
-  if (read && 'problems' in read) return read.problems[0];
-  save(show(recording, undoable, source));
-  showNotice(undefined);
-  return undefined;
+  const before = currentRecording();
+  const recording = withFirstChapter(operation(before));
+  if (recording === before) return undefined;
+  if (discards) finishTyping();
+  const problem = storeRecording(recording, discards ? importDocument : undefined);
+  if (!problem) show(recording, before);
+  return problem;
 }
 
-/** Shows a notice in the strip, or none. */
-export function showNotice(notice: Notice | undefined): void {
-  useRecording.setState({ notice });
+/** Changes fields of a slide, or the chapter that begins with it. */
+export function editSlide(id: string, change: SlideChange): Problem | undefined {
+  const before = currentRecording();
+  const slide = before.slides.find((one) => one.id === id);
+  const field = slide && typedField(slide, change);
+  if (!field) return changeRecording((recording) => withChange(recording, id, change));
+  const recording = withChange(before, id, change);
+  const problem = storeTexts(recording, [id]);
+  if (!problem) show(recording, before, `${id} ${field}`);
+  return problem;
 }
 
-/** Gives a slide its thumbnail, which is no part of the lecture file. */
-export function setThumbnail(id: string, thumbnail: string): void {
-  const { recording, undoable } = useRecording.getState();
-  const pictured = (one: Recording): Recording => withSlide(one, id, { thumbnail });
-  if (recording) saveDocument(show(pictured(recording), undoable.map(pictured)));
+/** Changes the lecture's title. */
+export function renameLecture(title: string): Problem | undefined {
+  const before = currentRecording();
+  const recording = { ...before, title };
+  const problem = storeTexts(recording, []);
+  if (!problem) show(recording, before, 'title');
+  return problem;
 }
 
-/** Deletes a slide. Its actions go to the next one, and the version with the slide to the trash. */
+/** Adds a title or an experiment at an index, or at the end. */
+export function insertSlide(
+  slide: Exclude<NewSlide, { run: number }>,
+  index?: number,
+): Problem | undefined {
+  return changeRecording((recording) => withNewSlide(recording, slide, index));
+}
+
+/** Moves a slide, so that it has this index afterwards. */
+export function moveSlide(id: string, index: number): Problem | undefined {
+  return changeRecording((recording) => withMove(recording, id, index));
+}
+
+/** Adds a copy of a slide after it. */
+export function duplicateSlide(id: string): Problem | undefined {
+  return changeRecording((recording) => withCopy(recording, id));
+}
+
+/** Deletes a slide. */
 export function deleteSlide(id: string): Problem | undefined {
-  const { recording, undoable } = useRecording.getState();
-  return saveRecording(withSlide(recording!, id), [...undoable, recording!], importDocument);
+  return changeRecording((recording) => withoutSlide(recording, id), { discards: true });
 }
 
 /** Empties the strip. The lecture stays in the list of lectures. */
 export function endRecording(): void {
-  const { recording, undoable } = useRecording.getState();
+  const { recording } = useRecording.getState();
   if (!recording) return;
-  for (const lecture of unfinished()) {
-    const { key, name } = lecture;
-    // In 1.1.0, the listed lecture fell behind the recording if storage was full.
-    const source = key === recording.id ? sourceOf(recording) : contentOf(lecture);
-    if (source === undefined) deleteDocument('lecture', key);
-    else saveDocument(lectureDocument({ key, name }, source));
-  }
-  useRecording.setState({ undoable: [...undoable, recording] });
+  putAway();
+  show(undefined, recording);
+}
+
+/** Returns whether a lecture of the list can be opened in the strip. */
+export function isRevisable(entry: LectureEntry): boolean {
+  return isOwn(entry) && storedRecording(entry.lecture.id) !== undefined;
+}
+
+/** Opens a lecture of the list in the strip, and puts away the one that is there. */
+export function reviseLecture({ lecture }: LectureEntry): void {
+  const { recording: before } = useRecording.getState();
+  const recording = readRecording(storedRecording(lecture.id));
+  if (!recording || recording.id === before?.id) return;
+  putAway();
+  storeRecording(recording);
+  show(recording, before);
 }
 
 /** Moves a lecture to the trash, also from the strip. Returns a function that restores it. */
 export function removeLecture({ lecture }: LectureEntry): () => void {
+  finishTyping();
   const deleted = deleteDocument('lecture', lecture.id);
   return () => deleted && restoreDocument(deleted);
 }
 
-/** Reverts the last `deleteSlide` or `endRecording`. */
-export function undoDeletion(): void {
-  const { undoable } = useRecording.getState();
-  saveRecording(undoable.at(-1)!, undoable.slice(0, -1));
+function travel(from: 'undoable' | 'redoable', to: typeof from): void {
+  const { recording: before, [from]: ahead, [to]: behind } = useRecording.getState();
+  if (ahead.length === 0) return;
+  let recording = ahead.at(-1);
+  // A link to a slide that was undone must not lead to a different slide later.
+  if (recording && recording.id === before?.id) recording = { ...recording, added: before.added };
+  else putAway();
+  if (recording) storeRecording(recording);
+  typedInto = undefined;
+  useRecording.setState({
+    recording,
+    [from]: ahead.slice(0, -1),
+    [to]: [...behind, before],
+    notice: undefined,
+  });
+}
+
+/** Reverts the last change. */
+export function undo(): void {
+  travel('undoable', 'redoable');
+}
+
+/** Repeats the change that was undone last. */
+export function redo(): void {
+  travel('redoable', 'undoable');
 }

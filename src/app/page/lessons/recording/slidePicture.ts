@@ -6,7 +6,7 @@ import { SCENES } from '../../../views/scenes/registry.ts';
 import { currentPicture } from '../lecture/currentPicture.ts';
 import { HOP_NAMES } from '../lecture/hopNames.ts';
 import { sceneSlides } from '../lecture/sceneSlides.ts';
-import type { RecordedSlide } from './Recording.ts';
+import type { MomentSlide } from './Recording.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 
@@ -20,15 +20,15 @@ function playsOnMap(): boolean {
 }
 
 /** Returns how a slide will differ from what the page shows. */
-export function differenceFromPage({ scene }: RecordedSlide['picture']) {
+export function differenceFromPage({ scene }: MomentSlide['picture']) {
   if (scene === 'schedule' && playsOnMap()) return 'enlarged';
   const { selected, presenting } = useView.getState();
   return selected !== '' && !presenting ? 'inspector' : undefined;
 }
 
 /** Returns the picture fields for what the page shows, with the hop that is lit on the map. */
-export function slidePicture(at: number): RecordedSlide['picture'] {
-  const picture: RecordedSlide['picture'] = { ...currentPicture(at) };
+export function slidePicture(at: number): MomentSlide['picture'] {
+  const picture: MomentSlide['picture'] = { ...currentPicture(at) };
   const lit = litHop(usePlayback.getState());
   const isMap = picture['kind'] === 'tour' && !picture['view'];
   if (!isMap || !lit || at - lit.at > HOP_AGE_MAX_US) return picture;
@@ -37,7 +37,7 @@ export function slidePicture(at: number): RecordedSlide['picture'] {
 }
 
 /** Looks for a slide's scene as a lecture will, and returns whether that fails. */
-export async function isSceneLost({ picture, at }: Pick<RecordedSlide, 'picture' | 'at'>) {
+export async function isSceneLost({ picture, at }: Pick<MomentSlide, 'picture' | 'at'>) {
   const read = v.safeParse(LECTURE_STEP, { ...picture, id: 'new', text: 'new' });
   const step = read.success ? read.output : undefined;
   // The Traffic view's scenes come from recorded requests, and not from a story.
