@@ -34,6 +34,8 @@ const hop = v.picklist([
   'exit',
   'relay',
   'fault',
+  'packet',
+  'failure',
 ]);
 
 const common = {

@@ -4,6 +4,7 @@ import { PARTS } from '../Lesson.ts';
 import { between, whole } from './ranges.ts';
 import { SUBVIEW_NAMES } from '../../protocol/subviews.ts';
 import { CLOSE_UP_FORM, POD_LANES } from '../../protocol/timeSettings.ts';
+import { RULES_TABS } from '../../protocol/viewChoices.ts';
 
 // The fields that choose a step's picture, as `docs/writing-lectures.md` describes them.
 
@@ -51,8 +52,22 @@ export const LIT_NAMES: readonly string[] = [
 export const SERVICES_MAX = 30_000;
 
 const services = v.optional(whole(1, SERVICES_MAX));
-const select = v.optional(
-  v.pipe(words, v.regex(/^.+\/.+$/, 'expected Pod/default/web, Node/worker-1 …')),
+const objectKey = v.pipe(words, v.regex(/^.+\/.+$/, 'expected Pod/default/web, Node/worker-1 …'));
+const select = v.optional(objectKey);
+
+const port = whole(1, 65_535);
+const choices = v.partial(
+  v.strictObject({
+    figures: v.boolean(),
+    components: v.boolean(),
+    case: whole(0, 999),
+    way: v.picklist(['service', 'entrance', 'forward']),
+    forwards: list(v.strictObject({ pod: words, localPort: port, podPort: port })),
+    node: words,
+    tab: v.picklist(RULES_TABS),
+    search: v.string(),
+    connection: words,
+  }),
 );
 
 /** The fields of a step that draws a view. */
@@ -83,6 +98,10 @@ export const drawing = {
   remarks: v.optional(v.record(v.string(), text), {}),
   services,
   select,
+  focus: v.optional(v.array(objectKey)),
+  choices: v.optional(choices),
+  backend: v.optional(v.picklist(['iptables-legacy', 'iptables-nft'])),
+  client: v.optional(words),
   namespace: v.optional(words),
   details: v.optional(v.boolean()),
   system: v.optional(v.boolean()),

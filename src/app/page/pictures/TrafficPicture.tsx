@@ -11,17 +11,18 @@ import { useTraffic } from '../../views/traffic/view/trafficStore.ts';
 import { Enlarged } from './Enlarged.tsx';
 import { Pinned } from './Pinned.tsx';
 import type { ViewProps } from './ViewProps.ts';
+import { RaceDetails } from '../../views/traffic/race/RaceDetails.tsx';
 import '../../views/traffic/services/serviceSlider.css';
 
 function pinsOf(traffic: Partial<ReturnType<typeof useTraffic.getState>>) {
   return [pinFields(useTraffic, traffic)];
 }
 
-/** The parts of the Traffic view that are not scenes: the path before a request, a node's rules, and load. */
+/** The parts of the Traffic view that are not scenes: the path before a request, a node's rules, the race's figures, and load. */
 export function TrafficPicture({ step, slide, box }: ViewProps) {
   const { kind, fullName } = parseKey(step.select ?? '');
   const service = kind === 'Service' ? fullName : '';
-  const { value: parties } = useAsked({ ask: 'parties', service, client: '' }, slide.at);
+  const { value: parties } = useAsked({ ask: 'parties', service, client: step.client ?? '' }, slide.at);
   const { value: setting, asking } = useAsked(
     parties && { ask: 'restingPath', of: questionOf(parties) },
     slide.at,
@@ -29,6 +30,8 @@ export function TrafficPicture({ step, slide, box }: ViewProps) {
   const count = useServices();
   if (asking) return <Loading />;
   if (step.view === 'path') return setting && <PathPicture size="slide" {...{ setting, count }} />;
+  if (step.view === 'race')
+    return <Enlarged box={box}><RaceDetails services={count.services} /></Enlarged>;
   if (step.view === 'rules')
     return (
       <Enlarged box={box} wideFrom={860} isList>
@@ -37,7 +40,7 @@ export function TrafficPicture({ step, slide, box }: ViewProps) {
     );
   return (
     <Pinned pins={pinsOf({ parties, setting })}>
-      <Enlarged box={box} wideFrom={900}>
+      <Enlarged box={box} wideFrom={step.choices?.figures ? 620 : 900}>
         <LoadTab />
       </Enlarged>
     </Pinned>

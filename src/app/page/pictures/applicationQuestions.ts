@@ -6,7 +6,7 @@ import type { ViewFacts, ViewFields } from './ViewProps.ts';
 /** Returns the keys of the objects that the diagram must not fold away. */
 export function neededKeys(step: ViewFields, journey: Journey | undefined): readonly string[] {
   const stops = journey?.stops.map((stop) => stop.at) ?? [];
-  return [step.select, step.inside, step.subject, ...stops].flatMap((key) => key || []);
+  return [step.select, step.inside, step.subject, step.focus, ...stops].flatMap((key) => key || []);
 }
 
 /** Returns the namespace that a picture expands, or ''. */

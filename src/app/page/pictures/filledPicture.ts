@@ -7,12 +7,13 @@ export function filledPicture<Step extends ViewFields>(step: Step, vars: Variabl
   const { view, light, select, subject, stop, show } = step;
   const inside = step.inside ?? (show === 'pod' ? subject : undefined);
   const namespace = step.namespace ?? (show === 'matrix' ? subject : undefined);
-  const isOfApplication = inside || stop || (show && show !== 'workers');
+  const isOfApplication = inside || stop || step.focus || (show && show !== 'workers');
   return {
     ...step,
     view: view === 'cluster' && isOfApplication ? 'application' : view,
     light: light.map((name) => fill(name, vars)),
     select: select && fill(select, vars),
+    focus: step.focus?.map((key) => fill(key, vars)),
     subject: subject && fill(subject, vars),
     inside: inside && fill(inside, vars),
     namespace: namespace && fill(namespace, vars),

@@ -8,6 +8,7 @@ import { useRowsOf } from '../../base/stores/wanted.ts';
 import { setAccessForm, useAccessForm } from '../../base/stores/accessForm.ts';
 import { accessOf, isComponent } from './grants.ts';
 import { GrantTable } from './GrantTable.tsx';
+import { useShownChoice } from '../../base/screen/shownChoices.ts';
 import '../../base/kit/fields.css';
 
 const VERBS = [
@@ -36,7 +37,8 @@ const RESOURCES = [...new Set(KINDS.map((k) => k.resource)), ...SUBRESOURCES].so
 export function Access() {
   const { t } = useTranslation('access');
   const form = useAccessForm();
-  const [withComponents, setWithComponents] = useState(false);
+  const [isChecked, setWithComponents] = useState(false);
+ const withComponents = useShownChoice('components', isChecked);
   useRowsOf('Namespace/*');
   const objects = useCluster((s) => s.objects);
   const moment = useTime((s) => (s.running ? Math.floor(s.now / 1e6) : s.now));

@@ -1,4 +1,5 @@
 import type { PictureFields } from '../../../../lessons/lecture/picture.ts';
+import type { ViewChoices } from '../../../../protocol/viewChoices.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useRequest } from '../../../views/application/request/requestStore.ts';
@@ -7,6 +8,12 @@ import { useTraffic } from '../../../views/traffic/view/trafficStore.ts';
 import { uniqueBeatNames } from '../../../base/stores/beatNames.ts';
 import { currentScreen } from '../../../base/screen/currentScreen.ts';
 import type { Screen } from '../../../base/screen/Screen.ts';
+import { shownChoices } from '../../../base/screen/shownChoices.ts';
+import { FIRST_SCREEN } from '../../../base/screen/screenFields.ts';
+import { useForwards } from '../../../base/stores/forwardStore.ts';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useDiagram } from '../../../views/application/diagram/diagramStore.ts';
+import { matchesOf } from '../../../views/application/diagram/matches.ts';
 
 const SCENE_OF_LEG = { name: 'lookup', service: 'request', network: 'network' } as const;
 
@@ -14,6 +21,20 @@ function openScene({ scene, beat, moment, about }: Screen, now: number): Picture
   if (scene === '') return undefined;
   const ago = moment === 0 ? undefined : `${Math.max(0, Math.round(now - moment)) / 1e6}s`;
   return { kind: 'scene', scene, beat, select: about, ago };
+}
+
+/** Returns the card that is enlarged in the diagram, or else what Find has found. */
+function soughtKeys(): string[] | undefined {
+  const { opened, query } = useDiagram.getState();
+  const { facts } = useApplication.getState();
+  const keys = opened ? [opened] : facts && matchesOf(facts, query);
+  return keys?.length ? keys : undefined;
+}
+
+function choicesOf({ view, show }: Screen): ViewChoices | undefined {
+  const running = view === 'application' && show === 'service' ? useForwards.getState() : [];
+  const forwards = running.map(({ pod, localPort, podPort }) => ({ pod, localPort, podPort }));
+  return forwards.length > 0 ? { ...shownChoices(), forwards } : shownChoices();
 }
 
 function application(screen: Screen): PictureFields {
@@ -36,18 +57,18 @@ function application(screen: Screen): PictureFields {
   if (show !== 'diagram') return { ...view, show, subject, ...(show === 'access' && { access }) };
   if (rollout) return { kind: 'scene', scene: 'rollout', beat: 'last', select: rollout };
   const { journey, stop } = useRequest.getState();
-  return { ...view, namespace: unfold, select, stop: journey?.stops[stop] && stop + 1 };
+  return { ...view, namespace: unfold, select, focus: soughtKeys(), stop: journey?.stops[stop] && stop + 1 };
 }
 
-function traffic({ tab, leg, services, rules }: Screen): PictureFields {
+function traffic({ tab, leg, services, rules, backend }: Screen): PictureFields {
   const { whole, quick, later, series, parties, request, setting } = useTraffic.getState();
-  const { target } = parties ?? {};
+  const { target, client } = parties ?? {};
   const select = target && `Service/${target.namespace}/${target.name}`;
   const node = (request?.setting ?? setting)?.node.name;
-  if (tab === 'race') return { kind: 'tour', view: 'race', services };
+  if (tab === 'race') return { kind: 'tour', view: 'race', services, ...(backend !== FIRST_SCREEN.backend && { backend }) };
   if (tab === 'load') return { kind: 'tour', view: 'load', select };
   if (rules) return { kind: 'tour', view: 'rules', select: node && `Node/${node}` };
-  if (!whole || !hasPicture(whole, leg)) return { kind: 'tour', view: 'path', select, services };
+  if (!whole || !hasPicture(whole, leg)) return { kind: 'tour', view: 'path', select, client, services };
   const { owner, scene, beat } = useScene.getState();
   return {
     kind: 'scene',
@@ -68,6 +89,7 @@ function openView(screen: Screen): PictureFields {
 /** Returns the fields of a step that draws the current screen and its request, as one slide. `now` is the slide's moment, µs. */
 export function currentPicture(now = readTime().now): PictureFields {
   const screen = currentScreen();
-  const fields = Object.entries(openScene(screen, now) ?? openView(screen));
+  const picture = openScene(screen, now) ?? openView(screen);
+  const fields = Object.entries({ ...picture, choices: picture.kind === 'tour' && choicesOf(screen) });
   return Object.fromEntries(fields.filter(([, value]) => value)) as PictureFields;
 }

@@ -23,4 +23,6 @@ export const HOP_NAMES: Readonly<Record<HopName, (hop: Hop) => boolean>> = {
   exit: (h) => h.code === 'work.Exited',
   relay: (h) => h.code === 'call.kubelet',
   fault: (h) => /^work\.(Stopped|Started|Restarted|Killed|Partitioned|Healed)/.test(h.code),
+  packet: (h) => h.kind === 'packet',
+  failure: (h) => h.failed,
 };

@@ -12,6 +12,8 @@ import { useLoad } from './loadStore.ts';
 import type { Strand } from './strands.ts';
 import { strandsOf } from './strands.ts';
 import type { ToLoadPainter } from './LoadPainter.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { StillRibbons } from './StillRibbons.tsx';
 import './load.css';
 
 /** The canvases end on this grid, so that their size rarely changes. */
@@ -80,5 +82,7 @@ export function LoadLayer({ places }: { readonly places: Places }) {
     () => (namespaces && flows.length > 0 ? strandsOf(flows, places, { namespaces }) : []),
     [flows, places, namespaces],
   );
-  return strands.length > 0 ? <Ribbons strands={strands} places={places} /> : null;
+  const isOnSlide = useIsPinned();
+ if (strands.length === 0) return null;
+  return isOnSlide ? <StillRibbons strands={strands} /> : <Ribbons strands={strands} places={places} />;
 }

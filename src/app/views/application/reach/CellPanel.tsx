@@ -13,6 +13,7 @@ import { PolicyLines } from './PolicyLines.tsx';
 import { useFollowed } from './useFollowed.ts';
 import { captionText, caseText, partyName, portsText, reasonText } from './wording.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 
 interface QuestionProps {
   readonly shown: ReachCase;
@@ -64,7 +65,8 @@ interface Props {
 export function CellPanel({ namespace, from, to, onClose }: Props) {
   const { t } = useTranslation('reach');
   const cases = useFollowed({ ask: 'reachCases', namespace, from: from.key, to: to.key }) ?? [];
-  const [chosen, choose] = useState<number>();
+  const [clicked, choose] = useState<number>();
+ const chosen = useShownChoice('case', clicked);
   const shown = cases[chosen ?? -1] ?? cases.find((c) => c.passage === 'dropped') ?? cases[0];
   const names = { from: partyName(t, from), to: partyName(t, to) };
   useCaption(!useIsPinned() && cases.length > 0 ? captionText(t, cases, names) : undefined);

@@ -25,6 +25,7 @@ import { ServicePicture, WIDE_FROM } from './ServicePicture.tsx';
 import { Tools } from './Tools.tsx';
 import { useAccess } from './useAccess.ts';
 import { captionOf, type Way } from './wording.ts';
+import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 
 /** Changes run one after another, because each edits the text that the last one left. */
 let lastChange: Promise<unknown> = Promise.resolve();
@@ -62,7 +63,8 @@ function Opened({ id, subject }: { id: string; subject: string }) {
   const problems = useProblems();
   const isEditable = !useIsPinned() && can('change');
   const { namespace, name } = parseKey(id);
-  const way = room.width < WIDE_FROM ? chosenWay : undefined;
+  const shownWay = useShownChoice('way', chosenWay);
+  const way = room.width < WIDE_FROM ? shownWay : undefined;
   const isDrawn = access && access.type !== 'ExternalName' && room.width > 0;
   const caption = access ? captionOf(access, way, t) : '';
   const resend = (caller: CallerId): void => {

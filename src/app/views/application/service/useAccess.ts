@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { use, useEffect, useRef, useState } from 'react';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { clamp } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
@@ -8,6 +8,7 @@ import { showSubview, useApplication } from '../../../base/stores/applicationSto
 import { useForwards } from '../../../base/stores/forwardStore.ts';
 import { keepUnchanged } from '../keepUnchanged.ts';
 import { type Choices, choicesIn, keptChoices, keptSubject } from './choices.ts';
+import { SlideChoices } from '../../../base/screen/shownChoices.ts';
 
 /** Slow requests are repeated less often, so that they leave the worker time for the clock. */
 const restMs = (tookMs: number): number => clamp(4 * tookMs, 250, 1500);
@@ -16,13 +17,14 @@ const restMs = (tookMs: number): number => clamp(4 * tookMs, 250, 1500);
 export function useAccess(subject: string) {
   // A slide must not depend on the terminal, or on the slides that were shown before it.
   const isOnSlide = useIsPinned();
+  const onSlide = use(SlideChoices)?.forwards;
   const [state, setState] = useState<{ access: ServiceAccess | undefined }>();
   const choices = useRef(choicesIn(subject));
   const asking = useRef<Asking>(undefined);
   useEffect(() => {
     choices.current = choicesIn(subject);
     const ask = () => {
-      const running = isOnSlide ? [] : useForwards.getState();
+      const running = isOnSlide ? (onSlide ?? []) : useForwards.getState();
       const forwards = running.map(({ pod, localPort, podPort }) => ({ pod, localPort, podPort }));
       return session.order({ ask: 'serviceAccess', forwards, ...choices.current });
     };
@@ -42,7 +44,7 @@ export function useAccess(subject: string) {
       useApplication.subscribe(repeated.refreshSoon),
     ];
     return () => stops.forEach((stop) => stop());
-  }, [subject, isOnSlide]);
+  }, [subject, isOnSlide, onSlide]);
   const choose = (changed: Partial<Choices>): void => {
     choices.current = {
       ...choices.current,

@@ -8,6 +8,7 @@ import { LoadResults } from '../../../panels/load/LoadResults.tsx';
 import { useRevealed } from '../useRevealed.ts';
 import { failedPercent, lastByMode } from './readings.ts';
 import { OverTimeLink } from '../../../base/screen/OverTimeLink.tsx';
+import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import '../figureTable.css';
 
 const time = (us: number | undefined): string => (us ? duration(us) : '–');
@@ -59,7 +60,8 @@ function Unfolded({ course: { periods, client, load }, service }: Props) {
 /** The figures below the chart. Screen readers get the table while they are folded, too. */
 export function LoadFigures(props: Props) {
   const { t } = useTranslation('load');
-  const [open, setOpen] = useState(false);
+  const [isExpanded, setOpen] = useState(false);
+ const open = useShownChoice('figures', isExpanded);
   return (
     <>
       {!open && (
@@ -67,7 +69,7 @@ export function LoadFigures(props: Props) {
           <LoadTable periods={props.course.periods} />
         </div>
       )}
-      <details onToggle={(e) => setOpen(e.currentTarget.open)}>
+      <details open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
         <summary>{t('details')}</summary>
         {open && <Unfolded {...props} />}
       </details>

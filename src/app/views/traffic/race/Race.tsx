@@ -17,6 +17,7 @@ import { ResultTable } from './ResultTable.tsx';
 import { axisEnd, runners } from './runners.ts';
 import { useRaceClock } from './useRaceClock.ts';
 import { useVerdict } from './useVerdict.ts';
+import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import './race.css';
 import './raceRow.css';
 
@@ -36,6 +37,7 @@ export function Race({ inView = false, faults }: Props) {
   const { t } = useTranslation('race');
   const root = useRef<HTMLDivElement>(null);
   const [details, setDetails] = useState(false);
+ useShownChoice('figures', details);
   const { services, own } = useServices();
   const backEnd = useBackEnd();
   const all = runners(services, backEnd);

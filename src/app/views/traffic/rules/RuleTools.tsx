@@ -7,11 +7,11 @@ import { Finder } from '../../../base/session/Finder.tsx';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { offeredModes, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
+import { RULES_TABS } from '../../../../protocol/viewChoices.ts';
 
-const VIEWS = ['request', 'rules', 'connections', 'syncs'] as const;
 
 /** What the region shows of a node. */
-export type RulesView = (typeof VIEWS)[number];
+export type RulesView = (typeof RULES_TABS)[number];
 
 interface Props {
   readonly node: string;
@@ -67,7 +67,7 @@ export function RuleTools(p: Props) {
       <TabList
         name={t('view')}
         className="seg rule-tabs"
-        tabs={VIEWS}
+        tabs={RULES_TABS}
         current={p.view}
         onChoose={p.onView}
         label={(id) => t(`view.${id}`)}

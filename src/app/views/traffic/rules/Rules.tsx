@@ -16,6 +16,7 @@ import type { RulesView } from './RuleTools.tsx';
 import { RuleTools } from './RuleTools.tsx';
 import { Syncs } from './Syncs.tsx';
 import { judgedOf, lineOf } from './wayLines.ts';
+import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import '../../../base/kit/fields.css';
 import './rules.css';
 
@@ -49,9 +50,10 @@ function Shown({ node: drawn, request, rule, onClose }: RulesProps) {
   const machines = useCluster((s) => s.machines);
   const [ownNode, chooseNode] = useChoice<string>(rule);
   const [ownView, chooseView] = useChoice<RulesView>(rule);
-  const [search = '', setSearch] = useChoice<string>(rule);
+  const [typed = '', setSearch] = useChoice<string>(rule);
+ const search = useShownChoice('search', typed);
   const [asked, follow] = useChoice<string>(request?.id);
-  const node = ownNode ?? drawn ?? machines.at(-1) ?? '';
+  const node = useShownChoice('node', ownNode) ?? drawn ?? machines.at(-1) ?? '';
   const second = useTime((s) => Math.floor(s.now / 1e6));
   const moment = second + (request?.at ?? 0);
   const { rules, groups = NO_GROUPS } = useRules(node, moment);
@@ -60,9 +62,10 @@ function Shown({ node: drawn, request, rule, onClose }: RulesProps) {
     return rule && groups.length > 0 ? (lineOf(groups, rule) ?? loose) : undefined;
   }, [groups, rule]);
   const judged = rules?.judged ?? [];
-  const followed = judged.find((j) => j.asked === asked) ?? judgedOf(judged, request);
+  const connection = useShownChoice('connection', asked ?? judgedOf(judged, request)?.asked);
+  const followed = judged.find((j) => j.asked === connection) ?? judgedOf(judged, request);
   const isOnWay = chosen ? followed?.lines.includes(chosen.id) : (request ?? followed);
-  const view = ownView ?? (isOnWay ? 'request' : 'rules');
+  const view = useShownChoice('tab', ownView ?? (isOnWay ? 'request' : 'rules'));
   const isTable = view === 'connections';
   const { value: table } = useAsked(isTable ? { ask: 'connections', node } : undefined, moment);
   const text = isTable ? table?.text : rules?.tables.map((x) => x.text).join('\n');

@@ -32,6 +32,8 @@ import { filledPicture } from '../../../pictures/filledPicture.ts';
 import { Enlarged } from '../../../pictures/Enlarged.tsx';
 import { Pinned } from '../../../pictures/Pinned.tsx';
 import type { ViewProps } from '../../../pictures/ViewProps.ts';
+import { SlideChoices } from '../../../../base/screen/shownChoices.ts';
+import { useBackEnd } from '../../../../base/stores/raceStore.ts';
 import '../../../pictures/pictures.css';
 
 const RaceCard = late(
@@ -133,6 +135,8 @@ function PageView(props: ViewProps) {
   return isApplication ? <ApplicationPicture {...props} /> : <TrafficPicture {...props} />;
 }
 
+const isRace = ({ view, choices }: PicturedStep): boolean => view === 'race' && !choices?.figures;
+
 function Picture(props: Props) {
   const { step, slide, moment, language } = props;
   const { isBefore = false, requests = [], output = '', losses = [], vars } = slide;
@@ -165,9 +169,8 @@ function Picture(props: Props) {
       return <PickRows {...{ requests, remarks, isBefore }} />;
     case 'members':
       return <MemberRows runs={losses} isBefore={isBefore} />;
-    case 'race':
-      return <RaceCard services={step.services} />;
     default:
+      if (isRace(step)) return <RaceCard services={step.services} />;
       // The buttons of the page's own views would change the cluster.
       return (
         <>
@@ -190,6 +193,7 @@ function pinsOf(step: PicturedStep, selected: string, hasSlider: boolean) {
   return [
     pinFields(useView, { selected, namespace, details, system }),
     pinFields(useScene),
+ pin(useBackEnd, step.backend ?? useBackEnd.getInitialState()),
     pin(useProblems, []),
     ...(hasSlider ? [] : [pinFields(useTrafficTab, { services })]),
   ];
@@ -202,11 +206,11 @@ export function StepPicture(props: Props) {
   const { select } = step;
   const selected = useCluster(() => (select ? findSelection(select) : ''));
   // During a lecture, the race's slider can be moved.
-  const hasSlider = !use(IsCopied) && step.view === 'race';
+  const hasSlider = !use(IsCopied) && isRace(step);
   const pins = useMemo(() => pinsOf(step, selected, hasSlider), [step, selected, hasSlider]);
   return (
     <Pinned pins={pins}>
-      <Picture {...props} step={step} />
+      <SlideChoices value={step.choices}><Picture {...props} step={step} /></SlideChoices>
     </Pinned>
   );
 }

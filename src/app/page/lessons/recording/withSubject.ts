@@ -1,0 +1,76 @@
+import type { Application } from '../../../../protocol/application.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
+import { kindNameOf } from '../../../base/story/objectKey.ts';
+import { connectedKeys, focusedApplication } from '../../pictures/focusedApplication.ts';
+
+type Picture = Readonly<Record<string, unknown>>;
+
+/** The time from the previous slide to the new one, µs. */
+interface Period {
+  readonly since: number;
+  readonly at: number;
+}
+
+/** So many workloads are large enough side by side, and are often there to be compared. */
+const FEW_WORKLOADS = 2;
+const ACTIONS_MAX = 20;
+
+/** Returns the objects of the actions in a period, or else of the last action before it, and when those began. */
+async function readTouched({ since, at }: Period, order: SendOrder) {
+  const keys: string[] = [];
+  let from = at + 1;
+  for (let count = 0; count < ACTIONS_MAX; count++) {
+    const action = await order({ ask: 'actionBefore', at: from - 1 });
+    if (!action || (count > 0 && action.at < since)) break;
+    keys.push(...action.targets.map((target) => keyOfRow(kindNameOf(target.resource), target)));
+    from = action.at;
+  }
+  return { keys, from };
+}
+
+/** Returns both ends of the calls that began since a time, or that some objects have taken part in since then. */
+function callEnds(all: Application, keys: readonly string[], since: number): string[] {
+  const near = connectedKeys(all, keys);
+  return all.calls
+    .filter(({ last }) => last >= since)
+    .filter(({ first, from, service }) => first >= since || near.has(from) || near.has(service))
+    .flatMap(({ from, service }) => [from, service]);
+}
+
+/** Returns as few of the keys as lead to the same picture. */
+function fewest(all: Application, keys: readonly string[]): string[] {
+  const kept: string[] = [];
+  for (const key of new Set(keys))
+    if (connectedKeys(all, [...kept, key]).size > connectedKeys(all, kept).size) kept.push(key);
+  return kept;
+}
+
+/**
+ * Points a picture at what the teacher has worked on since the previous slide, if other workloads would
+ * distract from it. The diagram leaves those out, and the map outlines the subject.
+ */
+export async function withSubject(
+  picture: Picture,
+  period: Period,
+  order: SendOrder,
+): Promise<Picture> {
+  const { kind, view, show, inside, select, focus, hop } = picture;
+  const isMap = kind === 'tour' && !view && !hop && !select;
+  const isDiagram = view === 'application' && !show && !inside && !focus;
+  if (!isMap && !isDiagram) return picture;
+  const touched = await readTouched(period, order);
+  const nodes = touched.keys.filter((key) => key.startsWith('Node/'));
+  // What happens to a node can affect every workload.
+  if (nodes.length > 0) return isMap ? { ...picture, light: [...new Set(nodes)] } : picture;
+  const { facts: all } = await order({ ask: 'application', open: [], known: 0 });
+  if (!all) return picture;
+  const named = typeof select === 'string' ? [select, ...touched.keys] : touched.keys;
+  const keys = fewest(all, [...named, ...callEnds(all, named, touched.from)]);
+  const { facts, omitted } = focusedApplication(all, keys);
+  const workloads = facts.namespaces.flatMap((namespace) => namespace.workloads);
+  if (omitted.length === 0 || omitted.length + workloads.length <= FEW_WORKLOADS) return picture;
+  if (isDiagram) return { ...picture, focus: keys };
+  return { ...picture, light: workloads.map(({ key }) => `Pod/${parseKey(key).fullName}`) };
+}

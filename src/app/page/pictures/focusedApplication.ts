@@ -1,0 +1,94 @@
+import type { Application, AppNamespace, AppWorkload } from '../../../protocol/application.ts';
+import { objectOfRow } from '../../../protocol/gateways.ts';
+import { parseKey } from '../../../protocol/keys.ts';
+
+/** Returns the keys of what is drawn as a part of a workload, or attached to it. */
+function partsOf({ pods, uses, gauge, ingress, egress }: AppWorkload): string[] {
+  const policies = [ingress, egress].flatMap((gate) => gate?.policies ?? []);
+  return [
+    ...[...pods, ...policies, ...(gauge ? [gauge] : [])].map(({ key }) => key),
+    ...pods.flatMap(({ claims }) => claims),
+    ...uses.map(({ object }) => object),
+  ];
+}
+
+/** Returns sets of keys that can only be drawn together. */
+function groupsIn({ workloads, services, entrances, shelf, gatewayApi }: AppNamespace): string[][] {
+  const { gateways = [], routes = [] } = gatewayApi ?? {};
+  return [
+    ...workloads.map((workload) => [workload.key, ...partsOf(workload)]),
+    ...services.map(({ key, name, workloads: selected }) => [
+      key,
+      ...selected,
+      // A Service with a wrong selector is drawn with the workload of its name.
+      ...workloads.filter((w) => selected.length === 0 && w.name === name).map((w) => w.key),
+    ]),
+    ...entrances.map(({ key, routes: paths, tls = [] }) => [
+      key,
+      ...paths.map(({ service }) => service),
+      ...tls.flatMap(({ secret }) => secret || []),
+    ]),
+    ...shelf.map(({ key }) => [key]),
+    ...gateways.map(({ key, listeners }) => [key, ...listeners.flatMap(({ secrets }) => secrets)]),
+    ...routes.map(({ key, parents, rules }) => [
+      key,
+      ...parents.map(({ gateway }) => gateway),
+      ...rules.flatMap(({ backends }) => backends.map(({ service }) => service)),
+    ]),
+  ];
+}
+
+/** Returns the key of the workload after which a Pod, a ReplicaSet or a Job is named. The object itself may be gone. */
+function ownerByName({ namespaces }: Application, key: string): string | undefined {
+  const { kind, namespace, name } = parseKey(key);
+  if (!['Pod', 'ReplicaSet', 'Job'].includes(kind)) return undefined;
+  return namespaces
+    .find((one) => one.name === namespace)
+    ?.workloads.filter((w) => w.kind !== 'Pod' && `${name}-`.startsWith(`${w.name}-`))
+    .sort((a, b) => b.name.length - a.name.length)[0]?.key;
+}
+
+/** Returns the keys of the given objects and of all that is connected to them. Objects that the diagram lacks are ignored. */
+export function connectedKeys(all: Application, keys: readonly string[]): ReadonlySet<string> {
+  const groups = [
+    ...all.namespaces.flatMap(groupsIn),
+    // A client that has once called many Services must not tie them together.
+    ...all.calls.filter(({ namedIn }) => namedIn).map(({ from, service }) => [from, service]),
+  ];
+  const known = new Set(groups.flat());
+  const found = new Set(
+    keys.map(objectOfRow).flatMap((key) => (known.has(key) ? key : (ownerByName(all, key) ?? []))),
+  );
+  for (const key of found)
+    for (const other of groups.filter((group) => group.includes(key)).flat()) found.add(other);
+  return found;
+}
+
+/** Returns the part of an application that is connected to some objects, and the workloads that this leaves out. If none of the objects is there, all stays. */
+export function focusedApplication(all: Application, keys: readonly string[]) {
+  const kept = connectedKeys(all, keys);
+  if (kept.size === 0) return { facts: all, omitted: [] };
+  const isKept = ({ key }: { readonly key: string }): boolean => kept.has(key);
+  const names = new Set([...kept].map((key) => parseKey(key).namespace));
+  const narrow = ({ gatewayApi, ...namespace }: AppNamespace): AppNamespace => {
+    const gateways = gatewayApi?.gateways.filter(isKept) ?? [];
+    const routes = gatewayApi?.routes.filter(isKept) ?? [];
+    const grants = gatewayApi?.grants ?? [];
+    return {
+      ...namespace,
+      entrances: namespace.entrances.filter(isKept),
+      services: namespace.services.filter(isKept),
+      workloads: namespace.workloads.filter(isKept),
+      shelf: namespace.shelf.filter(isKept),
+      ...([gateways, routes, grants].flat().length > 0 && {
+        gatewayApi: { gateways, routes, grants },
+      }),
+    };
+  };
+  const facts: Application = {
+    namespaces: all.namespaces.filter(({ name }) => names.has(name)).map(narrow),
+    calls: all.calls.filter((c) => kept.has(c.from) && (c.missing ?? kept.has(c.service))),
+  };
+  const own = all.namespaces.flatMap(({ system, workloads }) => (system ? [] : workloads));
+  return { facts, omitted: own.filter((workload) => !isKept(workload)) };
+}
