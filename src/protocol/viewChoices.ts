@@ -5,8 +5,12 @@ export const RULES_TABS = ['request', 'rules', 'connections', 'syncs'] as const;
 
 /** The choices inside a view that a URL does not have, but a slide keeps. */
 export interface ViewChoices {
-  /** The figures of Load or Race are expanded. */
+  /** The figures of Load or Race are expanded. Only those of Load fit on a slide. */
   readonly figures?: boolean | undefined;
+  /** The key of the small card that the diagram shows at full size. */
+  readonly card?: string | undefined;
+  /** The station of the Network leg whose readout is open. */
+  readonly station?: string | undefined;
   /** Access lists the cluster's components too. */
   readonly components?: boolean | undefined;
   /** The index of the case that a cell of Connectivity explains. */

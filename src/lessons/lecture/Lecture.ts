@@ -35,6 +35,7 @@ const hop = v.picklist([
   'relay',
   'fault',
   'packet',
+  'rejection',
   'failure',
 ]);
 

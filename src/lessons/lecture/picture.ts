@@ -59,6 +59,8 @@ const port = whole(1, 65_535);
 const choices = v.partial(
   v.strictObject({
     figures: v.boolean(),
+    card: objectKey,
+    station: words,
     components: v.boolean(),
     case: whole(0, 999),
     way: v.picklist(['service', 'entrance', 'forward']),
@@ -140,6 +142,7 @@ export const scenic = {
   ),
   select,
   services,
+  choices: v.optional(choices),
   later: v.optional(v.boolean()),
   tally: v.optional(whole(1, 1_000_000)),
 };

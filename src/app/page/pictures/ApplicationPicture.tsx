@@ -12,6 +12,7 @@ import type { ViewProps } from './ViewProps.ts';
 import { SUBVIEWS } from '../../views/application/subviews.ts';
 import { StillPod } from './StillPod.tsx';
 import { PinnedApplication, StillDiagram } from './StillDiagram.tsx';
+import './slideMatrix.css';
 
 function Inside({ step, slide, box }: ViewProps) {
   const { t } = useTranslation('pod');
@@ -41,7 +42,11 @@ function Body(props: ViewProps) {
   if (step.show && step.show !== 'workers' && step.show !== 'matrix' && step.show !== 'pod') {
     const Subview = SUBVIEWS[step.show];
     return (
-      <Enlarged box={box} wideFrom={860} isList={step.show === 'access'}>
+      <Enlarged
+        box={box}
+        wideFrom={step.show === 'access' ? 760 : 860}
+        isList={step.choices?.components === true}
+      >
         <Subview subject={step.subject ?? ''} />
       </Enlarged>
     );
@@ -58,7 +63,7 @@ function Body(props: ViewProps) {
         <Reach />
       </Enlarged>
     );
-  return <StillDiagram {...props} />;
+  return <StillDiagram {...props} fills />;
 }
 
 /** The Application view at the moment of a slide. */

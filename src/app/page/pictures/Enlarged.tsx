@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { Size } from '../../base/kit/geometry.ts';
 import { Scaled } from '../../base/kit/Scaled.tsx';
+import { NARROW_BELOW } from '../../base/graph/grid.ts';
 
 /** The narrowest layouts that are tried, for a wide and an upright box, px. */
 const LEAST_WIDTH = { wide: 720, upright: 366 };
@@ -29,7 +30,8 @@ interface Props {
 export function Enlarged({ box, wideFrom = LEAST_WIDTH.wide, isList, children }: Props) {
   const root = useRef<HTMLDivElement>(null);
   const [steps, setSteps] = useState(0);
-  const most = box.width / (box.width < wideFrom ? LEAST_WIDTH.upright : wideFrom);
+  const most =
+    box.width / (box.width < Math.min(wideFrom, NARROW_BELOW) ? LEAST_WIDTH.upright : wideFrom);
   const zoom = most * SHRINKING ** steps;
   const mayShrink = !isList && zoom > ZOOM_MIN;
   useLayoutEffect(() => {

@@ -1,5 +1,6 @@
 import { use, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { PodRow } from '../../../protocol/rows.ts';
 import { NARROW_BELOW } from '../../base/graph/grid.ts';
 import { FITTING_H } from '../../base/graph/MachineInput.ts';
 import type { Size } from '../../base/kit/geometry.ts';
@@ -16,10 +17,15 @@ import { AddOns, HopLine, PartName } from './mapNotes.tsx';
 import type { Emphasis } from './markLit.ts';
 import { markLit } from './markLit.ts';
 import type { Remarks } from './Remarks.ts';
+import { SubjectPods } from '../../panels/canvas/SubjectPods.ts';
+import { parseKey } from '../../../protocol/keys.ts';
+import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import './mapPicture.css';
 
 interface Props extends Emphasis, Size {
   readonly remarks: Remarks;
+  /** The keys of the workloads whose Pods stand out. */
+  readonly focus?: readonly string[] | undefined;
   /** The command line that has caused the hop. */
   readonly command: string | undefined;
   /** Does not show who leads, which could answer an open question. */
@@ -67,14 +73,20 @@ function useRoom({ width, height }: Size): Size {
 /** The page's map, enlarged for a lecture hall, with the step's highlights and remarks. */
 export function MapPicture(props: Props) {
   const { t } = useTranslation('canvas');
-  const { parts, light, remarks, hop, command, hidesRoles, width } = props;
+  const { parts, light, remarks, hop, command, hidesRoles, width, focus } = props;
+  const names = focus?.map((key) => parseKey(key).fullName);
+  const isSubject = names && ((pod: PodRow) => names.includes(`${pod.namespace}/${pod.workload}`));
+  const pods = useCluster((s) => s.pods);
+  const subjects = isSubject
+    ? [...pods.values()].filter(isSubject).map((pod) => keyOfRow('Pod', pod))
+    : [];
   const lines = hop ? 2 : remarks.size;
   const below = width < NARROW_BELOW ? lines * REMARKS_H.each : Math.sign(lines) * REMARKS_H.line;
   const box = { width, height: props.height - below };
   const layout = useLayout(NO_MACHINES, 'card', useRoom(box));
   const map = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    markLit(map.current!, props, layout);
+    markLit(map.current!, { parts, hop, light: [...light, ...subjects] }, layout);
   });
   return (
     <figure
@@ -86,9 +98,11 @@ export function MapPicture(props: Props) {
     >
       <div aria-hidden={hidesRoles} ref={map}>
         <Scaled size={layout} box={box}>
-          <StillMap layout={layout} hop={hop}>
-            <AddOns l={layout} named={[...parts, ...light]} />
-          </StillMap>
+          <SubjectPods value={isSubject}>
+            <StillMap layout={layout} hop={hop}>
+              <AddOns l={layout} named={[...parts, ...light]} />
+            </StillMap>
+          </SubjectPods>
         </Scaled>
       </div>
       {below > 0 && (

@@ -2,6 +2,7 @@ import { Globe } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Journey } from '../../../protocol/journey.ts';
+import type { LoadAnswer } from '../../../protocol/load.ts';
 import type { Rollout } from '../../../protocol/rollout.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { pin, pinFields } from '../../base/kit/pinnable.ts';
@@ -32,6 +33,9 @@ import {
   rolloutsQuestion,
   shownNamespace,
 } from './applicationQuestions.ts';
+import { connectedKeys, focusedApplication } from './focusedApplication.ts';
+import { objectOfRow } from '../../../protocol/gateways.ts';
+import { flowsOf, sharesOf } from '../../views/application/load/flows.ts';
 
 const STACKED_BELOW = 700;
 /** The diagram's usual scale on a wide slide. */
@@ -62,11 +66,11 @@ function RequestLine({ journey }: { journey: Journey }) {
 }
 
 /** The diagram with its request. It must be inside `PinnedApplication`. */
-export function StillDiagram({ slide, box }: ViewProps) {
+export function StillDiagram({ slide, box, fills }: ViewProps & { readonly fills?: boolean }) {
   return (
     <>
       {slide.journey && <RequestLine journey={slide.journey} />}
-      <Diagram alone stacked={box.width < STACKED_BELOW} scrolls={false} />
+      <Diagram alone fills={fills} stacked={box.width < STACKED_BELOW} scrolls={false} />
     </>
   );
 }
@@ -79,17 +83,20 @@ interface Shown {
   readonly problems: ReturnType<typeof useProblems.getState> | 'unexamined';
   readonly rollouts: readonly Rollout[];
   readonly isStacked: boolean;
+  readonly load: LoadAnswer | undefined;
 }
 
-function pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked }: Shown) {
+function pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked, load }: Shown) {
   const needed = neededKeys(step, journey);
   const named = new Set([namespace, ...needed.map(namespaceInKey)]);
   const namespaces = all.namespaces.filter((one) => named.has(one.name) || !one.system);
   const stop = Math.min(step.stop ?? 1, journey?.stops.length ?? 1) - 1;
-  const shown =
-    problems === 'unexamined' || step.view === 'service'
-      ? []
-      : problems.filter((problem) => !isHidden(problem, step.hide));
+  const found = problems === 'unexamined' || step.view === 'service' ? [] : problems;
+  const kept = connectedKeys(all, step.focus ? needed : []);
+  const shown = found
+    .filter((problem) => !isHidden(problem, step.hide))
+    .filter(({ at }) => kept.size === 0 || kept.has(objectOfRow(at)));
+  const flows = load ? flowsOf(load, all) : [];
   return [
     pinFields(useApplication, {
       facts: { ...all, namespaces },
@@ -99,7 +106,7 @@ function pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked }
     pinFields(useRequest, { journey, stop }),
     pinFields(useReach, { namespace, cell: step.cell }),
     pinFields(useDiagram),
-    pinFields(useLoad),
+    pinFields(useLoad, { flows, shares: sharesOf(flows) }),
     // A problem's callout takes the place of the bar.
     pinFields(useRollouts, {
       all: rollouts.filter(({ key }) => !shown.some(({ at }) => at === key)),
@@ -125,9 +132,17 @@ export function PinnedApplication({
   box,
   children,
 }: ViewProps & { readonly children: ReactNode }) {
+  const { t } = useTranslation('diagram');
   const { journey, service, at } = slide;
   const namespace = shownNamespace(step, slide);
-  const all = useAsked(applicationQuestion(step, slide), at).value?.facts ?? service;
+  const whole = useAsked(applicationQuestion(step, slide), at).value?.facts ?? service;
+  const focused = useMemo(
+    () => whole && step.focus && focusedApplication(whole, neededKeys(step, journey)),
+    [whole, step, journey],
+  );
+  const all = focused?.facts ?? whole;
+  const omitted = focused?.omitted.map(({ name }) => name).join(', ');
+  const { value: load, asking } = useAsked({ ask: 'load' }, at);
   const problems = useAsked({ ask: 'followedProblems' }, at).value;
   const rollouts = useRolloutsAt(all, at);
   const isStacked = box.width < STACKED_BELOW;
@@ -136,9 +151,14 @@ export function PinnedApplication({
       all &&
       problems &&
       rollouts &&
-      pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked }),
-    [step, journey, namespace, all, problems, rollouts, isStacked],
+      pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked, load }),
+    [step, journey, namespace, all, problems, rollouts, isStacked, load],
   );
-  if (!pins) return <Loading />;
-  return <Pinned pins={pins}>{children}</Pinned>;
+  if (!pins || asking) return <Loading />;
+  return (
+    <Pinned pins={pins}>
+      {children}
+      {omitted && <p className="slide-omitted cut">{t('notShown', { names: omitted })}</p>}
+    </Pinned>
+  );
 }

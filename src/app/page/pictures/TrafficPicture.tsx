@@ -11,18 +11,20 @@ import { useTraffic } from '../../views/traffic/view/trafficStore.ts';
 import { Enlarged } from './Enlarged.tsx';
 import { Pinned } from './Pinned.tsx';
 import type { ViewProps } from './ViewProps.ts';
-import { RaceDetails } from '../../views/traffic/race/RaceDetails.tsx';
 import '../../views/traffic/services/serviceSlider.css';
 
 function pinsOf(traffic: Partial<ReturnType<typeof useTraffic.getState>>) {
   return [pinFields(useTraffic, traffic)];
 }
 
-/** The parts of the Traffic view that are not scenes: the path before a request, a node's rules, the race's figures, and load. */
+/** The parts of the Traffic view that are not scenes: the path before a request, a node's rules, and load. */
 export function TrafficPicture({ step, slide, box }: ViewProps) {
   const { kind, fullName } = parseKey(step.select ?? '');
   const service = kind === 'Service' ? fullName : '';
-  const { value: parties } = useAsked({ ask: 'parties', service, client: step.client ?? '' }, slide.at);
+  const { value: parties } = useAsked(
+    { ask: 'parties', service, client: step.client ?? '' },
+    slide.at,
+  );
   const { value: setting, asking } = useAsked(
     parties && { ask: 'restingPath', of: questionOf(parties) },
     slide.at,
@@ -30,8 +32,6 @@ export function TrafficPicture({ step, slide, box }: ViewProps) {
   const count = useServices();
   if (asking) return <Loading />;
   if (step.view === 'path') return setting && <PathPicture size="slide" {...{ setting, count }} />;
-  if (step.view === 'race')
-    return <Enlarged box={box}><RaceDetails services={count.services} /></Enlarged>;
   if (step.view === 'rules')
     return (
       <Enlarged box={box} wideFrom={860} isList>

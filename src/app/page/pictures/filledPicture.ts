@@ -7,7 +7,7 @@ export function filledPicture<Step extends ViewFields>(step: Step, vars: Variabl
   const { view, light, select, subject, stop, show } = step;
   const inside = step.inside ?? (show === 'pod' ? subject : undefined);
   const namespace = step.namespace ?? (show === 'matrix' ? subject : undefined);
-  const isOfApplication = inside || stop || step.focus || (show && show !== 'workers');
+  const isOfApplication = inside || stop || (show && show !== 'workers');
   return {
     ...step,
     view: view === 'cluster' && isOfApplication ? 'application' : view,

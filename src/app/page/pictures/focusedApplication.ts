@@ -38,10 +38,15 @@ function groupsIn({ workloads, services, entrances, shelf, gatewayApi }: AppName
   ];
 }
 
-/** Returns the key of the workload after which a Pod, a ReplicaSet or a Job is named. The object itself may be gone. */
+/** An Ingress with several Services would bring all of them into the picture of each. */
+function isSharedIngress([first, ...rest]: readonly string[]): boolean {
+  const services = new Set(rest.filter((key) => key.startsWith('Service/')));
+  return first!.startsWith('Ingress/') && services.size > 1;
+}
+
+/** Returns the key of the workload after which an object is named that is gone or not drawn, such as a ReplicaSet. */
 function ownerByName({ namespaces }: Application, key: string): string | undefined {
-  const { kind, namespace, name } = parseKey(key);
-  if (!['Pod', 'ReplicaSet', 'Job'].includes(kind)) return undefined;
+  const { namespace, name } = parseKey(key);
   return namespaces
     .find((one) => one.name === namespace)
     ?.workloads.filter((w) => w.kind !== 'Pod' && `${name}-`.startsWith(`${w.name}-`))
@@ -59,8 +64,9 @@ export function connectedKeys(all: Application, keys: readonly string[]): Readon
   const found = new Set(
     keys.map(objectOfRow).flatMap((key) => (known.has(key) ? key : (ownerByName(all, key) ?? []))),
   );
+  const followed = groups.filter((group) => found.has(group[0]!) || !isSharedIngress(group));
   for (const key of found)
-    for (const other of groups.filter((group) => group.includes(key)).flat()) found.add(other);
+    for (const other of followed.filter((group) => group.includes(key)).flat()) found.add(other);
   return found;
 }
 
@@ -73,12 +79,15 @@ export function focusedApplication(all: Application, keys: readonly string[]) {
   const narrow = ({ gatewayApi, ...namespace }: AppNamespace): AppNamespace => {
     const gateways = gatewayApi?.gateways.filter(isKept) ?? [];
     const routes = gatewayApi?.routes.filter(isKept) ?? [];
+    const isServed = ({ key }: AppWorkload) =>
+      namespace.services.some((s) => s.workloads.includes(key));
     const grants = gatewayApi?.grants ?? [];
     return {
       ...namespace,
       entrances: namespace.entrances.filter(isKept),
       services: namespace.services.filter(isKept),
-      workloads: namespace.workloads.filter(isKept),
+      // Clients come first, so that their requests run from left to right.
+      workloads: namespace.workloads.filter(isKept).sort((a, b) => +isServed(a) - +isServed(b)),
       shelf: namespace.shelf.filter(isKept),
       ...([gateways, routes, grants].flat().length > 0 && {
         gatewayApi: { gateways, routes, grants },

@@ -84,7 +84,9 @@ export function HopLine({ hop, command }: { hop: Hop; command: string | undefine
       {first!.from !== first!.to &&
         [...parts.slice(1).entries()].map(([i, part]) => (
           <Fragment key={i}>
-            <span className="hop-arrow">{isRelayed ? '' : text}</span>
+            <span className="hop-arrow" data-failed={hop.failed || undefined}>
+              {isRelayed ? '' : text}
+            </span>
             <PartName part={part} />
           </Fragment>
         ))}

@@ -38,7 +38,7 @@ export function Access() {
   const { t } = useTranslation('access');
   const form = useAccessForm();
   const [isChecked, setWithComponents] = useState(false);
- const withComponents = useShownChoice('components', isChecked);
+  const withComponents = useShownChoice('components', isChecked);
   useRowsOf('Namespace/*');
   const objects = useCluster((s) => s.objects);
   const moment = useTime((s) => (s.running ? Math.floor(s.now / 1e6) : s.now));

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
@@ -17,6 +17,7 @@ import { useGone } from './useGone.ts';
 import { usePods } from './usePods.ts';
 import { wavesIn } from './Water.tsx';
 import { MapButton } from './MapButton.tsx';
+import { SubjectPods } from './SubjectPods.ts';
 
 const FOLDED_PX = 22;
 const MARGINS_FROM_W = 130;
@@ -38,6 +39,17 @@ function withSystemPods(pods: readonly PodRow[], tank: Tank) {
     : { ...arrangePods(own, tank), folded: 0 };
 }
 
+/** Arranges only a slide's own Pods, if all together would lose their names. */
+function withOthersFolded(pods: readonly PodRow[], tank: Tank, isOwn: (pod: PodRow) => boolean) {
+  const all = arrangePods(pods, tank);
+  const own = pods.filter(isOwn);
+  const rest = arrangePods(own, { ...tank, h: tank.h - FOLDED_PX });
+  const helps = all.slots.some(({ size }) => size === 'chip') && rest.more === 0;
+  return helps && own.length < pods.length
+    ? { ...rest, folded: pods.length - own.length }
+    : { ...all, folded: 0 };
+}
+
 interface Props {
   readonly node: string;
   readonly water: Rect;
@@ -56,6 +68,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
   const selected = useView((s) => (all.some((p) => p.uid === s.selected) ? s.selected : ''));
   const system = useView((s) => s.system);
   const namespace = useView((s) => s.namespace);
+  const isSubject = use(SubjectPods);
   const pods = useMemo(() => {
     const isShown = (p: PodRow): boolean =>
       guestsOnly ? isGuest(p) : details || isAlwaysShown(p) || p.uid === selected;
@@ -64,19 +77,22 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
   const { slots, more, folded, waves, margin } = useMemo(() => {
     const arrange = (top: number, edge: number) => {
       const tank = { w: water.w - 2 * edge, h: water.h - top - 2 * edge, selected, lost, isSystem };
+      if (isSubject)
+        return { ...withOthersFolded(pods, tank, isSubject), waves: top, margin: edge };
       const folds = !system && namespace === '';
       const arranged = folds
         ? withSystemPods(pods, tank)
         : { ...arrangePods(pods, tank), folded: 0 };
       return { ...arranged, waves: top, margin: edge };
     };
+    if (isSubject) return arrange(0, 1);
     const submerged = arrange(
       wavesIn(water),
       wavesIn(water) > 0 && water.w >= MARGINS_FROM_W ? 6 : 1,
     );
     // Pods cover the waves before they lose their names.
     return submerged.slots.some(({ size }) => size === 'chip') ? arrange(0, 1) : submerged;
-  }, [pods, water, selected, lost, system, namespace]);
+  }, [pods, water, selected, lost, system, namespace, isSubject]);
   const gone = useGone(slots);
   const single = slots.length + gone.length === 1 && folded === 0;
   const moored = volume && isRoomy({ slots, more }) && userOf(volume, pods)?.uid;
@@ -101,8 +117,8 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
       {folded > 0 && (
         <li className="folded">
           <MapButton onClick={() => unfoldSystem(true)}>
-            <Mark name={lost ? 'unknown' : 'ready'} size={13} />
-            {t('systemPods', { count: folded })}
+            {!isSubject && <Mark name={lost ? 'unknown' : 'ready'} size={13} />}
+            {t(isSubject ? 'morePods' : 'systemPods', { count: folded })}
           </MapButton>
         </li>
       )}

@@ -57,7 +57,13 @@ function application(screen: Screen): PictureFields {
   if (show !== 'diagram') return { ...view, show, subject, ...(show === 'access' && { access }) };
   if (rollout) return { kind: 'scene', scene: 'rollout', beat: 'last', select: rollout };
   const { journey, stop } = useRequest.getState();
-  return { ...view, namespace: unfold, select, focus: soughtKeys(), stop: journey?.stops[stop] && stop + 1 };
+  return {
+    ...view,
+    namespace: unfold,
+    select,
+    focus: soughtKeys(),
+    stop: journey?.stops[stop] && stop + 1,
+  };
 }
 
 function traffic({ tab, leg, services, rules, backend }: Screen): PictureFields {
@@ -65,10 +71,17 @@ function traffic({ tab, leg, services, rules, backend }: Screen): PictureFields 
   const { target, client } = parties ?? {};
   const select = target && `Service/${target.namespace}/${target.name}`;
   const node = (request?.setting ?? setting)?.node.name;
-  if (tab === 'race') return { kind: 'tour', view: 'race', services, ...(backend !== FIRST_SCREEN.backend && { backend }) };
+  if (tab === 'race')
+    return {
+      kind: 'tour',
+      view: 'race',
+      services,
+      ...(backend !== FIRST_SCREEN.backend && { backend }),
+    };
   if (tab === 'load') return { kind: 'tour', view: 'load', select };
   if (rules) return { kind: 'tour', view: 'rules', select: node && `Node/${node}` };
-  if (!whole || !hasPicture(whole, leg)) return { kind: 'tour', view: 'path', select, client, services };
+  if (!whole || !hasPicture(whole, leg))
+    return { kind: 'tour', view: 'path', select, client, services };
   const { owner, scene, beat } = useScene.getState();
   return {
     kind: 'scene',
@@ -90,6 +103,6 @@ function openView(screen: Screen): PictureFields {
 export function currentPicture(now = readTime().now): PictureFields {
   const screen = currentScreen();
   const picture = openScene(screen, now) ?? openView(screen);
-  const fields = Object.entries({ ...picture, choices: picture.kind === 'tour' && choicesOf(screen) });
+  const fields = Object.entries({ ...picture, choices: choicesOf(screen) });
   return Object.fromEntries(fields.filter(([, value]) => value)) as PictureFields;
 }

@@ -24,5 +24,6 @@ export const HOP_NAMES: Readonly<Record<HopName, (hop: Hop) => boolean>> = {
   relay: (h) => h.code === 'call.kubelet',
   fault: (h) => /^work\.(Stopped|Started|Restarted|Killed|Partitioned|Healed)/.test(h.code),
   packet: (h) => h.kind === 'packet',
+  rejection: (h) => h.code.startsWith('refused.') && isClient(h.to),
   failure: (h) => h.failed,
 };

@@ -36,7 +36,8 @@ const SCREENS: Partial<Record<PicturedStep['view'], Partial<Screen>>> = {
 function screenOfPicture(step: ViewFields): Partial<Screen> {
   const { select = '', inside, namespace = '', details, system = false, cell = '', access } = step;
   const place = SCREENS[step.view];
-  if (place?.view === 'traffic') return { ...place, ...(step.backend && { backend: step.backend }) };
+  if (place?.view === 'traffic')
+    return { ...place, ...(step.backend && { backend: step.backend }) };
   if (!place?.view) return { ...place, select, namespace, system, ...(details && { details }) };
   const show = inside ? 'pod' : step.show === 'workers' ? 'diagram' : (step.show ?? 'diagram');
   const subject = show === 'matrix' ? namespace : (inside ?? step.subject ?? '');

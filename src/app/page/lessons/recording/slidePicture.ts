@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { LECTURE_STEP } from '../../../../lessons/lecture/Lecture.ts';
-import { litHop, usePlayback } from '../../../base/stores/playback.ts';
+import { captionHop, litHop, usePlayback } from '../../../base/stores/playback.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { SCENES } from '../../../views/scenes/registry.ts';
 import { currentPicture } from '../lecture/currentPicture.ts';
@@ -9,6 +9,7 @@ import { sceneSlides } from '../lecture/sceneSlides.ts';
 import type { MomentSlide } from './Recording.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
+import { useOutdatedHop } from '../../../base/stores/outdatedHop.ts';
 
 /** An older hop is no longer what the map is about, µs. */
 const HOP_AGE_MAX_US = 1e6;
@@ -29,9 +30,14 @@ export function differenceFromPage({ scene }: MomentSlide['picture']) {
 /** Returns the picture fields for what the page shows, with the hop that is lit on the map. */
 export function slidePicture(at: number): MomentSlide['picture'] {
   const picture: MomentSlide['picture'] = { ...currentPicture(at) };
-  const lit = litHop(usePlayback.getState());
+  const playback = usePlayback.getState();
+  const lit = captionHop(playback) === useOutdatedHop.getState() ? undefined : litHop(playback);
   const isMap = picture['kind'] === 'tour' && !picture['view'];
-  if (!isMap || !lit || at - lit.at > HOP_AGE_MAX_US) return picture;
+  if (!isMap || !lit) return picture;
+  // A failure leaves no other trace on the map, however long the teacher takes to add the slide.
+  if (HOP_NAMES.rejection(lit)) return { ...picture, hop: 'rejection' };
+  if (lit.failed && !playback.playing) return { ...picture, hop: 'failure' };
+  if (at - lit.at > HOP_AGE_MAX_US) return picture;
   const [hop] = Object.entries(HOP_NAMES).find(([, is]) => is(lit)) ?? [];
   return { ...picture, ...(hop && { hop }) };
 }

@@ -1,9 +1,10 @@
 import type { Application } from '../../../../protocol/application.ts';
-import { parseKey } from '../../../../protocol/keys.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { kindNameOf } from '../../../base/story/objectKey.ts';
 import { connectedKeys, focusedApplication } from '../../pictures/focusedApplication.ts';
+import { useRequest } from '../../../views/application/request/requestStore.ts';
+import { useLoad } from '../../../views/application/load/loadStore.ts';
 
 type Picture = Readonly<Record<string, unknown>>;
 
@@ -20,14 +21,16 @@ const ACTIONS_MAX = 20;
 /** Returns the objects of the actions in a period, or else of the last action before it, and when those began. */
 async function readTouched({ since, at }: Period, order: SendOrder) {
   const keys: string[] = [];
+  let hasLoad = false;
   let from = at + 1;
   for (let count = 0; count < ACTIONS_MAX; count++) {
     const action = await order({ ask: 'actionBefore', at: from - 1 });
     if (!action || (count > 0 && action.at < since)) break;
     keys.push(...action.targets.map((target) => keyOfRow(kindNameOf(target.resource), target)));
+    hasLoad ||= action.what === 'load';
     from = action.at;
   }
-  return { keys, from };
+  return { keys, from, hasLoad };
 }
 
 /** Returns both ends of the calls that began since a time, or that some objects have taken part in since then. */
@@ -56,8 +59,8 @@ export async function withSubject(
   period: Period,
   order: SendOrder,
 ): Promise<Picture> {
-  const { kind, view, show, inside, select, focus, hop } = picture;
-  const isMap = kind === 'tour' && !view && !hop && !select;
+  const { kind, view, show, inside, select, focus, stop, namespace } = picture;
+  const isMap = kind === 'tour' && !view && !picture['system'];
   const isDiagram = view === 'application' && !show && !inside && !focus;
   if (!isMap && !isDiagram) return picture;
   const touched = await readTouched(period, order);
@@ -66,11 +69,17 @@ export async function withSubject(
   if (nodes.length > 0) return isMap ? { ...picture, light: [...new Set(nodes)] } : picture;
   const { facts: all } = await order({ ask: 'application', open: [], known: 0 });
   if (!all) return picture;
-  const named = typeof select === 'string' ? [select, ...touched.keys] : touched.keys;
+  const named = [
+    ...(typeof select === 'string' ? [select] : []),
+    ...touched.keys,
+    ...((stop ? useRequest.getState().journey?.stops.map(({ at }) => at) : []) ?? []),
+    ...(touched.hasLoad ? useLoad.getState().flows.map(({ via }) => via) : []),
+  ];
   const keys = fewest(all, [...named, ...callEnds(all, named, touched.from)]);
   const { facts, omitted } = focusedApplication(all, keys);
-  const workloads = facts.namespaces.flatMap((namespace) => namespace.workloads);
+  const workloads = facts.namespaces.flatMap((one) => one.workloads);
   if (omitted.length === 0 || omitted.length + workloads.length <= FEW_WORKLOADS) return picture;
-  if (isDiagram) return { ...picture, focus: keys };
-  return { ...picture, light: workloads.map(({ key }) => `Pod/${parseKey(key).fullName}`) };
+  if (namespace && facts.namespaces.every(({ name }) => name !== namespace)) return picture;
+  const subjects = isDiagram ? keys : workloads.map(({ key }) => key);
+  return subjects.length > 0 ? { ...picture, focus: subjects } : picture;
 }

@@ -33,6 +33,8 @@ import './ink.css';
 
 /** A wide slide stays legible if it shrinks its drawing to gain this much room for a callout, px. */
 const SLIDE_SPARE_WIDTH = 200;
+/** The same below the drawing of an upright slide. */
+const SLIDE_SPARE_HEIGHT = 240;
 
 const ROOM_PROPERTIES = pxProperties(ROOMS);
 
@@ -164,6 +166,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
     const thing = thingAt(frames, spotOf(e.target));
     if (thing && !(e.target as Element).closest('button, fieldset')) press(thing);
   };
+  const spareBottom = panel.fills && panel.stacked ? places.height + SLIDE_SPARE_HEIGHT : 0;
   const content = (
     <div className="dg-content" style={{ width: places.width, height: places.height }}>
       <div
@@ -192,7 +195,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
       {can('request') && <RequestLayer places={places} />}
       <Callouts
         places={places}
-        height={scrolls ? 0 : room.height}
+        height={scrolls ? 0 : Math.max(room.height, spareBottom)}
         spareWidth={isPinned && !panel.stacked ? SLIDE_SPARE_WIDTH : 0}
         onPlaced={isPinned ? setCallouts : undefined}
       />
@@ -209,14 +212,14 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   );
 });
 
-type Props = Pick<Panel, 'stacked' | 'alone'> & { readonly scrolls: boolean };
+type Props = Pick<Panel, 'stacked' | 'alone' | 'fills'> & { readonly scrolls: boolean };
 
 /** The application as one would sketch it, fitted to its panel. On a phone it is part of a scrolling page. */
-export function Diagram({ stacked, alone, scrolls }: Props) {
+export function Diagram({ stacked, alone, fills, scrolls }: Props) {
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const facts = useShownFacts();
-  const panel = { width, height: scrolls ? Infinity : height, stacked, alone };
+  const panel = { width, height: scrolls ? Infinity : height, stacked, alone, fills };
   return (
     <div
       className="dg"

@@ -16,6 +16,7 @@ import { useRequest } from '../request/requestStore.ts';
 import { useRollouts } from '../rollout/rolloutStore.ts';
 import type { Placed } from './layout/places.ts';
 import type { Panel } from './useFrames.ts';
+import { contentOf } from './layout/fillingLayout.ts';
 
 /** The room around the things for sockets, fences and the marks of a request. */
 const MARGIN = { x: 24, y: 14 };
@@ -33,16 +34,6 @@ function browserBox({ x, y }: Rect, isAbove: boolean): Rect {
   return isAbove
     ? rectAround([x, y - above.height / 2], above.width, above.height)
     : rectAround([x - beside / 2, y], beside);
-}
-
-/** Returns the boxes of the things and wires of a frame. */
-function contentOf({ sheet, top }: Placed, hasName: boolean, above: number): Rect[] {
-  return [
-    ...sheet.things
-      .filter(({ shape }) => hasName || shape !== 'namespace')
-      .map(({ box }) => ({ ...box, y: top + box.y - above, h: box.h + above })),
-    ...sheet.wires.flatMap(({ points }) => points.map(([x, y]) => rectAt(x, top + y, 0, 0))),
-  ];
 }
 
 interface Props {

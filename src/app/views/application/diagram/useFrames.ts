@@ -20,12 +20,25 @@ import { stack } from './layout/places.ts';
 import { largestScaled, type Scaled } from './layout/scales.ts';
 import { sheetsByRoom } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
+import { fillingLayout } from './layout/fillingLayout.ts';
+import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 
 /** The diagram's panel. In a scrolling page its height is infinite. `alone`: it is a slide, a presentation or a block. */
-export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & { readonly alone: boolean };
+export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & {
+  readonly alone: boolean;
+  /** It takes whichever layout fills it best. Pictures that are compared must keep the same one. */
+  readonly fills?: boolean | undefined;
+};
 
 /** How much larger than the type around it a small application is drawn. */
 const GROWTH = { page: 1.4, alone: 2 };
+
+/** What a slide needs around its drawing: margins, and a callout beside or below it, px. */
+const AROUND = {
+  margins: { width: 48, height: 28 },
+  beside: { width: 260, height: 28 },
+  below: { width: 48, height: 110 },
+};
 
 const WITH_GATEWAYS = ['diagram', 'gateway'] as const;
 
@@ -66,7 +79,7 @@ function useOpen({ namespaces }: Application, found: readonly string[]): Readonl
 /** Lays the application out. Nothing changes its column while the pointer is on a thing (`pointed` is its id) or while a request is drawn. */
 export function useFrames(
   facts: Application,
-  { width, height, stacked, alone, staysFull }: Panel & { readonly staysFull: boolean },
+  { width, height, stacked, alone, fills, staysFull }: Panel & { readonly staysFull: boolean },
   pointed: string | undefined,
   found: readonly string[],
 ): Scaled {
@@ -82,7 +95,10 @@ export function useFrames(
   const findings = useProblems();
   const hidden = useCausesHidden();
   const reached = useApplication((s) => (hidden ? s.reached : undefined));
-  const opened = useDiagram((s) => s.opened);
+  const opened = useShownChoice(
+    'card',
+    useDiagram((s) => s.opened),
+  );
   const shelves = useDiagram((s) => s.shelves);
   const language = i18n.language === 'ko' ? 'ko' : 'en';
   const say = useMemo(() => remembered((key, values) => t(key, { ...values })), [t]);
@@ -109,14 +125,18 @@ export function useFrames(
   const usual = useTypeScale();
   // The callouts of problems need the room that a larger drawing would take.
   const most = findings.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
+  // Several callouts need the free room of the usual layout, unless they are listed below it.
+  const mayChange = fills && (stacked || findings.length <= 1);
+  const around = findings.length === 0 ? AROUND.margins : stacked ? AROUND.below : AROUND.beside;
   return useMemo(() => {
     const all = namespaces.toSorted((a, b) => Number(a.system) - Number(b.system));
     const draw = (room: Size) =>
       stack(all.map((ns) => sheetsIn(room).of(ns, open.has(ns.name), slots)));
     const room = { width, height };
     if (height === Infinity) return { frames: draw(room), room };
-    return largestScaled(room, { usual, most }, draw);
-  }, [namespaces, width, height, usual, most, sheetsIn, slots, open]);
+    const scaled = largestScaled(room, { usual, most }, draw);
+    return mayChange ? fillingLayout(scaled, { panel: room, around }, draw) : scaled;
+  }, [namespaces, width, height, usual, most, mayChange, around, sheetsIn, slots, open]);
 }
 
 const TEXTS_MAX = 5_000;

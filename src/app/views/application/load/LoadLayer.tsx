@@ -83,6 +83,10 @@ export function LoadLayer({ places }: { readonly places: Places }) {
     [flows, places, namespaces],
   );
   const isOnSlide = useIsPinned();
- if (strands.length === 0) return null;
-  return isOnSlide ? <StillRibbons strands={strands} /> : <Ribbons strands={strands} places={places} />;
+  if (strands.length === 0) return null;
+  return isOnSlide ? (
+    <StillRibbons strands={strands} />
+  ) : (
+    <Ribbons strands={strands} places={places} />
+  );
 }

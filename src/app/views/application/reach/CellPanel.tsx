@@ -66,7 +66,7 @@ export function CellPanel({ namespace, from, to, onClose }: Props) {
   const { t } = useTranslation('reach');
   const cases = useFollowed({ ask: 'reachCases', namespace, from: from.key, to: to.key }) ?? [];
   const [clicked, choose] = useState<number>();
- const chosen = useShownChoice('case', clicked);
+  const chosen = useShownChoice('case', clicked);
   const shown = cases[chosen ?? -1] ?? cases.find((c) => c.passage === 'dropped') ?? cases[0];
   const names = { from: partyName(t, from), to: partyName(t, to) };
   useCaption(!useIsPinned() && cases.length > 0 ? captionText(t, cases, names) : undefined);

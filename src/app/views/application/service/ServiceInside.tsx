@@ -61,7 +61,8 @@ function Opened({ id, subject }: { id: string; subject: string }) {
     setWay(failedCallers(access)[0] === 'entrance' ? 'entrance' : 'service');
   const [pressed, setPressed] = useState<CallerId>();
   const problems = useProblems();
-  const isEditable = !useIsPinned() && can('change');
+  const isOnSlide = useIsPinned();
+  const isEditable = !isOnSlide && can('change');
   const { namespace, name } = parseKey(id);
   const shownWay = useShownChoice('way', chosenWay);
   const way = room.width < WIDE_FROM ? shownWay : undefined;
@@ -120,7 +121,7 @@ function Opened({ id, subject }: { id: string; subject: string }) {
         {isDrawn && (
           <Actions value={isEditable ? { ...changesOf(access), resend, callPort } : undefined}>
             <ServicePicture
-              {...{ access, problems, room, way }}
+              {...{ access, problems, room, way, isOnSlide }}
               tools={<Tools {...{ access, pressed, onPort }} />}
             />
           </Actions>

@@ -5,7 +5,7 @@ import type { Size } from '../../../base/kit/geometry.ts';
 import { Scaled } from '../../../base/kit/Scaled.tsx';
 import { Callout } from './Callout.tsx';
 import { NarrowPicture, narrowSize } from './NarrowPicture.tsx';
-import { WIDE, WidePicture } from './WidePicture.tsx';
+import { croppedSize, WIDE, WidePicture } from './WidePicture.tsx';
 import { seenAlong, type Way } from './wording.ts';
 import './service.css';
 
@@ -23,19 +23,29 @@ interface Props {
   /** The only way that is drawn; undefined for all of them. */
   readonly way: Way | undefined;
   readonly tools?: ReactNode;
+  /** It leaves out the room for controls, and does not grow when a slide makes its room wider. */
+  readonly isOnSlide?: boolean;
 }
 
 /** Draws who can reach a Service. Its controls appear only within `Actions`. */
-export function ServicePicture({ access, problems, room: { width, height }, way, tools }: Props) {
+export function ServicePicture({
+  access,
+  problems,
+  room: { width, height },
+  way,
+  tools,
+  isOnSlide,
+}: Props) {
   const callout = <Callout access={seenAlong(access, way)} problems={problems} />;
+  const wide = isOnSlide ? croppedSize(access) : WIDE;
   if (!way)
     return (
-      <Scaled size={WIDE} box={{ width, height: Math.max(height, WIDE.height * SCALE_MIN) }}>
-        <WidePicture {...{ access, callout, tools }} />
+      <Scaled size={wide} box={{ width, height: Math.max(height, wide.height * SCALE_MIN) }}>
+        <WidePicture {...{ access, callout, tools }} size={wide} />
       </Scaled>
     );
   const size = narrowSize(access, way);
-  const scale = Math.min(NARROW_SCALE_MAX, width / size.width);
+  const scale = Math.min(isOnSlide ? 1 : NARROW_SCALE_MAX, width / size.width);
   return (
     <>
       {callout}

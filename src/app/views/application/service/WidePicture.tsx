@@ -17,6 +17,13 @@ import { tellingBackend } from './tellingBackend.ts';
 /** The size of the wide picture in its own units. */
 export const WIDE: Size = { width: 1020, height: 640 };
 
+/** Returns the size without the rows that are empty if there are no controls. */
+export function croppedSize({ callers, backends, podCount }: ServiceAccess): Size {
+  if (callers.forward) return WIDE;
+  const hasOneRow = !callers.entrance && (backends[0]?.count ?? 0) === podCount;
+  return { ...WIDE, height: hasOneRow ? 450 : 566 };
+}
+
 /** For each place: the middle of its caller, its caller's wire, its inner wall, and half of that wall's door. */
 const COLUMNS = [
   { caller: 82, wire: 64, wall: 184, half: 74 },
@@ -243,19 +250,20 @@ export function WidePicture({
   access,
   callout,
   tools,
-}: Props & { callout: ReactNode; tools: ReactNode }) {
+  size,
+}: Props & { size: Size; callout: ReactNode; tools: ReactNode }) {
   const { t } = useTranslation('serviceAccess');
   const slots = slotsOf(access);
   const drawn = access.backends.reduce((sum, { count }) => sum + count, 0);
   const y = ROWS.numbers;
   return (
-    <svg className="expose-picture" {...WIDE}>
+    <svg className="expose-picture" {...size}>
       <Walls
         width={9}
         rects={[
-          rectAt(INTERNET.wall, 6, 831, 628),
-          rectAt(NODES.wall, 22, 615, 596),
-          rectAt(CLUSTER.wall, 38, 388, 490),
+          rectAt(INTERNET.wall, 6, 831, size.height - 12),
+          rectAt(NODES.wall, 22, 615, size.height - 44),
+          rectAt(CLUSTER.wall, 38, 388, Math.min(490, size.height - 76)),
         ]}
       />
       <Chain access={access} />

@@ -61,7 +61,7 @@ function Unfolded({ course: { periods, client, load }, service }: Props) {
 export function LoadFigures(props: Props) {
   const { t } = useTranslation('load');
   const [isExpanded, setOpen] = useState(false);
- const open = useShownChoice('figures', isExpanded);
+  const open = useShownChoice('figures', isExpanded);
   return (
     <>
       {!open && (

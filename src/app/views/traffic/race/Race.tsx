@@ -37,7 +37,7 @@ export function Race({ inView = false, faults }: Props) {
   const { t } = useTranslation('race');
   const root = useRef<HTMLDivElement>(null);
   const [details, setDetails] = useState(false);
- useShownChoice('figures', details);
+  useShownChoice('figures', details);
   const { services, own } = useServices();
   const backEnd = useBackEnd();
   const all = runners(services, backEnd);

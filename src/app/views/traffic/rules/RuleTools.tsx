@@ -9,7 +9,6 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { offeredModes, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 import { RULES_TABS } from '../../../../protocol/viewChoices.ts';
 
-
 /** What the region shows of a node. */
 export type RulesView = (typeof RULES_TABS)[number];
 

@@ -51,7 +51,7 @@ function Shown({ node: drawn, request, rule, onClose }: RulesProps) {
   const [ownNode, chooseNode] = useChoice<string>(rule);
   const [ownView, chooseView] = useChoice<RulesView>(rule);
   const [typed = '', setSearch] = useChoice<string>(rule);
- const search = useShownChoice('search', typed);
+  const search = useShownChoice('search', typed);
   const [asked, follow] = useChoice<string>(request?.id);
   const node = useShownChoice('node', ownNode) ?? drawn ?? machines.at(-1) ?? '';
   const second = useTime((s) => Math.floor(s.now / 1e6));

@@ -111,6 +111,7 @@ function ClusterPicture({ step, chapter, slide, box, remarks }: Props & { remark
         <MapPicture
           parts={[...(step.parts ?? chapter.parts), ...choices]}
           light={step.light}
+          focus={step.focus}
           remarks={file === undefined ? remarks : new Map()}
           hop={hop}
           command={step.kind === 'do' || commands.length !== 1 ? undefined : commands[0]}
@@ -134,8 +135,6 @@ function PageView(props: ViewProps) {
   const isApplication = step.view === 'application' || step.view === 'service';
   return isApplication ? <ApplicationPicture {...props} /> : <TrafficPicture {...props} />;
 }
-
-const isRace = ({ view, choices }: PicturedStep): boolean => view === 'race' && !choices?.figures;
 
 function Picture(props: Props) {
   const { step, slide, moment, language } = props;
@@ -169,8 +168,9 @@ function Picture(props: Props) {
       return <PickRows {...{ requests, remarks, isBefore }} />;
     case 'members':
       return <MemberRows runs={losses} isBefore={isBefore} />;
+    case 'race':
+      return <RaceCard services={step.services} />;
     default:
-      if (isRace(step)) return <RaceCard services={step.services} />;
       // The buttons of the page's own views would change the cluster.
       return (
         <>
@@ -193,7 +193,7 @@ function pinsOf(step: PicturedStep, selected: string, hasSlider: boolean) {
   return [
     pinFields(useView, { selected, namespace, details, system }),
     pinFields(useScene),
- pin(useBackEnd, step.backend ?? useBackEnd.getInitialState()),
+    pin(useBackEnd, step.backend ?? useBackEnd.getInitialState()),
     pin(useProblems, []),
     ...(hasSlider ? [] : [pinFields(useTrafficTab, { services })]),
   ];
@@ -206,11 +206,13 @@ export function StepPicture(props: Props) {
   const { select } = step;
   const selected = useCluster(() => (select ? findSelection(select) : ''));
   // During a lecture, the race's slider can be moved.
-  const hasSlider = !use(IsCopied) && isRace(step);
+  const hasSlider = !use(IsCopied) && step.view === 'race';
   const pins = useMemo(() => pinsOf(step, selected, hasSlider), [step, selected, hasSlider]);
   return (
     <Pinned pins={pins}>
-      <SlideChoices value={step.choices}><Picture {...props} step={step} /></SlideChoices>
+      <SlideChoices value={step.choices}>
+        <Picture {...props} step={step} />
+      </SlideChoices>
     </Pinned>
   );
 }

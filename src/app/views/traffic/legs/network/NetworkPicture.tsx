@@ -19,6 +19,7 @@ import { ReadoutCard, readoutHeight } from './ReadoutCard.tsx';
 import { readoutOf } from './readoutOf.ts';
 import { FaultBox, Lens, StationShape } from './StationShape.tsx';
 import { Trail, Wiring } from './Wiring.tsx';
+import { useShownChoice } from '../../../../base/screen/shownChoices.ts';
 
 interface Laid extends LegProps {
   readonly crossing: Crossing;
@@ -217,7 +218,7 @@ export function NetworkPicture(props: LegProps) {
   const { request, controls } = props;
   const crossing = request.crossing!;
   const [chosen, setChosen] = useState({ key: '', moment: '' });
-  const open = keysOf(crossing).indexOf(chosen.key);
+  const open = keysOf(crossing).indexOf(useShownChoice('station', chosen.key));
   const readout = readoutOf(request, open);
   const steps = networkSteps(request);
   const beat = Math.min(props.beat ?? Infinity, steps.length - 1);
