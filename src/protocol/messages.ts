@@ -56,7 +56,7 @@ export interface Frame {
   readonly past?: PastRow;
 }
 
-/** Page → worker. */
+/** Page → worker. A message with `hidden` goes to the hidden cluster of that number, which `startTrial` starts. */
 export type ToWorker =
   | { readonly type: 'pace'; readonly pace: Pace }
   | { readonly type: 'play'; readonly pace?: Pace }
@@ -70,7 +70,7 @@ export type ToWorker =
   | { readonly type: 'base' }
   /** The page has drawn the last frame or progress: the next one may come. */
   | { readonly type: 'drawn' }
-  | { readonly type: 'order'; readonly id: number; readonly order: Order }
+  | { readonly type: 'order'; readonly id: number; readonly order: Order; readonly hidden?: number }
   /**
    * An API request from the administrator's kubectl. `run` advances a paused clock exactly until
    * the response. `hurry` runs a running clock at full speed until the response, without showing
@@ -79,6 +79,7 @@ export type ToWorker =
   | {
       readonly type: 'call';
       readonly id: number;
+      readonly hidden?: number;
       readonly method: string;
       readonly path: string;
       readonly query?: Readonly<Record<string, string | readonly string[]>>;
@@ -100,6 +101,7 @@ export type ToWorker =
       readonly query?: Readonly<Record<string, string | readonly string[]>>;
       readonly headers?: Readonly<Record<string, string>>;
       readonly user?: RequestCommand['user'];
+      readonly hidden?: number;
       /** Advances a paused clock from event to event until the stream ends. */
       readonly run?: boolean;
       /** Events arrive in batches, as `events`, instead of one `event` each. */
@@ -115,6 +117,8 @@ export type ToWorker =
 /** The response to a `call`. Code 0 means no API server responded; the body has the reason. */
 export interface Reply {
   readonly type: 'reply';
+  /** It comes from a hidden cluster. */
+  readonly isHidden?: true;
   readonly id: number;
   readonly code: number;
   readonly body: unknown;
@@ -128,6 +132,8 @@ export interface Reply {
 /** A message of an open stream. */
 export interface Stream {
   readonly type: 'stream';
+  /** It comes from a hidden cluster. */
+  readonly isHidden?: true;
   readonly id: number;
   /** Virtual time, µs. */
   readonly at: number;

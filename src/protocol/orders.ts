@@ -1,4 +1,4 @@
-import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
+import type { ClusterCommand, Stamp } from '../engine/api/ClusterCommand.ts';
 import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 import type { KeepOrder, KeepResults } from './keeping.ts';
 import type { Pace } from './Pace.ts';
@@ -6,7 +6,7 @@ import type { ProfileOrder, ProfileResults } from './profiles.ts';
 import type { Answers, Ask } from './questions.ts';
 import type { RunInput } from './RunInput.ts';
 
-/** Starts a paused copy of a cluster for one run of an experiment. From then on the worker sends no frames. */
+/** Starts a paused copy of a cluster for an experiment, or a hidden one. From then on its host sends no frames. */
 export type TrialOrder = {
   readonly ask: 'startTrial';
   /** 0 continues the cluster's own random numbers. Any other number replaces them. */
@@ -18,6 +18,11 @@ export type TrialOrder = {
   /** A worker decodes only the first snapshot that it is given. */
   | { readonly snapshot: Uint8Array }
 );
+
+/** An exact moment of a run, with the number of commands before it. */
+export interface Position extends Stamp {
+  readonly commands: number;
+}
 
 /** A request from the page to the worker, which responds with `done` or `failed`. */
 export type Order =
@@ -51,6 +56,17 @@ export type Order =
   | { readonly ask: 'restore'; readonly bytes: Uint8Array }
   /** Restores the cluster as it was at a time and pauses the clock. With `undo`, a branch begins there. */
   | { readonly ask: 'seek'; readonly at: number; readonly branch?: number; readonly undo?: boolean }
+  | { readonly ask: 'position' }
+  /** Opens a profile with a copy of a hidden cluster's past up to `end`, and seeks to `at`. */
+  | {
+      readonly ask: 'showHidden';
+      readonly hidden: number;
+      readonly profile: string;
+      readonly end: Position;
+      readonly at: number;
+    }
+  /** Deletes a hidden cluster. */
+  | { readonly ask: 'endHidden'; readonly hidden: number }
   /** Makes the present moment the earliest one that a seek or Undo reaches. Commands stay recorded. */
   | { readonly ask: 'dropPast' }
   /** Loads the newest keyframe before a crash. */
@@ -65,6 +81,9 @@ export interface Results extends Answers, ProfileResults, KeepResults {
   readonly command: number;
   readonly restore: undefined;
   readonly seek: undefined;
+  readonly position: Position;
+  readonly showHidden: undefined;
+  readonly endHidden: undefined;
   readonly dropPast: undefined;
   readonly recover: undefined;
 }

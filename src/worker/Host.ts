@@ -11,13 +11,14 @@ import type { Ask } from '../protocol/questions.ts';
 import { FrameSender } from './FrameSender.ts';
 import type { Goal } from './Goals.ts';
 import { Goals } from './Goals.ts';
+import { HiddenHosts } from './HiddenHosts.ts';
 import type { Present } from './keep/Keeper.ts';
 import { LEFT, OpenRequests } from './OpenRequests.ts';
 import { isLarge } from './simulated/isLarge.ts';
 import { Pacer } from './Pacer.ts';
 import { checkRoom } from './run/presetLimits.ts';
 import type { Profiles } from './run/profiles.ts';
-import { profileOrder } from './run/profiles.ts';
+import { profileOrder, switchProfile } from './run/profiles.ts';
 import type { QUESTIONS } from './questions.ts';
 import { errorText, Refusal } from './run/Refusal.ts';
 import { Run } from './run/Run.ts';
@@ -81,6 +82,7 @@ export class Host {
   readonly #goals: Goals;
   readonly #requests: OpenRequests;
   readonly #frames: FrameSender;
+  readonly #hidden: HiddenHosts<Host>;
   #questions: typeof QUESTIONS | undefined;
   /** The virtual time at which the clock waits for the second download. */
   #horizon = Infinity;
@@ -88,7 +90,7 @@ export class Host {
   /** Messages deferred until the clock reaches the chosen moment, in order. */
   #later: Asked[] = [];
   #run: Run | undefined;
-  /** Is set in the worker that runs experiments, whose cluster is not drawn live. */
+  /** Is set for the cluster of an experiment and for a hidden one, which are not drawn live. */
   #trials: TrialOrigins | undefined;
   #running = true;
   #crashed = false;
@@ -105,6 +107,12 @@ export class Host {
     });
     this.#frames = new FrameSender(post, clock);
     this.#questions = questions;
+    const origins = new TrialOrigins();
+    this.#hidden = new HiddenHosts(post, (respond) => {
+      const host = new Host(respond, clock, this.#questions);
+      host.#trials = origins;
+      return host;
+    });
   }
 
   /** Is true once the worker's second download has loaded. */
@@ -116,6 +124,7 @@ export class Host {
   complete(questions: typeof QUESTIONS): void {
     this.#questions = questions;
     this.#horizon = Infinity;
+    for (const host of this.#hidden.all) host.complete(questions);
   }
 
   /** The clusters to store in the browser. Is undefined while there is nothing to store. */
@@ -144,6 +153,7 @@ export class Host {
 
   /** Is true when work is pending and the next slice should run immediately. */
   get busy(): boolean {
+    if (this.#hidden.all.some((host) => host.busy)) return true;
     if (!this.#run || this.#crashed) return false;
     if (this.#hurried) return true;
     return this.#running && this.#pacer.pace === 'max' && this.isComplete;
@@ -174,6 +184,7 @@ export class Host {
 
   /** Handles a message from the page. */
   receive(m: ToWorker): void {
+    if (this.#hidden.receive(m)) return;
     switch (m.type) {
       case 'pace':
         this.#pacer.pace = m.pace;
@@ -230,6 +241,8 @@ export class Host {
 
   /** Runs one slice. Returns true when chain rows are pending and a frame is due at once. */
   slice(): boolean {
+    // Hidden clusters wait while the open one is on its way to a moment.
+    if (!this.#goals.first) this.#hidden.all.find((host) => host.busy)?.slice();
     const run = this.#run;
     if (!run || this.#crashed) return false;
     const now = this.#clock();
@@ -314,6 +327,12 @@ export class Host {
         return this.#command(run, o.command);
       case 'seek':
         return this.#seek(run, id, o);
+      case 'position':
+        return run.moment();
+      case 'showHidden':
+        return this.#showHidden(run, id, o);
+      case 'endHidden':
+        return this.#hidden.delete(o.hidden);
       case 'dropPast':
         return this.#begin(
           new Run(run.cluster.config, { cluster: run.cluster.save(), commands: run.commands }),
@@ -382,8 +401,19 @@ export class Host {
     return undefined;
   }
 
+  #showHidden(open: Run, id: number, o: Extract<Order, { ask: 'showHidden' }>): unknown {
+    const run = this.#hidden.get(o.hidden).#run!.withPastUntil(o.end, o.at);
+    switchProfile(this.#profiles, open, o.profile);
+    return this.#replay(run, id, o.at, false);
+  }
+
   #seek(run: Run, id: number, { at, branch, undo }: Extract<Order, { ask: 'seek' }>): unknown {
     if (!run.seek(at, branch)) throw new Refusal('NotFound', `no branch ${branch}`);
+    return this.#replay(run, id, at, undo === true);
+  }
+
+  /** Replays a run from the keyframe that it has loaded up to a time. */
+  #replay(run: Run, id: number, at: number, undo: boolean): unknown {
     this.#running = false;
     this.#begin(run);
     const answer = (): void => (undo ? run.leavePast() : undefined);
@@ -464,6 +494,8 @@ export class Host {
     this.#running = false;
     this.#goals.fail('Crashed', errorText(fault.error));
     this.#post({ type: 'crash', message: describe(fault), keyframe: run.lastKeyframe });
+    // No page recovers such a cluster, so its requests would wait forever.
+    if (this.#trials) this.#requests.begin(run);
   }
 }
 

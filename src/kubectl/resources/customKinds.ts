@@ -34,6 +34,19 @@ export function borrowKinds(): () => void {
   };
 }
 
+/** Returns a function that runs work with a separate cache, which it keeps from call to call. */
+export function ownKinds(): (work: () => Promise<void>) => Promise<void> {
+  let own: readonly Kind[] = [];
+  return (work) => {
+    const restore = borrowKinds();
+    learned = own;
+    return work().finally(() => {
+      own = learned;
+      restore();
+    });
+  };
+}
+
 /** Returns all built-in and discovered kinds. */
 export function everyKind(): readonly Kind[] {
   return [...KINDS, ...learned];

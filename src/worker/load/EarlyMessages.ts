@@ -8,6 +8,7 @@ const CHANGING_ORDERS: ReadonlySet<Order['ask']> = new Set([
   'restore',
   'recover',
   'seek',
+  'showHidden',
   'step',
   'advance',
   'openProfile',
@@ -27,7 +28,7 @@ function needsNoMoreCode(order: Order): boolean {
   return order.ask === 'resume' && order.from === undefined && order.config === undefined;
 }
 
-/** Returns whether an order is one of those with which a lesson or a lecture opens a stored boot. */
+/** Returns whether an order is one of those with which a lesson opens a stored boot. */
 function opensStoredProfile(order: Order): boolean {
   return order.ask === 'profiles' || (order.ask === 'startProfile' && order.booted !== undefined);
 }
@@ -69,6 +70,8 @@ export class EarlyMessages {
   #passes(message: ToWorker): boolean {
     switch (message.type) {
       case 'order':
+        if (message.hidden !== undefined)
+          return message.order.ask === 'startTrial' && 'booted' in message.order;
         if (opensStoredProfile(message.order)) return !this.#queue.some(changesRun);
         return this.#queue.length === 0 && needsNoMoreCode(message.order);
       case 'play':

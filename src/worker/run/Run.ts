@@ -8,6 +8,7 @@ import { isChange } from '../../protocol/isChange.ts';
 import { lastChange } from './lastChange.ts';
 import type { Branch, KeyframeAt } from './past/Branch.ts';
 import { before } from './past/Branch.ts';
+import { copyTrace } from './past/copyTrace.ts';
 import type { KeyframePolicy } from './past/KeyframePolicy.ts';
 import { keyframePolicy } from './past/KeyframePolicy.ts';
 import type { Moment, RunRecord } from './past/RunRecord.ts';
@@ -334,6 +335,26 @@ export class Run {
     const frame = keyframes.findLast((k) => k.stamp.at <= at) ?? keyframes[0]!;
     const end = commands.findIndex(ends);
     return this.#copyOf(frame.cluster, commands.slice(frame.commands, end < 0 ? undefined : end));
+  }
+
+  /**
+   * Returns an independent run with this one's past up to `end`, at the newest keyframe before a time.
+   * It has nothing of what happened after `end`.
+   */
+  withPastUntil({ commands: count, ...until }: Moment, at: number): Run {
+    // Saving completes the keyframes that are still open.
+    this.cluster.save();
+    const keyframes = this.#branch.keyframes.filter(
+      (k) => !before(until, k.stamp) && k.commands <= count,
+    );
+    const frame = keyframes.findLast((k) => k.stamp.at <= at) ?? keyframes[0]!;
+    const run = new Run(this.cluster.config, { cluster: frame.cluster, commands: [] });
+    const commands = this.#branch.commands.slice(0, count);
+    run.#branch = { ...this.#branch, commands, keyframes, until };
+    run.#next = frame.commands;
+    copyTrace(this.cluster.sim.trace, run.cluster.sim.trace, frame.marks);
+    CallLog.of(run.cluster).rewind(frame.stamp);
+    return run;
   }
 
   #copyOf(cluster: ClusterKeyframe, commands: readonly RecordedCommand[]): Run {

@@ -10,7 +10,7 @@ const ORIGINS_MAX = 6;
 function originOf(order: TrialOrder): Snapshot {
   if ('snapshot' in order) return decodeSnapshot(order.snapshot);
   const { config, booted } = order;
-  if (booted) return decodeSnapshot(booted);
+  if (booted) return { ...decodeSnapshot(booted), config };
   return { config, commands: [], cluster: new Run(config).cluster.save() };
 }
 

@@ -69,8 +69,13 @@ export function profileOrder(p: Profiles, run: Run, o: ProfileOrder): ProfileRes
   }
   const next =
     o.ask === 'startProfile' ? new Run(o.config, o.booted && decodeSnapshot(o.booted)) : there!;
-  p.aside.set(p.open, run);
-  p.aside.delete(o.name);
-  p.open = o.name;
+  switchProfile(p, run, o.name);
   return { run: next };
+}
+
+/** Makes a profile the open one, and sets the current run aside unless it is that profile's. */
+export function switchProfile(p: Profiles, run: Run, name: string): void {
+  p.aside.set(p.open, run);
+  p.aside.delete(name);
+  p.open = name;
 }

@@ -53,7 +53,11 @@ export class CallLog implements ClientListener, ObservedCalls {
   static readonly #known = new WeakMap<Cluster, CallLog>();
   readonly #cluster: Cluster;
   readonly #calls = new PMap<string, Calls>();
-  readonly #kept = new WeakMap<Stamp, readonly [PMapRoot<string, Calls>, Unrouted | undefined]>();
+  /** Runs that share a keyframe share its calls. */
+  static readonly #kept = new WeakMap<
+    Stamp,
+    readonly [PMapRoot<string, Calls>, Unrouted | undefined]
+  >();
   #unrouted: Unrouted | undefined;
   #changes = 0;
   #acceptedAt = 0;
@@ -88,11 +92,11 @@ export class CallLog implements ClientListener, ObservedCalls {
 
   /** Saves the log for the keyframe that has this stamp. */
   keep(stamp: Stamp): void {
-    this.#kept.set(stamp, [this.#calls.snap(), this.#unrouted]);
+    CallLog.#kept.set(stamp, [this.#calls.snap(), this.#unrouted]);
   }
 
   rewind(stamp: Stamp): void {
-    const [calls, unrouted] = this.#kept.get(stamp) ?? [];
+    const [calls, unrouted] = CallLog.#kept.get(stamp) ?? [];
     if (calls) this.#calls.load(calls);
     else this.#calls.clear();
     this.#unrouted = unrouted;

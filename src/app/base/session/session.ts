@@ -29,6 +29,9 @@ export type Call = Omit<Message<'call'>, 'type' | 'id'>;
 /** A stream of the API without what the session adds. */
 export type Open = Omit<Message<'open'>, 'type' | 'id'>;
 
+/** Gets a step of a stream with its virtual time, µs. */
+export type OnStream = (step: Stream['step'], at: number) => void;
+
 /** Requests that follow each other faster belong to one action (an Apply of many documents), ms. */
 const PAUSE_MS = 120;
 
@@ -70,7 +73,7 @@ class Session {
   /** Why the worker last failed to fetch its code. */
   #downloadError = '';
   readonly #waiting = new Map<number, Waiting>();
-  readonly #streams = new Map<number, (s: Stream['step']) => void>();
+  readonly #streams = new Map<number, OnStream>();
   #id = 0;
   #epoch = 0;
   /** Epochs of earlier workers; each worker counts its own from 1. */
@@ -154,7 +157,7 @@ class Session {
     this.#silence.stop();
     const reason = 'the engine did not answer and was restarted';
     this.#rejectAll(reason);
-    for (const on of this.#streams.values()) on({ step: 'closed', reason });
+    for (const on of this.#streams.values()) on({ step: 'closed', reason }, this.#now);
     this.#streams.clear();
   }
 
@@ -264,11 +267,16 @@ class Session {
    * Opens a watch or followed log. An event is acknowledged when `on` returns. Returns a function
    * that closes the stream.
    */
-  open(request: Open, on: (s: Stream['step']) => void): () => void {
+  open(request: Open, on: OnStream): () => void {
     const id = ++this.#id;
     this.#streams.set(id, on);
     this.#say({ type: 'open', id, ...request });
     return () => this.#say({ type: 'cancel', id });
+  }
+
+  /** Sends an order or a request to a hidden cluster. It is neither narrated nor counted as work. */
+  askHidden(message: Omit<Message<'order'>, 'id'> | Omit<Message<'call'>, 'id'>): Promise<unknown> {
+    return this.#ask((id) => ({ ...message, id }));
   }
 
   #ask<T>(message: (id: number) => ToWorker, leads = false): Promise<T> {
@@ -316,7 +324,7 @@ class Session {
       case 'opening':
         return showOpening(m);
       case 'reply':
-        this.#now = m.at;
+        if (!m.isHidden) this.#now = m.at;
         return this.#settle(m.id, (w) => w.resolve(m));
       case 'done':
         if (m.id === this.#starting) this.#onStarted();
@@ -324,8 +332,8 @@ class Session {
       case 'failed':
         return this.#failed(m.id, new SessionError(m.code, m.message));
       case 'stream':
-        this.#now = m.at;
-        this.#streams.get(m.id)?.(m.step);
+        if (!m.isHidden) this.#now = m.at;
+        this.#streams.get(m.id)?.(m.step, m.at);
         if (m.step.step === 'closed') this.#streams.delete(m.id);
         if (m.step.step === 'events') this.send({ type: 'taken', id: m.id });
         return;

@@ -7,6 +7,7 @@ import type {
 } from '../../../kubectl/client/Transport.ts';
 import { useTime } from '../stores/timeStore.ts';
 import { scripted } from '../stores/workStore.ts';
+import type { OnStream, Open } from './session.ts';
 import { session } from './session.ts';
 
 /** How a transport handles a paused clock, and the callback for its commands. */
@@ -43,11 +44,12 @@ function clockAt(until: number, signal: AbortSignal): Promise<void> {
   });
 }
 
-function watch(
+/** Runs a watch on the stream that `open` opens. */
+export function watchThrough(
   r: KubeRequest,
   onEvent: (e: KubeWatchEvent) => void,
   signal: AbortSignal,
-  run: boolean,
+  open: (stream: Open, on: OnStream) => () => void,
 ): Promise<KubeResponse> {
   const { path, query, headers, user } = r;
   return new Promise((resolve) => {
@@ -60,7 +62,7 @@ function watch(
       }
     };
     const rest = { ...(query ? { query } : {}), ...(headers ? { headers } : {}) };
-    const cancel = session.open({ path, ...rest, user, run, batch: true }, on);
+    const cancel = open({ path, ...rest, user, batch: true }, on);
     if (signal.aborted) cancel();
     else signal.addEventListener('abort', cancel, { once: true });
   });
@@ -84,7 +86,12 @@ export function sessionTransport(options: TransportOptions): Transport {
       onRoot?.(root);
       return { code, body, ...(headers ? { headers } : {}) };
     },
-    watch: (r, onEvent, signal) => waits(watch(r, onEvent, signal, runs)),
+    watch: (r, onEvent, signal) =>
+      waits(
+        watchThrough(r, onEvent, signal, (stream, on) =>
+          session.open({ ...stream, run: runs }, on),
+        ),
+      ),
     now: () => session.now,
     async sleep(us, signal) {
       if (runs && stands()) await session.order({ ask: 'advance', us });

@@ -39,20 +39,29 @@ function clearView(changeHues?: () => void): void {
   });
 }
 
-/** Starts a new, paused cluster in a profile. `onLeaving` is called if another profile was open. */
-export async function startInProfile(
+/** Prepares the page for another cluster in a profile. `onLeaving` is called if another profile is open. */
+export function clearForProfile(
   name: string,
-  config: ReturnType<typeof scenarioConfig>,
   onLeaving: (home: Home) => void,
-  { keepsHues = false } = {},
-): Promise<void> {
+  keepsHues = false,
+): void {
   const { playing } = usePlayback.getState();
   director.pause();
   clearView(keepsHues && isOpen(name) ? undefined : setHuesAside);
   chooseNamespace('default', name);
-  if (isOpen(name)) return session.order({ ask: 'start', config, paused: true });
+  if (isOpen(name)) return;
   const { profile } = useContextOf.getState();
   onLeaving({ profile, playing, pace: useView.getState().pace, file: useEditor.getState().active });
+}
+
+/** Starts a new, paused cluster in a profile. */
+export async function startInProfile(
+  name: string,
+  config: ReturnType<typeof scenarioConfig>,
+  onLeaving: (home: Home) => void,
+): Promise<void> {
+  clearForProfile(name, onLeaving);
+  if (isOpen(name)) return session.order({ ask: 'start', config, paused: true });
   if ((await clusters.list()).some((p) => p.name === name)) await clusters.remove(name);
   await session.order({ ask: 'startProfile', name, config });
   setOpenProfile(name);

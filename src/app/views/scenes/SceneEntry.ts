@@ -1,14 +1,19 @@
 import type { RequestPath } from '../../../protocol/requestPath.ts';
+import type { SendOrder } from '../../../protocol/orders.ts';
+import { session } from '../../base/session/session.ts';
 import type { CueOf, Scene } from '../../base/stores/Scene.ts';
 import type { RequestLeg } from '../../base/stores/trafficTab.ts';
 import type { ViewId } from '../../base/stores/views.ts';
 import type { Hop, Story } from '../../base/story/Hop.ts';
 
+/** Asks the cluster that the page shows. A lecture reads its scenes from a hidden one instead. */
+export const pageOrder: SendOrder = (order) => session.order(order);
+
 /** A scene's code and the question for its facts. */
 export interface SceneSource {
   readonly code: () => Promise<unknown>;
   /** Resolves to undefined if the facts cannot be replayed. */
-  readonly load: () => Promise<Scene | undefined>;
+  readonly load: (order?: SendOrder) => Promise<Scene | undefined>;
 }
 
 /** What an action has led to. */
@@ -53,17 +58,17 @@ export interface SceneEntry {
     hasOwner: (pod: string) => boolean,
   ) => SceneSource | undefined;
   /** Loads the scene of an action. If it finds none, the first hop with a cue or an explanation decides. */
-  readonly find?: (happened: Happened) => Promise<Scene | undefined>;
+  readonly find?: (happened: Happened, order: SendOrder) => Promise<Scene | undefined>;
 }
 
 /** Returns a source that fetches the code while the worker reads the facts. */
 export function sceneSource<Facts>(
   code: () => Promise<(facts: Facts) => Scene>,
-  ask: () => Promise<Facts | undefined>,
+  ask: (order: SendOrder) => Promise<Facts | undefined>,
   origin: Scene['origin'] = {},
 ): SceneSource {
-  const load = async () => {
-    const [sceneOf, facts] = await Promise.all([code(), ask()]);
+  const load = async (order = pageOrder) => {
+    const [sceneOf, facts] = await Promise.all([code(), ask(order)]);
     return facts && { ...sceneOf(facts), origin };
   };
   return { code, load };

@@ -19,12 +19,17 @@ interface Running {
 
 interface Context extends Pick<LessonPort, 'order' | 'passive'> {
   readonly manifest: (name: string) => Promise<string>;
+  /** Is awaited during long waits, so that other work can go first. */
+  readonly pause?: (() => Promise<void>) | undefined;
   /** Gets a command that has failed, followed by its output. It can throw to end the chapter. */
   readonly onFailure: (failure: string) => void;
 }
 
 /** The shortest and longest wait for a script that is off its schedule, µs. */
 const POLL_US = { first: 20 * MS, most: 5 * SECOND };
+
+/** The longest wait without a pause, µs. */
+const TURN_US = 10 * SECOND;
 
 /** The first and longest pause, and the limit, when waiting for a command that is slower than it was, µs. */
 const LATE_US = { first: MS, most: SECOND, limit: 60 * SECOND };
@@ -88,6 +93,7 @@ export class Timetable {
       const next = this.#delay > 0 ? { at: recorded.at + this.#delay } : recorded;
       if (this.#running.some(isOffSchedule) && now + poll < next.at) {
         await this.#advance(now, { at: now + poll });
+        await this.#context.pause?.();
         continue;
       }
       await this.#advance(now, next);
@@ -116,8 +122,13 @@ export class Timetable {
     return Math.round((await this.#context.order({ ask: 'now' })) * MS);
   }
 
-  async #advance(now: number, { at, events }: Instant): Promise<void> {
-    const { order } = this.#context;
+  async #advance(from: number, { at, events }: Instant): Promise<void> {
+    const { order, pause } = this.#context;
+    let now = from;
+    for (; now + TURN_US < at; now += TURN_US) {
+      await order({ ask: 'advance', us: TURN_US });
+      await pause?.();
+    }
     if (now > at || (now === at && events === 0)) return;
     if (!events) return void (await order({ ask: 'advance', us: at - now }));
     if (now < at) await order({ ask: 'advance', us: at - now - 1 });

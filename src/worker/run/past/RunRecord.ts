@@ -1,5 +1,6 @@
 import type { RecordedCommand, Stamp } from '../../../engine/api/ClusterCommand.ts';
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
+import type { Position } from '../../../protocol/orders.ts';
 import type { Branch, KeyframeAt } from './Branch.ts';
 
 /** Commands per chunk of a record. A full chunk never changes, so it is written once. */
@@ -10,9 +11,7 @@ interface BranchRecord extends Omit<Branch, 'commands'> {
 }
 
 /** A moment of a run, including the number of commands executed before it. */
-export interface Moment extends Stamp {
-  readonly commands: number;
-}
+export type Moment = Position;
 
 /** A run with its whole past as plain data. */
 export interface RunRecord {

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { secondsOf, slideNumber } from '../../../../lessons/lecture/outline.ts';
+import { lectureSections, secondsOf, slideNumber } from '../../../../lessons/lecture/outline.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { LessonText } from '../LessonText.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
@@ -13,15 +13,16 @@ interface Props extends Deck {
 /** The chapters with the progress through them and the slide's number. A saved picture names only its chapter. */
 export function ChapterBar({ lecture, outline, shown, onChoose }: Props) {
   const { t } = useTranslation('lecture');
-  const { chapters, language } = lecture;
-  const { chapter, begins, step } = outline[shown?.step ?? 0]!;
+  const { language } = lecture;
+  const chapters = lectureSections(lecture);
+  const { section, begins, step } = outline[shown?.step ?? 0]!;
   const now = begins + (shown ? (step.takes * (shown.slide + 1)) / shown.slides.length : 0);
   const hasTitleSlide = outline[0]!.step.kind === 'title';
   return (
     <nav
       className="chapter-bar"
       aria-label={t('chapters')}
-      data-in-picture={plainTitle(chapters[chapter]!.title)}
+      data-in-picture={plainTitle(chapters[section]!.title)}
     >
       {[...chapters.entries()].map(([i, one]) => {
         const seconds = secondsOf([one]) || 1;
@@ -30,7 +31,7 @@ export function ChapterBar({ lecture, outline, shown, onChoose }: Props) {
           <Button
             key={i}
             look="plain"
-            aria-current={i === chapter ? 'step' : undefined}
+            aria-current={i === section ? 'step' : undefined}
             data-id={`chapter/${i + 1}`}
             onClick={() => onChoose?.(i)}
           >

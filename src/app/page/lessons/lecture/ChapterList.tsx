@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { lectureSections } from '../../../../lessons/lecture/outline.ts';
 import { LessonText } from '../LessonText.tsx';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
@@ -30,7 +31,7 @@ function focusCurrent(e: Event): void {
 /** All steps by chapter, each with its first slide's number and its planned time. Choosing one jumps to it. */
 export function ChapterList({ open, onClose }: { open: OpenLecture; onClose: () => void }) {
   const { t } = useTranslation('lecture');
-  const { chapters, language } = open.entry.lecture;
+  const { language } = open.lecture;
   const jump = (step: number): void => {
     moveLecture({ step, slide: 0 });
     onClose();
@@ -45,15 +46,15 @@ export function ChapterList({ open, onClose }: { open: OpenLecture; onClose: () 
       onOpenAutoFocus={focusCurrent}
     >
       <div>
-        {[...chapters.entries()].map(([c, { title }]) => (
+        {[...lectureSections(open.lecture).entries()].map(([c, { title }]) => (
           <section key={c}>
             <h3 className="heading">
               <LessonText text={title} language={language} />
             </h3>
             <ol>
               {open.outline.map(
-                ({ step, chapter, begins, first }, i) =>
-                  chapter === c && (
+                ({ step, section, begins, first }, i) =>
+                  section === c && (
                     <li key={step.id}>
                       <Button
                         look="row"

@@ -25,8 +25,7 @@ import {
   moveToChapter,
   openHandout,
   photoOf,
-  rehearseAgain,
-  setSlideSize,
+  setStage,
   useOpenLecture,
 } from './lecturePlayer.ts';
 import { LectureTools, LiveBar } from './LectureTools.tsx';
@@ -99,8 +98,8 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
   const size = slideSize(stage);
   const { width, height } = size;
   useEffect(() => {
-    setSlideSize({ width, height });
-  }, [width, height]);
+    setStage(view.current, { width, height });
+  }, [view, width, height]);
   const scale = Math.min(stage.width / width, stage.height / height);
   const { shown, error, busy, slow } = open;
   return (
@@ -125,7 +124,7 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
               />
             </Guard>
           )}
-          <SlowNote slow={slow} />
+          <SlowNote slow={busy ? slow : undefined} />
         </div>
       </div>
     </div>
@@ -148,14 +147,10 @@ export function LectureView() {
   }, []);
   const { t, i18n } = useTranslation('lecture');
   useEffect(() => {
-    i18n.on('languageChanged', rehearseAgain);
     // The browser's menu prints at once, and the handout takes a while.
     window.addEventListener('afterprint', openHandout);
-    return () => {
-      i18n.off('languageChanged', rehearseAgain);
-      window.removeEventListener('afterprint', openHandout);
-    };
-  }, [i18n]);
+    return () => window.removeEventListener('afterprint', openHandout);
+  }, []);
   if (!open) return null;
   const { shown, lecture, outline, busy, handout } = open;
   return (

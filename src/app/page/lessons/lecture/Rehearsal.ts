@@ -50,6 +50,12 @@ export interface SlowCommand {
   readonly command: string;
 }
 
+/** What a rehearsal needs of its cluster. */
+export interface RehearsalPort extends Omit<LessonPort, 'transport' | 'files'> {
+  /** Is awaited wherever the rehearsal can stand still for any length of time. */
+  readonly pause?: () => Promise<void>;
+}
+
 type ActingStep = Extract<LectureStep, { do: unknown }>;
 
 /** What a step's actions have led to. */
@@ -63,7 +69,7 @@ export class Rehearsal {
   /** Gets a command that runs for long, and undefined when it has ended. */
   onSlow: (slow: SlowCommand | undefined) => void = () => undefined;
   readonly #lecture: Lecture;
-  readonly #port: LessonPort;
+  readonly #port: RehearsalPort;
   readonly #signal: AbortSignal;
   readonly #timetable: Timetable;
   /** The story of each action, by the roots of its commands. */
@@ -83,20 +89,27 @@ export class Rehearsal {
   #shownAt = 0;
   #shownHop: Hop | undefined;
 
-  constructor(lecture: Lecture, port: LessonPort, signal: AbortSignal) {
+  constructor(lecture: Lecture, port: RehearsalPort, signal: AbortSignal) {
     this.#lecture = lecture;
     this.#port = port;
     this.#signal = signal;
-    const { passive } = port;
+    const { passive, pause } = port;
     this.#timetable = new Timetable(
-      { order: this.#order, manifest: this.#manifest, passive, onFailure: this.#onFailure },
+      { order: this.#order, manifest: this.#manifest, passive, pause, onFailure: this.#onFailure },
       signal,
     );
   }
 
-  /** After a failure, the step and those after it have one slide with the error. */
-  async run({ start, steps, recorded }: Chapter): Promise<readonly (readonly Slide[])[]> {
-    const all: (readonly Slide[])[] = [];
+  /** Returns the slides of all steps. */
+  async run(chapter: Chapter): Promise<readonly (readonly Slide[])[]> {
+    const all = [];
+    for await (const slides of this.steps(chapter)) all.push(slides);
+    return all;
+  }
+
+  /** Runs one step at a time. After a failure, the step and those after it have one slide with the error. */
+  async *steps({ start, steps, recorded }: Chapter): AsyncGenerator<readonly Slide[]> {
+    let done = 0;
     if (recorded?.engine !== revision) this.#names = new ChapterNames(this.#order);
     try {
       this.#shownAt = await this.#now();
@@ -107,9 +120,9 @@ export class Rehearsal {
         const slides = await this.#slidesOf(step);
         this.#shownAt = slides.at(-1)!.at;
         if (slides.at(-1)!.at !== from) this.#shownHop = slides.at(-1)!.hop;
-        all.push(slides);
+        done++;
+        yield slides;
       }
-      return all;
     } catch (cause) {
       this.#signal.throwIfAborted();
       const failed = {
@@ -117,7 +130,7 @@ export class Rehearsal {
         vars: this.#vars,
         error: `${this.#step || 'start'}: ${(cause as Error).message}`,
       };
-      return steps.map((step, i) => all[i] ?? [{ ...failed, text: step.text }]);
+      for (const { text } of steps.slice(done)) yield [{ ...failed, text }];
     } finally {
       this.#timetable.stop();
     }
@@ -151,11 +164,16 @@ export class Rehearsal {
     const after = { ...opening, ...result, ...facts.after };
     switch (step.kind) {
       case 'question':
+        if (step.answer !== undefined && step.at !== undefined) {
+          const asked = { ...after, hop: step.hop && this.#lastHop(step.hop) };
+          return [asked, { ...asked, text: step.after ?? step.text, answer: step.answer }];
+        }
         return [{ ...before, requests: result.requests }, await this.#answer(step, after)];
       case 'do':
         return this.#withHops(step, before, after);
       case 'scene':
         return sceneSlides(step, after, {
+          order: this.#order,
           stories: this.#chains,
           requests: [...this.#requests.values()],
         }).catch((error: Error) => {
@@ -200,9 +218,9 @@ export class Rehearsal {
 
   async #answer(step: StepOf<'question'>, after: Slide & Result): Promise<Slide> {
     const sources = { order: this.#order, rows: this.#rows, requests: after.requests };
-    const answer = await (step.measure
-      ? readMeasure(step.measure, sources)
-      : this.#read(step.observe!));
+    const answer =
+      step.answer ??
+      (await (step.measure ? readMeasure(step.measure, sources) : this.#read(step.observe!)));
     return this.#atHop({ ...after, text: step.after ?? step.text, answer }, step.hop);
   }
 
@@ -267,6 +285,7 @@ export class Rehearsal {
     for (let waited = 0; !(await this.#evaluate(until)).passed; waited++) {
       if (waited >= within) throw new Error(`until did not pass within ${within} s`);
       await this.#order({ ask: 'advance', us: SECOND });
+      await this.#port.pause?.();
     }
     await this.#readRows();
     return { ...result, at: await this.#now() };
@@ -285,6 +304,7 @@ export class Rehearsal {
     if (!first && end === undefined) return { at: this.#shownAt, output: '', requests };
     if (first && !('at' in first)) await this.#order({ ask: 'advance', us: GAP_US });
     for (const written of actions) {
+      await this.#port.pause?.();
       if ('at' in written) await runUntil(written.at[0]!);
       const action = (await this.#names?.inAction(written)) ?? written;
       if ('at' in action) {
@@ -381,7 +401,7 @@ export class Rehearsal {
   }
 
   async #now(): Promise<number> {
-    return (await this.#order({ ask: 'scene', kinds: [] })).now;
+    return Math.round((await this.#order({ ask: 'now' })) * 1000);
   }
 
   readonly #manifest = async (name: string): Promise<string> => {

@@ -9,22 +9,22 @@ import type { OpenLecture } from './lecturePlayer.ts';
 import { photographNext } from './lecturePlayer.ts';
 import { SlideCopy } from './SlideCopy.tsx';
 import { SlideText } from './SlideText.tsx';
+import type { Place } from './Walk.ts';
 
-/** The picture of the next slide, once its chapter has been run. */
-function NextSlide({ open: { shown, busy } }: { open: OpenLecture }) {
+/** The picture of the next slide. */
+function NextSlide({ step, slide }: Place) {
   const [photo, setPhoto] = useState<Element>();
   useEffect(() => {
-    if (!shown || busy) return;
     let isWanted = true;
-    photographNext(shown).then((next) => isWanted && setPhoto(next), reportFailure);
+    photographNext({ step, slide }).then((next) => isWanted && setPhoto(next), reportFailure);
     return () => void (isWanted = false);
-  }, [shown, busy]);
-  return photo && <SlideCopy of={photo} />;
+  }, [step, slide]);
+  return <SlideCopy of={photo} />;
 }
 
 /** The planned time of the current step, its notes, its question, and the next slide. */
 export function StepNotes({ open }: { open: OpenLecture }) {
-  const { t } = useTranslation('lecture');
+  const { t, i18n } = useTranslation('lecture');
   const { entry, outline, shown } = open;
   if (!shown) return null;
   const { language, chapters } = entry.lecture;
@@ -50,7 +50,13 @@ export function StepNotes({ open }: { open: OpenLecture }) {
       )}
       <section className="of-next">
         <h2 className="subheading">{t('next')}</h2>
-        <NextSlide open={open} />
+        {next && (
+          <NextSlide
+            key={`${i18n.language} ${open.presses}`}
+            step={shown.step}
+            slide={shown.slide}
+          />
+        )}
         <p>{next ? <SlideText slide={next} language={language} /> : t('end')}</p>
       </section>
     </div>

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Lecture, StepOf } from '../../../../lessons/lecture/Lecture.ts';
-import { secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { lectureSections, secondsOf } from '../../../../lessons/lecture/outline.ts';
 import { keyName } from '../../../base/kit/keyName.ts';
 import { KEYS } from '../../../base/kit/keys.ts';
 import { late } from '../../../base/kit/late.tsx';
@@ -43,7 +43,8 @@ interface TitleProps {
 /** The title of a lecture or of a chapter. */
 export function TitleSlide({ step, lecture, isFirst }: TitleProps) {
   const { t } = useTranslation('lecture');
-  const { language, chapters } = lecture;
+  const { language } = lecture;
+  const chapters = lectureSections(lecture);
   return (
     <div className="slide-title fills">
       <div>

@@ -13,15 +13,19 @@ const { value } = readLecture(
 
 /** A walk through three chapters, each a title and a step of three slides. */
 function start() {
-  const page = { cluster: '', chapter: -1, shown: '', rehearsals: 0, fails: false };
+  const page = { cluster: '', shown: '', rehearsals: 0, fails: false };
+  const done = [0, 0, 0];
+  const steps = [[0], [1, 2, 3]].map((all) => all.map((at) => ({ at, vars: {} })));
   const walk = new Walk(lectureOutline(value), {
-    async rehearse(n) {
-      if (page.fails) throw new Error('no room');
-      page.rehearsals++;
-      page.chapter = n;
-      return [[{ at: 0, vars: {} }], [1, 2, 3].map((at) => ({ at, vars: {} }))];
+    enter: async () => (page.cluster = 'new'),
+    slidesOf: (entry) => (entry.index < done[entry.chapter]! ? steps[entry.index] : undefined),
+    async approach(entry) {
+      if (done[entry.chapter]!++ === 0) page.rehearsals++;
     },
-    seek: async (at) => (page.cluster = `${page.chapter}@${at}`),
+    async seek(entry, at) {
+      if (page.fails) throw new Error('no room');
+      return (page.cluster = `${entry.chapter}@${at}`);
+    },
     show: ({ step, slide, view }) => (page.shown = `${step}.${slide} ${view ?? ''}`.trim()),
     setBusy: () => undefined,
   });
@@ -31,46 +35,26 @@ function start() {
 
 const times = (n: number, move: Move): Move[] => Array.from({ length: n }, () => move);
 
-/** A walk through one chapter: a title, and two steps of two slides. */
-function startInChapter() {
-  const [title, step] = lectureOutline(value);
-  const counts: number[] = [];
-  const page = { shown: '', cluster: -1 };
-  const walk = new Walk([title!, step!, { ...step!, index: 2 }], {
-    async rehearse(_, count) {
-      counts.push(count);
-      page.cluster = -1;
-      return [[0], [1, 2], [3, 4]]
-        .slice(0, count)
-        .map((all) => all.map((at) => ({ at, vars: {} })));
-    },
-    seek: async (at) => (page.cluster = at),
-    show: (shown) => (page.shown = `${shown.step}.${shown.slide}`),
-    setBusy: () => undefined,
-  });
-  return { walk, counts, page };
-}
-
 describe('Walk', () => {
-  it.each([
-    [0, 1, { shown: '1.1', cluster: 2 }],
-    [1, 1, { shown: '2.0', cluster: 3 }],
-    [0, -1, { shown: '0.0', cluster: 0 }],
-  ] as const)(
-    'runs only up to linked slide %i, and the rest at press %i',
-    async (slide, move, end) => {
-      const { walk, counts, page } = startInChapter();
-      await walk.move({ step: 1, slide });
-      expect([counts, walk.isPartial, page.shown]).toEqual([[2], true, `1.${slide}`]);
-      await walk.move(move);
-      expect([counts, walk.isPartial, page]).toEqual([[2, Infinity], false, end]);
-    },
-  );
+  it('runs nothing for a title, until its cluster is asked for', async () => {
+    const { page, walk, press } = start();
+    const arrived = press({ step: 2, slide: 0 });
+    expect(page.shown).toBe('2.0');
+    await arrived;
+    expect(page.rehearsals).toBe(0);
+    await walk.openCluster();
+    expect(page.cluster).toBe('1@0');
+  });
 
-  it('runs the whole chapter behind a title', async () => {
-    const { walk, counts } = startInChapter();
-    await walk.move({ step: 0, slide: 0 });
-    expect(counts).toEqual([Infinity]);
+  it('returns from a detour without showing its slide, and drops it for a press', async () => {
+    const { page, walk, press } = start();
+    await press(1);
+    const visits: string[] = [];
+    const visit = async (view: string) => void visits.push(`${view} behind ${page.shown}`);
+    await walk.detour({ step: 1, slide: 2, visit });
+    expect(page.cluster).toBe('0@1');
+    await Promise.all([walk.detour({ step: 1, slide: 2, visit }), press(1)]);
+    expect(visits).toEqual(['0@3 behind 1.0 0@1']);
   });
 
   it.each([1, 3, 5, 7, 11])('counts each of %i presses that come at once', async (n) => {
@@ -95,14 +79,14 @@ describe('Walk', () => {
 
   it('shows a known slide at once, and restores its cluster afterwards', async () => {
     const { page, press } = start();
-    for (const move of times(4, 1)) await press(move);
-    const restored = press(-1);
-    expect(page).toMatchObject({ shown: '1.2 0@3', cluster: '1@0' });
+    for (const move of times(5, 1)) await press(move);
+    const restored = press(-1, -1);
+    expect(page).toMatchObject({ shown: '1.2 0@3', cluster: '1@1' });
     await restored;
     expect(page.cluster).toBe('0@3');
   });
 
-  it('runs the chapter again after live use, and after a failure', async () => {
+  it('restores the cluster after live use, and after a failure', async () => {
     const { page, walk, press } = start();
     await press(1);
     walk.forgetCluster();
@@ -110,6 +94,6 @@ describe('Walk', () => {
     await expect(press(walk.place)).rejects.toThrow('no room');
     page.fails = false;
     await press(1);
-    expect(page).toMatchObject({ cluster: '0@2', rehearsals: 2 });
+    expect(page).toMatchObject({ cluster: '0@2', rehearsals: 1 });
   });
 });

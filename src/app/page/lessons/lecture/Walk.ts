@@ -12,10 +12,14 @@ export type Move = 1 | -1 | Place;
 
 /** What a walk needs of the page. `View` is what the page has read of a slide's cluster. */
 export interface WalkPort<View> {
-  /** Replaces the cluster by that of a chapter, runs its first `count` steps and returns their slides. */
-  readonly rehearse: (chapter: number, count: number) => Promise<readonly (readonly Slide[])[]>;
-  /** Brings that cluster to a moment. */
-  readonly seek: (at: number) => Promise<View>;
+  /** Replaces the user's cluster with the one that a step's chapter starts from. */
+  readonly enter: (entry: OutlineEntry) => Promise<unknown>;
+  /** Returns a step's slides, if its chapter has been run that far. */
+  readonly slidesOf: (entry: OutlineEntry) => readonly Slide[] | undefined;
+  /** Runs a chapter a little further towards a step, without changing the page's cluster. */
+  readonly approach: (entry: OutlineEntry) => Promise<void>;
+  /** Brings the page's cluster to a moment of a step. */
+  readonly seek: (entry: OutlineEntry, at: number) => Promise<View>;
   readonly show: (shown: Shown<View>) => void;
   /** Is called with true when the cluster is not yet that of the last press, and with false when it is. */
   readonly setBusy: (busy: boolean) => void;
@@ -27,24 +31,29 @@ export interface Shown<View> extends Place {
   readonly view: View | undefined;
 }
 
+/** Work that needs the page's cluster at another slide. */
+interface Detour<View> extends Place {
+  readonly visit: (view: View) => Promise<void>;
+}
+
 /**
- * Moves through the slides of a lecture. Every press counts: one that needs a chapter which has not
- * been run waits for it, with all presses after it. A slide that was seen before is shown at once,
- * and the cluster follows. A walk that begins inside a chapter runs it only that far, so that a link
- * shows its slide sooner. The next press runs all of it.
+ * Moves through the slides of a lecture. A slide waits only until its chapter has been run up to its
+ * step. Every press counts: one that passes a step which has not been run waits for it. A slide that
+ * was seen before is shown at once, and the cluster follows.
  */
 export class Walk<View> {
   readonly #outline: readonly OutlineEntry[];
   readonly #port: WalkPort<View>;
   readonly #moves: Move[] = [];
-  readonly #chapters = new Map<number, readonly (readonly Slide[])[]>();
-  /** By chapter and moment. They outlast another run of the chapter, which has the same result. */
+  /** By step and moment. */
   readonly #views = new Map<string, View>();
   #place: Place = { step: 0, slide: 0 };
-  /** The chapter whose cluster is open, and the moment that it was brought to. */
-  #loaded = -1;
-  #reached = -1;
-  #moveCount = 0;
+  #hasEntered = false;
+  /** The step and moment of the page's cluster. */
+  #reached = '';
+  /** The current slide needs its cluster even if it draws none. */
+  #wantsCluster = false;
+  #detour: Detour<View> | undefined;
   #running: Promise<void> | undefined;
 
   constructor(outline: readonly OutlineEntry[], port: WalkPort<View>) {
@@ -54,9 +63,25 @@ export class Walk<View> {
 
   /** Resolves when the cluster is that of the last press. Rejects when it cannot be opened. */
   move(move: Move): Promise<void> {
-    this.#moveCount++;
+    this.#wantsCluster = false;
+    this.#detour = undefined;
+    // A jump does not depend on the presses before it.
+    if (typeof move === 'object') this.#moves.length = 0;
     this.#moves.push(move);
     this.#advance();
+    return (this.#running ??= this.#follow());
+  }
+
+  /** Opens the cluster of the current slide, even if that is a title or an experiment. */
+  openCluster(): Promise<void> {
+    this.#wantsCluster = true;
+    this.#detour = undefined;
+    return (this.#running ??= this.#follow());
+  }
+
+  /** Takes the cluster to a slide that has been run, and back. A press cancels it. */
+  detour(detour: Detour<View>): Promise<void> {
+    this.#detour = detour;
     return (this.#running ??= this.#follow());
   }
 
@@ -65,40 +90,28 @@ export class Walk<View> {
     while (this.#running) await this.#running.catch(() => undefined);
   }
 
-  /** Records that the cluster was changed or replaced, so that the next move runs its chapter again. */
+  /** Records that the cluster was changed or replaced, so that the next move restores it. */
   forgetCluster(): void {
-    this.#loaded = -1;
-  }
-
-  /** Is true while the open cluster has run only the beginning of its chapter. */
-  get isPartial(): boolean {
-    const count = this.#chapters.get(this.#loaded)?.length;
-    return this.#outline.some(({ chapter, index }) => chapter === this.#loaded && index === count);
+    this.#hasEntered = false;
+    this.#reached = '';
   }
 
   get place(): Place {
     return this.#place;
   }
 
-  /** Returns the slide after a place, if it is known. */
-  after(place: Place): Omit<Shown<View>, 'view'> | undefined {
-    const isLast = this.#slidesOf(place.step)?.[place.slide + 1] === undefined;
-    const [step, slide] = isLast ? [place.step + 1, 0] : [place.step, place.slide + 1];
-    const slides = this.#outline[step] && this.#slidesOf(step);
-    return slides && { step, slide, slides };
-  }
-
   /** Returns a step's slides, if they are known. */
-  #slidesOf(index: number): readonly Slide[] | undefined {
-    const { step, chapter, index: i } = this.#outline[index]!;
-    const own = this.#chapters.get(chapter)?.[i];
+  slidesOf(index: number): readonly Slide[] | undefined {
+    const entry = this.#outline[index]!;
+    const { step } = entry;
+    const own = this.#port.slidesOf(entry);
     return 'do' in step ? own : [{ at: own?.[0]!.at ?? 0, vars: {}, text: step.text }];
   }
 
   /** Takes the waiting moves as far as the slides are known, and shows the result if it can. */
   #advance(): void {
     for (;;) {
-      const slides = this.#slidesOf(this.#place.step);
+      const slides = this.slidesOf(this.#place.step);
       const { step } = this.#place;
       const slide = Math.min(this.#place.slide, (slides?.length ?? Infinity) - 1);
       this.#place = { step, slide };
@@ -114,8 +127,8 @@ export class Walk<View> {
   }
 
   #show(slides: readonly Slide[] | undefined): void {
-    const { step, chapter } = this.#outline[this.#place.step]!;
-    const view = this.#views.get(`${chapter} ${slides?.[this.#place.slide]!.at}`);
+    const { step } = this.#outline[this.#place.step]!;
+    const view = this.#views.get(`${step.id} ${slides?.[this.#place.slide]!.at}`);
     if (slides && (view || !('do' in step))) this.#port.show({ ...this.#place, slides, view });
   }
 
@@ -124,6 +137,7 @@ export class Walk<View> {
     try {
       // Lets `move` store this promise first.
       await Promise.resolve();
+      this.#advance();
       for (let work = this.#approach(); work; work = this.#approach()) {
         await work;
         this.#advance();
@@ -135,29 +149,24 @@ export class Walk<View> {
   }
 
   /** Starts to bring the cluster nearer to the current place. Returns undefined if it is there. */
-  #approach(): Promise<void> | undefined {
-    const { step, chapter, index } = this.#outline[this.#place.step]!;
-    const isFirstMove = this.#moveCount === 1;
-    const slides = this.#chapters.get(chapter)?.[index];
-    // A title is shown at once, so its chapter can run in the background.
-    if (chapter !== this.#loaded || !slides)
-      return this.#load(chapter, isFirstMove && 'do' in step ? index + 1 : Infinity);
-    const { at } = slides[this.#place.slide]!;
-    if (at !== this.#reached) return this.#seek(chapter, at);
-    return this.isPartial && !isFirstMove ? this.#load(chapter, Infinity) : undefined;
+  #approach(): Promise<unknown> | undefined {
+    const detour = this.#detour;
+    const { step, slide } = detour ?? this.#place;
+    const entry = this.#outline[step]!;
+    if (!this.#hasEntered) return this.#port.enter(entry).then(() => (this.#hasEntered = true));
+    if (!('do' in entry.step) && !this.#wantsCluster) return undefined;
+    const slides = this.#port.slidesOf(entry);
+    if (!slides) return this.#port.approach(entry);
+    const { at } = slides[slide]!;
+    const key = `${entry.step.id} ${at}`;
+    if (key !== this.#reached) return this.#seek(entry, at, key);
+    this.#detour = undefined;
+    return detour?.visit(this.#views.get(key)!);
   }
 
-  async #load(chapter: number, count: number): Promise<void> {
-    // A scene that is being shown would begin again if its slide were replaced.
-    const kept = chapter === this.#loaded ? this.#chapters.get(chapter)! : [];
-    this.#loaded = this.#reached = -1;
-    const steps = await this.#port.rehearse(chapter, count);
-    this.#chapters.set(chapter, [...kept, ...steps.slice(kept.length)]);
-    this.#loaded = chapter;
-  }
-
-  async #seek(chapter: number, at: number): Promise<void> {
-    this.#views.set(`${chapter} ${at}`, await this.#port.seek(at));
-    this.#reached = at;
+  async #seek(entry: OutlineEntry, at: number, key: string): Promise<void> {
+    this.#reached = '';
+    this.#views.set(key, await this.#port.seek(entry, at));
+    this.#reached = key;
   }
 }

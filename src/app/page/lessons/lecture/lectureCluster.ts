@@ -1,22 +1,20 @@
-import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
+import { lectureSections } from '../../../../lessons/lecture/outline.ts';
+import type { Order } from '../../../../protocol/orders.ts';
 import type { ProfileRow } from '../../../../protocol/profiles.ts';
-import { chapterConfig } from '../../../../lessons/lecture/chapterConfig.ts';
-import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import { storage } from '../../../base/kit/storage.ts';
 import { clusters } from '../../../base/session/clusters.ts';
 import { session } from '../../../base/session/session.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
+import { setOpenProfile } from '../../../base/stores/contextStore.ts';
 import { LECTURE_PROFILE } from '../../../base/stores/lectureMode.ts';
 import { readTime, useTime } from '../../../base/stores/timeStore.ts';
 import { setLessonWorkAside } from '../../../panels/keep/setAside.ts';
-import { SCENES } from '../../../views/scenes/registry.ts';
-import { PORT } from '../lessonCluster.ts';
-import { loadShellFor } from '../loadShellFor.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import type { Home } from '../spareProfile.ts';
-import { leaveProfile, startInProfile } from '../spareProfile.ts';
-import { Rehearsal } from './Rehearsal.ts';
+import { clearForProfile, leaveProfile } from '../spareProfile.ts';
+import type { Rehearsals } from './Rehearsals.ts';
 
 /** The cluster at the moment of a slide. */
 export interface Moment {
@@ -32,44 +30,51 @@ let home: Home | undefined;
 /** The title of the chapter that the lectures' profile has, if it began in this page. */
 let title = '';
 
-/** Starts a chapter's cluster in the lectures' profile and runs the chapter, or its first `count` steps. */
-export async function rehearseChapter(
-  lecture: Lecture,
-  index: number,
-  signal: AbortSignal,
-  { onSlow, count }: { readonly onSlow: Rehearsal['onSlow']; readonly count?: number },
-) {
-  signal.throwIfAborted();
-  const chapter = lecture.chapters[index]!;
-  const config = chapterConfig(chapter);
-  const wanted = { ...chapter, steps: chapter.steps.slice(0, count) };
-  // The step that needs a scene reports a failed download.
-  for (const step of wanted.steps)
-    if (step.kind === 'scene') fetchLate(SCENES[step.scene].code).catch(() => undefined);
-  setLessonWorkAside(LECTURE_PROFILE, title);
-  // A chapter that runs again keeps its colors, whichever slide is drawn first.
-  const keepsHues = title === plainTitle(chapter.title);
-  title = plainTitle(chapter.title);
-  await startInProfile(
-    LECTURE_PROFILE,
-    config,
-    (left) => {
-      home = left;
-      storage.write(HOME_KEY, JSON.stringify(left));
-    },
-    { keepsHues },
-  );
-  await loadShellFor(wanted);
-  const rehearsal = new Rehearsal(lecture, PORT, signal);
-  rehearsal.onSlow = onSlow;
-  return rehearsal.run(wanted);
+/** Workloads keep their colors within this chapter, or this lecture if its runs take turns. */
+let colored: object | undefined;
+
+function rememberHome(left: Home): void {
+  home = left;
+  storage.write(HOME_KEY, JSON.stringify(left));
 }
 
-/** Seeks to a moment, and resolves once the page has its rows. With `branches`, the future is left. */
-export async function seekTo(at: number, signal: AbortSignal, branches = false): Promise<Moment> {
+/**
+ * Opens a copy of a step's cluster at a moment, in the lectures' profile. The step must have been
+ * rehearsed. Without a moment, it opens the cluster with which the step's chapter starts.
+ */
+export async function showMoment(
+  rehearsals: Rehearsals,
+  entry: OutlineEntry,
+  moment: number | undefined,
+  signal: AbortSignal,
+): Promise<Moment> {
+  const { lecture } = rehearsals;
+  const { hidden, started, steps } = rehearsals.runOf(entry.chapter);
+  const end = moment === undefined ? await started : steps[entry.index]!.end;
   signal.throwIfAborted();
+  setLessonWorkAside(LECTURE_PROFILE, title);
+  title = plainTitle(lectureSections(lecture)[entry.section]!.title);
+  const scope = lecture.order ? lecture : lecture.chapters[entry.chapter];
+  clearForProfile(LECTURE_PROFILE, rememberHome, scope === colored);
+  colored = scope;
+  const at = moment ?? end.at;
+  return reach({ ask: 'showHidden', hidden, profile: LECTURE_PROFILE, end, at }, signal);
+}
+
+/** Seeks to a moment of the open cluster, and leaves its future. */
+export function branchAt(at: number, signal: AbortSignal): Promise<Moment> {
+  return reach({ ask: 'seek', at, undo: true }, signal);
+}
+
+/** Resolves once the page has the rows of the order's moment. */
+async function reach(
+  order: Extract<Order, { ask: 'seek' | 'showHidden' }>,
+  signal: AbortSignal,
+): Promise<Moment> {
+  const { at } = order;
   const { epoch } = readCluster();
-  await session.order({ ask: 'seek', at, undo: branches });
+  const [, profiles] = await Promise.all([session.order(order), clusters.list()]);
+  if (order.ask === 'showHidden') setOpenProfile(order.profile);
   await new Promise<void>((resolve) => {
     const check = (): void => {
       const { epoch: now, crash } = readCluster();
@@ -83,7 +88,7 @@ export async function seekTo(at: number, signal: AbortSignal, branches = false):
     signal.addEventListener('abort', check);
     check();
   });
-  return { cluster: readCluster(), profiles: await clusters.list() };
+  return { cluster: readCluster(), profiles };
 }
 
 /** Deletes the lecture's cluster and returns to the visitor's. What was done in live use is kept. */

@@ -1,7 +1,7 @@
 import i18next from 'i18next';
 import { flushSync } from 'react-dom';
 import { create } from 'zustand';
-import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
@@ -19,14 +19,17 @@ import { setFullScreen } from '../../presenter/fullScreen.ts';
 import type { Deck } from './Deck.ts';
 import { needsCluster, SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
-import { leaveLectureCluster, rehearseChapter, seekTo } from './lectureCluster.ts';
+import { branchAt, leaveLectureCluster, showMoment } from './lectureCluster.ts';
 import { isPrivate, lectureAddress, lectureFragment, slideUrl } from './lectureLink.ts';
 import type { LectureEntry } from './lectureList.ts';
 import { DRAFT_LECTURE } from './lectureList.ts';
 import { fileAt, rememberView, screenOfStep, showRequestOf } from './liveView.ts';
 import type { Photo } from './photograph.tsx';
-import { photograph, photographChapter } from './photograph.tsx';
+import { copyOf, photograph, photographSlides, settle } from './photograph.tsx';
+import { prepareAhead } from './prepareAhead.ts';
+import { isDrawn } from './pictures/isDrawn.ts';
 import type { SlowCommand } from './Rehearsal.ts';
+import { Rehearsals } from './Rehearsals.ts';
 import type { Move, Place, Shown } from './Walk.ts';
 import { Walk } from './Walk.ts';
 import { replaceUrl } from '../../../base/link/writeUrl.ts';
@@ -41,6 +44,8 @@ export interface OpenLecture extends Deck {
   readonly shown: Shown<Moment> | undefined;
   /** The cluster is not yet that of the last press. */
   readonly busy: boolean;
+  /** The number of presses so far. */
+  readonly presses: number;
   readonly slow: SlowCommand | undefined;
   /** The handout is shown in place of the slides. */
   readonly handout: boolean;
@@ -52,10 +57,22 @@ export interface OpenLecture extends Deck {
 
 export const useOpenLecture = create<OpenLecture | undefined>(() => undefined);
 
-let current: { readonly walk: Walk<Moment>; readonly abort: AbortController } | undefined;
+interface Playing {
+  readonly walk: Walk<Moment>;
+  readonly rehearsals: Rehearsals;
+  readonly abort: AbortController;
+}
 
-/** The size at which the stage lays out its slides. */
-let stageSize: Size = SLIDE;
+let current: Playing | undefined;
+
+/** Ends the work that nobody is waiting for: the preparation of other slides, and the next one's photograph. */
+let background = new AbortController();
+
+/** The slide on screen, and the size at which it is laid out. */
+let stage: { readonly element: Element | null; readonly size: Size } = {
+  element: null,
+  size: SLIDE,
+};
 
 /** The photographs of the open lecture's slides that need the cluster, by language, size and place. */
 const photos = new Map<string, Element>();
@@ -104,31 +121,31 @@ function enterScript(): void {
   setLectureMode('script');
 }
 
-function createWalk(open: OpenLecture, signal: AbortSignal): Walk<Moment> {
-  const { entry, lecture, outline } = open;
+async function leaveLesson(): Promise<void> {
+  if (useLessonOpen.getState()) await (await import('../player.ts')).leaveLesson();
+}
+
+function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSignal): Walk<Moment> {
+  const { entry, outline } = open;
   const change = (next: Partial<OpenLecture>): void => void (signal.aborted || update(next));
-  const isMissing = (step: LectureStep): boolean =>
-    needsCluster(step) &&
-    !document.hidden &&
-    !photoOf({ step: outline.findIndex((e) => e.step === step), slide: 0 });
   const earlier = switching;
   const packing = Promise.resolve(isPrivate(entry) ? lectureFragment(entry.source) : undefined);
   if (isPrivate(entry))
     packing.then((fragment) => change({ isTooLarge: !fragment }), reportFailure);
+  const seek = async (step: OutlineEntry, at?: number): Promise<Moment> => {
+    await Promise.all([earlier, branching]);
+    await leaveLesson();
+    return showMoment(rehearsals, step, at, signal);
+  };
   return new Walk(outline, {
-    async rehearse(chapter, count) {
-      await Promise.all([earlier, branching]);
-      if (useLessonOpen.getState()) await (await import('../player.ts')).leaveLesson();
-      const steps = await rehearseChapter(lecture, chapter, signal, {
-        onSlow: (slow) => change({ slow }),
-        count,
-      });
-      const deck = { lecture, outline, size: stageSize };
-      for await (const photo of photographChapter(deck, { chapter, steps }, signal, isMissing))
-        if (!signal.aborted) photos.set(keyOf(photo, deck.size), photo.element);
-      return steps;
+    async enter(step) {
+      // The step's code downloads meanwhile. The walk's next turn reports a failure.
+      if ('do' in step.step) rehearsals.approach(step, false).catch(() => undefined);
+      await seek(step);
     },
-    seek: (at) => seekTo(at, signal),
+    slidesOf: (step) => rehearsals.stepOf(step)?.slides,
+    approach: (step) => rehearsals.approach(step, true),
+    seek,
     show(shown) {
       if (signal.aborted) return;
       update({ shown, error: '' });
@@ -146,7 +163,9 @@ function createWalk(open: OpenLecture, signal: AbortSignal): Walk<Moment> {
 function endWalk(): void {
   const ended = current;
   current = undefined;
+  background.abort();
   ended?.abort.abort();
+  ended?.rehearsals.close();
   if (ended) void inTurn(() => ended.walk.settled());
 }
 
@@ -157,22 +176,57 @@ export function openLecture(entry: LectureEntry, place: Place = { step: 0, slide
   const { lecture } = entry;
   const outline = lectureOutline(lecture);
   const state = { shown: undefined, busy: true, slow: undefined, handout: false, error: '' };
-  const open = { entry, lecture, outline, began: pageClock.now(), ...state };
+  const open = { entry, lecture, outline, began: pageClock.now(), presses: 0, ...state };
   const abort = new AbortController();
   useOpenLecture.setState(open, true);
-  current = { walk: createWalk(open, abort.signal), abort };
+  const rehearsals = new Rehearsals(lecture, (slow) => abort.signal.aborted || update({ slow }));
+  current = { walk: createWalk(open, rehearsals, abort.signal), rehearsals, abort };
   enterScript();
   moveLecture(place);
 }
 
-/** Shows another slide. */
+/** Photographs the slide on screen, so that its picture stays while the cluster is elsewhere. */
+function keepPhoto(): void {
+  const { shown, busy, outline } = useOpenLecture.getState()!;
+  const { element, size } = stage;
+  if (!shown || busy || !element?.isConnected || !needsCluster(outline[shown.step]!.step)) return;
+  if (isDrawn(element)) photos.set(keyOf(shown, size), copyOf(element));
+}
+
+/** Sets the walk in motion. Resolves to false if it has failed, which the slide then reports. */
+async function follow(
+  playing: Playing,
+  start: (walk: Walk<Moment>) => Promise<void>,
+): Promise<boolean> {
+  keepPhoto();
+  try {
+    await start(playing.walk);
+    return true;
+  } catch (error) {
+    // A worker that was restarted has lost the hidden clusters.
+    playing.rehearsals.clear();
+    if (playing === current) update({ error: (error as Error).message });
+    return false;
+  }
+}
+
+/** Resolves when the slide on screen is completely drawn. */
+async function slideDrawn(signal: AbortSignal): Promise<void> {
+  await slideReached();
+  if (stage.element && !signal.aborted) await settle(stage.element, signal);
+}
+
+/** Shows another slide, and then prepares the others. */
 export function moveLecture(move: Move): void {
-  const walking = current;
-  if (useOpenLecture.getState()?.handout) return;
-  walking?.walk.move(move).catch((error: Error) => {
-    if (walking !== current) return;
-    walking.walk.forgetCluster();
-    update({ error: error.message });
+  const [playing, open] = [current, useOpenLecture.getState()];
+  if (!playing || !open || open.handout) return;
+  background.abort();
+  const { signal } = (background = new AbortController());
+  update({ presses: open.presses + 1 });
+  void follow(playing, (walk) => walk.move(move)).then(async (hasArrived) => {
+    await slideDrawn(signal);
+    if (hasArrived)
+      await prepareAhead(playing.rehearsals, open.outline, playing.walk.place.step, signal);
   });
 }
 
@@ -182,17 +236,23 @@ export async function slideReached(): Promise<void> {
 }
 
 /** Shows the first slide of a chapter. */
-export function moveToChapter(chapter: number): void {
-  const step = useOpenLecture.getState()!.outline.findIndex((e) => e.chapter === chapter);
+export function moveToChapter(section: number): void {
+  const step = useOpenLecture.getState()!.outline.findIndex((e) => e.section === section);
   moveLecture({ step, slide: 0 });
 }
 
-/** Shows the whole page with the cluster and the file of the current slide, and starts its clock. */
-export async function goLive(): Promise<void> {
-  const walk = current?.walk;
-  await walk?.settled();
+/** Shows the whole page with the cluster and the file of the current slide, and starts its clock unless `paused`. */
+export async function goLive({ paused = false } = {}): Promise<void> {
+  const playing = current;
+  if (!playing || useOpenLecture.getState()!.handout || useLectureMode.getState() !== 'script')
+    return;
+  const { walk, rehearsals } = playing;
+  background.abort();
+  const { presses } = useOpenLecture.getState()!;
+  await follow(playing, () => walk.openCluster());
+  await rehearsals.idle();
   const open = useOpenLecture.getState();
-  if (!walk || !open?.shown || open.handout) return;
+  if (!open?.shown || open.handout || open.presses !== presses) return;
   const { lecture, outline, shown, error } = open;
   const name = fileAt(lecture, outline[shown.step]!);
   const text =
@@ -214,13 +274,13 @@ export async function goLive(): Promise<void> {
   if (!screen.panel) beginTyping();
   navigate(screen);
   if (error !== '') return;
-  // Without a branch, the clock would repeat the rest of the chapter.
-  branching = seekTo(at, current.abort.signal, true).catch(reportFailure);
+  // Without a branch, the clock would repeat the rest of the step.
+  branching = branchAt(at, current.abort.signal).catch(reportFailure);
   await branching;
   if (walk !== current?.walk || useLectureMode.getState() !== 'live') return;
   showRequestOf(slide);
   choosePace('story');
-  director.play();
+  if (!paused) director.play();
 }
 
 function lendFile(name: string, text: string): void {
@@ -237,38 +297,47 @@ export function returnToScript(): void {
   moveLecture(current.walk.place);
 }
 
-/** Sets the size at which the following chapters are photographed. */
-export function setSlideSize(size: Size): void {
-  stageSize = size;
+/** Sets the element of the slide on screen, and the size at which it is laid out. */
+export function setStage(element: Element | null, size: Size): void {
+  stage = { element, size };
 }
 
-/** Returns the photograph of a slide that needs the cluster, once its chapter has been run. */
-export function photoOf(place: Place, size = stageSize): Element | undefined {
+/** Returns the photograph of a slide that needs the cluster, if it has been drawn before. */
+export function photoOf(place: Place, size = stage.size): Element | undefined {
   return photos.get(keyOf(place, size));
 }
 
-/** Returns a photograph of the slide after a place, if it is known. */
+/** Returns a photograph of the slide after the one on screen, unless a press comes first. */
 export async function photographNext(place: Place): Promise<Element | undefined> {
-  const open = useOpenLecture.getState();
-  const next = current?.walk.after(place);
-  // The notes ask again when the rest of the chapter has been run.
-  if (!next && current?.walk.isPartial && useLectureMode.getState() === 'script')
-    moveLecture(current.walk.place);
-  if (!open || !next) return undefined;
-  if (needsCluster(open.outline[next.step]!.step)) return photoOf(next, SLIDE);
-  return photograph({ ...open, shown: { ...next, view: undefined } });
-}
-
-/** Runs the slide's chapter again, as for photographs in another language. */
-export function rehearseAgain(): void {
-  if (!current || useLectureMode.getState() !== 'script') return;
-  current.walk.forgetCluster();
-  moveLecture(current.walk.place);
+  const [playing, open, { signal }] = [current, useOpenLecture.getState(), background];
+  if (!playing || !open) return undefined;
+  const { walk, rehearsals } = playing;
+  if (walk.place.step !== place.step || walk.place.slide !== place.slide) return undefined;
+  const isLast = !walk.slidesOf(place.step)?.[place.slide + 1];
+  const next = isLast ? { step: place.step + 1, slide: 0 } : { ...place, slide: place.slide + 1 };
+  const entry = open.outline[next.step];
+  if (!entry) return undefined;
+  await prepareAhead(rehearsals, [entry], 0, signal);
+  const slides = walk.slidesOf(next.step);
+  if (!slides) return undefined;
+  const draw = (view?: Moment) => photograph({ ...open, shown: { ...next, slides, view } }, signal);
+  if (!needsCluster(entry.step)) return draw();
+  // The slide on screen needs its own photograph while the cluster is away.
+  if (!photoOf(place)) await slideDrawn(signal);
+  const visit = async (view: Moment): Promise<void> => {
+    const photo = await draw(view);
+    if (!signal.aborted) photos.set(keyOf(next, SLIDE), photo);
+  };
+  if (!signal.aborted && !photoOf(next, SLIDE))
+    await follow(playing, () => walk.detour({ ...next, visit }));
+  return photoOf(next, SLIDE);
 }
 
 /** Shows the handout in place of the slides. */
 export function openHandout(): void {
-  if (current && useLectureMode.getState() === 'script') update({ handout: true });
+  if (!current || useLectureMode.getState() !== 'script') return;
+  background.abort();
+  update({ handout: true });
 }
 
 /** Opens the handout of a lecture. */
@@ -280,25 +349,24 @@ export function printLecture(entry: LectureEntry): void {
 /** Returns from the handout to the slide that was left. */
 export function closeHandout(): void {
   update({ handout: false });
-  rehearseAgain();
+  if (!current) return;
+  current.walk.forgetCluster();
+  moveLecture(current.walk.place);
 }
 
-/** Runs chapters, and hands over a photograph of each of their slides. */
+/** Hands over a photograph of each slide of a lecture, or of one chapter. */
 async function photographAll(
   deck: Deck,
-  chapters: readonly number[],
-  { signal, onPhoto, onSlow }: Listener,
+  rehearsals: Rehearsals,
+  { signal, onPhoto }: Listener,
+  chapter?: number,
 ): Promise<void> {
   try {
-    if (useLessonOpen.getState()) await (await import('../player.ts')).leaveLesson();
-    for (const chapter of chapters) {
-      const steps = await rehearseChapter(deck.lecture, chapter, signal, { onSlow });
-      for await (const photo of photographChapter(deck, { chapter, steps }, signal)) {
-        signal.throwIfAborted();
-        onPhoto(photo);
-        // In a hidden window the next slide would not be laid out.
-        if (document.hidden) await new Promise(requestAnimationFrame);
-      }
+    await leaveLesson();
+    for await (const photo of photographSlides(deck, rehearsals, signal, chapter)) {
+      onPhoto(photo);
+      // In a hidden window the next slide would not be laid out.
+      if (document.hidden) await new Promise(requestAnimationFrame);
     }
   } catch (error) {
     if (!signal.aborted) throw error;
@@ -314,10 +382,14 @@ interface Listener {
 
 /** Photographs all slides of the open lecture. Its next move waits for that. */
 export async function photographLecture(deck: Deck, listener: Listener): Promise<void> {
+  if (!current) return;
+  const { walk, rehearsals } = current;
   // A move that is under way must end first, because it would wait for this run.
-  await current?.walk.settled();
-  const chapters = [...deck.lecture.chapters.keys()];
-  const run = Promise.resolve(branching).then(() => photographAll(deck, chapters, listener));
+  await walk.settled();
+  const stop = useOpenLecture.subscribe((open) => listener.onSlow(open?.slow));
+  const run = Promise.resolve(branching)
+    .then(() => photographAll(deck, rehearsals, listener))
+    .finally(stop);
   branching = run.catch(() => undefined);
   return run;
 }
@@ -326,7 +398,12 @@ export async function photographLecture(deck: Deck, listener: Listener): Promise
 export function photographDraft(deck: Deck, chapter: number, listener: Listener): Promise<unknown> {
   return inTurn(async () => {
     if (current || listener.signal.aborted) return;
-    await photographAll(deck, [chapter], listener).finally(() => current ?? leaveLectureCluster());
+    const rehearsals = new Rehearsals(deck.lecture, listener.onSlow);
+    listener.signal.addEventListener('abort', () => rehearsals.close());
+    await photographAll(deck, rehearsals, listener, chapter).finally(() => {
+      rehearsals.close();
+      return current ?? leaveLectureCluster();
+    });
   });
 }
 

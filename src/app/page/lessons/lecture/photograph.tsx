@@ -1,7 +1,6 @@
 import i18next from 'i18next';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { pageClock } from '../../../base/kit/pageClock.ts';
@@ -10,8 +9,8 @@ import { ChapterBar } from './ChapterBar.tsx';
 import type { Deck, DrawnSlide } from './Deck.ts';
 import { SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
-import { seekTo } from './lectureCluster.ts';
-import type { Slide } from './Slide.ts';
+import { showMoment } from './lectureCluster.ts';
+import type { Rehearsals } from './Rehearsals.ts';
 import { isUpright } from './slideSize.ts';
 import { SlideView } from './SlideView.tsx';
 import type { Shown } from './Walk.ts';
@@ -36,7 +35,8 @@ function nextFrame(): Promise<void> {
   });
 }
 
-async function settle(element: Element): Promise<void> {
+/** Resolves when a slide is completely drawn, or soon after the signal aborts. */
+export async function settle(element: Element, signal?: AbortSignal): Promise<void> {
   let quiet = 0;
   let progress: number | undefined;
   const observer = new MutationObserver(() => (quiet = 0));
@@ -47,6 +47,7 @@ async function settle(element: Element): Promise<void> {
     n++
   ) {
     await nextFrame();
+    if (signal?.aborted) break;
     // A replay of the past may take any number of frames, so only those without progress count.
     const replayed = element.querySelector('progress')?.value;
     if (replayed !== progress) [n, progress] = [0, replayed];
@@ -57,8 +58,22 @@ async function settle(element: Element): Promise<void> {
   observer.disconnect();
 }
 
+/** Returns a copy of a slide's elements as they are now. */
+export function copyOf(element: Element): Element {
+  // A copy has only attributes, and not what is chosen in a list.
+  for (const option of element.querySelectorAll('option:checked'))
+    option.setAttribute('selected', '');
+  const copy = element.cloneNode(true) as Element;
+  // Scripts and screen readers must find only the slide that is shown.
+  for (const name of ['data-id', 'data-actor', 'aria-live'])
+    for (const part of copy.querySelectorAll(`[${name}]`)) part.removeAttribute(name);
+  // Radio buttons with one name are one group, of which only the last copy would stay checked.
+  for (const input of copy.querySelectorAll('input[name]')) input.removeAttribute('name');
+  return copy;
+}
+
 /** Draws a slide out of sight, from the cluster as it is now, and returns a copy of its elements. */
-export async function photograph(drawn: DrawnSlide): Promise<Element> {
+export async function photograph(drawn: DrawnSlide, signal?: AbortSignal): Promise<Element> {
   await loadTexts(i18next.language, ['lecture', 'keys', 'presenter', 'canvas', 'tags']);
   const element = document.createElement('div');
   element.className = 'lecture-slide unseen';
@@ -78,17 +93,8 @@ export async function photograph(drawn: DrawnSlide): Promise<Element> {
         </Guard>,
       ),
     );
-    await settle(element);
-    // A copy has only attributes, and not what is chosen in a list.
-    for (const option of element.querySelectorAll('option:checked'))
-      option.setAttribute('selected', '');
-    const copy = element.cloneNode(true) as Element;
-    // Scripts and screen readers must find only the slide that is shown.
-    for (const name of ['data-id', 'data-actor', 'aria-live'])
-      for (const part of copy.querySelectorAll(`[${name}]`)) part.removeAttribute(name);
-    // Radio buttons with one name are one group, of which only the last copy would stay checked.
-    for (const input of copy.querySelectorAll('input[name]')) input.removeAttribute('name');
-    return copy;
+    await settle(element, signal);
+    return copyOf(element);
   } finally {
     root.unmount();
     element.remove();
@@ -100,28 +106,31 @@ export interface Photo extends Shown<Moment> {
   readonly element: Element;
 }
 
-/** A chapter that has been run: its index, and the slides of its steps. */
-interface Rehearsed {
-  readonly chapter: number;
-  readonly steps: readonly (readonly Slide[])[];
-}
-
-/** Photographs the slides of the chapter whose cluster is open, each at its moment. */
-export async function* photographChapter(
+/** Photographs the slides of a lecture or of one chapter, in the order of presentation. */
+export async function* photographSlides(
   deck: Deck,
-  { chapter, steps }: Rehearsed,
+  rehearsals: Rehearsals,
   signal: AbortSignal,
-  isWanted: (step: LectureStep) => boolean = () => true,
+  chapter?: number,
 ): AsyncGenerator<Photo> {
-  let reached: { readonly at: number; readonly view: Moment } | undefined;
   for (const [step, entry] of deck.outline.entries()) {
-    if (entry.chapter !== chapter || !isWanted(entry.step)) continue;
-    const slides = steps[entry.index] ?? [];
-    for (const [slide, { at }] of slides.entries()) {
+    if (entry.chapter !== (chapter ?? entry.chapter)) continue;
+    const acts = 'do' in entry.step;
+    while ('do' in entry.step && !rehearsals.stepOf(entry)) {
       signal.throwIfAborted();
-      if (reached?.at !== at) reached = { at, view: await seekTo(at, signal) };
-      const shown = { step, slide, slides, view: reached.view };
-      yield { ...shown, element: await photograph({ ...deck, shown }) };
+      await rehearsals.approach(entry, true);
+    }
+    const slides = acts
+      ? rehearsals.stepOf(entry)!.slides
+      : [{ at: 0, vars: {}, text: entry.step.text }];
+    let view: Moment | undefined;
+    for (const [slide, { at }] of slides.entries()) {
+      if (acts && slides[slide - 1]?.at !== at)
+        view = await showMoment(rehearsals, entry, at, signal);
+      const shown = { step, slide, slides, view };
+      const element = await photograph({ ...deck, shown }, signal);
+      signal.throwIfAborted();
+      yield { ...shown, element };
     }
   }
 }

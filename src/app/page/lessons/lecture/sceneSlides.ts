@@ -1,5 +1,6 @@
 import type { StepOf } from '../../../../lessons/lecture/Lecture.ts';
 import { fill } from '../../../../lessons/variables.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import type { Story } from '../../../base/story/Hop.ts';
@@ -9,6 +10,7 @@ import type { Slide } from './Slide.ts';
 
 /** What has happened in a chapter so far, oldest first. */
 interface History {
+  readonly order: SendOrder;
   readonly stories: readonly Story[];
   readonly requests: readonly RequestPath[];
 }
@@ -17,14 +19,18 @@ async function sceneOf(step: StepOf<'scene'>, slide: Slide, history: History): P
   const { ago, beat, services, later, tally } = step;
   const { requests = [] } = slide;
   const asInView = beat !== undefined || requests.length === 0;
-  const scene = await findScene(step.scene, {
-    story: history.stories.at(-1),
-    earlier: history.stories.slice(0, -1),
-    requests: asInView ? history.requests : requests,
-    select: step.select && fill(step.select, slide.vars),
-    at: ago === undefined ? undefined : slide.at - Math.round(ago * 1e6),
-    path: { asInView, services, later, tally },
-  });
+  const scene = await findScene(
+    step.scene,
+    {
+      story: history.stories.at(-1),
+      earlier: history.stories.slice(0, -1),
+      requests: asInView ? history.requests : requests,
+      select: step.select && fill(step.select, slide.vars),
+      at: ago === undefined ? undefined : slide.at - Math.round(ago * 1e6),
+      path: { asInView, services, later, tally },
+    },
+    history.order,
+  );
   if (!scene) throw new Error(`nothing has happened that the scene ${step.scene} shows`);
   return scene;
 }

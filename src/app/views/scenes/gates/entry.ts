@@ -1,5 +1,4 @@
 import { withTexts } from '../../../base/i18n/withTexts.ts';
-import { session } from '../../../base/session/session.ts';
 import { meetsGates } from '../sceneHops.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
 import { sceneSource } from '../SceneEntry.ts';
@@ -13,7 +12,7 @@ export const gates: SceneEntry = {
   code,
   explain: (hop) =>
     meetsGates(hop)
-      ? sceneSource(code, () => session.order({ ask: 'passage', row: hop.row }), { at: hop.at })
+      ? sceneSource(code, (order) => order({ ask: 'passage', row: hop.row }), { at: hop.at })
       : undefined,
 };
 

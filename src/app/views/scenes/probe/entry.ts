@@ -1,5 +1,4 @@
 import { withTexts } from '../../../base/i18n/withTexts.ts';
-import { session } from '../../../base/session/session.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import { fullName, objectRef } from '../../../base/story/objectKey.ts';
 import type { SceneEntry, SceneSource } from '../SceneEntry.ts';
@@ -25,7 +24,7 @@ function failureBehind(hop: Hop, hops: readonly Hop[]): Hop | undefined {
 export function probeSource(question: { event?: string; at?: number } = {}): SceneSource {
   // An Event's name is that of its Pod with a suffix.
   const select = question.event?.replace(/^(.*)\.\w*$/, 'Pod/$1');
-  return sceneSource(code, () => session.order({ ask: 'probing', ...question }), {
+  return sceneSource(code, (order) => order({ ask: 'probing', ...question }), {
     at: question.at,
     select,
   });
@@ -39,11 +38,11 @@ export const probe: SceneEntry = {
     return event ? probeSource({ event, at: hop.at }) : undefined;
   },
   // A probe belongs to the story of its Pod's creation, not to that of the last action.
-  find: ({ select, at }) =>
+  find: ({ select, at }, order) =>
     probeSource({
       ...(select && { event: `${parseKey(select).fullName}.` }),
       ...(at !== undefined && { at }),
-    }).load(),
+    }).load(order),
 };
 
 declare global {

@@ -1,5 +1,4 @@
 import { withTexts } from '../../../base/i18n/withTexts.ts';
-import { session } from '../../../base/session/session.ts';
 import { reconciliationOf } from '../sceneHops.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
 import { sceneSource } from '../SceneEntry.ts';
@@ -14,7 +13,7 @@ export const reconcile: SceneEntry = {
   view: 'application',
   explain(hop, hops, hasOwner) {
     const question = reconciliationOf(hop, hops, hasOwner);
-    return question && sceneSource(code, () => session.order(question), { at: hop.at });
+    return question && sceneSource(code, (order) => order(question), { at: hop.at });
   },
 };
 

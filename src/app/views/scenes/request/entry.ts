@@ -6,7 +6,7 @@ const code = withTexts(['path'], () => import('./requestScene.tsx'));
 export const request: SceneEntry = {
   code,
   view: 'traffic',
-  find: async ({ requests, path }) => (await code()).requestScene(requests, path),
+  find: async ({ requests, path }, order) => (await code()).requestScene(order, requests, path),
 };
 
 const legCode = withTexts(['path', 'legs'], () => import('./legScene.tsx'));
@@ -17,6 +17,6 @@ export function legEntry(leg: 'name' | 'network'): SceneEntry {
     code: legCode,
     view: 'traffic',
     leg,
-    find: async () => (await legCode()).legScene(leg),
+    find: async (_, order) => (await legCode()).legScene(order, leg),
   };
 }

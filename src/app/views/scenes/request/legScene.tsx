@@ -1,11 +1,14 @@
-import { session } from '../../../base/session/session.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import { LEG_PICTURES } from '../../traffic/legs/legPictures.ts';
 import { readLeg } from './readRequest.ts';
 
 /** Returns the scene of one leg, for the newest command's last request that has it. */
-export async function legScene(leg: keyof typeof LEG_PICTURES): Promise<Scene | undefined> {
-  const request = await readLeg((order) => session.order(order), leg);
+export async function legScene(
+  order: SendOrder,
+  leg: keyof typeof LEG_PICTURES,
+): Promise<Scene | undefined> {
+  const request = await readLeg(order, leg);
   if (!request) return undefined;
   const { Picture, beatsOf } = LEG_PICTURES[leg];
   return {

@@ -3,14 +3,15 @@ import type { Scene } from '../../../base/stores/Scene.ts';
 import { PathPicture } from '../../traffic/path/PathPicture.tsx';
 import { readRequest } from './readRequest.ts';
 import type { PathChoice } from '../SceneEntry.ts';
-import { session } from '../../../base/session/session.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
 
-/** Returns the scene of one of these requests on the page's cluster. */
+/** Returns the scene of one of these requests. */
 export async function requestScene(
+  order: SendOrder,
   requests: readonly RequestPath[],
   choice?: PathChoice,
 ): Promise<Scene | undefined> {
-  const facts = await readRequest((order) => session.order(order), requests, choice);
+  const facts = await readRequest(order, requests, choice);
   if (!facts) return undefined;
   const { request, tally, count, later, beats } = facts;
   return {

@@ -6,5 +6,5 @@ const code = withTexts(['rollout'], () => import('./rolloutScene.tsx'));
 export const rollout: SceneEntry = {
   code,
   view: 'application',
-  find: async ({ select }) => (await code()).rolloutScene(select),
+  find: async ({ select }, order) => (await code()).rolloutScene(order, select),
 };

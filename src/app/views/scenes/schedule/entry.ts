@@ -6,6 +6,7 @@ import { binaryOf } from '../../../base/story/actors.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import { isRefusal, podOf } from '../sceneHops.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
+import { pageOrder } from '../SceneEntry.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 
 const code = () => import('./loadScene.tsx');
@@ -29,8 +30,9 @@ function repeats(refusal: Hop, later: Hop): boolean {
 export async function loadScheduling(
   question: SchedulingQuestion,
   brief = false,
+  order = pageOrder,
 ): Promise<Scene | undefined> {
-  return (await code()).loadScene(question, brief);
+  return (await code()).loadScene(question, brief, order);
 }
 
 /** Opens the scheduling scene for a decision. Only the first Pod that a story places gets every beat. */
@@ -43,7 +45,7 @@ const cue: CueOf = (hop, story) => {
   if (decisions.findIndex((h) => h.n === hop.n) >= SCENES_MAX) return undefined;
   const [first] = decisions;
   return {
-    load: () => loadScheduling({ key, hopAt: at }, placed && first?.n !== hop.n),
+    load: (order) => loadScheduling({ key, hopAt: at }, placed && first?.n !== hop.n, order),
     covers: (later) =>
       later.root === root &&
       later.at - at < BATCH_US &&
@@ -55,9 +57,13 @@ export const schedule: SceneEntry = {
   code,
   view: 'cluster',
   cue,
-  find: async ({ select, at }) =>
+  find: async ({ select, at }, order) =>
     select
-      ? loadScheduling({ key: parseKey(select).fullName, ...(at !== undefined && { hopAt: at }) })
+      ? loadScheduling(
+          { key: parseKey(select).fullName, ...(at !== undefined && { hopAt: at }) },
+          false,
+          order,
+        )
       : undefined,
 };
 

@@ -2,7 +2,7 @@ import i18next from 'i18next';
 import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
-import { session } from '../../../base/session/session.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -21,9 +21,10 @@ import { showOf } from './Show.ts';
 export async function loadScene(
   question: SchedulingQuestion,
   brief: boolean,
+  order: SendOrder,
 ): Promise<Scene | undefined> {
   const [answer] = await Promise.all([
-    session.order({ ask: 'scheduling', ...question }),
+    order({ ask: 'scheduling', ...question }),
     loadTexts(i18next.language, ['schedule']),
   ]);
   if (!answer || answer.first.nodes.length === 0) return undefined;

@@ -1,5 +1,4 @@
 import { withTexts } from '../../../base/i18n/withTexts.ts';
-import { session } from '../../../base/session/session.ts';
 import { isWrite } from '../sceneHops.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
 import { sceneSource } from '../SceneEntry.ts';
@@ -13,7 +12,7 @@ export const write: SceneEntry = {
   code,
   explain: (hop) =>
     isWrite(hop)
-      ? sceneSource(code, () => session.order({ ask: 'replication', row: hop.row }), { at: hop.at })
+      ? sceneSource(code, (order) => order({ ask: 'replication', row: hop.row }), { at: hop.at })
       : undefined,
 };
 

@@ -1,0 +1,93 @@
+import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
+import { loadShell, runsCommands } from '../../../../lessons/runCommand.ts';
+import { fetchLate } from '../../../base/kit/fetchLate.ts';
+import { SCENES } from '../../../views/scenes/registry.ts';
+import { loadShellFor } from '../loadShellFor.ts';
+import type { RehearsedStep } from './ChapterRun.ts';
+import { ChapterRun } from './ChapterRun.ts';
+import type { Rehearsal } from './Rehearsal.ts';
+
+/** The most hidden clusters of a lecture. Each keeps its past, which takes 10 MB or more. */
+export const RUNS_MAX = 16;
+
+/** The runs of a lecture's chapters. Each goes only as far as it is asked to, and continues from there. */
+export class Rehearsals {
+  readonly lecture: Lecture;
+  readonly #onSlow: Rehearsal['onSlow'];
+  /** By chapter. The most recently used one is last. */
+  readonly #runs = new Map<number, ChapterRun>();
+  #turns: Promise<unknown> = Promise.resolve();
+  #isClosed = false;
+  /** The step whose code was requested last. */
+  #fetched: OutlineEntry | undefined;
+
+  constructor(lecture: Lecture, onSlow: Rehearsal['onSlow']) {
+    this.lecture = lecture;
+    this.#onSlow = onSlow;
+  }
+
+  /** Returns a step, if its chapter has been run that far. */
+  stepOf({ chapter, index }: OutlineEntry): RehearsedStep | undefined {
+    return this.#runs.get(chapter)?.steps[index];
+  }
+
+  /** Returns a chapter's run, which the first call starts. */
+  runOf(chapter: number): ChapterRun {
+    if (this.#isClosed) throw new Error('the lecture was closed');
+    const { lecture } = this;
+    const run =
+      this.#runs.get(chapter) ?? new ChapterRun(lecture, lecture.chapters[chapter]!, this.#onSlow);
+    this.#runs.delete(chapter);
+    this.#runs.set(chapter, run);
+    if (this.#runs.size > RUNS_MAX) this.#drop(this.#runs.keys().next().value!);
+    return run;
+  }
+
+  /** Runs a chapter for one turn towards a step. `isAwaited` means that the user is waiting for it. */
+  async approach(entry: OutlineEntry, isAwaited: boolean): Promise<void> {
+    await this.#fetchCode(entry, isAwaited);
+    const turn = this.#turns.then(() =>
+      this.stepOf(entry) ? undefined : this.runOf(entry.chapter).takeTurn(),
+    );
+    this.#turns = turn.catch(() => this.#drop(entry.chapter));
+    await turn;
+  }
+
+  /** Resolves when the turn that is under way has ended. */
+  async idle(): Promise<void> {
+    await this.#turns;
+  }
+
+  /** Deletes all runs, so that they start again when they are needed. */
+  clear(): void {
+    for (const chapter of this.#runs.keys()) this.#drop(chapter);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.clear();
+  }
+
+  #drop(chapter: number): void {
+    this.#runs.get(chapter)?.close();
+    this.#runs.delete(chapter);
+  }
+
+  /** In the background, a failed download must neither show a notice nor become a slide's error. */
+  async #fetchCode(entry: OutlineEntry, isAwaited: boolean): Promise<void> {
+    if (entry === this.#fetched) return;
+    const { start, steps: all } = this.lecture.chapters[entry.chapter]!;
+    const steps = all.slice(this.#runs.get(entry.chapter)?.steps.length, entry.index + 1);
+    const scenes = Promise.all(
+      steps
+        .filter((step) => step.kind === 'scene')
+        .map(({ scene }) => fetchLate(SCENES[scene].code)),
+    );
+    // The step that needs a scene reports a failed download.
+    scenes.catch(() => undefined);
+    if (isAwaited) await loadShellFor({ start, steps });
+    else await Promise.all([scenes, runsCommands({ start, steps }) && fetchLate(loadShell)]);
+    this.#fetched = entry;
+  }
+}
