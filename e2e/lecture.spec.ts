@@ -236,6 +236,41 @@ test("the URL of a teacher's slide opens in another browser, and replaces no lec
   await other.close();
 });
 
+const REORDERED = `${OWN}  - title: Two
+    steps:
+      - { id: title, kind: title, text: Welcome }
+      - { id: quiz, kind: question, text: Which?, at: 20s, options: [value: A, value: B], answer: B }
+order:
+  - { title: Opening, steps: [title, later] }
+  - { title: Closing, steps: [quiz, run] }
+`;
+
+test('slides, chapters, notes and the handout follow the order of presentation', async ({
+  page,
+}) => {
+  await page.goto(`${linkTo(REORDERED)}&step=2`);
+  await expectSlide(page, 'later.1');
+  const later = await hash(page);
+  await page.keyboard.press('s');
+  await expect(byId(page, 'slide/copy')).toContainText(/Opening.*Closing.*3 \/ 5.*Which\?/);
+  await expectSlide(page, 'later.1');
+  expect(await hash(page)).toBe(later);
+  await page.keyboard.press('s');
+  await byId(page, 'chapter/2').click();
+  await expectSlide(page, 'quiz.1');
+  await page.keyboard.press('PageDown');
+  await expect(byId(page, 'choice/B')).toHaveAttribute('data-right');
+  await page.keyboard.press('Home');
+  await expect(page.getByRole('list', { name: 'Chapters' })).toHaveText(/Opening.*Closing/);
+  await page.keyboard.press('Control+p');
+  await expect(byId(page, 'handout').locator('article > section')).toHaveText([
+    /Welcome/,
+    /Later/,
+    /Which/,
+    /web.*Run it/,
+  ]);
+});
+
 test('a lecture that is too large for a link says so, and is shared as a file', async ({
   page,
 }) => {

@@ -18,7 +18,7 @@ export default defineConfig({
   ...tests,
   testDir: '.',
   testMatch:
-    /(page|answers|classroom|classLinks|experiments|lasting|load|policies|race|scenes|slides|stream|timeFrame|view)\.ts$/,
+    /(page|answers|classroom|classLinks|experiments|lasting|lecture|load|policies|race|scenes|slides|stream|timeFrame|view)\.ts$/,
   outputDir: '../../test-results/bench',
   workers: 1,
   reporter: 'line',

@@ -21,6 +21,7 @@ const SHORT = [
   'reload',
   'scenes',
   'slides',
+  'lecture',
   'stream',
   'race',
   'policy-page',

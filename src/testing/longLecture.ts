@@ -1,5 +1,7 @@
+import { EPOCH, SECOND } from '../engine/sim/time.ts';
+
 /** Returns the actions of a recording that scales or updates a Deployment every 15 s, with their times, s. */
-export function repeatedChanges(count: number): readonly { run: string; at: number }[] {
+function repeatedChanges(count: number): readonly { run: string; at: number }[] {
   return Array.from({ length: count }, (_, n) => {
     const change =
       n % 3 === 0
@@ -27,4 +29,27 @@ export function longLecture(slides: number, form: 'recorded' | 'written'): strin
     steps,
   };
   return JSON.stringify({ id: 'long', title: 'Long', chapters: [chapter] });
+}
+
+/** Returns the same lecture as release 1.1.0 stored it during the recording, with thumbnails of the usual size. */
+export function longRecording(count: number): string {
+  const changes = repeatedChanges(count);
+  const actions = changes.map(({ run, at }, n) => ({
+    commands: [n],
+    at: EPOCH + at * SECOND,
+    fields: { at: `${at}s` },
+    script: { is: 'line', text: run, namespace: 'default', files: {} },
+  }));
+  const slides = changes.map(({ at }, n) => ({
+    id: `slide-${n + 1}`,
+    at: EPOCH + (at + 14) * SECOND,
+    history: '',
+    picture: { kind: 'tour' },
+    title: '',
+    text: `Slide ${n + 1}`,
+    notes: '',
+    thumbnail: `data:image/svg+xml,<svg xmlns="http://www.w3.org/2000/svg" id="${String(n).padEnd(10_000, '-')}"/>`,
+  }));
+  const chapters = [{ title: 'Changes', start: { cluster: 'small' }, actions, slides }];
+  return JSON.stringify({ id: 'long', title: 'Long', language: 'en', added: count, chapters });
 }

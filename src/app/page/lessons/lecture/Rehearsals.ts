@@ -11,6 +11,9 @@ import type { Rehearsal } from './Rehearsal.ts';
 /** The most hidden clusters of a lecture. Each keeps its past, which takes 10 MB or more. */
 export const RUNS_MAX = 16;
 
+/** Is a function of its own, so that its failure does not count as the user's first attempt. */
+const prefetchShell = () => loadShell();
+
 /** The runs of a lecture's chapters. Each goes only as far as it is asked to, and continues from there. */
 export class Rehearsals {
   readonly lecture: Lecture;
@@ -87,7 +90,7 @@ export class Rehearsals {
     // The step that needs a scene reports a failed download.
     scenes.catch(() => undefined);
     if (isAwaited) await loadShellFor({ start, steps });
-    else await Promise.all([scenes, runsCommands({ start, steps }) && fetchLate(loadShell)]);
+    else await Promise.all([scenes, runsCommands({ start, steps }) && fetchLate(prefetchShell)]);
     this.#fetched = entry;
   }
 }
