@@ -10,7 +10,8 @@ import type { Slide } from './Slide.ts';
 
 /** What has happened in a chapter so far, oldest first. */
 interface History {
-  readonly order: SendOrder;
+  /** Without it, the scene is read from the cluster that the page shows. */
+  readonly order?: SendOrder;
   readonly stories: readonly Story[];
   readonly requests: readonly RequestPath[];
 }
