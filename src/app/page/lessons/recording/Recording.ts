@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { ACTION_RESULTS } from './evidence/SlideEvidence.ts';
+import { ACTION_RESULTS, SLIDE_EVIDENCE } from './evidence/SlideEvidence.ts';
 
 const fields = v.record(v.string(), v.unknown());
 
@@ -48,6 +48,7 @@ const moment = v.object({
   /** A hash of the cluster's configuration and its commands up to `at`. */
   history: v.string(),
   picture: fields,
+  evidence: v.optional(SLIDE_EVIDENCE),
   thumbnail: image,
   /** The thumbnail without its callouts, if it has any. */
   bareThumbnail: image,

@@ -3,6 +3,7 @@ import { translate } from '../../../base/kit/translate.ts';
 import { notedScripts } from '../../../base/session/scriptJournal.ts';
 import { session } from '../../../base/session/session.ts';
 import { comparing } from '../../../base/stores/comparing.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import type { NewSlide } from './operations.ts';
@@ -39,6 +40,7 @@ async function capture({ isQuestion }: Target) {
   if (comparing.getState()) throw new Error(translate('recording:refusal.comparison'));
   // While a hop is lit, the page's clock shows its arrival, which the cluster has not reached yet.
   const at = Math.min(readTime().now, session.now);
+  const problems = useProblems.getState();
   const onPage = slidePicture(at);
   const losesScene = isQuestion && onPage['kind'] === 'scene';
   const picture = losesScene ? viewBehindScene() : onPage;
@@ -48,13 +50,15 @@ async function capture({ isQuestion }: Target) {
   const drawing = drawThumbnail()
     .then((thumbnail) => ({ thumbnail }))
     .catch(() => undefined);
-  return { shown: { at, picture, ...(await proposal) }, difference, drawing } as const;
+  return { shown: { at, picture, ...(await proposal) }, difference, drawing, problems } as const;
 }
 
 function newSlide({ moment, proposed }: Take, { isQuestion }: Target): NewSlide {
   if (!isQuestion) return { kind: 'moment', ...moment, ...proposed, proposed };
   const texts = { title: translate('recording:newQuestion'), text: '', explanation: '' };
-  return { kind: 'question', ...moment, ...texts, options: ['', ''], answer: 0 };
+  // The last command's output would often give the answer away.
+  const evidence = moment.evidence && { ...moment.evidence, fields: {} };
+  return { kind: 'question', ...moment, evidence, ...texts, options: ['', ''], answer: 0 };
 }
 
 /** Returns the id of the slide. Rejects with the reason if nothing was recorded. */
@@ -65,6 +69,7 @@ async function record(page: Awaited<ReturnType<typeof capture>>, target: Target)
   const result = await recordSlide(currentRecording(), page.shown, {
     order: (order) => session.order(order),
     scripts: notedScripts(),
+    problems: page.problems,
     retaken,
   });
   if (typeof result === 'string') throw new Error(translate(`recording:refusal.${result}`));

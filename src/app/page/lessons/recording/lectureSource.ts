@@ -19,7 +19,7 @@ interface FileIds {
 
 /** A value of these fields is written on one line if its JSON is no longer than `INLINE_MAX`. */
 const INLINE =
-  /^(start|recorded|fault|query|headers|body|command|from|node|beats|show|light|parts)$/;
+  /^(start|recorded|fault|query|headers|body|command|from|node|output|yaml|lines|columns|beats|show|light|parts)$/;
 const INLINE_MAX = 90;
 
 function fileId({ ids, reserved }: FileIds, name: string, text: string): string {
@@ -82,6 +82,7 @@ export function stepOf(slide: RecordedSlide, actions: readonly object[] = []) {
   return {
     id: slide.id,
     ...contentFields(slide),
+    ...(hasMoment(slide) && slide.evidence?.fields),
     ...optional('notes', slide.notes),
     ...(actions.length > 0 && { do: actions }),
     ...(hasMoment(slide) && { at: formatInstants([{ at: slide.at }]) }),

@@ -1,3 +1,4 @@
+import { retakenEvidence } from './evidence/retakenEvidence.ts';
 import type { RecordedSlide, Recording, Take } from './Recording.ts';
 import { hasMoment } from './Recording.ts';
 
@@ -95,6 +96,7 @@ export function withRetake(recording: Recording, id: string, take: Take): Record
   const before = recording.slides[index];
   if (!before || !hasMoment(before)) return recording;
   const slide = { ...before, thumbnail: undefined, bareThumbnail: undefined, ...take.moment };
+  if (slide.evidence) slide.evidence = retakenEvidence(recording, before, take);
   if (slide.kind === 'moment') {
     for (const field of ['title', 'text', 'command'] as const)
       if (slide[field] === slide.proposed?.[field]) slide[field] = take.proposed[field];

@@ -3,9 +3,11 @@ import { hashHex, hashValue } from '../../../../engine/sim/hash.ts';
 import { LATEST, parseInstants } from '../../../../lessons/lecture/timed/instants.ts';
 import { isChange } from '../../../../protocol/isChange.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
 import type { RunInput } from '../../../../protocol/RunInput.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
 import { originOf } from '../../../../scenarios/originOf.ts';
+import { proposeEvidence } from './evidence/proposeEvidence.ts';
 import type { MomentSlide, RecordedAction, RecordedRun, Recording, Take } from './Recording.ts';
 import { endOf, hasMoment, runOf } from './Recording.ts';
 import { transcribe } from './transcribe.ts';
@@ -19,6 +21,8 @@ export type Remark = 'inexact' | 'slow';
 interface Sources {
   readonly order: SendOrder;
   readonly scripts: readonly NotedScript[];
+  /** The problems that the page showed. */
+  readonly problems?: readonly Finding[];
   /** The id of the slide that gets the new moment, if it already exists. */
   readonly retaken?: string | undefined;
 }
@@ -143,7 +147,7 @@ export async function recordSlide(
   { at, picture, title, text }: Pick<MomentSlide, 'at' | 'picture' | 'title' | 'text'>,
   sources: Sources,
 ): Promise<Refusal | (Take & { readonly remark: Remark | undefined })> {
-  const { order, retaken } = sources;
+  const { order, retaken, problems = [] } = sources;
   if ((await order({ ask: 'now' })) === at / 1000)
     await order({ ask: 'advance', us: CLEARANCE_US });
   const input = await order({ ask: 'input' });
@@ -156,10 +160,11 @@ export async function recordSlide(
   if (!run) return 'changed';
 
   const after = position.known.findLast((one) => one.at < at && one.id !== retaken)?.at ?? 0;
+  const evidence = proposeEvidence({ actions: run.actions, at, after, picture, problems });
   const remarks = { inexact: run.recorded?.['engine'] === 'mixed', slow: until.step > SLOW_STEPS };
   return {
     run,
-    moment: { run: run.id, at, history: historyOf(input, at), picture },
+    moment: { run: run.id, at, history: historyOf(input, at), picture, evidence },
     proposed: { title, text, command: lastChange(run.actions, position, after) },
     remark: (Object.keys(remarks) as Remark[]).find((remark) => remarks[remark]),
   };
