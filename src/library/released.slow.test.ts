@@ -79,18 +79,34 @@ it('finishes the requests and deletions that were under way in a snapshot of 1.1
   );
 });
 
-it.each(['14ba4a1', '14ba4a1-scripts', 'e13d8b0b', 'b1485f92', '1.0.0', '1.1.0', '1.1.0-shop'])(
-  'runs the containers in the snapshot %s on, and stops them, without an error',
-  async (name) => {
-    const lab = labOn(name);
-    const { sim } = lab.driver.run.cluster;
-    sim.runUntil(sim.now + 20e6);
-    expect(sim.faults).toEqual([]);
-    await lab.run('kubectl delete pods --all --wait=false');
-    sim.runUntil(sim.now + 40e6);
-    expect(sim.faults).toEqual([]);
-  },
-);
+it('opens a snapshot of 1.2.0 with its described images, and finishes a slow start', async () => {
+  const lab = labOn('1.2.0');
+  const request = 'kubectl exec client -- wget -qO- slow';
+  expect(await lab.run('image ls')).toMatch(/shop\/web:v2 +exit=3/);
+  expect(await lab.run(request)).toContain('Connection refused');
+  await lab.run('kubectl rollout undo deployment web; sleep 30');
+  expect(await lab.run(request)).toContain('Started');
+  expect(await lab.run('kubectl logs client')).toMatch(/^(Hello from v1\n?){20,}$/);
+});
+
+it.each([
+  '14ba4a1',
+  '14ba4a1-scripts',
+  'e13d8b0b',
+  'b1485f92',
+  '1.0.0',
+  '1.1.0',
+  '1.1.0-shop',
+  '1.2.0',
+])('runs the containers in the snapshot %s on, and stops them, without an error', async (name) => {
+  const lab = labOn(name);
+  const { sim } = lab.driver.run.cluster;
+  sim.runUntil(sim.now + 20e6);
+  expect(sim.faults).toEqual([]);
+  await lab.run('kubectl delete pods --all --wait=false');
+  sim.runUntil(sim.now + 40e6);
+  expect(sim.faults).toEqual([]);
+});
 
 it('accepts the solutions of a lesson that was written for 1.1.0', async () => {
   const read = readLesson(String(releasedSample('1.1.0-shop.lesson.yaml')));
