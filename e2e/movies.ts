@@ -34,7 +34,7 @@ async function record(page: Page, name: string, act: () => Promise<void>): Promi
   writeFileSync(`${folder}/list.txt`, [...lines, `file ${frames.at(-1)![0]}.png`].join('\n'));
   const filter = [
     `fps=${FRAMES_A_SECOND},scale=${WIDTH}:-1:flags=lanczos,split[a][b]`,
-    '[a]palettegen=max_colors=96[p]',
+    '[a]palettegen=max_colors=144[p]',
     '[b][p]paletteuse=dither=none:diff_mode=rectangle',
   ].join(';');
   const input = ['-f', 'concat', '-i', `${folder}/list.txt`];
@@ -83,3 +83,25 @@ test('movie modes', async ({ page }) => {
     }
   });
 });
+
+for (const language of ['en', 'ko']) {
+  const name = language === 'ko' ? 'experiment.ko' : 'experiment';
+  test(`movie ${name}`, async ({ page }) => {
+    await page.goto(`/?lang=${language}&theme=light&experiment=deploy`);
+    const drawn = page.locator('.experiment[aria-busy="false"]');
+    const sleep = page.getByRole('radiogroup', { name: 'sleep.seconds' });
+    const playing = page.locator('.time-runs[data-playing]');
+    await drawn.waitFor();
+    await page.waitForTimeout(5000);
+    await record(page, name, async () => {
+      await page.waitForTimeout(3500);
+      await sleep.getByRole('radio', { name: '5', exact: true }).click();
+      await drawn.waitFor();
+      await page.waitForTimeout(2500);
+      await page.locator('[data-id="experiment/action"]').click();
+      await playing.waitFor();
+      await playing.waitFor({ state: 'detached' });
+      await page.waitForTimeout(3000);
+    });
+  });
+}

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { LinkedPage } from './app/base/kit/manualUrl.ts';
@@ -35,9 +35,9 @@ describe.each(['en', 'ko'])('in the language %s', (language) => {
   });
 });
 
-it('shows every generated picture', () => {
+it('shows every picture and symbol', () => {
   const text = PAGES.map(({ file }) => readFileSync(file, 'utf8')).join('');
-  const pictures = readdirSync(join(ROOT, 'src/docs/pictures'));
+  const pictures = filesBelow(join(ROOT, 'src/docs/pictures'));
   expect(pictures.filter((name) => !text.includes(`](pictures/${name})`))).toEqual([]);
 });
 

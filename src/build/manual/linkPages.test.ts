@@ -35,6 +35,12 @@ it('embeds an experiment only where its link is a paragraph of its own', () => {
   expect(() => render(link.replace('a.yaml', 'b.yaml'))).toThrow('broken links');
 });
 
+it('links a picture to its file, but not a symbol, whose link would have no name', () => {
+  writeFileSync(join(project, 'src/docs/plug.svg'), '<svg/>');
+  expect(render('![A plug](plug.svg)')[0]).toMatch(/<p><a [^>]+><img [^>]+alt="A plug">/);
+  expect(render('![](plug.svg) Plug')[0]).toMatch(/<p><img class="symbol" [^>]+alt=""> Plug/);
+});
+
 it.each(['[a](missing.md)', '[a](#missing)', '[a](../SPEC.md#missing)', '![a](missing.webp)'])(
   'fails for %s',
   (link) => {

@@ -26,10 +26,14 @@ function renderCode({ info: language, content }: Token, copy: string): string {
   return `<div class="code"><div><span>${escapeHtml(language)}</span><button type="button" aria-live="polite">${copy}</button></div><pre tabindex="0"><code>${code}</code></pre></div>\n`;
 }
 
-/** A picture links to its file, where a reader can see it at full size. */
+/**
+ * A picture links to its file, where a reader can see it at full size. One without a description is
+ * a symbol, which the text beside it names.
+ */
 function renderPicture(token: Token): string {
   const url = escapeHtml(String(token.attrGet('src')));
   const description = escapeHtml(plainText(token.children ?? []));
+  if (description === '') return `<img class="symbol" src="${url}" alt="">`;
   return `<a href="${url}"><img src="${url}" alt="${description}"></a>`;
 }
 

@@ -2,14 +2,14 @@
 export const LINKED_PAGES = {
   index: ['en', 'ko'],
   'first-minutes': ['en', 'ko'],
-  application: ['en'],
+  application: ['en', 'ko'],
   traffic: ['en', 'ko'],
   containers: ['en'],
   experiments: ['en', 'ko'],
   lessons: ['en'],
   lectures: ['en', 'ko'],
   terminal: ['en'],
-  'writing-experiments': ['en'],
+  'writing-experiments': ['en', 'ko'],
 };
 
 export type LinkedPage = keyof typeof LINKED_PAGES;
