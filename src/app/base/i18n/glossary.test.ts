@@ -17,7 +17,7 @@ const terms = read('docs/korean.md')
     return [term.trim(), new RegExp(forms.join('|'))] as const;
   });
 
-/** Every line with Hangul in a JSON, YAML or source file or a Korean page, without its key, code and placeholders' names. */
+/** Every line with Hangul in a JSON, YAML or source file or a Korean page, without its key, code, linked paths and placeholders' names. */
 const texts = filesBelow(SRC)
   .filter((path) => /\.(json|yaml|ko\.md)$|(?<!\.test)\.ts$/.test(path))
   .concat('../README.ko.md')
@@ -36,6 +36,7 @@ const texts = filesBelow(SRC)
     where,
     text: line
       .replace(/^\s*"[^"]*": "|^.*\bko: /, '')
+      .replace(/\]\([\w./-]+/g, '](')
       .replace(/\$\{[^}]*\}|\{\{[^}]*\}\}/g, '{{}}')
       .replace(/`[^`]*`/g, (code) => (code.endsWith('}}`') ? '{{}}' : '``')),
   }));
