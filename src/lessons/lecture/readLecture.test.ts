@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLesson } from '../readLesson.ts';
 import type { Lecture } from './Lecture.ts';
+import { LECTURE_LIMITS } from './Lecture.ts';
 import { neverEnds } from './neverEnds.ts';
 import { lectureOutline, slideNumber } from './outline.ts';
 import { ownExperimentProblems } from './ownExperimentProblems.ts';
@@ -91,6 +92,51 @@ describe('readLecture', () => {
       problems: [{ line: 3, code: 'markup', detail: '`' }],
     });
   });
+});
+
+describe('order', () => {
+  const STEPS = `${HEAD}      - {id: a, kind: tour, text: T}\n      - {id: b, kind: tour, text: T}\n  - {title: D, steps: [{id: c, kind: tour, text: T}]}\n`;
+
+  it('decides the outline, and leaves each step in its run', () => {
+    const source = `${STEPS}order: [{title: X, steps: [b]}, {title: Y, steps: [c, a]}]`;
+    const { value } = readLecture(source) as { value: Lecture };
+    expect(lectureOutline(value)).toMatchObject([
+      { step: { id: 'b' }, section: 0, chapter: 0, index: 1, first: 1, begins: 0 },
+      { step: { id: 'c' }, section: 1, chapter: 1, index: 0, first: 2, begins: 60 },
+      { step: { id: 'a' }, section: 1, chapter: 0, index: 0, first: 3, begins: 120 },
+    ]);
+    expect(surveyLecture(value, source).stepLines).toEqual([7, 8, 6]);
+  });
+
+  it('names an unknown, a repeated and a missing id at its line', () => {
+    const order = 'order:\n- title: X\n  steps:\n  - a\n  - d\n- {title: Y, steps: [c, a]}';
+    expect(readLecture(STEPS + order)).toEqual({
+      problems: [
+        { line: 13, code: 'orderUnknown', detail: 'd' },
+        { line: 14, code: 'orderRepeated', detail: 'a' },
+        { line: 7, code: 'orderMissing', detail: 'b' },
+      ],
+    });
+  });
+});
+
+it('takes a marked answer only if it is an option, and the only source', () => {
+  const question = '- {id: s, kind: question, text: T, options: [value: 0, value: 1.30],';
+  for (const answer of ['0', '1.30'])
+    expect(problems(question, `  answer: ${answer}}`)).toEqual([]);
+  expect(problems(question, '  answer: 2}')).toEqual(['7 expected 0 | 1.30']);
+  expect(problems(question, '  answer: 0, measure: {survives: 3}}')).toEqual([
+    '6 oneOf observe, measure, answer',
+  ]);
+});
+
+it('takes as many steps as the limit allows, and no more', () => {
+  const steps = Array.from(
+    { length: LECTURE_LIMITS.steps + 1 },
+    (_, i) => `- {id: s${i}, kind: title, text: T}`,
+  );
+  expect(problems(...steps.slice(1))).toEqual([]);
+  expect(problems(...steps)).toEqual(['5 count 1–200']);
 });
 
 describe('a command that never ends', () => {

@@ -1,6 +1,6 @@
 import { CopyPlus, Pencil, Presentation } from 'lucide-react';
 import type { MouseEvent } from 'react';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ManualLink } from '../../../base/kit/ManualLink.tsx';
 import { lectureOutline, secondsOf } from '../../../../lessons/lecture/outline.ts';
@@ -29,6 +29,7 @@ function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }
     e.preventDefault();
     openLecture(entry);
   };
+  const wasRecorded = useMemo(() => isRevisable(entry), [entry]);
   const revise = (): void => {
     reviseLecture(entry);
     record();
@@ -54,7 +55,7 @@ function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }
         <span className="grow dim">
           {t('index.facts', { minutes, slides: lectureOutline(lecture).at(-1)!.last })}
         </span>
-        {isRevisable(entry) && (
+        {wasRecorded && (
           <Button look="link" data-id="lecture/revise" onClick={revise}>
             {t('recording:revise')}
           </Button>

@@ -4,7 +4,8 @@ import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import type { Transport } from '../../../../kubectl/client/Transport.ts';
-import { LECTURE_LIMITS } from '../../../../lessons/lecture/Lecture.ts';
+import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
+import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import { LATEST } from '../../../../lessons/lecture/timed/instants.ts';
 import { startConfig } from '../../../../lessons/startConfig.ts';
@@ -14,7 +15,18 @@ import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { Rehearsal } from '../lecture/Rehearsal.ts';
 import { lectureSource } from './lectureSource.ts';
 import type { Recording } from './Recording.ts';
-import { slidesOf, withSlide } from './Recording.ts';
+import { hasMoment } from './Recording.ts';
+import {
+  newestId,
+  withChange,
+  withCopy,
+  withMove,
+  withNewSlide,
+  withoutSlide,
+  withRetake,
+  withRun,
+} from './operations.ts';
+import { readRecording } from './readRecording.ts';
 import { recordSlide } from './recordSlide.ts';
 
 vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
@@ -43,7 +55,14 @@ class Teacher {
   readonly world = new LessonWorld();
   readonly hashes = new Map<string, string>();
   scripts: NotedScript[] = [];
-  recording: Recording = { id: 'demo', title: 'Demo', language: 'en', added: 0, chapters: [] };
+  recording: Recording = {
+    id: 'demo',
+    title: 'Demo',
+    language: 'en',
+    added: 0,
+    runs: [],
+    slides: [],
+  };
   #running = new AbortController();
   #sleepers: { until: number; wake: () => void }[] = [];
   readonly #transport: Transport = {
@@ -88,18 +107,39 @@ class Teacher {
     }
   }
 
-  async addSlide(): Promise<void> {
+  get lecture(): Lecture {
+    return (readLecture(lectureSource(this.recording)) as { value: Lecture }).value;
+  }
+
+  /** Opens a slide's cluster as on another day, when the journal is empty. */
+  async open(id: string): Promise<void> {
+    await this.interrupt();
+    const { lecture, world } = this;
+    const entry = lectureOutline(lecture).find(({ step }) => step.id === id)!;
+    const chapter = lecture.chapters[entry.chapter]!;
+    await world.order({ ask: 'start', config: startConfig(chapter.start), paused: true });
+    const steps = await new Rehearsal(lecture, world, new AbortController().signal).run(chapter);
+    await world.order({ ask: 'seek', at: steps[entry.index]![0]!.at, undo: true });
+    this.scripts = [];
+  }
+
+  async addSlide({ index, retaken }: { index?: number; retaken?: string } = {}): Promise<void> {
     const { order } = this.world;
     await this.wait(0);
     await this.wait(0);
     const hash = order({ ask: 'hash' });
     const shown = { at: this.world.now, picture: { kind: 'tour' }, title: 'Look', text: '' };
-    const sources = { order, scripts: structuredClone(this.scripts), chapterTitle: String };
+    const sources = { order, scripts: structuredClone(this.scripts), retaken };
     const result = await recordSlide(this.recording, shown, sources);
     if (typeof result === 'string') throw new Error(result);
     expect(result.remark).not.toBe('inexact');
-    this.recording = JSON.parse(JSON.stringify(result.recording)) as Recording;
-    this.hashes.set(slidesOf(this.recording).at(-1)!.id, await hash);
+    const { moment, proposed } = result;
+    const slide = { kind: 'moment', ...moment, ...proposed, proposed } as const;
+    const recording = retaken
+      ? withRetake(this.recording, retaken, result)
+      : withNewSlide(withRun(this.recording, result), slide, index);
+    this.recording = readRecording(JSON.stringify(recording))!;
+    this.hashes.set(retaken ?? newestId(recording), await hash);
   }
 }
 
@@ -112,6 +152,7 @@ async function play(source: string, world = new LessonWorld()): Promise<Map<stri
     await world.order({ ask: 'start', config: startConfig(chapter.start), paused: true });
     const steps = await new Rehearsal(read.value, world, new AbortController().signal).run(chapter);
     for (const [i, [slide]] of steps.entries()) {
+      if (!('do' in chapter.steps[i]!)) continue;
       await world.order({ ask: 'seek', at: slide!.at });
       await world.advance(0);
       hashes.set(chapter.steps[i]!.id, slide!.error ?? (await world.order({ ask: 'hash' })));
@@ -150,7 +191,7 @@ const CLICKS: readonly ClusterCommand[] = [
 async function actAtRandom(teacher: Teacher, prng: Prng): Promise<void> {
   const { order } = teacher.world;
   const pick = <T>(all: readonly T[]): T => all[prng.int(all.length)]!;
-  const slides = slidesOf(teacher.recording);
+  const { slides } = teacher.recording;
   const roll = prng.int(24);
   if (roll < 7) await teacher.begin('line', pick(LINES));
   else if (roll < 9) await teacher.begin('manifest', manifest(prng.between(1, 5)));
@@ -158,7 +199,7 @@ async function actAtRandom(teacher: Teacher, prng: Prng): Promise<void> {
   else if (roll < 18) await teacher.addSlide();
   else if (roll < 20 && slides.length > 0) {
     const { id } = pick(slides);
-    teacher.recording = withSlide(teacher.recording, id);
+    teacher.recording = withoutSlide(teacher.recording, id);
     teacher.hashes.delete(id);
   } else if (roll < 22) {
     await teacher.interrupt();
@@ -168,6 +209,40 @@ async function actAtRandom(teacher: Teacher, prng: Prng): Promise<void> {
   else await teacher.begin('line', 'ssh worker-3 systemctl restart kubelet');
   await teacher.wait(prng.int(pick([3000, 60_000, 700_000])), prng.int(6));
   if (prng.chance(1, 2)) await order({ ask: 'step', n: prng.between(1, 30) });
+}
+
+async function reviseAtRandom(teacher: Teacher, prng: Prng): Promise<void> {
+  const { recording, hashes } = teacher;
+  const moments = recording.slides.filter(hasMoment);
+  if (moments.length === 0) return teacher.addSlide();
+  const { id, run, at, history, picture } = moments[prng.int(moments.length)]!;
+  const index = prng.int(recording.slides.length + 1);
+  const texts = { title: 'Look', text: '' };
+  const question = {
+    ...texts,
+    run,
+    at,
+    history,
+    picture,
+    options: ['a', 'b'],
+    answer: 0,
+    explanation: '',
+  };
+  const copies = [
+    withCopy(recording, id),
+    withNewSlide(recording, { kind: 'question', ...question }, index),
+  ];
+  const others = [
+    withMove(recording, id, index),
+    withChange(recording, id, { chapter: id }),
+    withNewSlide(recording, { kind: 'title', ...texts }, index),
+    withNewSlide(recording, { kind: 'experiment', experiment: 'deploy', ...texts }, index),
+  ];
+  const roll = prng.int(12);
+  teacher.recording = [...copies, ...others][roll] ?? recording;
+  if (roll < copies.length) hashes.set(newestId(teacher.recording), hashes.get(id)!);
+  if (roll === 6 || roll === 7) await teacher.open(id);
+  if (roll >= 7) await teacher.addSlide(roll < 10 ? { retaken: id } : { index });
 }
 
 describe('a recorded lecture', { timeout: 240_000 }, () => {
@@ -183,7 +258,57 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
     expect(await play(source), source).toEqual(teacher.hashes);
   });
 
-  it('continues a full chapter in a new one, and refuses what a lecture cannot replay', async () => {
+  it.each([5, 6, 7])('keeps the state of every slide through revisions (seed %i)', async (seed) => {
+    const [teacher, prng] = [new Teacher(), new Prng(seed)];
+    await teacher.start(seed);
+    await teacher.begin('manifest', manifest(2));
+    for (let i = 0; i < 30; i++) {
+      await actAtRandom(teacher, prng);
+      await reviseAtRandom(teacher, prng);
+    }
+    const source = lectureSource(teacher.recording);
+    expect(await play(source), source).toEqual(teacher.hashes);
+    expect(lectureOutline(teacher.lecture).map(({ step }) => step.id)).toEqual(
+      teacher.recording.slides.map(({ id }) => id),
+    );
+  });
+
+  it('needs another run only where the history differs, and keeps the typed lines there', async () => {
+    const teacher = new Teacher();
+    const cordon = async (node: number): Promise<void> => {
+      await teacher.begin('line', `kubectl cordon worker-${node}`);
+      await teacher.wait(100_000, 10);
+    };
+    const cordoned = () =>
+      teacher.recording.runs.map(({ actions }) =>
+        actions.map(({ script }) => script?.text.at(-1)).join(''),
+      );
+    await teacher.start(1);
+    for (const node of [1, 2]) {
+      await cordon(node);
+      await teacher.addSlide();
+      await teacher.wait(1e6);
+    }
+    await teacher.world.order({ ask: 'seek', at: teacher.world.now - 1.2e6 });
+    await teacher.addSlide();
+    await teacher.open('slide-1');
+    await teacher.wait(500_000);
+    await teacher.addSlide({ retaken: 'slide-1' });
+    expect(cordoned()).toEqual(['12']);
+    expect(teacher.recording.slides[0]).toMatchObject({ command: 'kubectl cordon worker-1' });
+
+    await cordon(3);
+    await teacher.addSlide({ retaken: 'slide-1' });
+    await teacher.open('slide-2');
+    await teacher.wait(1000);
+    await cordon(3);
+    await teacher.addSlide();
+    expect(cordoned()).toEqual(['123', '13']);
+    expect(teacher.lecture.order).toHaveLength(1);
+    expect(await play(lectureSource(teacher.recording))).toEqual(teacher.hashes);
+  });
+
+  it('keeps a long run whole, and refuses what a lecture cannot replay', async () => {
     const teacher = new Teacher();
     await teacher.start(1);
     const { order, now } = teacher.world;
@@ -191,19 +316,13 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
       recordSlide(
         teacher.recording,
         { at, picture: {}, title: '', text: '' },
-        { order, scripts: [], chapterTitle: String },
+        { order, scripts: [] },
       );
     expect(await attempt(now + 1e6)).toBe('changed');
     expect(await attempt(LATEST + 1)).toBe('old');
 
-    for (let i = 0; i < LECTURE_LIMITS.steps; i++) await teacher.addSlide();
-    expect(await attempt(teacher.world.now)).toMatchObject({
-      recording: { chapters: [{ title: '1' }, { title: '2' }] },
-      remark: undefined,
-    });
-    const [full] = teacher.recording.chapters;
-    teacher.recording.chapters = Array.from({ length: LECTURE_LIMITS.chapters }, () => full!);
-    expect(await attempt(teacher.world.now)).toBe('chapters');
+    for (let i = 0; i < 60; i++) await teacher.addSlide();
+    expect(teacher.lecture.chapters.map(({ steps }) => steps.length)).toEqual([60]);
   });
 
   it('gives a slide the command that made its last change', async () => {
@@ -216,7 +335,7 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
       }
       await teacher.addSlide();
     }
-    const commands = slidesOf(teacher.recording).map(({ command }) => command);
+    const commands = teacher.recording.slides.map((slide) => 'command' in slide && slide.command);
     expect(commands).toEqual(['kubectl cordon worker-1', '', '']);
     expect(lectureSource(teacher.recording)).toContain('command: kubectl cordon worker-1');
   });
@@ -244,7 +363,7 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
     }
     await teacher.addSlide();
     const source = lectureSource(teacher.recording);
-    const { actions } = teacher.recording.chapters[0]!;
+    const { actions } = teacher.recording.runs[0]!;
     expect(
       actions.map(({ script }) => script?.text),
       source,

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { stubBrowserStorage } from '../../../../testing/stubBrowserStorage.ts';
-import { slidesOf, withSlide } from './Recording.ts';
+import { HandClock } from '../../../../testing/HandClock.ts';
+import { readRecording } from './readRecording.ts';
 
 vi.mock('../catalogue.ts', () => ({ showIndex: vi.fn(), showProblems: vi.fn() }));
 vi.mock('../lecture/lecturePlayer.ts', () => ({ openLecture: vi.fn() }));
@@ -13,6 +14,8 @@ const sample = (name: string): string =>
   readFileSync(new URL(`../../../../../e2e/released/${name}`, import.meta.url), 'utf8');
 
 const STORED = sample('1.1.0.recording.json');
+const TYPED_KEY = 'kubarium.recordingTexts.1';
+const TITLE = { kind: 'title', title: 'Probes', text: '' } as const;
 let browser: ReturnType<typeof stubBrowserStorage>;
 let tabs: { storeDocuments: () => Promise<boolean> }[];
 
@@ -24,7 +27,13 @@ beforeEach(() => {
 async function openTab() {
   for (const tab of tabs) await tab.storeDocuments();
   vi.resetModules();
-  const store = await import('./recordingStore.ts');
+  const clock = new HandClock();
+  (await import('../../../base/kit/pageClock.ts')).pageClock.inject(clock);
+  const store = {
+    ...(await import('./recordingStore.ts')),
+    ...(await import('./useRecording.ts')),
+    clock,
+  };
   const { useLectures } = await import('../lecture/lectureList.ts');
   const { openLectureFiles } = await import('../lecture/openLectureFiles.ts');
   const documents = await import('../../../base/documents/documents.ts');
@@ -37,19 +46,19 @@ async function openTab() {
 const storedTitles = async () => (await openTab()).lectures().map(({ lecture }) => lecture.title);
 
 it('reads the whole recording that 1.1.0 stored', async () => {
-  expect((await openTab()).recording).toMatchObject(JSON.parse(STORED) as object);
+  expect((await openTab()).recording).toMatchObject(readRecording(STORED)!);
 });
 
 it('keeps a lecture that another tab has finished', async () => {
   const [first, second] = [await openTab(), await openTab()];
   first.endRecording();
-  second.saveRecording({ ...second.recording, id: 'next', title: 'Week 3' });
+  second.changeRecording((recording) => ({ ...recording, id: 'next', title: 'Week 3' }));
   expect(await storedTitles()).toEqual(['Week 2', 'Week 3']);
 });
 
 it('keeps both the recording and an older download of it', async () => {
   const tab = await openTab();
-  tab.saveRecording({ ...tab.recording, title: 'Revised' });
+  tab.changeRecording((recording) => ({ ...recording, title: 'Revised' }));
   tab.openLectureFiles({ 'week-2.yaml': sample('1.1.0.lecture.yaml') }, true);
   tab.endRecording();
   expect(await storedTitles()).toEqual(['Week 2', 'Revised']);
@@ -57,7 +66,7 @@ it('keeps both the recording and an older download of it', async () => {
 
 it('keeps a finished lecture when an older download of it is opened', async () => {
   const tab = await openTab();
-  tab.saveRecording({ ...tab.recording, title: 'Revised' });
+  tab.changeRecording((recording) => ({ ...recording, title: 'Revised' }));
   tab.endRecording();
   tab.openLectureFiles({ 'week-2.yaml': sample('1.1.0.lecture.yaml') }, true);
   expect(await storedTitles()).toEqual(['Revised', 'Week 2']);
@@ -65,7 +74,7 @@ it('keeps a finished lecture when an older download of it is opened', async () =
 
 it.each(['slide', 'lecture'])('restores a deleted %s after a reload', async (what) => {
   const tab = await openTab();
-  tab.saveRecording(tab.recording);
+  tab.changeRecording((recording) => ({ ...recording }));
   if (what === 'slide') tab.deleteSlide('slide-1');
   else tab.removeLecture(tab.lectures()[0]!);
   const next = await openTab();
@@ -77,16 +86,114 @@ it.each(['slide', 'lecture'])('restores a deleted %s after a reload', async (wha
 it('holds an edit while storage is full, and asks before the page is left', async () => {
   const tab = await openTab();
   const makeRoom = browser.fill();
-  tab.saveRecording(withSlide(tab.recording, 'slide-2', { notes: 'Ask first.' }));
+  tab.editSlide('slide-2', { notes: 'Ask first.' });
+  tab.clock.pass(5000);
   expect([await tab.storeDocuments(), browser.isAskingToLeave()]).toEqual([false, true]);
   makeRoom();
   expect([await tab.storeDocuments(), browser.isAskingToLeave()]).toEqual([true, false]);
-  expect(slidesOf((await openTab()).recording)[1]!.notes).toBe('Ask first.');
+  expect((await openTab()).recording.slides[1]!.notes).toBe('Ask first.');
 });
 
 it('refuses an edit that would make the lecture invalid', async () => {
   const tab = await openTab();
-  const emptied = withSlide(tab.recording, 'slide-1', { title: '', text: ' ' });
-  expect(tab.saveRecording(emptied)?.code).toBe('empty');
+  tab.changeRecording((recording) => ({ ...recording }));
+  const changes = [
+    { title: '', text: ' ' },
+    { chapter: ' ' },
+    { notes: '${{ pod }}' },
+    { notes: 'a\n'.repeat(20_000) },
+  ];
+  expect(changes.map((change) => tab.editSlide('slide-1', change)?.code)).toEqual([
+    'empty',
+    'empty',
+    'chapterVariable',
+    'tooLarge',
+  ]);
+  expect(tab.renameLecture('')?.code).toBe('empty');
   expect((await openTab()).recording).toEqual(tab.recording);
+});
+
+it('undoes and redoes every kind of change, and typing in one step', async () => {
+  const tab = await openTab();
+  const type = (field: string) => () => {
+    for (const text of ['A', 'As', 'Ask']) tab.editSlide('slide-1', { [field]: text });
+  };
+  const changes = [
+    () => tab.moveSlide('slide-1', 2),
+    type('notes'),
+    type('text'),
+    () => tab.editSlide('slide-1', { chapter: 'New' }),
+    type('chapter'),
+    () => tab.duplicateSlide('slide-1'),
+    () => tab.insertSlide(TITLE, 0),
+    () => tab.deleteSlide('slide-2'),
+    () => tab.renameLecture('Revised'),
+    tab.endRecording,
+  ];
+  const content = () => ({ ...tab.useRecording.getState().recording, added: 0 });
+  const versions = [content()];
+  for (const change of changes) {
+    expect(change()).toBeUndefined();
+    versions.push(content());
+  }
+  for (const version of versions.toReversed()) {
+    expect(content()).toEqual(version);
+    tab.undo();
+  }
+  expect((await openTab()).recording.slides).toEqual(tab.recording.slides);
+  for (const version of versions) {
+    expect(content()).toEqual(version);
+    tab.redo();
+  }
+  expect(await storedTitles()).toEqual(['Revised']);
+});
+
+it('gives the id of an undone slide to no other one', async () => {
+  const tab = await openTab();
+  tab.insertSlide(TITLE, 0);
+  tab.undo();
+  tab.insertSlide(TITLE, 0);
+  expect(tab.currentRecording().slides[0]!.id).toBe('slide-6');
+  expect(tab.useRecording.getState().redoable).toEqual([]);
+});
+
+it('revises a lecture that was put away, and puts away the other one', async () => {
+  const first = await openTab();
+  first.endRecording();
+  first.changeRecording(() => ({ ...first.recording, id: 'next', title: 'Week 3' }));
+  const tab = await openTab();
+  tab.reviseLecture(tab.lectures()[0]!);
+  expect((await openTab()).recording).toEqual(first.recording);
+  expect(tab.lectures().map(tab.isRevisable)).toEqual([true, true]);
+  tab.undo();
+  expect((await openTab()).recording.title).toBe('Week 3');
+});
+
+it('stores only the texts of one slide at a keystroke, and has them after a reload', async () => {
+  const tab = await openTab();
+  tab.duplicateSlide('slide-2');
+  await tab.storeDocuments();
+  const documents = tab.useDocuments.getState();
+  tab.editSlide('slide-1', { notes: '먼저 질문하기' });
+  expect(tab.useDocuments.getState()).toBe(documents);
+  expect(browser.local.get(TYPED_KEY)!.match(/slide-\d|data:/g)).toEqual(['slide-1']);
+  expect(browser.isAskingToLeave()).toBe(false);
+  const next = await openTab();
+  expect(next.recording).toEqual(tab.currentRecording());
+  expect(next.lectures()[0]!.source).toContain('먼저 질문하기');
+});
+
+it.each(['pause', 'focusout'])('writes typed texts into the lecture after a %s', async (end) => {
+  const tab = await openTab();
+  tab.duplicateSlide('slide-2');
+  tab.renameLecture('Revised');
+  const left = browser.local.get(TYPED_KEY)!;
+  if (end === 'pause') tab.clock.pass(5000);
+  else window.dispatchEvent(new Event(end));
+  expect(tab.lectures()[0]!.lecture.title).toBe('Revised');
+  tab.undo();
+  await tab.storeDocuments();
+  // Texts that are left behind never replace a later version.
+  browser.local.set(TYPED_KEY, left);
+  expect(await storedTitles()).toEqual(['Week 2']);
 });

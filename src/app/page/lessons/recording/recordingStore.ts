@@ -20,6 +20,7 @@ import {
   storeRecording,
   storeTexts,
 } from './recordingDocument.ts';
+import { recoverRecording } from './recoverRecording.ts';
 import { typedField } from './typedTexts.ts';
 import { useRecording } from './useRecording.ts';
 
@@ -133,13 +134,15 @@ export function endRecording(): void {
 
 /** Returns whether a lecture of the list can be opened in the strip. */
 export function isRevisable(entry: LectureEntry): boolean {
-  return isOwn(entry) && storedRecording(entry.lecture.id) !== undefined;
+  return (
+    isOwn(entry) && (storedRecording(entry.lecture.id) ?? recoverRecording(entry)) !== undefined
+  );
 }
 
 /** Opens a lecture of the list in the strip, and puts away the one that is there. */
-export function reviseLecture({ lecture }: LectureEntry): void {
+export function reviseLecture(entry: LectureEntry): void {
   const { recording: before } = useRecording.getState();
-  const recording = readRecording(storedRecording(lecture.id));
+  const recording = readRecording(storedRecording(entry.lecture.id)) ?? recoverRecording(entry);
   if (!recording || recording.id === before?.id) return;
   putAway();
   storeRecording(recording);
