@@ -13,6 +13,7 @@ vi.mock('../../../base/documents/loadDocuments.ts', () => ({
 vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 vi.mock('../../../base/session/scriptJournal.ts', () => ({ notedScripts: vi.fn() }));
 vi.mock('../../../base/stores/timeStore.ts', () => ({ readTime: vi.fn() }));
+vi.mock('../../../base/stores/viewStore.ts', () => ({ useView: {} }));
 vi.mock('./proposeText.ts', () => ({ proposeText: vi.fn() }));
 vi.mock('./slidePicture.ts', () => ({
   differenceFromPage: vi.fn(),
@@ -20,9 +21,9 @@ vi.mock('./slidePicture.ts', () => ({
   slidePicture: vi.fn(),
 }));
 vi.mock('./thumbnail.ts', () => ({ drawThumbnail: vi.fn() }));
-vi.mock('./recordingStore.ts', () => ({}));
-vi.mock('./useRecording.ts', () => ({ showNotice: vi.fn() }));
-vi.mock('./recordSlide.ts', () => ({ recordSlide: vi.fn() }));
+vi.mock('./recordingStore.ts', () => ({ changeRecording: vi.fn(), currentRecording: vi.fn() }));
+vi.mock('./useRecording.ts', () => ({ showNotice: vi.fn(), useRecording: {} }));
+vi.mock('./recordSlide.ts', () => ({ recordSlide: vi.fn(), slideBefore: vi.fn() }));
 vi.mock('./stripOpen.ts', () => ({ setStripOpen: vi.fn() }));
 
 it('records nothing during a comparison, and says what to do instead', async () => {

@@ -12,7 +12,7 @@ import { problemText } from './problemText.ts';
 import { proposeText } from './proposeText.ts';
 import type { MomentSlide, Take } from './Recording.ts';
 import { changeRecording, currentRecording } from './recordingStore.ts';
-import { recordSlide } from './recordSlide.ts';
+import { recordSlide, slideBefore } from './recordSlide.ts';
 import { differenceFromPage, isSceneLost, slidePicture } from './slidePicture.ts';
 import { setStripOpen } from './stripOpen.ts';
 import { drawThumbnail } from './thumbnail.ts';
@@ -35,7 +35,7 @@ function viewBehindScene(): MomentSlide['picture'] {
 }
 
 /** Reads the page at once, because it may have changed when this press has its turn. */
-async function capture({ isQuestion }: Target) {
+async function capture({ isQuestion, retaken }: Target) {
   // A slide replays the page's own cluster, in which a comparison has never run.
   if (comparing.getState()) throw new Error(translate('recording:refusal.comparison'));
   // While a hop is lit, the page's clock shows its arrival, which the cluster has not reached yet.
@@ -45,7 +45,9 @@ async function capture({ isQuestion }: Target) {
   const losesScene = isQuestion && onPage['kind'] === 'scene';
   const picture = losesScene ? viewBehindScene() : onPage;
   const difference = losesScene ? ('question' as const) : differenceFromPage(picture);
-  const proposal = proposeText({ at, picture }, (order) => session.order(order));
+  const sources = { order: session.order.bind(session), scripts: notedScripts(), retaken };
+  const previous = slideBefore(currentRecording(), at, sources);
+  const proposal = proposeText({ at, picture }, previous, sources);
   // A slide works without its thumbnail.
   const drawing = drawThumbnail()
     .then((thumbnail) => ({ thumbnail }))

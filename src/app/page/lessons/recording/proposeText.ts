@@ -1,19 +1,26 @@
 import i18next from 'i18next';
+import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
+import type { Journey } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
-import type { ActionWithTargets } from '../../../../protocol/lastAction.ts';
-import { literal, literals, parseMarkup } from '../../../../protocol/markup.ts';
+import { literals, parseMarkup } from '../../../../protocol/markup.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
 import { translate } from '../../../base/kit/translate.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { captionHop, usePlayback } from '../../../base/stores/playback.ts';
 import { useRestingCaption } from '../../../base/stores/restingCaption.ts';
-import { currentBeat, useScene } from '../../../base/stores/sceneStore.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
 import { hopSentence } from '../../../base/stores/useSay.ts';
-import { isClient } from '../../../base/story/actors.ts';
-import { fullName, kindNameOf } from '../../../base/story/objectKey.ts';
-import { describeObjects } from './describeObjects.ts';
+import { useRequest } from '../../../views/application/request/requestStore.ts';
+import type { Details } from './proposal/describeObjects.ts';
+import { describeObjects } from './proposal/describeObjects.ts';
+import { describeAutoscaling } from './proposal/describeRelations.ts';
+import { nameAction, nameObjects } from './proposal/nameAction.ts';
+import type { Action, ActionSources } from './proposal/readAction.ts';
+import { readAction } from './proposal/readAction.ts';
 import type { MomentSlide } from './Recording.ts';
 
+type Moment = Pick<MomentSlide, 'picture' | 'at'>;
 type Texts = Pick<MomentSlide, 'title' | 'text'>;
 
 /** The page's caption does not describe these pictures. */
@@ -42,77 +49,143 @@ function splitCaption(caption: string): Texts {
   return { title, text: withoutBold(caption).slice(title.length).trim() };
 }
 
-/** Returns the caption of the scene, request or problem that is open; or ''. */
-function claimedCaption(): string {
-  const shown = useScene.getState();
+/** Returns the index of the stop at which a request was blocked, or else at which it was routed. */
+function decisiveStop({ stops }: Journey): number | undefined {
+  return [
+    stops.findIndex(({ last }) => last),
+    stops.findIndex(({ code }) => /^(ingress|route|service)\./.test(code)),
+  ].find((index) => index >= 0);
+}
+
+/** Returns what the page says right now. */
+function readCaptions({ stop, hop }: Moment['picture']) {
+  const { owner, scene, beat: current, note } = useScene.getState();
+  const { journey } = useRequest.getState();
+  const finished = owner === 'request' && journey?.stops.length === stop ? journey : undefined;
+  const beat = scene?.beats[(finished && decisiveStop(finished)) ?? current];
+  const caption = beat ? translate(beat.caption, literals(beat.params)) : (note?.text ?? '');
   // A summary says the same about every application.
-  if (shown.owner === 'summary') return '';
-  const beat = currentBeat(shown);
-  return beat ? translate(beat.caption, literals(beat.params)) : (shown.note?.text ?? '');
+  const claimed = owner === 'summary' || beat?.caption === 'load:idle' ? '' : caption;
+  // These appear by themselves, and stay while the teacher does other things.
+  const isBackground = owner === 'load' || owner === 'rollout';
+  const playback = usePlayback.getState();
+  const drawn = hop ? captionHop(playback) : undefined;
+  return {
+    opened: isBackground ? '' : claimed,
+    background: isBackground ? claimed : '',
+    resting: useRestingCaption.getState(),
+    hop: drawn ? hopSentence(drawn, playback.grouped) : '',
+    url: finished && finished.host + finished.path,
+  };
+}
+
+async function readDetails(order: SendOrder): Promise<Details> {
+  const [{ facts }, { objects }] = await Promise.all([
+    order({ ask: 'application', open: [], known: 0 }),
+    order({ ask: 'scene', kinds: readCluster().large ? [] : ['Pod'] }),
+  ]);
+  const keyOf = ({ metadata }: Pod): string => `Pod/${metadata?.namespace}/${metadata?.name}`;
+  const pods = new Map((objects as readonly Pod[]).map((pod) => [keyOf(pod), pod]));
+  return { application: facts ?? { namespaces: [], calls: [] }, pods };
+}
+
+interface Situation {
+  readonly picture: Moment['picture'];
+  readonly previous: Moment | undefined;
+  readonly captions: ReturnType<typeof readCaptions>;
+  readonly action: Action | undefined;
+  readonly details: Details;
 }
 
 /** Returns the texts for a picture that has a subject of its own. */
-function aboutPicture(picture: MomentSlide['picture']): Texts | undefined {
-  const { show, view, inside, select, stop, hop } = picture;
-  const isIdle =
-    view === 'load' && (currentBeat(useScene.getState())?.caption ?? 'load:idle') === 'load:idle';
-  const subject = isIdle ? 'load' : UNCAPTIONED.find((name) => name === (show ?? view));
-  if (subject) return { title: translate(`recording:subject.${subject}`), text: '' };
-  const claimed = claimedCaption();
-  // The rest of the race's caption tells the user what to try.
+function aboutPicture({ picture, captions, action, details }: Situation): Texts | undefined {
+  const { show, view } = picture;
+  const { opened, background, resting, url } = captions;
+  const subject = UNCAPTIONED.find((name) => name === (show ?? view));
+  if (subject) return { title: translate(`proposal:subject.${subject}`), text: '' };
+  // The rest of these captions tells the user what to try.
+  const [lead = ''] = withoutBold(background).split(/(?<=\.) /);
   if (view === 'race')
-    return { title: translate('recording:subject.race'), text: splitCaption(claimed).title };
+    return { title: translate('proposal:subject.race'), text: splitCaption(opened).title };
+  if (view === 'load') {
+    const title =
+      (action?.isNew && lead && nameAction(action)) || translate('proposal:subject.load');
+    return { title, text: describeAutoscaling(details.application) ?? lead };
+  }
+  if (show && resting) return splitCaption(resting);
+  return url
+    ? { title: translate('proposal:action.request', literals({ url })), text: opened }
+    : undefined;
+}
+
+/** Returns the texts about an object that the teacher has opened, or has selected for this slide. */
+function aboutSelection({
+  picture,
+  previous,
+  captions,
+  action,
+  details,
+}: Situation): Texts | undefined {
+  const { view, inside, select, stop } = picture;
+  const actionOn = (key: string) =>
+    action?.isNew && action.keys.includes(key) && !action.rejection && nameAction(action);
   if (typeof inside === 'string') {
-    const title = translate('recording:subject.inside', { name: parseKey(inside).name });
-    return { title, text: withoutBold(useRestingCaption.getState() || describeObjects([inside])) };
+    const title =
+      actionOn(inside) || translate('proposal:subject.inside', { name: parseKey(inside).name });
+    return { title, text: captions.resting || describeObjects([inside], details) };
   }
-  if (show && useRestingCaption.getState()) return splitCaption(useRestingCaption.getState());
-  if (view === 'application' && typeof select === 'string' && !stop) {
-    const { kind, name } = parseKey(select);
-    return {
-      title: `${kind} \`${name}\``,
-      text: withoutBold(claimed || describeObjects([select])),
-    };
-  }
-  if (claimed) return splitCaption(claimed);
-  const playback = usePlayback.getState();
-  const drawn = hop ? captionHop(playback) : undefined;
-  return drawn && splitCaption(hopSentence(drawn, playback.grouped));
+  if (view !== 'application' || typeof select !== 'string' || stop) return undefined;
+  if (action && select === previous?.picture['select']) return undefined;
+  return {
+    title: actionOn(select) || nameObjects([select]),
+    text: captions.opened || describeObjects([select], details),
+  };
 }
 
-/** Returns why the API server rejected an action, or else what has become of its objects. */
-function resultOf({ at, targets }: ActionWithTargets): string {
-  const { story, shown } = usePlayback.getState();
-  const rejection = story?.hops.find(
-    (h) => h.n <= shown && h.at >= at && h.code.startsWith('refused.') && isClient(h.to),
-  );
-  if (rejection) return hopSentence(rejection);
-  return describeObjects(targets.map((t) => `${kindNameOf(t.resource)}/${fullName(t)}`));
+function describeRejection({ code, message }: NonNullable<Action['rejection']>): string {
+  const user = /User "([^"]+)" cannot/.exec(message)?.[1];
+  if (user) return translate('proposal:rejected.user', literals({ user, code }));
+  if (message.includes('exceeded quota')) return translate('proposal:rejected.quota', { code });
+  if (message.includes('disruption budget')) return translate('proposal:rejected.budget', { code });
+  return translate(code === 422 ? 'proposal:rejected.invalid' : 'proposal:rejected', { code });
 }
 
-function aboutAction(action: ActionWithTargets | undefined): Texts {
-  const values = { subject: literal(action?.subject ?? ''), defaultValue: '' };
-  const first = action && translate(`undone:what.${action.what}`, values);
-  if (!first) return { title: translate('recording:newSlide'), text: '' };
-  const count = action.more;
-  const name = withoutBold(count > 0 ? translate('undone:listed', { first, count }) : first);
-  return { title: name[0]!.toUpperCase() + name.slice(1), text: withoutBold(resultOf(action)) };
+function aboutAction({ picture, captions, action, details }: Situation): Texts {
+  const { opened, background, hop } = captions;
+  if (opened) return splitCaption(opened);
+  const title = (action && nameAction(action)) || translate('recording:newSlide');
+  if (action?.rejection) return { title, text: describeRejection(action.rejection) };
+  const drawn = picture['kind'] === 'scene' ? background : hop;
+  const isLoad = action?.what === 'load' || action?.what === 'stopLoad';
+  const result = isLoad
+    ? describeAutoscaling(details.application)
+    : describeObjects(action?.keys ?? [], details);
+  return { title, text: drawn || result || background };
 }
 
 /**
- * Returns the texts for a new slide: about the picture's own subject, or else about the teacher's last
- * action. The page's caption would not do, because it has often moved on to a side effect.
+ * Returns the texts for a new slide: about what the teacher has opened, or else about the last action
+ * and its result. The page's caption would not do, because it has often moved on to a side effect.
  */
 export async function proposeText(
-  { picture, at }: Pick<MomentSlide, 'picture' | 'at'>,
-  order: SendOrder,
+  { picture, at }: Moment,
+  previousSlide: Promise<Moment | undefined>,
+  sources: ActionSources,
 ): Promise<Texts> {
-  const own = aboutPicture(picture);
-  if (own) return own;
-  // A failed download must not cost the teacher the slide.
-  const [action] = await Promise.all([
-    order({ ask: 'actionBefore', at }),
-    loadTexts(i18next.language, ['undone', 'application']),
-  ]).catch(() => []);
-  return aboutAction(action);
+  const captions = readCaptions(picture);
+  try {
+    const previous = await previousSlide;
+    const [action, details] = await Promise.all([
+      readAction({ since: previous?.at ?? 0, at }, sources),
+      readDetails(sources.order),
+      loadTexts(i18next.language, ['proposal', 'undone', 'application']),
+    ]);
+    const situation = { picture, previous, captions, action, details };
+    const { title, text } =
+      aboutPicture(situation) ?? aboutSelection(situation) ?? aboutAction(situation);
+    return { title: withoutBold(title), text: withoutBold(text) };
+  } catch {
+    // A failed download must not cost the teacher the slide.
+    return { title: translate('recording:newSlide'), text: '' };
+  }
 }

@@ -58,6 +58,18 @@ function slidesOnTimeline(recording: Recording, input: RunInput): readonly Momen
   return moments.filter(({ run, at }) => at <= (shared.get(run)?.at ?? -1));
 }
 
+/** Returns the slide that comes last before a time on the open cluster's timeline. */
+export async function slideBefore(
+  recording: Recording,
+  at: number,
+  { order, retaken }: Sources,
+): Promise<MomentSlide | undefined> {
+  const slides = recording.slides.filter(
+    (one) => hasMoment(one) && one.at < at && one.id !== retaken,
+  );
+  return slidesOnTimeline({ ...recording, slides }, await order({ ask: 'input' })).at(-1);
+}
+
 /** The open cluster at the moment of a new slide. */
 interface Position {
   readonly input: RunInput;

@@ -22,7 +22,7 @@ import {
 } from './recordingDocument.ts';
 import { recoverRecording } from './recoverRecording.ts';
 import { typedField } from './typedTexts.ts';
-import { useRecording } from './useRecording.ts';
+import { showVersions, useRecording } from './useRecording.ts';
 
 // Each change can be undone. One that would make the lecture's file invalid only returns why.
 
@@ -33,7 +33,7 @@ let typedInto: string | undefined;
 
 followRecording((recording) => {
   typedInto = undefined;
-  useRecording.setState({ recording, undoable: [], redoable: [], notice: undefined });
+  showVersions({ recording, undoable: [], redoable: [] });
 });
 
 /** Returns the recording in the strip, or else a new one without slides. */
@@ -55,7 +55,7 @@ function show(
   const { undoable: earlier } = useRecording.getState();
   const undoable = field && field === typedInto ? earlier : [...earlier, before].slice(-UNDO_MAX);
   typedInto = field;
-  useRecording.setState({ recording, undoable, redoable: [], notice: undefined });
+  showVersions({ recording, undoable, redoable: [] });
 }
 
 function withFirstChapter(recording: Recording): Recording {
@@ -165,11 +165,10 @@ function travel(from: 'undoable' | 'redoable', to: typeof from): void {
   else putAway();
   if (recording) storeRecording(recording);
   typedInto = undefined;
-  useRecording.setState({
+  showVersions({
     recording,
     [from]: ahead.slice(0, -1),
     [to]: [...behind, before],
-    notice: undefined,
   });
 }
 

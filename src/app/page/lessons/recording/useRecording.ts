@@ -23,6 +23,11 @@ export const useRecording = create<State>(() => ({
   notice: undefined,
 }));
 
+/** Shows a recording, and removes the notice about the change before. */
+export function showVersions(versions: Partial<Omit<State, 'notice'>>): void {
+  useRecording.setState({ ...versions, notice: undefined });
+}
+
 /** Shows a notice in the strip, or none. */
 export function showNotice(notice: Notice | undefined): void {
   useRecording.setState({ notice });

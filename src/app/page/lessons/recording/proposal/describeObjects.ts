@@ -1,0 +1,105 @@
+import i18next from 'i18next';
+import type { Pod } from '../../../../../engine/api/core/pod/fields.ts';
+import type { Application } from '../../../../../protocol/application.ts';
+import { hasLabels } from '../../../../../engine/api/helpers/labelSelector.ts';
+import { josa } from '../../../../../protocol/josa.ts';
+import { parseKey } from '../../../../../protocol/keys.ts';
+import { translate } from '../../../../base/kit/translate.ts';
+import { readCluster } from '../../../../base/stores/clusterStore.ts';
+import { isAbout, useProblems } from '../../../../base/stores/problemStore.ts';
+import { batchSentence } from '../../../../views/application/statusSentence.ts';
+import { describeRelations } from './describeRelations.ts';
+import { nameObjects } from './nameAction.ts';
+
+/** What the page's rows do not tell about a cluster. */
+export interface Details {
+  readonly application: Application;
+  /** By key. */
+  readonly pods: ReadonlyMap<string, Pod>;
+}
+
+const REPLICATED = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet'];
+/** More would not fit on a slide. */
+const SENTENCES_MAX = 2;
+
+function podState(namespace: string, name: string): string {
+  const { pods, large } = readCluster();
+  const pod = [...pods.values()].find((p) => p.namespace === namespace && p.name === name);
+  // The page has only some of the Pods of a large cluster.
+  if (!pod) return large ? '' : translate('proposal:state.noPod', { name });
+  const { status, ready, containers } = pod;
+  if (status === 'Running' && ready < containers)
+    return translate('proposal:state.unready', { name });
+  return translate('proposal:state.status', { kind: 'Pod', name, status });
+}
+
+function nodeState(name: string): string {
+  const node = readCluster().nodes[name];
+  if (!node || node.status === 'Absent') return '';
+  const readiness = node.status === 'Ready' ? 'Ready' : 'NotReady';
+  const status = node.schedulable ? readiness : `${readiness},SchedulingDisabled`;
+  return translate('proposal:state.status', { kind: 'Node', name, status });
+}
+
+function stateOf(key: string): string {
+  const { kind, namespace, name } = parseKey(key);
+  if (kind === 'Pod') return podState(namespace, name);
+  if (kind === 'Node') return nodeState(name);
+  const { objects, pods } = readCluster();
+  const row = Object.values(objects).find(
+    (o) => o.kind === kind && o.namespace === namespace && o.name === name,
+  );
+  if (!row) return '';
+  if (kind === 'Job' || kind === 'CronJob') return batchSentence({ ...row, schedule: row.detail });
+  const { ready, wanted, selector } = row;
+  if (REPLICATED.includes(kind))
+    return translate('proposal:state.replicas', { kind, name, ready, count: wanted });
+  if (!selector) return '';
+  const count = [...pods.values()].filter(
+    (p) => p.namespace === namespace && p.class === 'good' && hasLabels(selector, p.labels),
+  ).length;
+  return translate('proposal:state.service', { name, count });
+}
+
+function termination(key: string, { pods, application }: Details): string | undefined {
+  const count = pods.get(key)?.metadata?.deletionGracePeriodSeconds;
+  if (!count) return undefined;
+  const left = application.namespaces
+    .flatMap(({ services }) => services)
+    .filter(({ endpoints }) => endpoints.some(({ pod, ready }) => pod === key && !ready));
+  const service = nameObjects(left.slice(0, 2).map((one) => one.key));
+  const leaving = service && translate('proposal:state.leavesService', { service });
+  return `${translate('proposal:state.terminating', { count })} ${leaving}`.trim();
+}
+
+/** A Pod that was written by hand with resources is usually there to show them. */
+function resources({ metadata, spec }: Pod): string {
+  const [only, second] = spec?.containers ?? [];
+  const [requests, limits] = [only?.resources?.requests, only?.resources?.limits].map((list) =>
+    Object.entries(list ?? {})
+      .map((entry) => entry.join('='))
+      .join(', '),
+  );
+  if (!requests || second || metadata?.ownerReferences) return '';
+  return translate(`proposal:state.${limits ? 'limits' : 'requests'}`, {
+    name: metadata?.name,
+    requests,
+    limits,
+  });
+}
+
+/** Says what matters most about some objects: a termination, a problem, their relations or their state; or ''. */
+export function describeObjects(keys: readonly string[], details: Details): string {
+  const ending = keys.length === 1 && termination(keys[0]!, details);
+  if (ending) return ending;
+  const says = useProblems
+    .getState()
+    .find((problem) => keys.some((key) => isAbout(problem, key) || problem.other === key))?.says;
+  if (says) return i18next.language === 'ko' ? josa(says.ko) : says.en;
+  const sentences = [
+    ...keys.flatMap((key) => describeRelations(key, details.application)),
+    ...keys.flatMap((key) => details.pods.get(key) ?? []).map(resources),
+    ...keys.map(stateOf),
+  ];
+  return [...new Set(sentences)].filter(Boolean).slice(0, SENTENCES_MAX).join(' ');
+}

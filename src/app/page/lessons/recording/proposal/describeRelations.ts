@@ -1,0 +1,64 @@
+import type { Application, AppWorkload } from '../../../../../protocol/application.ts';
+import { literals } from '../../../../../protocol/markup.ts';
+import { translate } from '../../../../base/kit/translate.ts';
+import { nameObjects } from './nameAction.ts';
+
+/** Describes what a workload's HorizontalPodAutoscaler measures, or else its range. */
+function autoscaling({ key, gauge, wanted }: AppWorkload): string[] {
+  if (!gauge) return [];
+  const values = { ...gauge, workload: nameObjects([key]), count: wanted };
+  return [translate(gauge.current ? 'proposal:scaled' : 'proposal:scales', values)];
+}
+
+/** Describes how a workload gets its configuration or its storage. */
+function usage({ key, uses }: AppWorkload, object: string): string[] {
+  const own = uses.filter((use) => use.object === object);
+  if (own.length === 0) return [];
+  const path = own.find(({ how }) => how !== 'env')?.path;
+  const how = !path ? 'env' : own.some((use) => use.how === 'env') ? 'both' : 'mount';
+  const names = { workload: nameObjects([key]), object: nameObjects([object]) };
+  return [translate(`proposal:uses.${how}`, { ...names, ...literals({ path }) })];
+}
+
+function isolation(workloads: readonly AppWorkload[], policy: string): string[] {
+  return (['ingress', 'egress'] as const).flatMap((direction) => {
+    const selected = workloads.filter((one) =>
+      one[direction]?.policies.some(({ key }) => key === policy),
+    );
+    const objects = nameObjects(selected.map(({ key }) => key));
+    return objects ? translate(`proposal:policy.${direction}`, { objects }) : [];
+  });
+}
+
+/** Describes the autoscaler with the highest load, if any has a load. */
+export function describeAutoscaling({ namespaces }: Application): string | undefined {
+  const loaded = namespaces
+    .flatMap(({ workloads }) => workloads)
+    .filter(({ gauge }) => gauge?.ratio);
+  return loaded.sort((a, b) => b.gauge!.ratio! - a.gauge!.ratio!).flatMap(autoscaling)[0];
+}
+
+/** Returns sentences about what an object does to others: it scales, configures, isolates or routes to them. */
+export function describeRelations(key: string, { namespaces, calls }: Application): string[] {
+  const workloads = namespaces.flatMap((one) => one.workloads);
+  const called = namespaces
+    .flatMap(({ services }) => services)
+    .filter((one) => calls.some(({ from, service }) => from === key && service === one.key))
+    .flatMap((service) => service.workloads);
+  const routes = namespaces
+    .flatMap(({ entrances }) => entrances)
+    .find((one) => one.key === key)?.routes;
+  return [
+    ...workloads
+      .filter((one) => one.gauge?.key === key || called.includes(one.key))
+      .flatMap(autoscaling),
+    ...workloads.flatMap((one) => usage(one, key)),
+    ...isolation(workloads, key),
+    ...(routes ?? []).map(({ host, path, service }) =>
+      translate('proposal:route', {
+        ...literals({ url: host + path || '/' }),
+        service: nameObjects([service]),
+      }),
+    ),
+  ];
+}
