@@ -59,7 +59,6 @@ async function recordRollout(page: Page): Promise<void> {
       .getByRole('button', { name: /Add as a slide|슬라이드로 추가/ })
       .first()
       .click();
-    await expect(byId(page, 'recording/slide')).toBeVisible();
     await expect(page.locator('[data-id="recording/slide"] img')).toHaveCount(++count);
   };
   await addSlide();
