@@ -33,6 +33,7 @@ interface TextFiles {
   presenter: typeof import('./page/presenter/presenter.en.json');
   evidence: typeof import('./page/lessons/recording/evidence/evidence.en.json');
   proposal: typeof import('./page/lessons/recording/proposal/proposal.en.json');
+  strip: typeof import('./page/lessons/recording/strip.en.json');
   recording: typeof import('./page/lessons/recording/recording.en.json');
   ownExperiments: typeof import('./page/lessons/experiment/ownExperiments.en.json');
   lecture: typeof import('./page/lessons/lecture/lecture.en.json');

@@ -4,10 +4,11 @@ import { useLessonOpen } from './lessonStore.ts';
 import { useView } from './viewStore.ts';
 
 let isWatching = false;
+let isCrowded = false;
 
-const givesWay = (): boolean => isWatching || useView.getState().view === 'traffic';
+const givesWay = (): boolean => isWatching || isCrowded || useView.getState().view === 'traffic';
 
-/** Whether the editor is folded: in Traffic and in a task that is watched, until it is asked for. */
+/** Whether the editor is folded: in Traffic, in a task that is watched and in a crowded window, until it is asked for. */
 export const useEditorFolded = create<boolean>(givesWay);
 
 /** Records whether a lesson's task needs only the picture and a small terminal. */
@@ -17,7 +18,15 @@ export function setWatching(watching: boolean): void {
   useEditorFolded.setState(givesWay(), true);
 }
 
+/** Records whether other panels leave the picture too little room. */
+export function setCrowded(crowded: boolean): void {
+  if (crowded === isCrowded) return;
+  isCrowded = crowded;
+  useEditorFolded.setState(givesWay(), true);
+}
+
 editorShown.subscribe(() => {
+  isCrowded = false;
   isWatching = false;
   useEditorFolded.setState(false, true);
 });

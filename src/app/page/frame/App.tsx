@@ -127,7 +127,7 @@ const NodeEditor = late(
 
 const SlideStrip = late(
   withTexts(
-    ['recording'],
+    ['recording', 'strip', 'evidence', 'keys', 'lecture', 'presenter', 'lessons'],
     async () => (await import('../lessons/recording/SlideStrip.tsx')).SlideStrip,
   ),
 );

@@ -1,4 +1,4 @@
-import { FlaskConical, Pencil } from 'lucide-react';
+import { Pencil } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import experiments from 'virtual:experiment-list';
 import { EXPERIMENT_TOPICS } from '../../../../lessons/experiment/topics.ts';
@@ -10,17 +10,10 @@ import { turnToPage } from '../catalogue.ts';
 import { editLesson } from '../editor/draft.ts';
 import EXAMPLE from '../experiment/example.yaml?raw';
 import { LessonText } from '../LessonText.tsx';
+import { ExperimentThumbnail } from './ExperimentThumbnail.tsx';
 import './experimentsPage.css';
 
-/** `npm run shots -- -g thumbnail` takes these pictures of real runs. */
-const THUMBNAILS = import.meta.glob<string>('./thumbnails/*.webp', {
-  eager: true,
-  import: 'default',
-});
-
 function Card({ id, question }: (typeof experiments)[number]) {
-  const { i18n } = useTranslation('lessons');
-  const thumbnail = THUMBNAILS[`./thumbnails/${id}.${i18n.language}.webp`];
   return (
     <li>
       <a
@@ -29,9 +22,7 @@ function Card({ id, question }: (typeof experiments)[number]) {
         rel="noopener"
         data-id={`experiment/${id}`}
       >
-        <span className="question-thumbnail centring">
-          {thumbnail ? <img src={thumbnail} alt="" loading="lazy" /> : <FlaskConical aria-hidden />}
-        </span>
+        <ExperimentThumbnail id={id} />
         <LessonText text={question} />
       </a>
     </li>

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Timer } from '../../../base/kit/Timer.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
+import { late } from '../../../base/kit/late.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
@@ -14,6 +15,7 @@ import { usePresenter, usePresenterKeys } from '../../presenter/usePresenter.ts'
 import { LessonText } from '../LessonText.tsx';
 import { showNotice } from '../recording/useRecording.ts';
 import { RecordingToast } from '../recording/RecordingToast.tsx';
+import { useRetaking } from '../recording/retaking.ts';
 import { ChapterBar } from './ChapterBar.tsx';
 import { ChapterList } from './ChapterList.tsx';
 import { Handout } from './Handout.tsx';
@@ -36,6 +38,8 @@ import { StepNotes } from './StepNotes.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import './lecture.css';
 import './uprightSlide.css';
+
+const RetakeBar = late(async () => (await import('../recording/RetakeBar.tsx')).RetakeBar);
 
 /** What the audience sees during live use. */
 const PAGE = {
@@ -140,6 +144,7 @@ export function LectureView() {
   useEscape(!isLive && actions.live, 'presentation');
   useEscape(open?.handout && closeHandout);
   const pointing = usePointing();
+  const retaken = useRetaking();
   const isPresenting = useView((s) => s.presenting);
   // The strip's last notice is not meant for the class.
   useEffect(() => {
@@ -155,7 +160,7 @@ export function LectureView() {
   const { shown, lecture, outline, busy, handout } = open;
   return (
     <>
-      {isLive && <LiveBar />}
+      {isLive && (retaken.id ? <RetakeBar {...retaken} /> : <LiveBar />)}
       {isLive && !isPresenting && <RecordingToast />}
       {handout && <Handout key={i18n.language} lecture={lecture} outline={outline} />}
       {!isLive && !handout && (

@@ -131,7 +131,7 @@ export function SlideView({ lecture, outline, shown, size, away, picture }: View
             <SlideText slide={slide} language={language} />
           </h1>
         </Fitted>
-        <ExperimentPicture key={step.id} step={step} files={lecture.files} />
+        {picture ?? <ExperimentPicture key={step.id} step={step} files={lecture.files} />}
       </div>
     );
   const { evidence: cards = [] } = slide;

@@ -49,9 +49,7 @@ async function capture({ isQuestion, retaken }: Target) {
   const previous = slideBefore(currentRecording(), at, sources);
   const proposal = proposeText({ at, picture }, previous, sources);
   // A slide works without its thumbnail.
-  const drawing = drawThumbnail()
-    .then((thumbnail) => ({ thumbnail }))
-    .catch(() => undefined);
+  const drawing = drawThumbnail({ at, picture }).catch(() => undefined);
   return { shown: { at, picture, ...(await proposal) }, difference, drawing, problems } as const;
 }
 

@@ -55,7 +55,8 @@ function optional(name: string, text = ''): object {
   return text.trim() ? { [name]: text.trim() } : {};
 }
 
-const letterOf = (index: number): string => (10 + index).toString(36).toUpperCase();
+/** Returns the letter of a question's option. */
+export const letterOf = (index: number): string => (10 + index).toString(36).toUpperCase();
 
 function contentFields(slide: RecordedSlide): object {
   const { kind } = slide;

@@ -29,16 +29,20 @@ interface Moment {
   readonly problems: readonly Finding[];
 }
 
+/** Returns whether a picture draws problems as callouts. */
+export function hasCallouts(picture: Moment['picture']): boolean {
+  return picture['view'] === 'application' && !picture['show'] && !picture['inside'];
+}
+
 /** Returns the evidence of a new slide: the output of the last action, if it was run for its output or has failed. */
 export function proposeEvidence({ actions, at, after, picture, problems }: Moment): SlideEvidence {
   const sources = sourcesUntil(actions, at);
   const action = actions[sources.length - 1];
   const last = sources.at(-1);
   const isShown = last && last.at! > after && !action!.writesSecret && isThePoint(last);
-  const hasCallouts = picture['view'] === 'application' && !picture['show'] && !picture['inside'];
   const named = new Map(problems.map((problem) => [calloutName(problem), problem.says]));
   return {
     fields: isShown ? { output: referenceTo(last, sources) } : {},
-    callouts: hasCallouts ? [...named].map(([name, says]) => ({ name, says })) : [],
+    callouts: hasCallouts(picture) ? [...named].map(([name, says]) => ({ name, says })) : [],
   };
 }

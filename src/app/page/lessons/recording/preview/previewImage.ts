@@ -1,0 +1,16 @@
+import type { MomentSlide } from '../Recording.ts';
+
+type Pictured = Pick<MomentSlide, 'thumbnail' | 'bareThumbnail' | 'evidence'>;
+
+/** Returns the stored image that is closest to a slide's picture, and how it differs from it. */
+export function previewImage({ thumbnail, bareThumbnail, evidence }: Pictured): {
+  readonly url?: string;
+  readonly caveat?: 'missing' | 'callouts';
+} {
+  if (!thumbnail) return { caveat: 'missing' };
+  const hidden = evidence?.callouts.map(({ name }) => evidence.fields.hide?.includes(name)) ?? [];
+  if (!hidden.includes(true)) return { url: thumbnail };
+  return bareThumbnail && hidden.every(Boolean)
+    ? { url: bareThumbnail }
+    : { url: thumbnail, caveat: 'callouts' };
+}
