@@ -1,11 +1,16 @@
 import { create } from 'zustand';
-import type { Point } from '../../../../base/kit/geometry.ts';
+
+/** Where a menu opens, in the window's pixels. */
+interface Corner {
+  readonly x: number;
+  readonly y: number;
+}
 
 /** What is open above the strip. The dialog and the slide's menu are about the selected slide. */
 export type Overlay =
   | { readonly is: 'dialog'; readonly field?: 'title' | 'chapter' }
-  | { readonly is: 'slideMenu'; readonly at: Point }
-  | { readonly is: 'insertMenu'; readonly at: Point; readonly index: number }
+  | { readonly is: 'slideMenu'; readonly at: Corner }
+  | { readonly is: 'insertMenu'; readonly at: Corner; readonly index: number }
   | { readonly is: 'picker'; readonly index: number | undefined };
 
 interface State {
