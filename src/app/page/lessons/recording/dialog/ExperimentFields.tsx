@@ -47,7 +47,9 @@ function Values({ slide: { id, values }, experiment }: Props & { experiment: Exp
       <legend>{t('experiment.values')}</legend>
       {experiment.controls.map((control) => (
         <label key={control.id}>
-          {controlName(control, variant)}
+          {control.sets === 'key' && !control.label
+            ? t('experiment.field')
+            : controlName(control, variant)}
           <Select
             values={control.values.map(({ name }) => name)}
             value={variant.choices[control.id]}

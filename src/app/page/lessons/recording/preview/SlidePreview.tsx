@@ -33,7 +33,7 @@ function pictureOf({ slide, isLarge }: Props): ReactNode {
   return (
     <div className="recorded-picture">
       {url ? (
-        <img srcSet={`${url} ${THUMBNAIL_SCALE}x`} alt="" />
+        <img src={url} style={{ zoom: 1 / THUMBNAIL_SCALE }} alt="" />
       ) : (
         <Presentation size={160} strokeWidth={1} />
       )}
