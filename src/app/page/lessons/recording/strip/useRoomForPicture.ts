@@ -11,9 +11,19 @@ export function useRoomForPicture(): void {
   const hasPanels = useView((s) => s.dockOpen && s.selected !== '');
   const isCrowded = !useMedia(WIDE) && hasPanels;
   useEffect(() => {
+    if (!isCrowded) return undefined;
+    const foldOnLeaving = ({ target }: MouseEvent): void => {
+      if (!(target as Element).closest('.map-area, .dock, .recorded-strip')) return;
+      window.removeEventListener('click', foldOnLeaving, true);
+      setCrowded(true);
+    };
     // The editor must not vanish while the teacher is using it.
-    if (!isCrowded || document.activeElement?.closest('.editor')) return undefined;
-    setCrowded(true);
-    return () => setCrowded(false);
+    if (document.activeElement?.closest('.editor'))
+      window.addEventListener('click', foldOnLeaving, true);
+    else setCrowded(true);
+    return () => {
+      window.removeEventListener('click', foldOnLeaving, true);
+      setCrowded(false);
+    };
   }, [isCrowded]);
 }
