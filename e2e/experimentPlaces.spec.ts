@@ -103,3 +103,26 @@ test("an experiment's controls share the keyboard with the clicker, and it is in
   await printed.nth(1).waitFor();
   await expect(printed).toContainText([/\d+ failed/, /After/]);
 });
+
+test('a slide draws both runs of a large picture, enlarges one, and prints both', async ({
+  page,
+}) => {
+  const steps = [{ id: 'a', kind: 'experiment', text: 'Types', experiment: 'service-types' }];
+  const lecture = { id: 'talk', title: 'Talk', chapters: [{ title: 'One', steps }] };
+  await page.goto(`/?lang=en#lecture=${compress(stringify(lecture))}`);
+  const slide = byId(page, 'lecture');
+  const pictures = slide.locator('.expose-picture');
+  await drawn(slide);
+  await expect(pictures).toHaveCount(2);
+  for (const picture of await pictures.all()) await expect(picture).toBeInViewport({ ratio: 0.99 });
+
+  await slide.getByRole('button', { name: 'Enlarge Before' }).click();
+  await expect(pictures).toHaveText([/no nodePort/]);
+  await expect(slide.getByRole('button', { name: 'Show both runs' })).toBeFocused();
+  await slide.getByRole('button', { name: 'Show both runs' }).click();
+  await expect(pictures).toHaveCount(2);
+
+  await page.keyboard.press('p');
+  await page.locator('.handout .expose-picture').nth(1).waitFor();
+  await expect(page.locator('.handout .run-enlarge')).toHaveCount(0);
+});

@@ -38,6 +38,12 @@ export interface NodeAtDecision {
   readonly facts?: ScoreFacts<ShownPod>;
 }
 
+/** A claim whose volume is a disk on one node. */
+export interface ClaimedDisk {
+  readonly claim: string;
+  readonly node: string;
+}
+
 /** A decision with the facts that it was made from. */
 export interface DecisionView {
   readonly pod: ShownPod;
@@ -56,6 +62,8 @@ export interface DecisionView {
   readonly packs: boolean;
   /** The Pods that are preempted for it. */
   readonly victims: readonly ShownPod[];
+  /** The local disks of the Pod's claims, if it has any. */
+  readonly disks?: readonly ClaimedDisk[];
 }
 
 /** A Pod and the node that was chosen for it. */

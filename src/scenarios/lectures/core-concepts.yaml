@@ -634,14 +634,15 @@ chapters:
           en: Will the Pod have a new name afterward? Is the scheduler involved?
           ko: Pod의 이름이 바뀔까요? 스케줄러도 관여할까요?
       - id: break-again
-        kind: scene
-        scene: probe
-        beats: [backoff]
+        kind: tour
+        show: time
+        subject: Pod/default/app
+        closeup: none
         takes: 25s
         do: [*break, wait: 16s, *break, wait: 16s, *break, wait: 16s, *break, wait: 16s]
         text:
-          en: We delete the page again and again
-          ko: 같은 장애가 반복되면
+          en: '**If the failure keeps coming back, the kubelet delays the restart.** We delete the page again and again.'
+          ko: '**같은 장애가 반복되면 kubelet은 재시작을 늦춥니다.** 페이지를 지우고 또 지운 결과입니다.'
         notes:
           en: This restart delay comes up again in the last chapter, as CrashLoopBackOff.
           ko: 이 대기 시간은 마지막 장에서 CrashLoopBackOff라는 이름으로 다시 나옵니다.
@@ -689,7 +690,8 @@ chapters:
           ko: Pod는 수시로 교체되고 그때마다 IP도 바뀝니다. 클라이언트에게는 변하지 않는 주소가 필요합니다.
       - id: service
         kind: lab
-        view: service
+        show: service
+        subject: Service/default/web
         let:
           ip: { get: service/web, jsonpath: '{.spec.clusterIP}' }
         takes: 35s
@@ -697,8 +699,8 @@ chapters:
           en: '**The `web` Service gives three Pods one address.** No process listens on that address. kube-proxy implements it on every node.'
           ko: '**Service `web`은 Pod 3개를 주소 하나로 묶습니다.** 이 주소를 리슨하는 프로세스는 없습니다. 노드마다 있는 kube-proxy가 길을 만듭니다.'
         notes:
-          en: This address, `${{ ip }}`, is the cluster IP. Next we send the same request from `client` in all four modes, from oldest to newest.
-          ko: 이 주소(`${{ ip }}`)가 클러스터 IP입니다. 이제 `client`에서 같은 요청을 네 가지 모드로, 등장한 순서대로 보내 봅니다.
+          en: This address, `${{ ip }}`, is the cluster IP. It is virtual and works only inside the cluster. Next we send the same request from `client` in all four modes, from oldest to newest.
+          ko: 이 주소(`${{ ip }}`)가 클러스터 IP이며, 클러스터 안에서만 통하는 가상 주소입니다. 이제 `client`에서 같은 요청을 네 가지 모드로, 등장한 순서대로 보내 봅니다.
       - id: userspace
         kind: scene
         scene: request
@@ -1104,19 +1106,15 @@ chapters:
           en: What does `docker run ubuntu` do without `-it`?
           ko: '`-it` 없이 `docker run ubuntu`를 실행하면 어떻게 되던가요?'
       - id: back-off
-        kind: do
-        view: terminal
+        kind: experiment
+        experiment: ubuntu
         takes: 40s
-        do:
-          - run: kubectl get pod ubuntu
-          - run: kubectl describe pod ubuntu | grep -E '^Name:|State|Reason:|Exit'
-        lines: [3, 6, 8]
         text:
-          en: '**CrashLoopBackOff: the container has exited and is waiting to restart.** The delay starts at 10 seconds and doubles, up to 5 minutes.'
-          ko: '**CrashLoopBackOff는 끝난 컨테이너가 재시작을 기다린다는 뜻입니다.** 대기 시간은 10초부터 최대 5분까지 두 배씩 늡니다.'
+          en: 'CrashLoopBackOff: the container is waiting to restart'
+          ko: 'CrashLoopBackOff: 끝난 컨테이너가 재시작을 기다리는 상태'
         notes:
-          en: The exit code is 0, so nothing crashed. A container runs only as long as its main process does. Only the first restart is immediate.
-          ko: 종료 코드가 0이므로 오류가 난 것은 아닙니다. 컨테이너는 메인 프로세스가 실행되는 동안에만 살아 있습니다. 첫 재시작만 즉시 이루어집니다.
+          en: The exit code is 0, so nothing crashed. Only the first restart is immediate. After that, the delay starts at 10 seconds and doubles, up to 5 minutes. Try the class’s suggestions with the controls. `Never` stops the restarts, but only `sleep infinity` keeps the container running.
+          ko: 종료 코드가 0이므로 오류가 난 것은 아닙니다. 첫 재시작만 즉시 이루어지고, 그 뒤로는 대기 시간이 10초부터 최대 5분까지 두 배씩 늡니다. 학생들이 제안하는 값을 눌러 보세요. `Never`는 재시작만 막고, `sleep infinity`여야 컨테이너가 계속 실행됩니다.
         ask:
           en: What do we have to add to the file?
           ko: 파일에 무엇을 추가해야 할까요?

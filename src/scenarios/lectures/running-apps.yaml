@@ -91,7 +91,8 @@ chapters:
       - id: typo
         kind: question
         takes: 70s
-        view: application
+        show: image
+        subject: Deployment/default/web
         observe: { get: deployment/web, cel: object.status.readyReplicas }
         options: [{ value: 0 }, { value: 2 }, { value: 3 }]
         after:
@@ -157,22 +158,23 @@ chapters:
             at: 146.432993s +1.34ms
         at: 147.971713s
       - id: downtime
-        kind: scene
+        kind: experiment
         takes: 35s
-        scene: rollout
-        beat: last
-        select: Deployment/default/web
+        experiment: rollout
+        values: { strategy: Recreate }
         text:
-          en: '**Then the new Pods start together.** The two versions never overlap, at the cost of some downtime.'
-          ko: '**그다음 새 Pod를 한꺼번에 시작합니다.** 두 버전이 섞이지 않는 대신 앱이 잠시 중단됩니다.'
+          en: Recreate never mixes versions, at the cost of some downtime
+          ko: Recreate는 버전이 섞이지 않는 대신 앱이 잠시 중단됩니다
         notes:
-          en: Point to the red part of the chart. The outage lasts until the first new Pod is ready. Choose Recreate when two versions must not run at the same time.
-          ko: 그래프에서 빨간색 구간을 짚어 주세요. 새 Pod가 하나라도 준비되어야 중단이 끝납니다. Recreate는 두 버전을 동시에 실행하면 안 될 때 씁니다.
-        at: 177.971715s
+          en: This experiment updates another app with both strategies. Point to the red part of the lower chart. The outage lasts until the first new Pod is ready. Choose Recreate when two versions must not run at the same time.
+          ko: 별도의 앱을 두 전략으로 업데이트해 보는 실험입니다. 아래 그래프의 빨간색 구간을 짚어 주세요. 새 Pod가 하나라도 준비되어야 중단이 끝납니다. Recreate는 두 버전을 동시에 실행하면 안 될 때 씁니다.
   - title:
       en: 2 Taints and zones
       ko: 2 테인트와 존
-    start: { cluster: default, seed: 2 }
+    start:
+      cluster: default
+      seed: 2
+      nodes: [zone: zone-a, zone: zone-a, zone: zone-b]
     recorded: { engine: 1.1.0 }
     steps:
       - id: taint
@@ -230,52 +232,55 @@ chapters:
         kind: tour
         takes: 50s
         show: workers
-        light: [zone-a, zone-b, zone-c]
+        light: [zone-a]
         text:
-          en: '**Spread replicas across zones to survive an outage.** A topology spread constraint puts one shop Pod in each zone.'
-          ko: '**장애에 대비해 레플리카를 여러 존에 분산합니다.** 토폴로지 분배 제약 조건에 따라 존마다 shop Pod가 1개씩 실행됩니다.'
+          en: '**Different nodes can still be in the same zone.** Both `node-spread` Pods are in zone-a, while `zone-spread` has one Pod in each zone.'
+          ko: '**노드가 달라도 존은 같을 수 있습니다.** `node-spread`의 Pod는 둘 다 zone-a에 있고, `zone-spread`는 존마다 1개씩 있습니다.'
         notes:
-          en: 'We removed the taint and the earlier Pods. A zone is a group of machines that can fail together, such as a data center. With `maxSkew: 1`, the scheduler keeps the zones within one Pod of each other.'
-          ko: '앞에서 쓴 테인트와 Pod는 지웠습니다. 존(zone)은 데이터 센터처럼 한꺼번에 장애가 날 수 있는 머신의 묶음입니다. `maxSkew: 1`이면 스케줄러가 존 간 Pod 수의 차이를 1개 이하로 맞춥니다.'
+          en: 'A zone is a group of machines that can fail together, such as a data center. Both apps have a topology spread constraint, and only its `topologyKey` differs: the hostname or the zone. We created `node-spread` before removing the taint. Any two nodes satisfy its constraint.'
+          ko: 존(zone)은 데이터 센터처럼 한꺼번에 장애가 날 수 있는 머신의 묶음입니다. 두 앱 모두 토폴로지 분배 제약 조건이 있고, `topologyKey`가 호스트 이름인지 존인지만 다릅니다. `node-spread`는 테인트를 지우기 전에 만들었으며, 노드만 서로 다르면 조건을 만족합니다.
         do:
           - run: kubectl delete deployment/web pod/trainer --wait=false
-            at: 53.097967s +2.34ms
+          - apply: node-spread
+          - wait: 35s
           - run: kubectl taint node worker-3 gpu-
-            at: 53.699101s +1.34ms
-          - apply: shop
-            at: 89.228733s +11.899ms
-        at: 104.352422s
+          - apply: zone-spread
+          - wait: 15s
       - id: zone-lost
         kind: question
         takes: 75s
         show: workers
-        light: [zone-c]
-        observe: { get: deployment/shop, cel: object.status.readyReplicas }
-        options: [{ value: 0 }, { value: 2 }, { value: 3 }]
+        light: [zone-a]
+        observe: { get: deployments, cel: 'items.filter(d, has(d.status.readyReplicas)).size()' }
+        options:
+          - { value: 2, text: { en: Both apps, ko: 둘 다 } }
+          - { value: 1, text: { en: Only one, ko: 하나만 } }
+          - { value: 0, text: { en: Neither, ko: 하나도 없다 } }
         after:
-          en: Two Pods keep the app running. The third has not been replaced yet.
-          ko: 남은 Pod 2개로 앱이 동작합니다. 나머지 1개는 아직 교체되지 않았습니다.
+          en: Only `zone-spread` is up, thanks to its Pod in zone-b.
+          ko: zone-b에도 Pod가 있는 `zone-spread`만 동작합니다.
         text:
-          en: The worker in zone-c loses power. How many Pods are ready a minute later?
-          ko: zone-c의 워커 전원이 꺼지면 1분 뒤 준비된 Pod는 몇 개일까요?
+          en: The workers in zone-a lose power. Which apps are up a minute later?
+          ko: zone-a의 워커 전원이 모두 꺼지면 1분 뒤 동작하는 앱은 몇 개일까요?
         notes:
-          en: Three is a tempting answer, but Kubernetes waits in case the node comes back. The lost Pod is marked as not ready. It still shows as Running because that is the last status its kubelet reported.
-          ko: 3개라고 생각하기 쉽지만, 쿠버네티스는 노드가 돌아올 수도 있으므로 기다립니다. 그 노드의 Pod는 준비 상태에서 빠집니다. 여전히 Running으로 보이는 것은 kubelet이 마지막으로 보고한 상태이기 때문입니다.
+          en: Students may expect new Pods by now, but Kubernetes waits in case the nodes come back. The lost Pods are marked as not ready. They still show as Running because that is the last status their kubelets reported.
+          ko: 벌써 새 Pod가 생겼을 것 같지만, 쿠버네티스는 노드가 돌아올 수도 있으므로 기다립니다. 그 노드의 Pod는 준비 상태에서 빠집니다. 여전히 Running으로 보이는 것은 kubelet이 마지막으로 보고한 상태이기 때문입니다.
         do:
-          - fault: { kind: stop, target: worker-3, how: power }
-            at: 104.352424s
-        at: 164.352424s
+          - fault: { kind: stop, target: worker-1, how: power }
+          - fault: { kind: stop, target: worker-2, how: power }
+          - wait: 60s
       - id: recovered
         kind: tour
         takes: 55s
-        show: workers
+        show: time
+        subject: Deployment/default/node-spread
         text:
-          en: '**About five minutes later, another zone takes over.** The lost Pod is evicted, and its replacement starts on a healthy node.'
-          ko: '**약 5분 뒤 다른 존에서 복구됩니다.** 장애가 난 노드의 Pod는 축출되고, 정상 노드에서 새 Pod가 시작됩니다.'
+          en: '**The app in a single zone is down for about six minutes.** Only then are its Pods evicted and replaced in zone-b.'
+          ko: '**존 하나에만 있던 앱은 약 6분 동안 중단됩니다.** 그제야 Pod가 축출되고 zone-b에서 새 Pod가 시작됩니다.'
         notes:
-          en: 'An unreachable node gets a `NoExecute` taint, which Pods tolerate for 300 seconds by default. Our constraint sets `nodeTaintsPolicy: Honor`. Without that setting, the lost zone would still count, and the replacement would stay Pending.'
-          ko: '연결이 끊긴 노드에는 `NoExecute` 테인트가 붙고, Pod는 기본적으로 300초 뒤에 축출됩니다. 이 예제에는 `nodeTaintsPolicy: Honor`를 지정했습니다. 이 설정이 없으면 장애가 난 존도 계산에 포함되어 새 Pod가 Pending에 머뭅니다.'
-        at: 484.352426s
+          en: 'An unreachable node gets a `NoExecute` taint, which Pods tolerate for 300 seconds by default. Our constraints set `nodeTaintsPolicy: Honor`. Without that setting, the lost nodes would still count, and one Pod of each app would stay Pending.'
+          ko: '연결이 끊긴 노드에는 `NoExecute` 테인트가 붙고, Pod는 기본적으로 300초 뒤에 축출됩니다. 이 예제에는 `nodeTaintsPolicy: Honor`를 지정했습니다. 이 설정이 없으면 장애가 난 노드도 계산에 포함되어 앱마다 Pod 1개가 Pending에 머뭅니다.'
+        do: [wait: 360s]
   - title:
       en: 3 Volumes
       ko: 3 볼륨
@@ -286,6 +291,7 @@ chapters:
         kind: tour
         takes: 40s
         view: application
+        yaml: true
         text:
           en: '**A PersistentVolumeClaim (PVC) requests storage.** This one stays Pending until a Pod needs it.'
           ko: '**PersistentVolumeClaim(PVC)으로 저장 공간을 요청합니다.** 이 PVC는 사용할 Pod가 생길 때까지 Pending 상태로 기다립니다.'
@@ -309,6 +315,9 @@ chapters:
         do:
           - apply: notes
             at: 16.312481s +48.995ms
+          - run: kubectl get pvc
+            at: 41s
+        output: { columns: [NAME, STATUS, CAPACITY] }
         at: 41.593965s
       - id: disk
         kind: tour
@@ -343,8 +352,8 @@ chapters:
         view: application
         inside: Pod/default/notes
         text:
-          en: '**After we delete the Pod, only the file on the claim survives.** The new Pod finds `saved.txt`, but its emptyDir is empty.'
-          ko: '**Pod를 삭제하면 PVC의 파일만 남습니다.** 새 Pod에서도 `saved.txt`는 그대로지만 emptyDir은 비어 있습니다.'
+          en: '**After we delete the Pod, only the file on the claim survives.** The new Pod finds `saved.txt`, but `draft.txt` was deleted with the old emptyDir.'
+          ko: '**Pod를 삭제하면 PVC의 파일만 남습니다.** 새 Pod에서도 `saved.txt`는 그대로지만 emptyDir에 있던 `draft.txt`는 사라졌습니다.'
         notes:
           en: The name and IP address show that this is a different Pod. Use an emptyDir for caches and temporary files, and a claim for anything you need to keep.
           ko: 이름과 IP 주소를 보면 다른 Pod임을 알 수 있습니다. 캐시와 임시 파일은 emptyDir에, 보존할 데이터는 PVC에 저장합니다.
@@ -353,8 +362,7 @@ chapters:
           ko: 새 Pod도 worker-2에서 실행됩니다. 우연일까요?
         do:
           - run: kubectl delete pod -l app=notes --wait=false
-            at: 44.170854s +23.338ms
-        at: 59.709746s
+          - wait: 15s
       - id: pinned
         kind: scene
         takes: 50s
@@ -368,10 +376,8 @@ chapters:
           ko: '`kubectl cordon worker-2`를 실행하고 Pod를 다시 삭제했습니다. 클라우드 디스크는 다른 노드로 옮길 수 있지만 보통 같은 존 안에서만 가능합니다. L 키를 누르고 `kubectl uncordon worker-2`를 실행하면 해결됩니다.'
         do:
           - run: kubectl cordon worker-2
-            at: 59.709748s +1.84ms
           - run: kubectl delete pod -l app=notes --wait=false
-            at: 60.307773s +1.84ms
-        at: 70.861211s
+          - wait: 10s
   - title:
       en: 4 From name to Pod
       ko: 4 이름에서 Pod까지
@@ -488,18 +494,41 @@ files:
         - name: trainer
           image: busybox:1.36
           command: [sleep, infinity]
-  shop: |
+  node-spread: |
     apiVersion: apps/v1
     kind: Deployment
     metadata:
-      name: shop
+      name: node-spread
     spec:
-      replicas: 3
+      replicas: 2
       selector:
-        matchLabels: {app: shop}
+        matchLabels: {app: node-spread}
       template:
         metadata:
-          labels: {app: shop}
+          labels: {app: node-spread}
+        spec:
+          topologySpreadConstraints:
+            - maxSkew: 1
+              topologyKey: kubernetes.io/hostname
+              whenUnsatisfiable: DoNotSchedule
+              nodeTaintsPolicy: Honor
+              labelSelector:
+                matchLabels: {app: node-spread}
+          containers:
+            - name: nginx
+              image: nginx:1.27
+  zone-spread: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: zone-spread
+    spec:
+      replicas: 2
+      selector:
+        matchLabels: {app: zone-spread}
+      template:
+        metadata:
+          labels: {app: zone-spread}
         spec:
           topologySpreadConstraints:
             - maxSkew: 1
@@ -507,7 +536,7 @@ files:
               whenUnsatisfiable: DoNotSchedule
               nodeTaintsPolicy: Honor
               labelSelector:
-                matchLabels: {app: shop}
+                matchLabels: {app: zone-spread}
           containers:
             - name: nginx
               image: nginx:1.27

@@ -21,6 +21,8 @@ export interface ExperimentProps {
   readonly onChoose?: ((choices: Choices) => void) | undefined;
   /** Is false where the question is already the title. */
   readonly hasQuestion?: boolean;
+  /** Where the action's button goes on a wide slide, instead of among the controls. */
+  readonly actionSlot?: Element | null;
   /** Is called whenever the runs on screen have become complete. */
   readonly onDrawn?: (() => void) | undefined;
   /** Adds "Continue in the full page" to the layout `page`. */

@@ -1,5 +1,6 @@
 import { Play, Square } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { Variant } from '../../../lessons/experiment/variantOf.ts';
 import type { TimeNote } from '../../../protocol/timeNotes.ts';
@@ -36,7 +37,7 @@ function marksOf({ listings }: Variant, notes: readonly TimeNote[]) {
 
 /** An experiment: its question, its controls, and the picture of one run or of Before and After. */
 export function ExperimentView(props: ExperimentProps) {
-  const { experiment, layout, hasQuestion = true, onContinue } = props;
+  const { experiment, layout, hasQuestion = true, actionSlot, onContinue } = props;
   const { t, i18n } = useTranslation('experiment');
   const { setup, state, isBusy, titles, plays, setPlays, retry, finished } = useExperiment(props);
   const { variant } = setup;
@@ -116,7 +117,8 @@ export function ExperimentView(props: ExperimentProps) {
       aria-busy={isBusy}
     >
       <Arrangement
-        {...{ setup, marks, result, action }}
+        {...{ setup, marks, result }}
+        action={actionSlot && !isNarrow ? createPortal(action, actionSlot) : action}
         question={hasQuestion && <Question {...props} choices={variant.choices} />}
         goal={medium !== 'slide' && goal}
         onward={onContinue && <ContinueButton onContinue={() => finished().then(onContinue)} />}

@@ -10,7 +10,7 @@ import type { TimeRunsProps } from '../../views/application/time/runs/TimeRunsPr
 import { BeforeAfter } from '../../views/comparison/BeforeAfter.tsx';
 import { useRunSentence } from './pictures/loadPicture.ts';
 import type { PictureFacts } from './pictures/PictureEntry.ts';
-import { arrangementOf, hasPlayback, needsWholeSlide } from './pictures/pictureTable.ts';
+import { arrangementOf, hasPlayback, isTallBand } from './pictures/pictureTable.ts';
 import { RunPicture } from './pictures/RunPicture.tsx';
 import { PlayedCommands } from './PlayedCommands.tsx';
 
@@ -54,12 +54,11 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
       <TimeRuns {...shown} runs={runs.map(({ time }) => time)} lane={lane} closeup={closeup} />
     );
   }
-  const drawsOne = medium === 'slide' && needsWholeSlide(picture);
-  const direction = !drawsOne && arrangementOf(picture) === 'beside' ? 'columns' : 'rows';
+  const stacked = medium === 'slide' && after && isTallBand(picture) ? 'bands' : 'rows';
+  const direction = arrangementOf(picture) === 'beside' ? 'columns' : stacked;
   return (
     <BeforeAfter heads={heads} medium={medium} direction={direction}>
       {(index) => {
-        if (drawsOne && index < runs.length - 1) return null;
         const facts = runs[index]!.picture;
         if (!facts) return <Loading />;
         if (table) return <RunText facts={facts} />;

@@ -22,7 +22,7 @@ export interface RunHead {
 }
 
 /** The height of a run's heading, px. It is fixed, so that a picture does not move when a result arrives. */
-export const HEAD_HEIGHT: Readonly<Record<Medium, number>> = { laptop: 44, phone: 50, slide: 48 };
+export const HEAD_HEIGHT: Readonly<Record<Medium, number>> = { laptop: 44, phone: 50, slide: 40 };
 
 /** Returns whether a run is still being computed. */
 export const isComputing = ({ progress = 1, error }: RunHead): boolean => progress < 1 && !error;

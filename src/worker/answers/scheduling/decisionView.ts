@@ -7,6 +7,7 @@ import { whyOf } from '../../../engine/scheduler/why/SchedulerWhy.ts';
 import type { DecisionView, NodeAtDecision, ShownPod } from '../../../protocol/scheduling.ts';
 import { GROUPED_NODES_MIN, rankingOf } from '../../../protocol/scheduling.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
+import { claimedDisks } from './claimedDisks.ts';
 import { shownPod } from './shownPod.ts';
 
 /** Returns each node's first refusal in a decision. */
@@ -76,6 +77,7 @@ export function decisionView(
     const info = scheduler.info(victim);
     return shown(info ? podRef(info) : { key: victim, owner: '' });
   });
+  const disks = unchanged ? claimedDisks(objects, pod.pod) : [];
   return {
     pod: shown(podRef(pod)),
     uid: pod.uid,
@@ -87,5 +89,6 @@ export function decisionView(
     spreadKeys: (pod.pod.spec?.topologySpreadConstraints ?? []).map((c) => c.topologyKey ?? ''),
     packs: findings.packs,
     victims,
+    ...(disks.length > 0 && { disks }),
   };
 }

@@ -40,16 +40,8 @@ const PICTURES: Readonly<Record<string, Row>> = {
   'view:members': ['stacked', () => import('./controlplane/members.ts')],
 };
 
-const WHOLE_SLIDE = new Set([
-  'view:application',
-  'view:service',
-  'view:cluster',
-  'view:objects',
-  'view:profiles',
-  'view:terminal',
-  'show:service',
-  'show:image',
-]);
+/** These need more height than width, so on a slide each run has its heading at the side. */
+const TALL_BANDS = new Set(['view:application', 'view:service', 'show:service', 'scene:schedule']);
 
 /** Returns the name of a picture's row: `view:objects`, `show:image` or `scene:write`. */
 export function pictureName(picture: Picture): string {
@@ -68,9 +60,9 @@ export function arrangementOf(picture: Picture): Arrangement {
   return PICTURES[name]?.[0] ?? 'stacked';
 }
 
-/** Returns whether half of a slide is too small for a picture. Before then keeps only its heading. */
-export function needsWholeSlide(picture: Picture): boolean {
-  return WHOLE_SLIDE.has(pictureName(picture));
+/** Returns whether two stacked runs on a slide have no height to spare for their headings. */
+export function isTallBand(picture: Picture): boolean {
+  return TALL_BANDS.has(pictureName(picture));
 }
 
 /** Returns whether a picture plays its run itself, and reports the end. */

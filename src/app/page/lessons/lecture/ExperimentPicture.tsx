@@ -11,6 +11,7 @@ import { Loading } from '../../../base/kit/Loading.tsx';
 import { openingChoices } from '../../experiments/linkedChoices.ts';
 import { loadExperimentView } from '../../experiments/loadExperimentView.ts';
 import { Problems } from '../Problems.tsx';
+import './experimentSlide.css';
 
 const ExperimentView = late(loadExperimentView, Loading);
 
@@ -28,6 +29,7 @@ export function ExperimentPicture({ step: { experiment: name, values }, files }:
   const [read, setRead] = useState<Read<Experiment>>();
   const [error, setError] = useState<unknown>();
   const [hasKeyboard, setHasKeyboard] = useState(false);
+  const [actionSlot, setActionSlot] = useState<Element | null>(null);
   useEffect(() => {
     ExperimentView.prefetch();
     if (error === undefined) fetchLate(() => readNamed(name, files)).then(setRead, setError);
@@ -44,7 +46,7 @@ export function ExperimentPicture({ step: { experiment: name, values }, files }:
   return (
     // A clicked control has the focus too, but must leave the arrow keys to the clicker.
     <div
-      className="fills"
+      className="slide-experiment-parts"
       data-has-keyboard={hasKeyboard || undefined}
       onFocusCapture={({ target }) => setHasKeyboard(target.matches(':focus-visible'))}
       onPointerDownCapture={() => setHasKeyboard(false)}
@@ -54,7 +56,9 @@ export function ExperimentPicture({ step: { experiment: name, values }, files }:
         experiment={read.value}
         choices={{ ...openingChoices(read.value), ...values }}
         hasQuestion={false}
+        actionSlot={actionSlot}
       />
+      <div ref={setActionSlot} className="slide-experiment-action" />
     </div>
   );
 }

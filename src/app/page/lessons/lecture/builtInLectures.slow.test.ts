@@ -4,6 +4,14 @@ import { stringsIn } from '../../../../lessons/readLesson.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { chapterConfig } from '../../../../lessons/lecture/chapterConfig.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import type { Choices } from '../../../../lessons/experiment/Experiment.ts';
+import { runExperiment } from '../../../../lessons/experiment/runExperiment.ts';
+import type { Rollout } from '../../../../protocol/rollout.ts';
+import { experimentNamed, SUPPLIES } from '../../../../testing/experiments/experimentLab.ts';
+import { HostWorker } from '../../../../testing/experiments/HostWorker.ts';
+import { readRunPicture } from '../../experiments/pictures/readRunPicture.ts';
+import type { SceneFacts } from '../../experiments/pictures/scenes/SceneFacts.ts';
+import { findPlace } from './findPlace.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import MANUAL from '../../../../docs/writing-lectures.md?raw';
@@ -38,6 +46,27 @@ function entryOf(source: string): LectureEntry {
   const read = readEntry(source);
   if ('problems' in read) throw new Error(JSON.stringify(read.problems));
   return read.value;
+}
+
+const evidenceOf = ([slide]: readonly Slide[]): string =>
+  slide!.evidence!.flatMap(({ rows }) => rows.map(({ text }) => text)).join('\n');
+
+/** Returns what Over time says on a slide of the chapter that was run last. */
+async function explanationAt({ at }: Slide, key: string) {
+  await world.order({ ask: 'seek', at });
+  let answer;
+  do answer = await world.order({ ask: 'overTime', key });
+  while (answer.progress < 1);
+  await world.order({ ask: 'endOverTime', key });
+  return answer.explanation!;
+}
+
+/** Runs the experiment of a step, with the step's values unless others are given. */
+function runOf({ lecture }: LectureEntry, id: string, choices: Choices = {}) {
+  const { step } = lectureOutline(lecture).find((each) => each.step.id === id)!;
+  if (step.kind !== 'experiment') throw new Error(`${id} is not an experiment`);
+  const supplies = { ...SUPPLIES, worker: new HostWorker(), readPicture: readRunPicture };
+  return runExperiment(experimentNamed(step.experiment), { ...step.values, ...choices }, supplies);
 }
 
 function itIsComplete(entry: LectureEntry, slides: () => Slides): void {
@@ -78,7 +107,7 @@ describe('the lecture core-concepts', () => {
 
   it('takes at most 45 minutes and has every kind of step', () => {
     expect(secondsOf(entry.lecture.chapters)).toBeLessThanOrEqual(45 * 60);
-    expect(new Set(outline.map((e) => e.step.kind)).size).toBe(8);
+    expect(new Set(outline.map((e) => e.step.kind)).size).toBe(9);
   });
 
   itIsComplete(entry, () => slides);
@@ -157,8 +186,32 @@ describe('the lecture core-concepts', () => {
       gonePods: { length: 1 },
       markedPods: { length: 1 },
     });
-    expect(slides['back-off']![0]!.output).toMatch(/CrashLoopBackOff[^]*Exit Code: +0/);
   });
+
+  it('reaches the Service only from inside the cluster', async () => {
+    const chapter = entry.lecture.chapters[5]!;
+    await rehearse(entry, [{ ...chapter, steps: chapter.steps.slice(0, 2) }]);
+    const access = (await world.order({ ask: 'serviceAccess', key: 'Service/default/web' }))!;
+    const { client, you, visitor } = access.callers;
+    expect([access.podCount, client?.result?.hasArrived]).toEqual([3, true]);
+    expect([you, visitor]).toEqual([undefined, undefined]);
+  }, 60_000);
+
+  it('delays the restart after repeated probe failures', async () => {
+    await rehearse(entry, [entry.lecture.chapters[4]!]);
+    const { notes } = await explanationAt(slides['break-again']![0]!, 'Pod/default/app');
+    expect(notes.map(({ says }) => says.en).join(' ')).toMatch(/liveness.*restart waits/);
+  }, 60_000);
+
+  it('keeps Ubuntu running only with a command that never exits', async () => {
+    const { time } = await runOf(entry, 'back-off');
+    expect(time!.explanation!.notes.map(({ says }) => says.en).join(' ')).toMatch(/code 0.*waits/);
+    expect(await runOf(entry, 'back-off', { policy: 'Never' })).toMatchObject({
+      measure: { value: 0 },
+      meetsGoal: false,
+    });
+    expect((await runOf(entry, 'back-off', { command: 'sleep' })).meetsGoal).toBe(true);
+  }, 60_000);
 });
 
 describe('the lecture running-apps', () => {
@@ -184,7 +237,10 @@ describe('the lecture running-apps', () => {
   }
   const placesAt = async (id: string) =>
     (await podsAt(id))
-      .map(({ name, node, status }) => `${name.split('-')[0]} ${node || 'nowhere'} ${status}`)
+      .map(
+        ({ name, node, status }) =>
+          `${name.replace(/-\w+-\w{5}$/, '')} ${node || 'nowhere'} ${status}`,
+      )
       .sort();
   async function rolloutAt(id: string) {
     await goTo(id);
@@ -208,9 +264,18 @@ describe('the lecture running-apps', () => {
 
   itIsComplete(entry, () => slides);
 
+  it('opens each released step by its number', () => {
+    const released = `start app surge replace updated typo stuck rollback recreate downtime taint
+      reserved toleration spread zone-lost recovered claim bound disk files survivor pinned name
+      service network recap`.split(/\s+/);
+    expect(released.map((_, index) => findPlace(entry, String(index + 1)))).toEqual(
+      released.map((id) => findPlace(entry, id)),
+    );
+  });
+
   it('takes 20 minutes, and gets the answers that its texts explain', () => {
     expect(secondsOf(entry.lecture.chapters)).toBe(20 * 60);
-    expect(['typo', 'zone-lost'].map((id) => slides[id]![1]!.answer)).toEqual(['3', '2']);
+    expect(['typo', 'zone-lost'].map((id) => slides[id]![1]!.answer)).toEqual(['3', '1']);
   });
 
   it('keeps three Pods ready through an update and a rollback, but none with Recreate', async () => {
@@ -223,18 +288,24 @@ describe('the lecture running-apps', () => {
       stuck: { serving: '1.28 1.28 1.28', others: ['1.299 failed'] },
       rollback: { service: (await rolloutAt('stuck')).service, others: [], isRollback: true },
       recreate: { serving: '', others: ['1.28 leaving', '1.28 leaving', '1.28 leaving'] },
-      downtime: { serving: '1.29 1.29 1.29', strategy: 'Recreate', leastReady: 0 },
     };
     for (const [id, claim] of Object.entries(claims))
       expect(await rolloutAt(id), id).toMatchObject(claim);
     expect(beatOf('stuck').caption).toBe('rollout:stuck');
-    const { columns } = await rolloutAt('downtime');
+    await goTo('typo');
+    expect(await world.order({ ask: 'imageOrigin', key: 'Deployment/default/web' })).toMatchObject({
+      tag: '1.299',
+      registry: { state: 'missing' },
+    });
+    const { facts, values } = (await runOf(entry, 'downtime')).picture!;
+    expect(values).toMatchObject({ state: 'done', fewestReady: 0 });
+    const { columns } = (facts as SceneFacts<{ rollout: Rollout }>).found!.rollout;
     expect(
       columns.filter(({ old, starting, updated }) => old > 0 && starting + updated > 0),
     ).toEqual([]);
   }, 60_000);
 
-  it('places Pods by taint and zone, and replaces the Pod of a lost zone', async () => {
+  it('places Pods by taint and zone, and replaces the Pods of a lost zone', async () => {
     await openChapter(1);
     expect(beatOf('taint').params).toMatchObject({ out: 4, kind: 'taint' });
     const web = [1, 1, 2, 2].map((n) => `web worker-${n} Running`);
@@ -245,21 +316,38 @@ describe('the lecture running-apps', () => {
       .filter(({ name }) => name!.startsWith('worker'));
     expect(
       workers.map(({ name, labels }) => `${name} ${labels!['topology.kubernetes.io/zone']}`).sort(),
-    ).toEqual(['worker-1 zone-a', 'worker-2 zone-b', 'worker-3 zone-c']);
-    const shop = [1, 2, 3].map((n) => `shop worker-${n} Running`);
-    expect(await placesAt('spread')).toEqual(shop);
-    expect(await placesAt('zone-lost')).toEqual(shop);
-    expect(await placesAt('recovered')).toEqual([
-      shop[0],
-      expect.stringMatching(/worker-[12] Running/),
-      shop[1],
-      'shop worker-3 Terminating',
+    ).toEqual(['worker-1 zone-a', 'worker-2 zone-a', 'worker-3 zone-b']);
+    const spread = [
+      'node-spread worker-1 Running',
+      'node-spread worker-2 Running',
+      expect.stringMatching(/^zone-spread worker-[12] Running/),
+      'zone-spread worker-3 Running',
+    ];
+    expect(await placesAt('spread')).toEqual(spread);
+    expect(await placesAt('zone-lost')).toEqual(spread);
+    expect(await objectsAt('zone-lost', 'Deployment')).toMatchObject([
+      { metadata: { name: 'node-spread' }, status: { unavailableReplicas: 2 } },
+      { metadata: { name: 'zone-spread' }, status: { readyReplicas: 1 } },
     ]);
+    expect((await placesAt('recovered')).slice(0, 4)).toEqual([
+      'node-spread worker-1 Terminating',
+      'node-spread worker-2 Terminating',
+      'node-spread worker-3 Running',
+      'node-spread worker-3 Running',
+    ]);
+    const { outcome } = await explanationAt(
+      slides['recovered']![0]!,
+      'Deployment/default/node-spread',
+    );
+    expect(outcome.says.en).toMatch(/^5\smin\s[45]\d\ss until a new Pod/);
   }, 60_000);
 
-  it('would leave the replacement Pending without nodeTaintsPolicy, as its notes say', async () => {
-    await openChapter(1, entryOf(entry.source.replace(/^ +nodeTaintsPolicy: Honor\n/m, '')));
-    expect(await placesAt('recovered')).toContain('shop nowhere Pending');
+  it('would leave one Pod of each app Pending without nodeTaintsPolicy, as its notes say', async () => {
+    await openChapter(1, entryOf(entry.source.replace(/^ +nodeTaintsPolicy: Honor\n/gm, '')));
+    expect((await placesAt('recovered')).filter((place) => place.endsWith('Pending'))).toEqual([
+      'node-spread nowhere Pending',
+      'zone-spread nowhere Pending',
+    ]);
   }, 60_000);
 
   it('binds a claim to one node, where its file outlives the Pod', async () => {
@@ -284,12 +372,28 @@ describe('the lecture running-apps', () => {
     expect(before).toMatchObject(podWith(['draft.txt'], ['saved.txt']));
     expect(after).toMatchObject(podWith([], ['saved.txt']));
     expect(after[0]!.ip).not.toBe(before[0]!.ip);
+    expect(evidenceOf(slides['claim']!)).toContain('storage: 1Gi');
+    expect(evidenceOf(slides['bound']!)).toMatch(/data +Bound +pvc-\S+ +1Gi/);
+    expect(slides['files']![0]!.successor).toBeUndefined();
+    expect(
+      slides['survivor']![0]!.successor!.volumes.map(({ files }) => files.first),
+    ).toMatchObject([[{ path: 'draft.txt', fate: 'gone' }], [{ path: 'saved.txt', fate: 'kept' }]]);
     expect(await placesAt('pinned')).toEqual(['notes nowhere Pending']);
     expect(beatOf('pinned').params).toMatchObject({ kind: 'volume' });
     await world.run('kubectl uncordon worker-2');
     await world.advance(30);
     expect(JSON.stringify(await world.run('kubectl get pods'))).toContain('Running');
   }, 60_000);
+
+  it.each([
+    ['the Pod stays', 'kubectl get pods'],
+    ['another replica joins it', 'kubectl scale deployment notes --replicas=3'],
+    ['nothing replaces it', 'kubectl delete deployment notes --wait=false'],
+  ])('marks no files if %s', async (_, command) => {
+    const source = entry.source.replace('kubectl delete pod -l app=notes --wait=false', command);
+    const { error, successor } = (await openChapter(2, entryOf(source)))['survivor']![0]!;
+    expect([error, successor]).toEqual([undefined, undefined]);
+  });
 
   it('follows one request from a name to a Pod on another node', () => {
     const { setting, first, answeredBy, status } = slides['name']![0]!.requests![0]!;

@@ -32,6 +32,7 @@ interface Props {
   readonly controls?: Controls;
   /** Draws a band that fits its room, for comparing two pictures. */
   readonly isLow?: boolean;
+  readonly isOnSlide?: boolean;
 }
 
 function Reference({ origin }: Pick<Props, 'origin'>) {
@@ -79,9 +80,13 @@ function Head({ origin, controls }: Required<Pick<Props, 'origin' | 'controls'>>
 }
 
 /** Where an image comes from: the computer, the registry, and each node's cache and Pods. */
-export function OriginPicture({ origin, room, controls = {}, isLow = false }: Props) {
+export function OriginPicture({ origin, room, controls = {}, ...props }: Props) {
   const { t } = useTranslation('origin');
   const content = contentOf(origin, t);
+  // A public image needs no computer, so on a slide the band has room for the head, and larger type.
+  const hasSideHead =
+    props.isOnSlide && room.width >= WIDE_FROM && !content.computer && !origin.secret;
+  const isLow = props.isLow ?? hasSideHead;
   const isWide = isLow || room.width >= WIDE_FROM;
   const plan = isWide
     ? (isLow ? lowPlan : widePlan)(content, t)
@@ -109,7 +114,7 @@ export function OriginPicture({ origin, room, controls = {}, isLow = false }: Pr
       {!isWide && head}
       <div className="origin-plan">
         <OriginDrawing plan={plan} />
-        {slot('head', head)}
+        {hasSideHead ? <div className="origin-side">{head}</div> : slot('head', head)}
         {slot('build', controls.build)}
         {slot(
           'push',

@@ -73,7 +73,7 @@ export function OriginView({ subject }: { readonly subject: string }) {
       <div className="origin-room" ref={setElement}>
         {origin && room.width > 0 && (
           <OriginPicture
-            {...{ origin, room }}
+            {...{ origin, room, isOnSlide }}
             controls={isOnSlide ? {} : originControls(origin, t)}
           />
         )}

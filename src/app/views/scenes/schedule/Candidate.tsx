@@ -1,4 +1,4 @@
-import { Check, Tag, X } from 'lucide-react';
+import { Check, Database, Tag, X } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NodeCard, PodCard } from '../../../base/draw/cards.tsx';
@@ -59,16 +59,28 @@ function Passed({ node }: NodeProps) {
 export function NodeFacts(p: NodeProps & { stamped: boolean }) {
   const { t } = useTranslation('schedule');
   const { node, step } = p;
+  const { pod, disks = [] } = pictureAt(p);
+  const claims = disks.filter((disk) => disk.node === node.name).map(({ claim }) => claim);
   const preempts = step === 'preempt' && node.victims.length > 0;
   return (
     <div key={String(preempts)} className="sched-facts" aria-hidden="true">
       {preempts && <Victims {...p} />}
       {!preempts && node.refusal && p.stamped && <Stamp refusal={node.refusal} />}
       {!preempts && node.refusal && (
-        <RefusalPicture refusal={node.refusal} pod={pictureAt(p).pod} />
+        <RefusalPicture
+          refusal={node.refusal}
+          pod={pod}
+          remoteDisk={disks.find((disk) => disk.node !== node.name)}
+        />
       )}
       {node.verdict === 'fits' && <Passed {...p} />}
       {node.verdict === 'unseen' && <p className="sched-line">{t('verdict.unseen')}</p>}
+      {claims.length > 0 && (
+        <p className="sched-disk">
+          <Database />
+          {t('disk.here', { claim: claims.join(', ') })}
+        </p>
+      )}
     </div>
   );
 }

@@ -26,7 +26,16 @@ export function FactsTable({ picture }: { picture: Picture }) {
     const { status, finding } = n.refusal;
     const subject = finding.kind === 'resources' ? '' : finding.subject;
     const victims = n.victims.length > 0 && t('victims', { count: n.victims.length });
-    const parts = [...status.reasons, subject, victims, ...n.victims.map((v) => podName(v))];
+    const disks = (picture.disks ?? [])
+      .filter(({ node }) => node === n.name)
+      .map(({ claim }) => t('disk.here', { claim }));
+    const parts = [
+      ...status.reasons,
+      subject,
+      ...disks,
+      victims,
+      ...n.victims.map((v) => podName(v)),
+    ];
     return parts.filter(Boolean).join(', ');
   };
   const partsOf = ({ rows, same }: Score): string =>

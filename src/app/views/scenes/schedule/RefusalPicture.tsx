@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { Amounts } from '../../../../engine/scheduler/why/Finding.ts';
-import type { ShownPod } from '../../../../protocol/scheduling.ts';
+import type { ClaimedDisk, ShownPod } from '../../../../protocol/scheduling.ts';
 import { PodCard, PodChip } from '../../../base/draw/cards.tsx';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import { drawnPod, namespaceIn } from './podName.ts';
@@ -36,8 +36,8 @@ function Squares({ amounts: { taken, asks } }: { amounts: Amounts }) {
   );
 }
 
-function drawingOf({ finding }: Refusal, pod: ShownPod): ReactNode {
-  const { kind, subject, amounts, pods: [other] = [] } = finding;
+function drawingOf(refusal: Refusal, pod: ShownPod): ReactNode {
+  const { kind, subject, amounts, pods: [other] = [] } = refusal.finding;
   switch (kind) {
     case 'taint':
       return <Token icon={Lock} text={withoutDomain(subject)} />;
@@ -66,6 +66,8 @@ function drawingOf({ finding }: Refusal, pod: ShownPod): ReactNode {
     case 'port':
       return <Token icon={Plug} text={subject} />;
     case 'volume':
+      // A disk in this card would look as if the node had it.
+      if (sentenceOf(refusal) === 'lacks.volume.elsewhere') return null;
       return <Token icon={HardDrive} text={subject} missing />;
     case 'pinned':
       return <Token icon={Pin} text={subject} />;
@@ -89,8 +91,15 @@ function sentenceOf({
   return actual !== undefined && kind !== 'spread' ? 'lacks.value' : `lacks.${kind}`;
 }
 
+interface Props {
+  readonly refusal: Refusal;
+  readonly pod: ShownPod;
+  /** A local disk of the Pod that is on another node. */
+  readonly remoteDisk?: ClaimedDisk | undefined;
+}
+
 /** A small picture of what a node lacks, with one line of words. */
-export function RefusalPicture({ refusal, pod }: { refusal: Refusal; pod: ShownPod }) {
+export function RefusalPicture({ refusal, pod, remoteDisk }: Props) {
   const { t } = useTranslation('schedule');
   const { kind, subject, actual, amounts, pods = [] } = refusal.finding;
   const { reasons } = refusal.status;
@@ -105,7 +114,9 @@ export function RefusalPicture({ refusal, pod }: { refusal: Refusal; pod: ShownP
       {kind === 'resources' && amounts && <RoomTray resource={subject} amounts={amounts} />}
       {key && (
         <p className="sched-line">
-          {t(key, { actual: actual && withoutDomain(actual), most: amounts?.has })}
+          {key === 'lacks.volume.elsewhere' && remoteDisk
+            ? t('disk.remote', { ...remoteDisk })
+            : t(key, { actual: actual && withoutDomain(actual), most: amounts?.has })}
         </p>
       )}
       {!key && kind !== 'resources' && <code className="sched-reason">{reasons.join(', ')}</code>}

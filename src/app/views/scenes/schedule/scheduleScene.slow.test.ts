@@ -460,6 +460,27 @@ describe('a Pod that fits nowhere', () => {
     },
   );
 
+  it('draws a local disk only on the node that has it', async () => {
+    const onFirst = { key: 'kubernetes.io/hostname', operator: 'In', values: ['worker-1'] };
+    const volume = {
+      apiVersion: 'v1',
+      kind: 'PersistentVolume',
+      metadata: { name: 'disk' },
+      spec: {
+        accessModes: ['ReadWriteOnce'],
+        capacity: { storage: '1Gi' },
+        local: { path: '/disk' },
+        nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [onFirst] }] } },
+      },
+    };
+    const lab = await new SchedulingLab(1, 2).given(volume, CLAIM, 'kubectl cordon worker-1');
+    const pod = podWith('x', specWith(SMALL, claims('data')));
+    const cards = drawn(shown(lab.ask(lab.create(pod))), 'pending');
+    expect(words(cards['worker-1']!)).toMatch(/cordon.*the disk for data is here/);
+    expect(words(cards['worker-2']!)).toContain('volume the disk for data is on worker-1');
+    expect(words(cards['worker-2']!)).not.toContain('is here');
+  });
+
   it('names a gate, and a plugin that has no picture', async () => {
     const gated = podWith('x', specWith(SMALL, { schedulingGates: [{ name: 'quota' }] }));
     const answer = (await new SchedulingLab(1, 1).given(gated)).ask({ key: 'default/x' });

@@ -20,7 +20,7 @@ export function RunApplication({ picture, facts, box, size }: DrawingProps<Appli
     <>
       <div className="slide-lab flex-column" style={view.box} inert>
         <PinnedApplication {...view}>
-          <StillDiagram {...view} />
+          <StillDiagram {...view} fills={size === 'slide'} />
         </PinnedApplication>
       </div>
       {facts.journey && <SpokenStops stops={facts.journey.stops.slice(0, picture.stop)} />}
