@@ -37,9 +37,9 @@ interface Props {
 const SHRINKING = [1, 0.92, 0.84, 0.76, 0.68, 0.6];
 const COMMANDS_MAX = 2;
 
-/** Makes the type of its content as much smaller as its box needs. */
-function Fitted({ children }: { children: ReactNode }) {
-  const box = useRef<HTMLDivElement>(null);
+/** Returns a ref for an element whose type becomes as much smaller as its box needs. */
+function useFitting<Box extends HTMLElement>() {
+  const box = useRef<Box>(null);
   useLayoutEffect(() => {
     const element = box.current!;
     for (const factor of SHRINKING) {
@@ -47,6 +47,11 @@ function Fitted({ children }: { children: ReactNode }) {
       if (element.scrollHeight <= element.clientHeight + 1) return;
     }
   });
+  return box;
+}
+
+function Fitted({ children }: { children: ReactNode }) {
+  const box = useFitting<HTMLDivElement>();
   return (
     <div className="slide-words fills" ref={box}>
       {children}
@@ -57,10 +62,11 @@ function Fitted({ children }: { children: ReactNode }) {
 function Choices({ step, slide, language }: Props & { step: StepOf<'question'> }) {
   const { t } = useTranslation('lecture');
   const { answer, vars } = slide;
+  const box = useFitting<HTMLOListElement>();
   const isOther = answer !== undefined && step.options.every((o) => o.value !== answer);
   const options = isOther ? [...step.options, { value: answer, text: undefined }] : step.options;
   return (
-    <ol className="slide-choices" data-answered={answer !== undefined || undefined}>
+    <ol ref={box} className="slide-choices" data-answered={answer !== undefined || undefined}>
       {options.map(({ value, text }, i) => (
         <li
           key={value}
@@ -72,7 +78,7 @@ function Choices({ step, slide, language }: Props & { step: StepOf<'question'> }
             <Mark name="ready" size={48} />
           ) : (
             <i className="centring" aria-hidden>
-              {'ABCD'[i]}
+              {'ABCDE'[i]}
             </i>
           )}
           {value === answer && (
@@ -141,7 +147,7 @@ export function SlideView({ lecture, outline, shown, size, away, picture }: View
   const hasLines = isRecorded(step) && typeof step.text === 'string' && step.text.includes('\n');
   const below =
     step.kind === 'question' ? 'choices' : verbatim || hasLines ? 'commands' : undefined;
-  const height = pictureHeight(below, size);
+  const height = pictureHeight(below, size, step.kind === 'question' ? step.options.length : 0);
   const isAway = away !== undefined && needsCluster(step);
   const copied = isAway && away.photo?.querySelector('.slide-picture');
   const isDrawn = !isAway && slide.error === undefined;

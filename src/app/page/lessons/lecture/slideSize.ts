@@ -6,7 +6,7 @@ const UPRIGHT = { width: 390, height: 790 };
 /** The height of a wide slide's picture, with and without choices or commands below it, px. */
 const WIDE_PICTURE = { low: 452, tall: 496 };
 /** What an upright slide needs besides its picture, px. */
-const UPRIGHT_ROOM = { text: 236, commands: 40, choices: 76 };
+const UPRIGHT_ROOM = { text: 236, commands: 40, choices: 76, fourthChoice: 52 };
 const UPRIGHT_PICTURE_MIN = 220;
 
 /** Returns whether a slide of this size has the layout for upright screens. */
@@ -22,10 +22,14 @@ export function slideSize(stage: Size): Size {
 }
 
 /** Returns the height of a slide's picture, given what else is below its text. */
-export function pictureHeight(below: 'choices' | 'commands' | undefined, size = SLIDE): number {
+export function pictureHeight(
+  below: 'choices' | 'commands' | undefined,
+  size = SLIDE,
+  choices = 0,
+): number {
   if (!isUpright(size)) return below ? WIDE_PICTURE.low : WIDE_PICTURE.tall;
   const rest = size.height - UPRIGHT_ROOM.text - (below ? UPRIGHT_ROOM[below] : 0);
-  return Math.max(UPRIGHT_PICTURE_MIN, rest);
+  return Math.max(UPRIGHT_PICTURE_MIN, rest - (choices > 3 ? UPRIGHT_ROOM.fourthChoice : 0));
 }
 
 /** Returns the width of a slide's picture: that of the slide without its margins. */

@@ -13,6 +13,7 @@ import type { NotedScript } from '../../../../protocol/Script.ts';
 import { Shell } from '../../../../terminal/Shell.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { Rehearsal } from '../lecture/Rehearsal.ts';
+import { recordedEvidence, referenceTo, sourcesUntil } from './evidence/recordedEvidence.ts';
 import { lectureSource } from './lectureSource.ts';
 import type { Recording } from './Recording.ts';
 import { hasMoment } from './Recording.ts';
@@ -408,4 +409,76 @@ it('replays the descriptions of images, also from a line that goes on to use kub
   const source = lectureSource(teacher.recording);
   expect(source).toContain('Hi all');
   expect(await play(source)).toEqual(teacher.hashes);
+});
+
+describe('the evidence of a slide', { timeout: 120_000 }, () => {
+  async function teach(...lines: readonly string[]): Promise<Teacher> {
+    const teacher = new Teacher();
+    await teacher.start(1);
+    await teacher.begin('manifest', manifest(2));
+    await teacher.wait(1e6, 30);
+    for (const line of lines) {
+      await teacher.begin('line', line);
+      await teacher.wait(2e5, 20);
+      await teacher.addSlide();
+    }
+    return teacher;
+  }
+
+  /** Returns the text of each slide's cards in a replay, which must be those of its preview. */
+  async function cardsOf({ lecture, recording }: Teacher): Promise<string[]> {
+    const [world, chapter] = [new LessonWorld(), lecture.chapters[0]!];
+    await world.order({ ask: 'start', config: startConfig(chapter.start), paused: true });
+    const steps = await new Rehearsal(lecture, world, new AbortController().signal).run(chapter);
+    const cards = steps.map(([slide]) => slide!.evidence ?? []);
+    const { actions } = recording.runs[0]!;
+    expect(cards).toMatchObject(
+      recording.slides.map((slide) => 'at' in slide && recordedEvidence(slide, actions)),
+    );
+    return cards.map((own) => own.flatMap(({ rows }) => rows.map(({ text }) => text)).join('\n'));
+  }
+
+  it('is the last output if that is the point, whatever happens to other slides', async () => {
+    const expected = {
+      'kubectl get pods -o wide': /NODE[^]*worker-/,
+      "kubectl exec deploy/web -- sh -c 'echo env=$((1+1))'": /\nenv=2$/,
+      'kubectl exec -it deploy/web -- sh\necho $((2+3))\nexit': /5/,
+      'kubectl logs deploy/web': /start worker process/,
+      'kubectl expose deploy web --name=out --port=80 --type=NodePort': /^$/,
+      "curl -sI worker-1:$(kubectl get svc out -o jsonpath='{.spec.ports[0].nodePort}')": /200 OK/,
+      'kubectl get secrets -A': /^$/,
+      'kubectl delete service out': /^$/,
+      'kubectl delete deploy web --as=student': /Forbidden/,
+    };
+    const teacher = await teach(...Object.keys(expected));
+    const cards = await cardsOf(teacher);
+    expect(cards).toEqual(Object.values(expected).map((pattern) => expect.stringMatching(pattern)));
+    teacher.recording = { ...teacher.recording, slides: teacher.recording.slides.slice(-1) };
+    await teacher.wait(1e6);
+    await teacher.addSlide({ retaken: teacher.recording.slides[0]!.id });
+    await teacher.wait(1e6);
+    await teacher.addSlide();
+    expect(await cardsOf(teacher)).toEqual([cards.at(-1), '']);
+  });
+
+  it('can be the YAML that a file, a command or single requests have changed', async () => {
+    const teacher = await teach(
+      'kubectl apply -f web.yaml',
+      'kubectl scale deploy/web --replicas=0',
+    );
+    await teacher.begin('line', 'kubectl set image deploy/web nginx=nginx:1.28');
+    await teacher.wait(2e5, 20);
+    // Without its line, the command is recorded as `kubectl edit` is.
+    teacher.scripts = [];
+    await teacher.addSlide();
+    for (const slide of teacher.recording.slides.filter((one) => 'at' in one)) {
+      const sources = sourcesUntil(teacher.recording.runs[0]!.actions, slide.at);
+      slide.evidence = { callouts: [], fields: { yaml: referenceTo(sources.at(-1)!, sources) } };
+    }
+    expect(await cardsOf(teacher)).toEqual([
+      'Deployment web\nspec:\n  replicas: 2\n  replicas: 4',
+      'Deployment web\nspec:\n  replicas: 4\n  replicas: 0',
+      expect.stringMatching(/containers:\n.*nginx:1.27\n.*nginx:1.28$/),
+    ]);
+  });
 });

@@ -1,4 +1,5 @@
 import { Card } from '../../../../base/kit/Card.tsx';
+import { WholeNames } from '../../../../base/kit/RichText.tsx';
 import { YamlLine } from '../../../../base/kit/YamlLine.tsx';
 import { alignTables } from './alignTables.ts';
 import type { Evidence, Row } from './Evidence.ts';
@@ -7,10 +8,11 @@ import './evidence.css';
 /** One line of a card. The sign of a change is text, so it survives copying and printing without color. */
 export function EvidenceRow({ is, row: { kind, text } }: { is: Evidence['is']; row: Row }) {
   const isYaml = is === 'yaml' && kind !== 'heading';
+  const plain = kind === 'command' ? <WholeNames text={text} /> : text;
   return (
     <span className="evidence-row" data-row={kind}>
       {isYaml && <b>{kind === 'added' ? '+ ' : kind === 'removed' ? '- ' : '  '}</b>}
-      {isYaml && kind === 'same' ? <YamlLine text={text} /> : text}
+      {isYaml && kind === 'same' ? <YamlLine text={text} /> : plain}
       {'\n'}
     </span>
   );

@@ -12,8 +12,8 @@ import { layOutEvidence } from './layOutEvidence.ts';
  * `wanted` is the size below which it gets harder to read.
  */
 const NEEDS = {
-  diagram: { least: { width: 720, height: 340 }, wanted: { width: 860, height: 440 } },
-  map: { least: { width: 720, height: 452 }, wanted: { width: 860, height: 452 } },
+  diagram: { least: { width: 720, height: 340 }, wanted: { width: 760, height: 440 } },
+  map: { least: { width: 720, height: 496 }, wanted: { width: 860, height: 496 } },
   other: { least: { width: 1184, height: 452 }, wanted: { width: 1184, height: 452 } },
   upright: { least: { width: 0, height: 440 }, wanted: { width: 1, height: 520 } },
 };

@@ -104,6 +104,19 @@ describe('YAML', () => {
     expect(shown(typed, rejected, other, red)).toEqual(CHANGE);
   });
 
+  it('names an item that begins with an unrelated block', () => {
+    const pod = (image: string) =>
+      source(
+        'manifest',
+        `kind: Pod\ncontainers:\n- env:\n  - name: A\n  image: ${image}\n  name: app`,
+      );
+    expect(shown(pod('a'), pod('b')).slice(2)).toEqual([
+      '- name: app',
+      '-  image: a',
+      '+  image: b',
+    ]);
+  });
+
   it('leaves out the boilerplate of a new manifest', () => {
     expect(shown(blue)).toEqual([...PARENTS, ...WEB.trimEnd().split('\n').slice(-4)]);
   });

@@ -1,7 +1,7 @@
 import type { Row, Source } from './Evidence.ts';
 
-/** The lines that are shown unless the step chooses others. */
-const USUAL_LINES = 8;
+/** The lines that are shown unless the step chooses others. Long ones take the picture's height, so there are fewer. */
+const USUAL_LINES = { short: 8, long: 4, longFrom: 60 };
 /** A longer line is cut, so that it cannot push all others off the card. */
 const LINE_MAX = 400;
 const HEADER = /^[A-Z][A-Z\d()%/_. -]*?(?:\((?:cores|bytes)\)[A-Z\d()%/_. -]*?)*$/;
@@ -56,7 +56,12 @@ export function outputLines({ output }: Pick<Source, 'output'>): readonly Row[] 
 export function usualLines(source: Source, lines: readonly Row[]): readonly number[] {
   const numbers = lines.flatMap(({ text }, i) => (text === '' ? [] : i + 1));
   const isLast = source.hasFailed || CHRONOLOGICAL.test(commandOf(source));
-  return isLast ? numbers.slice(-USUAL_LINES) : numbers.slice(0, USUAL_LINES);
+  const take = (count: number) => (isLast ? numbers.slice(-count) : numbers.slice(0, count));
+  const { short, long, longFrom } = USUAL_LINES;
+  const wide = take(short).filter(
+    (n) => !lines[n - 1]!.cells && lines[n - 1]!.text.length >= longFrom,
+  );
+  return take(wide.length > long ? long : short);
 }
 
 /** Returns the names of the columns of all tables. */

@@ -6,7 +6,8 @@ import type { Row } from './Evidence.ts';
 /** Paths that the heading repeats, or that say nothing about an object's purpose. */
 const FORMAL =
   /^(?:apiVersion|kind|status|metadata(?:$|\.name))|template\.metadata|^spec\.selector\.matchLabels/;
-const FORMAL_LINE = /^\s*(?:(?:resources|strategy): \{\}|selector: \{ ?matchLabels)/;
+const FORMAL_LINE =
+  /^\s*(?:(?:resources|strategy): \{\}|dnsPolicy: ClusterFirst$|selector: \{ ?matchLabels)/;
 /** Paths that almost every workload has. They are shown only if there is room left. */
 const ORDINARY = /^metadata\.labels|^spec\.replicas|\.containers\.(?:name|image|ports)/;
 
@@ -68,6 +69,16 @@ export function tellingLines(lines: readonly ChangedLine[]): readonly number[] {
   return chosen.sort((a, b) => a - b);
 }
 
+/**
+ * Returns the text for a parent line. If a list's item begins with `- env:` and the next line on the
+ * card is its `image`, the item is named instead, because the image would seem to be part of `env`.
+ */
+function parentText(text: string, children: readonly string[], next: string): string {
+  const { lead, rest } = lineParts(text);
+  if (!lead.includes('-') || rest.trim() !== ':' || depthOf(next) > lead.length) return text;
+  return lead + (children.find((child) => lineParts(child).key === 'name')?.trim() ?? '…');
+}
+
 /** Returns the lines with these numbers, below their parent keys and the names of their objects. */
 export function yamlRows(
   lines: readonly ChangedLine[],
@@ -81,7 +92,23 @@ export function yamlRows(
     if (!shown.has(i) || object === '') continue;
     if (object !== heading) rows.push({ kind: 'heading', text: object });
     heading = object;
-    rows.push({ kind: kind === 'same' && !numbers.includes(i + 1) ? 'parent' : kind, text });
+    if (kind !== 'same' || numbers.includes(i + 1)) {
+      rows.push({ kind, text });
+      continue;
+    }
+    const fields = lines.filter(
+      (line, n) =>
+        !shown.has(n) && parents[n]!.at(-1) === i && depthOf(line.text) === depthOf(text) + 1,
+    );
+    const next = lines.find((_, n) => n > i && shown.has(n))!;
+    rows.push({
+      kind: 'parent',
+      text: parentText(
+        text,
+        fields.map((line) => line.text),
+        next.text,
+      ),
+    });
   }
   const omitsChange = lines.some(
     (line, i) => line.kind !== 'same' && !isBlank(line.text) && !shown.has(i),
