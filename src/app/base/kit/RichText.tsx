@@ -2,7 +2,7 @@ import type { Span } from '../../../protocol/markup.ts';
 import { parseMarkup } from '../../../protocol/markup.ts';
 
 /** A flag or a name with hyphens, and the Korean particle after it. */
-const NAME = /((?:\B--?[a-z][a-z\d-]*|\b[a-z\d]+(?:-[a-z\d]+)+)[가-힣]*)/;
+const NAME = /((?:\B--?[a-z][a-z\d-]*|\B--(?= )|\b[a-z\d]+(?:-[a-z\d]+)+)[가-힣]*)/;
 const UNBROKEN_MAX = 28;
 
 /** A text whose lines do not break at the hyphen of a name such as `worker-3`. */

@@ -51,7 +51,8 @@ export function PictureWithEvidence({
   );
   const { picture, fontSize, columns } = layout;
   const scale = Math.min(1, picture.width / least.width, picture.height / least.height);
-  const widest = isUpright ? Math.max(width, UPRIGHT_WIDTH_MAX) : Infinity;
+  // No picture is designed for a box that is wider than a slide's.
+  const widest = Math.max(width, UPRIGHT_WIDTH_MAX);
   const size = {
     width: Math.min(widest, Math.round(picture.width / scale)),
     height: Math.round(picture.height / scale),

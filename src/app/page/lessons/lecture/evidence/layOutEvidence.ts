@@ -14,6 +14,7 @@ const WIDE_TYPE = [
   [24, 0.97],
   [22, 0.92],
   [20, 0.84],
+  [19, 0.76],
   [18, 0.66],
   [16, 0.45],
 ] as const;
@@ -24,11 +25,11 @@ const UPRIGHT_TYPE = [
   [12, 0.7],
 ] as const;
 /** The shares of the width that cards beside the picture can take, and the greatest share of the height below it. */
-const SHARES = { beside: [0.3, 0.375, 0.44, 0.52, 0.62], below: 0.62 };
+const SHARES = { beside: [0.3, 0.375, 0.44, 0.48, 0.52, 0.62], below: 0.62 };
 /** Each line that has to be wrapped makes a layout worse by this factor. */
 const WRAPPING = 0.95;
 /** A wrapped line of YAML loses its indentation, so it counts as this many. */
-const YAML_WRAPPING = 4;
+const YAML_WRAPPING = 8;
 
 /** How a slide's picture and its cards share a box. */
 export interface EvidenceLayout {

@@ -41,12 +41,12 @@ function weightOf(text: string, parents: readonly string[]): number {
   return ORDINARY.test(path) ? 1 : 2;
 }
 
-/** Returns the numbers of the lines that are shown unless the step chooses others: the changes, then the telling lines of new objects. */
-export function tellingLines(lines: readonly ChangedLine[]): readonly number[] {
+/** Returns the weights of all lines. A change weighs 3. */
+function weightsOf(lines: readonly ChangedLine[]): readonly number[] {
   const parents = parentsOf(lines);
   const isChange = ({ kind, text }: ChangedLine): boolean => kind !== 'same' && !isBlank(text);
   const hasNews = lines.some((line) => line.isNew || isChange(line));
-  const weights = lines.map((line, i) => {
+  return lines.map((line, i) => {
     if (isChange(line)) return 3;
     if (hasNews && !line.isNew) return 0;
     return weightOf(
@@ -54,6 +54,11 @@ export function tellingLines(lines: readonly ChangedLine[]): readonly number[] {
       parents[i]!.map((parent) => lines[parent]!.text),
     );
   });
+}
+
+/** Returns the numbers of the lines that are shown unless the step chooses others: the changes, then the telling lines of new objects. */
+export function tellingLines(lines: readonly ChangedLine[]): readonly number[] {
+  const [parents, weights] = [parentsOf(lines), weightsOf(lines)];
   const ranked = [...lines.keys()]
     .filter((i) => weights[i]! > 0)
     .sort((a, b) => weights[b]! - weights[a]!);
@@ -110,8 +115,6 @@ export function yamlRows(
       ),
     });
   }
-  const omitsChange = lines.some(
-    (line, i) => line.kind !== 'same' && !isBlank(line.text) && !shown.has(i),
-  );
-  return omitsChange ? [...rows, { kind: 'gap', text: '…' }] : rows;
+  const isPartial = weightsOf(lines).some((weight, i) => weight > 1 && !shown.has(i));
+  return isPartial ? [...rows, { kind: 'gap', text: '…' }] : rows;
 }
