@@ -51,7 +51,7 @@ function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }
           <LessonText text={about} language={language} />
         </span>
       </a>
-      <p className="flex-row side-text">
+      <p className="flex-wrap side-text">
         <span className="grow dim">
           {t('index.facts', { minutes, slides: lectureOutline(lecture).at(-1)!.last })}
         </span>
