@@ -123,8 +123,8 @@ sentences:
       ko: '**같은 Deployment를 다시 적용해도 달라지지 않습니다.** Pod 템플릿이 그대로여서 Pod가 교체되지 않습니다.'
   - when: { equals: info, note: staleSubPath }
     text:
-      en: '**A subPath mount never receives updates.** Mount the whole directory, or replace the Pod.'
-      ko: '**subPath 마운트는 갱신되지 않습니다.** 디렉터리 전체를 마운트하거나 Pod를 교체하세요.'
+      en: '**A subPath mount is not updated while its container runs.** Mount the whole directory, or replace the Pod.'
+      ko: '**subPath 마운트는 컨테이너가 실행되는 동안 갱신되지 않습니다.** 디렉터리 전체를 마운트하거나 Pod를 교체하세요.'
   - when: { equals: info, note: staleVariable }
     text:
       en: '**Environment variables are copied once, when the container starts.** Changing a ConfigMap does not restart the Pods that use it.'
