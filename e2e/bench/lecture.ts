@@ -53,7 +53,7 @@ async function timeTyping(browser: Browser, slides: number): Promise<number> {
   await openPage(page);
   const thumbnails = page.locator('[data-id="recording/slide"]');
   await expect(thumbnails).toHaveCount(slides);
-  await thumbnails.last().getByRole('button').first().click();
+  await thumbnails.last().locator('.recorded-open').click();
   const notes = page.locator('[data-id="recording/slide-notes"]');
   await notes.click();
   const time = await timed(async () => {

@@ -56,7 +56,8 @@ export type Order =
   | { readonly ask: 'restore'; readonly bytes: Uint8Array }
   /** Restores the cluster as it was at a time and pauses the clock. With `undo`, a branch begins there. */
   | { readonly ask: 'seek'; readonly at: number; readonly branch?: number; readonly undo?: boolean }
-  | { readonly ask: 'position' }
+  /** Returns the present position, and keeps a keyframe there for `showHidden`. */
+  | { readonly ask: 'bookmark' }
   /** Opens a profile with a copy of a hidden cluster's past up to `end`, and seeks to `at`. */
   | {
       readonly ask: 'showHidden';
@@ -81,7 +82,7 @@ export interface Results extends Answers, ProfileResults, KeepResults {
   readonly command: number;
   readonly restore: undefined;
   readonly seek: undefined;
-  readonly position: Position;
+  readonly bookmark: Position;
   readonly showHidden: undefined;
   readonly endHidden: undefined;
   readonly dropPast: undefined;

@@ -327,8 +327,8 @@ export class Host {
         return this.#command(run, o.command);
       case 'seek':
         return this.#seek(run, id, o);
-      case 'position':
-        return run.moment();
+      case 'bookmark':
+        return run.bookmark();
       case 'showHidden':
         return this.#showHidden(run, id, o);
       case 'endHidden':
@@ -404,16 +404,21 @@ export class Host {
   #showHidden(open: Run, id: number, o: Extract<Order, { ask: 'showHidden' }>): unknown {
     const run = this.#hidden.get(o.hidden).#run!.withPastUntil(o.end, o.at);
     switchProfile(this.#profiles, open, o.profile);
-    return this.#replay(run, id, o.at, false);
+    this.#running = false;
+    this.#begin(run);
+    // Even a keyframe of that very time may have events and commands left.
+    return this.#goal({
+      id,
+      until: o.at,
+      left: 1,
+      of: 'time',
+      answer: () => undefined,
+      way: 'seek',
+    });
   }
 
   #seek(run: Run, id: number, { at, branch, undo }: Extract<Order, { ask: 'seek' }>): unknown {
     if (!run.seek(at, branch)) throw new Refusal('NotFound', `no branch ${branch}`);
-    return this.#replay(run, id, at, undo === true);
-  }
-
-  /** Replays a run from the keyframe that it has loaded up to a time. */
-  #replay(run: Run, id: number, at: number, undo: boolean): unknown {
     this.#running = false;
     this.#begin(run);
     const answer = (): void => (undo ? run.leavePast() : undefined);

@@ -6,6 +6,8 @@ import type { PastRow } from '../../protocol/rows.ts';
 import { CallLog } from '../simulated/CallLog.ts';
 import { isChange } from '../../protocol/isChange.ts';
 import { lastChange } from './lastChange.ts';
+import type { Bookmark } from './past/Bookmark.ts';
+import { nearestKeyframe } from './past/Bookmark.ts';
 import type { Branch, KeyframeAt } from './past/Branch.ts';
 import { before } from './past/Branch.ts';
 import { copyTrace } from './past/copyTrace.ts';
@@ -63,6 +65,7 @@ export class Run {
   readonly #policy: KeyframePolicy;
   #branch: Branch;
   #others: Branch[] = [];
+  readonly #bookmarks: Bookmark[] = [];
   #ids = 0;
   /** Index of the next recorded command; equals their count at the head. */
   #next = 0;
@@ -275,12 +278,21 @@ export class Run {
     this.#keyframeAt = stamp.step;
     const old = this.#branch.keyframes;
     if (!this.keepsKeyframes || this.#policy.covers(old, stamp)) return;
-    const marks = this.cluster.sim.trace.marks();
-    const cluster = this.cluster.keyframe();
-    const made = { stamp, cluster, marks, commands: this.#next };
-    CallLog.of(this.cluster).keep(stamp);
-    this.#branch.keyframes = this.#policy.add(old, made, lastChange(this));
+    this.#branch.keyframes = this.#policy.add(old, this.#keyframe(stamp), lastChange(this));
     for (const b of this.#others) b.keyframes = this.#policy.ofOtherBranch(b.keyframes);
+  }
+
+  #keyframe(stamp: Stamp): KeyframeAt {
+    const marks = this.cluster.sim.trace.marks();
+    CallLog.of(this.cluster).keep(stamp);
+    return { stamp, cluster: this.cluster.keyframe(), marks, commands: this.#next };
+  }
+
+  /** Returns the current moment, and keeps it so that `withPastUntil` needs no replay to reach it. */
+  bookmark(): Moment {
+    const hasRecentCalls = RecentCalls.of(this.cluster).all().length > 0;
+    this.#bookmarks.push({ ...this.#keyframe(this.stamp()), hasRecentCalls });
+    return this.moment();
   }
 
   /**
@@ -338,21 +350,24 @@ export class Run {
   }
 
   /**
-   * Returns an independent run with this one's past up to `end`, at the newest keyframe before a time.
+   * Returns an independent run with this one's past up to `end`, at a keyframe shortly before a time.
    * It has nothing of what happened after `end`.
    */
   withPastUntil({ commands: count, ...until }: Moment, at: number): Run {
     // Saving completes the keyframes that are still open.
     this.cluster.save();
-    const keyframes = this.#branch.keyframes.filter(
-      (k) => !before(until, k.stamp) && k.commands <= count,
+    const isPast = (k: KeyframeAt): boolean => !before(until, k.stamp) && k.commands <= count;
+    const periodic = this.#branch.keyframes.filter(isPast);
+    const { trace } = this.cluster.sim;
+    const frame = nearestKeyframe(periodic, this.#bookmarks.filter(isPast), at, trace);
+    const keyframes = [...new Set([...periodic, frame])].sort(
+      (a, b) => a.stamp.step - b.stamp.step,
     );
-    const frame = keyframes.findLast((k) => k.stamp.at <= at) ?? keyframes[0]!;
     const run = new Run(this.cluster.config, { cluster: frame.cluster, commands: [] });
     const commands = this.#branch.commands.slice(0, count);
     run.#branch = { ...this.#branch, commands, keyframes, until };
     run.#next = frame.commands;
-    copyTrace(this.cluster.sim.trace, run.cluster.sim.trace, frame.marks);
+    copyTrace(trace, run.cluster.sim.trace, frame.marks);
     CallLog.of(run.cluster).rewind(frame.stamp);
     return run;
   }

@@ -1,8 +1,12 @@
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
+import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { nameUndone } from '../../base/stores/playback.ts';
 import { cueOf } from './sceneCues.ts';
+
+/** Returns how many trace rows are read after a seek. A slide needs only the newest story. */
+const rowsMax = (): number => (useLectureMode.getState() === 'script' ? 3000 : 20_000);
 
 /** Connects the director to the worker through the session. */
 export function connectDirector(): void {
@@ -24,6 +28,9 @@ export function connectDirector(): void {
       return at;
     },
     recall: (root) =>
-      session.order({ ask: 'trace', limit: 20_000, ...(root === undefined ? {} : { root }) }, true),
+      session.order(
+        { ask: 'trace', limit: rowsMax(), ...(root === undefined ? {} : { root }) },
+        true,
+      ),
   });
 }

@@ -34,7 +34,7 @@ export class ChapterRun {
     const { order } = this.#cluster;
     const config = chapterConfig(chapter);
     this.started = order({ ask: 'startTrial', config, variation: 0, keepsPast: true }).then(() =>
-      order({ ask: 'position' }),
+      order({ ask: 'bookmark' }),
     );
     // The first turn reports a failure.
     this.started.catch(() => undefined);
@@ -77,7 +77,7 @@ export class ChapterRun {
     for await (const slides of steps) {
       // A failed step shows its error at the previous moment, even if its cluster has crashed.
       if (slides[0]!.error === undefined || slides[0]!.at > end.at)
-        end = await this.#cluster.order({ ask: 'position' });
+        end = await this.#cluster.order({ ask: 'bookmark' });
       this.steps.push({ slides, end });
       await this.#pause();
     }

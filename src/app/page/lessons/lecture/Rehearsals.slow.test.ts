@@ -10,6 +10,7 @@ import { longLecture } from '../../../../testing/longLecture.ts';
 import { releasedSample } from '../../../../testing/releasedSample.ts';
 import { Host } from '../../../../worker/Host.ts';
 import { QUESTIONS } from '../../../../worker/questions.ts';
+import { RecentCalls } from '../../../../worker/simulated/RecentCalls.ts';
 import { session } from '../../../base/session/session.ts';
 import { prepareAhead } from './prepareAhead.ts';
 import { Rehearsal } from './Rehearsal.ts';
@@ -18,12 +19,13 @@ import { Walk } from './Walk.ts';
 
 /** The messages to the worker since the last lecture was opened. */
 const sent: ToWorker[] = [];
+let host: Host;
 const order: SendOrder = (given) => session.order(given);
 const hash = () => order({ ask: 'hash' });
 const starts = () => sent.filter((m) => m.type === 'order' && m.order.ask === 'startTrial').length;
 
 beforeAll(async () => {
-  const host = new Host(
+  host = new Host(
     (m) => queueMicrotask(() => receive(m)),
     () => 0,
     QUESTIONS,
@@ -107,6 +109,15 @@ it('shows a released lecture as one uninterrupted run has it, whatever is done l
     await order({ ask: 'command', command: { do: 'addWorker' } });
     await order({ ask: 'advance', us: 5e6 });
   }
+});
+
+it('a slide has the calls of its last seconds, also those before the previous slide', async () => {
+  const { hashOf } = open(`{ id: l, title: T, chapters: [{ title: T, steps: [
+    { id: call, kind: tour, text: T, do: [run: kubectl run web --image=nginx --port=80 --expose,
+      wait: 20s, run: kubectl exec web -- curl -s web] },
+    { id: later, kind: tour, text: T, do: [wait: 2s] } ] }] }`);
+  await hashOf(1);
+  expect(RecentCalls.of(host.present!.run.cluster).all()).toMatchObject([{ port: 80 }]);
 });
 
 const run = (name: string, end = '30s'): string => `{ title: T, start: { cluster: small }, steps: [
