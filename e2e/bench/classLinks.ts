@@ -63,7 +63,7 @@ async function visit(
 
 for (const locale of ['en-US', 'ko-KR']) {
   for (const link of LINKS) {
-    test(`classroom class-links ${locale} ${link.id}`, async ({ browser }) => {
+    test(`classroom class-links ${locale} (${link.id})`, async ({ browser }) => {
       const time = `${link.query} ${link.goal}`;
       const figures = { time, bytes: `transferred until ${time}` };
       await measureByTurns(`classroom-${link.id}`, locale, figures, (server) =>

@@ -8,6 +8,8 @@ import type { Order, TrialOrder } from '../protocol/orders.ts';
 import { isFast } from '../protocol/Pace.ts';
 import type { ProfileOrder } from '../protocol/profiles.ts';
 import type { Ask } from '../protocol/questions.ts';
+import type { Asked } from './deferral.ts';
+import { isDeferred, replaces } from './deferral.ts';
 import { FrameSender } from './FrameSender.ts';
 import type { Goal } from './Goals.ts';
 import { Goals } from './Goals.ts';
@@ -56,20 +58,6 @@ const HOP_REACH_US = 600e6;
 
 /** The clock runs this far without the worker's second download, µs. The build rehearses that span. */
 const REHEARSED_US = 60e6;
-
-type Asked = Extract<ToWorker, { type: 'call' | 'open' | 'cancel' | 'order' }>;
-
-/** Orders that replace the cluster and so do not wait for a seek to finish. */
-const ANEW: ReadonlySet<Order['ask']> = new Set([
-  'start',
-  'startTrial',
-  'restore',
-  'recover',
-  'seek',
-]);
-
-/** Returns whether an order ends the messages that were deferred. */
-const replaces = ({ ask }: Order): boolean => ANEW.has(ask) && ask !== 'seek';
 
 /**
  * Hosts one run: advances its clock at the requested pace, in slices of a few milliseconds so that
@@ -210,7 +198,7 @@ export class Host {
       case 'taken':
         return this.#requests.taken(m.id);
       default:
-        if (this.#waits(m)) this.#later.push(m);
+        if (isDeferred(m, this.#goals.first)) this.#later.push(m);
         else this.#dispatch(m);
     }
   }
@@ -221,21 +209,9 @@ export class Host {
     else this.#requests.submit(m);
   }
 
-  /**
-   * Returns whether a message is deferred until the chosen moment, so that no response reflects an
-   * intermediate state. A replay defers only messages that would change it.
-   */
-  #waits(m: Asked): boolean {
-    const way = this.#goals.first?.way;
-    if (way === undefined) return false;
-    if (m.type !== 'order') return true;
-    if (ANEW.has(m.order.ask)) return false;
-    return way === 'seek' || m.order.ask === 'command';
-  }
-
   /** Handles the messages that were deferred until the chosen moment. */
   #arrive(): void {
-    while (this.#later.length > 0 && !this.#waits(this.#later[0]!))
+    while (this.#later.length > 0 && !isDeferred(this.#later[0]!, this.#goals.first))
       this.#dispatch(this.#later.shift()!);
   }
 

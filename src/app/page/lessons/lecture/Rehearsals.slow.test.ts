@@ -78,7 +78,7 @@ it.each(['recorded', 'written'] as const)(
   },
 );
 
-it('preparing the rest changes nothing of a slide, and leaves one order for the last', async () => {
+it('[WH1] preparing the rest changes nothing of a slide, and leaves one order for the last', async () => {
   // This check sends its request in the very microsecond of the first slide.
   const check = '"id":"slide-2","let":{"pods":{"run":"kubectl get pods"}}';
   const { walk, hashOf, prepare } = open(
@@ -95,7 +95,7 @@ it('preparing the rest changes nothing of a slide, and leaves one order for the 
   expect(await hashOf(0)).toBe(first);
 });
 
-it('shows a released lecture as one uninterrupted run has it, whatever is done live', async () => {
+it('[WH2] shows a released lecture as one uninterrupted run has it, whatever is done live', async () => {
   const { lecture, hashOf } = open(String(releasedSample('1.1.0-shop.lecture.yaml')));
   const chapter = lecture.chapters[0]!;
   const world = new LessonWorld();
