@@ -1,7 +1,8 @@
-import type { ClusterCommand, Stamp } from '../engine/api/ClusterCommand.ts';
+import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
 import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 import type { KeepOrder, KeepResults } from './keeping.ts';
 import type { Pace } from './Pace.ts';
+import type { Position } from './Position.ts';
 import type { ProfileOrder, ProfileResults } from './profiles.ts';
 import type { Answers, Ask } from './questions.ts';
 import type { RunInput } from './RunInput.ts';
@@ -18,11 +19,6 @@ export type TrialOrder = {
   /** A worker decodes only the first snapshot that it is given. */
   | { readonly snapshot: Uint8Array }
 );
-
-/** An exact moment of a run, with the number of commands before it. */
-export interface Position extends Stamp {
-  readonly commands: number;
-}
 
 /** A request from the page to the worker, which responds with `done` or `failed`. */
 export type Order =

@@ -1,6 +1,6 @@
 import type { RecordedCommand, Stamp } from '../../../engine/api/ClusterCommand.ts';
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
-import type { Position } from '../../../protocol/orders.ts';
+import type { Position } from '../../../protocol/Position.ts';
 import type { Branch, KeyframeAt } from './Branch.ts';
 
 /** Commands per chunk of a record. A full chunk never changes, so it is written once. */

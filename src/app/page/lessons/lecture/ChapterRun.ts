@@ -1,7 +1,7 @@
 import { ownKinds } from '../../../../kubectl/resources/customKinds.ts';
 import { chapterConfig } from '../../../../lessons/lecture/chapterConfig.ts';
 import type { Chapter, Lecture } from '../../../../lessons/lecture/Lecture.ts';
-import type { Position } from '../../../../protocol/orders.ts';
+import type { Position } from '../../../../protocol/Position.ts';
 import { pageDownloads } from '../../../base/download/pageDownloads.ts';
 import { session } from '../../../base/session/session.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
