@@ -98,6 +98,13 @@ test('a lecture that was recorded and revised shows the same states in a new pro
   await page.reload();
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole('switch', { name: 'Details' }).click();
+  const closeInspector = page
+    .getByRole('region', { name: 'Inspector' })
+    .getByRole('button', { name: 'Close' });
+  await closeInspector.click();
+  await byId(page, 'button/job').click();
+  await expect(editor.apply).toBeVisible();
+  await byId(page, 'Pod/default/ubuntu').click();
   // With the terminal, the inspector and the slides, the editor gives its room to the picture.
   await expect(terminal.region).toBeVisible();
   await expect(byId(page, 'button/editor')).toBeVisible();
@@ -106,10 +113,7 @@ test('a lecture that was recorded and revised shows the same states in a new pro
       page.locator('#panel-cluster').evaluate((map) => map.clientWidth * map.clientHeight),
     )
     .toBeGreaterThan(0.28 * 1440 * 900);
-  await page
-    .getByRole('region', { name: 'Inspector' })
-    .getByRole('button', { name: 'Close' })
-    .click();
+  await closeInspector.click();
   await expect(editor.apply).toBeVisible();
   await byId(page, 'button/add-node').click();
   await page.locator('.node-editor').getByRole('button', { name: 'Add node' }).click();
