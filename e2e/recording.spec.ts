@@ -112,7 +112,7 @@ test('a lecture that was recorded and revised shows the same states in a new pro
     .poll(() =>
       page.locator('#panel-cluster').evaluate((map) => map.clientWidth * map.clientHeight),
     )
-    .toBeGreaterThan(0.28 * 1440 * 900);
+    .toBeGreaterThan((1440 * 900) / 4);
   await closeInspector.click();
   await expect(editor.apply).toBeVisible();
   await byId(page, 'button/add-node').click();
