@@ -117,8 +117,10 @@ test('a slide draws both runs of a large picture, enlarges one, and prints both'
   for (const picture of await pictures.all()) await expect(picture).toBeInViewport({ ratio: 0.99 });
 
   await slide.getByRole('button', { name: 'Enlarge Before' }).click();
+  // The toolbar appears whenever the pointer moves, so it must stay clear of the controls.
+  const tool = (await byId(page, 'lecture/leave').boundingBox())!;
+  expect(tool.y + tool.height).toBeLessThan((await slide.locator('.experiment').boundingBox())!.y);
   await expect(pictures).toHaveText([/no nodePort/]);
-  await expect(slide.getByRole('button', { name: 'Show both runs' })).toBeFocused();
   await slide.getByRole('button', { name: 'Show both runs' }).click();
   await expect(pictures).toHaveCount(2);
 

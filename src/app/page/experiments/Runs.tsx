@@ -58,14 +58,14 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
   const direction = arrangementOf(picture) === 'beside' ? 'columns' : stacked;
   return (
     <BeforeAfter heads={heads} medium={medium} direction={direction}>
-      {(index) => {
+      {(index, isEnlarged) => {
         const facts = runs[index]!.picture;
         if (!facts) return <Loading />;
         if (table) return <RunText facts={facts} />;
         return (
           <FittedRun
             facts={facts}
-            other={runs[1 - index]?.picture}
+            other={isEnlarged ? undefined : runs[1 - index]?.picture}
             size={medium === 'laptop' ? 'page' : medium}
             {...{ plays, onPlayEnd }}
           />

@@ -18,7 +18,7 @@ interface Props {
   /** Whether the runs are above or beside each other. Bands are rows with the heading at the side. A phone always has rows. */
   readonly direction: 'rows' | 'bands' | 'columns';
   /** Returns the picture of a run, which is placed in a flex column. */
-  readonly children: (index: number) => ReactNode;
+  readonly children: (index: number, isEnlarged: boolean) => ReactNode;
 }
 
 /** The pictures of one or two runs with their headings. It fills a flex column, except on a phone. */
@@ -26,6 +26,13 @@ export function BeforeAfter({ heads, medium, direction, children }: Props) {
   const { t } = useTranslation('comparison');
   const names = useRunNames(heads);
   const [chosen, choose] = useState<number>();
+  // A new setting brings both runs back, so that its effect can be seen.
+  const settings = heads.map(({ setting }) => setting).join();
+  const [seen, setSeen] = useState(settings);
+  if (seen !== settings) {
+    setSeen(settings);
+    choose(undefined);
+  }
   // Half of a slide can be too small for the back of a room.
   const canEnlarge = !use(IsCopied) && medium === 'slide' && heads.length > 1;
   const enlarged = canEnlarge ? chosen : undefined;
@@ -41,7 +48,7 @@ export function BeforeAfter({ heads, medium, direction, children }: Props) {
             <div key={index} className="before-after-run">
               <RunHeading {...{ heads, index, medium }} />
               <div className="before-after-picture flex-column">
-                {error ? <RunError error={error} /> : children(index)}
+                {error ? <RunError error={error} /> : children(index, enlarged === index)}
               </div>
               {canEnlarge && (
                 <IconButton

@@ -18,6 +18,8 @@ import './origin.css';
 /** In a narrower room the picture runs downward, px. */
 const WIDE_FROM = 740;
 const TALL_WIDTH = { least: 360, most: 560 };
+/** The room for the head above the tall picture, px. */
+const TALL_HEAD_MAX = 90;
 /** In a low room, as above the terminal, the picture shrinks this far before it scrolls. */
 const SCALE_MIN = 0.62;
 /** The width of the image's name, px, and the most letters of its repository. */
@@ -92,7 +94,9 @@ export function OriginPicture({ origin, room, controls = {}, ...props }: Props) 
     ? (isLow ? lowPlan : widePlan)(content, t)
     : tallPlan(content, clamp(room.width, TALL_WIDTH.least, TALL_WIDTH.most), t);
   const { width, height } = plan.size;
-  const most = isWide ? Math.max(isLow ? 0 : SCALE_MIN, (room.height - 1) / height) : 1;
+  // A slide cannot scroll.
+  const tallMost = props.isOnSlide ? Math.min(1, room.height / (height + TALL_HEAD_MAX)) : 1;
+  const most = isWide ? Math.max(isLow ? 0 : SCALE_MIN, (room.height - 1) / height) : tallMost;
   const head = <Head {...{ origin, controls }} />;
   const slot = (name: Slot, children: ReactNode, isDone?: boolean) =>
     plan.slots[name] && (
