@@ -102,6 +102,7 @@ export const drawing = {
   select,
   focus: v.optional(v.array(objectKey)),
   choices: v.optional(choices),
+  whole: v.optional(v.boolean()),
   backend: v.optional(v.picklist(['iptables-legacy', 'iptables-nft'])),
   client: v.optional(words),
   namespace: v.optional(words),

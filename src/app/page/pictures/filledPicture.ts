@@ -13,7 +13,7 @@ export function filledPicture<Step extends ViewFields>(step: Step, vars: Variabl
     view: view === 'cluster' && isOfApplication ? 'application' : view,
     light: light.map((name) => fill(name, vars)),
     select: select && fill(select, vars),
-    focus: step.focus?.map((key) => fill(key, vars)),
+    focus: step.whole ? undefined : step.focus?.map((key) => fill(key, vars)),
     subject: subject && fill(subject, vars),
     inside: inside && fill(inside, vars),
     namespace: namespace && fill(namespace, vars),

@@ -8,9 +8,9 @@ import { useLoad } from '../../../views/application/load/loadStore.ts';
 
 type Picture = Readonly<Record<string, unknown>>;
 
-/** The time from the previous slide to the new one, µs. */
-interface Period {
-  readonly since: number;
+/** The moments of the run's other slides and of the new one, µs. */
+interface Moments {
+  readonly others: readonly number[];
   readonly at: number;
 }
 
@@ -18,14 +18,14 @@ interface Period {
 const FEW_WORKLOADS = 2;
 const ACTIONS_MAX = 20;
 
-/** Returns the objects of the actions in a period, or else of the last action before it, and when those began. */
-async function readTouched({ since, at }: Period, order: SendOrder) {
+/** Returns the objects of the latest actions that no slide separates, and when those began. */
+async function readTouched({ others, at }: Moments, order: SendOrder) {
   const keys: string[] = [];
   let hasLoad = false;
   let from = at + 1;
   for (let count = 0; count < ACTIONS_MAX; count++) {
     const action = await order({ ask: 'actionBefore', at: from - 1 });
-    if (!action || (count > 0 && action.at < since)) break;
+    if (!action || (count > 0 && others.some((other) => other > action.at && other <= from))) break;
     keys.push(...action.targets.map((target) => keyOfRow(kindNameOf(target.resource), target)));
     hasLoad ||= action.what === 'load';
     from = action.at;
@@ -56,14 +56,14 @@ function fewest(all: Application, keys: readonly string[]): string[] {
  */
 export async function withSubject(
   picture: Picture,
-  period: Period,
+  moments: Moments,
   order: SendOrder,
 ): Promise<Picture> {
   const { kind, view, show, inside, select, focus, stop, namespace } = picture;
   const isMap = kind === 'tour' && !view && !picture['system'];
   const isDiagram = view === 'application' && !show && !inside && !focus;
   if (!isMap && !isDiagram) return picture;
-  const touched = await readTouched(period, order);
+  const touched = await readTouched(moments, order);
   const nodes = touched.keys.filter((key) => key.startsWith('Node/'));
   // What happens to a node can affect every workload.
   if (nodes.length > 0) return isMap ? { ...picture, light: [...new Set(nodes)] } : picture;

@@ -1,0 +1,59 @@
+import { beforeAll, expect, it } from 'vitest';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import { specWith, workloadWith } from '../../../../testing/SchedulingLab.ts';
+import { loadStoryTexts, Viewer } from '../../../../testing/Viewer.ts';
+import { readTime } from '../../../base/stores/timeStore.ts';
+import { slidePicture } from './slidePicture.ts';
+import { withSubject } from './withSubject.ts';
+
+const MAP = { kind: 'tour' };
+const DIAGRAM = { kind: 'tour', view: 'application' };
+const keysOf = (...names: string[]) => names.map((name) => `Deployment/default/${name}`);
+
+class Teacher extends Viewer {
+  readonly #slides: number[] = [];
+  readonly #order = ((asked) => Promise.resolve(this.worker.order(asked))) as SendOrder;
+
+  async create(name: string): Promise<void> {
+    await this.apply(JSON.stringify(workloadWith(name, 1, specWith({}))));
+    await this.watch(30);
+    this.worker.order({ ask: 'advance', us: 5e6 });
+  }
+
+  async addSlide(picture: Record<string, unknown>) {
+    const { now: at } = await this.#order({ ask: 'scene', kinds: [] });
+    const pointed = await withSubject(picture, { at, others: this.#slides }, this.#order);
+    this.#slides.push(at);
+    return pointed;
+  }
+}
+
+beforeAll(loadStoryTexts);
+
+it('points at what was done since the previous slide, once there are more than two workloads', async () => {
+  const teacher = new Teacher();
+  for (const name of ['one', 'two']) {
+    await teacher.create(name);
+    expect(await teacher.addSlide(DIAGRAM)).toEqual(DIAGRAM);
+  }
+  await teacher.create('three');
+  await teacher.create('four');
+  expect(await teacher.addSlide(DIAGRAM)).toEqual({ ...DIAGRAM, focus: keysOf('four', 'three') });
+  expect(await teacher.addSlide(MAP)).toEqual({ ...MAP, focus: keysOf('three', 'four') });
+  expect(await teacher.addSlide({ ...DIAGRAM, select: keysOf('one')[0] })).toMatchObject({ focus: keysOf('one', 'four', 'three') });
+  expect(await teacher.addSlide({ ...DIAGRAM, show: 'time' })).not.toHaveProperty('focus');
+
+  await teacher.request('DELETE', '/api/v1/nodes/worker-1');
+  await teacher.watch(5);
+  expect(await teacher.addSlide(DIAGRAM)).toEqual(DIAGRAM);
+  expect(await teacher.addSlide(MAP)).toEqual({ ...MAP, light: ['Node/worker-1'] });
+});
+
+it('keeps a rejection on the map, however late the slide is added', async () => {
+  const teacher = new Teacher();
+  await teacher.request('DELETE', '/api/v1/namespaces/default');
+  await teacher.watch(30);
+  expect(slidePicture(readTime().now + 60e6)).toMatchObject({ hop: 'rejection' });
+  await teacher.create('web');
+  expect(slidePicture(readTime().now + 60e6)).not.toHaveProperty('hop');
+});
