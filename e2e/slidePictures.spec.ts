@@ -59,3 +59,48 @@ test("slides draw the page's views, in the handout too, and go live in them", as
     /nginx:1.27/,
   ]);
 });
+
+test('recorded slides keep a rejection, load traffic and expanded figures, without unrelated workloads', async ({ page }) => {
+  const byId = (id: string) => page.locator(`[data-id="${id}"]`);
+  const run = (...lines: string[]) =>
+    page.evaluate(async (all) => {
+      await window.kubarium.pause();
+      for (const line of all) await window.kubarium.kubectl(line);
+      await window.kubarium.advance('12s');
+    }, lines);
+  const addSlide = async (count: number) => {
+    await page.getByRole('button', { name: 'Add as a slide' }).click();
+    await expect(byId('recording/slide')).toHaveCount(count);
+  };
+  await page.goto('/?lang=en&pace=1&details=0');
+  await page.evaluate(() => window.kubarium.ready);
+  await run(
+    'kubectl run client --image=curlimages/curl --command -- sleep infinity',
+    'kubectl create deployment leftover --image=nginx:1.27',
+    'kubectl create deployment web --image=nginx:1.27 --replicas=2',
+    'kubectl expose deployment web --port=80',
+  );
+  await run('kubectl delete deployment web --as=student');
+  await expect(page.locator('.flag.fail')).toHaveText('403');
+  await addSlide(1);
+
+  await page.locator('#tab-traffic').click();
+  await page.getByRole('tab', { name: 'Load' }).click();
+  await byId('button/load').click();
+  await page.getByText('Figures', { exact: true }).click();
+  await run();
+  await addSlide(2);
+  await page.locator('#tab-application').click();
+  await expect(page.locator('.load-share')).toHaveCount(2);
+  await addSlide(3);
+  await expect(page.getByText('Unrelated workloads are left out').first()).toBeVisible();
+
+  await byId('recording/present').click();
+  const slide = page.locator('[data-step][aria-busy="false"]');
+  await expect(slide.locator('.flag.fail').first()).toHaveText('403');
+  await page.keyboard.press('PageDown');
+  await expect(slide.locator('[data-id="load-result/200"]')).toBeInViewport();
+  await page.keyboard.press('PageDown');
+  await expect(slide.locator('[data-id="stream"] .load-ribbon')).toHaveCount(3);
+  await expect(slide).toContainText('Not shown: leftover');
+});

@@ -15,6 +15,7 @@ function omittedFor(key: string, namedIn = '') {
 it.each([
   ['Service/shop/db', ['web', 'web-api']],
   ['Pod/shop/web-api-deleted', ['web', 'db']],
+  [WORKLOADS[0]!.uses[0]!.object, []],
   ['Role/shop/reader', []],
 ])('a picture of %s leaves out %j', (key, names) => {
   expect(omittedFor(key)).toEqual(names);
@@ -29,7 +30,7 @@ it('draws the part around any workload without a fault', () => {
     const all = randomApplication(seed, [5, 2]);
     const { key } = all.namespaces[0]!.workloads[seed % 5]!;
     const sheets = drawAll(focusedApplication(all, [key]).facts);
-    expect(sheets[0]!.boxes.has(key), `${seed}`).toBe(true);
+    expect(sheets[0]!.things.some((thing) => thing.key === key), `${seed}`).toBe(true);
     expect(sheets.flatMap(diagramFaults), `${seed}`).toEqual([]);
   }
 });

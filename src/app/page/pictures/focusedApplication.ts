@@ -16,7 +16,7 @@ function partsOf({ pods, uses, gauge, ingress, egress }: AppWorkload): string[] 
 function groupsIn({ workloads, services, entrances, shelf, gatewayApi }: AppNamespace): string[][] {
   const { gateways = [], routes = [] } = gatewayApi ?? {};
   return [
-    ...workloads.map((workload) => [workload.key, ...partsOf(workload)]),
+    ...workloads.map((workload) => [workload.key]),
     ...services.map(({ key, name, workloads: selected }) => [
       key,
       ...selected,
@@ -60,14 +60,18 @@ export function connectedKeys(all: Application, keys: readonly string[]): Readon
     // A client that has once called many Services must not tie them together.
     ...all.calls.filter(({ namedIn }) => namedIn).map(({ from, service }) => [from, service]),
   ];
-  const known = new Set(groups.flat());
+  const workloads = all.namespaces.flatMap((namespace) => namespace.workloads);
+  const known = new Set([...groups.flat(), ...workloads.flatMap(partsOf)]);
   const found = new Set(
     keys.map(objectOfRow).flatMap((key) => (known.has(key) ? key : (ownerByName(all, key) ?? []))),
   );
+  // A shared ConfigMap or policy brings in all its workloads only if it is the subject itself.
+  for (const workload of workloads)
+    if (partsOf(workload).some((part) => found.has(part))) found.add(workload.key);
   const followed = groups.filter((group) => found.has(group[0]!) || !isSharedIngress(group));
   for (const key of found)
     for (const other of followed.filter((group) => group.includes(key)).flat()) found.add(other);
-  return found;
+  return new Set([...found, ...workloads.filter(({ key }) => found.has(key)).flatMap(partsOf)]);
 }
 
 /** Returns the part of an application that is connected to some objects, and the workloads that this leaves out. If none of the objects is there, all stays. */

@@ -8,7 +8,8 @@ const HEIGHTS = [260, 340, 440, 900];
 /** Larger applications have small cards in every room, and take long to lay out. */
 const WORKLOADS_MAX = 20;
 /** How much of its scale a form is worth, given that it says less. */
-const WORTH = { flat: 0.85, small: 0.5 };
+const WORTH = { flat: 0.85, small: 0.5, illegible: 0.55 };
+const LEGIBLE_FROM = 0.65;
 /** At this scale the names have 24 px. */
 const LARGE_ENOUGH = 1.7;
 /** The usual layout stays unless another is this much larger, so that it rarely changes between slides. */
@@ -47,6 +48,7 @@ export function fillingLayout(
       panel.height / (h + around.height),
     );
     if (isSmall(layout)) return scale * WORTH.small;
+    if (scale < LEGIBLE_FROM) return scale * WORTH.illegible;
     return frames.some(({ sheet }) => sheet.isFlat) ? scale * WORTH.flat : scale;
   };
   let best = { layout: usual, worth: worthOf(usual) * GAIN_MIN };
