@@ -16,10 +16,8 @@ import { useRequest } from '../request/requestStore.ts';
 import { useRollouts } from '../rollout/rolloutStore.ts';
 import type { Placed } from './layout/places.ts';
 import type { Panel } from './useFrames.ts';
-import { contentOf } from './layout/fillingLayout.ts';
+import { contentOf, MARGIN } from './layout/fillingLayout.ts';
 
-/** The room around the things for sockets, fences and the marks of a request. */
-const MARGIN = { x: 24, y: 14 };
 /** The room around a callout for its shadow. */
 const CALLOUT_MARGIN = 10;
 /** The room above a workload for the bar of its rollout. */

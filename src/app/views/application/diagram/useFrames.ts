@@ -33,13 +33,6 @@ export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & {
 /** How much larger than the type around it a small application is drawn. */
 const GROWTH = { page: 1.4, alone: 2 };
 
-/** What a slide needs around its drawing: margins, and a callout beside or below it, px. */
-const AROUND = {
-  margins: { width: 48, height: 28 },
-  beside: { width: 260, height: 28 },
-  below: { width: 48, height: 110 },
-};
-
 const WITH_GATEWAYS = ['diagram', 'gateway'] as const;
 
 /** Returns the slots of all Pods. Gaps stay open while `held`. */
@@ -123,11 +116,9 @@ export function useFrames(
     [form, language, calls, settled, findings, opened, shelves, say, reached, gatewayPicture],
   );
   const usual = useTypeScale();
+  const hasCallouts = findings.length > 0;
   // The callouts of problems need the room that a larger drawing would take.
-  const most = findings.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
-  // Several callouts need the free room of the usual layout, unless they are listed below it.
-  const mayChange = fills && (stacked || findings.length <= 1);
-  const around = findings.length === 0 ? AROUND.margins : stacked ? AROUND.below : AROUND.beside;
+  const most = hasCallouts ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
   return useMemo(() => {
     const all = namespaces.toSorted((a, b) => Number(a.system) - Number(b.system));
     const draw = (room: Size) =>
@@ -135,8 +126,8 @@ export function useFrames(
     const room = { width, height };
     if (height === Infinity) return { frames: draw(room), room };
     const scaled = largestScaled(room, { usual, most }, draw);
-    return mayChange ? fillingLayout(scaled, { panel: room, around }, draw) : scaled;
-  }, [namespaces, width, height, usual, most, mayChange, around, sheetsIn, slots, open]);
+    return fills ? fillingLayout(scaled, { panel: room, hasCallouts }, draw) : scaled;
+  }, [namespaces, width, height, usual, most, fills, hasCallouts, sheetsIn, slots, open]);
 }
 
 const TEXTS_MAX = 5_000;

@@ -13,8 +13,7 @@ it.each([
   const facts = shop(['web', 'api', 'db', 'cart', 'mail'].slice(0, count).map((name) => workload(name)), []);
   const stacked = panel.width < panel.height;
   const draw = (room: Size) => stack(drawAll(facts, { ...room, stacked, isSlide: true }));
-  const around = { width: 0, height: 0 };
-  const [frame] = fillingLayout({ frames: draw(panel), room: panel }, { panel, around }, draw).frames;
+  const [frame] = fillingLayout({ frames: draw(panel), room: panel }, { panel, hasCallouts: false }, draw).frames;
   const { w, h } = boundsOf(contentOf(frame!, false, 0));
   expect(Math.min(panel.width / w, panel.height / h)).toBeGreaterThanOrEqual(least);
   expect(diagramFaults(frame!.sheet)).toEqual([]);

@@ -2,6 +2,9 @@ import { boundsOf, type Rect, rectAt, type Size } from '../../../../base/kit/geo
 import type { Placed } from './places.ts';
 import type { Scaled } from './scales.ts';
 
+/** The room around the things for sockets, fences and the marks of a request. */
+export const MARGIN = { x: 24, y: 14 };
+
 /** The rooms that are tried, px. A low one makes a drawing run sideways, and a high one downward. */
 const WIDTHS = [340, 480, 560, 640, 720, 820, 940, 1080];
 const HEIGHTS = [260, 340, 440, 900];
@@ -31,10 +34,10 @@ function countTiles({ frames }: Scaled): number {
   return frames.flatMap(({ sheet }) => sheet.things).filter(({ shape }) => shape === 'tile').length;
 }
 
-/** Returns the layout that is largest when it is scaled to a slide's panel, with `around` px for margins and callouts. */
+/** Returns the layout that is largest when it is scaled to a slide's panel. */
 export function fillingLayout(
   usual: Scaled,
-  { panel, around }: Readonly<Record<'panel' | 'around', Size>>,
+  { panel, hasCallouts }: { readonly panel: Size; readonly hasCallouts: boolean },
   draw: (room: Size) => readonly Placed[],
 ): Scaled {
   const count = usual.frames.flatMap(({ sheet }) => sheet.ns.workloads).length;
@@ -44,15 +47,17 @@ export function fillingLayout(
     const { w, h } = boundsOf(frames.flatMap((frame) => contentOf(frame, frames.length > 1, 0)));
     const scale = Math.min(
       LARGE_ENOUGH,
-      panel.width / (w + around.width),
-      panel.height / (h + around.height),
+      panel.width / (w + 2 * MARGIN.x),
+      panel.height / (h + 2 * MARGIN.y),
     );
     if (isSmall(layout)) return scale * WORTH.small;
     if (scale < LEGIBLE_FROM) return scale * WORTH.illegible;
     return frames.some(({ sheet }) => sheet.isFlat) ? scale * WORTH.flat : scale;
   };
   let best = { layout: usual, worth: worthOf(usual) * GAIN_MIN };
-  if (best.worth >= LARGE_ENOUGH) return usual;
+  // Callouts need the free room of the usual layout, so it stays unless it cannot be read.
+  const enough = hasCallouts ? LEGIBLE_FROM * WORTH.illegible * GAIN_MIN : LARGE_ENOUGH;
+  if (best.worth >= enough) return usual;
   for (const room of WIDTHS.flatMap((width) => HEIGHTS.map((height) => ({ width, height })))) {
     const layout = { frames: draw(room), room };
     const worth = worthOf(layout);
