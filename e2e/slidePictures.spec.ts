@@ -60,7 +60,9 @@ test("slides draw the page's views, in the handout too, and go live in them", as
   ]);
 });
 
-test('recorded slides keep a rejection, load traffic and expanded figures, without unrelated workloads', async ({ page }) => {
+test('recorded slides keep a rejection, load traffic and expanded figures, without unrelated workloads', async ({
+  page,
+}) => {
   const byId = (id: string) => page.locator(`[data-id="${id}"]`);
   const run = (...lines: string[]) =>
     page.evaluate(async (all) => {
@@ -95,6 +97,12 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
   await addSlide(3);
   await expect(page.getByText('Unrelated workloads are left out').first()).toBeVisible();
 
+  await addSlide(4);
+  await page.getByRole('button', { name: /^Edit slide 4/ }).click();
+  await page.getByLabel('Include unrelated workloads').check();
+  await page.screenshot({ path: '/tmp/team/scratch/pictures/l/dialog.png' });
+  await page.keyboard.press('Escape');
+
   await byId('recording/present').click();
   const slide = page.locator('[data-step][aria-busy="false"]');
   await expect(slide.locator('.flag.fail').first()).toHaveText('403');
@@ -103,4 +111,6 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
   await page.keyboard.press('PageDown');
   await expect(slide.locator('[data-id="stream"] .load-ribbon')).toHaveCount(3);
   await expect(slide).toContainText('Not shown: leftover');
+  await page.keyboard.press('PageDown');
+  await expect(slide.locator('[data-id="Deployment/default/leftover"]')).toBeVisible();
 });

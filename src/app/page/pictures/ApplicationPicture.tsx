@@ -28,6 +28,9 @@ function Inside({ step, slide, box }: ViewProps) {
   );
 }
 
+/** Beside a command's output, there is room only for the cell's explanation. */
+const cellWidth = ({ width, height }: ViewProps['box']): number => (width < 2 * height ? 520 : 860);
+
 function Body(props: ViewProps) {
   const { step, box } = props;
   const isEmpty = useApplication((s) => ownNamespaces(s.facts!).length === 0);
@@ -44,7 +47,7 @@ function Body(props: ViewProps) {
     return (
       <Enlarged
         box={box}
-        wideFrom={step.show === 'access' ? 760 : 860}
+        wideFrom={step.show === 'access' ? 540 : 860}
         isList={step.choices?.components === true}
       >
         <Subview subject={step.subject ?? ''} />
@@ -59,7 +62,7 @@ function Body(props: ViewProps) {
     );
   if (step.show === 'matrix')
     return (
-      <Enlarged box={box} wideFrom={step.cell ? 860 : 720}>
+      <Enlarged box={box} wideFrom={step.cell ? cellWidth(box) : 720}>
         <Reach />
       </Enlarged>
     );

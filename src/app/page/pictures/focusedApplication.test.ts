@@ -30,7 +30,10 @@ it('draws the part around any workload without a fault', () => {
     const all = randomApplication(seed, [5, 2]);
     const { key } = all.namespaces[0]!.workloads[seed % 5]!;
     const sheets = drawAll(focusedApplication(all, [key]).facts);
-    expect(sheets[0]!.things.some((thing) => thing.key === key), `${seed}`).toBe(true);
+    expect(
+      sheets[0]!.things.some((thing) => thing.key === key),
+      `${seed}`,
+    ).toBe(true);
     expect(sheets.flatMap(diagramFaults), `${seed}`).toEqual([]);
   }
 });

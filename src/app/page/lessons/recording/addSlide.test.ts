@@ -16,10 +16,11 @@ vi.mock('../../../base/stores/timeStore.ts', () => ({ readTime: vi.fn() }));
 vi.mock('../../../base/stores/viewStore.ts', () => ({ useView: {} }));
 vi.mock('./proposeText.ts', () => ({ proposeText: vi.fn() }));
 vi.mock('./slidePicture.ts', () => ({
-  differenceFromPage: vi.fn(),
   isSceneLost: vi.fn(),
   slidePicture: vi.fn(),
 }));
+vi.mock('./differencesFromPage.ts', () => ({}));
+vi.mock('./withSubject.ts', () => ({}));
 vi.mock('./thumbnail.ts', () => ({ drawThumbnail: vi.fn() }));
 vi.mock('./recordingStore.ts', () => ({ changeRecording: vi.fn(), currentRecording: vi.fn() }));
 vi.mock('./useRecording.ts', () => ({ showNotice: vi.fn(), useRecording: {} }));

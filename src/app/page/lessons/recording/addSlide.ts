@@ -13,10 +13,13 @@ import { proposeText } from './proposeText.ts';
 import type { MomentSlide, Take } from './Recording.ts';
 import { changeRecording, currentRecording } from './recordingStore.ts';
 import { recordSlide, slideBefore } from './recordSlide.ts';
-import { differenceFromPage, isSceneLost, slidePicture } from './slidePicture.ts';
+import { isSceneLost, slidePicture } from './slidePicture.ts';
 import { setStripOpen } from './stripOpen.ts';
 import { drawThumbnail } from './thumbnail.ts';
 import { showNotice, useRecording } from './useRecording.ts';
+import { differencesFromPage } from './differencesFromPage.ts';
+import { hasMoment } from './Recording.ts';
+import { withSubject } from './withSubject.ts';
 
 /** The slide that gets what the page shows: a new one at `index`, or the one with the id `retaken`. */
 interface Target {
@@ -34,6 +37,13 @@ function viewBehindScene(): MomentSlide['picture'] {
   return { kind: 'tour', ...(view === 'application' && { view }) };
 }
 
+/** Returns the times of a slide and of the earlier ones in its run. */
+function momentsUntil(last: MomentSlide | undefined): readonly number[] {
+  return currentRecording()
+    .slides.filter(hasMoment)
+    .flatMap(({ run, at }) => (run === last?.run && at <= last.at ? at : []));
+}
+
 /** Reads the page at once, because it may have changed when this press has its turn. */
 async function capture({ isQuestion, retaken }: Target) {
   // A slide replays the page's own cluster, in which a comparison has never run.
@@ -43,14 +53,19 @@ async function capture({ isQuestion, retaken }: Target) {
   const problems = useProblems.getState();
   const onPage = slidePicture(at);
   const losesScene = isQuestion && onPage['kind'] === 'scene';
-  const picture = losesScene ? viewBehindScene() : onPage;
-  const difference = losesScene ? ('question' as const) : differenceFromPage(picture);
+  const view = losesScene ? viewBehindScene() : onPage;
+  const lost = losesScene ? (['question'] as const) : differencesFromPage(view);
   const sources = { order: session.order.bind(session), scripts: notedScripts(), retaken };
   const previous = slideBefore(currentRecording(), at, sources);
-  const proposal = proposeText({ at, picture }, previous, sources);
+  const proposal = proposeText({ at, picture: view }, previous, sources);
+  const pointing = previous.then((before) =>
+    withSubject(view, { at, others: momentsUntil(before) }, sources.order),
+  );
   // A slide works without its thumbnail.
-  const drawing = drawThumbnail({ at, picture }).catch(() => undefined);
-  return { shown: { at, picture, ...(await proposal) }, difference, drawing, problems } as const;
+  const drawing = pointing.then((picture) => drawThumbnail({ at, picture })).catch(() => undefined);
+  const [picture, texts] = await Promise.all([pointing, proposal]);
+  const differences = picture['view'] && picture['focus'] ? (['focus', ...lost] as const) : lost;
+  return { shown: { at, picture, ...texts }, differences, drawing, problems } as const;
 }
 
 function newSlide({ moment, proposed }: Take, { isQuestion }: Target): NewSlide {
@@ -86,9 +101,10 @@ async function record(page: Awaited<ReturnType<typeof capture>>, target: Target)
   const number = recording.slides.findIndex((slide) => slide.id === id) + 1;
   if (number === 0) throw new Error(translate('recording:refusal.deleted'));
   const done = translate(retaken ? 'recording:retaken' : 'recording:added', { number });
-  const remark = isLost ? 'scene' : (result.remark ?? page.difference);
-  const text = remark ? `${done} ${translate(`recording:remark.${remark}`)}` : done;
-  showNotice({ text, tone: remark && 'warning' });
+  const remark = isLost ? 'scene' : result.remark;
+  const remarks = remark ? ([remark, ...page.differences] as const) : page.differences;
+  const text = [done, ...remarks.map((name) => translate(`recording:remark.${name}`))].join(' ');
+  showNotice({ text, tone: remarks.length > 0 ? 'warning' : undefined });
   return id;
 }
 

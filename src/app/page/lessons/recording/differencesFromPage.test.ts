@@ -47,7 +47,13 @@ const AUDIT: Readonly<Record<Audited, readonly Case[]>> = {
   unfold: [{ ...APPLICATION, unfold: 'shop' }],
   rollout: [{ ...APPLICATION, rollout: 'Deployment/shop/web' }],
   cell: [{ ...APPLICATION, show: 'matrix', cell: { from: 'outside', to: POD } }],
-  access: [{ ...APPLICATION, show: 'access', access: { verb: 'get', resource: 'nodes', namespace: '', name: 'cp-1' } }],
+  access: [
+    {
+      ...APPLICATION,
+      show: 'access',
+      access: { verb: 'get', resource: 'nodes', namespace: '', name: 'cp-1' },
+    },
+  ],
   row: [{ ...TIME, row: 'web-1' }],
   lane: [{ ...TIME, lane: 'cpu' }],
   closeup: [{ ...TIME, closeup: '1~2.5' }],
@@ -55,7 +61,10 @@ const AUDIT: Readonly<Record<Audited, readonly Case[]>> = {
   table: [{ ...TIME, table: true }],
   tab: TRAFFIC_TABS.map((tab) => ({ view: 'traffic', tab })),
   rules: [{ view: 'traffic', rules: true }],
-  services: [{ ...RACE, services: 5000 }, { view: 'traffic', services: 5000 }],
+  services: [
+    { ...RACE, services: 5000 },
+    { view: 'traffic', services: 5000 },
+  ],
   backend: [{ ...RACE, backend: 'iptables-nft' }],
 };
 const CASES = Object.values(AUDIT).flat();

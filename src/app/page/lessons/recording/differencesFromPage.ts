@@ -30,7 +30,6 @@ export function differencesFromPage(picture: Readonly<Record<string, unknown>>) 
   const playsOnMap = view === 'cluster' && !large && !!useScene.getState().scene?.OnMap;
   const differs = {
     enlarged: picture['scene'] === 'schedule' && playsOnMap && !presenting,
-    focus: !isMap && !!picture['focus'],
     why: why !== '',
     inspector: selected !== '' && why === '' && !presenting,
     history: panel === 'timeline' || panel === 'sequence',

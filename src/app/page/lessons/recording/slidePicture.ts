@@ -1,31 +1,15 @@
 import * as v from 'valibot';
 import { LECTURE_STEP } from '../../../../lessons/lecture/Lecture.ts';
 import { captionHop, litHop, usePlayback } from '../../../base/stores/playback.ts';
-import { useScene } from '../../../base/stores/sceneStore.ts';
 import { SCENES } from '../../../views/scenes/registry.ts';
 import { currentPicture } from '../lecture/currentPicture.ts';
 import { HOP_NAMES } from '../lecture/hopNames.ts';
 import { sceneSlides } from '../lecture/sceneSlides.ts';
 import type { MomentSlide } from './Recording.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
-import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { useOutdatedHop } from '../../../base/stores/outdatedHop.ts';
 
 /** An older hop is no longer what the map is about, µs. */
 const HOP_AGE_MAX_US = 1e6;
-
-function playsOnMap(): boolean {
-  const { view, presenting } = useView.getState();
-  const hasMap = view === 'cluster' && !presenting && !readCluster().large;
-  return hasMap && useScene.getState().scene?.OnMap !== undefined;
-}
-
-/** Returns how a slide will differ from what the page shows. */
-export function differenceFromPage({ scene }: MomentSlide['picture']) {
-  if (scene === 'schedule' && playsOnMap()) return 'enlarged';
-  const { selected, presenting } = useView.getState();
-  return selected !== '' && !presenting ? 'inspector' : undefined;
-}
 
 /** Returns the picture fields for what the page shows, with the hop that is lit on the map. */
 export function slidePicture(at: number): MomentSlide['picture'] {

@@ -40,7 +40,9 @@ it('points at what was done since the previous slide, once there are more than t
   await teacher.create('four');
   expect(await teacher.addSlide(DIAGRAM)).toEqual({ ...DIAGRAM, focus: keysOf('four', 'three') });
   expect(await teacher.addSlide(MAP)).toEqual({ ...MAP, focus: keysOf('three', 'four') });
-  expect(await teacher.addSlide({ ...DIAGRAM, select: keysOf('one')[0] })).toMatchObject({ focus: keysOf('one', 'four', 'three') });
+  expect(await teacher.addSlide({ ...DIAGRAM, select: keysOf('one')[0] })).toMatchObject({
+    focus: keysOf('one', 'four', 'three'),
+  });
   expect(await teacher.addSlide({ ...DIAGRAM, show: 'time' })).not.toHaveProperty('focus');
 
   await teacher.request('DELETE', '/api/v1/nodes/worker-1');

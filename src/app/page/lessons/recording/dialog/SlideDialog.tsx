@@ -85,6 +85,7 @@ function Form({ recording, index }: { recording: Recording; index: number }) {
           <Evidence
             actions={runOf(recording, slide).actions}
             at={slide.at}
+            hasFocus={'focus' in slide.picture}
             evidence={slide.evidence}
             onChange={changeEvidence}
           />

@@ -79,12 +79,14 @@ interface Props {
   /** The actions of the slide's run, and its moment. */
   readonly actions: readonly RecordedAction[];
   readonly at: number;
+  /** The picture leaves out unrelated workloads. */
+  readonly hasFocus: boolean;
   readonly evidence: SlideEvidence | undefined;
   readonly onChange: (evidence: SlideEvidence) => void;
 }
 
 /** The part of a slide's dialog that adds output or YAML beside the picture, and hides callouts. */
-export function EvidenceSection({ actions, at, evidence = NOTHING, onChange }: Props) {
+export function EvidenceSection({ actions, at, hasFocus, evidence = NOTHING, onChange }: Props) {
   const { t } = useTranslation('evidence');
   const worded = useWorded();
   const sources = useMemo(() => sourcesUntil(actions, at), [actions, at]);
@@ -104,6 +106,18 @@ export function EvidenceSection({ actions, at, evidence = NOTHING, onChange }: P
           onChange={(reference) => change({ [is]: reference })}
         />
       ))}
+      {hasFocus && (
+        <div className="evidence-callouts">
+          <label>
+            <input
+              type="checkbox"
+              checked={!!fields.whole}
+              onChange={(e) => change({ whole: e.target.checked })}
+            />
+            {t('whole')}
+          </label>
+        </div>
+      )}
       {callouts.length > 0 && (
         <fieldset className="evidence-callouts">
           <legend>{t('callouts')}</legend>

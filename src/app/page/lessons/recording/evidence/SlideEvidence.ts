@@ -13,6 +13,7 @@ export const SLIDE_EVIDENCE = v.object({
   fields: v.object({
     output: v.optional(reference),
     yaml: v.optional(reference),
+    whole: v.optional(v.boolean()),
     hide: v.optional(v.array(v.string())),
   }),
   /** The callouts of its picture, which the teacher can hide. */

@@ -5,9 +5,10 @@ type Pictured = Pick<MomentSlide, 'thumbnail' | 'bareThumbnail' | 'evidence'>;
 /** Returns the stored image that is closest to a slide's picture, and how it differs from it. */
 export function previewImage({ thumbnail, bareThumbnail, evidence }: Pictured): {
   readonly url?: string;
-  readonly caveat?: 'missing' | 'callouts';
+  readonly caveat?: 'missing' | 'callouts' | 'whole';
 } {
   if (!thumbnail) return { caveat: 'missing' };
+  if (evidence?.fields.whole) return { url: thumbnail, caveat: 'whole' };
   const hidden = evidence?.callouts.map(({ name }) => evidence.fields.hide?.includes(name)) ?? [];
   if (!hidden.includes(true)) return { url: thumbnail };
   return bareThumbnail && hidden.every(Boolean)
