@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
+import { openPlace } from './fixtures/places.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
 
@@ -86,8 +87,7 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
   await expect(page.locator('.flag.fail')).toHaveText('403');
   await addSlide(1);
 
-  await page.locator('#tab-traffic').click();
-  await page.getByRole('tab', { name: 'Load' }).click();
+  await openPlace(page, 'traffic');
   await byId('button/load').click();
   await page.getByText('Figures', { exact: true }).click();
   await run();

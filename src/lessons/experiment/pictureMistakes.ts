@@ -4,7 +4,18 @@ import type { Mistake } from './Mistake.ts';
 import { unlessAmong } from './Mistake.ts';
 
 /** The fields of a lecture's picture that no run draws. */
-const LECTURE_ONLY = ['ago', 'file', 'row', 'since', 'table'];
+const LECTURE_ONLY = [
+  'focus',
+  'whole',
+  'choices',
+  'backend',
+  'client',
+  'ago',
+  'file',
+  'row',
+  'since',
+  'table',
+];
 
 /** Returns the results that an experiment can name. Other pictures than Over time add theirs during the run. */
 export function knownResults({ picture }: Experiment): readonly string[] | undefined {

@@ -18,6 +18,7 @@ import { Cover } from './pictures/Cover.tsx';
 import { isUpright, pictureHeight, pictureWidth } from './slideSize.ts';
 import { SlideText } from './SlideText.tsx';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
+import { SlideChoices } from '../../../base/screen/shownChoices.ts';
 
 const ExperimentPicture = late(
   withTexts(['lessons'], async () => (await import('./ExperimentPicture.tsx')).ExperimentPicture),
@@ -155,7 +156,13 @@ export function SlideView({ lecture, outline, shown, size, away, picture }: View
   const draw = (own: Size): ReactNode => {
     if (picture !== undefined) return picture;
     if (step.kind === 'scene')
-      return slide.scene && <SceneBox key={shown.step} scene={slide.scene} />;
+      return (
+        slide.scene && (
+          <SlideChoices value={step.choices}>
+            <SceneBox key={shown.step} scene={slide.scene} />
+          </SlideChoices>
+        )
+      );
     return (
       <StepPicture
         {...{ step, slide, language }}

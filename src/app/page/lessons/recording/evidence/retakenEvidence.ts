@@ -26,6 +26,11 @@ export function retakenEvidence(
   const hide = callouts.map(({ name }) => name).filter((name) => chosen?.hide?.includes(name));
   return {
     callouts,
-    fields: { ...(output && { output }), ...(yaml && { yaml }), ...(hide.length > 0 && { hide }) },
+    fields: {
+      ...(output && { output }),
+      ...(yaml && { yaml }),
+      ...(hide.length > 0 && { hide }),
+      ...(chosen?.whole && 'focus' in moment.picture && { whole: true }),
+    },
   };
 }
