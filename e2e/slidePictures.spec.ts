@@ -100,7 +100,6 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
   await addSlide(4);
   await page.getByRole('button', { name: /^Edit slide 4/ }).click();
   await page.getByLabel('Include unrelated workloads').check();
-  await page.screenshot({ path: '/tmp/team/scratch/pictures/l/dialog.png' });
   await page.keyboard.press('Escape');
 
   await byId('recording/present').click();
