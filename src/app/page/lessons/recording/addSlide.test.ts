@@ -19,8 +19,8 @@ vi.mock('./slidePicture.ts', () => ({
   isSceneLost: vi.fn(),
   slidePicture: vi.fn(),
 }));
-vi.mock('./differencesFromPage.ts', () => ({}));
-vi.mock('./withSubject.ts', () => ({}));
+vi.mock('./differencesFromPage.ts', () => ({ differencesFromPage: vi.fn() }));
+vi.mock('./withSubject.ts', () => ({ withSubject: vi.fn() }));
 vi.mock('./thumbnail.ts', () => ({ drawThumbnail: vi.fn() }));
 vi.mock('./recordingStore.ts', () => ({ changeRecording: vi.fn(), currentRecording: vi.fn() }));
 vi.mock('./useRecording.ts', () => ({ showNotice: vi.fn(), useRecording: {} }));

@@ -107,16 +107,14 @@ export function EvidenceSection({ actions, at, hasFocus, evidence = NOTHING, onC
         />
       ))}
       {hasFocus && (
-        <div className="evidence-callouts">
-          <label>
-            <input
-              type="checkbox"
-              checked={!!fields.whole}
-              onChange={(e) => change({ whole: e.target.checked })}
-            />
-            {t('whole')}
-          </label>
-        </div>
+        <label className="flex-row">
+          <input
+            type="checkbox"
+            checked={!!fields.whole}
+            onChange={(e) => change({ whole: e.target.checked })}
+          />
+          {t('whole')}
+        </label>
       )}
       {callouts.length > 0 && (
         <fieldset className="evidence-callouts">
