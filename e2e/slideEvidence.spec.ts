@@ -31,6 +31,7 @@ test('a slide and its handout show the chosen output and YAML, without a hidden 
   await page.getByRole('button', { name: /^Edit slide 1/ }).click();
 
   const section = byId('recording/evidence');
+  await expect(byId('recording/evidence-output')).toContainText(/COLOR' \(00:\d\d:\d\d\)/);
   await section.getByRole('checkbox', { name: 'Line 1: user=0' }).uncheck();
   await section.getByRole('combobox', { name: 'Changed YAML' }).selectOption({ index: 1 });
   await expect(section.getByRole('checkbox', { name: /COLOR: red/ })).toBeChecked();

@@ -65,6 +65,7 @@ export function PictureWithEvidence({
       <div
         className="evidence-cards"
         style={{ width: layout.cards.width, maxHeight: layout.cards.height, fontSize }}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keys scroll it
         tabIndex={layout.scrolls ? 0 : undefined}
       >
         {cards.map((card) => (

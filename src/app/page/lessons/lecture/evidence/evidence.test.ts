@@ -145,6 +145,13 @@ describe('layout', () => {
     expect(layout.fontSize).toBeGreaterThanOrEqual(22);
   });
 
+  it('does not split a table that fits across the slide', () => {
+    const rows = outputRows(WIDE, { columns: ['NAME', 'READY', 'STATUS', 'RESTARTS', 'AGE'] });
+    const diagram = { width: 760, height: 440 };
+    const { columns } = layOutEvidence([{ is: 'output', rows }], slide, diagram, false);
+    expect(alignTables(rows, columns)).toHaveLength(rows.length);
+  });
+
   it('fits a wide table on a phone, and scrolls only what cannot fit', () => {
     const phone = { width: 366, height: 554 };
     expect(layOutEvidence([table], phone, phone, true).scrolls).toBe(false);

@@ -28,8 +28,8 @@ const UPRIGHT_TYPE = [
 const SHARES = { beside: [0.3, 0.375, 0.44, 0.48, 0.52, 0.62], below: 0.62 };
 /** Each line that has to be wrapped makes a layout worse by this factor. */
 const WRAPPING = 0.95;
-/** A wrapped line of YAML loses its indentation, so it counts as this many. */
-const YAML_WRAPPING = 8;
+/** YAML and tables lose their shape when they wrap, so each added line counts as this many. */
+const WRAP_WEIGHT = { yaml: 8, table: 4 };
 
 /** How a slide's picture and its cards share a box. */
 export interface EvidenceLayout {
@@ -60,11 +60,12 @@ function measure(cards: readonly Evidence[], width: number, fontSize: number) {
   for (const { is, rows } of cards) {
     const count = ({ text }: Row) => linesOf(text, is === 'yaml' ? columns - INDENT : columns);
     height += EM.between + EM.paddingY + BORDERS / fontSize;
-    const weight = is === 'yaml' ? YAML_WRAPPING : 1;
-    wrapped -= weight * rows.length;
+    const weightOf = ({ cells }: Row) =>
+      is === 'yaml' ? WRAP_WEIGHT.yaml : cells ? WRAP_WEIGHT.table : 1;
+    for (const row of rows) wrapped -= weightOf(row);
     for (const row of alignTables(rows, columns)) {
       height += row.kind === 'gap' ? EM.gapLine : count(row) * EM.line;
-      wrapped += weight * count(row);
+      wrapped += weightOf(row) * count(row);
     }
   }
   return { columns, wrapped, height: Math.ceil(height * fontSize) };

@@ -4,7 +4,7 @@ import { josa } from '../../../../../protocol/josa.ts';
 import { plainText } from '../../../../../protocol/markup.ts';
 import { useWorded } from '../../../../base/i18n/useWorded.ts';
 import { Select } from '../../../../base/kit/choices.tsx';
-import { clockOf } from '../../lecture/clockOf.ts';
+import { clockParts } from '../../../../base/kit/clock.ts';
 import { writtenObjects } from '../../lecture/evidence/changedLines.ts';
 import type { Evidence, Source } from '../../lecture/evidence/Evidence.ts';
 import { findSource, offers } from '../../lecture/evidence/findEvidence.ts';
@@ -24,7 +24,7 @@ function nameOf(source: Source, is: Evidence['is']): string {
   const objects = is === 'yaml' || !isTyped ? writtenObjects(source).join(', ') : '';
   const name = [commandOf(source), objects].filter(Boolean).join(' · ');
   const short = name.length > LISTED.characters ? `${name.slice(0, LISTED.characters)}…` : name;
-  return `${short} (${clockOf(Math.floor(source.at! / 1e6))})`;
+  return `${short} (${clockParts(source.at!)[0]})`;
 }
 
 /** Returns the names of the recent actions by their indexes, newest first. */
