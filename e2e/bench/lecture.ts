@@ -1,6 +1,7 @@
 // How a recorded lecture behaves as it grows: `npm run bench -- lecture`.
 import type { Browser, Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
+import { stringify } from 'yaml';
 import { figure, median } from '../../src/bench/Figure.ts';
 import { longLecture, longRecording } from '../../src/testing/longLecture.ts';
 import { dropFiles } from '../fixtures/dropFiles.ts';
@@ -34,8 +35,9 @@ async function openPage(page: Page): Promise<void> {
 async function timePlaying(browser: Browser, slides: number) {
   const page = await browser.newPage();
   await openPage(page);
+  const file = stringify(JSON.parse(longLecture(slides, 'recorded')));
   const first = await timeSlide(page, 1, () =>
-    dropFiles(page.locator('body'), [['long.yaml', longLecture(slides, 'recorded')]]),
+    dropFiles(page.locator('body'), [['long.yaml', file]]),
   );
   const end = await timeSlide(page, slides, () => page.keyboard.press('End'));
   const back = await timeSlide(page, slides - 1, () => page.keyboard.press('PageUp'));

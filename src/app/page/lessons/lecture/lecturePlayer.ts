@@ -3,6 +3,8 @@ import { flushSync } from 'react-dom';
 import { create } from 'zustand';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
+import { loadTexts } from '../../../base/i18n/loadTexts.ts';
+import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
@@ -125,6 +127,11 @@ async function leaveLesson(): Promise<void> {
   if (useLessonOpen.getState()) await (await import('../player.ts')).leaveLesson();
 }
 
+/** Loads the texts of the map's tags, so that they appear together with it. A slide can do without them. */
+function loadTags(): Promise<void> {
+  return fetchLate(() => loadTexts(i18next.language, ['tags'])).catch(() => undefined);
+}
+
 function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSignal): Walk<Moment> {
   const { entry, outline } = open;
   const change = (next: Partial<OpenLecture>): void => void (signal.aborted || update(next));
@@ -133,7 +140,7 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
   if (isPrivate(entry))
     packing.then((fragment) => change({ isTooLarge: !fragment }), reportFailure);
   const seek = async (step: OutlineEntry, at?: number): Promise<Moment> => {
-    await Promise.all([earlier, branching]);
+    await Promise.all([earlier, branching, needsCluster(step.step) && loadTags()]);
     await leaveLesson();
     return showMoment(rehearsals, step, at, signal);
   };
