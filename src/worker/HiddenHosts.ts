@@ -40,6 +40,7 @@ export class HiddenHosts<Host extends Receiver> {
       for (const host of this.#hosts.values()) host.receive(message);
     if (!('hidden' in message)) return false;
     const { hidden, ...own } = message;
+    if (hidden === undefined) return false;
     if (own.type === 'order' && own.order.ask === 'startTrial')
       this.#hosts.set(hidden, this.#create(this.#respond));
     const host = this.#hosts.get(hidden);

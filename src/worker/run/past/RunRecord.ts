@@ -1,4 +1,4 @@
-import type { RecordedCommand, Stamp } from '../../../engine/api/ClusterCommand.ts';
+import type { RecordedCommand } from '../../../engine/api/ClusterCommand.ts';
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
 import type { Position } from '../../../protocol/Position.ts';
 import type { Branch, KeyframeAt } from './Branch.ts';
