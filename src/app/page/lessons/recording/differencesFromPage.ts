@@ -35,7 +35,7 @@ export function differencesFromPage(picture: Readonly<Record<string, unknown>>) 
     history: panel === 'timeline' || panel === 'sequence',
     lessons: panel === 'lessons',
     terminal: enlarged,
-    overview: isMap && !!large,
+    overview: isMap && large,
     mapCallouts: isMap && useProblems.getState().some(({ component }) => component),
     folding: view === 'application' && show === 'diagram' && hasOwnFolding(),
     raceFigures: picture['view'] === 'race' && !!shownChoices()?.figures,
