@@ -98,6 +98,12 @@ function replaceWith(version: SavedDocument): void {
   changed();
 }
 
+/** Saves an edit of the user that discards something. The version before it goes to the trash. */
+export function replaceDocument(document: NewDocument): void {
+  hasOwnChanges = true;
+  replaceWith(newVersion(document));
+}
+
 /** Saves a document from a file or a link. A different version with its key goes to the trash. */
 export function importDocument(document: NewDocument): void {
   const before = findDocument(document.kind, document.key);

@@ -11,6 +11,7 @@ import { newestId, withNewSlide, withRetake, withRun } from './operations.ts';
 import { problemText } from './problemText.ts';
 import { proposeText } from './proposeText.ts';
 import type { MomentSlide, Take } from './Recording.ts';
+import { hasMoment } from './Recording.ts';
 import { changeRecording, currentRecording } from './recordingStore.ts';
 import { recordSlide, slideBefore } from './recordSlide.ts';
 import { isSceneLost, slidePicture } from './slidePicture.ts';
@@ -18,7 +19,6 @@ import { setStripOpen } from './stripOpen.ts';
 import { drawThumbnail } from './thumbnail.ts';
 import { showNotice, useRecording } from './useRecording.ts';
 import { differencesFromPage } from './differencesFromPage.ts';
-import { hasMoment } from './Recording.ts';
 import { withSubject } from './withSubject.ts';
 
 /** The slide that gets what the page shows: a new one at `index`, or the one with the id `retaken`. */

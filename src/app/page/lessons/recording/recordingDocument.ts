@@ -40,6 +40,8 @@ let shown: string | undefined;
 let edited: ReadonlySet<string> = new Set();
 /** What was typed since the document was written. */
 let typing: { recording: Recording; texts: TypedTexts; cancel: () => void } | undefined;
+/** The recording with texts that another tab has typed, but has not written into the document. */
+let inherited: Recording | undefined;
 
 /** Returns the lectures that are being recorded. Restoring one can make it several; the strip has the last. */
 function unfinished(): readonly SavedDocument[] {
@@ -53,6 +55,7 @@ function sourceOf(recording: Recording): string | undefined {
 function endTyping(): void {
   typing?.cancel();
   typing = undefined;
+  inherited = undefined;
   markSaved(TYPED_KEY);
 }
 
@@ -78,7 +81,8 @@ export function storeRecording(recording: Recording, save = saveDocument): Probl
 
 /** Writes what was typed into the document. */
 export function finishTyping(): void {
-  if (typing) storeRecording(typing.recording);
+  const recording = typing?.recording ?? inherited;
+  if (recording) storeRecording(recording);
 }
 
 /** Like `storeRecording`, if only the lecture's title or the texts of some slides have changed. */
@@ -133,8 +137,24 @@ function textsLeftFor({ at }: SavedDocument): TypedTexts | undefined {
   return v.is(TYPED_TEXTS, texts) && texts.version >= at ? texts : undefined;
 }
 
+/** Takes over the texts of a tab that was closed. They wait for the next write, since that tab may still be open. */
+function inheritTexts(): Recording | undefined {
+  const document = unfinished().at(-1);
+  const texts = document && textsLeftFor(document);
+  if (typing || !texts) return undefined;
+  const recording = readRecording(shown);
+  if (!recording || recording.id !== texts.id) return undefined;
+  edited = new Set(Object.keys(texts.slides));
+  inherited = withTypedTexts(recording, texts);
+  return inherited;
+}
+
 /** Passes on the strip's recording when it is loaded, and when another tab or Saved work changes it. */
 export function followRecording(listener: (recording: Recording | undefined) => void): void {
+  globalThis.addEventListener?.('focus', () => {
+    const recording = inheritTexts();
+    if (recording) listener(recording);
+  });
   followDocuments('lecture', () => {
     const document = unfinished().at(-1);
     const stored = contentOf(document, RECORDING_FILE);

@@ -197,3 +197,28 @@ it.each(['pause', 'focusout'])('writes typed texts into the lecture after a %s',
   browser.local.set(TYPED_KEY, left);
   expect(await storedTitles()).toEqual(['Week 2']);
 });
+
+it.each(['move', 'type', 'end'] as const)(
+  'keeps a note from a closed tab when a tab that was already open goes on to %s',
+  async (next) => {
+    (await openTab()).duplicateSlide('slide-2');
+    const [closed, tab] = [await openTab(), await openTab()];
+    closed.editSlide('slide-1', { notes: 'Ask first.' });
+    window.dispatchEvent(new Event('focus'));
+    const changes = {
+      move: () => tab.moveSlide('slide-2', 2),
+      type: () => tab.editSlide('slide-2', { notes: 'Then show it.' }),
+      end: tab.endRecording,
+    };
+    changes[next]();
+    expect((await openTab()).lectures()[0]!.source).toContain('Ask first.');
+  },
+);
+
+it('asks before the page is left if full storage has refused a retake', async () => {
+  await openTab();
+  const tab = await openTab();
+  browser.fill();
+  tab.changeRecording((recording) => ({ ...recording, title: 'Revised' }), { discards: true });
+  expect([await tab.storeDocuments(), browser.isAskingToLeave()]).toEqual([false, true]);
+});

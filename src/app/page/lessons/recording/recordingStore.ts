@@ -2,7 +2,7 @@ import i18next from 'i18next';
 import type { Problem } from '../../../../lessons/readDocument.ts';
 import {
   deleteDocument,
-  importDocument,
+  replaceDocument,
   restoreDocument,
 } from '../../../base/documents/documents.ts';
 import { translate } from '../../../base/kit/translate.ts';
@@ -75,7 +75,7 @@ export function changeRecording(
   const recording = withFirstChapter(operation(before));
   if (recording === before) return undefined;
   if (discards) finishTyping();
-  const problem = storeRecording(recording, discards ? importDocument : undefined);
+  const problem = storeRecording(recording, discards ? replaceDocument : undefined);
   if (!problem) show(recording, before);
   return problem;
 }
