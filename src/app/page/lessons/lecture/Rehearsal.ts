@@ -44,6 +44,9 @@ const HOPS_MAX = 12;
 /** Real time after which a command that still runs is named, and one of those that never end is ended, s. */
 const PATIENCE_S = 3;
 
+/** Loads the code that finds a step's output and YAML. */
+export const loadEvidence = () => import('./evidence/withEvidence.ts');
+
 /** A command that has run for long, with the id of its step; '' for the start of a chapter. */
 export interface SlowCommand {
   readonly step: string;
@@ -140,7 +143,7 @@ export class Rehearsal {
     const slides = await this.#picturesOf(written);
     const { step = written } = slides[0]!;
     if (!('do' in step) || !(step.output ?? step.yaml)) return slides;
-    const { withEvidence } = await import('./evidence/withEvidence.ts');
+    const { withEvidence } = await loadEvidence();
     return withEvidence(step, slides, this.#performed);
   }
 

@@ -1,4 +1,4 @@
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { chapterConfig } from '../../../../lessons/lecture/chapterConfig.ts';
 import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
@@ -153,6 +153,18 @@ it('a press interrupts a long wait in the background', async () => {
   press.abort();
   await Promise.all([hashOf(2), prepared]);
   expect(walk.slidesOf(1)).toBeUndefined();
+});
+
+it('a download that fails in the background does not become the error of a slide', async () => {
+  const { walk, hashOf, prepare } = open(
+    longLecture(1, 'written').replace('"kind"', '"output":true,"kind"'),
+  );
+  vi.doMock('./evidence/withEvidence.ts', () => Promise.reject(new Error('offline')));
+  await prepare();
+  vi.doUnmock('./evidence/withEvidence.ts');
+  expect(walk.slidesOf(0)).toBeUndefined();
+  await hashOf(0);
+  expect(walk.slidesOf(0)![0]!.evidence).toHaveLength(1);
 });
 
 it('keeps a limited number of runs, and repeats one that it has dropped', async () => {

@@ -7,6 +7,7 @@ import { loadShellFor } from '../loadShellFor.ts';
 import type { RehearsedStep } from './ChapterRun.ts';
 import { ChapterRun } from './ChapterRun.ts';
 import type { Rehearsal } from './Rehearsal.ts';
+import { loadEvidence } from './Rehearsal.ts';
 
 /** The most hidden clusters of a lecture. Each keeps its past, which takes 10 MB or more. */
 export const RUNS_MAX = 16;
@@ -82,15 +83,17 @@ export class Rehearsals {
     if (entry === this.#fetched) return;
     const { start, steps: all } = this.lecture.chapters[entry.chapter]!;
     const steps = all.slice(this.#runs.get(entry.chapter)?.steps.length, entry.index + 1);
-    const scenes = Promise.all(
-      steps
+    const hasEvidence = steps.some((step) => 'do' in step && (step.output ?? step.yaml));
+    const code = Promise.all([
+      hasEvidence && fetchLate(loadEvidence),
+      ...steps
         .filter((step) => step.kind === 'scene')
         .map(({ scene }) => fetchLate(SCENES[scene].code)),
-    );
-    // The step that needs a scene reports a failed download.
-    scenes.catch(() => undefined);
+    ]);
+    // The step that needs the code reports a failed download.
+    code.catch(() => undefined);
     if (isAwaited) await loadShellFor({ start, steps });
-    else await Promise.all([scenes, runsCommands({ start, steps }) && fetchLate(prefetchShell)]);
+    else await Promise.all([code, runsCommands({ start, steps }) && fetchLate(prefetchShell)]);
     this.#fetched = entry;
   }
 }

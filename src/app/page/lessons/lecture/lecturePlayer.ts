@@ -194,10 +194,10 @@ export function openLecture(entry: LectureEntry, place: Place = { step: 0, slide
 
 /** Photographs the slide on screen, so that its picture stays while the cluster is elsewhere. */
 function keepPhoto(): void {
-  const { shown, busy, outline } = useOpenLecture.getState()!;
+  const { shown, busy, outline, error } = useOpenLecture.getState()!;
   const { element, size } = stage;
   if (!shown || busy || !element?.isConnected || !needsCluster(outline[shown.step]!.step)) return;
-  if (isDrawn(element)) photos.set(keyOf(shown, size), copyOf(element));
+  if (error === '' && isDrawn(element)) photos.set(keyOf(shown, size), copyOf(element));
 }
 
 /** Sets the walk in motion. Resolves to false if it has failed, which the slide then reports. */
