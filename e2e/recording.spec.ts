@@ -115,6 +115,8 @@ test('a lecture that was recorded and revised shows the same states in a new pro
     .toBeGreaterThan((1440 * 900) / 4);
   await closeInspector.click();
   await expect(editor.apply).toBeVisible();
+  // Above the terminal and the slides, the map has no room for the button.
+  await page.getByRole('button', { name: 'Collapse the panels' }).click();
   await byId(page, 'button/add-node').click();
   await page.locator('.node-editor').getByRole('button', { name: 'Add node' }).click();
   await page.locator('.node-editor').getByRole('button', { name: 'Done' }).click();
