@@ -260,7 +260,7 @@ chapters:
           en: Only `zone-spread` is up, thanks to its Pod in zone-b.
           ko: zone-b에도 Pod가 있는 `zone-spread`만 동작합니다.
         text:
-          en: The workers in zone-a lose power. Which apps are up a minute later?
+          en: The workers in zone-a lose power. How many apps are up a minute later?
           ko: zone-a의 워커 전원이 모두 꺼지면 1분 뒤 동작하는 앱은 몇 개일까요?
         notes:
           en: Students may expect new Pods by now, but Kubernetes waits in case the nodes come back. The lost Pods are marked as not ready. They still show as Running because that is the last status their kubelets reported.

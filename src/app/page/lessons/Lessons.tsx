@@ -44,7 +44,10 @@ const ClassPage = late(
 );
 
 const LecturesPage = late(
-  withTexts(['lecture'], async () => (await import('./lecture/LecturesPage.tsx')).LecturesPage),
+  withTexts(
+    ['lecture', 'recording'],
+    async () => (await import('./lecture/LecturesPage.tsx')).LecturesPage,
+  ),
   Loading,
 );
 

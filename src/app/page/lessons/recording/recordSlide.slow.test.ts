@@ -447,6 +447,8 @@ describe('the evidence of a slide', { timeout: 120_000 }, () => {
       'kubectl expose deploy web --name=out --port=80 --type=NodePort': /^$/,
       "curl -sI worker-1:$(kubectl get svc out -o jsonpath='{.spec.ports[0].nodePort}')": /200 OK/,
       'kubectl get secrets -A': /^$/,
+      'kubectl create token default; kubectl get pod none': /^$/,
+      'kubectl get secrets --as=student': /Forbidden/,
       'kubectl delete service out': /^$/,
       'kubectl delete deploy web --as=student': /Forbidden/,
     };

@@ -20,6 +20,9 @@ interface Manifest {
 
 const WRITING = /\s(?:apply|create|replace)\s/;
 const HERE_DOCUMENT = /<<-? *['"]?(\w+)['"]?[^\n]*\n([^]*?)\n\s*\1$/gm;
+/** After these programs, what is applied is no longer the text of the file. */
+const REWRITING = /(?:^|[\s|;&(])(?:sed|awk|envsubst|yq|jq|kustomize)\s/;
+const NAMESPACE_FLAG = /\s(?:-n|--namespace)[ =]+([\w-]+)/;
 /** Comparing takes time that grows with the square of the lines. */
 const DOCUMENT_MAX = 20_000;
 const SEPARATOR: ChangedLine = { kind: 'same', text: '---', object: '', isNew: false };
@@ -36,6 +39,13 @@ function documentsIn(file: string, fallback = 'default'): readonly Manifest[] {
   });
 }
 
+/** Returns the commands of an action, without the documents that were typed into them. */
+function commandsIn({ script }: Source): string {
+  return script?.is === 'line'
+    ? script.text.replaceAll(HERE_DOCUMENT, (text) => text.split('\n')[0]!)
+    : '';
+}
+
 function filesOf({ script }: Source): readonly string[] {
   if (script?.is !== 'line') return script ? [script.text] : [];
   if (!WRITING.test(script.text) || /--dry-run|--from-file|\s-k\s/.test(script.text)) return [];
@@ -48,11 +58,15 @@ const PARSED = new WeakMap<object, readonly Manifest[]>();
 function manifestsOf(source: Source): readonly Manifest[] {
   const { script } = source;
   if (!script) return [];
-  if (!PARSED.has(script))
+  if (!PARSED.has(script)) {
+    const commands = commandsIn(source);
+    const namespace = NAMESPACE_FLAG.exec(commands)?.[1] ?? script.namespace;
+    const files = REWRITING.test(commands) ? [] : filesOf(source);
     PARSED.set(
       script,
-      filesOf(source).flatMap((file) => documentsIn(file, script.namespace)),
+      files.flatMap((file) => documentsIn(file, namespace)),
     );
+  }
   return PARSED.get(script)!;
 }
 

@@ -104,6 +104,17 @@ describe('YAML', () => {
     expect(shown(typed, rejected, other, red)).toEqual(CHANGE);
   });
 
+  it('shows what was applied if the command rewrites its file', () => {
+    const piped = source('line', `sed s/blue/red/ <<EOF | kubectl apply -f -\n${WEB}EOF`);
+    const edits = [{ before: WEB, after: WEB.replace('blue', 'red') }];
+    expect(shown(blue, { ...piped, edits })).toEqual(CHANGE);
+  });
+
+  it('does not compare with an object in another namespace', () => {
+    const other = source('line', `kubectl apply -n test -f - <<EOF\n${WEB}EOF`);
+    expect(shown(other, red)).toEqual(shown(red));
+  });
+
   it('names an item that begins with an unrelated block', () => {
     const pod = (image: string) =>
       source(

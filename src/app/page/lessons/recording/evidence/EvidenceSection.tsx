@@ -47,13 +47,15 @@ interface ChooserProps {
 
 function ActionChooser({ is, sources, evidence, onChange }: ChooserProps) {
   const { t } = useTranslation('evidence');
-  const names = useMemo(() => recentActions(sources, is), [sources, is]);
+  const recent = useMemo(() => recentActions(sources, is), [sources, is]);
   const source = useMemo(() => {
     const read = readFields(evidence)[is];
     return read && findSource(is, read, sources);
   }, [evidence, is, sources]);
   const reference = evidence.fields[is];
   const index = source ? sources.indexOf(source) : -1;
+  // After a retake, the chosen action may no longer be a recent one.
+  const names = source ? new Map(recent).set(index, nameOf(source, is)) : recent;
   return (
     <div>
       <label className="evidence-action">

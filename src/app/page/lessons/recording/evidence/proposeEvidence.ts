@@ -13,10 +13,11 @@ const CONFIDENTIAL = /\bsecrets?\b|\btoken\b|--raw\b/i;
 
 function isThePoint({ script, output, hasFailed }: Source): boolean {
   if (!script || output.trim() === '') return false;
-  if (hasFailed) return true;
-  if (script.is !== 'line') return false;
-  if (CONFIDENTIAL.test(script.text) && !script.text.includes('can-i')) return false;
-  return !output.split('\n').every((line) => CONFIRMATION.test(line));
+  if (script.is !== 'line') return hasFailed;
+  // A command can fail after it has printed a credential, so only a plain refusal is safe.
+  if (CONFIDENTIAL.test(script.text) && !script.text.includes('can-i'))
+    return /^Error from server.*$/.test(output.trim());
+  return hasFailed || !output.split('\n').every((line) => CONFIRMATION.test(line));
 }
 
 interface Moment {

@@ -24,8 +24,8 @@ export class Sheets {
   }
 }
 
-/** More rooms than the scales of one panel have. */
-const ROOMS_MAX = 32;
+/** More rooms than the scales of one panel and `fillingLayout` try together. */
+const ROOMS_MAX = 64;
 
 /** Returns a function that gives the same sheets whenever it is asked for the same room. */
 export function sheetsByRoom(setting: Omit<Setting, 'slots' | keyof Size>): (room: Size) => Sheets {
