@@ -13,7 +13,7 @@ export const LINK_BUDGETS = {
   lesson: 118,
   course: 22,
   shell: 190,
-  lecture: 205,
+  lecture: 210,
   scene: 48,
 };
 

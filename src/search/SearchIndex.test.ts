@@ -66,7 +66,7 @@ describe('the search', () => {
     ['설치 안 하고 쓸 수 있어요?', 'docs/page.html#browsers-and-devices'],
     ['학원 수업에 무료로 써도 되나요', 'docs/teachers.ko.html#비용과-라이선스'],
     ['jsonpath로 파드 IP만 뽑는 법', 'docs/terminal.html#format-kubectl-output'],
-    ['reorder slides', 'docs/lectures.html#recording-a-lecture'],
+    ['reorder slides', 'docs/lectures.html#revising-slides'],
     ['hide notes from students', 'docs/lectures.html#sharing-a-lecture'],
     ['슬라이드 만들기', 'docs/lectures.ko.html#강의-기록하기'],
   ])('leads from %s to the right section of a long page', (query, url) => {

@@ -118,7 +118,7 @@ export class ScenePlayer {
   }
 
   /** Opens a scene that the user asked for, at `beat` (-1: the last). */
-  open(load: SceneCue['load'], beat = 0): void {
+  open(load: () => Promise<Scene | undefined>, beat = 0): void {
     this.#joinStack();
     this.#load(0, load, () => this.#begin(undefined, beat));
   }
