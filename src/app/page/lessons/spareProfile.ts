@@ -25,7 +25,7 @@ export interface Home {
 const isOpen = (name: string): boolean => useContextOf.getState().profile === name;
 
 /** Drops what belongs to the cluster that is left. A running command must not reach the next one. */
-function clearView(changeHues?: () => void): void {
+function clearView(changeHues: () => void): void {
   resetTerminals(addOwnFile);
   select('');
   drawNamespace('');
@@ -35,7 +35,7 @@ function clearView(changeHues?: () => void): void {
   const stop = useCluster.subscribe(({ epoch }, was) => {
     if (epoch === was.epoch) return;
     stop();
-    changeHues?.();
+    changeHues();
   });
 }
 
@@ -43,11 +43,11 @@ function clearView(changeHues?: () => void): void {
 export function clearForProfile(
   name: string,
   onLeaving: (home: Home) => void,
-  keepsHues = false,
+  changeHues = setHuesAside,
 ): void {
   const { playing } = usePlayback.getState();
   director.pause();
-  clearView(keepsHues && isOpen(name) ? undefined : setHuesAside);
+  clearView(changeHues);
   chooseNamespace('default', name);
   if (isOpen(name)) return;
   const { profile } = useContextOf.getState();

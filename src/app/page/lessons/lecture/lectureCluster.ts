@@ -15,6 +15,7 @@ import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import type { Home } from '../spareProfile.ts';
 import { clearForProfile, leaveProfile } from '../spareProfile.ts';
 import type { Rehearsals } from './Rehearsals.ts';
+import { switchHues } from './switchHues.ts';
 
 /** The cluster at the moment of a slide. */
 export interface Moment {
@@ -29,9 +30,6 @@ let home: Home | undefined;
 
 /** The title of the chapter that the lectures' profile has, if it began in this page. */
 let title = '';
-
-/** Workloads keep their colors within this chapter, or this lecture if its runs take turns. */
-let colored: object | undefined;
 
 function rememberHome(left: Home): void {
   home = left;
@@ -54,9 +52,9 @@ export async function showMoment(
   signal.throwIfAborted();
   setLessonWorkAside(LECTURE_PROFILE, title);
   title = plainTitle(lectureSections(lecture)[entry.section]!.title);
-  const scope = lecture.order ? lecture : lecture.chapters[entry.chapter];
-  clearForProfile(LECTURE_PROFILE, rememberHome, scope === colored);
-  colored = scope;
+  // Workloads keep their colors within a chapter, or within the lecture if its runs take turns.
+  const scope = lecture.order ? lecture : lecture.chapters[entry.chapter]!;
+  clearForProfile(LECTURE_PROFILE, rememberHome, () => switchHues(scope));
   const at = moment ?? end.at;
   return reach({ ask: 'showHidden', hidden, profile: LECTURE_PROFILE, end, at }, signal);
 }
