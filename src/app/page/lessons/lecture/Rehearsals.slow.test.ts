@@ -12,6 +12,7 @@ import { Host } from '../../../../worker/Host.ts';
 import { QUESTIONS } from '../../../../worker/questions.ts';
 import { RecentCalls } from '../../../../worker/simulated/RecentCalls.ts';
 import { session } from '../../../base/session/session.ts';
+import * as templates from '../../../base/stores/templateText.ts';
 import { prepareAhead } from './prepareAhead.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import { Rehearsals, RUNS_MAX } from './Rehearsals.ts';
@@ -166,6 +167,21 @@ it('a download that fails in the background does not become the error of a slide
   await hashOf(0);
   expect(walk.slidesOf(0)![0]!.evidence).toHaveLength(1);
 });
+
+it.each(['do: [apply: nginx]', 'file: nginx'])(
+  'tries the template of "%s" again after it has failed in the background',
+  async (use) => {
+    const { walk, hashOf, prepare } = open(
+      `{ id: l, title: T, chapters: [{ title: T, steps: [{ id: a, kind: tour, text: T, ${use} }] }] }`,
+    );
+    const download = vi.spyOn(templates, 'templateText').mockRejectedValue(new Error('offline'));
+    await prepare();
+    download.mockRestore();
+    expect(walk.slidesOf(0)).toBeUndefined();
+    await hashOf(0);
+    expect(walk.slidesOf(0)![0]!.error).toBeUndefined();
+  },
+);
 
 it('keeps a limited number of runs, and repeats one that it has dropped', async () => {
   const chapters = Array.from({ length: RUNS_MAX + 1 }, (_, n) => run(`web${n}`));

@@ -1,7 +1,8 @@
-import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
+import type { Chapter, Lecture } from '../../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { loadShell, runsCommands } from '../../../../lessons/runCommand.ts';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
+import { templateText } from '../../../base/stores/templateText.ts';
 import { SCENES } from '../../../views/scenes/registry.ts';
 import { loadShellFor } from '../loadShellFor.ts';
 import type { RehearsedStep } from './ChapterRun.ts';
@@ -14,6 +15,16 @@ export const RUNS_MAX = 16;
 
 /** Is a function of its own, so that its failure does not count as the user's first attempt. */
 const prefetchShell = () => loadShell();
+
+/** Returns the names of the manifests that a part of a chapter shows or uses. */
+function manifestsIn({ start, steps }: Pick<Chapter, 'start' | 'steps'>): readonly string[] {
+  const actions = [...start.steps, ...steps.flatMap((step) => ('do' in step ? step.do : []))];
+  return [
+    ...steps.map((step) => ('file' in step ? step.file : undefined)),
+    ...actions.map((action) => action.apply),
+    ...actions.flatMap((action) => ('at' in action ? Object.values(action.files ?? {}) : [])),
+  ].filter((name) => name !== undefined);
+}
 
 /** The runs of a lecture's chapters. Each goes only as far as it is asked to, and continues from there. */
 export class Rehearsals {
@@ -86,6 +97,9 @@ export class Rehearsals {
     const hasEvidence = steps.some((step) => 'do' in step && (step.output ?? step.yaml));
     const code = Promise.all([
       hasEvidence && fetchLate(loadEvidence),
+      ...manifestsIn({ start, steps })
+        .filter((name) => !Object.hasOwn(this.lecture.files, name))
+        .map((name) => fetchLate(() => templateText(name))),
       ...steps
         .filter((step) => step.kind === 'scene')
         .map(({ scene }) => fetchLate(SCENES[scene].code)),
