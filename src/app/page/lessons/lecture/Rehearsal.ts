@@ -38,6 +38,8 @@ import { ChapterNames } from './ChapterNames.ts';
 const SECOND = 1e6;
 /** Time before a step's actions, so that a seek to the slide before does not replay them, µs. */
 const GAP_US = 1000;
+/** Time after a recorded action at which the paths of its requests are read, µs. */
+const SETTLE_US = 250_000;
 const ROWS_MAX = 20_000;
 /** A step that chooses no hops shows at most this many. */
 const HOPS_MAX = 12;
@@ -82,6 +84,11 @@ export class Rehearsal {
   readonly #requests = new Map<string, RequestPath>();
   /** The chapter's actions so far, to which a step's `output` and `yaml` refer. */
   readonly #performed: Performed[] = [];
+  /** A recorded request scene must not depend on the moments of other slides, so only actions fix a path. */
+  #hasRequestScene = false;
+  /** The roots of the requests whose paths are not fixed yet, and the time at which they will be. */
+  readonly #unsettled = new Set<number>();
+  #settlesAt = Infinity;
   #vars: Variables = {};
   /** Is undefined if this engine recorded the chapter, which then runs exactly as it did. */
   #names: ChapterNames | undefined;
@@ -113,6 +120,9 @@ export class Rehearsal {
   /** Runs one step at a time. After a failure, the step and those after it have one slide with the error. */
   async *steps({ start, steps, recorded }: Chapter): AsyncGenerator<readonly Slide[]> {
     let done = 0;
+    this.#hasRequestScene = steps.some(
+      (step) => step.kind === 'scene' && step.scene === 'request' && step.at !== undefined,
+    );
     if (recorded?.engine !== revision) this.#names = new ChapterNames(this.#order);
     try {
       this.#shownAt = await this.#now();
@@ -299,9 +309,13 @@ export class Rehearsal {
     /** A timed command goes on printing after it was started. */
     const outputs: (() => string)[] = [];
     const requests: RequestPath[] = [];
-    const runUntil = async (instant: Instant): Promise<void> => {
+    const runUntil = async (instant: Instant, isFinal = true): Promise<void> => {
+      if (this.#settlesAt < instant.at) {
+        await runUntil({ at: this.#settlesAt });
+        this.#settlesAt = Infinity;
+      }
       await this.#timetable.runUntil(instant);
-      requests.push(...(await this.#readRequests()));
+      requests.push(...(await this.#readRequests(isFinal)));
     };
     const [first] = actions;
     if (!first && end === undefined) return { at: this.#shownAt, output: '', requests };
@@ -314,6 +328,7 @@ export class Rehearsal {
         const run = action.run && fill(action.run, this.#vars);
         const started = await this.#timetable.start({ ...action, run });
         this.#performed.push({ step: this.#step, at: action.at[0]!.at, result: started });
+        if (this.#hasRequestScene) this.#settlesAt = action.at.at(-1)!.at + SETTLE_US;
         const line = action.apply ? applyLine(action.apply) : run;
         if (line) outputs.push(() => `$ ${line}\n${started.output}`.trim());
       } else {
@@ -322,8 +337,7 @@ export class Rehearsal {
         requests.push(...(await this.#readRequests()));
       }
     }
-    if (end !== undefined) await runUntil({ at: end });
-    for (const request of requests) this.#requests.set(request.id, request);
+    if (end !== undefined) await runUntil({ at: end }, !this.#hasRequestScene);
     const newest = [...new Map(requests.map((r) => [r.id, r])).values()];
     const output = outputs.map((read) => read()).join('\n');
     return { at: await this.#now(), output, requests: newest };
@@ -368,11 +382,17 @@ export class Rehearsal {
   }
 
   /** Returns the requests since the last call. A path is read against the rules of the present moment. */
-  async #readRequests(): Promise<readonly RequestPath[]> {
+  async #readRequests(isFinal = true): Promise<readonly RequestPath[]> {
     const packets = (await this.#readRows()).filter((r) => r.kind === 'packet');
     const requests: RequestPath[] = [];
-    for (const root of new Set(packets.map((r) => r.root)))
-      requests.push(...(await this.#order({ ask: 'requestPaths', root })));
+    const roots = new Set(packets.map((r) => r.root));
+    for (const root of roots) this.#unsettled.add(root);
+    for (const root of this.#unsettled) {
+      const paths = await this.#order({ ask: 'requestPaths', root });
+      for (const path of paths) this.#requests.set(path.id, path);
+      if (roots.has(root)) requests.push(...paths);
+    }
+    if (isFinal) this.#unsettled.clear();
     return requests;
   }
 
