@@ -36,13 +36,20 @@ export interface NewDocument {
 /** Why a version is no longer current. */
 export type RemovalReason = 'deleted' | 'replaced';
 
+interface Removal {
+  readonly at: number;
+  readonly reason: RemovalReason;
+  /** The user's own edit has replaced it, rather than another tab, an import or a restore. */
+  readonly isByEdit?: boolean;
+}
+
 /** One version of a document. Times are ms since the Unix epoch. */
 export interface SavedDocument extends NewDocument {
   /** Identifies the version. */
   readonly id: string;
   readonly at: number;
   /** Is set while the version is in the trash. */
-  readonly removed?: { readonly at: number; readonly reason: RemovalReason } | undefined;
+  readonly removed?: Removal | undefined;
 }
 
 /** Returns the key under which the current version of a document is stored. */
@@ -57,8 +64,12 @@ export function hasAllOf(whole: NewDocument | undefined, part: NewDocument): boo
 }
 
 /** Returns a version as the trash holds it. */
-export function asRemoved(version: SavedDocument, reason: RemovalReason): SavedDocument {
-  return { ...version, removed: { at: Date.now(), reason } };
+export function asRemoved(
+  version: SavedDocument,
+  reason: RemovalReason,
+  isByEdit = false,
+): SavedDocument {
+  return { ...version, removed: { at: Date.now(), reason, ...(isByEdit && { isByEdit }) } };
 }
 
 /** The result of restoring a version. With `noRoom`, the editor would have too many files. */

@@ -90,10 +90,10 @@ export function saveDocument(document: NewDocument): void {
   changed();
 }
 
-function replaceWith(version: SavedDocument): void {
+function replaceWith(version: SavedDocument, isByEdit = false): void {
   const before = findDocument(version.kind, version.key);
   if (before && !hasAllOf(version, before))
-    table.setTrashed(before.id, asRemoved(before, 'replaced'));
+    table.setTrashed(before.id, asRemoved(before, 'replaced', isByEdit));
   table.setCurrent(slotOf(version), version);
   changed();
 }
@@ -101,7 +101,7 @@ function replaceWith(version: SavedDocument): void {
 /** Saves an edit of the user that discards something. The version before it goes to the trash. */
 export function replaceDocument(document: NewDocument): void {
   hasOwnChanges = true;
-  replaceWith(newVersion(document));
+  replaceWith(newVersion(document), true);
 }
 
 /** Saves a document from a file or a link. A different version with its key goes to the trash. */

@@ -222,3 +222,21 @@ it('asks before the page is left if full storage has refused a retake', async ()
   tab.changeRecording((recording) => ({ ...recording, title: 'Revised' }), { discards: true });
   expect([await tab.storeDocuments(), browser.isAskingToLeave()]).toEqual([false, true]);
 });
+
+it('keeps ten versions from edits in the trash, across reloads, and all other versions', async () => {
+  let tab = await openTab();
+  tab.duplicateSlide('slide-1');
+  tab.removeLecture(tab.lectures()[0]!);
+  tab.changeRecording(() => tab.recording);
+  for (let n = 1; n <= 13; n++) {
+    if (n === 7) tab = await openTab();
+    vi.setSystemTime(Date.now() + 1000);
+    tab.changeRecording((recording) => ({ ...recording, title: `v${n}` }), { discards: true });
+  }
+  vi.useRealTimers();
+  await tab.storeDocuments();
+  // The database works in turns, and old versions are erased after the trash was read.
+  await tab.listTrash();
+  const names = (await tab.listTrash()).map(({ name }) => name);
+  expect(names.join()).toBe('v12,v11,v10,v9,v8,v7,v6,v5,v4,v3,Week 2');
+});

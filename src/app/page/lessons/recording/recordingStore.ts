@@ -1,10 +1,6 @@
 import i18next from 'i18next';
 import type { Problem } from '../../../../lessons/readDocument.ts';
-import {
-  deleteDocument,
-  replaceDocument,
-  restoreDocument,
-} from '../../../base/documents/documents.ts';
+import { deleteDocument, restoreDocument } from '../../../base/documents/documents.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import type { LectureEntry } from '../lecture/lectureList.ts';
 import { isOwn } from '../lecture/lectureList.ts';
@@ -21,6 +17,7 @@ import {
   storeTexts,
 } from './recordingDocument.ts';
 import { recoverRecording } from './recoverRecording.ts';
+import { saveRevision } from './saveRevision.ts';
 import { typedField } from './typedTexts.ts';
 import { showVersions, useRecording } from './useRecording.ts';
 
@@ -75,7 +72,7 @@ export function changeRecording(
   const recording = withFirstChapter(operation(before));
   if (recording === before) return undefined;
   if (discards) finishTyping();
-  const problem = storeRecording(recording, discards ? replaceDocument : undefined);
+  const problem = storeRecording(recording, discards ? saveRevision : undefined);
   if (!problem) show(recording, before);
   return problem;
 }
