@@ -57,6 +57,9 @@ async function timeTyping(browser: Browser, slides: number): Promise<number> {
   await expect(thumbnails).toHaveCount(slides);
   await thumbnails.last().locator('.recorded-open').click();
   const notes = page.locator('[data-id="recording/slide-notes"]');
+  // Unlike a teacher's recording, this one has no lecture file yet, which its first edit writes.
+  await notes.fill('A');
+  await notes.clear();
   await notes.click();
   const time = await timed(async () => {
     for (const key of NOTE) {

@@ -12,7 +12,7 @@ import { useRecording } from '../useRecording.ts';
 import { duplicate, moveTo, remove } from './slideActions.ts';
 import { SlideDrag } from './SlideDrag.ts';
 import { moveTargets } from './slideMenus.ts';
-import { focusSlide, openOverlay } from './stripStore.ts';
+import { focusSlide, openOverlay, useStrip } from './stripStore.ts';
 
 interface Props {
   readonly index: number;
@@ -71,6 +71,8 @@ export const SlideCard = memo(function SlideCard({ index, isSelected }: Props) {
   const [isInSight, observe] = useInSight();
   // A dragged card stays in sight while its place scrolls away.
   const [wasPressed, setPressed] = useState(false);
+  // Each key in the dialog repaints the page, including cards that are scrolled far out of sight.
+  const isUnseen = useStrip(({ overlay }) => overlay?.is === 'dialog' && !isInSight && !isSelected);
   if (!slide) return null;
   const { id, chapter } = slide;
   const number = index + 1;
@@ -81,6 +83,7 @@ export const SlideCard = memo(function SlideCard({ index, isSelected }: Props) {
       ref={observe}
       data-id="recording/slide"
       data-slide={id}
+      style={isUnseen ? { visibility: 'hidden' } : undefined}
       aria-current={isSelected || undefined}
     >
       <Button
