@@ -19,7 +19,7 @@ import { useReach } from '../../base/stores/reachStore.ts';
 import { useRequest } from '../../views/application/request/requestStore.ts';
 import { isGood } from '../../views/application/request/results.ts';
 import { useRollouts } from '../../views/application/rollout/rolloutStore.ts';
-import { isHidden } from './hiddenCallouts.ts';
+import { isHidden, isOmitted } from './hiddenCallouts.ts';
 import { Pinned } from './Pinned.tsx';
 import type { ViewProps } from './ViewProps.ts';
 import { useAccessForm } from '../../base/stores/accessForm.ts';
@@ -34,7 +34,6 @@ import {
   shownNamespace,
 } from './applicationQuestions.ts';
 import { connectedKeys, focusedApplication } from './focusedApplication.ts';
-import { objectOfRow } from '../../../protocol/gateways.ts';
 import { flowsOf, sharesOf } from '../../views/application/load/flows.ts';
 
 const STACKED_BELOW = 700;
@@ -93,9 +92,9 @@ function pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked, 
   const stop = Math.min(step.stop ?? 1, journey?.stops.length ?? 1) - 1;
   const found = problems === 'unexamined' || step.view === 'service' ? [] : problems;
   const kept = connectedKeys(all, step.focus ? needed : []);
-  const shown = found
-    .filter((problem) => !isHidden(problem, step.hide))
-    .filter(({ at }) => kept.size === 0 || kept.has(objectOfRow(at)));
+  const shown = found.filter(
+    (problem) => !isHidden(problem, step.hide) && !isOmitted(problem, kept),
+  );
   const flows = load ? flowsOf(load, all) : [];
   return [
     pinFields(useApplication, {

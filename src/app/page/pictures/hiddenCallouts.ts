@@ -1,3 +1,4 @@
+import { objectOfRow } from '../../../protocol/gateways.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 
 type Named = Pick<Finding, 'id' | 'object' | 'other'>;
@@ -11,4 +12,9 @@ export function calloutName({ id, object, other }: Named): string {
 export function isHidden(problem: Named, hide: readonly string[] = []): boolean {
   const words = ['all', ...calloutName(problem).split(' ')];
   return hide.some((entry) => entry.split(' ').every((word) => words.includes(word)));
+}
+
+/** Returns whether a problem's object is left out of a picture that keeps some keys. Without any, it keeps all. */
+export function isOmitted({ at }: Pick<Finding, 'at'>, kept: ReadonlySet<string>): boolean {
+  return kept.size > 0 && !kept.has(objectOfRow(at));
 }

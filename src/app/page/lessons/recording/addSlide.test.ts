@@ -20,7 +20,7 @@ vi.mock('./slidePicture.ts', () => ({
   slidePicture: vi.fn(),
 }));
 vi.mock('./differencesFromPage.ts', () => ({ differencesFromPage: vi.fn() }));
-vi.mock('./withSubject.ts', () => ({ withSubject: vi.fn() }));
+vi.mock('./withSubject.ts', () => ({ keysInFocus: vi.fn(), withSubject: vi.fn() }));
 vi.mock('./thumbnail.ts', () => ({ drawThumbnail: vi.fn() }));
 vi.mock('./recordingStore.ts', () => ({ changeRecording: vi.fn(), currentRecording: vi.fn() }));
 vi.mock('./useRecording.ts', () => ({ showNotice: vi.fn(), useRecording: {} }));

@@ -19,7 +19,7 @@ import { setStripOpen } from './stripOpen.ts';
 import { drawThumbnail } from './thumbnail.ts';
 import { showNotice, useRecording } from './useRecording.ts';
 import { differencesFromPage } from './differencesFromPage.ts';
-import { withSubject } from './withSubject.ts';
+import { keysInFocus, withSubject } from './withSubject.ts';
 
 /** The slide that gets what the page shows: a new one at `index`, or the one with the id `retaken`. */
 interface Target {
@@ -63,9 +63,10 @@ async function capture({ isQuestion, retaken }: Target) {
   );
   // A slide works without its thumbnail.
   const drawing = pointing.then((picture) => drawThumbnail({ at, picture })).catch(() => undefined);
-  const [picture, texts] = await Promise.all([pointing, proposal]);
+  const focusing = pointing.then((picture) => keysInFocus(picture, sources.order));
+  const [picture, texts, inFocus] = await Promise.all([pointing, proposal, focusing]);
   const differences = picture['view'] && picture['focus'] ? (['focus', ...lost] as const) : lost;
-  return { shown: { at, picture, ...texts }, differences, drawing, problems } as const;
+  return { shown: { at, picture, ...texts }, differences, drawing, problems, inFocus } as const;
 }
 
 function newSlide({ moment, proposed }: Take, { isQuestion }: Target): NewSlide {
@@ -85,6 +86,7 @@ async function record(page: Awaited<ReturnType<typeof capture>>, target: Target)
     order: (order) => session.order(order),
     scripts: notedScripts(),
     problems: page.problems,
+    inFocus: page.inFocus,
     retaken,
   });
   if (typeof result === 'string') throw new Error(translate(`recording:refusal.${result}`));

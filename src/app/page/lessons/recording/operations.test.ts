@@ -3,6 +3,7 @@ import { EPOCH, SECOND } from '../../../../engine/sim/time.ts';
 import { lectureOutline, lectureSections } from '../../../../lessons/lecture/outline.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import { lectureSource } from './lectureSource.ts';
+import type { NewSlide } from './operations.ts';
 import {
   withChange,
   withCopy,
@@ -13,6 +14,7 @@ import {
   withRun,
 } from './operations.ts';
 import type { Recording, Take } from './Recording.ts';
+import { recoverRecording } from './recoverRecording.ts';
 
 const EMPTY: Recording = { id: 'a', title: 'A', language: 'en', added: 0, runs: [], slides: [] };
 const TITLE = { kind: 'title', title: 'Probes', text: 'Week 3' } as const;
@@ -37,10 +39,20 @@ const FOUR = ['A', undefined, 'B', undefined].reduce(
   withRun(EMPTY, take(1, 1)),
 );
 
+const LONE = withChange(FOUR, 'slide-2', { chapter: 'C' });
+
 function lectureOf(recording: Recording) {
   const read = readLecture(lectureSource(recording));
   if ('problems' in read) throw new Error(JSON.stringify(read.problems));
   return read.value;
+}
+
+function fromFile(recording: Recording): Recording | undefined {
+  return recoverRecording({
+    name: '',
+    lecture: lectureOf(recording),
+    source: lectureSource(recording),
+  });
 }
 
 /** Returns the chapters that the audience sees, with the numbers in their slides' ids. */
@@ -61,10 +73,17 @@ it.each([
   ['A12 B4', withoutSlide(FOUR, 'slide-3')],
   ['B34', withoutSlide(withoutSlide(FOUR, 'slide-1'), 'slide-2')],
   ['A1234', withChange(FOUR, 'slide-3', { chapter: undefined })],
-  ['A1 C2 B34', withChange(FOUR, 'slide-2', { chapter: 'C' })],
+  ['A1 C2 B34', LONE],
+  ['C2 A1 B34', withMove(LONE, 'slide-2', 0)],
+  ['C2 B34 A1', withMove(LONE, 'slide-1', 3)],
+  ['A1 B3 C2 B4', withMove(LONE, 'slide-2', 2)],
+  ['A1 B34 C2', withMove(withMove(LONE, 'slide-2', 2), 'slide-2', 3)],
   ['A12 B34', withRetake(FOUR, 'slide-2', take(2, 9))],
   ['A1', withNewSlide(EMPTY, TITLE)],
-])('presents %s', (expected, recording) => expect(presented(recording)).toBe(expected));
+])('presents %s', (expected, recording) => {
+  expect(presented(recording)).toBe(expected);
+  expect(presented(fromFile(recording)!)).toBe(expected);
+});
 
 it("keeps the teacher's words in a retake, and replaces the proposed ones", () => {
   const own = { title: 'Mine', command: '', notes: 'Ask first.' };
@@ -101,4 +120,31 @@ it("tells apart a built-in experiment, a teacher's own and a manifest of the sam
     { experiment: 'deploy' },
     { experiment: 'deploy-3', values: own.values },
   ]);
+});
+
+it.each([
+  ['name: deploy', 'sleep 9'],
+  ['my own line', 'my own line'],
+])('retakes a slide without a proposal: "%s" becomes "%s"', (command, expected) => {
+  const migrated = withChange(FOUR, 'slide-1', { command, proposed: undefined });
+  const { slides } = withRetake(migrated, 'slide-1', take(2, 9));
+  expect(slides[0]).toMatchObject({ command: expected, text: 'text 1' });
+});
+
+it('recovers every kind of slide from the file', () => {
+  const output = { at: '1s', lines: [1], columns: ['NAME'] };
+  const fields = { output, yaml: { at: '1s' }, whole: true, hide: ['crash'] };
+  const moment = { ...TITLE, ...take(1, 2).moment, evidence: { fields, callouts: [] } };
+  const experiment = { ...TITLE, kind: 'experiment', experiment: 'deploy' } as const;
+  const slides: NewSlide[] = [
+    TITLE,
+    { ...moment, kind: 'question', options: ['', '3'], answer: 1, explanation: 'Because.' },
+    { ...moment, kind: 'moment', command: 'ls' },
+    experiment,
+    { ...experiment, experiment: 'own', source: '# Mine\nid: own\n', values: { image: '1.30' } },
+  ];
+  const recording = slides.reduce((all, slide) => withNewSlide(all, slide), FOUR);
+  const recovered = fromFile(recording)!;
+  expect(recovered.slides.slice(4)).toEqual(recording.slides.slice(4));
+  expect(lectureSource(recovered)).toBe(lectureSource(recording));
 });

@@ -1,6 +1,6 @@
 import { retakenEvidence } from './evidence/retakenEvidence.ts';
 import type { RecordedSlide, Recording, Take } from './Recording.ts';
-import { hasMoment } from './Recording.ts';
+import { hasMoment, runOf } from './Recording.ts';
 
 // Each operation returns a new recording, in which unchanged slides and runs are the same objects.
 
@@ -68,11 +68,29 @@ export function withCopy(recording: Recording, id: string): Recording {
   return index < 0 ? recording : withNewSlide(recording, recording.slides[index]!, index + 1);
 }
 
-/** Moves a slide to an index. It joins the chapter of the slide that was there. */
+/** Returns the title of the chapter that the slide before an index is in. */
+function chapterBefore(slides: readonly RecordedSlide[], index: number): string | undefined {
+  return slides.slice(0, index).findLast(({ chapter }) => chapter !== undefined)?.chapter;
+}
+
+/** Moves a chapter of one slide. A chapter that it interrupts continues after it, and is rejoined when it leaves. */
+function movedChapter(slides: readonly RecordedSlide[], from: number, to: number): RecordedSlide[] {
+  const rest = slides.toSpliced(from, 1);
+  const left = rest[from];
+  if (left && left.chapter === chapterBefore(rest, from))
+    rest[from] = { ...left, chapter: undefined };
+  const next = rest[to];
+  if (next && next.chapter === undefined) rest[to] = { ...next, chapter: chapterBefore(rest, to) };
+  return rest.toSpliced(to, 0, slides[from]!);
+}
+
+/** Moves a slide to an index. It joins the chapter of the slide that was there, unless it is a whole chapter. */
 export function withMove(recording: Recording, id: string, index: number): Recording {
   const { slides } = recording;
   const [from, to] = [indexOf(recording, id), Math.max(0, Math.min(index, slides.length - 1))];
   if (from < 0 || from === to) return recording;
+  if (slides.slice(from, from + 2).every(({ chapter }) => chapter !== undefined))
+    return { ...recording, slides: movedChapter(slides, from, to) };
   return { ...recording, slides: inserted(removed(slides, from), slides[from]!, to, to < from) };
 }
 
@@ -98,6 +116,11 @@ export function withRetake(recording: Recording, id: string, take: Take): Record
   const slide = { ...before, thumbnail: undefined, bareThumbnail: undefined, ...take.moment };
   if (slide.evidence) slide.evidence = retakenEvidence(recording, before, take);
   if (slide.kind === 'moment') {
+    // Release 1.1.0 and files keep no proposal, but a proposed command is always a line of the run.
+    const wasRun = runOf(recording, before).actions.some(
+      ({ script }) => script && script.text === slide.command,
+    );
+    if (!slide.proposed && wasRun) slide.command = take.proposed.command;
     for (const field of ['title', 'text', 'command'] as const)
       if (slide[field] === slide.proposed?.[field]) slide[field] = take.proposed[field];
     // The teacher may have cleared one text, and the new proposal may lack the other.

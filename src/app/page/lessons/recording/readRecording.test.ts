@@ -47,6 +47,7 @@ function recovered(source: string) {
 it.each(['1.1.0', '1.1.0-shop', '78eea300'])('recovers the slides of %s from its file', (name) => {
   const source = String(sample(`${name}.lecture.yaml`));
   expect(readLecture(lectureSource(recovered(source)!))).toEqual(readLecture(source));
+  expect(recovered(`# A comment would be lost.\n${source}`)).toBeUndefined();
   expect(recovered(`about: A recording has no place for this.\n${source}`)).toBeUndefined();
 });
 

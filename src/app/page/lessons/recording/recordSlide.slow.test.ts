@@ -29,6 +29,7 @@ import {
 } from './operations.ts';
 import { readRecording } from './readRecording.ts';
 import { recordSlide } from './recordSlide.ts';
+import { recoverRecording } from './recoverRecording.ts';
 
 vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 
@@ -269,6 +270,7 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
     }
     const source = lectureSource(teacher.recording);
     expect(await play(source), source).toEqual(teacher.hashes);
+    expect(recoverRecording({ name: '', lecture: teacher.lecture, source }), source).toBeDefined();
     expect(lectureOutline(teacher.lecture).map(({ step }) => step.id)).toEqual(
       teacher.recording.slides.map(({ id }) => id),
     );
@@ -461,6 +463,15 @@ describe('the evidence of a slide', { timeout: 120_000 }, () => {
     await teacher.wait(1e6);
     await teacher.addSlide();
     expect(await cardsOf(teacher)).toEqual([cards.at(-1), '']);
+  });
+
+  it('returns to the preview when a slide from a file is retaken at its moment', async () => {
+    const teacher = await teach('kubectl get pods');
+    const { lecture, recording } = teacher;
+    teacher.recording = recoverRecording({ name: '', lecture, source: lectureSource(recording) })!;
+    await teacher.open('slide-1');
+    await teacher.addSlide({ retaken: 'slide-1' });
+    expect(await cardsOf(teacher)).toEqual([expect.stringContaining('Running')]);
   });
 
   it('can be the YAML that a file, a command or single requests have changed', async () => {

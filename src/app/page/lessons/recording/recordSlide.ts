@@ -23,6 +23,8 @@ interface Sources {
   readonly scripts: readonly NotedScript[];
   /** The problems that the page showed. */
   readonly problems?: readonly Finding[];
+  /** The keys that the picture's `focus` keeps. */
+  readonly inFocus?: ReadonlySet<string>;
   /** The id of the slide that gets the new moment, if it already exists. */
   readonly retaken?: string | undefined;
 }
@@ -159,7 +161,7 @@ export async function recordSlide(
   { at, picture, title, text }: Pick<MomentSlide, 'at' | 'picture' | 'title' | 'text'>,
   sources: Sources,
 ): Promise<Refusal | (Take & { readonly remark: Remark | undefined })> {
-  const { order, retaken, problems = [] } = sources;
+  const { order, retaken, problems = [], inFocus = new Set<string>() } = sources;
   if ((await order({ ask: 'now' })) === at / 1000)
     await order({ ask: 'advance', us: CLEARANCE_US });
   const input = await order({ ask: 'input' });
@@ -172,7 +174,7 @@ export async function recordSlide(
   if (!run) return 'changed';
 
   const after = position.known.findLast((one) => one.at < at && one.id !== retaken)?.at ?? 0;
-  const evidence = proposeEvidence({ actions: run.actions, at, after, picture, problems });
+  const evidence = proposeEvidence({ actions: run.actions, at, after, picture, problems, inFocus });
   const remarks = { inexact: run.recorded?.['engine'] === 'mixed', slow: until.step > SLOW_STEPS };
   return {
     run,

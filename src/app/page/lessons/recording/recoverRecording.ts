@@ -1,6 +1,8 @@
 import * as v from 'valibot';
-import { parse } from 'yaml';
+import type { Document } from 'yaml';
+import { parseDocument, visit } from 'yaml';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { lectureSections } from '../../../../lessons/lecture/outline.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import { parseInstants } from '../../../../lessons/lecture/timed/instants.ts';
 import type { LectureEntry } from '../lecture/lectureList.ts';
@@ -18,28 +20,39 @@ const ACTION = v.looseObject({
   files: v.optional(v.record(v.string(), v.string()), {}),
 });
 
-const STEP = v.looseObject({
+const common = {
   id: v.pipe(v.string(), v.regex(/^slide-\d{1,6}$/)),
-  kind: v.picklist(['tour', 'scene']),
   text: v.string(),
-  command: optionalText,
   notes: v.optional(v.string(), ''),
-  do: v.optional(v.array(ACTION), []),
-  at: v.string(),
-});
+};
 
-const FILE = v.object({
-  chapters: v.array(
-    v.strictObject({ title: v.string(), start: v.unknown(), steps: v.array(STEP) }),
-  ),
-});
+const timed = { ...common, do: v.optional(v.array(ACTION), []), at: v.string() };
+
+const STEP = v.variant('kind', [
+  v.looseObject({ kind: v.picklist(['tour', 'scene']), ...timed }),
+  v.looseObject({
+    kind: v.literal('question'),
+    ...timed,
+    options: v.array(v.object({ value: v.string(), text: v.optional(v.string(), '') })),
+    answer: v.string(),
+    after: v.optional(v.string(), ''),
+  }),
+  v.object({ kind: v.literal('title'), ...common, about: v.optional(v.string(), '') }),
+  v.object({
+    kind: v.literal('experiment'),
+    ...common,
+    experiment: v.string(),
+    values: v.optional(v.unknown()),
+  }),
+]);
+
+const FILE = v.object({ chapters: v.array(v.looseObject({ steps: v.array(STEP) })) });
+
+type Files = Readonly<Record<string, string>>;
 
 const timeOf = (instants: string): number => parseInstants(instants.trim())![0]!.at;
 
-function actionOf(
-  written: v.InferOutput<typeof ACTION>,
-  contents: Readonly<Record<string, string>>,
-): RecordedAction {
+function actionOf(written: v.InferOutput<typeof ACTION>, contents: Files): RecordedAction {
   const { run, apply, namespace, files: ids, ...fields } = written;
   const text = run ?? (apply && contents[apply]);
   const files = Object.fromEntries(Object.entries(ids).map(([name, id]) => [name, contents[id]!]));
@@ -53,31 +66,69 @@ function actionOf(
   };
 }
 
-function slideOf(step: v.InferOutput<typeof STEP>) {
-  const { id, text: whole, command, notes, do: _, at, ...picture } = step;
-  const [, title = '', text = whole] = /^\*\*(.+?)\*\*(?: |$)([^]*)/.exec(whole) ?? [];
+function momentOf(fields: Readonly<Record<string, unknown>>, run: number) {
+  const { do: _, at, command, output, yaml, whole, hide, ...picture } = fields;
+  const evidence = { fields: { output, yaml, whole, hide }, callouts: [] };
   // Without a history, new slides and retakes get runs of their own.
-  return { id, title, text, command, notes, picture, at: timeOf(at), history: '' };
+  return { run, at: timeOf(String(at)), history: '', command, picture, evidence };
+}
+
+function slideOf(step: v.InferOutput<typeof STEP>, run: number, files: Files): object {
+  const { id, text: whole, notes, ...rest } = step;
+  const [, title = '', text = whole] = /^\*\*(\S|\S.*?\S)\*\*(?: (?=\S)|$)([^]*)/.exec(whole) ?? [];
+  const texts = { id, title, text, notes };
+  switch (rest.kind) {
+    case 'title':
+      return { ...texts, kind: 'title', title: whole, text: rest.about };
+    case 'experiment':
+      return { ...texts, ...rest, source: files[rest.experiment] };
+    case 'question': {
+      const { kind, options, answer, after, ...fields } = rest;
+      return {
+        ...texts,
+        ...momentOf({ kind: 'tour', ...fields }, run),
+        kind,
+        options: options.map((option) => option.text),
+        answer: options.findIndex(({ value }) => value === answer),
+        explanation: after,
+      };
+    }
+    default:
+      return { ...texts, ...momentOf(rest, run), kind: 'moment' };
+  }
+}
+
+function hasComments(document: Document): boolean {
+  const comments: unknown[] = [document.commentBefore, document.comment];
+  visit(document, { Node: (_, node) => void comments.push(node.commentBefore, node.comment) });
+  return comments.some(Boolean);
 }
 
 /**
- * Rebuilds a recording from the file that release 1.1.0 wrote, which was all that it kept of a finished
- * lecture. Returns undefined for any other file, and if the recording would lose any of its content.
+ * Rebuilds a recording from the file that any release wrote for it. Returns undefined for any other
+ * file, and if the recording would lose any of its content.
  */
 export function recoverRecording({ lecture, source }: LectureEntry): Recording | undefined {
-  const file = v.safeParse(FILE, parse(source, { logLevel: 'error' }));
-  if (!file.success) return undefined;
+  const document = parseDocument(source, { logLevel: 'error' });
+  const file = v.safeParse(FILE, document.toJS());
+  if (!file.success || hasComments(document)) return undefined;
   const { id, title, language, files } = lecture;
-  const chapters = file.output.chapters.map(({ steps, ...chapter }) => ({
-    ...chapter,
-    actions: steps.flatMap((step) => step.do).map((action) => actionOf(action, files)),
-    slides: steps.map(slideOf),
-  }));
-  const numbers = chapters.flatMap(({ slides }) =>
-    slides.map((one) => Number(one.id.split('-')[1])),
+  const { chapters } = file.output;
+  const runs = chapters.flatMap(({ start, recorded, steps }, i) => {
+    const moments = steps.filter((step) => 'at' in step);
+    const actions = moments.flatMap((step) => step.do).map((action) => actionOf(action, files));
+    return moments.length > 0 ? { id: i + 1, start, recorded, actions } : [];
+  });
+  const written = new Map(
+    chapters.flatMap(({ steps }, i) =>
+      steps.map((step) => [step.id, slideOf(step, i + 1, files)] as const),
+    ),
   );
-  const added = Math.max(...numbers);
-  const recording = readRecording(JSON.stringify({ id, title, language, added, chapters }));
+  const slides = lectureSections(lecture).flatMap(({ title: chapter, steps }) =>
+    steps.map((step, i) => ({ ...written.get(step.id), ...(i === 0 && { chapter }) })),
+  );
+  const added = Math.max(...[...written.keys()].map((name) => Number(name.split('-')[1])));
+  const recording = readRecording(JSON.stringify({ id, title, language, added, runs, slides }));
   const isWhole = recording && equalJson(readLecture(lectureSource(recording)), { value: lecture });
   return isWhole ? recording : undefined;
 }

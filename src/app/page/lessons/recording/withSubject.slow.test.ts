@@ -1,10 +1,13 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { SendOrder } from '../../../../protocol/orders.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
 import { specWith, workloadWith } from '../../../../testing/SchedulingLab.ts';
 import { loadStoryTexts, Viewer } from '../../../../testing/Viewer.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
+import { proposeEvidence } from './evidence/proposeEvidence.ts';
+import { calloutsInPicture } from './evidence/SlideEvidence.ts';
 import { slidePicture } from './slidePicture.ts';
-import { withSubject } from './withSubject.ts';
+import { keysInFocus, withSubject } from './withSubject.ts';
 
 const MAP = { kind: 'tour' };
 const DIAGRAM = { kind: 'tour', view: 'application' };
@@ -12,7 +15,7 @@ const keysOf = (...names: string[]) => names.map((name) => `Deployment/default/$
 
 class Teacher extends Viewer {
   readonly #slides: number[] = [];
-  readonly #order = ((asked) => Promise.resolve(this.worker.order(asked))) as SendOrder;
+  readonly send = ((asked) => Promise.resolve(this.worker.order(asked))) as SendOrder;
 
   async create(name: string): Promise<void> {
     await this.apply(JSON.stringify(workloadWith(name, 1, specWith({}))));
@@ -21,8 +24,8 @@ class Teacher extends Viewer {
   }
 
   async addSlide(picture: Record<string, unknown>) {
-    const { now: at } = await this.#order({ ask: 'scene', kinds: [] });
-    const pointed = await withSubject(picture, { at, others: this.#slides }, this.#order);
+    const { now: at } = await this.send({ ask: 'scene', kinds: [] });
+    const pointed = await withSubject(picture, { at, others: this.#slides }, this.send);
     this.#slides.push(at);
     return pointed;
   }
@@ -58,4 +61,19 @@ it('keeps a rejection on the map, however late the slide is added', async () => 
   expect(slidePicture(readTime().now + 60e6)).toMatchObject({ hop: 'rejection' });
   await teacher.create('web');
   expect(slidePicture(readTime().now + 60e6)).not.toHaveProperty('hop');
+});
+
+it('lists the callouts of unrelated workloads only while the slide includes them', async () => {
+  const teacher = new Teacher();
+  for (const name of ['one', 'two']) await teacher.create(name);
+  const problems = keysOf('one', 'two').map((key) => ({ at: key, object: key }) as Finding);
+  const listed = async (picture: Record<string, unknown>, whole = false) => {
+    const inFocus = await keysInFocus(picture, teacher.send);
+    const evidence = proposeEvidence({ actions: [], at: 1, after: 0, picture, problems, inFocus });
+    return calloutsInPicture({ ...evidence, fields: { whole } }).map(({ name }) => name);
+  };
+  const focused = { ...DIAGRAM, focus: keysOf('two') };
+  expect(await listed(focused)).toEqual(keysOf('two'));
+  expect(await listed(focused, true)).toEqual(keysOf('one', 'two'));
+  expect(await listed(DIAGRAM)).toEqual(keysOf('one', 'two'));
 });

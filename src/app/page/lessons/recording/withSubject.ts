@@ -3,6 +3,7 @@ import type { SendOrder } from '../../../../protocol/orders.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { kindNameOf } from '../../../base/story/objectKey.ts';
 import { connectedKeys, focusedApplication } from '../../pictures/focusedApplication.ts';
+import { namespaceInKey } from '../../../views/application/diagram/layout/keys.ts';
 import { useRequest } from '../../../views/application/request/requestStore.ts';
 import { useLoad } from '../../../views/application/load/loadStore.ts';
 
@@ -50,6 +51,27 @@ function fewest(all: Application, keys: readonly string[]): string[] {
   return kept;
 }
 
+function selectedKeys({ select }: Picture): readonly string[] {
+  return typeof select === 'string' ? [select] : [];
+}
+
+function stopKeys({ stop }: Picture): readonly string[] {
+  return (stop ? useRequest.getState().journey?.stops.map(({ at }) => at) : []) ?? [];
+}
+
+/** Returns the keys of the objects that a picture's `focus` keeps, or none if it leaves nothing out. */
+export async function keysInFocus(
+  picture: Picture,
+  order: SendOrder,
+): Promise<ReadonlySet<string>> {
+  const focus = picture['focus'] as readonly string[] | undefined;
+  if (!focus) return new Set();
+  const keys = [...focus, ...selectedKeys(picture), ...stopKeys(picture)];
+  const open = [...new Set(keys.map(namespaceInKey))].filter(Boolean);
+  const { facts } = await order({ ask: 'application', open, known: 0 });
+  return facts ? connectedKeys(facts, keys) : new Set();
+}
+
 /**
  * Points a picture at what the teacher has worked on since the previous slide, if other workloads would
  * distract from it. The diagram leaves those out, and the map outlines the subject.
@@ -59,7 +81,7 @@ export async function withSubject(
   moments: Moments,
   order: SendOrder,
 ): Promise<Picture> {
-  const { kind, view, show, inside, select, focus, stop, namespace } = picture;
+  const { kind, view, show, inside, focus, namespace } = picture;
   const isMap = kind === 'tour' && !view && !picture['system'];
   const isDiagram = view === 'application' && !show && !inside && !focus;
   if (!isMap && !isDiagram) return picture;
@@ -70,9 +92,9 @@ export async function withSubject(
   const { facts: all } = await order({ ask: 'application', open: [], known: 0 });
   if (!all) return picture;
   const named = [
-    ...(typeof select === 'string' ? [select] : []),
+    ...selectedKeys(picture),
     ...touched.keys,
-    ...((stop ? useRequest.getState().journey?.stops.map(({ at }) => at) : []) ?? []),
+    ...stopKeys(picture),
     ...(touched.hasLoad ? useLoad.getState().flows.map(({ via }) => via) : []),
   ];
   const keys = fewest(all, [...named, ...callEnds(all, named, touched.from)]);

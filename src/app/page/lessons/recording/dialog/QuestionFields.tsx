@@ -1,5 +1,5 @@
 import { Plus, X } from 'lucide-react';
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { LECTURE_LIMITS } from '../../../../../lessons/lecture/Lecture.ts';
@@ -21,6 +21,12 @@ export function QuestionFields({ slide }: { slide: Extract<RecordedSlide, { kind
   const changeOptions = (changed: SlideChange, focused: number): void => {
     flushSync(() => change(id, changed));
     list.current!.querySelectorAll<HTMLElement>('label > input')[focused]?.focus();
+  };
+  const [refusedIn, setRefusedIn] = useState<RecordedSlide>();
+  const remove = (index: number): void => {
+    const left = withoutOption(slide, index);
+    if (left) changeOptions(left, Math.max(0, index - 1));
+    else setRefusedIn(slide);
   };
   return (
     <>
@@ -48,11 +54,16 @@ export function QuestionFields({ slide }: { slide: Extract<RecordedSlide, { kind
               <IconButton
                 icon={X}
                 label={t('question.remove', { letter: letterOf(i) })}
-                onClick={() => changeOptions(withoutOption(slide, i), Math.max(0, i - 1))}
+                onClick={() => remove(i)}
               />
             )}
           </div>
         ))}
+        {refusedIn === slide && (
+          <p className="error-note" role="alert">
+            {t('question.isCorrect')}
+          </p>
+        )}
         {options.length < LECTURE_LIMITS.options && (
           <Button
             size="small"

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { withoutOption } from './withoutOption.ts';
 
-it('the marked answer stays the same option when another one is removed', () => {
+it('the marked answer stays the same option and cannot be removed', () => {
   const marked = [0, 1, 2, 3].map((index) => {
-    const { options, answer } = withoutOption({ options: ['a', 'b', 'c', 'd'], answer: 2 }, index);
-    return options[answer];
+    const left = withoutOption({ options: ['a', 'b', 'c', 'd'], answer: 2 }, index);
+    return left?.options[left.answer];
   });
-  expect(marked).toEqual(['c', 'c', 'a', 'c']);
+  expect(marked).toEqual(['c', 'c', undefined, 'c']);
 });

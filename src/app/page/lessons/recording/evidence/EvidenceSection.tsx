@@ -13,6 +13,7 @@ import type { RecordedAction } from '../Recording.ts';
 import { LineChooser, toggled } from './LineChooser.tsx';
 import { readFields, referenceTo, sourcesUntil } from './recordedEvidence.ts';
 import type { Reference, SlideEvidence } from './SlideEvidence.ts';
+import { calloutsInPicture } from './SlideEvidence.ts';
 import './evidenceSection.css';
 
 /** The number of recent actions in each list, and the length of their names. */
@@ -92,22 +93,27 @@ export function EvidenceSection({ actions, at, hasFocus, evidence = NOTHING, onC
   const { t } = useTranslation('evidence');
   const worded = useWorded();
   const sources = useMemo(() => sourcesUntil(actions, at), [actions, at]);
-  const { fields, callouts } = evidence;
+  const { fields } = evidence;
+  const callouts = calloutsInPicture(evidence);
+  // A file has the actions, but neither their commands nor their results.
+  const isFromFile = actions[0]?.commands.length === 0;
   const { hide = [] } = fields;
   const change = (changed: SlideEvidence['fields']): void => {
     const kept = Object.entries({ ...fields, ...changed }).filter(([, value]) => value);
-    onChange({ callouts, fields: Object.fromEntries(kept) });
+    onChange({ ...evidence, fields: Object.fromEntries(kept) });
   };
   return (
     <fieldset className="evidence-section" data-id="recording/evidence">
       <legend>{t('title')}</legend>
-      {(['output', 'yaml'] as const).map((is) => (
-        <ActionChooser
-          key={is}
-          {...{ is, sources, evidence }}
-          onChange={(reference) => change({ [is]: reference })}
-        />
-      ))}
+      {isFromFile && <p className="fine-print">{t('fromFile')}</p>}
+      {!isFromFile &&
+        (['output', 'yaml'] as const).map((is) => (
+          <ActionChooser
+            key={is}
+            {...{ is, sources, evidence }}
+            onChange={(reference) => change({ [is]: reference })}
+          />
+        ))}
       {hasFocus && (
         <label className="flex-row">
           <input

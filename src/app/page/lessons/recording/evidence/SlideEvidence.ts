@@ -18,7 +18,12 @@ export const SLIDE_EVIDENCE = v.object({
   }),
   /** The callouts of its picture, which the teacher can hide. */
   callouts: v.array(
-    v.object({ name: v.string(), says: v.object({ en: v.string(), ko: v.string() }) }),
+    v.object({
+      name: v.string(),
+      says: v.object({ en: v.string(), ko: v.string() }),
+      /** It belongs to a workload that the picture's `focus` leaves out. */
+      isOmitted: v.optional(v.boolean()),
+    }),
   ),
 });
 
@@ -32,3 +37,8 @@ export const ACTION_RESULTS = {
 export type SlideEvidence = v.InferOutput<typeof SLIDE_EVIDENCE>;
 /** An action and the chosen part of its output or YAML. */
 export type Reference = v.InferOutput<typeof reference>;
+
+/** Returns the callouts of the workloads that a slide draws, including hidden ones. */
+export function calloutsInPicture({ callouts, fields }: SlideEvidence): SlideEvidence['callouts'] {
+  return fields.whole ? callouts : callouts.filter(({ isOmitted }) => !isOmitted);
+}

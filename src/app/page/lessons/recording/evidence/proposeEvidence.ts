@@ -1,5 +1,5 @@
 import type { Finding } from '../../../../../protocol/problems.ts';
-import { calloutName } from '../../../pictures/hiddenCallouts.ts';
+import { calloutName, isOmitted } from '../../../pictures/hiddenCallouts.ts';
 import type { Source } from '../../lecture/evidence/Evidence.ts';
 import type { RecordedAction } from '../Recording.ts';
 import { referenceTo, sourcesUntil } from './recordedEvidence.ts';
@@ -28,6 +28,8 @@ interface Moment {
   readonly picture: Readonly<Record<string, unknown>>;
   /** The problems that the page shows. */
   readonly problems: readonly Finding[];
+  /** The keys that the picture's `focus` keeps. */
+  readonly inFocus: ReadonlySet<string>;
 }
 
 /** Returns whether a picture draws problems as callouts. */
@@ -36,14 +38,26 @@ export function hasCallouts(picture: Moment['picture']): boolean {
 }
 
 /** Returns the evidence of a new slide: the output of the last action, if it was run for its output or has failed. */
-export function proposeEvidence({ actions, at, after, picture, problems }: Moment): SlideEvidence {
+export function proposeEvidence({
+  actions,
+  at,
+  after,
+  picture,
+  problems,
+  inFocus,
+}: Moment): SlideEvidence {
   const sources = sourcesUntil(actions, at);
   const action = actions[sources.length - 1];
   const last = sources.at(-1);
   const isShown = last && last.at! > after && !action!.writesSecret && isThePoint(last);
-  const named = new Map(problems.map((problem) => [calloutName(problem), problem.says]));
+  const named = new Map(problems.map((problem) => [calloutName(problem), problem]));
+  const callouts = [...named].map(([name, problem]) => ({
+    name,
+    says: problem.says,
+    ...(isOmitted(problem, inFocus) && { isOmitted: true }),
+  }));
   return {
     fields: isShown ? { output: referenceTo(last, sources) } : {},
-    callouts: hasCallouts(picture) ? [...named].map(([name, says]) => ({ name, says })) : [],
+    callouts: hasCallouts(picture) ? callouts : [],
   };
 }

@@ -1,3 +1,4 @@
+import { calloutsInPicture } from '../evidence/SlideEvidence.ts';
 import type { MomentSlide } from '../Recording.ts';
 
 type Pictured = Pick<MomentSlide, 'thumbnail' | 'bareThumbnail' | 'evidence'>;
@@ -9,7 +10,9 @@ export function previewImage({ thumbnail, bareThumbnail, evidence }: Pictured): 
 } {
   if (!thumbnail) return { caveat: 'missing' };
   if (evidence?.fields.whole) return { url: thumbnail, caveat: 'whole' };
-  const hidden = evidence?.callouts.map(({ name }) => evidence.fields.hide?.includes(name)) ?? [];
+  const hidden = evidence
+    ? calloutsInPicture(evidence).map(({ name }) => evidence.fields.hide?.includes(name))
+    : [];
   if (!hidden.includes(true)) return { url: thumbnail };
   return bareThumbnail && hidden.every(Boolean)
     ? { url: bareThumbnail }
