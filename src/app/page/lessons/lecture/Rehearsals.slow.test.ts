@@ -12,11 +12,13 @@ import { Host } from '../../../../worker/Host.ts';
 import { QUESTIONS } from '../../../../worker/questions.ts';
 import { RecentCalls } from '../../../../worker/simulated/RecentCalls.ts';
 import { session } from '../../../base/session/session.ts';
-import * as templates from '../../../base/stores/templateText.ts';
+import { templateText } from '../../../base/stores/templateText.ts';
 import { prepareAhead } from './prepareAhead.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import { Rehearsals, RUNS_MAX } from './Rehearsals.ts';
 import { Walk } from './Walk.ts';
+
+vi.mock('../../../base/stores/templateText.ts', { spy: true });
 
 /** The messages to the worker since the last lecture was opened. */
 const sent: ToWorker[] = [];
@@ -174,9 +176,8 @@ it.each(['do: [apply: nginx]', 'file: nginx'])(
     const { walk, hashOf, prepare } = open(
       `{ id: l, title: T, chapters: [{ title: T, steps: [{ id: a, kind: tour, text: T, ${use} }] }] }`,
     );
-    const download = vi.spyOn(templates, 'templateText').mockRejectedValue(new Error('offline'));
+    vi.mocked(templateText).mockRejectedValueOnce(new Error('offline'));
     await prepare();
-    download.mockRestore();
     expect(walk.slidesOf(0)).toBeUndefined();
     await hashOf(0);
     expect(walk.slidesOf(0)![0]!.error).toBeUndefined();
