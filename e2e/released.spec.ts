@@ -155,3 +155,60 @@ test('all that 78eea300 saved moves to another browser in a dropped backup', asy
   await expectSlides(other);
   await other.close();
 });
+
+test.describe('the work of 1.2.0', () => {
+  const link = (kind: string): string => `/${String(sample(`1.2.0.${kind}.link.txt`)).trim()}`;
+  const question = 'Why does the shop restart?';
+  const expectCluster = (page: Page) =>
+    expectOutput(page, 'image ls; kubectl get deploy web', /shop\/web:v2 +exit=3[^]*web +2\/2 +1 /);
+
+  test('opens from its links', async ({ page }) => {
+    await page.goto(`/?lang=en&details=1#run=${String(sample('1.2.0.kubarium'))}`);
+    await expect(page.getByText(/identical to the original|were replayed/).first()).toBeVisible();
+    await expectCluster(page);
+    await page.goto(link('experiment'));
+    await expect(page.getByRole('heading', { name: question })).toBeVisible();
+    await page.goto('about:blank');
+    await page.goto(link('lecture'));
+    for (const [step, text] of [
+      ['2.1', /\+[\s-]+image: shop\/web:v2/],
+      ['1.1', /web\s+2\/2/],
+      ['3.1', 'Week 4'],
+      ['4.1', 'Which version responds?'],
+      ['4.2', 'Answer'],
+      ['5.1', /\d restarts/],
+    ] as const) {
+      if (step !== '2.1') await page.keyboard.press('PageDown');
+      await expect(page.locator(`[data-step="slide-${step}"][aria-busy="false"]`)).toContainText(
+        text,
+      );
+    }
+  });
+
+  test('opens from the browser storage, with its recording', async ({ page }) => {
+    await loadStorage(page, sample('1.2.0.storage.json.gz'));
+    await open(page, '');
+    await expect(page.locator('[data-id="recording/slide"]')).toHaveCount(5);
+    await page.getByRole('button', { name: /^Edit slide 1/ }).click();
+    await expect(page.getByRole('textbox', { name: 'Speaker notes' })).toHaveValue(
+      '왜 멈췄을까요?',
+    );
+    const { stdout } = await page.evaluate(() => window.kubarium.kubectl('image ls'));
+    expect(stdout).toMatch(/shop\/web:v2 +exit=3/);
+  });
+
+  test('opens from its backup', async ({ page }) => {
+    await open(page);
+    await dropFiles(page.locator('body'), [['backup.gz', [...sample('1.2.0.backup.gz')]]]);
+    const saved = new SavedWork(page);
+    await expect(saved.entries).toContainText([question]);
+    await expect(saved.section(/^Lectures/)).toHaveCount(1);
+    await saved.follow(
+      saved
+        .section(/^Clusters/)
+        .filter({ hasText: 'web' })
+        .getByText('Open', { exact: true }),
+    );
+    await expectCluster(page);
+  });
+});

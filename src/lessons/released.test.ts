@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { readExperiment } from './experiment/readExperiment.ts';
+import { lectureOutline } from './lecture/outline.ts';
 import { readLecture } from './lecture/readLecture.ts';
 import { readProgress } from './Progress.ts';
 import { readLesson } from './readLesson.ts';
@@ -30,6 +32,23 @@ describe('a file of a release', () => {
     ];
     expect(readLecture(sample('1.1.0.lecture.yaml'))).toMatchObject({
       value: { chapters: [{ steps }], files: { 'app-env': 'greeting=안녕\n' } },
+    });
+  });
+
+  it('opens as a revised lecture, in the order of presentation', () => {
+    const read = readLecture(sample('1.2.0.lecture.yaml'));
+    expect('value' in read && lectureOutline(read.value).map(({ step }) => step)).toMatchObject([
+      { id: 'slide-2', notes: '왜 멈췄을까요?', yaml: { at: expect.any(Number) } },
+      { id: 'slide-1', output: { at: expect.any(Number) } },
+      { kind: 'title' },
+      { kind: 'question', answer: 'B' },
+      { experiment: 'week-4' },
+    ]);
+  });
+
+  it('opens as an experiment', () => {
+    expect(readExperiment(sample('1.2.0.experiment.yaml'))).toMatchObject({
+      value: { id: 'week-4', controls: [{ id: 'delay' }] },
     });
   });
 
