@@ -60,7 +60,10 @@ test('the lecture goes forwards and back by Page Down and Page Up', async ({ pag
   // A reload keeps the slide, and presses that do not wait all count.
   await page.reload();
   await expectSlide(page, seen[0]![0]);
-  for (let i = 0; i < 14; i++) await page.keyboard.press('PageDown');
+  await page.evaluate(() => {
+    for (let i = 0; i < 14; i++)
+      window.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
+  });
   await expectSlide(page, seen[14]![0]);
 });
 

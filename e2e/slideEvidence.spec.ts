@@ -36,6 +36,14 @@ test('a slide and its handout show the chosen output and YAML, without a hidden 
   await section.getByRole('combobox', { name: 'Changed YAML' }).selectOption({ index: 1 });
   await expect(section.getByRole('checkbox', { name: /COLOR: red/ })).toBeChecked();
   await section.getByRole('checkbox', { name: /old value of PASSWORD/ }).uncheck();
+  // A paused page comes to rest: a loop of measuring and rendering would never leave 20 frames alone.
+  await page.evaluate(async () => {
+    let quiet = 0;
+    const observer = new MutationObserver(() => (quiet = 0));
+    observer.observe(document.body, { subtree: true, childList: true, attributes: true });
+    while (quiet++ < 20) await new Promise(requestAnimationFrame);
+    observer.disconnect();
+  });
   await page.getByRole('button', { name: 'Present from here' }).click();
 
   const slide = page.locator('[data-step="slide-1.1"][aria-busy="false"]');

@@ -12,6 +12,7 @@ import { commandsOf } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Copy } from './SlideCopy.tsx';
 import { SlideText } from './SlideText.tsx';
+import { isProse } from './textShape.ts';
 
 /** The characters of output that fit across a page. */
 const PAPER_COLUMNS = 112;
@@ -42,17 +43,20 @@ function Options({
     const text = step.options.find((option) => option.value === value)?.text;
     return text ? <LessonText {...{ text, vars, language }} /> : value;
   };
-  if (answer !== undefined)
-    return (
-      <p>
-        {t(step.answer === undefined ? 'answer' : 'markedAnswer')} <b>{wording(answer)}</b>
-      </p>
-    );
-  return step.options.map(({ value }, index) => (
-    <p key={value}>
-      {'ABCD'[index]}. {wording(value)}
-    </p>
-  ));
+  return (
+    <>
+      {step.options.map(({ value }, index) => (
+        <p key={value}>
+          {'ABCD'[index]}. {wording(value)}
+        </p>
+      ))}
+      {answer !== undefined && (
+        <p>
+          {t(step.answer === undefined ? 'answer' : 'markedAnswer')} <b>{wording(answer)}</b>
+        </p>
+      )}
+    </>
+  );
 }
 
 /** A step in the short handout: one picture, with its text beside it in a size for reading. */
@@ -80,7 +84,12 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
           <LessonText text={lectureSections(lecture)[entry.section]!.title} language={language} /> ·{' '}
           {slideNumber(entry, photo.slide)} / {outline.at(-1)!.last}
         </p>
-        <p data-recorded={isRecorded(step) || undefined}>{text}</p>
+        <p
+          data-recorded={isRecorded(step) || undefined}
+          data-prose={isProse(step.text) || undefined}
+        >
+          {text}
+        </p>
         {'command' in step && step.command && !isOnCard(step.command, slide) && (
           <pre>
             <WholeNames text={step.command} />
@@ -97,7 +106,7 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
           </pre>
         )}
         {slide.text !== step.text && (
-          <p>
+          <p data-recorded={isRecorded(step) || undefined} data-prose>
             <SlideText slide={slide} language={language} />
           </p>
         )}

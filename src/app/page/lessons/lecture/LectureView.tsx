@@ -128,6 +128,9 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
               />
             </Guard>
           )}
+          {busy && shown && !slow && open.awaitedSince !== undefined && (
+            <p className="slow-note slide-awaited surface">{t('preparing')}</p>
+          )}
           <SlowNote slow={busy ? slow : undefined} />
         </div>
       </div>

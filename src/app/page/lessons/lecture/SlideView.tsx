@@ -17,6 +17,7 @@ import type { Slide } from './Slide.ts';
 import { Cover } from './pictures/Cover.tsx';
 import { isUpright, pictureHeight, pictureWidth } from './slideSize.ts';
 import { SlideText } from './SlideText.tsx';
+import { extraLines, isProse } from './textShape.ts';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
 import { SlideChoices } from '../../../base/screen/shownChoices.ts';
 
@@ -37,6 +38,8 @@ interface Props {
 /** The factors by which the type of a text shrinks, until it fits. */
 const SHRINKING = [1, 0.92, 0.84, 0.76, 0.68, 0.6];
 const COMMANDS_MAX = 2;
+/** The type size of the text below a heading, px, and its line height. */
+const BODY = { wide: 26, upright: 17, line: 1.32 };
 
 /** Returns a ref for an element whose type becomes as much smaller as its box needs. */
 function useFitting<Box extends HTMLElement>() {
@@ -134,7 +137,7 @@ export function SlideView({ lecture, outline, shown, size, away, picture }: View
     return (
       <div className="slide slide-experiment flex-column fills">
         <Fitted>
-          <h1 aria-live="polite">
+          <h1 aria-live="polite" data-prose={isProse(slide.text) || undefined}>
             <SlideText slide={slide} language={language} />
           </h1>
         </Fitted>
@@ -148,7 +151,12 @@ export function SlideView({ lecture, outline, shown, size, away, picture }: View
   const hasLines = isRecorded(step) && typeof step.text === 'string' && step.text.includes('\n');
   const below =
     step.kind === 'question' ? 'choices' : verbatim || hasLines ? 'commands' : undefined;
-  const height = pictureHeight(below, size, step.kind === 'question' ? step.options.length : 0);
+  const type = isUpright(size) ? BODY.upright : BODY.wide;
+  const extra = Math.round(extraLines(step, pictureWidth(size) / type) * type * BODY.line);
+  const height =
+    pictureHeight(below, size, step.kind === 'question' ? step.options.length : 0) - extra;
+  const isExplained = extra > 0 && slide.text !== step.text;
+  const isReduced = cards.length > 0 || extra > 0;
   const isAway = away !== undefined && needsCluster(step);
   const copied = isAway && away.photo?.querySelector('.slide-picture');
   const isDrawn = !isAway && slide.error === undefined;
@@ -184,8 +192,8 @@ export function SlideView({ lecture, outline, shown, size, away, picture }: View
         {slide.error === undefined && (
           <Cover key={`${shown.step}.${shown.slide}`} copy={copied || undefined} box={box} />
         )}
-        {isDrawn && cards.length === 0 && draw(room)}
-        {isDrawn && cards.length > 0 && (
+        {isDrawn && !isReduced && draw(room)}
+        {isDrawn && isReduced && (
           <PictureWithEvidence {...{ step, cards }} box={room} isUpright={isUpright(size)}>
             {draw}
           </PictureWithEvidence>
@@ -202,7 +210,17 @@ export function SlideView({ lecture, outline, shown, size, away, picture }: View
             )}
           </p>
         )}
-        <h1 data-id="caption" aria-live="polite" data-recorded={isRecorded(step) || undefined}>
+        {isExplained && (
+          <p className="slide-asked cut">
+            <LessonText text={step.text} vars={slide.vars} language={language} />
+          </p>
+        )}
+        <h1
+          data-id="caption"
+          data-prose={isExplained || isProse(slide.text) || undefined}
+          aria-live="polite"
+          data-recorded={isRecorded(step) || undefined}
+        >
           <SlideText slide={slide} language={language} />
         </h1>
         {verbatim !== '' && (

@@ -48,6 +48,8 @@ export interface OpenLecture extends Deck {
   readonly busy: boolean;
   /** The number of presses so far. */
   readonly presses: number;
+  /** The time of the last press, until its slide is shown. */
+  readonly awaitedSince?: number | undefined;
   readonly slow: SlowCommand | undefined;
   /** The handout is shown in place of the slides. */
   readonly handout: boolean;
@@ -64,6 +66,9 @@ interface Playing {
   readonly rehearsals: Rehearsals;
   readonly abort: AbortController;
 }
+
+/** A press forwards after this long a wait asks for the same slide again, and not for the one after it, ms. */
+const REPEAT_MS = 2000;
 
 let current: Playing | undefined;
 
@@ -155,7 +160,7 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
     seek,
     show(shown) {
       if (signal.aborted) return;
-      update({ shown, error: '' });
+      update({ shown, error: '', awaitedSince: undefined });
       const { id } = outline[shown.step]!.step;
       const step = shown.slide > 0 ? `${id}.${shown.slide + 1}` : id;
       void packing.then(
@@ -227,9 +232,11 @@ async function slideDrawn(signal: AbortSignal): Promise<void> {
 export function moveLecture(move: Move): void {
   const [playing, open] = [current, useOpenLecture.getState()];
   if (!playing || !open || open.handout) return;
+  const now = pageClock.now();
+  if (move === 1 && open.busy && open.shown && now - (open.awaitedSince ?? now) > REPEAT_MS) return;
   background.abort();
   const { signal } = (background = new AbortController());
-  update({ presses: open.presses + 1 });
+  update({ presses: open.presses + 1, awaitedSince: now });
   void follow(playing, (walk) => walk.move(move)).then(async (hasArrived) => {
     await slideDrawn(signal);
     if (hasArrived)

@@ -21,6 +21,8 @@ export interface Source {
 export interface Row {
   readonly kind: 'same' | 'added' | 'removed' | 'parent' | 'heading' | 'command' | 'error' | 'gap';
   readonly text: string;
+  /** In YAML: the lines that follow this one are omitted. */
+  readonly isCut?: boolean;
   /** In a table: the cells of this row, and the index of the line that has the table's header. */
   readonly cells?: readonly string[];
   readonly table?: number;

@@ -6,13 +6,14 @@ import type { Evidence, Row } from './Evidence.ts';
 import './evidence.css';
 
 /** One line of a card. The sign of a change is text, so it survives copying and printing without color. */
-export function EvidenceRow({ is, row: { kind, text } }: { is: Evidence['is']; row: Row }) {
+export function EvidenceRow({ is, row: { kind, text, isCut } }: { is: Evidence['is']; row: Row }) {
   const isYaml = is === 'yaml' && kind !== 'heading';
   const plain = kind === 'command' ? <WholeNames text={text} /> : text;
   return (
     <span className="evidence-row" data-row={kind}>
       {isYaml && <b>{kind === 'added' ? '+ ' : kind === 'removed' ? '- ' : '  '}</b>}
       {isYaml && kind === 'same' ? <YamlLine text={text} /> : plain}
+      {isCut && <span className="evidence-cut" />}
       {'\n'}
     </span>
   );

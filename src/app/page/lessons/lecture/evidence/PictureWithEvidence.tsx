@@ -5,7 +5,7 @@ import type { Size } from '../../../../base/kit/geometry.ts';
 import { Scaled } from '../../../../base/kit/Scaled.tsx';
 import type { Evidence } from './Evidence.ts';
 import { EvidenceCard } from './EvidenceCard.tsx';
-import { layOutEvidence } from './layOutEvidence.ts';
+import { isBetterApart, layOutEvidence } from './layOutEvidence.ts';
 
 /**
  * `least` is the smallest box in which a picture can be laid out; in less room it is scaled down.
@@ -45,10 +45,16 @@ export function PictureWithEvidence({
   children,
 }: Props) {
   const { least, wanted } = isUpright ? NEEDS.upright : needsOf(step);
-  const layout = useMemo(
-    () => layOutEvidence(cards, { width, height }, wanted, isUpright),
-    [cards, width, height, wanted, isUpright],
-  );
+  const { inner, own, layout } = useMemo(() => {
+    const box = { width, height };
+    const apart = !isUpright && isBetterApart(cards, box, wanted) ? 1 : 0;
+    const rest = cards.slice(apart);
+    return {
+      inner: cards.slice(0, apart),
+      own: rest,
+      layout: layOutEvidence(rest, box, wanted, isUpright),
+    };
+  }, [cards, width, height, wanted, isUpright]);
   const { picture, fontSize, columns } = layout;
   const scale = Math.min(1, picture.width / least.width, picture.height / least.height);
   // No picture is designed for a box that is wider than a slide's.
@@ -59,16 +65,24 @@ export function PictureWithEvidence({
   };
   return (
     <div className="evidence-split" data-place={layout.place}>
-      <Scaled size={size} box={picture}>
-        <div className="evidence-picture">{children(size)}</div>
-      </Scaled>
+      {inner.length > 0 ? (
+        <div style={picture}>
+          <PictureWithEvidence {...{ step, isUpright }} cards={inner} box={picture}>
+            {children}
+          </PictureWithEvidence>
+        </div>
+      ) : (
+        <Scaled size={size} box={picture}>
+          <div className="evidence-picture">{children(size)}</div>
+        </Scaled>
+      )}
       <div
         className="evidence-cards"
         style={{ width: layout.cards.width, maxHeight: layout.cards.height, fontSize }}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keys scroll it
         tabIndex={layout.scrolls ? 0 : undefined}
       >
-        {cards.map((card) => (
+        {own.map((card) => (
           <EvidenceCard key={card.is} {...{ card, columns }} />
         ))}
       </div>

@@ -3,7 +3,7 @@ import { isHidden } from '../../../pictures/hiddenCallouts.ts';
 import { alignTables } from './alignTables.ts';
 import { changedLines } from './changedLines.ts';
 import type { Row, Source } from './Evidence.ts';
-import { layOutEvidence } from './layOutEvidence.ts';
+import { isBetterApart, layOutEvidence } from './layOutEvidence.ts';
 import { outputRows } from './outputRows.ts';
 import { yamlRows } from './yamlRows.ts';
 
@@ -132,6 +132,11 @@ describe('YAML', () => {
     expect(shown(blue)).toEqual([...PARENTS, ...WEB.trimEnd().split('\n').slice(-4)]);
   });
 
+  it('marks each place where lines are omitted', () => {
+    const cut = yamlRows(changedLines(red, [blue, red])).filter((row) => row.isCut);
+    expect(texts(cut)).toEqual(['Deployment web', 'spec:', '  template:', '        env:']);
+  });
+
   it('finds nothing in text that is not a manifest', () => {
     for (const text of ['', 'hello', '[: {', '- a'])
       expect(shown(source('manifest', text))).toEqual([]);
@@ -154,6 +159,12 @@ describe('layout', () => {
     const layout = layOutEvidence([card], slide, wanted, false);
     expect(layout).toMatchObject({ place, scrolls: false });
     expect(layout.fontSize).toBeGreaterThanOrEqual(22);
+  });
+
+  it('puts short YAML beside the picture and a wide table below both', () => {
+    const short = { ...yaml, rows: yaml.rows.slice(0, 4) };
+    expect(isBetterApart([short, table], slide, wanted)).toBe(true);
+    expect(isBetterApart([table], slide, wanted)).toBe(false);
   });
 
   it('does not split a table that fits across the slide', () => {

@@ -68,8 +68,11 @@ function measure(cards: readonly Evidence[], width: number, fontSize: number) {
       wrapped += weightOf(row) * count(row);
     }
   }
-  return { columns, wrapped, height: Math.ceil(height * fontSize) };
+  return { columns, wrapped, height: Math.max(0, Math.ceil(height * fontSize)) };
 }
+
+const scaleOf = (picture: Size, wanted: Size): number =>
+  Math.min(1, picture.width / wanted.width, picture.height / wanted.height);
 
 /** Returns the layout that keeps both the type and the picture largest. `wanted` is the picture's usual size. */
 export function layOutEvidence(
@@ -90,7 +93,7 @@ export function layOutEvidence(
         share === 1
           ? { width, height: box.height - height - gap }
           : { width: box.width - width - gap, height: box.height };
-      const scale = Math.min(1, picture.width / wanted.width, picture.height / wanted.height);
+      const scale = scaleOf(picture, wanted);
       const scrolls = needed > height;
       const score = scrolls ? height / needed - 1 : legibility * scale * WRAPPING ** wrapped;
       const layout: EvidenceLayout = {
@@ -105,4 +108,14 @@ export function layOutEvidence(
     }),
   );
   return candidates.reduce((best, next) => (next.score > best.score ? next : best)).layout;
+}
+
+/** Returns whether a wide slide's picture is larger if each of two cards gets a side of its own. */
+export function isBetterApart(cards: readonly Evidence[], box: Size, wanted: Size): boolean {
+  if (cards.length < 2) return false;
+  const together = layOutEvidence(cards, box, wanted, false);
+  const outer = layOutEvidence(cards.slice(1), box, wanted, false);
+  const inner = layOutEvidence(cards.slice(0, 1), outer.picture, wanted, false);
+  if (outer.scrolls || inner.scrolls || outer.place === inner.place) return false;
+  return together.scrolls || scaleOf(inner.picture, wanted) > scaleOf(together.picture, wanted);
 }

@@ -94,8 +94,13 @@ export function yamlRows(
   const rows: Row[] = [];
   let heading = '';
   for (const [i, { kind, text, object }] of lines.entries()) {
-    if (!shown.has(i) || object === '') continue;
-    if (object !== heading) rows.push({ kind: 'heading', text: object });
+    if (object === '') continue;
+    if (!shown.has(i)) {
+      if (object === heading && !isBlank(text)) rows.push({ ...rows.pop()!, isCut: true });
+      continue;
+    }
+    if (object !== heading)
+      rows.push({ kind: 'heading', text: object, isCut: lines[i - 1]?.object === object });
     heading = object;
     if (kind !== 'same' || numbers.includes(i + 1)) {
       rows.push({ kind, text });
