@@ -167,6 +167,11 @@ describe('layout', () => {
     expect(isBetterApart([table], slide, wanted)).toBe(false);
   });
 
+  it('leaves the whole width to a picture without cards', () => {
+    const low = { ...slide, height: 380 };
+    expect(layOutEvidence([], low, wanted, false).picture.width).toBe(slide.width);
+  });
+
   it('does not split a table that fits across the slide', () => {
     const rows = outputRows(WIDE, { columns: ['NAME', 'READY', 'STATUS', 'RESTARTS', 'AGE'] });
     const diagram = { width: 760, height: 440 };

@@ -82,7 +82,7 @@ export function layOutEvidence(
   isUpright: boolean,
 ): EvidenceLayout {
   const gap = isUpright ? 8 : 16;
-  const shares = isUpright ? [1] : [1, ...SHARES.beside];
+  const shares = isUpright || cards.length === 0 ? [1] : [1, ...SHARES.beside];
   const candidates = shares.flatMap((share) =>
     (isUpright ? UPRIGHT_TYPE : WIDE_TYPE).map(([fontSize, legibility]) => {
       const place = share === 1 ? 'below' : 'beside';
