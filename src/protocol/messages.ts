@@ -17,6 +17,9 @@ import type { RequestCommand } from '../engine/api/ClusterCommand.ts';
 /** Version of the protocol between page and worker. */
 export const PROTOCOL_VERSION = 4;
 
+/** Error text for requests that were open when the run switched to another moment. */
+export const LEFT = 'the clock went elsewhere';
+
 /**
  * The changes since the last frame, as complete rows. One frame is in flight at a time; changes
  * made until the page has drawn it go into the next. With `base` it replaces the page's whole

@@ -1,12 +1,10 @@
 import type { ApiResponse } from '../engine/api/Request.ts';
 import type { StreamStep } from '../engine/operations/KubectlActor.ts';
 import type { Stream, ToPage, ToWorker } from '../protocol/messages.ts';
+import { LEFT } from '../protocol/messages.ts';
 import { EventFlow } from './EventFlow.ts';
 import { requestOf } from './requestOf.ts';
 import type { Run } from './run/Run.ts';
-
-/** Error text for requests that were open when the run switched to another moment. */
-export const LEFT = 'the clock went elsewhere';
 
 type Asking = Extract<ToWorker, { type: 'call' | 'open' }>;
 

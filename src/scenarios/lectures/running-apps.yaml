@@ -253,15 +253,15 @@ chapters:
         light: [zone-a]
         observe: { get: deployments, cel: 'items.filter(d, has(d.status.readyReplicas)).size()' }
         options:
-          - { value: 2, text: { en: Both apps, ko: 둘 다 } }
-          - { value: 1, text: { en: Only one, ko: 하나만 } }
-          - { value: 0, text: { en: Neither, ko: 하나도 없다 } }
+          - { value: 2, text: { en: Both apps, ko: 2개 } }
+          - { value: 1, text: { en: Only one, ko: 1개 } }
+          - { value: 0, text: { en: Neither, ko: 0개 } }
         after:
           en: Only `zone-spread` is up, thanks to its Pod in zone-b.
           ko: zone-b에도 Pod가 있는 `zone-spread`만 동작합니다.
         text:
           en: The workers in zone-a lose power. How many apps are up a minute later?
-          ko: zone-a의 워커 전원이 모두 꺼지면 1분 뒤 동작하는 앱은 몇 개일까요?
+          ko: zone-a의 워커 노드가 모두 꺼지면 1분 뒤 동작하는 앱은 몇 개일까요?
         notes:
           en: Students may expect new Pods by now, but Kubernetes waits in case the nodes come back. The lost Pods are marked as not ready. They still show as Running because that is the last status their kubelets reported.
           ko: 벌써 새 Pod가 생겼을 것 같지만, 쿠버네티스는 노드가 돌아올 수도 있으므로 기다립니다. 그 노드의 Pod는 준비 상태에서 빠집니다. 여전히 Running으로 보이는 것은 kubelet이 마지막으로 보고한 상태이기 때문입니다.

@@ -58,6 +58,8 @@ export const KEYS = {
     moveFirst: ['Mod+Shift+ArrowLeft'],
     moveLast: ['Mod+Shift+ArrowRight'],
     duplicate: ['Mod+d'],
+    copy: ['Mod+c'],
+    paste: ['Mod+v'],
     delete: ['Delete', 'Backspace'],
     menu: ['m'],
     undo: ['Mod+z'],

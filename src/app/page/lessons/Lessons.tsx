@@ -177,7 +177,7 @@ export function Lessons() {
           <Button icon={Download} data-id="lessons/export" onClick={exportProgress}>
             {t('export')}
           </Button>
-          <ManualLink page={page === '' ? 'experiments' : 'lessons'} />
+          <ManualLink page={page === '' ? 'experiments' : page === 'lectures' ? page : 'lessons'} />
         </div>
         <nav className="surface flex-column" aria-label={t('courses')}>
           {courses.filter(({ id }) => !TROUBLESHOOTING.has(id)).map(courseButton)}

@@ -3,10 +3,14 @@ import { pageClock } from '../../base/kit/pageClock.ts';
 import { isImmutable } from '../../base/kit/reasons.ts';
 import type { AppliedObject, ApplyTextOptions } from '../../../kubectl/apply/applyText.ts';
 import { applyText } from '../../../kubectl/apply/applyText.ts';
+import type { Transport } from '../../../kubectl/client/Transport.ts';
+import { LEFT } from '../../../protocol/messages.ts';
 import { noteScript } from '../../base/session/scriptJournal.ts';
 import { sessionTransport, transport } from '../../base/session/transport.ts';
 import type { Verdict } from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
+import type { ApplyProgress } from './applying.ts';
+import { stopApplying } from './applying.ts';
 import { captionRefusal } from './captionRefusal.ts';
 import { namespaceFor } from './change/findObject.ts';
 import { subjectOf } from './subjectOf.ts';
@@ -62,17 +66,30 @@ export function countDocuments(text: string): number {
   return text.split(/^---/m).filter((part) => part.trim() !== '').length;
 }
 
+/** Stops the Apply when the page switches clusters. The manifest is not at fault, and the rest of it must not reach the other cluster. */
+function untilLeft(inner: Transport, signal: AbortSignal | undefined): Transport {
+  return {
+    ...inner,
+    async request(...request) {
+      const response = await inner.request(...request);
+      if (response.body === LEFT && !signal?.aborted) stopApplying();
+      return response;
+    },
+  };
+}
+
 /** Applies a text in the page's namespace. `documents` counts those of the whole action. */
 export async function sendManifest(
   text: string,
   documents: number,
   options: Pick<ApplyTextOptions, 'only' | 'onResult' | 'signal'>,
 ): Promise<readonly AppliedObject[]> {
-  const hurried = sessionTransport({ run: false, hurry: true });
+  const hurried = untilLeft(sessionTransport({ run: false, hurry: true }), options.signal);
+  const paced = untilLeft(transport, options.signal);
   const noted = options.only === undefined ? noteScript('manifest', text) : undefined;
   let ok = false;
   try {
-    const results = await applyText(text, documents > TOLD_MAX ? hurried : transport, {
+    const results = await applyText(text, documents > TOLD_MAX ? hurried : paced, {
       ...options,
       namespace: namespaceFor(text, options.only),
       addonTransport: hurried,
@@ -86,13 +103,6 @@ export async function sendManifest(
 
 /** Interval between result updates in ms, so that a long list is not redrawn for each. */
 const SHOWN_APART_MS = 100;
-
-/** The progress of an Apply: the results so far and the number of documents. */
-export interface ApplyProgress {
-  readonly verdicts: readonly Verdict[];
-  readonly done: number;
-  readonly documents: number;
-}
 
 /** The result of applying a whole manifest. */
 interface Applied {

@@ -12,11 +12,17 @@ import {
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { showRejection } from '../../base/stores/rejections.ts';
-import type { ApplyProgress } from './applyManifest.ts';
 import { clearCommandNote } from './commandNote.ts';
 import { closeNotesForApply, setFilesNotes } from './files/filesNotes.ts';
 import { isComposeFile, isKustomization, isManifest } from './isManifest.ts';
 import { saveActive } from './saving.ts';
+
+/** The progress of an Apply: the results so far and the number of documents. */
+export interface ApplyProgress {
+  readonly verdicts: readonly Verdict[];
+  readonly done: number;
+  readonly documents: number;
+}
 
 /** The progress of a running or stopped Apply of many documents. */
 export type Progress = Pick<ApplyProgress, 'done' | 'documents'> & { readonly stopped: boolean };

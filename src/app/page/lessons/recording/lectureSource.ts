@@ -58,6 +58,21 @@ function optional(name: string, text = ''): object {
 /** Returns the letter of a question's option. */
 export const letterOf = (index: number): string => (10 + index).toString(36).toUpperCase();
 
+/** The fewest options that a question can have. */
+export const OPTIONS_MIN = 2;
+
+/** Leaves out blank options, except for the answer and those that a question cannot do without. */
+function optionFields({ options, answer }: Extract<RecordedSlide, { kind: 'question' }>): object {
+  const all = [...options.keys()];
+  const blank = all.filter((i) => i !== answer && !options[i]!.trim());
+  const omitted = blank.toReversed().slice(0, options.length - OPTIONS_MIN);
+  const kept = all.filter((i) => !omitted.includes(i));
+  return {
+    options: kept.map((from, i) => ({ value: letterOf(i), ...optional('text', options[from]) })),
+    answer: letterOf(answer - omitted.filter((i) => i < answer).length),
+  };
+}
+
 function contentFields(slide: RecordedSlide): object {
   const { kind } = slide;
   const text = slideText(slide);
@@ -72,8 +87,7 @@ function contentFields(slide: RecordedSlide): object {
     ...slide.picture,
     kind,
     text,
-    options: slide.options.map((one, i) => ({ value: letterOf(i), ...optional('text', one) })),
-    answer: letterOf(slide.answer),
+    ...optionFields(slide),
     ...optional('after', slide.explanation),
   };
 }

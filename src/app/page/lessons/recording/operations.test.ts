@@ -148,3 +148,27 @@ it('recovers every kind of slide from the file', () => {
   expect(recovered.slides.slice(4)).toEqual(recording.slides.slice(4));
   expect(lectureSource(recovered)).toBe(lectureSource(recording));
 });
+
+it.each([
+  [['a', ' ', 'c', ''], 2, ['a', 'c'], 'B'],
+  [['a', 'b', ''], 2, ['a', 'b', undefined], 'C'],
+  [['', '', ''], 0, [undefined, undefined], 'A'],
+])('leaves out the blank options of %j that it can', (options, answer, texts, letter) => {
+  const slide = {
+    ...TITLE,
+    ...take(1, 2).moment,
+    options,
+    answer,
+    explanation: '',
+    kind: 'question',
+  } as const;
+  expect(lectureOutline(lectureOf(withNewSlide(FOUR, slide, 0)))[0]!.step).toMatchObject({
+    options: texts.map((text) => (text ? { text } : {})),
+    answer: letter,
+  });
+});
+
+it('pastes a copy after another slide', () => {
+  const { slides } = withCopy(FOUR, 'slide-1', 'slide-3');
+  expect(slides[3]).toMatchObject({ id: 'slide-5', title: 'title 1', chapter: undefined });
+});

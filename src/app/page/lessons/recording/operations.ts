@@ -62,10 +62,12 @@ export function withNewSlide(recording: Recording, slide: NewSlide, index = Infi
   return { ...recording, added, slides: inserted(recording.slides, whole, index) };
 }
 
-/** Adds a copy of a slide after it. */
-export function withCopy(recording: Recording, id: string): Recording {
+/** Adds a copy of a slide after it, or after another one. */
+export function withCopy(recording: Recording, id: string, after = id): Recording {
   const index = indexOf(recording, id);
-  return index < 0 ? recording : withNewSlide(recording, recording.slides[index]!, index + 1);
+  return index < 0
+    ? recording
+    : withNewSlide(recording, recording.slides[index]!, indexOf(recording, after) + 1);
 }
 
 /** Returns the title of the chapter that the slide before an index is in. */

@@ -288,8 +288,8 @@ it('is about the replicas of an autoscaler under load, and not about response ti
   const teacher = await Teacher.start();
   await teacher.apply(await teacher.world.template('autoscaling'), 1);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Creating HorizontalPodAutoscaler php-apache and 5 other objects | The HPA keeps Deployment php-apache between 1 and 10 replicas. Deployment php-apache has 0 of 1 Pod ready.
-    HorizontalPodAutoscaler php-apache 외 오브젝트 5개 생성 | HPA가 Deployment php-apache의 레플리카를 1~10개 사이에서 조정합니다. Deployment php-apache의 Pod 1개 중 0개가 준비되었습니다."
+    "Creating HorizontalPodAutoscaler php-apache and 5 other objects | The HPA keeps Deployment php-apache between 1 and 10 replicas. Deployment php-apache has no ready Pods.
+    HorizontalPodAutoscaler php-apache 외 오브젝트 5개 생성 | HPA가 Deployment php-apache의 레플리카를 1~10개 사이에서 조정합니다. Deployment php-apache에는 준비된 Pod가 없습니다."
   `);
   await teacher.type('kubectl run client --image=nicolaka/netshoot -- sleep infinity', 60);
   const command = ['curl', 'http://php-apache'];
@@ -361,7 +361,34 @@ it('names everyday changes by what they do', async () => {
 
 it('takes the caption of what the teacher has opened', async () => {
   const teacher = await Teacher.start();
-  expect(await teacher.slide(MAP)).toBe('New slide |\n새 슬라이드 |');
+  expect(await teacher.slide(MAP)).toBe('The cluster and its nodes |\n클러스터와 노드 |');
   showClaim({ owner: 'problem', beat: 0, note: { text: '**`web` has no Pods.** Fix **this**.' } });
   expect(await teacher.slide()).toContain('web has no Pods. | Fix this.');
+});
+
+it('agrees with its title while a change or a view is unfinished', async () => {
+  const teacher = await Teacher.start();
+  await teacher.type(
+    'kubectl create deploy web --image=nginx; kubectl scale deploy web --replicas=3',
+  );
+  const beat = {
+    name: 'overTime:name',
+    caption: 'overTime:caption',
+    params: {},
+    ms: 0,
+    result: 'progress',
+  } as const;
+  showClaim({ owner: 'time', scene: { kind: 'time', beats: [beat] }, beat: 0 });
+  expect(await teacher.slide()).toContain('Creating Deployment web | Deployment web has 3 of 3');
+  showClaim();
+  await teacher.type('kubectl scale deploy web --replicas=1', 0);
+  expect(await teacher.slide()).toContain('still has 3 ready Pods, and the desired number is 1.');
+  await teacher.type('kubectl create cm settings --from-literal=A=b', 1);
+  await teacher.type('kubectl set env deploy/web --from=cm/settings');
+  expect(await teacher.slide()).toContain('gets environment variables from ConfigMap settings.');
+  const path = '/apis/apps/v1/namespaces/default/deployments/web';
+  await teacher.click({ do: 'request', method: 'DELETE', path }, 0.0001);
+  expect(await teacher.slide()).toContain(
+    'Deleting Deployment web | The API server has not responded yet.',
+  );
 });

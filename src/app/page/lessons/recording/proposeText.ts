@@ -14,7 +14,7 @@ import { hopSentence } from '../../../base/stores/useSay.ts';
 import { useRequest } from '../../../views/application/request/requestStore.ts';
 import type { Details } from './proposal/describeObjects.ts';
 import { describeObjects } from './proposal/describeObjects.ts';
-import { describeAutoscaling } from './proposal/describeRelations.ts';
+import { describeAutoscaling, describeNewUses } from './proposal/describeRelations.ts';
 import { nameAction, nameObjects } from './proposal/nameAction.ts';
 import type { Action, ActionSources } from './proposal/readAction.ts';
 import { readAction } from './proposal/readAction.ts';
@@ -64,8 +64,9 @@ function readCaptions({ stop, hop }: Moment['picture']) {
   const finished = owner === 'request' && journey?.stops.length === stop ? journey : undefined;
   const beat = scene?.beats[(finished && decisiveStop(finished)) ?? current];
   const caption = beat ? translate(beat.caption, literals(beat.params)) : (note?.text ?? '');
+  const isLoading = owner === 'time' && beat?.result === 'progress';
   // A summary says the same about every application.
-  const claimed = owner === 'summary' || beat?.caption === 'load:idle' ? '' : caption;
+  const claimed = owner === 'summary' || isLoading || beat?.caption === 'load:idle' ? '' : caption;
   // These appear by themselves, and stay while the teacher does other things.
   const isBackground = owner === 'load' || owner === 'rollout';
   const playback = usePlayback.getState();
@@ -135,6 +136,7 @@ function aboutSelection({
     return { title, text: captions.resting || describeObjects([inside], details) };
   }
   if (view !== 'application' || typeof select !== 'string' || stop) return undefined;
+  if (action?.isPending && action.keys.includes(select)) return undefined;
   if (action && select === previous?.picture['select']) return undefined;
   return {
     title: actionOn(select) || nameObjects([select]),
@@ -150,16 +152,28 @@ function describeRejection({ code, message }: NonNullable<Action['rejection']>):
   return translate(code === 422 ? 'proposal:rejected.invalid' : 'proposal:rejected', { code });
 }
 
+/** Returns a title that the audience can see even if the teacher never edits it. */
+function nameView({ view }: Moment['picture']): string {
+  return translate(
+    view === 'application' ? 'recording:view.application' : 'recording:view.cluster',
+  );
+}
+
 function aboutAction({ picture, captions, action, details }: Situation): Texts {
   const { opened, background, hop } = captions;
   if (opened) return splitCaption(opened);
-  const title = (action && nameAction(action)) || translate('recording:newSlide');
+  const title = (action && nameAction(action)) || nameView(picture);
   if (action?.rejection) return { title, text: describeRejection(action.rejection) };
   const drawn = picture['kind'] === 'scene' ? background : hop;
+  if (action?.isPending) return { title, text: drawn || translate('proposal:pending') };
   const isLoad = action?.what === 'load' || action?.what === 'stopLoad';
   const result = isLoad
     ? describeAutoscaling(details.application)
-    : describeObjects(action?.keys ?? [], details);
+    : describeObjects(
+        action?.keys ?? [],
+        details,
+        action && describeNewUses(action, details.application),
+      );
   return { title, text: drawn || result || background };
 }
 
@@ -186,6 +200,6 @@ export async function proposeText(
     return { title: withoutBold(title), text: withoutBold(text) };
   } catch {
     // A failed download must not cost the teacher the slide.
-    return { title: translate('recording:newSlide'), text: '' };
+    return { title: nameView(picture), text: '' };
   }
 }

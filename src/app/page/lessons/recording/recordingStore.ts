@@ -112,8 +112,8 @@ export function moveSlide(id: string, index: number): Problem | undefined {
 }
 
 /** Adds a copy of a slide after it. */
-export function duplicateSlide(id: string): Problem | undefined {
-  return changeRecording((recording) => withCopy(recording, id));
+export function duplicateSlide(id: string, after = id): Problem | undefined {
+  return changeRecording((recording) => withCopy(recording, id, after));
 }
 
 /** Deletes a slide. */

@@ -129,7 +129,7 @@ describe('YAML', () => {
   });
 
   it('leaves out the boilerplate of a new manifest', () => {
-    expect(shown(blue)).toEqual([...PARENTS, ...WEB.trimEnd().split('\n').slice(-4)]);
+    expect(shown(blue)).toEqual([...PARENTS, ...WEB.trimEnd().split('\n').slice(-4), '…']);
   });
 
   it('marks each place where lines are omitted', () => {

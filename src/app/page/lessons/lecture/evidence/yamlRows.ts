@@ -120,6 +120,11 @@ export function yamlRows(
       ),
     });
   }
-  const isPartial = weightsOf(lines).some((weight, i) => weight > 1 && !shown.has(i));
+  // Without the mark, the excerpt of a new object would pass for a complete manifest.
+  const isPartial = weightsOf(lines).some(
+    (weight, i) =>
+      !shown.has(i) &&
+      (weight > 1 || (rows.length > 0 && lines[i]!.isNew && !isBlank(lines[i]!.text))),
+  );
   return isPartial ? [...rows, { kind: 'gap', text: '…' }] : rows;
 }

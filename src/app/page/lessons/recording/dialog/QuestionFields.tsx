@@ -4,14 +4,12 @@ import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { LECTURE_LIMITS } from '../../../../../lessons/lecture/Lecture.ts';
 import { Button, IconButton } from '../../../../base/kit/Button.tsx';
-import { letterOf } from '../lectureSource.ts';
+import { letterOf, OPTIONS_MIN } from '../lectureSource.ts';
 import type { SlideChange } from '../operations.ts';
 import type { RecordedSlide } from '../Recording.ts';
 import { change } from '../strip/slideActions.ts';
 import { TextField } from './TextField.tsx';
 import { withoutOption } from './withoutOption.ts';
-
-const OPTIONS_MIN = 2;
 
 /** The options of a question, its answer and the explanation. */
 export function QuestionFields({ slide }: { slide: Extract<RecordedSlide, { kind: 'question' }> }) {
@@ -59,6 +57,9 @@ export function QuestionFields({ slide }: { slide: Extract<RecordedSlide, { kind
             )}
           </div>
         ))}
+        {options.some((option) => !option.trim()) && (
+          <p className="fine-print">{t('question.blank')}</p>
+        )}
         {refusedIn === slide && (
           <p className="error-note" role="alert">
             {t('question.isCorrect')}

@@ -28,6 +28,10 @@ function nameOf(source: Source, is: Evidence['is']): string {
   return `${short} (${clockParts(source.at!)[0]})`;
 }
 
+/** An Apply without a response yet has neither a command line nor output to show. */
+const isBlank = ({ script, output }: Source, is: Evidence['is']): boolean =>
+  is === 'output' && script?.is !== 'line' && output.trim() === '';
+
 /** Returns the names of the recent actions by their indexes, newest first. */
 function recentActions(
   sources: readonly Source[],
@@ -35,7 +39,7 @@ function recentActions(
 ): ReadonlyMap<number, string> {
   const names = new Map<number, string>();
   for (let i = sources.length - 1; i >= 0 && names.size < LISTED.actions; i--)
-    if (offers(sources[i]!, is)) names.set(i, nameOf(sources[i]!, is));
+    if (offers(sources[i]!, is) && !isBlank(sources[i]!, is)) names.set(i, nameOf(sources[i]!, is));
   return names;
 }
 

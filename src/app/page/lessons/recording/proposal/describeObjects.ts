@@ -52,6 +52,10 @@ function stateOf(key: string): string {
   if (!row) return '';
   if (kind === 'Job' || kind === 'CronJob') return batchSentence({ ...row, schedule: row.detail });
   const { ready, wanted, selector } = row;
+  if (REPLICATED.includes(kind) && ready === 0)
+    return translate('proposal:state.noneReady', { kind, name });
+  if (REPLICATED.includes(kind) && ready > wanted)
+    return translate('proposal:state.surplus', { kind, name, wanted, count: ready });
   if (REPLICATED.includes(kind))
     return translate('proposal:state.replicas', { kind, name, ready, count: wanted });
   if (!selector) return '';
@@ -88,8 +92,12 @@ function resources({ metadata, spec }: Pod): string {
   });
 }
 
-/** Says what matters most about some objects: a termination, a problem, their relations or their state; or ''. */
-export function describeObjects(keys: readonly string[], details: Details): string {
+/** Says what matters most about some objects: a termination, a problem, their relations, `news` or their state; or ''. */
+export function describeObjects(
+  keys: readonly string[],
+  details: Details,
+  news: readonly string[] = [],
+): string {
   const ending = keys.length === 1 && termination(keys[0]!, details);
   if (ending) return ending;
   const says = useProblems
@@ -98,6 +106,7 @@ export function describeObjects(keys: readonly string[], details: Details): stri
   if (says) return i18next.language === 'ko' ? josa(says.ko) : says.en;
   const sentences = [
     ...keys.flatMap((key) => describeRelations(key, details.application)),
+    ...news,
     ...keys.flatMap((key) => details.pods.get(key) ?? []).map(resources),
     ...keys.map(stateOf),
   ];

@@ -2,6 +2,7 @@ import type { Application, AppWorkload } from '../../../../../protocol/applicati
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
+import type { Action } from './readAction.ts';
 
 /** Describes what a workload's HorizontalPodAutoscaler measures, or else its range. */
 function autoscaling({ key, gauge, wanted }: AppWorkload): string[] {
@@ -18,6 +19,19 @@ function usage({ key, uses }: AppWorkload, object: string): string[] {
   const how = !path ? 'env' : own.some((use) => use.how === 'env') ? 'both' : 'mount';
   const names = { workload: nameObjects([key]), object: nameObjects([object]) };
   return [translate(`proposal:uses.${how}`, { ...names, ...literals({ path }) })];
+}
+
+/** Describes where workloads get their variables, if an action has set any from a ConfigMap or Secret. */
+export function describeNewUses({ keys, changes }: Action, { namespaces }: Application): string[] {
+  const sent = JSON.stringify(changes);
+  if (!/"(?:configMap|secret)(?:Key)?Ref"/.test(sent)) return [];
+  const sentences = namespaces
+    .flatMap(({ workloads }) => workloads)
+    .filter(({ key }) => keys.includes(key))
+    .flatMap((one) =>
+      one.uses.flatMap(({ object, how }) => (how === 'env' ? usage(one, object) : [])),
+    );
+  return [...new Set(sentences)];
 }
 
 function isolation(workloads: readonly AppWorkload[], policy: string): string[] {

@@ -69,7 +69,10 @@ function nameRequests(requests: readonly Request[], { keys, what, rejection }: A
   }
   if (what === 'eviction') return translate('proposal:action.evict', { objects });
   if (what !== 'POST' && what !== 'PATCH' && what !== 'DELETE') return undefined;
-  const verb = requests.every(({ method }) => method === requests[0]!.method) ? what : 'PATCH';
+  const count = (name: string): number => requests.filter(({ method }) => method === name).length;
+  // Objects that are created and then adjusted are still new.
+  const areNew = count('POST') >= keys.length && count('DELETE') === 0;
+  const verb = areNew || count(what) === requests.length ? what : 'PATCH';
   if (rejection) return translate(`proposal:attempt.${verb}`, { objects });
   const patch = requests.length === 1 && namePatch(requests[0]!, objects);
   return patch || translate(`proposal:action.${verb}`, { objects });

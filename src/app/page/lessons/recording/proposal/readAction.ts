@@ -12,6 +12,8 @@ import { writesSecret } from '../../../../panels/share/secrets.ts';
 export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   /** It happened after the previous slide. */
   readonly isNew: boolean;
+  /** The API server has not responded yet, so the picture may still show the state before it. */
+  readonly isPending?: boolean;
   readonly changes: readonly ClusterCommand[];
   /** The keys of its objects, the most telling one first. */
   readonly keys: readonly string[];
@@ -33,6 +35,8 @@ const RANKS = [
   /^(?!Namespace\/)/,
   /^/,
 ];
+
+const WRITES = ['POST', 'PATCH', 'DELETE'];
 
 function ranked(all: readonly string[]): string[] {
   // A drain is about its node, and not about each Pod that it evicts.
@@ -95,6 +99,7 @@ export async function readAction(
   return {
     ...change,
     isNew,
+    isPending: WRITES.includes(change.what) && sent.length > 0 && !sent.at(-1)!.reply,
     changes: sent.map(({ command }) => command),
     keys: ranked(change.targets.map((target) => keyOfRow(kindNameOf(target.resource), target))),
     line: writesSecret(sent) ? '' : (lineAt(change.at)?.text ?? ''),

@@ -9,7 +9,7 @@ import { slideText } from '../lectureSource.ts';
 import { SlidePreview } from '../preview/SlidePreview.tsx';
 import { currentRecording } from '../recordingStore.ts';
 import { useRecording } from '../useRecording.ts';
-import { duplicate, moveTo, remove } from './slideActions.ts';
+import { copy, duplicate, moveTo, paste, remove } from './slideActions.ts';
 import { SlideDrag } from './SlideDrag.ts';
 import { moveTargets } from './slideMenus.ts';
 import { focusSlide, openOverlay, useStrip } from './stripStore.ts';
@@ -41,6 +41,10 @@ function pressKey(event: KeyboardEvent, id: string, index: number): void {
       return goTo(targets.moveLast);
     case 'duplicate':
       return duplicate(id);
+    case 'copy':
+      return copy(id);
+    case 'paste':
+      return paste(id);
     case 'delete':
       return remove(id);
     case 'menu':

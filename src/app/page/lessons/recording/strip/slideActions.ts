@@ -39,9 +39,24 @@ export function moveTo(id: string, index: number): void {
 }
 
 /** Duplicates a slide and selects the copy. */
-export function duplicate(id: string): void {
+export function duplicate(id: string, after = id): void {
   const text = translate('strip:duplicated', { number: indexOfSlide(id) + 1 });
-  if (announce(duplicateSlide(id), text)) focusSlide(newestId(currentRecording()));
+  if (announce(duplicateSlide(id, after), text)) focusSlide(newestId(currentRecording()));
+}
+
+let copied: { readonly lecture: string; readonly id: string } | undefined;
+
+/** Remembers a slide for `paste`. */
+export function copy(id: string): void {
+  copied = { lecture: currentRecording().id, id };
+  showNotice({ text: translate('strip:copied', { number: indexOfSlide(id) + 1 }) });
+}
+
+/** Inserts the copied slide after a slide of the same lecture. */
+export function paste(after: string): void {
+  if (copied?.lecture === currentRecording().id && indexOfSlide(copied.id) >= 0)
+    duplicate(copied.id, after);
+  else showNotice({ text: translate('strip:notCopied') });
 }
 
 /** Deletes a slide and selects the one that takes its place. */
