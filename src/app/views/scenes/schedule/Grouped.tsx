@@ -33,7 +33,7 @@ function GroupHead({ nodes }: { nodes: readonly NodeResult[] }) {
   return (
     <header aria-hidden="true">
       {refusal ? (
-        <Stamp refusal={refusal} />
+        <Stamp refusal={refusal} isGroup />
       ) : (
         <b className="sched-fits">
           {verdict === 'fits' ? <Check /> : <EyeOff />}

@@ -35,8 +35,15 @@ export function withoutDomain(text: string): string {
   return text.replace(/^(?:[\w.-]+\/)+/, '');
 }
 
+interface Props {
+  readonly refusal: Refusal;
+  readonly detailed?: boolean;
+  /** It stands for nodes whose names may not be shown. */
+  readonly isGroup?: boolean;
+}
+
 /** A refusal as a stamp. `detailed` adds its subject. The control plane's taint is no error. */
-export function Stamp({ refusal, detailed = false }: { refusal: Refusal; detailed?: boolean }) {
+export function Stamp({ refusal, detailed = false, isGroup = false }: Props) {
   const { t } = useTranslation('schedule');
   const { kind, subject } = refusal.finding;
   if (isReserved(refusal.finding)) {
@@ -44,7 +51,9 @@ export function Stamp({ refusal, detailed = false }: { refusal: Refusal; detaile
       <span className={`sched-stamp reserved ${detailed ? 'detailed' : ''}`}>
         <b>
           <Lock />
-          <span>{detailed ? `taint: ${t('reserved')}` : t('reserved')}</span>
+          <span>
+            {detailed ? `taint: ${t('reserved')}` : t(isGroup ? 'reserved.group' : 'reserved')}
+          </span>
         </b>
         {detailed && <small>{t('reserved.for')}</small>}
       </span>
