@@ -71,6 +71,8 @@ export interface AppPod extends Pick<PodRow, 'node' | 'status' | 'class' | 'rest
   readonly sockets: readonly AppSocket[];
   /** Its IP, which replaces its node in a picture that is about addresses. */
   readonly address?: string | undefined;
+  /** `app=api`: the labels that a Service selects, which replace its node in a picture of that Service. */
+  readonly labels?: readonly string[];
   /** The image tag, or `rev 2`, while the workload has Pods of several revisions; else ''. */
   readonly version: string;
   /** It is made from the workload's newest template. */

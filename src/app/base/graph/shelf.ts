@@ -122,6 +122,18 @@ export function shelf(
   return rows;
 }
 
+/** Returns the rows from the selected object or its owner on, if fewer rows fit than it takes to reach it. */
+export function scrolledTo(
+  selected: string,
+  rows: readonly ShelfRow[],
+  fit: number,
+): readonly ShelfRow[] {
+  const index = rows.findIndex(({ uid }) => uid === selected);
+  if (index < 0 || index < fit) return rows;
+  const owner = rows.slice(0, index + 1).findLastIndex(({ depth }) => depth === 0);
+  return rows.slice(Math.max(owner, index + 1 - fit));
+}
+
 /**
  * Returns the rows to draw while the pointer is over the shelf: those that were there, in their
  * order. Only the selected one unfolds, which moves nothing above it.

@@ -12,6 +12,13 @@ import type { ViewProps } from './ViewProps.ts';
 import { SUBVIEWS } from '../../views/application/subviews.ts';
 import { StillPod } from './StillPod.tsx';
 import { PinnedApplication, StillDiagram } from './StillDiagram.tsx';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useProblems } from '../../base/stores/problemStore.ts';
+import { selectionOfKey } from '../../base/stores/selectedKey.ts';
+import { subjectKeys } from './applicationQuestions.ts';
+import { familyOf } from './objects/familyOf.ts';
+import { FittedPicture } from './objects/FittedPicture.tsx';
+import { OwnerRows } from './objects/OwnerRows.tsx';
 import './slideMatrix.css';
 
 function Inside({ step, slide, box }: ViewProps) {
@@ -30,6 +37,24 @@ function Inside({ step, slide, box }: ViewProps) {
 
 /** Beside a command's output, there is room only for the cell's explanation. */
 const cellWidth = ({ width, height }: ViewProps['box']): number => (width < 2 * height ? 520 : 860);
+
+function DiagramOrOwners(props: ViewProps) {
+  const { step, slide } = props;
+  const cluster = useCluster();
+  const problems = useProblems();
+  const [key] = step.whole ? [] : subjectKeys(step);
+  const subject = key ? cluster.objects[selectionOfKey(key, cluster)] : undefined;
+  const family =
+    subject && familyOf(subject, Object.values(cluster.objects), [...cluster.pods.values()]);
+  // Only the diagram has callouts.
+  if (!family || problems.some(({ at }) => at === key)) return <StillDiagram {...props} fills />;
+  const remarks = new Map([['CronJob', family.top?.detail]]);
+  return (
+    <FittedPicture>
+      <OwnerRows families={[family]} others={[]} light={[subject.uid]} {...{ remarks, slide }} />
+    </FittedPicture>
+  );
+}
 
 function Body(props: ViewProps) {
   const { step, box } = props;
@@ -66,7 +91,7 @@ function Body(props: ViewProps) {
         <Reach />
       </Enlarged>
     );
-  return <StillDiagram {...props} fills />;
+  return <DiagramOrOwners {...props} />;
 }
 
 /** The Application view at the moment of a slide. */

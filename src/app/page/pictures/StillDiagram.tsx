@@ -32,8 +32,10 @@ import {
   neededKeys,
   rolloutsQuestion,
   shownNamespace,
+  subjectKeys,
 } from './applicationQuestions.ts';
 import { connectedKeys, focusedApplication } from './focusedApplication.ts';
+import { withMatchingLabels } from './withMatchingLabels.ts';
 import { flowsOf, sharesOf } from '../../views/application/load/flows.ts';
 
 const STACKED_BELOW = 700;
@@ -98,7 +100,7 @@ function pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked, 
   const flows = load ? flowsOf(load, all) : [];
   return [
     pinFields(useApplication, {
-      facts: { ...all, namespaces },
+      facts: withMatchingLabels({ ...all, namespaces }, subjectKeys(step)),
       needed,
       unfolded: { [namespace]: true },
     }),

@@ -9,6 +9,11 @@ export function neededKeys(step: ViewFields, journey: Journey | undefined): read
   return [step.select, step.inside, step.subject, step.focus, ...stops].flatMap((key) => key || []);
 }
 
+/** Returns the keys of the objects that a diagram explains. With a request, it explains that instead. */
+export function subjectKeys({ view, select, light, stop }: ViewFields): readonly string[] {
+  return view === 'application' && !stop ? [select ?? [], light].flat() : [];
+}
+
 /** Returns the namespace that a picture expands, or ''. */
 export function shownNamespace(step: ViewFields, { service }: ViewFacts): string {
   return step.namespace ?? service?.namespaces[0]!.name ?? '';

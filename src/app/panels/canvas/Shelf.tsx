@@ -8,7 +8,7 @@ import { rectStyle } from '../../base/kit/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { hasLowBand } from '../../base/graph/layout.ts';
 import type { ShelfRow } from '../../base/graph/shelf.ts';
-import { shelf, steadyRows } from '../../base/graph/shelf.ts';
+import { scrolledTo, shelf, steadyRows } from '../../base/graph/shelf.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { KindIcon, shortKind } from '../../base/kit/KindIcon.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
@@ -203,11 +203,17 @@ function Title() {
   );
 }
 
+interface Props {
+  readonly layout: Layout;
+  /** The uid of an object that must be visible, in a picture that nobody can scroll. */
+  readonly shows?: string;
+}
+
 /**
  * Lists objects that are on no machine: workloads, Services, configuration. Their lines appear on
  * selection. Without Details it is there only once the user has such an object.
  */
-export const Shelf = memo(function Shelf({ layout }: { layout: Layout }) {
+export const Shelf = memo(function Shelf({ layout, shows = '' }: Props) {
   const { t } = useTranslation('canvas');
   const [held, hold] = useState<readonly ShelfRow[]>();
   const rows = useRows(held);
@@ -240,9 +246,11 @@ export const Shelf = memo(function Shelf({ layout }: { layout: Layout }) {
           onPointerDown={() => hold(rows)}
           onPointerLeave={() => hold(undefined)}
         >
-          {rows.slice(0, SHOWN_MAX).map((r) => (
-            <Item key={r.uid} uid={r.uid} depth={r.depth} slim={slim} />
-          ))}
+          {scrolledTo(shows, rows, fit)
+            .slice(0, SHOWN_MAX)
+            .map((r) => (
+              <Item key={r.uid} uid={r.uid} depth={r.depth} slim={slim} />
+            ))}
         </ul>
       )}
       {!whole && (

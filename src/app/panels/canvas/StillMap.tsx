@@ -34,7 +34,7 @@ export function StillMap({ layout, hop, children }: Props) {
   return (
     <div className="still-map" ref={setRoot} style={{ width: layout.width, height: layout.height }}>
       <Bands layout={layout} />
-      {hasShelf ? <Shelf layout={layout} /> : <CellLegend layout={layout} />}
+      {hasShelf ? <Shelf layout={layout} shows={selected} /> : <CellLegend layout={layout} />}
       <WireLayer layout={layout} />
       {[...layout.places.values()].map((place, index) => (
         <ul key={place.name} style={rectStyle(place)}>

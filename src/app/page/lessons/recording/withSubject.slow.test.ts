@@ -77,3 +77,34 @@ it('lists the callouts of unrelated workloads only while the slide includes them
   expect(await listed(focused, true)).toEqual(keysOf('one', 'two'));
   expect(await listed(DIAGRAM)).toEqual(keysOf('one', 'two'));
 });
+
+it('points at a new Service, at configuration, and at the budget that blocks a drain', async () => {
+  const teacher = new Teacher();
+  const apply = async (manifest: string) => {
+    await teacher.apply(manifest);
+    await teacher.watch(30);
+    teacher.worker.order({ ask: 'advance', us: 70e6 });
+  };
+  await teacher.create('one');
+  await apply('{apiVersion: v1, kind: Service, metadata: {name: one}, spec: {ports: [port: 80]}}');
+  expect(await teacher.addSlide(DIAGRAM)).toEqual({ ...DIAGRAM, light: ['Service/default/one'] });
+
+  const container = '{name: a, image: nginx, envFrom: [configMapRef: {name: env}]}';
+  await apply('{apiVersion: v1, kind: ConfigMap, metadata: {name: env}}');
+  await apply(
+    `{apiVersion: v1, kind: Pod, metadata: {name: two, labels: {a: b}}, spec: {nodeName: worker-1, containers: [${container}]}}`,
+  );
+  const focused = { ...DIAGRAM, focus: ['Pod/default/two'] };
+  expect(await teacher.addSlide(DIAGRAM)).toEqual(focused);
+
+  const cordon = (name: string) =>
+    apply(`{apiVersion: v1, kind: Node, metadata: {name: ${name}}, spec: {unschedulable: true}}`);
+  await apply(
+    '{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: two}, spec: {minAvailable: 1, selector: {matchLabels: {a: b}}}}',
+  );
+  await cordon('worker-1');
+  expect(await teacher.addSlide(DIAGRAM)).toEqual(focused);
+  expect(await teacher.addSlide(MAP)).toMatchObject({ select: 'PodDisruptionBudget/default/two' });
+  await cordon('worker-2');
+  expect(await teacher.addSlide(MAP)).toEqual({ ...MAP, light: ['Node/worker-2'] });
+});

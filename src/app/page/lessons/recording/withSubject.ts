@@ -1,5 +1,6 @@
 import type { Application } from '../../../../protocol/application.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { kindNameOf } from '../../../base/story/objectKey.ts';
 import { connectedKeys, focusedApplication } from '../../pictures/focusedApplication.ts';
@@ -18,21 +19,26 @@ interface Moments {
 /** So many workloads are large enough side by side, and are often there to be compared. */
 const FEW_WORKLOADS = 2;
 const ACTIONS_MAX = 20;
+/** Objects whose point is a small part of a workload's drawing, so that even one more workload distracts from them. */
+const DETAIL =
+  /^(?:ConfigMap|Secret|PersistentVolumeClaim|HorizontalPodAutoscaler|ReplicaSet|CronJob|StatefulSet)\//;
 
 /** Returns the objects of the latest actions that no slide separates, and when those began. */
 async function readTouched({ others, at }: Moments, order: SendOrder) {
-  const keys: string[] = [];
+  const targets: string[][] = [];
   let hasLoad = false;
   let from = at + 1;
   for (let count = 0; count < ACTIONS_MAX; count++) {
     const action = await order({ ask: 'actionBefore', at: from - 1 });
     if (!action || (count > 0 && others.some((other) => other > action.at && other <= from))) break;
-    keys.push(...action.targets.map((target) => keyOfRow(kindNameOf(target.resource), target)));
+    targets.push(action.targets.map((target) => keyOfRow(kindNameOf(target.resource), target)));
     hasLoad ||= action.what === 'load';
     from = action.at;
   }
-  return { keys, from, hasLoad };
+  return { keys: targets.flat(), latest: targets[0] ?? [], from, hasLoad };
 }
+
+type Touched = Awaited<ReturnType<typeof readTouched>>;
 
 /** Returns both ends of the calls that began since a time, or that some objects have taken part in since then. */
 function callEnds(all: Application, keys: readonly string[], since: number): string[] {
@@ -59,6 +65,37 @@ function stopKeys({ stop }: Picture): readonly string[] {
   return (stop ? useRequest.getState().journey?.stops.map(({ at }) => at) : []) ?? [];
 }
 
+/** Points a diagram at the Service or CronJob that the teacher has just worked on, as selecting it would. */
+function withLight(picture: Picture, { keys, latest }: Touched): Picture {
+  const [subject = ''] = latest;
+  // A CronJob's picture has no room for anything else.
+  const isSubject = subject.startsWith('CronJob/')
+    ? keys.every((key) => key === subject)
+    : subject.startsWith('Service/') && latest.length === 1;
+  return isSubject && !picture['select'] && !picture['stop']
+    ? { ...picture, light: [subject] }
+    : picture;
+}
+
+/** Points a picture at some nodes, and at the PodDisruptionBudget that blocks a drain. */
+async function withNodes(picture: Picture, nodes: readonly string[], order: SendOrder) {
+  const problems = await order({ ask: 'followedProblems' });
+  const onNodes = [...readCluster().pods.values()]
+    .filter(({ node }) => nodes.includes(`Node/${node}`))
+    .map((pod) => keyOfRow('Pod', pod));
+  const blocked = (problems === 'unexamined' ? [] : problems).filter(
+    ({ id, pods }) => id === 'budget-blocks-drain' && pods.some((key) => onNodes.includes(key)),
+  );
+  if (!picture['view'])
+    return {
+      ...(blocked[0] && { select: blocked[0].object }),
+      ...picture,
+      light: [...new Set(nodes)],
+    };
+  // Anything else that happens to a node can affect every workload.
+  return blocked.length > 0 ? { ...picture, focus: blocked.map(({ at }) => at) } : picture;
+}
+
 /** Returns the keys of the objects that a picture's `focus` keeps, or none if it leaves nothing out. */
 export async function keysInFocus(
   picture: Picture,
@@ -81,14 +118,21 @@ export async function withSubject(
   moments: Moments,
   order: SendOrder,
 ): Promise<Picture> {
-  const { kind, view, show, inside, focus, namespace } = picture;
+  const { kind, view, show, inside, focus } = picture;
   const isMap = kind === 'tour' && !view && !picture['system'];
   const isDiagram = view === 'application' && !show && !inside && !focus;
   if (!isMap && !isDiagram) return picture;
   const touched = await readTouched(moments, order);
   const nodes = touched.keys.filter((key) => key.startsWith('Node/'));
-  // What happens to a node can affect every workload.
-  if (nodes.length > 0) return isMap ? { ...picture, light: [...new Set(nodes)] } : picture;
+  if (nodes.length > 0) return withNodes(picture, nodes, order);
+  const lit = isDiagram && !touched.hasLoad ? withLight(picture, touched) : picture;
+  return withFocus(lit, touched, order);
+}
+
+/** Adds the `focus` that leaves out the workloads that the teacher has not touched. */
+async function withFocus(picture: Picture, touched: Touched, order: SendOrder): Promise<Picture> {
+  const { view, namespace } = picture;
+  const isDiagram = view === 'application';
   const { facts: all } = await order({ ask: 'application', open: [], known: 0 });
   if (!all) return picture;
   const named = [
@@ -100,7 +144,9 @@ export async function withSubject(
   const keys = fewest(all, [...named, ...callEnds(all, named, touched.from)]);
   const { facts, omitted } = focusedApplication(all, keys);
   const workloads = facts.namespaces.flatMap((one) => one.workloads);
-  if (omitted.length === 0 || omitted.length + workloads.length <= FEW_WORKLOADS) return picture;
+  const isAboutDetail = isDiagram && workloads.length > 0 && named.some((key) => DETAIL.test(key));
+  const isCrowded = isAboutDetail || omitted.length + workloads.length > FEW_WORKLOADS;
+  if (omitted.length === 0 || !isCrowded) return picture;
   if (namespace && facts.namespaces.every(({ name }) => name !== namespace)) return picture;
   const subjects = isDiagram ? keys : workloads.map(({ key }) => key);
   return subjects.length > 0 ? { ...picture, focus: subjects } : picture;

@@ -13,6 +13,7 @@ const OTHERS_MAX = 3;
 const PODS_MAX = 6;
 
 interface Props extends Ownership {
+  /** Kinds, or the uids of single owners. */
   readonly light: readonly string[];
   readonly remarks: Remarks;
   readonly slide: ViewFacts;
@@ -64,7 +65,7 @@ export function OwnerRows({ families, others, light, remarks, slide }: Props) {
       key={uid}
       {...{ kind, name }}
       remark={remarks.get(kind)}
-      isLit={light.includes(kind)}
+      isLit={light.includes(kind) || light.includes(uid)}
     />
   );
   const listed = others.filter(({ kind }) => remarks.size === 0 || remarks.has(kind));

@@ -70,7 +70,8 @@ function nameLine(pod: AppPod, w: AppWorkload, width: number): Span[] {
 
 /** Returns the height of a tile's first row, and the gap below the tile. */
 export function tileOf(sheet: Sheet, w: AppWorkload): typeof TILE {
-  return sheet.isFlat && w.kind !== 'Pod' && w.kind !== 'StatefulSet' ? FLAT_TILE : TILE;
+  if (!sheet.isFlat || w.kind === 'Pod' || w.kind === 'StatefulSet') return TILE;
+  return w.pods.some(({ labels }) => labels?.length) ? TILE : FLAT_TILE;
 }
 
 /** Returns the text of a flat tile, which has no node: one line if that fits, else two dense ones. */
@@ -87,19 +88,30 @@ function flatText(name: readonly Span[], reason: Span, inner: number) {
   };
 }
 
+/** Returns a Pod's labels in one line, shortened to fit. */
+function labelSpan({ labels = [] }: AppPod, width: number): Span | undefined {
+  if (labels.length === 0) return undefined;
+  const short = labels.map((label) => label.replace(/.*\//, '…'));
+  const more = labels.length > 1 ? ` +${labels.length - 1}` : '';
+  const texts = [labels.join(), short.join(), short[0]! + more, shortName(short[0]!, 12) + more];
+  return texts.map((text) => span(text, 'version')).find((one) => widthOf(one) <= width);
+}
+
 /** Returns a tile's text. A long text takes the place of the chip. */
 function tileText(sheet: Sheet, pod: AppPod, w: AppWorkload, width: number) {
   // The longest status would take two lines.
   const reason = podReason(pod, sheet.setting).replace(/CreateContainer(?=Config)/, '…');
+  const inner = width - PADDING - (pod.sockets.length > 0 ? SOCKET_W : 0);
+  const labels = reason || pod.address ? undefined : labelSpan(pod, inner);
   const state = [
-    span(
-      reason || pod.address || pod.node,
-      reason || pod.address ? 'plain' : 'dim',
-      TONES[pod.class],
-    ),
+    labels ??
+      span(
+        reason || pod.address || pod.node,
+        reason || pod.address ? 'plain' : 'dim',
+        TONES[pod.class],
+      ),
   ];
   const claims = pod.claims.map((key) => claimLine(sheet, key));
-  const inner = width - PADDING - (pod.sockets.length > 0 ? SOCKET_W : 0);
   const narrow = inner - CHIP_W - MARK_W;
   if (tileOf(sheet, w) === FLAT_TILE)
     return flatText(nameLine(pod, w, reason ? 0 : narrow), { ...state[0]!, text: reason }, inner);
