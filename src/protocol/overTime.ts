@@ -216,6 +216,8 @@ export interface TimeAction {
     /** The Pod template changed; `restart` is `kubectl rollout restart`. */
     | 'deploy'
     | 'restart'
+    /** A Deployment returned to the template of an earlier revision. */
+    | 'rollback'
     | 'scale'
     /** Any other change of an object or a machine. */
     | 'edit'

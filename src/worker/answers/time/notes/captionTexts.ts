@@ -244,6 +244,10 @@ export const CAPTIONS = {
     en: '**The rollout replaces Pods step by step.** It goes on only as new Pods become available.',
     ko: '**롤아웃은 Pod를 조금씩 교체합니다.** 새 Pod를 쓸 수 있어야 다음으로 넘어갑니다.',
   },
+  rollback: {
+    en: '**A rollback returns to an earlier revision.** Only the Pods of other revisions are removed.',
+    ko: '**롤백하면 이전 리비전으로 돌아갑니다.** 다른 리비전의 Pod만 삭제됩니다.',
+  },
   paused: {
     en: '**A paused Deployment does not roll out changes.** Run `kubectl rollout resume` to continue.',
     ko: '**일시정지된 Deployment는 변경 사항을 롤아웃하지 않습니다.** `kubectl rollout resume`으로 재개하세요.',

@@ -1,4 +1,5 @@
 import type { TimePod, TimeRecording } from '../../../../protocol/overTime.ts';
+import { rolledBackAt } from '../../../../protocol/rolledBackAt.ts';
 import type { NoteAnchor, TimeExplanation, TimeNote } from '../../../../protocol/timeNotes.ts';
 import { failureCause } from './failureCause.ts';
 import { measure, requestOutcome } from './measure.ts';
@@ -131,10 +132,17 @@ export function explain(recording: TimeRecording, reasons: ReasonLog): TimeExpla
     anchor: fitted(each.anchor, recording, selected),
   }));
   const lanes = notes.flatMap(({ anchor }) => anchor.lane ?? []);
+  const isRollback =
+    rolledBackAt(recording, recording.subject) !== undefined &&
+    requestOutcome(recording)?.tone !== 'bad' &&
+    notable.every(({ notes: [lead] }) =>
+      facts.pods.some((pod) => pod.isOld && pod.uid === lead.anchor.pod),
+    );
+  const conclusion = isRollback ? caption('rollback', {}) : main?.caption;
   const closeUp = main && closeUpOf(main, recording);
   return {
     outcome: measure(facts, main?.outcome),
-    caption: isUnexplained ? caption('unexplained', {}) : (main?.caption ?? caption('plain', {})),
+    caption: isUnexplained ? caption('unexplained', {}) : (conclusion ?? caption('plain', {})),
     notes: notes.toSorted((a, b) => a.anchor.at - b.anchor.at),
     ranking: notes.map(({ kind }) => kind),
     lanes: [...new Map(lanes.map((lane) => [`${lane.kind} ${lane.name}`, lane])).values()],

@@ -37,6 +37,32 @@ describe('a fix in the template takes effect at the next deploy:', () => {
   });
 });
 
+it.each([
+  ['1.99-typo', false],
+  ['1.28', true],
+])('tells of a rollback from nginx:%s, and whether its Pods had to stay', async (tag, stays) => {
+  const deploy = [kubectl(`set image deployment/web *=nginx:${tag}`), { wait: 30 }];
+  const lab = await TimeLab.after(running(web(3), deploy));
+  expect(lab.view().recording.actions).toMatchObject([{ kind: 'deploy' }]);
+  await lab.take(kubectl('rollout undo deployment/web'), { wait: 30 });
+  const { recording, explanation } = lab.view();
+  expect(recording.actions).toMatchObject([{ kind: 'rollback' }]);
+  expect(explanation.ranking.includes('rolloutWaits')).toBe(stays);
+  expect(explanation.caption.en).toContain('A rollback returns');
+});
+
+it('tells of throttling only until an autoscaler adds Pods', async () => {
+  const { setup, subject } = TIME_EXAMPLES.autoscaler;
+  const lab = await TimeLab.after({
+    subject,
+    setup: [...setup, kubectl('set resources deployment web --limits=cpu=290m'), { wait: 70 }],
+    steps: [load(3), { wait: 10 }],
+  });
+  expect(lab.view().explanation.ranking).toContain('throttled');
+  await lab.take({ wait: 110 });
+  expect(lab.view().explanation.lanes).toEqual([{ kind: 'autoscaler' }]);
+});
+
 it('leaves a change of configuration out of the pictures of later actions', async () => {
   const color = (COLOR: string) => apply(manifest('v1', 'ConfigMap', 'color', { data: { COLOR } }));
   const workload = web(3, { ...HOOK, envFrom: [{ configMapRef: { name: 'color' } }] });

@@ -54,16 +54,16 @@ export class ActionObserver {
     const attempt = this.#writes.get(key);
     if (!attempt) return;
     const { kind } = attempt.action;
+    const { subject } = this.#log.pods;
     const isDeleted =
       !object || (object.metadata?.deletionTimestamp !== undefined && kind === 'delete');
     const effect = isDeleted
       ? { kind: 'delete' as const }
       : old
-        ? editOf(old, object)
+        ? editOf(old, object, subject)
         : { kind: 'create' as const };
     if (!effect) return;
     this.#writes.delete(key);
-    const { subject } = this.#log.pods;
     if (
       this.#concerns(key) ||
       [old, object].some((version) => version && subject.involves(version))

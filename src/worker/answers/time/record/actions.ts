@@ -11,6 +11,7 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import type { TimeAction } from '../../../../protocol/overTime.ts';
 import type { Stored } from '../../../read/ObjectSource.ts';
 import { requested } from '../../../run/lastAction.ts';
+import { Revisions } from '../../rollout/Revisions.ts';
 import type { Rolled } from '../../rollout/Rolled.ts';
 import type { Subject } from './Subject.ts';
 
@@ -70,9 +71,16 @@ export function attemptOf(command: ClusterCommand, subject: Subject): Untimed | 
 export function editOf(
   old: Stored,
   object: Stored,
+  { objects }: Subject,
 ): Pick<TimeAction, 'kind' | 'count'> | undefined {
   const differs = (read: (version: Stored) => unknown): boolean =>
     JSON.stringify(read(old)) !== JSON.stringify(read(object));
+  if (
+    object.kind === 'Deployment' &&
+    differs(templateOf) &&
+    Revisions.of(objects, object as Rolled).newest
+  )
+    return { kind: 'rollback' };
   if (
     differs((o) => templateOf(o)?.metadata?.annotations?.[RESTARTED_AT]) &&
     !differs((o) => templateOf(o)?.spec)

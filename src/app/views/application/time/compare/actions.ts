@@ -35,7 +35,7 @@ export function actionsFor(subject: string): readonly CompareAction[] {
 }
 
 function counterpartOf({ kind, target }: TimeAction, subject: string): CompareAction | undefined {
-  if (kind === 'deploy' || kind === 'restart') return 'deploy';
+  if (kind === 'deploy' || kind === 'restart' || kind === 'rollback') return 'deploy';
   if (kind === 'scale' || kind === 'powerOff') return kind;
   if (kind === 'delete' && target.startsWith('Pod/')) return kind;
   return kind === 'create' && target === subject ? 'start' : undefined;

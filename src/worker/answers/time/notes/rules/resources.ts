@@ -5,6 +5,7 @@ import { SECOND } from '../../../../../engine/sim/time.ts';
 import type { TimePod } from '../../../../../protocol/overTime.ts';
 import type { NoteField, ProgramTrait, TimeNote } from '../../../../../protocol/timeNotes.ts';
 import { basisOf, containerField, describedField, podField } from '../fields.ts';
+import { requestOutcome } from '../measure.ts';
 import type { Facts, PodRun, Rule } from '../Rule.ts';
 import { firstOf, runRule } from '../Rule.ts';
 import { laneOf, spanAt } from '../spans.ts';
@@ -67,12 +68,19 @@ export const outOfMemory = runRule((facts, of) => {
   return lead && { caption: caption('outOfMemory', values), notes: [lead, wait] };
 });
 
+/** Once an autoscaler adds Pods, the picture is about that, unless requests fail. */
+function isAboutScaling({ recording }: Facts): boolean {
+  const { autoscaler, from } = recording;
+  if (!autoscaler?.decisions.some((d) => d.at >= from && d.desired > d.current)) return false;
+  return requestOutcome(recording)?.tone !== 'bad';
+}
+
 /** A CPU limit makes work wait. */
 export const throttled = runRule((facts, of) => {
   const { from, until } = facts.recording;
   const spans = of.container.throttled.filter((span) => (span.until ?? until) > from);
   const us = spans.reduce((sum, span) => sum + (span.until ?? until) - span.from, 0);
-  if (us < THROTTLED_MIN_US) return undefined;
+  if (us < THROTTLED_MIN_US || isAboutScaling(facts)) return undefined;
   const values = { name: of.container.name };
   const field =
     containerField(facts, of, 'resources.limits.cpu') ??

@@ -5,6 +5,7 @@ import { valueAt } from '../../../../../engine/api/apiextensions/valueAt.ts';
 import { SECOND } from '../../../../../engine/sim/time.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
 import type { TimePod } from '../../../../../protocol/overTime.ts';
+import { rolledBackAt } from '../../../../../protocol/rolledBackAt.ts';
 import type { TimeNote } from '../../../../../protocol/timeNotes.ts';
 import { objectField } from '../fields.ts';
 import type { Account, Facts, Rule } from '../Rule.ts';
@@ -53,9 +54,10 @@ function isHeldBy(
   if (paused || strategy?.type !== type) return false;
   const end = (type === 'Recreate' ? pod.removedAt : pod.deletedAt) ?? recording.until;
   const holds = reasons.about('rolloutHeld', parseKey(pod.workload).fullName);
-  const since = recording.pods.find(
-    (other) => other.workload === pod.workload && !other.isOld,
-  )?.createdAt;
+  // The Pods to which a rollback returns may be older than this one.
+  const since =
+    rolledBackAt(recording, pod.workload) ??
+    recording.pods.find((other) => other.workload === pod.workload && !other.isOld)?.createdAt;
   const from = type === 'Recreate' ? pod.deletedAt : since;
   // A Pod that the first step removes has not waited, even if the controller is done before it is deleted.
   const hasWaited = from !== undefined && (type === 'Recreate' || end - from > SECOND / 2);

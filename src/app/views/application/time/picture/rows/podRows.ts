@@ -1,5 +1,6 @@
 // Which Pods have a row, which share one, and which fold into a count.
 import type { TimePod, TimeRecording } from '../../../../../../protocol/overTime.ts';
+import { rolledBackAt } from '../../../../../../protocol/rolledBackAt.ts';
 import { podNameEnd } from '../../../../../../protocol/podName.ts';
 import type { TimeInput } from '../TimePictureProps.ts';
 import { kindInKey, nameInKey, podText, say } from '../words.ts';
@@ -26,6 +27,13 @@ const isElsewhere = (recording: TimeRecording, pod: TimePod): boolean =>
 
 function ageOf(recording: TimeRecording, pod: TimePod): string {
   if (isJobPod(pod)) return '';
+  if (rolledBackAt(recording, pod.workload) !== undefined) {
+    if (!pod.isOld) return say('role.restored');
+    const undone = recording.pods.findLast(
+      (other) => other.workload === pod.workload && other.isOld,
+    );
+    if (pod.revision === undone?.revision) return say('role.undone');
+  }
   if (pod.isOld) return say('role.old');
   const isNew = recording.pods.some(
     (other) =>
