@@ -73,7 +73,7 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
     }, lines);
   const addSlide = async (count: number) => {
     await page.getByRole('button', { name: 'Add as a slide' }).click();
-    await expect(byId('recording/slide')).toHaveCount(count);
+    await expect(byId('recording/slide').locator('img')).toHaveCount(count);
   };
   await page.goto('/?lang=en&pace=1&details=0');
   await page.evaluate(() => window.kubarium.ready);

@@ -45,8 +45,19 @@ function repairContents(svg: SVGSVGElement): void {
   );
 }
 
+interface Effort {
+  /** The style properties that are not copied. */
+  readonly ignored?: RegExp;
+  /** Is awaited after each node. */
+  readonly afterNode?: () => Promise<void>;
+}
+
 /** Draws an element without its controls. Returns undefined if it has left the page meanwhile. */
-export async function drawPicture(element: HTMLElement, scale: number) {
+export async function drawPicture(
+  element: HTMLElement,
+  scale: number,
+  { ignored, afterNode }: Effort = {},
+) {
   const own = element.querySelector<HTMLElement>('[data-in-picture]')?.dataset['inPicture'] ?? '';
   const cssText = await fontsInUse(element.textContent + own);
   if (!element.isConnected) return undefined;
@@ -63,10 +74,15 @@ export async function drawPicture(element: HTMLElement, scale: number) {
     font: cssText !== '' && { cssText },
     features: { restoreScrollPosition: !scrolls, copyScrollbar: false },
     // Each element would repeat all variables, whose values its styles have already.
-    includeStyleProperties: [...style].filter((property) => !property.startsWith('--')),
+    includeStyleProperties: [...style].filter(
+      (property) => !property.startsWith('--') && !ignored?.test(property),
+    ),
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),
     onCreateForeignObjectSvg: repairContents,
-    onCloneEachNode: withoutControls,
+    onCloneEachNode: (copy) => {
+      withoutControls(copy);
+      return afterNode?.();
+    },
     onCloneNode: (copy) => {
       copyMarkColours(style, copy as HTMLElement);
       keepChoices(copy as HTMLElement);

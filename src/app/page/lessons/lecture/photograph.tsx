@@ -72,9 +72,14 @@ export function copyOf(element: Element): Element {
   return copy;
 }
 
+/** Loads the texts that a photograph needs. */
+export function loadSlideTexts(): Promise<void> {
+  return loadTexts(i18next.language, ['lecture', 'keys', 'presenter', 'canvas', 'tags']);
+}
+
 /** Draws a slide out of sight, from the cluster as it is now, and returns a copy of its elements. */
 export async function photograph(drawn: DrawnSlide, signal?: AbortSignal): Promise<Element> {
-  await loadTexts(i18next.language, ['lecture', 'keys', 'presenter', 'canvas', 'tags']);
+  await loadSlideTexts();
   const element = document.createElement('div');
   element.className = 'lecture-slide unseen';
   const { size = SLIDE } = drawn;
@@ -82,6 +87,10 @@ export async function photograph(drawn: DrawnSlide, signal?: AbortSignal): Promi
   Object.assign(element.style, { width: `${size.width}px`, height: `${size.height}px` });
   document.body.append(element);
   const root = createRoot(element);
+  // After an abort, the cluster may be at another moment by the next frame.
+  let interrupted: Element | undefined;
+  const interrupt = (): void => void (interrupted = copyOf(element));
+  signal?.addEventListener('abort', interrupt);
   try {
     flushSync(() =>
       root.render(
@@ -94,8 +103,9 @@ export async function photograph(drawn: DrawnSlide, signal?: AbortSignal): Promi
       ),
     );
     await settle(element, signal);
-    return copyOf(element);
+    return interrupted ?? copyOf(element);
   } finally {
+    signal?.removeEventListener('abort', interrupt);
     root.unmount();
     element.remove();
   }

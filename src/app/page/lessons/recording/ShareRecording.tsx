@@ -9,6 +9,7 @@ import { LongLinkNote } from '../../../panels/share/LongLinkNote.tsx';
 import { pageAddress } from '../../../panels/share/makeShare.ts';
 import { hasSecret } from '../../../panels/share/secrets.ts';
 import { lectureFragment } from '../lecture/lectureLink.ts';
+import { usePendingSlides } from './addSlide.ts';
 import { lectureSource } from './lectureSource.ts';
 import type { Recording } from './Recording.ts';
 import { playedActions, withoutNotes } from './Recording.ts';
@@ -20,7 +21,8 @@ interface Props {
 
 /** Offers the recorded lecture as a link and as a file. */
 export function ShareRecording({ recording, onClose }: Props) {
-  const { t } = useTranslation('recording');
+  const { t } = useTranslation(['recording', 'strip']);
+  const isIncomplete = usePendingSlides((count) => count > 0);
   const [includesNotes, setIncludesNotes] = useState(true);
   const source = useMemo(
     () => lectureSource(includesNotes ? recording : withoutNotes(recording)),
@@ -35,7 +37,7 @@ export function ShareRecording({ recording, onClose }: Props) {
     return () => void (isWanted = false);
   }, [source]);
   // The previous link may still contain the notes.
-  const link = packed?.source === source ? packed.link : '';
+  const link = packed?.source === source && !isIncomplete ? packed.link : '';
   const isLong = link === undefined;
   const writesSecret = recording.runs.some((run) =>
     playedActions(recording, run).some((action) => action.writesSecret),
@@ -64,6 +66,7 @@ export function ShareRecording({ recording, onClose }: Props) {
           aria-label={t('share.link')}
           data-id="recording/link"
           value={link}
+          placeholder={isIncomplete ? t('strip:capturing') : undefined}
           onFocus={(e) => e.target.select()}
         />
       )}
@@ -82,6 +85,7 @@ export function ShareRecording({ recording, onClose }: Props) {
           look={isLong ? 'primary' : 'outlined'}
           icon={Download}
           data-id="recording/download"
+          disabled={isIncomplete}
           onClick={() => download(`${name.toLowerCase()}.yaml`, source)}
         >
           {t('share.download')}

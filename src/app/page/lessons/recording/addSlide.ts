@@ -1,3 +1,4 @@
+import { create } from 'zustand';
 import { loadDocuments } from '../../../base/documents/loadDocuments.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { notedScripts } from '../../../base/session/scriptJournal.ts';
@@ -6,17 +7,18 @@ import { comparing } from '../../../base/stores/comparing.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
+import { releaseMoments } from './holdMoment.ts';
 import type { NewSlide } from './operations.ts';
 import { newestId, withNewSlide, withRetake, withRun } from './operations.ts';
 import { problemText } from './problemText.ts';
 import { proposeText } from './proposeText.ts';
 import type { MomentSlide, Take } from './Recording.ts';
 import { hasMoment } from './Recording.ts';
-import { changeRecording, currentRecording } from './recordingStore.ts';
+import { attachThumbnails, changeRecording, currentRecording } from './recordingStore.ts';
 import { recordSlide, slideBefore } from './recordSlide.ts';
 import { isSceneLost, slidePicture } from './slidePicture.ts';
 import { setStripOpen } from './stripOpen.ts';
-import { drawThumbnail } from './thumbnail.ts';
+import { drawThumbnails, photographMoment } from './thumbnail.ts';
 import { showNotice, useRecording } from './useRecording.ts';
 import { differencesFromPage } from './differencesFromPage.ts';
 import { keysInFocus, withSubject } from './withSubject.ts';
@@ -30,6 +32,11 @@ interface Target {
 
 /** Slides are added in the order of the presses. */
 let adding: Promise<unknown> = loadDocuments();
+/** Resolves when no new slide needs the page's cluster for its thumbnail. */
+let photographing: Promise<unknown> = Promise.resolve();
+
+/** The number of slides that were asked for and are not in the recording yet. */
+export const usePendingSlides = create(() => 0);
 
 function viewBehindScene(): MomentSlide['picture'] {
   const { view } = useView.getState();
@@ -61,12 +68,12 @@ async function capture({ isQuestion, retaken }: Target) {
   const pointing = previous.then((before) =>
     withSubject(view, { at, others: momentsUntil(before) }, sources.order),
   );
-  // A slide works without its thumbnail.
-  const drawing = pointing.then((picture) => drawThumbnail({ at, picture })).catch(() => undefined);
+  const photos = photographMoment(at, pointing);
+  photographing = Promise.all([photographing, photos]).then(() => undefined);
   const focusing = pointing.then((picture) => keysInFocus(picture, sources.order));
   const [picture, texts, inFocus] = await Promise.all([pointing, proposal, focusing]);
   const differences = picture['view'] && picture['focus'] ? (['focus', ...lost] as const) : lost;
-  return { shown: { at, picture, ...texts }, differences, drawing, problems, inFocus } as const;
+  return { shown: { at, picture, ...texts }, differences, photos, problems, inFocus } as const;
 }
 
 function newSlide({ moment, proposed }: Take, { isQuestion }: Target): NewSlide {
@@ -82,35 +89,40 @@ async function record(page: Awaited<ReturnType<typeof capture>>, target: Target)
   const { index, retaken } = target;
   const isLost = await isSceneLost(page.shown);
   const before = useRecording.getState().recording;
-  const result = await recordSlide(currentRecording(), page.shown, {
+  const take = await recordSlide(currentRecording(), page.shown, {
     order: (order) => session.order(order),
     scripts: notedScripts(),
     problems: page.problems,
     inFocus: page.inFocus,
     retaken,
   });
-  if (typeof result === 'string') throw new Error(translate(`recording:refusal.${result}`));
-  const take = { ...result, moment: { ...result.moment, ...(await page.drawing) } };
+  if (typeof take === 'string') throw new Error(translate(`recording:refusal.${take}`));
   // The teacher has deleted a slide or used Undo in the meantime.
   if (useRecording.getState().recording?.runs !== before?.runs) return record(page, target);
   const problem = retaken
     ? changeRecording((one) => withRetake(one, retaken, take), { discards: true })
     : changeRecording((one) => withNewSlide(withRun(one, take), newSlide(take, target), index));
   if (problem) throw new Error(problemText(problem));
+  void page.photos.then(drawThumbnails).then(
+    (images) => images.thumbnail && attachThumbnails(take.moment.picture, images),
+    // A slide works without its thumbnail.
+    () => undefined,
+  );
 
   const recording = currentRecording();
   const id = retaken ?? newestId(recording);
   const number = recording.slides.findIndex((slide) => slide.id === id) + 1;
   if (number === 0) throw new Error(translate('recording:refusal.deleted'));
   const done = translate(retaken ? 'recording:retaken' : 'recording:added', { number });
-  const remark = isLost ? 'scene' : result.remark;
+  const remark = isLost ? 'scene' : take.remark;
   const remarks = remark ? ([remark, ...page.differences] as const) : page.differences;
   const text = [done, ...remarks.map((name) => translate(`recording:remark.${name}`))].join(' ');
   showNotice({ text, tone: remarks.length > 0 ? 'warning' : undefined });
   return id;
 }
 
-function recordPage(target: Target): Promise<string | undefined> {
+async function recordPage(target: Target): Promise<string | undefined> {
+  usePendingSlides.setState((count) => count + 1, true);
   const page = capture(target);
   const turn = Promise.allSettled([adding, page]).then(async () => {
     try {
@@ -120,11 +132,21 @@ function recordPage(target: Target): Promise<string | undefined> {
       showNotice({ text: `${failed} ${(error as Error).message}`, tone: 'error' });
       return undefined;
     } finally {
+      usePendingSlides.setState((count) => count - 1, true);
       setStripOpen(true);
     }
   });
   adding = turn;
+  // The slide does not wait for its photograph, but the caller may go on to replace the cluster.
+  await photographing;
   return turn;
+}
+
+/** Resolves when every slide that was asked for is in the recording, and the page's cluster is free. */
+export async function finishAdding(): Promise<void> {
+  while (usePendingSlides.getState() > 0) await adding;
+  releaseMoments();
+  await photographing;
 }
 
 /** Adds what the page shows as a slide and returns its id, or says in the strip why it cannot. */

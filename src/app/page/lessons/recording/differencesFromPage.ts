@@ -1,6 +1,7 @@
 import { currentScreen } from '../../../base/screen/currentScreen.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
+import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
@@ -34,7 +35,8 @@ export function differencesFromPage(picture: Readonly<Record<string, unknown>>) 
     inspector: selected !== '' && why === '' && !presenting,
     history: panel === 'timeline' || panel === 'sequence',
     lessons: panel === 'lessons',
-    terminal: enlarged,
+    // In a lecture it is the player that enlarges the terminal.
+    terminal: enlarged && useLectureMode.getState() !== 'live',
     overview: isMap && large,
     mapCallouts: isMap && useProblems.getState().some(({ component }) => component),
     folding: view === 'application' && show === 'diagram' && hasOwnFolding(),

@@ -3,6 +3,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { stubBrowserStorage } from '../../../../testing/stubBrowserStorage.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
 import { readRecording } from './readRecording.ts';
+import { hasMoment } from './Recording.ts';
 
 vi.mock('../catalogue.ts', () => ({ showIndex: vi.fn(), showProblems: vi.fn() }));
 vi.mock('../lecture/lecturePlayer.ts', () => ({ openLecture: vi.fn() }));
@@ -47,6 +48,18 @@ const storedTitles = async () => (await openTab()).lectures().map(({ lecture }) 
 
 it('reads the whole recording that 1.1.0 stored', async () => {
   expect((await openTab()).recording).toMatchObject(readRecording(STORED)!);
+});
+
+it('gives a late thumbnail to a slide and its copy, without a step for Undo', async () => {
+  const tab = await openTab();
+  const thumbnail = 'data:image/webp;base64,late';
+  const count = ({ slides } = tab.currentRecording()) =>
+    slides.filter((slide) => hasMoment(slide) && slide.thumbnail === thumbnail).length;
+  tab.duplicateSlide('slide-1');
+  tab.attachThumbnails(tab.recording.slides.find(hasMoment)!.picture, { thumbnail });
+  expect(count((await openTab()).recording)).toBe(2);
+  tab.undo();
+  expect(count()).toBe(1);
 });
 
 it('keeps a lecture that another tab has finished', async () => {

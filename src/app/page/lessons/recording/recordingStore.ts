@@ -7,7 +7,8 @@ import { isOwn } from '../lecture/lectureList.ts';
 import type { NewSlide, SlideChange } from './operations.ts';
 import { withChange, withCopy, withMove, withNewSlide, withoutSlide } from './operations.ts';
 import { readRecording } from './readRecording.ts';
-import type { Recording } from './Recording.ts';
+import type { RecordedMoment, RecordedSlide, Recording } from './Recording.ts';
+import { hasMoment } from './Recording.ts';
 import {
   finishTyping,
   followRecording,
@@ -75,6 +76,31 @@ export function changeRecording(
   const problem = storeRecording(recording, discards ? saveRevision : undefined);
   if (!problem) show(recording, before);
   return problem;
+}
+
+/** Gives images to the slides that have this very picture, in every version. It is not a step for Undo. */
+export function attachThumbnails(
+  picture: RecordedMoment['picture'],
+  images: Pick<RecordedMoment, 'thumbnail' | 'bareThumbnail'>,
+): void {
+  const { recording: before, undoable, redoable } = useRecording.getState();
+  const shows = (slide: RecordedSlide): boolean => hasMoment(slide) && slide.picture === picture;
+  // Versions that shared a slide must go on sharing it.
+  const slides = [before, ...undoable, ...redoable].flatMap(
+    (one) => one?.slides.filter(shows) ?? [],
+  );
+  const pictured = new Map(slides.map((slide) => [slide, { ...slide, ...images }]));
+  const attach = (one: Recording | undefined): Recording | undefined =>
+    one?.slides.some(shows)
+      ? { ...one, slides: one.slides.map((slide) => pictured.get(slide) ?? slide) }
+      : one;
+  const recording = attach(before);
+  if (recording && recording !== before) storeRecording(recording);
+  useRecording.setState({
+    recording,
+    undoable: undoable.map(attach),
+    redoable: redoable.map(attach),
+  });
 }
 
 /** Changes fields of a slide, or the chapter that begins with it. */

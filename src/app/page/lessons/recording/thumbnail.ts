@@ -1,19 +1,20 @@
 import i18next from 'i18next';
-import { create } from 'zustand';
 import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import { formatInstants } from '../../../../lessons/lecture/timed/instants.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { director } from '../../../base/stores/Director.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useTraffic } from '../../../views/traffic/view/trafficStore.ts';
 import { readPicture } from '../../pictures/readPicture.ts';
-import { photograph } from '../lecture/photograph.tsx';
+import { loadSlideTexts, photograph } from '../lecture/photograph.tsx';
+import { isDrawn } from '../lecture/pictures/isDrawn.ts';
 import { sceneSlides } from '../lecture/sceneSlides.ts';
 import type { Slide } from '../lecture/Slide.ts';
 import { hasCallouts } from './evidence/proposeEvidence.ts';
+import { holdMoment } from './holdMoment.ts';
 import { deckOfStep } from './preview/deckOfStep.ts';
 import { pictureImage } from './preview/pictureImage.ts';
 import type { RecordedMoment } from './Recording.ts';
@@ -23,8 +24,8 @@ type Shown = Pick<RecordedMoment, 'at' | 'picture'>;
 /** An image of this scale is sharp in the large preview, and takes 10 to 20 kB as WebP. */
 export const THUMBNAIL_SCALE = 0.75;
 
-/** The number of thumbnails that are being drawn. */
-export const useDrawings = create(() => 0);
+/** A photograph that was interrupted arrives within this time. */
+const HANDOVER_MS = 500;
 
 const order: SendOrder = (sent) => session.order(sent);
 
@@ -44,31 +45,42 @@ async function slideOf(step: LectureStep, at: number): Promise<Slide> {
   return { ...slide, ...(await reading.finish({})).after, hop };
 }
 
-async function photographPage({ at, picture }: Shown): Promise<Element> {
+async function photographPage({ at, picture }: Shown, signal: AbortSignal): Promise<Element> {
   const written = { ...picture, id: 'new', text: 'new', at: formatInstants([{ at }]) };
   const deck = deckOfStep(written, i18next.language);
   const view = { cluster: readCluster(), profiles: [] };
   const slides = [await slideOf(deck.outline[0]!.step, at)];
-  return photograph({ ...deck, shown: { step: 0, slide: 0, slides, view } });
+  await loadSlideTexts();
+  signal.throwIfAborted();
+  return photograph({ ...deck, shown: { step: 0, slide: 0, slides, view } }, signal);
 }
 
-/** Draws the picture of a new slide as the player will, with and without its callouts. */
-export async function drawThumbnail({ at, picture }: Shown) {
-  const canHide = hasCallouts(picture) && useProblems.getState().length > 0;
-  const pictures = canHide ? [picture, { ...picture, hide: ['all'] }] : [picture];
-  // The picture is drawn from the page's cluster, which must stay at the slide's moment until then.
-  const { playing } = usePlayback.getState();
-  if (playing) director.pause();
-  useDrawings.setState((count) => count + 1, true);
-  try {
-    const photos = await Promise.all(
-      pictures.map((one) => photographPage({ at, picture: one })),
-    ).finally(() => playing && director.play());
-    const [thumbnail, bareThumbnail] = await Promise.all(
-      photos.map((photo) => pictureImage(photo, THUMBNAIL_SCALE)),
-    );
-    return { thumbnail, bareThumbnail };
-  } finally {
-    useDrawings.setState((count) => count - 1, true);
-  }
+/** Photographs a new slide as the player will draw it, with and without its callouts. Returns no photos if the moment passes first. */
+export async function photographMoment(
+  at: number,
+  pointing: Promise<Shown['picture']>,
+): Promise<readonly Element[]> {
+  const hold = holdMoment(at);
+  const { signal } = hold;
+  const take = async (): Promise<Element[]> => {
+    const picture = await pointing;
+    const canHide = hasCallouts(picture) && useProblems.getState().length > 0;
+    const pictures = canHide ? [picture, { ...picture, hide: ['all'] }] : [picture];
+    return Promise.all(pictures.map((one) => photographPage({ at, picture: one }, signal)));
+  };
+  // A picture may still be waiting for its code or for the worker.
+  const givenUp = new Promise<Element[]>((resolve) => {
+    signal.addEventListener('abort', () => pageClock.after(HANDOVER_MS, () => resolve([])));
+  });
+  const photos = await Promise.race([take().catch(() => []), givenUp]);
+  hold.abort();
+  return photos.every(isDrawn) ? photos : [];
+}
+
+/** Turns the photos of a moment into images. This no longer needs the cluster. */
+export async function drawThumbnails([whole, bare]: readonly Element[]) {
+  return {
+    thumbnail: whole && (await pictureImage(whole, THUMBNAIL_SCALE)),
+    bareThumbnail: bare && (await pictureImage(bare, THUMBNAIL_SCALE)),
+  };
 }

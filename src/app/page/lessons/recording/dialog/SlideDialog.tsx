@@ -18,7 +18,7 @@ import { hasMoment, runOf } from '../Recording.ts';
 import { change, setChapterStart } from '../strip/slideActions.ts';
 import { retakeEntries } from '../strip/slideMenus.ts';
 import { selectSlide } from '../strip/stripStore.ts';
-import { useDrawings } from '../thumbnail.ts';
+import { usePendingSlides } from '../addSlide.ts';
 import { useRecording } from '../useRecording.ts';
 import { QuestionFields } from './QuestionFields.tsx';
 import { TextField } from './TextField.tsx';
@@ -121,7 +121,7 @@ export function SlideDialog({ id, field, onClose }: Props) {
   const { t } = useTranslation(['strip', 'recording', 'keys']);
   const { recording, notice } = useRecording();
   const [earlierNotice] = useState(notice);
-  const isBusy = useDrawings((count) => count > 0);
+  const isBusy = usePendingSlides((count) => count > 0);
   const slides = recording?.slides ?? [];
   const index = slides.findIndex((slide) => slide.id === id);
   const slide = slides[index];

@@ -1,7 +1,30 @@
+import { pageClock } from '../../../../base/kit/pageClock.ts';
 import { drawPicture } from '../../../../base/kit/picture/savePicture.ts';
 import { SLIDE } from '../../lecture/Deck.ts';
 import { inkBounds } from './inkBounds.ts';
 import './slidePreview.css';
+
+/** Copying styles is most of the work. These repeat a physical property, or change nothing in a slide's image. */
+const IGNORED = new RegExp(
+  [
+    '(^|-)(block|inline)(-|$)|-(start|end)-(start|end)-',
+    '^(animation|transition|scroll|overscroll|view|timeline|caret|interest)-',
+    '^(break|corner|math|ruby|shape|hyphenate|reading|flood|column-rule|row-rule|border-image)-',
+    '^(font-synthesis|text-emphasis|contain-intrinsic|-webkit-mask-box|-webkit-tap|-webkit-user)',
+    '^(cursor|pointer-events|touch-action|user-select|will-change|perspective|orphans|widows)',
+  ].join('|'),
+);
+const SLICE_MS = 50;
+
+/** Returns a function that lets the page handle input whenever a slice of time is used up. */
+function inSlices(): () => Promise<void> {
+  let began = pageClock.now();
+  return async () => {
+    if (pageClock.now() - began < SLICE_MS) return;
+    await new Promise<void>((resolve) => pageClock.after(0, resolve));
+    began = pageClock.now();
+  };
+}
 
 /** Without its margins, a picture shrinks beside a command's output no more than on the real slide. */
 function cropped(whole: HTMLCanvasElement): HTMLCanvasElement {
@@ -32,7 +55,7 @@ export async function pictureImage(photo: Element, scale: number): Promise<strin
     // A copy starts the animations of its original again.
     for (const animation of room.getAnimations({ subtree: true }))
       if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
-    const whole = await drawPicture(picture, scale);
+    const whole = await drawPicture(picture, scale, { ignored: IGNORED, afterNode: inSlices() });
     const canvas = whole && cropped(whole);
     const webp = canvas?.toDataURL('image/webp', 0.7);
     // Safari returns a much larger PNG in place of WebP.
