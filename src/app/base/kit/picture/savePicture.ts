@@ -47,7 +47,7 @@ function repairContents(svg: SVGSVGElement): void {
 
 interface Effort {
   /** The style properties that are not copied. */
-  readonly ignored?: RegExp;
+  readonly ignored?: readonly RegExp[];
   /** Is awaited after each node. */
   readonly afterNode?: () => Promise<void>;
 }
@@ -75,7 +75,7 @@ export async function drawPicture(
     features: { restoreScrollPosition: !scrolls, copyScrollbar: false },
     // Each element would repeat all variables, whose values its styles have already.
     includeStyleProperties: [...style].filter(
-      (property) => !property.startsWith('--') && !ignored?.test(property),
+      (property) => !property.startsWith('--') && !ignored?.some((one) => one.test(property)),
     ),
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),
     onCreateForeignObjectSvg: repairContents,

@@ -27,6 +27,7 @@ vi.mock('./withSubject.ts', () => ({ keysInFocus: vi.fn(), withSubject: () => ({
 vi.mock('./thumbnail.ts', () => ({ drawThumbnails: vi.fn(), photographMoment: vi.fn() }));
 vi.mock('./holdMoment.ts', () => ({ releaseMoments: vi.fn() }));
 vi.mock('./recordingStore.ts', () => ({
+  attachThumbnails: vi.fn(),
   changeRecording: vi.fn(),
   currentRecording: () => ({ added: 1, slides: [{ id: 'slide-1', kind: 'title' }] }),
 }));

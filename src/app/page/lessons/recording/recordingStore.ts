@@ -20,7 +20,7 @@ import {
 import { recoverRecording } from './recoverRecording.ts';
 import { saveRevision } from './saveRevision.ts';
 import { typedField } from './typedTexts.ts';
-import { showVersions, useRecording } from './useRecording.ts';
+import { amendVersions, showVersions, useRecording } from './useRecording.ts';
 
 // Each change can be undone. One that would make the lecture's file invalid only returns why.
 
@@ -96,7 +96,7 @@ export function attachThumbnails(
       : one;
   const recording = attach(before);
   if (recording && recording !== before) storeRecording(recording);
-  useRecording.setState({
+  amendVersions({
     recording,
     undoable: undoable.map(attach),
     redoable: redoable.map(attach),

@@ -28,6 +28,11 @@ export function showVersions(versions: Partial<Omit<State, 'notice'>>): void {
   useRecording.setState({ ...versions, notice: undefined });
 }
 
+/** Replaces the versions without a change by the teacher, so the notice stays. */
+export function amendVersions(versions: Omit<State, 'notice'>): void {
+  useRecording.setState(versions);
+}
+
 /** Shows a notice in the strip, or none. */
 export function showNotice(notice: Notice | undefined): void {
   useRecording.setState({ notice });

@@ -5,15 +5,13 @@ import { inkBounds } from './inkBounds.ts';
 import './slidePreview.css';
 
 /** Copying styles is most of the work. These repeat a physical property, or change nothing in a slide's image. */
-const IGNORED = new RegExp(
-  [
-    '(^|-)(block|inline)(-|$)|-(start|end)-(start|end)-',
-    '^(animation|transition|scroll|overscroll|view|timeline|caret|interest)-',
-    '^(break|corner|math|ruby|shape|hyphenate|reading|flood|column-rule|row-rule|border-image)-',
-    '^(font-synthesis|text-emphasis|contain-intrinsic|-webkit-mask-box|-webkit-tap|-webkit-user)',
-    '^(cursor|pointer-events|touch-action|user-select|will-change|perspective|orphans|widows)',
-  ].join('|'),
-);
+const IGNORED = [
+  /(^|-)(block|inline)(-|$)|-(start|end)-(start|end)-/,
+  /^(animation|transition|scroll|overscroll|view|timeline|caret|interest)-/,
+  /^(break|corner|math|ruby|shape|hyphenate|reading|flood|column-rule|row-rule|border-image)-/,
+  /^(font-synthesis|text-emphasis|contain-intrinsic|-webkit-mask-box|-webkit-tap|-webkit-user)/,
+  /^(cursor|pointer-events|touch-action|user-select|will-change|perspective|orphans|widows)/,
+];
 const SLICE_MS = 50;
 
 /** Returns a function that lets the page handle input whenever a slice of time is used up. */
