@@ -45,18 +45,11 @@ function repairContents(svg: SVGSVGElement): void {
   );
 }
 
-interface Effort {
-  /** The style properties that are not copied. */
-  readonly ignored?: readonly RegExp[];
-  /** Is awaited after each node. */
-  readonly afterNode?: () => Promise<void>;
-}
-
-/** Draws an element without its controls. Returns undefined if it has left the page meanwhile. */
+/** Draws an element without its controls and the `ignored` style properties. Returns undefined if it has left the page meanwhile. */
 export async function drawPicture(
   element: HTMLElement,
   scale: number,
-  { ignored, afterNode }: Effort = {},
+  ignored?: readonly RegExp[],
 ) {
   const own = element.querySelector<HTMLElement>('[data-in-picture]')?.dataset['inPicture'] ?? '';
   const cssText = await fontsInUse(element.textContent + own);
@@ -79,10 +72,7 @@ export async function drawPicture(
     ),
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),
     onCreateForeignObjectSvg: repairContents,
-    onCloneEachNode: (copy) => {
-      withoutControls(copy);
-      return afterNode?.();
-    },
+    onCloneEachNode: withoutControls,
     onCloneNode: (copy) => {
       copyMarkColours(style, copy as HTMLElement);
       keepChoices(copy as HTMLElement);

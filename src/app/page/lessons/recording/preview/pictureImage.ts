@@ -1,4 +1,3 @@
-import { pageClock } from '../../../../base/kit/pageClock.ts';
 import { drawPicture } from '../../../../base/kit/picture/savePicture.ts';
 import { SLIDE } from '../../lecture/Deck.ts';
 import { inkBounds } from './inkBounds.ts';
@@ -12,17 +11,6 @@ const IGNORED = [
   /^(font-synthesis|text-emphasis|contain-intrinsic|-webkit-mask-box|-webkit-tap|-webkit-user)/,
   /^(cursor|pointer-events|touch-action|user-select|will-change|perspective|orphans|widows)/,
 ];
-const SLICE_MS = 50;
-
-/** Returns a function that lets the page handle input whenever a slice of time is used up. */
-function inSlices(): () => Promise<void> {
-  let began = pageClock.now();
-  return async () => {
-    if (pageClock.now() - began < SLICE_MS) return;
-    await new Promise<void>((resolve) => pageClock.after(0, resolve));
-    began = pageClock.now();
-  };
-}
 
 /** Without its margins, a picture shrinks beside a command's output no more than on the real slide. */
 function cropped(whole: HTMLCanvasElement): HTMLCanvasElement {
@@ -53,7 +41,7 @@ export async function pictureImage(photo: Element, scale: number): Promise<strin
     // A copy starts the animations of its original again.
     for (const animation of room.getAnimations({ subtree: true }))
       if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
-    const whole = await drawPicture(picture, scale, { ignored: IGNORED, afterNode: inSlices() });
+    const whole = await drawPicture(picture, scale, IGNORED);
     const canvas = whole && cropped(whole);
     const webp = canvas?.toDataURL('image/webp', 0.7);
     // Safari returns a much larger PNG in place of WebP.
