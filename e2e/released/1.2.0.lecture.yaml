@@ -1,4 +1,4 @@
-id: lecture-my9m60xi
+id: lecture-my9ngjk4
 title: My lecture, Dec 30
 language: en
 order:
