@@ -37,7 +37,7 @@ it('resumes the cluster after the last hold, at the latest at the time limit', a
   usePlayback.setState({ playing: true });
   const [first, second] = [holdMoment(5000), holdMoment(5000)];
   first.abort();
-  await vi.advanceTimersByTimeAsync(14_999);
+  await vi.advanceTimersByTimeAsync(29_999);
   expect(usePlayback.getState().playing).toBe(false);
   await vi.advanceTimersByTimeAsync(1);
   expect(second.signal.aborted).toBe(true);

@@ -4,7 +4,7 @@ import { director } from '../../../base/stores/Director.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
 
-const HOLD_MAX_MS = 15_000;
+const HOLD_MAX_MS = 30_000;
 /** Recording a slide moves the clock by a few microseconds. */
 const TOLERANCE_US = 10;
 
