@@ -63,6 +63,7 @@ interface TextFiles {
   reasons: typeof import('./base/kit/reasons.en.json');
   request: typeof import('./views/application/request/request.en.json');
   compareEdit: typeof import('./views/application/time/compare/compareEdit.en.json');
+  beforeAfter: typeof import('./base/kit/beforeAfter.en.json');
   comparison: typeof import('./views/comparison/comparison.en.json');
   overTime: typeof import('./views/application/time/overTime.en.json');
   rollout: typeof import('./views/application/rollout/rollout.en.json');

@@ -29,9 +29,6 @@ export function fitText(
   return [text, share < 1 ? size * share : size];
 }
 
-/** No text on the screen should be smaller, px. */
-export const LEGIBLE_PX = 11;
-
 /** Returns the SVG attributes that enlarge a text at `x` to `least`. Above the size that is `fitting`, its letters become narrower. */
 export function legible(x: number, size: number, fitting: number, least: number) {
   if (size >= least || fitting >= least) return { x, fontSize: Math.max(size, least) };

@@ -1,7 +1,7 @@
 import { createContext, type CSSProperties, type ReactNode, use } from 'react';
 import type { MarkName } from '../kit/marks.ts';
 import type { Workload } from '../stores/workloads.ts';
-import { LEGIBLE_PX, fitText, legible } from './fitText.ts';
+import { fitText, legible } from './fitText.ts';
 import type { Point, Rect } from '../kit/geometry.ts';
 import { between, rectAround } from '../kit/geometry.ts';
 import type { Font } from '../kit/textWidth.ts';
@@ -20,9 +20,6 @@ function paint(colour = 'none'): string {
 
 /** The size of the smallest legible type, in the units of a picture that is scaled down. */
 export const LeastType = createContext(0);
-
-/** The size on the screen that a scaled picture gives its smallest labels, as far as they have room, px. */
-export const LegibleType = createContext(LEGIBLE_PX);
 
 /** Keeps the browser from translating an SVG element, whose type lacks this attribute. */
 export const UNTRANSLATED = { translate: 'no' };

@@ -7,7 +7,7 @@ import { RichText } from '../../base/kit/RichText.tsx';
 import { useSize } from '../../base/kit/useSize.ts';
 import { TimeRuns } from '../../views/application/time/runs/lateTimeRuns.ts';
 import type { TimeRunsProps } from '../../views/application/time/runs/TimeRunsProps.ts';
-import { BeforeAfter } from '../../views/comparison/BeforeAfter.tsx';
+import { RunPair } from '../../views/comparison/RunPair.tsx';
 import { useRunSentence } from './pictures/loadPicture.ts';
 import type { PictureFacts } from './pictures/PictureEntry.ts';
 import { arrangementOf, hasPlayback, isTallBand } from './pictures/pictureTable.ts';
@@ -57,7 +57,7 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
   const stacked = medium === 'slide' && after && isTallBand(picture) ? 'bands' : 'rows';
   const direction = arrangementOf(picture) === 'beside' ? 'columns' : stacked;
   return (
-    <BeforeAfter heads={heads} medium={medium} direction={direction}>
+    <RunPair heads={heads} medium={medium} direction={direction}>
       {(index, isEnlarged) => {
         const facts = runs[index]!.picture;
         if (!facts) return <Loading />;
@@ -71,6 +71,6 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
           />
         );
       }}
-    </BeforeAfter>
+    </RunPair>
   );
 }

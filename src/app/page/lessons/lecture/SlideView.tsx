@@ -2,6 +2,8 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LectureStep, StepOf } from '../../../../lessons/lecture/Lecture.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PLACES } from '../../../base/draw/fitPicture.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { late } from '../../../base/kit/late.tsx';
@@ -122,8 +124,7 @@ interface ViewProps extends DrawnSlide {
   readonly picture?: ReactNode;
 }
 
-/** Draws a slide: its picture, its sentence and a question's choices. */
-export function SlideView({ lecture, outline, shown, size, away, picture }: ViewProps) {
+function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
   const { t } = useTranslation('lecture');
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { language } = lecture;
@@ -231,5 +232,14 @@ export function SlideView({ lecture, outline, shown, size, away, picture }: View
       </Fitted>
       {step.kind === 'question' && <Choices {...{ step, slide, language }} />}
     </div>
+  );
+}
+
+/** Draws a slide: its picture, its sentence and a question's choices. */
+export function SlideView(props: ViewProps) {
+  return (
+    <PicturePlace value={PLACES[isUpright(props.size) ? 'uprightSlide' : 'slide']}>
+      <Parts {...props} />
+    </PicturePlace>
   );
 }

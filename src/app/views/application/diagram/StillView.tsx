@@ -9,8 +9,8 @@ import {
   rectStyle,
   type Size,
 } from '../../../base/kit/geometry.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
-import { Scaled } from '../../../base/kit/Scaled.tsx';
 import { BROWSER, type Places } from '../Places.ts';
 import { useRequest } from '../request/requestStore.ts';
 import { useRollouts } from '../rollout/rolloutStore.ts';
@@ -72,7 +72,7 @@ export function StillView({ frames, places, callouts, panel, children }: Props) 
   };
   const translate = `${(size.width - w) / 2 - x}px ${(size.height - h) / 2 - y}px`;
   return (
-    <Scaled size={size} box={panel}>
+    <PictureFrame box={panel} layouts={[{ ...size, smallestText: 13 }]}>
       <div
         className={isFramed ? undefined : 'dg-frameless'}
         style={{ translate, ...pxProperties({ 'frame-width': right - first.left }) }}
@@ -85,6 +85,6 @@ export function StillView({ frames, places, callouts, panel, children }: Props) 
         )}
         {children}
       </div>
-    </Scaled>
+    </PictureFrame>
   );
 }

@@ -1,11 +1,20 @@
 import type { ReactNode } from 'react';
-import { useState } from 'react';
-import { useSize } from '../../../base/kit/useSize.ts';
 import type { Room } from './room.ts';
-import { roomIn } from './room.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
+import { type FramedLayout, PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import './stage.css';
 
+/** The least space that each arrangement needs. */
+const USUAL = {
+  wide: { width: 1000, height: 410, smallestText: 21, fills: 'room', labelsGrow: true },
+  upright: { width: 540, height: 430, smallestText: 21, fills: 'room', labelsGrow: true },
+} as const;
+
+/** Narrower boxes never have the wide arrangement, px. */
+const WIDE_FROM = 600;
+
 interface Props {
+  readonly layouts?: Readonly<Record<keyof typeof USUAL, FramedLayout>>;
   readonly label: string;
   /** The table for screen readers: its head, then its rows. */
   readonly facts: readonly (readonly string[])[];
@@ -13,21 +22,21 @@ interface Props {
 }
 
 /** Scales a scene's picture to fill its box, and gives screen readers a table in its place. */
-export function Stage({ label, facts: [head = [], ...rows], children }: Props) {
-  const [element, setElement] = useState<HTMLElement | null>(null);
-  const size = useSize(element);
-  const room = size.width > 0 && size.height > 0 ? roomIn(size) : undefined;
+export function Stage({ label, facts: [head = [], ...rows], layouts = USUAL, children }: Props) {
+  const all = [
+    { ...layouts.wide, upright: false },
+    { ...layouts.upright, upright: true },
+  ];
+  const layoutsIn = ({ width, height }: Size) => all.slice(width < Math.max(WIDE_FROM, height) ? 1 : 0);
   return (
-    <fieldset className="scene-stage" ref={setElement} aria-label={label}>
-      {room && (
-        <div
-          className="stage-picture"
-          style={{ width: room.width, height: room.height, scale: String(room.scale) }}
-          aria-hidden="true"
-        >
-          {children(room)}
-        </div>
-      )}
+    <fieldset className="scene-stage" aria-label={label}>
+      <PictureFrame layouts={layoutsIn}>
+        {({ room, layout: { upright } }) => (
+          <div className="stage-picture" aria-hidden="true">
+            {children({ ...room, upright })}
+          </div>
+        )}
+      </PictureFrame>
       <div className="sr">
         <table data-id="scene/facts">
           <thead>

@@ -1,8 +1,6 @@
 import type { ComponentType } from 'react';
-import { use } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LeastType, LegibleType } from '../../../base/draw/shapes.tsx';
-import { rectAt } from '../../../base/kit/geometry.ts';
+import { type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import type { Translate, TextNamespace } from '../../../base/kit/translate.ts';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
@@ -34,7 +32,7 @@ interface Sketch<Kind extends TextNamespace, Facts, B> {
 const TOP = 110;
 const WIDE = rectAt(40, TOP, 1200, 526);
 /** The pictures have room for their small labels up to this size. */
-const LEAST_TYPE_MAX = 21;
+const LABELS = { smallestText: 21.5, labelsGrow: true };
 
 /** Returns a scene whose beats are SVG pictures of a fixed size, scaled to their box. */
 export function sketchScene<Kind extends TextNamespace, Facts, B extends SketchBeat>(
@@ -42,24 +40,19 @@ export function sketchScene<Kind extends TextNamespace, Facts, B extends SketchB
 ): Scene {
   const { kind, facts, beats, Picture, bottom, table } = sketch;
   const namespace: string = kind;
+  const boxes = { wide: WIDE, upright: rectAt(0, TOP, 600, bottom - TOP) };
+  const layoutOf = ({ w, h }: Rect) => ({ width: w, height: h, ...LABELS });
+  const layouts = { wide: layoutOf(boxes.wide), upright: layoutOf(boxes.upright) };
   function Large({ beat }: SceneProps) {
     const { t } = useTranslation([kind, 'sketch']);
-    const legible = use(LegibleType);
+    const label = t(computedKey(`${namespace}:label`));
     return (
-      <Stage label={t(computedKey(`${namespace}:label`))} facts={table(beats[beat]!, t)}>
-        {({ width, height, upright, scale }) => {
-          const { x, y, w, h } = upright ? rectAt(0, TOP, 600, bottom - TOP) : WIDE;
-          const least = legible / scale / Math.min(width / w, height / h);
+      <Stage {...{ label, layouts }} facts={table(beats[beat]!, t)}>
+        {({ upright }) => {
+          const { x, y, w, h } = boxes[upright ? 'upright' : 'wide'];
           return (
-            <svg
-              key={beat}
-              className="sketch"
-              {...{ width, height }}
-              viewBox={`${x} ${y} ${w} ${h}`}
-            >
-              <LeastType value={Math.min(least, LEAST_TYPE_MAX)}>
-                <Picture facts={facts} beat={beats[beat]!} upright={upright} />
-              </LeastType>
+            <svg key={beat} className="sketch" width={w} height={h} viewBox={`${x} ${y} ${w} ${h}`}>
+              <Picture facts={facts} beat={beats[beat]!} upright={upright} />
             </svg>
           );
         }}

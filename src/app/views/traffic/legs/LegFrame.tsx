@@ -1,8 +1,10 @@
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
-import { LeastType, LegibleType } from '../../../base/draw/shapes.tsx';
+import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
+import { PicturePlace, useFit } from '../../../base/draw/useFit.ts';
+import { LeastType } from '../../../base/draw/shapes.tsx';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
@@ -13,6 +15,7 @@ import './legs.css';
 
 /** Larger labels would overlap, in the picture's units. */
 const LEAST_TYPE_MAX = 22;
+const UPRIGHT = { smallestText: 16.5, scaleMax: 1.2 };
 
 interface Content {
   readonly size: Size;
@@ -36,15 +39,18 @@ interface Props {
 /** Scales a leg's drawing to its room, and gives screen readers its captions. */
 export function LegFrame({ leg, beats, beat, draw }: Props) {
   const { t } = useTranslation('legs');
-  const legible = use(LegibleType);
+  const { leastText, scrolls } = use(PicturePlace);
   const [figure, setFigure] = useState<HTMLElement | null>(null);
   const room = useSize(figure);
   const isUpright = room.width > 0 && room.width < UPRIGHT_BELOW;
   const { size, focusY, shapes, moving, above, controls } = draw(isUpright);
-  const [stage, setStage] = useState<HTMLElement | null>(null);
-  const uprightScale = useSize(stage).width / size.width;
-  const scale =
-    Math.min(room.width / size.width, isUpright ? uprightScale : room.height / size.height) || 1;
+  // On a phone, the controls need room for fingers.
+  const isFullWidth = useMedia(NARROW) && scrolls && isUpright;
+  const { scale } = useFit(
+    isFullWidth ? { ...room, height: Infinity } : room,
+    [{ ...size, smallestText: LEAST_TYPE_MAX, ...(isUpright && UPRIGHT) }],
+    isUpright,
+  );
   useEffect(() => {
     if (isUpright && focusY !== undefined)
       figure?.scrollTo({ top: focusY * scale - room.height / 2 });
@@ -59,11 +65,10 @@ export function LegFrame({ leg, beats, beat, draw }: Props) {
       data-id={`leg-picture/${leg}`}
     >
       <div
-        ref={setStage}
         className="path-stage"
-        style={{ '--ratio': size.width / size.height } as CSSProperties}
+        style={{ width: size.width * scale, aspectRatio: size.width / size.height }}
       >
-        <LeastType value={Math.min(legible / scale + 0.05, LEAST_TYPE_MAX)}>
+        <LeastType value={Math.min(leastText / scale + 0.05, LEAST_TYPE_MAX)}>
           {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
           <div role="img" aria-label={captions[beat]}>
             <svg viewBox={viewBox} aria-hidden="true">

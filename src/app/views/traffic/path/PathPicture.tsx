@@ -2,9 +2,9 @@ import type { ComponentType, CSSProperties, ReactNode } from 'react';
 import { use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import { PicturePlace, useFit } from '../../../base/draw/useFit.ts';
 import { plainText } from '../../../../protocol/markup.ts';
-import { LEGIBLE_PX } from '../../../base/draw/fitText.ts';
-import { LeastType, LegibleType } from '../../../base/draw/shapes.tsx';
+import { LeastType } from '../../../base/draw/shapes.tsx';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
@@ -29,7 +29,7 @@ import { Facts } from './Facts.tsx';
 import { isStack } from './layout.ts';
 import { memoByValue } from './memoByValue.ts';
 import type { PathProps } from './PathProps.ts';
-import { LEAST_TYPE_MAX, PLANS, slideIn } from './plans.ts';
+import { LAYOUTS, LEAST_TYPE_MAX, PLANS } from './plans.ts';
 import { beatsOf, QUICK_TRAVEL_MS } from './steps.ts';
 import './path.css';
 import './pathMotion.css';
@@ -90,18 +90,15 @@ const Ground = memoByValue(
 /** The path of a request through the client's node. It renders once for each beat; CSS moves it. */
 export function PathPicture(props: PathProps) {
   const { t } = useTranslation('path');
-  const legible = use(LegibleType);
+  const { leastText } = use(PicturePlace);
   const { setting, request, later, dimmed, menus, onBackend, onRule, openRule } = props;
   const [figure, setFigure] = useState<HTMLElement | null>(null);
-  const box = useSize(figure);
-  const d = new Drawing(props.size === 'slide' ? { ...props, size: slideIn(box) } : props);
+  const { layout, scale } = useFit(useSize(figure), LAYOUTS[props.size], false);
+  const d = new Drawing({ ...props, size: layout.size });
   const { mode, node, service } = d.setting;
   const { width, height, large } = d.plan;
-  const scale = Math.min(box.width / width, box.height / height) || 1;
-  // In the small arrangements, notes that outgrow the ordinary text would overlap.
-  const wanted = Math.max(LEGIBLE_PX, Math.min(legible, d.plan.type.text * scale));
   // The box is measured in whole pixels, so the size is rounded up.
-  const least = Math.min(wanted / scale + 0.02, LEAST_TYPE_MAX);
+  const least = Math.min(leastText / scale + 0.02, Math.max(layout.smallestText, LEAST_TYPE_MAX));
   const beats = request && !d.quick ? beatsOf({ ...request, setting: d.setting }, later) : [];
   const captions = beats.map((b) => plainText(t(b.caption, b.params)));
   const resting = t('resting', { node: node.name, mode, service: service.name });

@@ -1,5 +1,4 @@
-import { LEGIBLE_PX } from '../../../base/draw/fitText.ts';
-import type { Point, Size } from '../../../base/kit/geometry.ts';
+import type { Point } from '../../../base/kit/geometry.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
 import type { Plan } from './Plan.ts';
 
@@ -212,8 +211,17 @@ export type PathSize = keyof typeof PLANS;
 /** Labels have room to grow to this size when the picture is scaled down. */
 export const LEAST_TYPE_MAX = 15.5;
 
-/** Returns the picture that takes the place of a slide in a box that is too narrow for its type. */
-export function slideIn({ width, height }: Size): PathSize {
-  if (width === 0 || width / SLIDE.width >= LEGIBLE_PX / LEAST_TYPE_MAX) return 'slide';
-  return width < Math.min(height, WIDE.width) ? 'upright' : 'wide';
-}
+const layoutOf = (size: PathSize, smallestText: number) => ({
+  size,
+  width: PLANS[size].width,
+  height: PLANS[size].height,
+  smallestText,
+});
+
+/** The layouts that each size may use. A slide's picture gives way to the smaller ones. */
+export const LAYOUTS = {
+  large: [layoutOf('large', 16)],
+  slide: [layoutOf('slide', 21.5), layoutOf('wide', 14.5), layoutOf('upright', 14.5)],
+  wide: [layoutOf('wide', 14.5)],
+  upright: [layoutOf('upright', 14.5)],
+};

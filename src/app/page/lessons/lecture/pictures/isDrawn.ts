@@ -2,12 +2,11 @@
 const WAITING = [
   '.skeleton',
   '.slide-picture:empty',
-  '.evidence-picture:empty',
-  '.slide-enlarged:empty',
+  '.picture-frame-parent:empty',
+  '.picture-frame-content:empty',
   '.dg:empty',
   '.rollout-picture:empty',
   '.sched-large:empty',
-  '.scene-stage:not(:has(> .stage-picture))',
 ].join();
 
 /** Returns whether the pictures in an element have all that they need. */

@@ -1,9 +1,9 @@
-import { use, useState } from 'react';
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../../../protocol/rollout.ts';
-import { LegibleType } from '../../../../base/draw/shapes.tsx';
+import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
+import { PicturePlace } from '../../../../base/draw/useFit.ts';
 import { rectAt } from '../../../../base/kit/geometry.ts';
-import { useSize } from '../../../../base/kit/useSize.ts';
 import { countsText } from '../counts.ts';
 import { CHART, WIDE_FROM } from './layout.ts';
 import { LimitsChart, TYPE } from './LimitsChart.tsx';
@@ -18,26 +18,24 @@ export function RolloutChart({
   readonly leastRows: number;
 }) {
   const { t } = useTranslation('rollout');
-  const [element, setElement] = useState<HTMLElement | null>(null);
-  const box = useSize(element);
-  const scale = Math.max(1, Math.min(use(LegibleType) / TYPE, box.height / CHART.least));
-  const [width, height] = [box.width / scale, Math.min(box.height / scale, CHART.most)];
+  const scaleMax = Math.max(1.1, use(PicturePlace).leastText / TYPE);
+  const layout = { width: 0, height: CHART.least, smallestText: TYPE, scaleMax };
   return (
-    <div className="rollout-picture" data-id="rollout" ref={setElement}>
-      {width > 0 && height > 0 && (
-        <svg
-          width={box.width}
-          height={height * scale}
-          viewBox={`0 0 ${width} ${height}`}
-          aria-hidden="true"
-        >
-          <LimitsChart
-            {...{ rollout, leastRows }}
-            rect={rectAt(1, 1, width - 2, height - 2)}
-            upright={width < WIDE_FROM}
-          />
-        </svg>
-      )}
+    <div className="rollout-picture" data-id="rollout">
+      <PictureFrame layouts={[{ ...layout, fills: 'room', labelsGrow: true }]} className="centring">
+        {({ room: { width, height: most } }) => {
+          const height = Math.min(most, CHART.most);
+          return (
+            <svg {...{ width, height }} aria-hidden="true">
+              <LimitsChart
+                {...{ rollout, leastRows }}
+                rect={rectAt(1, 1, width - 2, height - 2)}
+                upright={width < WIDE_FROM}
+              />
+            </svg>
+          );
+        }}
+      </PictureFrame>
       <ol className="sr" aria-label={t('columns')}>
         {rollout.columns.map((column) => (
           <li key={column.change ? column.revision : 'start'}>{countsText(column, false, t)}</li>

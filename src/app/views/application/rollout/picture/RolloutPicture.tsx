@@ -1,8 +1,9 @@
 import { use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../../../protocol/rollout.ts';
+import { PicturePlace } from '../../../../base/draw/useFit.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
-import { LeastType, LegibleType, Line, Text } from '../../../../base/draw/shapes.tsx';
+import { LeastType, Line, Text } from '../../../../base/draw/shapes.tsx';
 import { ServiceShape } from '../../../../base/draw/thingShapes.tsx';
 import { Button } from '../../../../base/kit/Button.tsx';
 import { lineThrough, rectAt, rectStyle } from '../../../../base/kit/geometry.ts';
@@ -75,7 +76,7 @@ function Heading({ rollout, stuck, layout }: PartProps) {
 function Drawing(props: PartProps) {
   const { t } = useTranslation('rollout');
   const { rollout, layout } = props;
-  const legible = use(LegibleType);
+  const { leastText } = use(PicturePlace);
   const { width, height, scale, upright, sets, wires } = layout;
   const { service } = rollout;
   const newest = sets.length > 1 && !upright ? sets.find(({ set }) => set.isNew)?.rect : undefined;
@@ -86,7 +87,7 @@ function Drawing(props: PartProps) {
       viewBox={`0 0 ${width} ${height}`}
       aria-hidden="true"
     >
-      <LeastType value={Math.min(legible / scale, LEAST_TYPE_MAX)}>
+      <LeastType value={Math.min(leastText / scale, LEAST_TYPE_MAX)}>
         <Heading {...props} />
         {sets.map((placed) => (
           <SetShape key={placed.set.key} {...{ placed, rollout, upright }} />

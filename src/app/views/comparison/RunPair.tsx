@@ -22,7 +22,7 @@ interface Props {
 }
 
 /** The pictures of one or two runs with their headings. It fills a flex column, except on a phone. */
-export function BeforeAfter({ heads, medium, direction, children }: Props) {
+export function RunPair({ heads, medium, direction, children }: Props) {
   const { t } = useTranslation('comparison');
   const names = useRunNames(heads);
   const [chosen, choose] = useState<number>();

@@ -1,0 +1,117 @@
+import type { ReactNode } from 'react';
+import { use, useLayoutEffect, useMemo, useState } from 'react';
+import type { Size } from '../kit/geometry.ts';
+import { pxProperties } from '../kit/pxProperties.ts';
+import { useSize } from '../kit/useSize.ts';
+import type { Fit, Layout } from './fitPicture.ts';
+import { fitPicture } from './fitPicture.ts';
+import { LeastType } from './shapes.tsx';
+import { PicturePlace, useFit } from './useFit.ts';
+import './pictureFrame.css';
+
+/** A layout, and what the frame may do with it. */
+export interface FramedLayout extends Layout {
+  /**
+   * Without it, the layout keeps its size and is centered. With `room`, it fills the box.
+   * `content` is HTML whose size is known only once it is drawn: it fills the box, and shrinks until it fits.
+   */
+  readonly fills?: 'room' | 'content' | undefined;
+  /** It has labels below `smallestText`, which have room to grow to that size if they would be illegible. */
+  readonly labelsGrow?: boolean;
+}
+
+interface Props<L extends FramedLayout> {
+  /** Without one, the frame fills its positioned parent. With an infinite height, it takes what it needs. */
+  readonly box?: Size | undefined;
+  /** From the fullest to the most compact. */
+  readonly layouts: readonly L[] | ((box: Size) => readonly L[]);
+  readonly className?: string;
+  readonly children: ReactNode | ((fit: Fit<L>) => ReactNode);
+}
+
+const SHRINKING = 0.94;
+/** Where it cannot scroll, content is cut off below this share of the legible size. */
+const SHRUNK_MIN = 0.4;
+
+function hasOverflow(root: Element): boolean {
+  return [root, ...root.querySelectorAll('*')].some(
+    (part) =>
+      (part.scrollHeight > part.clientHeight + 2 || part.scrollWidth > part.clientWidth + 2) &&
+      getComputedStyle(part).overflow.includes('auto'),
+  );
+}
+
+/** Returns the layout for a box, with a scale that shrinks step by step while its content overflows. */
+function useShrunk<L extends FramedLayout>(box: Size, all: readonly L[], content: Element | null) {
+  const place = use(PicturePlace);
+  const { layout, scale: first } = fitPicture(box, place, all);
+  const tried = [box.width, box.height, first].join();
+  const [shrunk, setShrunk] = useState({ tried, scale: first });
+  const scale = shrunk.tried === tried ? shrunk.scale : first;
+  const legible = place.leastText / layout.smallestText;
+  const stop = scale > legible || place.scrolls ? legible : legible * SHRUNK_MIN;
+  const next = layout.fills === 'content' ? Math.max(stop, scale * SHRINKING) : scale;
+  useLayoutEffect(() => {
+    if (!content || next >= scale) return undefined;
+    const check = (): void => void (hasOverflow(content) && setShrunk({ tried, scale: next }));
+    const observer = new MutationObserver(check);
+    observer.observe(content, { childList: true, subtree: true });
+    check();
+    return () => observer.disconnect();
+  }, [content, tried, scale, next]);
+  return { ...layout, scaleMax: scale };
+}
+
+function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
+  const { box, layouts, className = '', children } = props;
+  const [content, setContent] = useState<Element | null>(null);
+  const layout = useShrunk(box, typeof layouts === 'function' ? layouts(box) : layouts, content);
+  const fit = useFit(box, [layout]);
+  const { scale, room, overflows } = fit;
+  const { leastText, scrolls } = use(PicturePlace);
+  const inner = useMemo(
+    () => ({ leastText: leastText / scale, scrolls }),
+    [leastText, scale, scrolls],
+  );
+  const leastType = layout.labelsGrow ? Math.min(inner.leastText, layout.smallestText) : 0;
+  const isBounded = Number.isFinite(box.height);
+  const width = layout.fills ? room.width : layout.width;
+  const height = layout.fills && isBounded ? room.height : layout.height;
+  return (
+    <div
+      className="picture-frame"
+      data-overflows={overflows || undefined}
+      style={{ width: box.width, height: isBounded ? box.height : undefined }}
+    >
+      <div style={{ width: width * scale, height: height * scale }}>
+        <div
+          ref={setContent}
+          className={`picture-frame-content ${className}`}
+          data-fills={layout.fills}
+          style={{ width, height, scale: `${scale}`, ...pxProperties({ 'least-type': leastType }) }}
+        >
+          <PicturePlace value={inner}>
+            <LeastType value={leastType}>
+              {typeof children === 'function' ? children(fit) : children}
+            </LeastType>
+          </PicturePlace>
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** Draws a picture in the first of its layouts that is legible in a box, scaled to fit. */
+export function PictureFrame<L extends FramedLayout>({ box, ...props }: Props<L>) {
+  const [parent, setParent] = useState<HTMLElement | null>(null);
+  const measured = useSize(parent);
+  const size = box ?? measured;
+  const frame = size.width > 0 && size.height > 0 && <Fitted {...props} box={size} />;
+  return box ? (
+    frame
+  ) : (
+    <div className="picture-frame-parent" ref={setParent}>
+      {frame}
+    </div>
+  );
+}
