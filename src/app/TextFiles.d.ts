@@ -67,7 +67,7 @@ interface TextFiles {
   overTime: typeof import('./views/application/time/overTime.en.json');
   rollout: typeof import('./views/application/rollout/rollout.en.json');
   rules: typeof import('./views/traffic/rules/rules.en.json');
-  runPicture: typeof import('./page/experiments/pictures/runPicture.en.json');
+  runPicture: typeof import('./base/picture/runPicture.en.json');
   search: typeof import('./page/frame/search/search.en.json');
   security: typeof import('./views/application/request/security.en.json');
   sequence: typeof import('./panels/sequence/sequence.en.json');

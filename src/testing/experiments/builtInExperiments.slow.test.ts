@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { PictureFacts } from '../../app/page/experiments/pictures/PictureEntry.ts';
-import { readRunPicture } from '../../app/page/experiments/pictures/readRunPicture.ts';
+import type { PictureFacts } from '../../app/base/picture/PictureEntry.ts';
+import { readRunPicture } from '../../app/page/pictures/readRunPicture.ts';
 import { BUILT_IN_EXPERIMENTS } from '../../lessons/experiment/builtInExperiments.ts';
 import { SEEDS } from '../../lessons/experiment/compareRuns.ts';
 import { Comparison } from '../../lessons/experiment/Comparison.ts';

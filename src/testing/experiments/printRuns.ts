@@ -1,7 +1,7 @@
 // `npm run experiments`: runs experiments and prints their results. See `docs/contributing.md`.
 import { readdirSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { readRunPicture } from '../../app/page/experiments/pictures/readRunPicture.ts';
+import { readRunPicture } from '../../app/page/pictures/readRunPicture.ts';
 import { allChoices } from '../../lessons/experiment/choices.ts';
 import { SEEDS } from '../../lessons/experiment/compareRuns.ts';
 import type { Choices, Experiment } from '../../lessons/experiment/Experiment.ts';

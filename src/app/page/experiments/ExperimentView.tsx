@@ -14,7 +14,7 @@ import { ContinueButton } from './ContinueButton.tsx';
 import { plainWords } from './controlTexts.ts';
 import type { ExperimentProps } from './ExperimentProps.ts';
 import { Goal } from './Goal.tsx';
-import { pictureName } from './pictures/pictureTable.ts';
+import { pictureName } from '../pictures/pictureTable.ts';
 import { Question, useForm } from './Question.tsx';
 import { RealNote } from './RealNote.tsx';
 import { RunCaption } from './RunCaption.tsx';

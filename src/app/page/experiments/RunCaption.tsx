@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import type { ComparedRun } from '../../../lessons/experiment/ExperimentRun.ts';
 import { ExperimentText } from './ExperimentText.tsx';
-import { useRunSentence } from './pictures/loadPicture.ts';
-import type { PictureFacts } from './pictures/PictureEntry.ts';
+import { useRunSentence } from '../pictures/loadPicture.ts';
+import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
 
 interface Props {

@@ -8,10 +8,10 @@ import { useSize } from '../../base/kit/useSize.ts';
 import { TimeRuns } from '../../views/application/time/runs/lateTimeRuns.ts';
 import type { TimeRunsProps } from '../../views/application/time/runs/TimeRunsProps.ts';
 import { BeforeAfter } from '../../views/comparison/BeforeAfter.tsx';
-import { useRunSentence } from './pictures/loadPicture.ts';
-import type { PictureFacts } from './pictures/PictureEntry.ts';
-import { arrangementOf, hasPlayback, isTallBand } from './pictures/pictureTable.ts';
-import { RunPicture } from './pictures/RunPicture.tsx';
+import { useRunSentence } from '../pictures/loadPicture.ts';
+import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
+import { arrangementOf, hasPlayback, isTallBand } from '../pictures/pictureTable.ts';
+import { RunPicture } from '../pictures/RunPicture.tsx';
 import { PlayedCommands } from './PlayedCommands.tsx';
 
 interface Props extends Omit<TimeRunsProps, 'runs'> {

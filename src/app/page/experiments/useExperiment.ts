@@ -8,8 +8,8 @@ import { translate } from '../../base/kit/translate.ts';
 import { isChanged, mainControl, runSetting } from './controlTexts.ts';
 import type { ExperimentProps, FinishedRun } from './ExperimentProps.ts';
 import { beforeChoices, openingChoices } from './linkedChoices.ts';
-import { readRunPicture } from './pictures/readRunPicture.ts';
-import { preloadPicture } from './pictures/loadPicture.ts';
+import { readRunPicture } from '../pictures/readRunPicture.ts';
+import { preloadPicture } from '../pictures/loadPicture.ts';
 import type { Setup } from './Setup.ts';
 
 /** Keeps the chosen values of an experiment, and runs them against those of Before. */

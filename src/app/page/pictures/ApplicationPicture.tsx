@@ -7,19 +7,19 @@ import { nameInKey } from '../../views/application/diagram/layout/keys.ts';
 import { podNamed } from '../../views/application/followShown.ts';
 import { NothingApplied } from '../../views/application/NothingApplied.tsx';
 import { Reach } from '../../views/application/reach/Reach.tsx';
-import { Enlarged } from './Enlarged.tsx';
-import type { ViewProps } from './ViewProps.ts';
+import { Enlarged } from '../../base/picture/Enlarged.tsx';
+import type { ViewProps } from '../../base/picture/ViewProps.ts';
 import { SUBVIEWS } from '../../views/application/subviews.ts';
-import { StillPod } from './StillPod.tsx';
-import { PinnedApplication, StillDiagram } from './StillDiagram.tsx';
+import { StillPod } from '../../views/application/pod/StillPod.tsx';
+import { PinnedApplication, StillDiagram } from '../../views/application/still/StillDiagram.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { selectionOfKey } from '../../base/stores/selectedKey.ts';
-import { subjectKeys } from './applicationQuestions.ts';
-import { familyOf } from './objects/familyOf.ts';
-import { FittedPicture } from './objects/FittedPicture.tsx';
-import { OwnerRows } from './objects/OwnerRows.tsx';
-import './slideMatrix.css';
+import { subjectKeys } from '../../views/application/still/applicationQuestions.ts';
+import { familyOf } from '../../views/objects/familyOf.ts';
+import { FittedPicture } from '../../views/objects/FittedPicture.tsx';
+import { OwnerRows } from '../../views/objects/OwnerRows.tsx';
+import '../../views/application/reach/slideMatrix.css';
 
 function Inside({ step, slide, box }: ViewProps) {
   const { t } = useTranslation('pod');

@@ -8,9 +8,9 @@ import { Rules } from '../../views/traffic/rules/Rules.tsx';
 import { useServices } from '../../views/traffic/services/useServices.ts';
 import { questionOf } from '../../views/traffic/view/TrafficDriver.ts';
 import { useTraffic } from '../../views/traffic/view/trafficStore.ts';
-import { Enlarged } from './Enlarged.tsx';
-import { Pinned } from './Pinned.tsx';
-import type { ViewProps } from './ViewProps.ts';
+import { Enlarged } from '../../base/picture/Enlarged.tsx';
+import { Pinned } from '../../base/picture/Pinned.tsx';
+import type { ViewProps } from '../../base/picture/ViewProps.ts';
 import '../../views/traffic/services/serviceSlider.css';
 
 function pinsOf(traffic: Partial<ReturnType<typeof useTraffic.getState>>) {

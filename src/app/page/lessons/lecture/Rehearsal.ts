@@ -30,7 +30,7 @@ import { Stories } from '../../../base/story/Stories.ts';
 import type { Performed } from './evidence/withEvidence.ts';
 import { HOP_NAMES } from './hopNames.ts';
 import { readMeasure } from './measures.ts';
-import { readPicture } from '../../pictures/readPicture.ts';
+import { readPicture } from '../../../views/application/readPicture.ts';
 import { sceneSlides } from './sceneSlides.ts';
 import type { Slide } from './Slide.ts';
 import { ChapterNames } from './ChapterNames.ts';

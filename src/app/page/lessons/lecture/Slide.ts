@@ -4,7 +4,7 @@ import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
-import type { ViewFacts } from '../../pictures/ViewProps.ts';
+import type { ViewFacts } from '../../../base/picture/ViewProps.ts';
 import type { Evidence } from './evidence/Evidence.ts';
 
 /** What one press of the clicker shows. */

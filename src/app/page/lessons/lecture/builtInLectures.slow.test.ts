@@ -9,15 +9,15 @@ import { runExperiment } from '../../../../lessons/experiment/runExperiment.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import { experimentNamed, SUPPLIES } from '../../../../testing/experiments/experimentLab.ts';
 import { HostWorker } from '../../../../testing/experiments/HostWorker.ts';
-import { readRunPicture } from '../../experiments/pictures/readRunPicture.ts';
-import type { SceneFacts } from '../../experiments/pictures/scenes/SceneFacts.ts';
+import { readRunPicture } from '../../pictures/readRunPicture.ts';
+import type { SceneFacts } from '../../../base/picture/SceneFacts.ts';
 import { findPlace } from './findPlace.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import MANUAL from '../../../../docs/writing-lectures.md?raw';
 import type { LectureEntry } from './lectureList.ts';
 import { readEntry, useLectures } from './lectureList.ts';
-import { survivedBy } from '../../pictures/losses.ts';
+import { survivedBy } from '../../../base/picture/losses.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import type { Slide } from './Slide.ts';
 

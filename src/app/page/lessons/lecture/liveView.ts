@@ -5,19 +5,19 @@ import type {
   StepOf,
 } from '../../../../lessons/lecture/Lecture.ts';
 import type { ExperimentPicture } from '../../../../lessons/experiment/Experiment.ts';
-import type { ViewFields } from '../../pictures/ViewProps.ts';
+import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { fill } from '../../../../lessons/variables.ts';
 import { SCENES } from '../../../views/scenes/registry.ts';
 import { drawJourney } from '../../../views/application/request/requestStore.ts';
-import { filledPicture } from '../../pictures/filledPicture.ts';
+import { filledPicture } from '../../../base/picture/filledPicture.ts';
 import type { Slide } from './Slide.ts';
 import { navigate } from '../../../base/screen/navigate.ts';
 import { currentScreen } from '../../../base/screen/currentScreen.ts';
 import { FIRST_SCREEN, pickFields, viewFields } from '../../../base/screen/screenFields.ts';
 import type { Screen } from '../../../base/screen/Screen.ts';
 import type { Variables } from '../../../../lessons/variables.ts';
-import { timeSettingsOf } from '../../pictures/timeSettingsOf.ts';
+import { timeSettingsOf } from '../../../base/picture/timeSettingsOf.ts';
 
 /** Where the page shows the subject of each picture, if that is not the Cluster view. */
 const SCREENS: Partial<Record<PicturedStep['view'], Partial<Screen>>> = {

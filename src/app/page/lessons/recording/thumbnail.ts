@@ -8,7 +8,7 @@ import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useTraffic } from '../../../views/traffic/view/trafficStore.ts';
-import { readPicture } from '../../pictures/readPicture.ts';
+import { readPicture } from '../../../views/application/readPicture.ts';
 import { loadSlideTexts, photograph } from '../lecture/photograph.tsx';
 import { isDrawn } from '../lecture/pictures/isDrawn.ts';
 import { sceneSlides } from '../lecture/sceneSlides.ts';

@@ -3,7 +3,10 @@ import type { SendOrder } from '../../../../protocol/orders.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { kindNameOf } from '../../../base/story/objectKey.ts';
-import { connectedKeys, focusedApplication } from '../../pictures/focusedApplication.ts';
+import {
+  connectedKeys,
+  focusedApplication,
+} from '../../../views/application/still/focusedApplication.ts';
 import { namespaceInKey } from '../../../views/application/diagram/layout/keys.ts';
 import { useRequest } from '../../../views/application/request/requestStore.ts';
 import { useLoad } from '../../../views/application/load/loadStore.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isHidden } from '../../../pictures/hiddenCallouts.ts';
+import { isHidden } from '../../../../views/application/still/hiddenCallouts.ts';
 import { alignTables } from './alignTables.ts';
 import { changedLines } from './changedLines.ts';
 import type { Row, Source } from './Evidence.ts';

@@ -1,6 +1,6 @@
 import { Card } from '../../../../base/kit/Card.tsx';
 import { YamlLine } from '../../../../base/kit/YamlLine.tsx';
-import type { Remarks } from '../../../pictures/Remarks.ts';
+import type { Remarks } from '../../../../base/picture/Remarks.ts';
 
 const LINES_SHOWN = 12;
 

@@ -8,15 +8,15 @@ import type { Moment } from '../lectureCluster.ts';
 import { applyLine } from '../Rehearsal.ts';
 import type { Slide } from '../Slide.ts';
 import { EXCERPT, FileCard, fitsExcerpt, leavesRoom } from './FileCard.tsx';
-import { MemberRows } from '../../../pictures/MemberRows.tsx';
-import { ObjectTree } from '../../../pictures/ObjectTree.tsx';
-import { PickRows } from '../../../pictures/PickRows.tsx';
-import { ProfileTree } from '../../../pictures/ProfileTree.tsx';
-import type { Remarks } from '../../../pictures/Remarks.ts';
-import { RequestRows } from '../../../pictures/RequestRows.tsx';
-import { MapPicture } from '../../../pictures/MapPicture.tsx';
-import { SpokenStops } from '../../../pictures/SpokenStops.tsx';
-import { TerminalCard } from '../../../pictures/TerminalCard.tsx';
+import { MemberRows } from '../../../../views/controlplane/members/MemberRows.tsx';
+import { ObjectTree } from '../../../../views/objects/ObjectTree.tsx';
+import { PickRows } from '../../../../views/traffic/requests/PickRows.tsx';
+import { ProfileTree } from '../../../../views/objects/ProfileTree.tsx';
+import type { Remarks } from '../../../../base/picture/Remarks.ts';
+import { RequestRows } from '../../../../views/traffic/requests/RequestRows.tsx';
+import { MapPicture } from '../../../../views/cluster/MapPicture.tsx';
+import { SpokenStops } from '../../../../views/application/still/SpokenStops.tsx';
+import { TerminalCard } from '../../../../views/terminal/TerminalCard.tsx';
 import { Loading } from '../../../../base/kit/Loading.tsx';
 import { pin, pinFields } from '../../../../base/kit/pinnable.ts';
 import { useView } from '../../../../base/stores/viewStore.ts';
@@ -28,10 +28,10 @@ import { useTrafficTab } from '../../../../base/stores/trafficTab.ts';
 import { findSelection } from '../../../../base/stores/selectedKey.ts';
 import { ControlPlaneFolded } from '../../../../panels/canvas/useLayout.ts';
 import { load as loadControlPlane } from '../../../../views/controlplane/panel.ts';
-import { filledPicture } from '../../../pictures/filledPicture.ts';
-import { Enlarged } from '../../../pictures/Enlarged.tsx';
-import { Pinned } from '../../../pictures/Pinned.tsx';
-import type { ViewProps } from '../../../pictures/ViewProps.ts';
+import { filledPicture } from '../../../../base/picture/filledPicture.ts';
+import { Enlarged } from '../../../../base/picture/Enlarged.tsx';
+import { Pinned } from '../../../../base/picture/Pinned.tsx';
+import type { ViewProps } from '../../../../base/picture/ViewProps.ts';
 import { SlideChoices } from '../../../../base/screen/shownChoices.ts';
 import { useBackEnd } from '../../../../base/stores/raceStore.ts';
 import '../../../pictures/pictures.css';
@@ -39,7 +39,7 @@ import '../../../pictures/pictures.css';
 const RaceCard = late(
   withTexts(
     ['race', 'trafficView'],
-    async () => (await import('../../../pictures/RaceCard.tsx')).RaceCard,
+    async () => (await import('../../../../views/traffic/race/RaceCard.tsx')).RaceCard,
   ),
 );
 

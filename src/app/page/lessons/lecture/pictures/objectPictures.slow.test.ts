@@ -11,8 +11,8 @@ import texts from '../lecture.en.json';
 import { useLectures } from '../lectureList.ts';
 import { Rehearsal } from '../Rehearsal.ts';
 import type { Slide } from '../Slide.ts';
-import { ObjectTree } from '../../../pictures/ObjectTree.tsx';
-import { NamespaceRows } from '../../../pictures/objects/NamespaceRows.tsx';
+import { ObjectTree } from '../../../../views/objects/ObjectTree.tsx';
+import { NamespaceRows } from '../../../../views/objects/NamespaceRows.tsx';
 
 vi.mock('../../../../base/session/session.ts', () => ({ session: {} }));
 

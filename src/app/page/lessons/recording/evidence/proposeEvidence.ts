@@ -1,5 +1,5 @@
 import type { Finding } from '../../../../../protocol/problems.ts';
-import { calloutName, isOmitted } from '../../../pictures/hiddenCallouts.ts';
+import { calloutName, isOmitted } from '../../../../views/application/still/hiddenCallouts.ts';
 import type { Source } from '../../lecture/evidence/Evidence.ts';
 import type { RecordedAction } from '../Recording.ts';
 import { referenceTo, sourcesUntil } from './recordedEvidence.ts';

@@ -1,9 +1,0 @@
-import type { Application } from '../../../../../protocol/application.ts';
-import type { Finding } from '../../../../../protocol/problems.ts';
-import type { ViewFacts } from '../../../pictures/ViewProps.ts';
-
-/** The application at the end of a run. */
-export interface ApplicationFacts extends ViewFacts {
-  readonly application: Application;
-  readonly problems: readonly Finding[];
-}

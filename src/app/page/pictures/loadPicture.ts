@@ -1,0 +1,47 @@
+import i18next from 'i18next';
+import { useEffect, useReducer } from 'react';
+import { useTranslation } from 'react-i18next';
+import { loadTexts } from '../../base/i18n/loadTexts.ts';
+import { fetchLate, reportMissingPart, useRetries } from '../../base/kit/fetchLate.ts';
+import type { Picture, PictureFacts } from '../../base/picture/PictureEntry.ts';
+import { loadEntry, pictureName } from './pictureTable.ts';
+
+async function download(picture: Picture, language: string) {
+  const entry = await loadEntry(picture);
+  const [Drawing] = await Promise.all([entry.drawing(), loadTexts(language, entry.texts)]);
+  return { entry, Drawing };
+}
+
+const loaded = new Map<string, Awaited<ReturnType<typeof download>>>();
+
+const keyOf = (picture: Picture, language: string): string => `${pictureName(picture)} ${language}`;
+
+/** Loads a picture's code and texts. */
+export async function loadPicture(picture: Picture, language: string): Promise<void> {
+  loaded.set(keyOf(picture, language), await fetchLate(() => download(picture, language)));
+}
+
+/** Fetches a picture's code and texts while its run is computed. A failure is left to its first use. */
+export function preloadPicture(picture: Picture): void {
+  if (pictureName(picture) !== 'show:time')
+    loadPicture(picture, i18next.language).catch(() => undefined);
+}
+
+/** Returns a picture's entry and component, once they and their texts are loaded. */
+export function useLoadedPicture(picture: Picture | undefined) {
+  const { language } = useTranslation('faults').i18n;
+  const retries = useRetries();
+  const [, redraw] = useReducer((count: number) => count + 1, 0);
+  const found = picture && loaded.get(keyOf(picture, language));
+  useEffect(() => {
+    if (picture && !found) loadPicture(picture, language).then(redraw, reportMissingPart);
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- a retry repeats the download
+  }, [picture, found, language, retries]);
+  return found;
+}
+
+/** Returns what a run's picture shows as a sentence with markup, or '' while it loads. */
+export function useRunSentence(run: PictureFacts | undefined): string {
+  const found = useLoadedPicture(run?.picture);
+  return run && found ? found.entry.sentence(run.facts, run.picture) : '';
+}

@@ -1,0 +1,100 @@
+import { ArrowRight, Check, X } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { parseKey } from '../../../../protocol/keys.ts';
+import { accessOf } from '../../../panels/access/grants.ts';
+import { GrantTable } from '../../../panels/access/GrantTable.tsx';
+import { Panel } from '../../../base/picture/Panel.tsx';
+import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import type { AccessFacts } from './readAccess.ts';
+import './runAccess.css';
+
+const CHAINS_MAX = 3;
+
+function Link({ of }: { of: string }) {
+  const { t } = useTranslation('runPicture');
+  const { kind, namespace, name } = parseKey(of);
+  return (
+    <span className="surface">
+      {kind} <b translate="no">{name}</b>{' '}
+      <span className="dim">{namespace ? t('access.in', { namespace }) : t('access.cluster')}</span>
+    </span>
+  );
+}
+
+/** The bindings and roles from which a subject's permissions come. */
+function Chains({ subject, scopes }: { subject: string; scopes: AccessFacts['scopes'] }) {
+  const { t } = useTranslation('runPicture');
+  const grants = scopes.flatMap(({ cells }) => cells).flatMap((cell) => cell.grants);
+  const roles = [...new Map(grants.map(({ binding, role }) => [binding, role]))];
+  const arrow = <ArrowRight size={16} aria-hidden />;
+  if (roles.length === 0)
+    return (
+      <p className="permission-chain">
+        <Link of={subject} />
+        {arrow}
+        <span className="unbound">{t('access.unbound')}</span>
+      </p>
+    );
+  return roles.slice(0, CHAINS_MAX).map(([binding, role]) => (
+    <p key={binding} className="permission-chain">
+      <Link of={subject} />
+      {arrow}
+      <Link of={binding} />
+      {arrow}
+      <Link of={role} />
+    </p>
+  ));
+}
+
+function Permissions({ form, scopes }: AccessFacts) {
+  const { t } = useTranslation('runPicture');
+  return (
+    <table>
+      <thead>
+        <tr>
+          <th scope="col" className="dim">
+            {t('access:namespace')}
+          </th>
+          {scopes[0]!.cells.map(({ verb }) => (
+            <th key={verb} scope="col">
+              {verb} {form.resource}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {scopes.map(({ namespace, cells }) => (
+          <tr key={namespace}>
+            <th scope="row">{namespace || t('access.cluster')}</th>
+            {cells.map(({ verb, grants }) => {
+              const Icon = grants.length > 0 ? Check : X;
+              const isAsked = verb === form.verb && namespace === form.namespace;
+              return (
+                <td key={verb} data-allowed={grants.length > 0} data-asked={isAsked || undefined}>
+                  <Icon size={16} aria-hidden />{' '}
+                  {t(grants.length > 0 ? 'access.allowed' : 'access.forbidden')}
+                  {isAsked && <small>{t('access.asked')}</small>}
+                </td>
+              );
+            })}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Who may make a request, or what one subject may do and why. */
+export function RunAccess({ picture: { subject }, facts, box, size }: DrawingProps<AccessFacts>) {
+  const content = subject ? (
+    <div className="permissions">
+      <Chains subject={subject} scopes={facts.scopes} />
+      <Permissions {...facts} />
+    </div>
+  ) : (
+    <div className="access">
+      <GrantTable grants={facts.grants} asked={accessOf(facts.form).asked} />
+    </div>
+  );
+  return <Panel {...{ box, size }}>{() => content}</Panel>;
+}

@@ -1,0 +1,43 @@
+import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
+import { literals } from '../../../../protocol/markup.ts';
+import { translate } from '../../../base/kit/translate.ts';
+import { subjectKey } from '../../../panels/access/grants.ts';
+import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
+import { type AccessFacts, readAccess } from './readAccess.ts';
+
+const countSubjects = ({ grants }: AccessFacts): number =>
+  new Set(grants.map(({ subject }) => subjectKey(subject))).size;
+
+/** What RBAC allows. */
+export const entry: PictureEntry<AccessFacts> = {
+  texts: ['runPicture', 'access'],
+  read: readAccess,
+  values: (facts) => ({
+    allowed: Math.sign(facts.grants.length),
+    subjects: countSubjects(facts),
+    permissions: facts.scopes
+      .flatMap(({ cells }) => cells)
+      .filter(({ grants }) => grants.length > 0).length,
+  }),
+  sentence(facts, { subject }) {
+    const {
+      form,
+      grants: [grant],
+    } = facts;
+    const request = [form.verb, form.resource, form.name, form.namespace && `-n ${form.namespace}`]
+      .filter(Boolean)
+      .join(' ');
+    if (!subject)
+      return translate('runPicture:access.subjects', {
+        ...literals({ request }),
+        count: countSubjects(facts),
+      });
+    const values = literals({
+      request,
+      name: parseKey(subject).name,
+      binding: kindAndName(grant?.binding ?? ''),
+    });
+    return translate(grant ? 'runPicture:access.granted' : 'runPicture:access.denied', values);
+  },
+  drawing: async () => (await import('./RunAccess.tsx')).RunAccess,
+};

@@ -1,0 +1,71 @@
+import { parseKey } from '../../../../protocol/keys.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import { type AccessForm, useAccessForm } from '../../../base/stores/accessForm.ts';
+import { isSystem } from '../../../base/stores/isSystem.ts';
+import { accessOf, type Grant, isComponent, subjectKey } from '../../../panels/access/grants.ts';
+import type { PictureSource } from '../../../base/picture/PictureEntry.ts';
+
+/** A subject is also tested with these verbs, and in up to this many namespaces. */
+const VERBS = ['get', 'list', 'delete'];
+const NAMESPACES_MAX = 2;
+
+/** Returns a subject's key with those of the groups that it is always in. */
+function identitiesOf(subject: string): readonly string[] {
+  const { kind, namespace, name } = parseKey(subject);
+  const all = [subject, 'Group/system:authenticated'];
+  if (kind !== 'ServiceAccount') return all;
+  return [
+    ...all,
+    'Group/system:serviceaccounts',
+    `Group/system:serviceaccounts:${namespace}`,
+    `User/system:serviceaccount:${namespace}:${name}`,
+  ];
+}
+
+async function readGrants(
+  order: SendOrder,
+  form: AccessForm,
+  subject: string | undefined,
+): Promise<readonly Grant[]> {
+  const grants = await order({ ask: 'whoCan', access: accessOf(form).access });
+  return grants.filter((grant) =>
+    subject ? identitiesOf(subject).includes(subjectKey(grant.subject)) : !isComponent(grant),
+  );
+}
+
+/** Reads what a subject may do near the action that is asked about. The namespace '' is the whole cluster. */
+async function readScopes(order: SendOrder, form: AccessForm, subject: string) {
+  const { objects } = await order({ ask: 'scene', kinds: ['Namespace'] });
+  const own = objects
+    .flatMap(({ metadata }) => metadata?.name ?? [])
+    .filter((name) => !isSystem(name));
+  const names = [...new Set([form.namespace, parseKey(subject).namespace, ...own])].filter(Boolean);
+  const namespaces =
+    accessOf(form).kind?.namespaced === false ? [] : names.slice(0, NAMESPACES_MAX);
+  const verbs = [...new Set([...VERBS, form.verb])];
+  const readCell = async (namespace: string, verb: string) => ({
+    verb,
+    grants: await readGrants(order, { ...form, namespace, verb }, subject),
+  });
+  return Promise.all(
+    [...namespaces.sort(), ''].map(async (namespace) => ({
+      namespace,
+      cells: await Promise.all(verbs.map((verb) => readCell(namespace, verb))),
+    })),
+  );
+}
+
+/** Reads who may make the picture's request, or with a `subject`, what that subject may do. */
+export async function readAccess({ order, picture: { access, subject } }: PictureSource) {
+  const written = access ?? useAccessForm.getInitialState();
+  const form =
+    accessOf(written).kind?.namespaced === false ? { ...written, namespace: '' } : written;
+  return {
+    form,
+    grants: await readGrants(order, form, subject),
+    scopes: subject ? await readScopes(order, form, subject) : [],
+  };
+}
+
+/** The permissions at the end of a run. */
+export type AccessFacts = Awaited<ReturnType<typeof readAccess>>;

@@ -1,0 +1,8 @@
+import type { ReachCase, ReachMatrix } from '../../../../protocol/reach.ts';
+
+/** A namespace's connections, and the cases of the picture's `cell`. */
+export interface MatrixFacts {
+  readonly namespace: string;
+  readonly matrix: ReachMatrix;
+  readonly cases: readonly ReachCase[];
+}

@@ -1,0 +1,44 @@
+import type { ReachMatrix } from '../../../../protocol/reach.ts';
+import { cellAt } from './cellAt.ts';
+import { captionText, partyName } from './wording.ts';
+import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
+import { translateIn } from '../../../base/picture/translateIn.ts';
+import type { MatrixFacts } from './MatrixFacts.ts';
+
+function summarize({ rows, columns, cells }: ReachMatrix) {
+  const passages = rows.flatMap((from, i) =>
+    columns.flatMap((to, j) =>
+      from.role === 'outside' && to.role === 'outside'
+        ? []
+        : [[`${from.name || from.role}>${to.name || to.role}`, cells[i]![j]!.passage] as const],
+    ),
+  );
+  const dropped = passages.filter(([, passage]) => passage === 'dropped').length;
+  return { ...Object.fromEntries(passages), dropped, passing: passages.length - dropped };
+}
+
+/** The connections that NetworkPolicies allow. */
+export const entry: PictureEntry<MatrixFacts> = {
+  texts: ['runPicture', 'reach'],
+  async read({ order, picture: { namespace = 'default', cell } }) {
+    const matrix = await order({ ask: 'reach', namespace });
+    const cases =
+      cell && cellAt(matrix, cell) ? await order({ ask: 'reachCases', namespace, ...cell }) : [];
+    return { namespace, matrix, cases };
+  },
+  values: ({ matrix }, { cell }) => ({
+    ...summarize(matrix),
+    cell: (cell && cellAt(matrix, cell)?.passage) ?? 'none',
+  }),
+  sentence({ namespace, matrix, cases }, { cell }) {
+    const t = translateIn('reach');
+    if (matrix.rows.length === 0) return t('empty', { namespace });
+    const from = matrix.rows.find(({ key }) => key === cell?.from);
+    const to = matrix.columns.find(({ key }) => key === cell?.to);
+    if (from && to)
+      return captionText(t, cases, { from: partyName(t, from), to: partyName(t, to) });
+    const { dropped, passing } = summarize(matrix);
+    return t('runPicture:dropped', { dropped, all: dropped + passing });
+  },
+  drawing: async () => (await import('./RunMatrix.tsx')).RunMatrix,
+};

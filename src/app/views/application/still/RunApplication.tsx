@@ -1,0 +1,33 @@
+import { useWorded } from '../../../base/i18n/useWorded.ts';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { SpokenStops } from './SpokenStops.tsx';
+import { PinnedApplication, StillDiagram } from './StillDiagram.tsx';
+import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import { SpokenPods } from '../../../panels/canvas/SpokenPods.tsx';
+import type { ApplicationFacts } from './ApplicationFacts.ts';
+
+const PHONE_HEIGHT = 520;
+
+/** The diagram at the end of a run. */
+export function RunApplication({ picture, facts, box, size }: DrawingProps<ApplicationFacts>) {
+  const worded = useWorded();
+  const view = {
+    step: picture,
+    slide: facts,
+    box: size === 'phone' ? { ...box, height: PHONE_HEIGHT } : box,
+  };
+  return (
+    <>
+      <div className="slide-lab flex-column" style={view.box} inert>
+        <PinnedApplication {...view}>
+          <StillDiagram {...view} fills={size === 'slide'} />
+        </PinnedApplication>
+      </div>
+      {facts.journey && <SpokenStops stops={facts.journey.stops.slice(0, picture.stop)} />}
+      <p className="sr">
+        <RichText text={facts.problems.map(({ says }) => worded(says)).join(' ')} />
+      </p>
+      <SpokenPods />
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import type { Application } from '../../../../protocol/application.ts';
+import type { Journey } from '../../../../protocol/journey.ts';
+import { namespaceInKey } from '../diagram/layout/keys.ts';
+import type { ViewFacts, ViewFields } from '../../../base/picture/ViewProps.ts';
+
+/** Returns the keys of the objects that the diagram must not fold away. */
+export function neededKeys(step: ViewFields, journey: Journey | undefined): readonly string[] {
+  const stops = journey?.stops.map((stop) => stop.at) ?? [];
+  return [step.select, step.inside, step.subject, step.focus, ...stops].flatMap((key) => key || []);
+}
+
+/** Returns the keys of the objects that a diagram explains. With a request, it explains that instead. */
+export function subjectKeys({ view, select, light, stop }: ViewFields): readonly string[] {
+  return view === 'application' && !stop ? [select ?? [], light].flat() : [];
+}
+
+/** Returns the namespace that a picture expands, or ''. */
+export function shownNamespace(step: ViewFields, { service }: ViewFacts): string {
+  return step.namespace ?? service?.namespaces[0]!.name ?? '';
+}
+
+/** Returns the question for a picture's application. The view `service` has already read its own. */
+export function applicationQuestion(step: ViewFields, facts: ViewFacts) {
+  const names = [
+    shownNamespace(step, facts),
+    ...neededKeys(step, facts.journey).map(namespaceInKey),
+  ];
+  const open = [...new Set(names)].filter(Boolean);
+  return facts.service ? undefined : ({ ask: 'application', open, known: 0 } as const);
+}
+
+/** Returns the question for the workloads that have Pods of an old version, if there are any. */
+export function rolloutsQuestion(all: Application | undefined) {
+  const keys = (all?.namespaces ?? [])
+    .flatMap(({ workloads }) => workloads)
+    .flatMap(({ key, pods }) => (pods.every((pod) => pod.updated) ? [] : key));
+  return keys.length > 0 ? ({ ask: 'rollouts', keys } as const) : undefined;
+}

@@ -1,0 +1,28 @@
+import { quorumState, reachedVoters } from './isReached.ts';
+import { translate } from '../../base/kit/translate.ts';
+import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
+import type { ViewFields } from '../../base/picture/ViewProps.ts';
+import type { SendOrder } from '../../../protocol/orders.ts';
+import type { ControlPlaneFacts, ControlPlaneState } from './RunControlPlane.tsx';
+
+async function readState({ order }: { readonly order: SendOrder }): Promise<ControlPlaneState> {
+  return {
+    view: await order({ ask: 'controlPlane' }),
+    members: await order({ ask: 'memberStates' }),
+  };
+}
+
+function values({ view }: ControlPlaneFacts) {
+  const up = reachedVoters(view);
+  return { members: view.voters, quorum: view.quorum, up, spare: up - view.quorum };
+}
+
+/** The members of etcd, and whether they have a majority. */
+export const entry: PictureEntry<ControlPlaneFacts, ViewFields, ControlPlaneState> = {
+  texts: ['controlplane'],
+  begin: readState,
+  read: async (source) => ({ ...(await readState(source)), before: source.before }),
+  values,
+  sentence: (facts) => translate(`controlplane:quorum.${quorumState(facts.view)}`, values(facts)),
+  drawing: async () => (await import('./RunControlPlane.tsx')).RunControlPlane,
+};

@@ -1,0 +1,18 @@
+import type { LossRun } from '../../../../protocol/failover.ts';
+import { readLosses, survivedBy } from '../../../base/picture/losses.ts';
+import { translate } from '../../../base/kit/translate.ts';
+import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
+
+function values(runs: readonly LossRun[]) {
+  const run = runs.at(-1)!;
+  return { members: run.steps[0]!.members.length, quorum: run.quorum, tolerated: survivedBy(run) };
+}
+
+/** How many machines etcd can lose. The values are those of the last row. */
+export const entry: PictureEntry<readonly LossRun[]> = {
+  texts: ['lecture', 'runScene'],
+  read: ({ picture, order }) => readLosses(picture.members, order),
+  values,
+  sentence: (runs) => translate('runScene:members', values(runs)),
+  drawing: async () => (await import('./RunMembers.tsx')).RunMembers,
+};

@@ -1,0 +1,11 @@
+import { readLeg } from '../request/readRequest.ts';
+import { nameSteps } from '../../traffic/legs/name/nameSteps.ts';
+import { sceneEntry } from '../sceneDefinition.ts';
+
+/** The DNS lookup of the action's last request. */
+export const entry = sceneEntry({
+  texts: ['path', 'legs'],
+  read: ({ order, firstRow }) => readLeg(order, 'name', firstRow),
+  beats: (request) => nameSteps(request.lookup!).map(({ beat }) => beat),
+  drawing: async () => (await import('../request/drawingOfLeg.tsx')).drawingOfLeg('name'),
+});

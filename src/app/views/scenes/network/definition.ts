@@ -1,0 +1,11 @@
+import { readLeg } from '../request/readRequest.ts';
+import { networkSteps } from '../../traffic/legs/network/networkSteps.ts';
+import { sceneEntry } from '../sceneDefinition.ts';
+
+/** The interfaces that the action's last request passes. */
+export const entry = sceneEntry({
+  texts: ['path', 'legs'],
+  read: ({ order, firstRow }) => readLeg(order, 'network', firstRow),
+  beats: (request) => networkSteps(request).map(({ beat }) => beat),
+  drawing: async () => (await import('../request/drawingOfLeg.tsx')).drawingOfLeg('network'),
+});

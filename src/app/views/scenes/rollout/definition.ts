@@ -1,0 +1,29 @@
+import { COUNTS } from '../../application/rollout/counts.ts';
+import { rolloutBeat } from '../../application/rollout/rolloutBeat.ts';
+import { untilColumn } from '../../application/rollout/untilColumn.ts';
+import { readRollout } from './readRollout.ts';
+import { sceneEntry } from '../sceneDefinition.ts';
+
+/** The rollout that the action begins, with a beat for each change. */
+export const entry = sceneEntry({
+  texts: ['rollout'],
+  async read({ order, picture, beganAt, now }) {
+    const found = await readRollout(order, picture.select);
+    if (!found?.rollout.from.length) return undefined;
+    const us = (found.rollout.endedAt || now) - beganAt;
+    return us < 0 ? undefined : { ...found, seconds: Math.round(us / 1e6) };
+  },
+  beats: ({ rollout, stuck }) =>
+    rollout.columns.map((_, i, { length }) =>
+      rolloutBeat(untilColumn(rollout, i), stuck && i === length - 1),
+    ),
+  values: ({ rollout: { columns, endedAt }, stuck, seconds }) => ({
+    seconds,
+    state: endedAt > 0 ? 'done' : stuck ? 'stuck' : 'running',
+    fewestReady: Math.min(...columns.map(({ old, updated }) => old + updated)),
+    mostPods: Math.max(
+      ...columns.map((column) => COUNTS.reduce((sum, count) => sum + column[count], 0)),
+    ),
+  }),
+  drawing: async () => (await import('./RunRollout.tsx')).RunRollout,
+});

@@ -1,0 +1,74 @@
+import type { ComponentType } from 'react';
+import { literals } from '../../../protocol/markup.ts';
+import type { TextNamespace } from '../../base/kit/translate.ts';
+import { translate } from '../../base/kit/translate.ts';
+import { beatNames, uniqueBeatNames } from '../../base/stores/beatNames.ts';
+import type { Beat, Scene } from '../../base/stores/Scene.ts';
+import type {
+  PictureEntry,
+  PictureFacts,
+  PictureSource,
+  SceneFields,
+} from '../../base/picture/PictureEntry.ts';
+import type { BeatProps, SceneFacts } from '../../base/picture/SceneFacts.ts';
+
+interface SceneReader<Facts> {
+  readonly texts: readonly TextNamespace[];
+  /** Resolves to undefined if nothing has happened that the scene shows. */
+  readonly read: (source: PictureSource<SceneFields>) => Promise<Facts | undefined>;
+  readonly beats: (facts: Facts) => readonly Beat[];
+  /** The beats that show the result best, if the last does not. The first that a run has is used. */
+  readonly results?: readonly string[];
+  readonly values?: (facts: Facts) => PictureFacts['values'];
+  readonly drawing: () => Promise<ComponentType<BeatProps<Facts>>>;
+}
+
+/** Loads the drawing of a scene that fills any box. */
+export async function largeOf<Facts>(sceneOf: (facts: Facts) => Scene) {
+  return (await import('./sceneDrawings.tsx')).drawingOfScene(sceneOf);
+}
+
+/** Returns the entry of a scene. A control can change which beats there are, so missing ones are skipped. */
+export function sceneEntry<Facts>(
+  reader: SceneReader<Facts>,
+): PictureEntry<SceneFacts<Facts>, SceneFields> {
+  return {
+    texts: ['runScene', ...reader.texts],
+    async read(source) {
+      const { picture, output } = source;
+      const found = await reader.read(source);
+      const beats = found ? reader.beats(found) : [];
+      const chosen = beatNames(beats).flatMap((name, i) =>
+        picture.beats?.includes(name) ? i : [],
+      );
+      const played = chosen.length > 0 ? chosen : [...beats.keys()];
+      const names = uniqueBeatNames(beats);
+      const result = (picture.beat ? [picture.beat] : reader.results)?.find((name) =>
+        names.includes(name),
+      );
+      const resting = result ? names.indexOf(result) : (played.at(-1) ?? 0);
+      return { found, beats, played, resting, output };
+    },
+    values: ({ found, beats }) => ({
+      lastBeat: beatNames(beats).at(-1) ?? 'none',
+      ...(found && reader.values?.(found)),
+    }),
+    sentence({ beats, resting }) {
+      const beat = beats[resting];
+      return beat ? translate(beat.caption, literals(beat.params)) : translate('runScene:nothing');
+    },
+    async drawing() {
+      const [{ withBeats }, Drawing] = await Promise.all([
+        import('./sceneDrawings.tsx'),
+        reader.drawing(),
+      ]);
+      return withBeats(Drawing);
+    },
+  };
+}
+
+declare global {
+  interface TextFiles {
+    runScene: typeof import('../../base/picture/runScene.en.json');
+  }
+}

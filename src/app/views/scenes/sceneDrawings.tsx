@@ -1,0 +1,78 @@
+import type { ComponentType } from 'react';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { literals } from '../../../protocol/markup.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
+import { RichText } from '../../base/kit/RichText.tsx';
+import { IsCopied } from '../../base/stores/motion.ts';
+import type { Beat, Scene } from '../../base/stores/Scene.ts';
+import type { DrawingProps, SceneFields } from '../../base/picture/PictureEntry.ts';
+import type { BeatProps, SceneFacts } from '../../base/picture/SceneFacts.ts';
+import { SceneFrame } from '../../base/picture/SceneFrame.tsx';
+
+type Props<Facts> = DrawingProps<SceneFacts<Facts>, SceneFields>;
+
+/** Some beats have no duration of their own, because a view stops at them. */
+const BEAT_MS_MIN = 1800;
+
+const durationOf = (beat: Beat): number => Math.max(beat.ms, BEAT_MS_MIN);
+
+function totalOf({ beats, played }: SceneFacts<unknown>): number {
+  return played.reduce((sum, i) => sum + durationOf(beats[i]!), 0);
+}
+
+/** Returns the index of the beat that is playing, if any. Of two runs, the longer one reports the end. */
+function usePlayedBeat({ facts, other, plays = 0, onPlayEnd }: Props<unknown>): number | undefined {
+  const [place, setPlace] = useState({ plays, step: 0 });
+  if (place.plays !== plays) setPlace({ plays, step: 0 });
+  const index = plays > 0 ? facts.played[place.step] : undefined;
+  const beat = facts.beats[index ?? -1];
+  const end = useEffectEvent(() => {
+    if (!other || totalOf(facts) >= totalOf(other)) onPlayEnd?.();
+  });
+  useEffect(() => {
+    if (beat)
+      return pageClock.after(durationOf(beat), () => setPlace({ ...place, step: place.step + 1 }));
+    if (place.plays > 0) end();
+    return undefined;
+  }, [beat, place]);
+  return index;
+}
+
+/** Returns a drawing that rests on a scene's result, and plays its beats with their sentences. */
+export function withBeats<Facts>(Drawing: ComponentType<BeatProps<Facts>>) {
+  return function RunScene(props: Props<Facts>) {
+    const { t } = useTranslation('runScene');
+    const { facts, other, box, size } = props;
+    const index = usePlayedBeat(props);
+    const beat = facts.beats[index ?? -1];
+    if (!facts.found)
+      return (
+        <div className="run-scene-absent">
+          <p>{t('nothing')}</p>
+          <samp>{facts.output}</samp>
+        </div>
+      );
+    const caption = beat && <RichText text={t(beat.caption, literals(beat.params))} />;
+    return (
+      <SceneFrame {...{ size, caption }}>
+        <IsCopied value={!beat}>
+          <Drawing
+            facts={facts.found}
+            other={other?.found}
+            beat={index ?? facts.resting}
+            {...{ box, size }}
+          />
+        </IsCopied>
+      </SceneFrame>
+    );
+  };
+}
+
+/** Returns a drawing that shows a scene as a presentation does. */
+export function drawingOfScene<Facts>(sceneOf: (facts: Facts) => Scene) {
+  return function LargeScene({ facts, beat }: BeatProps<Facts>) {
+    const { Large } = useMemo(() => sceneOf(facts), [facts]);
+    return Large && <Large beat={beat} />;
+  };
+}

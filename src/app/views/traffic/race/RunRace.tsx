@@ -1,0 +1,56 @@
+import { useEffect, useEffectEvent, useRef } from 'react';
+import { clamp } from '../../../base/kit/geometry.ts';
+import { IsCopied } from '../../../base/stores/motion.ts';
+import { RaceRow } from './RaceRow.tsx';
+import { ResultTable } from './ResultTable.tsx';
+import { axisEnd, runners } from './runners.ts';
+import { useRaceClock } from './useRaceClock.ts';
+import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import type { SettingFacts } from '../readSetting.ts';
+import './raceRow.css';
+import '../runTraffic.css';
+
+/** The size that the rows need, em, and the range of their type, px. */
+const ROWS = { width: 60, height: 10.8 };
+const FONT = { least: 14, most: 20 };
+
+function Rows({
+  facts: { setting, count },
+  box,
+  plays = 0,
+  onPlayEnd,
+}: DrawingProps<SettingFacts>) {
+  const root = useRef<HTMLDivElement>(null);
+  const all = runners(count.services, 'iptables-legacy');
+  const axisUs = axisEnd('iptables-legacy');
+  const { running } = useRaceClock(root, axisUs);
+  const end = useEffectEvent(() => onPlayEnd?.());
+  useEffect(() => {
+    if (plays > 0 && !running) end();
+  }, [plays, running]);
+  const fitting = Math.floor(Math.min(box.width / ROWS.width, box.height / ROWS.height));
+  return (
+    <div
+      style={{ fontSize: clamp(fitting, FONT.least, FONT.most) }}
+      ref={root}
+      className="run-race"
+      data-id="race"
+    >
+      {all.map((runner) => (
+        <div key={runner.mode} data-chosen={runner.mode === setting.mode || undefined}>
+          <RaceRow {...{ runner, axisUs }} grown={false} faults={undefined} />
+        </div>
+      ))}
+      <ResultTable all={all} faults={undefined} />
+    </div>
+  );
+}
+
+/** All modes on the same axis in every run, with the cluster's own marked. The action starts the race. */
+export function RunRace(props: DrawingProps<SettingFacts>) {
+  return (
+    <IsCopied value={!props.plays}>
+      <Rows key={props.plays} {...props} />
+    </IsCopied>
+  );
+}

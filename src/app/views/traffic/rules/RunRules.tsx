@@ -1,0 +1,24 @@
+import type { ExplainedGroup, RulesAnswer } from '../../../../protocol/networkAnswers.ts';
+import { NodeRules } from './NodeRules.tsx';
+import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import { SceneFrame } from '../../../base/picture/SceneFrame.tsx';
+import './rules.css';
+import '../runTraffic.css';
+
+/** A node's rules, and the lines that are shown. */
+export interface RulesFacts {
+  readonly node: string;
+  readonly rules: RulesAnswer;
+  readonly groups: readonly ExplainedGroup[];
+}
+
+/** The rules as a list that scrolls. */
+export function RunRules({ facts, size }: DrawingProps<RulesFacts>) {
+  return (
+    <SceneFrame size={size}>
+      <section className="run-rules rule-body fills" aria-label={facts.node}>
+        <NodeRules {...facts} search="" chosen={undefined} />
+      </section>
+    </SceneFrame>
+  );
+}
