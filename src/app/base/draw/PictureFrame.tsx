@@ -14,17 +14,21 @@ export interface FramedLayout extends Layout {
   /**
    * Without it, the layout keeps its size and is centered. With `room`, it fills the box.
    * `content` is HTML whose size is known only once it is drawn: it fills the box, and shrinks until it fits.
+   * A `list` is cut off instead.
    */
-  readonly fills?: 'room' | 'content' | undefined;
+  readonly fills?: 'room' | 'content' | 'list' | undefined;
   /** It has labels below `smallestText`, which have room to grow to that size if they would be illegible. */
   readonly labelsGrow?: boolean;
 }
 
 interface Props<L extends FramedLayout> {
-  /** Without one, the frame fills its positioned parent. With an infinite height, it takes what it needs. */
+  /** Without one, the frame fills its positioned parent. With an infinite height, it takes what it needs.
+   * If the picture overflows, the frame grows, and its parent should scroll. */
   readonly box?: Size | undefined;
   /** From the fullest to the most compact. */
   readonly layouts: readonly L[] | ((box: Size) => readonly L[]);
+  /** Content that has shrunk is fitted anew when this changes. */
+  readonly about?: string;
   readonly className?: string;
   readonly children: ReactNode | ((fit: Fit<L>) => ReactNode);
 }
@@ -42,10 +46,11 @@ function hasOverflow(root: Element): boolean {
 }
 
 /** Returns the layout for a box, with a scale that shrinks step by step while its content overflows. */
-function useShrunk<L extends FramedLayout>(box: Size, all: readonly L[], content: Element | null) {
+function useShrunk<L extends FramedLayout>({ box, layouts, about }: Props<L> & { box: Size }, content: Element | null) {
+  const all = typeof layouts === 'function' ? layouts(box) : layouts;
   const place = use(PicturePlace);
   const { layout, scale: first } = fitPicture(box, place, all);
-  const tried = [box.width, box.height, first].join();
+  const tried = [box.width, box.height, first, about].join();
   const [shrunk, setShrunk] = useState({ tried, scale: first });
   const scale = shrunk.tried === tried ? shrunk.scale : first;
   const legible = place.leastText / layout.smallestText;
@@ -63,9 +68,9 @@ function useShrunk<L extends FramedLayout>(box: Size, all: readonly L[], content
 }
 
 function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
-  const { box, layouts, className = '', children } = props;
+  const { box, className = '', children } = props;
   const [content, setContent] = useState<Element | null>(null);
-  const layout = useShrunk(box, typeof layouts === 'function' ? layouts(box) : layouts, content);
+  const layout = useShrunk(props, content);
   const fit = useFit(box, [layout]);
   const { scale, room, overflows } = fit;
   const { leastText, scrolls } = use(PicturePlace);
@@ -76,18 +81,20 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
   const leastType = layout.labelsGrow ? Math.min(inner.leastText, layout.smallestText) : 0;
   const isBounded = Number.isFinite(box.height);
   const width = layout.fills ? room.width : layout.width;
-  const height = layout.fills && isBounded ? room.height : layout.height;
+  // Content without a limit keeps its own height.
+  const height = (layout.fills && isBounded ? room.height : layout.height) || undefined;
   return (
     <div
-      className="picture-frame"
+      className={`picture-frame ${className}`}
       data-overflows={overflows || undefined}
-      style={{ width: box.width, height: isBounded ? box.height : undefined }}
+      style={{ width: box.width, minHeight: isBounded ? box.height : undefined }}
     >
-      <div style={{ width: width * scale, height: height * scale }}>
+      <div style={{ width: width * scale, height: height && height * scale }}>
         <div
           ref={setContent}
-          className={`picture-frame-content ${className}`}
+          className="picture-frame-content"
           data-fills={layout.fills}
+          data-flows={!height || undefined}
           style={{ width, height, scale: `${scale}`, ...pxProperties({ 'least-type': leastType }) }}
         >
           <PicturePlace value={inner}>

@@ -37,9 +37,9 @@ export interface DrawingProps<Facts, Fields = ViewFields> {
   readonly facts: Facts;
   /** The facts of the run that it is compared with, for a common scale. */
   readonly other: Facts | undefined;
-  /** On a phone the height is only a suggestion: a drawing takes what it needs. */
+  /** On a phone the height is infinite: a drawing takes what it needs. */
   readonly box: Size;
-  /** Text should be at least 14 px on a page, 12 px on a phone and 20 px on a slide. */
+  /** `PicturePlace` says how large its text must be. */
   readonly size: 'page' | 'phone' | 'slide';
   /** Raising it plays a picture that has beats, and 0 stops it. */
   readonly plays?: number | undefined;

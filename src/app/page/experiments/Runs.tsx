@@ -1,6 +1,8 @@
 import type { ComponentProps } from 'react';
 import { useState } from 'react';
 import type { ComparisonState } from '../../../lessons/experiment/ExperimentRun.ts';
+import { PicturePlace } from '../../base/draw/useFit.ts';
+import { PLACES } from '../../base/draw/fitPicture.ts';
 import type { ExperimentPicture } from '../../../lessons/experiment/Experiment.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
@@ -20,11 +22,12 @@ interface Props extends Omit<TimeRunsProps, 'runs'> {
 }
 
 function FittedRun(props: Omit<ComponentProps<typeof RunPicture>, 'box'>) {
-  const { facts, other, plays = 0, onPlayEnd } = props;
+  const { facts, other, size, plays = 0, onPlayEnd } = props;
   const [room, setRoom] = useState<HTMLElement | null>(null);
+  const { width, height } = useSize(room);
   return (
     <div ref={setRoom} className="experiment-run">
-      <RunPicture {...props} box={useSize(room)} />
+      <PicturePlace value={PLACES[size === 'slide' ? 'slide' : 'page']}><RunPicture {...props} box={{ width, height: size === 'phone' ? Infinity : height }} /></PicturePlace>
       {plays > 0 && !hasPlayback(facts.picture) && (
         <PlayedCommands output={facts.output} other={other?.output ?? ''} onEnd={onPlayEnd} />
       )}

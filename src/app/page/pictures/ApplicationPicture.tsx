@@ -1,5 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { Loading } from '../../base/kit/Loading.tsx';
+import { panelLayouts } from '../../base/picture/panelLayouts.ts';
+import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { ownNamespaces } from '../../views/application/applicationStatus.ts';
 import { useApplication } from '../../base/stores/applicationStore.ts';
@@ -7,7 +9,6 @@ import { nameInKey } from '../../views/application/diagram/layout/keys.ts';
 import { podNamed } from '../../views/application/followShown.ts';
 import { NothingApplied } from '../../views/application/NothingApplied.tsx';
 import { Reach } from '../../views/application/reach/Reach.tsx';
-import { Enlarged } from '../../base/picture/Enlarged.tsx';
 import type { ViewProps } from '../../base/picture/ViewProps.ts';
 import { SUBVIEWS } from '../../views/application/subviews.ts';
 import { StillPod } from '../../views/application/pod/StillPod.tsx';
@@ -17,7 +18,7 @@ import { useProblems } from '../../base/stores/problemStore.ts';
 import { selectionOfKey } from '../../base/stores/selectedKey.ts';
 import { subjectKeys } from '../../views/application/still/applicationQuestions.ts';
 import { familyOf } from '../../views/objects/familyOf.ts';
-import { FittedPicture } from '../../views/objects/FittedPicture.tsx';
+import { ObjectsBox } from '../../views/objects/ObjectsBox.tsx';
 import { OwnerRows } from '../../views/objects/OwnerRows.tsx';
 import '../../views/application/reach/slideMatrix.css';
 
@@ -29,9 +30,9 @@ function Inside({ step, slide, box }: ViewProps) {
   if (!pod)
     return <p className="empty-state slide-absent">{t('gone', { name: nameInKey(key) })}</p>;
   return (
-    <Enlarged box={box} wideFrom={680}>
-      {(size) => <StillPod pod={slide.successor ?? pod} size={size} />}
-    </Enlarged>
+    <PictureFrame box={box} layouts={panelLayouts(680)}>
+      {({ room }) => <StillPod pod={slide.successor ?? pod} size={room} />}
+    </PictureFrame>
   );
 }
 
@@ -50,9 +51,9 @@ function DiagramOrOwners(props: ViewProps) {
   if (!family || problems.some(({ at }) => at === key)) return <StillDiagram {...props} fills />;
   const remarks = new Map([['CronJob', family.top?.detail]]);
   return (
-    <FittedPicture>
+    <ObjectsBox box={props.box} at={slide.at}>
       <OwnerRows families={[family]} others={[]} light={[subject.uid]} {...{ remarks, slide }} />
-    </FittedPicture>
+    </ObjectsBox>
   );
 }
 
@@ -63,33 +64,29 @@ function Body(props: ViewProps) {
   // This picture has a layout for slides, so it is scaled only if it does not fit.
   if (step.show === 'time')
     return (
-      <Enlarged box={box} wideFrom={box.width} isList={step.table === true}>
+      <PictureFrame box={box} layouts={panelLayouts(box.width, step.table ? 'list' : 'content')}>
         <SUBVIEWS.time subject={step.subject ?? ''} />
-      </Enlarged>
+      </PictureFrame>
     );
   if (step.show && step.show !== 'workers' && step.show !== 'matrix' && step.show !== 'pod') {
     const Subview = SUBVIEWS[step.show];
     return (
-      <Enlarged
-        box={box}
-        wideFrom={step.show === 'access' ? 540 : 860}
-        isList={step.choices?.components === true}
-      >
+      <PictureFrame box={box} layouts={panelLayouts(step.show === 'access' ? 540 : 860, step.choices?.components ? 'list' : 'content')}>
         <Subview subject={step.subject ?? ''} />
-      </Enlarged>
+      </PictureFrame>
     );
   }
   if (isEmpty && !step.namespace)
     return (
-      <Enlarged box={box}>
+      <PictureFrame box={box} layouts={panelLayouts(720)}>
         <NothingApplied />
-      </Enlarged>
+      </PictureFrame>
     );
   if (step.show === 'matrix')
     return (
-      <Enlarged box={box} wideFrom={step.cell ? cellWidth(box) : 720}>
+      <PictureFrame box={box} layouts={panelLayouts(step.cell ? cellWidth(box) : 720)}>
         <Reach />
-      </Enlarged>
+      </PictureFrame>
     );
   return <DiagramOrOwners {...props} />;
 }

@@ -1,4 +1,6 @@
 import { parseKey } from '../../../protocol/keys.ts';
+import { panelLayouts } from '../../base/picture/panelLayouts.ts';
+import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { pinFields } from '../../base/kit/pinnable.ts';
 import { useAsked } from '../../base/session/useAsked.ts';
@@ -8,7 +10,6 @@ import { Rules } from '../../views/traffic/rules/Rules.tsx';
 import { useServices } from '../../views/traffic/services/useServices.ts';
 import { questionOf } from '../../views/traffic/view/TrafficDriver.ts';
 import { useTraffic } from '../../views/traffic/view/trafficStore.ts';
-import { Enlarged } from '../../base/picture/Enlarged.tsx';
 import { Pinned } from '../../base/picture/Pinned.tsx';
 import type { ViewProps } from '../../base/picture/ViewProps.ts';
 import '../../views/traffic/services/serviceSlider.css';
@@ -34,15 +35,15 @@ export function TrafficPicture({ step, slide, box }: ViewProps) {
   if (step.view === 'path') return setting && <PathPicture size="slide" {...{ setting, count }} />;
   if (step.view === 'rules')
     return (
-      <Enlarged box={box} wideFrom={860} isList>
+      <PictureFrame box={box} layouts={panelLayouts(860, 'list')}>
         <Rules node={kind === 'Node' ? fullName : setting?.node.name} />
-      </Enlarged>
+      </PictureFrame>
     );
   return (
     <Pinned pins={pinsOf({ parties, setting })}>
-      <Enlarged box={box} wideFrom={step.choices?.figures ? 620 : 900}>
+      <PictureFrame box={box} layouts={panelLayouts(step.choices?.figures ? 620 : 900)}>
         <LoadTab />
-      </Enlarged>
+      </PictureFrame>
     </Pinned>
   );
 }

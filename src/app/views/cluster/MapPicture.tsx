@@ -1,10 +1,10 @@
 import { use, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
 import { NARROW_BELOW } from '../../base/graph/grid.ts';
 import { FITTING_H } from '../../base/graph/MachineInput.ts';
 import type { Size } from '../../base/kit/geometry.ts';
-import { Scaled } from '../../base/kit/Scaled.tsx';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -34,6 +34,7 @@ interface Props extends Emphasis, Size {
 
 /** The heights at which the map is laid out before it is enlarged, and the part of its control plane. */
 const HEIGHT = { least: 323, most: 410, withShelf: 470, controlPlane: 110 };
+const LABELS = { smallestText: 13, labelsGrow: true };
 const UPRIGHT_WIDTH = 366;
 /** The height that the map needs for each further row in a tank, of which the tanks get only a part. */
 const ROW_H = 1.9 * FITTING_H;
@@ -97,13 +98,13 @@ export function MapPicture(props: Props) {
       style={{ width }}
     >
       <div aria-hidden={hidesRoles} ref={map}>
-        <Scaled size={layout} box={box}>
+        <PictureFrame box={box} layouts={[{ width: layout.width, height: layout.height, ...LABELS }]}>
           <SubjectPods value={isSubject}>
             <StillMap layout={layout} hop={hop}>
               <AddOns l={layout} named={[...parts, ...light]} />
             </StillMap>
           </SubjectPods>
-        </Scaled>
+        </PictureFrame>
       </div>
       {below > 0 && (
         <ul className="part-remarks" style={{ height: below }}>

@@ -20,9 +20,9 @@ export function RunCluster({ picture, facts: slide, box, size }: DrawingProps<Cl
   return (
     <>
       <div className="run-room" style={room} inert={view === 'cluster'}>
-        {view === 'objects' && <ObjectTree {...{ cluster, light, remarks, slide }} />}
+        {view === 'objects' && <ObjectTree {...{ cluster, light, remarks, slide }} box={room} />}
         {view === 'profiles' && (
-          <ProfileTree moment={{ cluster, profiles: slide.profiles }} {...{ slide, remarks }} />
+          <ProfileTree moment={{ cluster, profiles: slide.profiles }} {...{ slide, remarks }} box={room} />
         )}
         {view === 'cluster' && (
           <ControlPlaneFolded value={show === 'workers'}>

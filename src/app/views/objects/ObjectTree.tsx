@@ -1,7 +1,8 @@
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { Size } from '../../base/kit/geometry.ts';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
 import { BasicObjects } from './BasicObjects.tsx';
-import { FittedPicture } from './FittedPicture.tsx';
+import { ObjectsBox } from './ObjectsBox.tsx';
 import { OwnerRows } from './OwnerRows.tsx';
 import { ownershipOf, OWNING, podsIn } from './ownership.ts';
 import { WorkloadsOnNodes } from './WorkloadsOnNodes.tsx';
@@ -11,6 +12,7 @@ import type { Remarks } from '../../base/picture/Remarks.ts';
 const MATRIX_MAX = 5;
 
 interface Props {
+  readonly box: Size;
   readonly cluster: ClusterView;
   /** The kinds that are lit. */
   readonly light: readonly string[];
@@ -40,8 +42,8 @@ function Arrangement({ cluster, light, remarks, slide }: Props) {
 /** The user's objects. The kinds that have remarks choose the arrangement: by namespace, by node or by owner. */
 export function ObjectTree(props: Props) {
   return (
-    <FittedPicture>
+    <ObjectsBox box={props.box} at={props.slide.at}>
       <Arrangement {...props} />
-    </FittedPicture>
+    </ObjectsBox>
   );
 }

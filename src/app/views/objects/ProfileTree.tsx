@@ -1,9 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { ProfileRow } from '../../../protocol/profiles.ts';
+import type { Size } from '../../base/kit/geometry.ts';
 import { shortName } from '../../base/kit/shortName.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
-import { FittedPicture } from './FittedPicture.tsx';
+import { ObjectsBox } from './ObjectsBox.tsx';
 import { NamespaceRows } from './NamespaceRows.tsx';
 import { NAME_MAX } from './parts.tsx';
 import type { Remarks } from '../../base/picture/Remarks.ts';
@@ -41,6 +42,7 @@ function Profile({ profile }: { profile: ProfileRow }) {
 }
 
 interface Props {
+  readonly box: Size;
   readonly moment: { readonly cluster: ClusterView; readonly profiles: readonly ProfileRow[] };
   readonly slide: ViewFacts;
   readonly remarks: Remarks;
@@ -49,15 +51,16 @@ interface Props {
 /** The lecture's profile beside another of the visitor's. With remarks, their namespaces and what is in them. */
 export function ProfileTree({
   moment: { profiles, cluster },
-  slide: { listed = [] },
+  slide: { listed = [], at },
   remarks,
+  box,
 }: Props) {
   const shown = [profiles.find((p) => p.open), profiles.find((p) => !p.open)];
   const names = (shown[0]?.namespaces ?? [])
     .map(({ name }) => name)
     .filter((name) => remarks.has(name));
   return (
-    <FittedPicture>
+    <ObjectsBox box={box} at={at}>
       {names.length > 0 ? (
         <NamespaceRows {...{ names, listed, remarks }} pods={[...cluster.pods.values()]} />
       ) : (
@@ -65,6 +68,6 @@ export function ProfileTree({
           {shown.map((profile) => profile && <Profile key={profile.name} profile={profile} />)}
         </ul>
       )}
-    </FittedPicture>
+    </ObjectsBox>
   );
 }

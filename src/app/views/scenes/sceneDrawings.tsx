@@ -8,7 +8,6 @@ import { IsCopied } from '../../base/stores/motion.ts';
 import type { Beat, Scene } from '../../base/stores/Scene.ts';
 import type { DrawingProps, SceneFields } from '../../base/picture/PictureEntry.ts';
 import type { BeatProps, SceneFacts } from '../../base/picture/SceneFacts.ts';
-import { SceneFrame } from '../../base/picture/SceneFrame.tsx';
 
 type Props<Facts> = DrawingProps<SceneFacts<Facts>, SceneFields>;
 
@@ -55,7 +54,7 @@ export function withBeats<Facts>(Drawing: ComponentType<BeatProps<Facts>>) {
       );
     const caption = beat && <RichText text={t(beat.caption, literals(beat.params))} />;
     return (
-      <SceneFrame {...{ size, caption }}>
+      <div className="run-scene" data-resting={caption ? undefined : ''}><div className="run-scene-stage">
         <IsCopied value={!beat}>
           <Drawing
             facts={facts.found}
@@ -64,7 +63,7 @@ export function withBeats<Facts>(Drawing: ComponentType<BeatProps<Facts>>) {
             {...{ box, size }}
           />
         </IsCopied>
-      </SceneFrame>
+      </div><output data-id="scene/beat">{caption}</output></div>
     );
   };
 }

@@ -1,9 +1,12 @@
 import { Card } from '../../base/kit/Card.tsx';
+import { useFit } from '../../base/draw/useFit.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 
-/** The card's padding, and the greatest and least size of its type, px. */
+/** The card's padding, px. */
 const PADDING = { x: 54, y: 42 };
-const TYPE = { most: 30, least: 16, leastUpright: 12 };
+const TYPE_MAX = 30;
+/** The characters at which lines may wrap. */
+const COLUMNS = [Infinity, 112, 96, 80, 64, 48];
 const LINE_HEIGHT = 1.4;
 
 /** Commands and what they printed, as large as they fit. */
@@ -17,14 +20,15 @@ export function TerminalCard({
   lit: readonly number[];
 }) {
   const lines = output.split('\n');
-  const columns = Math.max(...lines.map((line) => line.length));
-  const fitting = Math.min(
-    (2 * (box.width - PADDING.x)) / columns,
-    (box.height - PADDING.y) / lines.length / LINE_HEIGHT,
-  );
-  const fontSize = Math.floor(
-    Math.max(box.width < 700 ? TYPE.leastUpright : TYPE.least, Math.min(TYPE.most, fitting)),
-  );
+  const longest = Math.max(1, ...lines.map((line) => line.length));
+  const layouts = COLUMNS.map((most) => ({
+    width: Math.min(longest, most) / 2,
+    height: LINE_HEIGHT * lines.reduce((sum, { length }) => sum + (Math.ceil(length / most) || 1), 0),
+    smallestText: 1,
+    scaleMax: TYPE_MAX,
+  }));
+  const room = { width: box.width - PADDING.x, height: box.height - PADDING.y };
+  const fontSize = Math.floor(useFit(room, layouts).scale);
   return (
     <Card
       as="pre"

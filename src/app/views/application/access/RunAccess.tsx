@@ -1,9 +1,10 @@
 import { ArrowRight, Check, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
+import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { accessOf } from '../../../panels/access/grants.ts';
 import { GrantTable } from '../../../panels/access/GrantTable.tsx';
-import { Panel } from '../../../base/picture/Panel.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import type { AccessFacts } from './readAccess.ts';
 import './runAccess.css';
@@ -96,5 +97,5 @@ export function RunAccess({ picture: { subject }, facts, box, size }: DrawingPro
       <GrantTable grants={facts.grants} asked={accessOf(facts.form).asked} />
     </div>
   );
-  return <Panel {...{ box, size }}>{() => content}</Panel>;
+  return <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">{content}</PictureFrame>;
 }

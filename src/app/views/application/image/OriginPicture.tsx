@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ImageOrigin } from '../../../../protocol/imageOrigin.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { clamp, rectAt, rectStyle, type Size } from '../../../base/kit/geometry.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
-import { contentOf, crateOf } from './contentOf.ts';
-import { type Slot, tagAround } from './layout/Plan.ts';
+import { type Content, contentOf, crateOf } from './contentOf.ts';
+import { type Plan, type Slot, tagAround } from './layout/Plan.ts';
 import { tallPlan } from './layout/tallPlan.ts';
 import { widePlan } from './layout/widePlan.ts';
 import { OriginDrawing } from './OriginDrawing.tsx';
@@ -20,8 +21,10 @@ const WIDE_FROM = 740;
 const TALL_WIDTH = { least: 360, most: 560 };
 /** The room for the head above the tall picture, px. */
 const TALL_HEAD_MAX = 90;
-/** In a low room, as above the terminal, the picture shrinks this far before it scrolls. */
-const SCALE_MIN = 0.62;
+/** The room for the head above the band. */
+const LOW_HEAD = 96;
+/** The sizes to which the labels of each plan have room to grow. */
+const LABELS = { wide: 19, low: 20, tall: 16 };
 /** The width of the image's name, px, and the most letters of its repository. */
 const NAME = { width: 244, letters: 58 };
 
@@ -32,8 +35,8 @@ interface Props {
   readonly origin: ImageOrigin;
   readonly room: Size;
   readonly controls?: Controls;
-  /** Draws a band that fits its room, for comparing two pictures. */
-  readonly isLow?: boolean;
+  /** It is one of an experiment's runs, whose heading names the setting. */
+  readonly isRun?: boolean;
   readonly isOnSlide?: boolean;
 }
 
@@ -83,23 +86,15 @@ function Head({ origin, controls }: Required<Pick<Props, 'origin' | 'controls'>>
   );
 }
 
-/** Where an image comes from: the computer, the registry, and each node's cache and Pods. */
-export function OriginPicture({ origin, room, controls = {}, ...props }: Props) {
+interface PlannedProps {
+  readonly plan: Plan;
+  readonly content: Content;
+  readonly controls: Controls;
+  readonly head: ReactNode;
+}
+
+function Planned({ plan, content, controls, head }: PlannedProps) {
   const { t } = useTranslation('origin');
-  const content = contentOf(origin, t);
-  // A public image needs no computer, so on a slide the band has room for the head, and larger type.
-  const hasSideHead =
-    props.isOnSlide && room.width >= WIDE_FROM && !content.computer && !origin.secret;
-  const isLow = props.isLow ?? hasSideHead;
-  const isWide = isLow || room.width >= WIDE_FROM;
-  const plan = isWide
-    ? (isLow ? lowPlan : widePlan)(content, t)
-    : tallPlan(content, clamp(room.width, TALL_WIDTH.least, TALL_WIDTH.most), t);
-  const { width, height } = plan.size;
-  // A slide cannot scroll.
-  const tallMost = props.isOnSlide ? Math.min(1, room.height / (height + TALL_HEAD_MAX)) : 1;
-  const most = isWide ? Math.max(isLow ? 0 : SCALE_MIN, (room.height - 1) / height) : tallMost;
-  const head = <Head {...{ origin, controls }} />;
   const slot = (name: Slot, children: ReactNode, isDone?: boolean) =>
     plan.slots[name] && (
       <div
@@ -112,15 +107,9 @@ export function OriginPicture({ origin, room, controls = {}, ...props }: Props) 
       </div>
     );
   return (
-    <div
-      className="origin-picture"
-      data-layout={isWide ? 'wide' : 'tall'}
-      style={{ width, zoom: Math.min(room.width / width, most) }}
-    >
-      {!isWide && head}
       <div className="origin-plan">
         <OriginDrawing plan={plan} />
-        {hasSideHead ? <div className="origin-side">{head}</div> : slot('head', head)}
+        {slot('head', head)}
         {slot('build', controls.build)}
         {slot(
           'push',
@@ -136,12 +125,48 @@ export function OriginPicture({ origin, room, controls = {}, ...props }: Props) 
         {slot(
           'pods',
           <>
-            {(isWide || controls.pods) && <b>{t('pods')}</b>}
+            {(plan.size.width > TALL_WIDTH.most || controls.pods) && <b>{t('pods')}</b>}
             {controls.pods}
           </>,
         )}
         <OriginList {...content} />
       </div>
-    </div>
+  );
+}
+
+/** Where an image comes from: the computer, the registry, and each node's cache and Pods. */
+export function OriginPicture({ origin, room, controls = {}, isRun, isOnSlide }: Props) {
+  const { t } = useTranslation('origin');
+  const content = contentOf(origin, t);
+  const head = <Head {...{ origin, controls }} />;
+  const layoutOf = (name: keyof typeof LABELS, plan: Plan, above = 0) => {
+    const { width, height } = plan.size;
+    const labels = { smallestText: LABELS[name], labelsGrow: true };
+    return { name, plan, above, width, height: height + above, ...labels };
+  };
+  if (room.width < WIDE_FROM && !(isRun && Number.isFinite(room.height))) {
+    const plan = tallPlan(content, clamp(room.width, TALL_WIDTH.least, TALL_WIDTH.most), t);
+    const height = isOnSlide ? room.height - TALL_HEAD_MAX : Infinity;
+    return (
+      <div className="origin-picture" data-layout="tall">
+        {head}
+        <PictureFrame box={{ ...room, height }} layouts={[{ ...layoutOf('tall', plan), scaleMax: 1 }]}>
+          <Planned {...{ plan, content, controls, head }} />
+        </PictureFrame>
+      </div>
+    );
+  }
+  const layouts = [layoutOf('wide', widePlan(content, t))];
+  // The band has no room for controls.
+  if (isRun || isOnSlide) layouts.push(layoutOf('low', lowPlan(content, t), isRun ? 0 : LOW_HEAD));
+  return (
+    <PictureFrame box={{ ...room, height: room.height - 1 }} layouts={layouts}>
+      {({ layout: { plan, above } }) => (
+        <div className="origin-picture" data-layout="wide">
+          {above > 0 && <div style={{ height: above }}>{head}</div>}
+          <Planned {...{ plan, content, controls, head }} />
+        </div>
+      )}
+    </PictureFrame>
   );
 }

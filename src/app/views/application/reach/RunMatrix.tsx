@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { Matrix } from './Matrix.tsx';
-import { Panel } from '../../../base/picture/Panel.tsx';
+import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import type { MatrixFacts } from './MatrixFacts.ts';
@@ -13,8 +14,8 @@ export function RunMatrix({ picture, facts, other = facts, box, size }: DrawingP
   const { matrix, namespace } = facts;
   if (matrix.rows.length === 0) return <Unpictured sentence={t('empty', { namespace })} />;
   return (
-    <Panel {...{ box, size }}>
-      {() => <Matrix {...{ matrix, namespace }} chosen={picture.cell} compared={other.matrix} />}
-    </Panel>
+    <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">
+      <Matrix {...{ matrix, namespace }} chosen={picture.cell} compared={other.matrix} />
+    </PictureFrame>
   );
 }

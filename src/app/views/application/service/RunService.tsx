@@ -1,7 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { ServicePicture } from './ServicePicture.tsx';
-import { LowPicture } from './WidePicture.tsx';
+import { lowLayout, LowPicture } from './WidePicture.tsx';
 import { captionOf } from './wording.ts';
 import { absentSentence } from '../../../base/picture/absentSentence.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
@@ -18,7 +19,7 @@ export function RunService({
   if (!access) return <Unpictured sentence={absentSentence(picture.subject)} />;
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
-  if (size !== 'phone') return <LowPicture access={access} room={box} />;
+  if (size !== 'phone') return <PictureFrame box={box} layouts={[lowLayout(access)]}><LowPicture access={access} /></PictureFrame>;
   const way = access.callers.entrance ? 'entrance' : 'service';
   return <ServicePicture {...{ access, way }} problems={[]} room={box} />;
 }

@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { Size } from '../../../base/kit/geometry.ts';
-import { Scaled } from '../../../base/kit/Scaled.tsx';
 import { Callout } from './Callout.tsx';
+import { causeOf } from './causeOf.ts';
 import { NarrowPicture, narrowSize } from './NarrowPicture.tsx';
-import { croppedSize, WIDE, WidePicture } from './WidePicture.tsx';
+import { croppedSize, lowLayout, LowPicture, WIDE, WidePicture } from './WidePicture.tsx';
 import { seenAlong, type Way } from './wording.ts';
 import './service.css';
 
-/** At this scale the wide picture fits above a laptop's terminal. In a lower room it scrolls. */
-const SCALE_MIN = 0.58;
+const LABELS = { smallestText: 21, labelsGrow: true };
 const NARROW_SCALE_MAX = 1.2;
 
 /** A narrower room shows one way at a time, px. */
@@ -28,31 +28,34 @@ interface Props {
 }
 
 /** Draws who can reach a Service. Its controls appear only within `Actions`. */
-export function ServicePicture({
-  access,
-  problems,
-  room: { width, height },
-  way,
-  tools,
-  isOnSlide,
-}: Props) {
+export function ServicePicture({ access, problems, room, way, tools, isOnSlide }: Props) {
   const callout = <Callout access={seenAlong(access, way)} problems={problems} />;
-  const wide = isOnSlide ? croppedSize(access) : WIDE;
-  if (!way)
+  if (way) {
+    const scaleMax = isOnSlide ? 1 : NARROW_SCALE_MAX;
+    const layout = { ...narrowSize(access, way), ...LABELS, scaleMax };
     return (
-      <Scaled size={wide} box={{ width, height: Math.max(height, wide.height * SCALE_MIN) }}>
-        <WidePicture {...{ access, callout, tools }} size={wide} />
-      </Scaled>
+      <>
+        {callout}
+        <PictureFrame box={{ ...room, height: Infinity }} layouts={[layout]}>
+          <NarrowPicture {...{ access, way }} />
+        </PictureFrame>
+        {tools}
+      </>
     );
-  const size = narrowSize(access, way);
-  const scale = Math.min(isOnSlide ? 1 : NARROW_SCALE_MAX, width / size.width);
+  }
+  const size = isOnSlide ? croppedSize(access) : WIDE;
+  // The band has no controls, no callout and no tunnel.
+  const mayBeLow = isOnSlide && !causeOf(access) && !access.callers.forward;
+  const layouts = [{ ...size, ...LABELS, isLow: false }, ...(mayBeLow ? [lowLayout(access)] : [])];
   return (
-    <>
-      {callout}
-      <Scaled size={size} box={{ width, height: size.height * scale }}>
-        <NarrowPicture {...{ access, way }} />
-      </Scaled>
-      {tools}
-    </>
+    <PictureFrame box={room} layouts={layouts}>
+      {({ layout }) =>
+        layout.isLow ? (
+          <LowPicture access={access} />
+        ) : (
+          <WidePicture {...{ access, callout, tools, size }} />
+        )
+      }
+    </PictureFrame>
   );
 }

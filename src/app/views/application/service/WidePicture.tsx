@@ -302,19 +302,30 @@ export function WidePicture({
   );
 }
 
-/** The same picture as a band with one Pod, so that two fit above each other. It scales to its room. */
-export function LowPicture({ access: whole, room }: Props & { room: Size }) {
+function withOnePod(access: ServiceAccess): ServiceAccess {
+  const backend = tellingBackend(access);
+  return { ...access, backends: backend ? [backend] : [] };
+}
+
+/** Returns the layout of `LowPicture`. */
+export function lowLayout(access: ServiceAccess) {
+  const [, plug] = plugPlace(slotsOf(withOnePod(access))[0]!);
+  const isCrowded = plug > ROWS.numbers || access.policies.length > 0;
+  const height = (access.callers.entrance ? 560 : isCrowded ? 406 : 382) - LOW.top;
+  return { width: WIDE.width - 20, height, smallestText: 22, labelsGrow: true, isLow: true };
+}
+
+/** The same picture as a band with one Pod, so that two fit above each other. */
+export function LowPicture({ access: whole }: Props) {
   const { t } = useTranslation('serviceAccess');
-  const backend = tellingBackend(whole);
-  const access = { ...whole, backends: backend ? [backend] : [] };
+  const access = withOnePod(whole);
   const slot = slotsOf(access)[0]!;
   const y = ROWS.numbers;
-  const isCrowded = plugPlace(slot)[1] > y || access.policies.length > 0;
-  const height = (access.callers.entrance ? 560 : isCrowded ? 406 : 382) - LOW.top;
+  const { width, height } = lowLayout(whole);
   const wall = (x: number, inset: number) =>
-    rectAt(x, LOW.top + inset, WIDE.width - 20 - inset - x, height - 2 * inset);
+    rectAt(x, LOW.top + inset, width - inset - x, height - 2 * inset);
   return (
-    <svg className="expose-picture" {...room} viewBox={`0 ${LOW.top} ${WIDE.width - 20} ${height}`}>
+    <svg className="expose-picture" {...{ width, height }} viewBox={`0 ${LOW.top} ${width} ${height}`}>
       <Walls
         width={6}
         rects={[wall(INTERNET.wall, 3), wall(NODES.wall, 9), wall(CLUSTER.wall, 16)]}
@@ -342,7 +353,7 @@ export function LowPicture({ access: whole, room }: Props & { room: Size }) {
       />
       <Plug {...slot} isFirst />
       <Backend {...slot} />
-      <MorePods count={access.podCount - (backend?.count ?? 0)} at={[970, 208]} />
+      <MorePods count={access.podCount - (slot.backend?.count ?? 0)} at={[970, 208]} />
       <EntranceWay access={access} />
     </svg>
   );

@@ -1,15 +1,16 @@
 import type { LossRun } from '../../../../protocol/failover.ts';
+import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { SceneFrame } from '../../../base/picture/SceneFrame.tsx';
 import { MemberRows } from './MemberRows.tsx';
 
 /** The view `members`. */
-export function RunMembers({ facts, size }: DrawingProps<readonly LossRun[]>) {
+export function RunMembers({ facts, box, size }: DrawingProps<readonly LossRun[]>) {
   return (
-    <SceneFrame size={size}>
+    <PictureFrame box={box} layouts={fluidLayouts(size)}>
       <div className="run-rows">
         <MemberRows runs={facts} isBefore={false} />
       </div>
-    </SceneFrame>
+    </PictureFrame>
   );
 }

@@ -2,7 +2,6 @@ import { useTranslation } from 'react-i18next';
 import type { LoadPeriod } from '../../../../protocol/load.ts';
 import { LoadChart } from './LoadChart.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { SceneFrame } from '../../../base/picture/SceneFrame.tsx';
 import '../runTraffic.css';
 
 /** The periods of a load that have requests, and the cluster's number of Services. */
@@ -12,12 +11,12 @@ export interface LoadFacts {
 }
 
 /** The chart of response times. Two runs have the same scale. */
-export function RunLoad({ facts, other, size }: DrawingProps<LoadFacts>) {
+export function RunLoad({ facts, other }: DrawingProps<LoadFacts>) {
   const { t } = useTranslation('runScene');
   if (facts.periods.length === 0) return <p className="run-scene-absent">{t('nothing')}</p>;
   return (
-    <SceneFrame size={size}>
+    <div className="run-scene run-scene-stage" data-resting="">
       <LoadChart {...facts} compared={other?.periods} runs={false} />
-    </SceneFrame>
+    </div>
   );
 }

@@ -93,7 +93,7 @@ export function PathPicture(props: PathProps) {
   const { leastText } = use(PicturePlace);
   const { setting, request, later, dimmed, menus, onBackend, onRule, openRule } = props;
   const [figure, setFigure] = useState<HTMLElement | null>(null);
-  const { layout, scale } = useFit(useSize(figure), LAYOUTS[props.size], false);
+  const { layout, scale } = useFit(useSize(figure), LAYOUTS[props.size ?? 'large'], false);
   const d = new Drawing({ ...props, size: layout.size });
   const { mode, node, service } = d.setting;
   const { width, height, large } = d.plan;

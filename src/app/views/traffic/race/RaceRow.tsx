@@ -36,14 +36,16 @@ function Bar({ runner, axisUs, grown }: Omit<Props, 'faults'>) {
     return part === 'rules' && !beside ? t('slower', { us }) : '';
   };
   const shownUs = Math.min(total, BREAK_AT * axisUs);
+  // The break shortens the longest part, so that the others keep their labels.
+  const broken = shownUs < total && PARTS.reduce((a, b) => (runner[b] > runner[a] ? b : a));
   return (
     <>
       <div
-        className={shownUs < total ? 'race-bar broken' : 'race-bar'}
+        className="race-bar"
         style={{ width: `${(100 * shownUs) / axisUs}%` }}
       >
         {PARTS.filter((part) => runner[part] >= 1).map((part) => (
-          <i key={part} className={part} style={{ width: `${(100 * runner[part]) / shownUs}%` }}>
+          <i key={part} className={part === broken ? `${part} broken` : part} style={{ width: `${(100 * runner[part]) / shownUs}%` }}>
             <span>{label(part)}</span>
           </i>
         ))}

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
-import { clamp } from '../../../base/kit/geometry.ts';
 import { IsCopied } from '../../../base/stores/motion.ts';
+import { useFit } from '../../../base/draw/useFit.ts';
 import { RaceRow } from './RaceRow.tsx';
 import { ResultTable } from './ResultTable.tsx';
 import { axisEnd, runners } from './runners.ts';
@@ -10,9 +10,9 @@ import type { SettingFacts } from '../readSetting.ts';
 import './raceRow.css';
 import '../runTraffic.css';
 
-/** The size that the rows need, em, and the range of their type, px. */
-const ROWS = { width: 60, height: 10.8 };
-const FONT = { least: 14, most: 20 };
+/** The size that the rows need, em. In a narrow box, each takes several lines. */
+const ROWS = { width: 60, height: 10.2, smallestText: 1, scaleMax: 20 };
+const NARROW_ROWS = { width: 24, height: 20, smallestText: 1, scaleMax: 14 };
 
 function Rows({
   facts: { setting, count },
@@ -28,10 +28,10 @@ function Rows({
   useEffect(() => {
     if (plays > 0 && !running) end();
   }, [plays, running]);
-  const fitting = Math.floor(Math.min(box.width / ROWS.width, box.height / ROWS.height));
+  const { scale } = useFit(box, [ROWS, NARROW_ROWS]);
   return (
     <div
-      style={{ fontSize: clamp(fitting, FONT.least, FONT.most) }}
+      style={{ fontSize: Math.floor(scale) }}
       ref={root}
       className="run-race"
       data-id="race"

@@ -1,18 +1,19 @@
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
+import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { PickRows } from './PickRows.tsx';
 import { RequestRows } from './RequestRows.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { remarksOf } from '../../../base/picture/remarksOf.ts';
-import { SceneFrame } from '../../../base/picture/SceneFrame.tsx';
 
 /** The views `requests` and `picks`. */
-export function RunRequests({ facts, picture, size }: DrawingProps<readonly RequestPath[]>) {
+export function RunRequests({ facts, picture, box, size }: DrawingProps<readonly RequestPath[]>) {
   const Rows = picture.view === 'picks' ? PickRows : RequestRows;
   return (
-    <SceneFrame size={size}>
+    <PictureFrame box={box} layouts={fluidLayouts(size)}>
       <div className="run-rows">
         <Rows requests={facts} remarks={remarksOf(picture)} isBefore={false} />
       </div>
-    </SceneFrame>
+    </PictureFrame>
   );
 }

@@ -1,7 +1,6 @@
 import type { ExplainedGroup, RulesAnswer } from '../../../../protocol/networkAnswers.ts';
 import { NodeRules } from './NodeRules.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { SceneFrame } from '../../../base/picture/SceneFrame.tsx';
 import './rules.css';
 import '../runTraffic.css';
 
@@ -13,12 +12,12 @@ export interface RulesFacts {
 }
 
 /** The rules as a list that scrolls. */
-export function RunRules({ facts, size }: DrawingProps<RulesFacts>) {
+export function RunRules({ facts }: DrawingProps<RulesFacts>) {
   return (
-    <SceneFrame size={size}>
+    <div className="run-scene run-scene-stage" data-resting="">
       <section className="run-rules rule-body fills" aria-label={facts.node}>
         <NodeRules {...facts} search="" chosen={undefined} />
       </section>
-    </SceneFrame>
+    </div>
   );
 }

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import type { LectureStep } from '../../../../../lessons/lecture/Lecture.ts';
+import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
 import type { Size } from '../../../../base/kit/geometry.ts';
-import { Scaled } from '../../../../base/kit/Scaled.tsx';
 import type { Evidence } from './Evidence.ts';
 import { EvidenceCard } from './EvidenceCard.tsx';
 import { isBetterApart, layOutEvidence } from './layOutEvidence.ts';
@@ -72,9 +72,9 @@ export function PictureWithEvidence({
           </PictureWithEvidence>
         </div>
       ) : (
-        <Scaled size={size} box={picture}>
+        <PictureFrame box={picture} layouts={[{ ...size, smallestText: 20 }]}>
           <div className="evidence-picture">{children(size)}</div>
-        </Scaled>
+        </PictureFrame>
       )}
       <div
         className="evidence-cards"

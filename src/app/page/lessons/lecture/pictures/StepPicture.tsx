@@ -1,5 +1,7 @@
 import { use, useMemo } from 'react';
 import type { Chapter, PicturedStep } from '../../../../../lessons/lecture/Lecture.ts';
+import { panelLayouts } from '../../../../base/picture/panelLayouts.ts';
+import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
 import { fill } from '../../../../../lessons/variables.ts';
 import { withTexts } from '../../../../base/i18n/withTexts.ts';
 import { late } from '../../../../base/kit/late.tsx';
@@ -29,7 +31,6 @@ import { findSelection } from '../../../../base/stores/selectedKey.ts';
 import { ControlPlaneFolded } from '../../../../panels/canvas/useLayout.ts';
 import { load as loadControlPlane } from '../../../../views/controlplane/panel.ts';
 import { filledPicture } from '../../../../base/picture/filledPicture.ts';
-import { Enlarged } from '../../../../base/picture/Enlarged.tsx';
 import { Pinned } from '../../../../base/picture/Pinned.tsx';
 import type { ViewProps } from '../../../../base/picture/ViewProps.ts';
 import { SlideChoices } from '../../../../base/screen/shownChoices.ts';
@@ -128,16 +129,16 @@ function PageView(props: ViewProps) {
   const { step, box } = props;
   if (step.view === 'controlplane')
     return (
-      <Enlarged box={box} wideFrom={900}>
+      <PictureFrame box={box} layouts={panelLayouts(900)}>
         <ControlPlaneLab />
-      </Enlarged>
+      </PictureFrame>
     );
   const isApplication = step.view === 'application' || step.view === 'service';
   return isApplication ? <ApplicationPicture {...props} /> : <TrafficPicture {...props} />;
 }
 
 function Picture(props: Props) {
-  const { step, slide, moment, language } = props;
+  const { step, slide, moment, language, box } = props;
   const { isBefore = false, requests = [], output = '', losses = [], vars } = slide;
   const remarks: Remarks = new Map(
     Object.entries(step.remarks).map(([key, text]) => [
@@ -159,9 +160,9 @@ function Picture(props: Props) {
       );
     }
     case 'objects':
-      return <ObjectTree cluster={moment.cluster} light={step.light} {...{ slide, remarks }} />;
+      return <ObjectTree cluster={moment.cluster} light={step.light} {...{ slide, remarks, box }} />;
     case 'profiles':
-      return <ProfileTree {...{ moment, slide, remarks }} />;
+      return <ProfileTree {...{ moment, slide, remarks, box }} />;
     case 'requests':
       return <RequestRows requests={requests} isBefore={isBefore} />;
     case 'picks':

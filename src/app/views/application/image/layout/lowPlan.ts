@@ -13,7 +13,7 @@ const REGISTRY = rectAt(246, 2, 146, 146);
 const CLUSTER_X = 538;
 const CACHE_X = CLUSTER_X + 202;
 const WATER = { x: CACHE_X + 80, w: 199 };
-const HEADINGS_H = 32;
+const HEADINGS_H = 28;
 /** The height of a row in a node, which holds one Pod and one cached image. */
 const ROW = 60;
 
@@ -27,14 +27,14 @@ function addNode(plan: Plan, group: NodeGroup, top: number, t: Say): number {
     CLUSTER_X + 6,
     top,
     WIDTH - CLUSTER_X - 12,
-    rows * ROW + (omitted > 0 ? 32 : 12),
+    rows * ROW + (omitted > 0 ? 28 : 6),
   );
-  const cache = rectAt(CACHE_X - 76, top + 5, 152, rect.h - 10);
+  const cache = rectAt(CACHE_X - 76, top + 2, 152, rect.h - 4);
   const water = { ...cache, ...WATER };
   plan.nodes.push({ group, rect, cache, water, title: { ...rect, x: rect.x + 8, w: 110 } });
   for (const [i, crate] of [cached, other].entries())
     if (crate) addPair(plan, crate, [CACHE_X, cache.y + (i + 0.5) * ROW]);
-  for (const [i, each] of pods.entries()) addPod(plan, each, water, water.y + (i + 1) * ROW - 2);
+  for (const [i, each] of pods.entries()) addPod(plan, each, water, water.y + (i + 1) * ROW - (each.crate && each.condition.class === 'good' ? 5 : 1));
   if (omitted > 0)
     plan.label(t('morePods', { n: omitted }), [middleOf(water)[0], water.y + water.h - 11], QUIET);
   return rect.h;
@@ -63,11 +63,11 @@ function addRequest(plan: Plan, { group, rect }: Plan['nodes'][number]): void {
 /** Returns the cluster's bottom. */
 function addCluster(plan: Plan, { nodes, footnotes }: Content, t: Say): number {
   // A single node is level with the registry's crate.
-  const top = nodes.length > 1 ? 0 : AXIS - HEADINGS_H - ROW / 2 - 6;
-  plan.label(t('cache.heading'), [CACHE_X, top + 16], { size: 18 });
-  plan.label(t('pods'), [WATER.x + WATER.w / 2, top + 16], { size: 18 });
+  const top = nodes.length > 1 ? 0 : AXIS - HEADINGS_H - ROW / 2 - 3;
+  plan.label(t('cache.heading'), [CACHE_X, top + 15], { size: 18 });
+  plan.label(t('pods'), [WATER.x + WATER.w / 2, top + 15], { size: 18 });
   let y = top + HEADINGS_H;
-  for (const group of nodes) y += addNode(plan, group, y, t) + 6;
+  for (const group of nodes) y += addNode(plan, group, y, t) + 3;
   for (const node of plan.nodes) addRequest(plan, node);
   for (const text of footnotes)
     y += plan.remark({ text, tone: 'ink-2' }, [(CLUSTER_X + WIDTH) / 2, y], { max: 400 });
@@ -114,7 +114,7 @@ export function lowPlan(content: Content, t: Say): Plan {
   const [x] = middleOf(REGISTRY);
   plan.places.registry = REGISTRY;
   plan.label(title, [x, 21], { size: 18, max: REGISTRY.w - 10 });
-  plan.label(fitName(host, SMALL, REGISTRY.w - 10), [x, 42], QUIET);
+  plan.label(fitName(host, SMALL, REGISTRY.w - 10), [x, 44], { ...QUIET, max: REGISTRY.w - 10 });
   plan.crate(crate, crateAt(x));
   if (badge) plan.badges.push({ name: badge, at: [REGISTRY.x + REGISTRY.w, AXIS] });
   const bottom = Math.max(addCluster(plan, content, t), COMPUTER.y + COMPUTER.h + 14);

@@ -22,11 +22,11 @@ export function RolloutChart({
   const layout = { width: 0, height: CHART.least, smallestText: TYPE, scaleMax };
   return (
     <div className="rollout-picture" data-id="rollout">
-      <PictureFrame layouts={[{ ...layout, fills: 'room', labelsGrow: true }]} className="centring">
+      <PictureFrame layouts={[{ ...layout, fills: 'room', labelsGrow: true }]}>
         {({ room: { width, height: most } }) => {
           const height = Math.min(most, CHART.most);
           return (
-            <svg {...{ width, height }} aria-hidden="true">
+            <svg width={width} height={most} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
               <LimitsChart
                 {...{ rollout, leastRows }}
                 rect={rectAt(1, 1, width - 2, height - 2)}
