@@ -6,6 +6,7 @@ interface TextFiles {
   block: typeof import('./page/frame/block/block.en.json');
   breaking: typeof import('./panels/breaking/breaking.en.json');
   canvas: typeof import('./panels/canvas/canvas.en.json');
+  change: typeof import('./base/draw/change.en.json');
   class: typeof import('./page/lessons/class/class.en.json');
   compose: typeof import('./panels/editor/compose/compose.en.json');
   controlplane: typeof import('./views/controlplane/controlplane.en.json');
