@@ -46,7 +46,10 @@ function hasOverflow(root: Element): boolean {
 }
 
 /** Returns the layout for a box, with a scale that shrinks step by step while its content overflows. */
-function useShrunk<L extends FramedLayout>({ box, layouts, about }: Props<L> & { box: Size }, content: Element | null) {
+function useShrunk<L extends FramedLayout>(
+  { box, layouts, about }: Props<L> & { box: Size },
+  content: Element | null,
+) {
   const all = typeof layouts === 'function' ? layouts(box) : layouts;
   const place = use(PicturePlace);
   const { layout, scale: first } = fitPicture(box, place, all);

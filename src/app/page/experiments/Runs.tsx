@@ -27,7 +27,9 @@ function FittedRun(props: Omit<ComponentProps<typeof RunPicture>, 'box'>) {
   const { width, height } = useSize(room);
   return (
     <div ref={setRoom} className="experiment-run">
-      <PicturePlace value={PLACES[size === 'slide' ? 'slide' : 'page']}><RunPicture {...props} box={{ width, height: size === 'phone' ? Infinity : height }} /></PicturePlace>
+      <PicturePlace value={PLACES[size === 'slide' ? 'slide' : 'page']}>
+        <RunPicture {...props} box={{ width, height: size === 'phone' ? Infinity : height }} />
+      </PicturePlace>
       {plays > 0 && !hasPlayback(facts.picture) && (
         <PlayedCommands output={facts.output} other={other?.output ?? ''} onEnd={onPlayEnd} />
       )}

@@ -71,7 +71,13 @@ function Body(props: ViewProps) {
   if (step.show && step.show !== 'workers' && step.show !== 'matrix' && step.show !== 'pod') {
     const Subview = SUBVIEWS[step.show];
     return (
-      <PictureFrame box={box} layouts={panelLayouts(step.show === 'access' ? 540 : 860, step.choices?.components ? 'list' : 'content')}>
+      <PictureFrame
+        box={box}
+        layouts={panelLayouts(
+          step.show === 'access' ? 540 : 860,
+          step.choices?.components ? 'list' : 'content',
+        )}
+      >
         <Subview subject={step.subject ?? ''} />
       </PictureFrame>
     );

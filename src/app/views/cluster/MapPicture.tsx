@@ -98,7 +98,10 @@ export function MapPicture(props: Props) {
       style={{ width }}
     >
       <div aria-hidden={hidesRoles} ref={map}>
-        <PictureFrame box={box} layouts={[{ width: layout.width, height: layout.height, ...LABELS }]}>
+        <PictureFrame
+          box={box}
+          layouts={[{ width: layout.width, height: layout.height, ...LABELS }]}
+        >
           <SubjectPods value={isSubject}>
             <StillMap layout={layout} hop={hop}>
               <AddOns l={layout} named={[...parts, ...light]} />

@@ -22,7 +22,11 @@ export function RunCluster({ picture, facts: slide, box, size }: DrawingProps<Cl
       <div className="run-room" style={room} inert={view === 'cluster'}>
         {view === 'objects' && <ObjectTree {...{ cluster, light, remarks, slide }} box={room} />}
         {view === 'profiles' && (
-          <ProfileTree moment={{ cluster, profiles: slide.profiles }} {...{ slide, remarks }} box={room} />
+          <ProfileTree
+            moment={{ cluster, profiles: slide.profiles }}
+            {...{ slide, remarks }}
+            box={room}
+          />
         )}
         {view === 'cluster' && (
           <ControlPlaneFolded value={show === 'workers'}>

@@ -3,7 +3,9 @@ import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
 import type { Size } from '../../base/kit/geometry.ts';
 import './objects.css';
 
-const LAYOUTS = [{ width: 0, height: 0, smallestText: 20, scaleMax: 1.4, fills: 'content' }] as const;
+const LAYOUTS = [
+  { width: 0, height: 0, smallestText: 20, scaleMax: 1.4, fills: 'content' },
+] as const;
 
 interface Props {
   readonly box: Size;

@@ -54,16 +54,19 @@ export function withBeats<Facts>(Drawing: ComponentType<BeatProps<Facts>>) {
       );
     const caption = beat && <RichText text={t(beat.caption, literals(beat.params))} />;
     return (
-      <div className="run-scene" data-resting={caption ? undefined : ''}><div className="run-scene-stage">
-        <IsCopied value={!beat}>
-          <Drawing
-            facts={facts.found}
-            other={other?.found}
-            beat={index ?? facts.resting}
-            {...{ box, size }}
-          />
-        </IsCopied>
-      </div><output data-id="scene/beat">{caption}</output></div>
+      <div className="run-scene" data-resting={caption ? undefined : ''}>
+        <div className="run-scene-stage">
+          <IsCopied value={!beat}>
+            <Drawing
+              facts={facts.found}
+              other={other?.found}
+              beat={index ?? facts.resting}
+              {...{ box, size }}
+            />
+          </IsCopied>
+        </div>
+        <output data-id="scene/beat">{caption}</output>
+      </div>
     );
   };
 }

@@ -23,7 +23,8 @@ export function TerminalCard({
   const longest = Math.max(1, ...lines.map((line) => line.length));
   const layouts = COLUMNS.map((most) => ({
     width: Math.min(longest, most) / 2,
-    height: LINE_HEIGHT * lines.reduce((sum, { length }) => sum + (Math.ceil(length / most) || 1), 0),
+    height:
+      LINE_HEIGHT * lines.reduce((sum, { length }) => sum + (Math.ceil(length / most) || 1), 0),
     smallestText: 1,
     scaleMax: TYPE_MAX,
   }));

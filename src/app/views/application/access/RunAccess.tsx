@@ -97,5 +97,9 @@ export function RunAccess({ picture: { subject }, facts, box, size }: DrawingPro
       <GrantTable grants={facts.grants} asked={accessOf(facts.form).asked} />
     </div>
   );
-  return <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">{content}</PictureFrame>;
+  return (
+    <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">
+      {content}
+    </PictureFrame>
+  );
 }

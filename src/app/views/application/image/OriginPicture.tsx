@@ -107,30 +107,30 @@ function Planned({ plan, content, controls, head }: PlannedProps) {
       </div>
     );
   return (
-      <div className="origin-plan">
-        <OriginDrawing plan={plan} />
-        {slot('head', head)}
-        {slot('build', controls.build)}
-        {slot(
-          'push',
-          controls.push ?? <span className="origin-verb">push</span>,
-          content.computer?.isPushed,
-        )}
-        {slot(
-          'load',
-          controls.load ?? <span className="origin-verb">load</span>,
-          content.computer?.isLoaded,
-        )}
-        {slot('describe', controls.describe)}
-        {slot(
-          'pods',
-          <>
-            {(plan.size.width > TALL_WIDTH.most || controls.pods) && <b>{t('pods')}</b>}
-            {controls.pods}
-          </>,
-        )}
-        <OriginList {...content} />
-      </div>
+    <div className="origin-plan">
+      <OriginDrawing plan={plan} />
+      {slot('head', head)}
+      {slot('build', controls.build)}
+      {slot(
+        'push',
+        controls.push ?? <span className="origin-verb">push</span>,
+        content.computer?.isPushed,
+      )}
+      {slot(
+        'load',
+        controls.load ?? <span className="origin-verb">load</span>,
+        content.computer?.isLoaded,
+      )}
+      {slot('describe', controls.describe)}
+      {slot(
+        'pods',
+        <>
+          {(plan.size.width > TALL_WIDTH.most || controls.pods) && <b>{t('pods')}</b>}
+          {controls.pods}
+        </>,
+      )}
+      <OriginList {...content} />
+    </div>
   );
 }
 
@@ -150,7 +150,10 @@ export function OriginPicture({ origin, room, controls = {}, isRun, isOnSlide }:
     return (
       <div className="origin-picture" data-layout="tall">
         {head}
-        <PictureFrame box={{ ...room, height }} layouts={[{ ...layoutOf('tall', plan), scaleMax: 1 }]}>
+        <PictureFrame
+          box={{ ...room, height }}
+          layouts={[{ ...layoutOf('tall', plan), scaleMax: 1 }]}
+        >
           <Planned {...{ plan, content, controls, head }} />
         </PictureFrame>
       </div>

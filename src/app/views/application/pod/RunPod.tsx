@@ -10,5 +10,9 @@ import './runPod.css';
 /** A Pod's containers, volumes and files at the end of a run. */
 export function RunPod({ picture, facts: pod, box, size }: DrawingProps<PodInside | undefined>) {
   if (!pod) return <Unpictured sentence={absentSentence(picture.inside)} />;
-  return <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">{({ room }) => <StillPod pod={pod} size={room} />}</PictureFrame>;
+  return (
+    <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">
+      {({ room }) => <StillPod pod={pod} size={room} />}
+    </PictureFrame>
+  );
 }

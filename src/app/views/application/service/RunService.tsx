@@ -19,7 +19,12 @@ export function RunService({
   if (!access) return <Unpictured sentence={absentSentence(picture.subject)} />;
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
-  if (size !== 'phone') return <PictureFrame box={box} layouts={[lowLayout(access)]}><LowPicture access={access} /></PictureFrame>;
+  if (size !== 'phone')
+    return (
+      <PictureFrame box={box} layouts={[lowLayout(access)]}>
+        <LowPicture access={access} />
+      </PictureFrame>
+    );
   const way = access.callers.entrance ? 'entrance' : 'service';
   return <ServicePicture {...{ access, way }} problems={[]} room={box} />;
 }

@@ -325,7 +325,11 @@ export function LowPicture({ access: whole }: Props) {
   const wall = (x: number, inset: number) =>
     rectAt(x, LOW.top + inset, width - inset - x, height - 2 * inset);
   return (
-    <svg className="expose-picture" {...{ width, height }} viewBox={`0 ${LOW.top} ${width} ${height}`}>
+    <svg
+      className="expose-picture"
+      {...{ width, height }}
+      viewBox={`0 ${LOW.top} ${width} ${height}`}
+    >
       <Walls
         width={6}
         rects={[wall(INTERNET.wall, 3), wall(NODES.wall, 9), wall(CLUSTER.wall, 16)]}

@@ -35,7 +35,11 @@ export function Large(p: ShowProps) {
   const type = { smallestText: SMALLEST, scaleMax: FONT.most };
   const row = { ...type, width: LEAST.width, height: needed, isColumn: false };
   const column = { ...type, width: COLUMN.width, height: columnHeight(p.show), isColumn: true };
-  const { layout, scale } = useFit({ width, height }, height > width ? [column, row] : [row], false);
+  const { layout, scale } = useFit(
+    { width, height },
+    height > width ? [column, row] : [row],
+    false,
+  );
   const isColumn = layout.isColumn && scale >= FONT.least;
   const fontSize = Math.max(FONT.least, Math.floor(scale));
   return (

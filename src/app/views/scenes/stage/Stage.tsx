@@ -27,7 +27,8 @@ export function Stage({ label, facts: [head = [], ...rows], layouts = USUAL, chi
     { ...layouts.wide, upright: false },
     { ...layouts.upright, upright: true },
   ];
-  const layoutsIn = ({ width, height }: Size) => all.slice(width < Math.max(WIDE_FROM, height) ? 1 : 0);
+  const layoutsIn = ({ width, height }: Size) =>
+    all.slice(width < Math.max(WIDE_FROM, height) ? 1 : 0);
   return (
     <fieldset className="scene-stage" aria-label={label}>
       <PictureFrame layouts={layoutsIn}>

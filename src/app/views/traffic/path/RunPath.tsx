@@ -10,11 +10,5 @@ export function RunPath({ facts, beat }: Omit<BeatProps<PathProps>, 'other'>) {
   const { request, later } = facts;
   // In a still picture, the addresses of the response would hide the way to the Pod.
   const rests = use(IsCopied) && request && stepsOf(request, later)[beat]?.kind === 'reply';
-  return (
-    <PathPicture
-      {...facts}
-      beat={rests ? Infinity : beat}
-      size="slide"
-    />
-  );
+  return <PathPicture {...facts} beat={rests ? Infinity : beat} size="slide" />;
 }

@@ -40,12 +40,13 @@ function Bar({ runner, axisUs, grown }: Omit<Props, 'faults'>) {
   const broken = shownUs < total && PARTS.reduce((a, b) => (runner[b] > runner[a] ? b : a));
   return (
     <>
-      <div
-        className="race-bar"
-        style={{ width: `${(100 * shownUs) / axisUs}%` }}
-      >
+      <div className="race-bar" style={{ width: `${(100 * shownUs) / axisUs}%` }}>
         {PARTS.filter((part) => runner[part] >= 1).map((part) => (
-          <i key={part} className={part === broken ? `${part} broken` : part} style={{ width: `${(100 * runner[part]) / shownUs}%` }}>
+          <i
+            key={part}
+            className={part === broken ? `${part} broken` : part}
+            style={{ width: `${(100 * runner[part]) / shownUs}%` }}
+          >
             <span>{label(part)}</span>
           </i>
         ))}

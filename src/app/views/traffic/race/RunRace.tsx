@@ -30,12 +30,7 @@ function Rows({
   }, [plays, running]);
   const { scale } = useFit(box, [ROWS, NARROW_ROWS]);
   return (
-    <div
-      style={{ fontSize: Math.floor(scale) }}
-      ref={root}
-      className="run-race"
-      data-id="race"
-    >
+    <div style={{ fontSize: Math.floor(scale) }} ref={root} className="run-race" data-id="race">
       {all.map((runner) => (
         <div key={runner.mode} data-chosen={runner.mode === setting.mode || undefined}>
           <RaceRow {...{ runner, axisUs }} grown={false} faults={undefined} />

@@ -160,7 +160,9 @@ function Picture(props: Props) {
       );
     }
     case 'objects':
-      return <ObjectTree cluster={moment.cluster} light={step.light} {...{ slide, remarks, box }} />;
+      return (
+        <ObjectTree cluster={moment.cluster} light={step.light} {...{ slide, remarks, box }} />
+      );
     case 'profiles':
       return <ProfileTree {...{ moment, slide, remarks, box }} />;
     case 'requests':

@@ -34,7 +34,13 @@ function addNode(plan: Plan, group: NodeGroup, top: number, t: Say): number {
   plan.nodes.push({ group, rect, cache, water, title: { ...rect, x: rect.x + 8, w: 110 } });
   for (const [i, crate] of [cached, other].entries())
     if (crate) addPair(plan, crate, [CACHE_X, cache.y + (i + 0.5) * ROW]);
-  for (const [i, each] of pods.entries()) addPod(plan, each, water, water.y + (i + 1) * ROW - (each.crate && each.condition.class === 'good' ? 5 : 1));
+  for (const [i, each] of pods.entries())
+    addPod(
+      plan,
+      each,
+      water,
+      water.y + (i + 1) * ROW - (each.crate && each.condition.class === 'good' ? 5 : 1),
+    );
   if (omitted > 0)
     plan.label(t('morePods', { n: omitted }), [middleOf(water)[0], water.y + water.h - 11], QUIET);
   return rect.h;
