@@ -1,8 +1,11 @@
 import { Maximize2, Minimize2 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { use, useState } from 'react';
+import { use, useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../base/kit/Button.tsx';
+import { useSize } from '../../base/kit/useSize.ts';
+import { OnCramped } from '../../base/draw/useFit.ts';
+import { BeforeAfter } from '../../base/kit/BeforeAfter.tsx';
 import { IsCopied } from '../../base/stores/motion.ts';
 import { RunError } from './RunError.tsx';
 import type { Medium, RunHead } from './RunHead.ts';
@@ -10,6 +13,9 @@ import { RunHeading } from './RunHeading.tsx';
 import { RunsAnnouncement } from './RunsAnnouncement.tsx';
 import { useRunNames } from './useRunNames.ts';
 import './comparison.css';
+
+/** Two runs that are higher than this cannot be seen together on a phone, px. */
+const PHONE_HEIGHT_MAX = 560;
 
 interface Props {
   /** One run or two. */
@@ -21,7 +27,10 @@ interface Props {
   readonly children: (index: number, isEnlarged: boolean) => ReactNode;
 }
 
-/** The pictures of one or two runs with their headings. It fills a flex column, except on a phone. */
+/**
+ * The pictures of one or two runs with their headings. It fills a flex column, except on a phone.
+ * Two runs that would be illegible together become one picture with a switch.
+ */
 export function RunPair({ heads, medium, direction, children }: Props) {
   const { t } = useTranslation('comparison');
   const names = useRunNames(heads);
@@ -33,19 +42,35 @@ export function RunPair({ heads, medium, direction, children }: Props) {
     setSeen(settings);
     choose(undefined);
   }
+  const [root, setRoot] = useState<HTMLElement | null>(null);
+  const isPair = !use(IsCopied) && heads.length > 1;
+  // The switch stays once it has appeared, so that a new setting moves nothing.
+  const [crampedOn, setCrampedOn] = useState<Medium>();
+  const onCramped = useCallback(() => setCrampedOn(medium), [medium]);
+  const isTooHigh = useSize(root).height > PHONE_HEIGHT_MAX && medium === 'phone';
+  if (isPair && isTooHigh && crampedOn !== medium) onCramped();
+  const hasSwitch = isPair && crampedOn === medium;
   // Half of a slide can be too small for the back of a room.
-  const canEnlarge = !use(IsCopied) && medium === 'slide' && heads.length > 1;
+  const canEnlarge = isPair && medium === 'slide' && !hasSwitch;
   const enlarged = canEnlarge ? chosen : undefined;
+  const switched = hasSwitch ? (chosen ?? 1) : undefined;
+  const isStacked = medium === 'phone' || (enlarged ?? switched) !== undefined;
   return (
     <div
+      ref={setRoot}
       className="before-after"
       data-medium={medium}
-      data-direction={medium === 'phone' || enlarged !== undefined ? 'rows' : direction}
+      data-direction={isStacked ? 'rows' : direction}
+      data-has-switch={hasSwitch || undefined}
     >
+      {hasSwitch && (
+        <BeforeAfter side={switched ? 'after' : 'before'} onChoose={(side) => choose(Number(side === 'after'))} />
+      )}
+      <OnCramped value={isPair ? onCramped : undefined}>
       {heads.map(
         ({ error }, index) =>
           (enlarged ?? index) === index && (
-            <div key={index} className="before-after-run">
+            <div key={index} className="before-after-run" inert={(switched ?? index) !== index}>
               <RunHeading {...{ heads, index, medium }} />
               <div className="before-after-picture flex-column">
                 {error ? <RunError error={error} /> : children(index, enlarged === index)}
@@ -61,6 +86,7 @@ export function RunPair({ heads, medium, direction, children }: Props) {
             </div>
           ),
       )}
+      </OnCramped>
       <RunsAnnouncement heads={heads} />
     </div>
   );

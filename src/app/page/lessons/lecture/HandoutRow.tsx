@@ -1,5 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { StepOf } from '../../../../lessons/lecture/Lecture.ts';
+import { fitOnPaper, PAPER_WIDTH } from './printedPicture.ts';
+import { useMedia } from '../../../base/kit/useMedia.ts';
 import { lectureSections, slideNumber } from '../../../../lessons/lecture/outline.ts';
 import { WholeNames } from '../../../base/kit/RichText.tsx';
 import { LessonText } from '../LessonText.tsx';
@@ -7,7 +9,7 @@ import type { Deck } from './Deck.ts';
 import { isRecorded, SLIDE } from './Deck.ts';
 import { EvidenceCard } from './evidence/EvidenceCard.tsx';
 import { isOnCard } from './evidence/isOnCard.ts';
-import type { Photo } from './photograph.tsx';
+import type { Photo, Print } from './photograph.tsx';
 import { commandsOf } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Copy } from './SlideCopy.tsx';
@@ -17,12 +19,26 @@ import { isProse } from './textShape.ts';
 /** The characters of output that fit across a page. */
 const PAPER_COLUMNS = 112;
 
-/** A whole slide at the width of the paper. In a row, all but its picture is cropped. */
+/** A whole slide at the width of the paper. */
 export function PrintedSlide({ photo }: { photo: Photo }) {
   return (
     <div className="slide-copy surface">
       <div style={SLIDE}>
         <Copy of={photo.element} className="lecture-slide" />
+      </div>
+    </div>
+  );
+}
+
+/** The picture of a slide, as large as its labels need. */
+function PrintedPicture({ print }: { print: Print }) {
+  const { rect, size, element } = print;
+  const { scale } = fitOnPaper(print, PAPER_WIDTH / (useMedia('screen and (max-width: 720px)') ? 2 : 1));
+  const translate = `${-rect.x * scale}px ${-rect.y * scale}px`;
+  return (
+    <div className="slide-copy" style={{ width: rect.w * scale, height: rect.h * scale }}>
+      <div style={{ ...size, scale: `${scale}`, translate }}>
+        <Copy of={element} className="lecture-slide" />
       </div>
     </div>
   );
@@ -66,7 +82,8 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
   const slide = photo.slides[photo.slide]!;
   const { step = entry.step } = slide;
   const text = <LessonText text={step.text} vars={slide.vars} language={language} />;
-  if (step.kind === 'recap' || step.kind === 'experiment') return <PrintedSlide photo={photo} />;
+  if (step.kind === 'recap') return <PrintedSlide photo={photo} />;
+  if (step.kind === 'experiment') return <PrintedPicture print={photo.print!} />;
   if (step.kind === 'title')
     return (
       <h2>
@@ -78,7 +95,7 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
     );
   return (
     <div className="handout-row">
-      <PrintedSlide photo={photo} />
+      <PrintedPicture print={photo.print!} />
       <div>
         <p className="dim">
           <LessonText text={lectureSections(lecture)[entry.section]!.title} language={language} /> ·{' '}

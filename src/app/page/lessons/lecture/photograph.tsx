@@ -2,6 +2,9 @@ import i18next from 'i18next';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
+import { tellingSlide } from './tellingSlide.ts';
+import { type Crop, fitOnPaper, measureCrop } from './printedPicture.ts';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { IsCopied } from '../../../base/stores/motion.ts';
@@ -78,7 +81,7 @@ export function loadSlideTexts(): Promise<void> {
 }
 
 /** Draws a slide out of sight, from the cluster as it is now, and returns a copy of its elements. */
-export async function photograph(drawn: DrawnSlide, signal?: AbortSignal): Promise<Element> {
+export async function photograph(drawn: DrawnSlide, signal?: AbortSignal, onDrawn?: (slide: Element) => void): Promise<Element> {
   await loadSlideTexts();
   const element = document.createElement('div');
   element.className = 'lecture-slide unseen';
@@ -103,6 +106,7 @@ export async function photograph(drawn: DrawnSlide, signal?: AbortSignal): Promi
       ),
     );
     await settle(element, signal);
+    onDrawn?.(element);
     return interrupted ?? copyOf(element);
   } finally {
     signal?.removeEventListener('abort', interrupt);
@@ -111,9 +115,43 @@ export async function photograph(drawn: DrawnSlide, signal?: AbortSignal): Promi
   }
 }
 
+/** The picture of a slide for a row of the handout. */
+export interface Print extends Crop {
+  readonly element: Element;
+  readonly size: Size;
+}
+
+/** A picture that would be illegible on paper is drawn again on a slide of this size. */
+const TALL_SLIDE = { ...SLIDE, height: 1080 };
+
+async function photographCropped(drawn: DrawnSlide, signal: AbortSignal): Promise<Print> {
+  let crop: Crop | undefined;
+  const element = await photograph(drawn, signal, (slide) => (crop = measureCrop(slide)));
+  return { ...crop!, element, size: drawn.size ?? SLIDE };
+}
+
+/** Photographs a slide, and its picture alone if the short handout may show it. */
+async function photographForPaper(drawn: DrawnSlide, signal: AbortSignal) {
+  const { outline, shown } = drawn;
+  const { step } = outline[shown.step]!;
+  const scene = step.kind === 'scene' ? step.scene : undefined;
+  const choices = [shown.slides, shown.slides.filter(({ answer }) => answer === undefined)];
+  if (!choices.some((slides) => tellingSlide(slides, scene) === shown.slide))
+    return { element: await photograph(drawn, signal) };
+  const print = await photographCropped(drawn, signal);
+  const { element } = print;
+  const hasPicture = step.kind !== 'title' && step.kind !== 'recap';
+  const hasCards = Boolean(shown.slides[shown.slide]!.evidence?.length);
+  if (!hasPicture || (!hasCards && !fitOnPaper(print).isCramped)) return { element, print };
+  const slides = shown.slides.map((slide) => ({ ...slide, evidence: [] }));
+  const alone = { ...drawn, shown: { ...shown, slides }, size: TALL_SLIDE };
+  return { element, print: await photographCropped(alone, signal) };
+}
+
 /** A slide with its photograph. */
 export interface Photo extends Shown<Moment> {
   readonly element: Element;
+  readonly print?: Print;
 }
 
 /** Photographs the slides of a lecture or of one chapter, in the order of presentation. */
@@ -138,9 +176,11 @@ export async function* photographSlides(
       if (acts && slides[slide - 1]?.at !== at)
         view = await showMoment(rehearsals, entry, at, signal);
       const shown = { step, slide, slides, view };
-      const element = await photograph({ ...deck, shown }, signal);
+      const drawn = { ...deck, shown };
+      // Only the handout has the whole lecture.
+      const taken = chapter === undefined ? await photographForPaper(drawn, signal) : { element: await photograph(drawn, signal) };
       signal.throwIfAborted();
-      yield { ...shown, element };
+      yield { ...shown, ...taken };
     }
   }
 }

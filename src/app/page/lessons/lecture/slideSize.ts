@@ -27,7 +27,7 @@ export function pictureHeight(
   size = SLIDE,
   choices = 0,
 ): number {
-  if (!isUpright(size)) return below ? WIDE_PICTURE.low : WIDE_PICTURE.tall;
+  if (!isUpright(size)) return WIDE_PICTURE[below ? 'low' : 'tall'] + size.height - SLIDE.height;
   const rest = size.height - UPRIGHT_ROOM.text - (below ? UPRIGHT_ROOM[below] : 0);
   return Math.max(UPRIGHT_PICTURE_MIN, rest - (choices > 3 ? UPRIGHT_ROOM.fourthChoice : 0));
 }

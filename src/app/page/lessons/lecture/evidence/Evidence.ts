@@ -21,7 +21,7 @@ export interface Source {
 export interface Row {
   readonly kind: 'same' | 'added' | 'removed' | 'parent' | 'heading' | 'command' | 'error' | 'gap';
   readonly text: string;
-  /** In YAML: the lines that follow this one are omitted. */
+  /** The lines that follow this one are omitted. */
   readonly isCut?: boolean;
   /** In a table: the cells of this row, and the index of the line that has the table's header. */
   readonly cells?: readonly string[];
@@ -32,6 +32,8 @@ export interface Row {
 export interface Evidence {
   readonly is: 'output' | 'yaml';
   readonly rows: readonly Row[];
+  /** The rows that remain if the picture needs the room. Lines that the step has chosen all remain. */
+  readonly brief?: readonly Row[];
   /** The slide comes before the command's result. The output keeps its room, but is not shown. */
   readonly isPending?: boolean;
 }

@@ -5,7 +5,7 @@ import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import type { Evidence } from './Evidence.ts';
 import { EvidenceCard } from './EvidenceCard.tsx';
-import { isBetterApart, layOutEvidence } from './layOutEvidence.ts';
+import { giveWay, isBetterApart, layOutEvidence } from './layOutEvidence.ts';
 
 /**
  * `least` is the smallest box in which a picture can be laid out; in less room it is scaled down.
@@ -14,6 +14,7 @@ import { isBetterApart, layOutEvidence } from './layOutEvidence.ts';
 const NEEDS = {
   diagram: { least: { width: 720, height: 340 }, wanted: { width: 760, height: 440 } },
   map: { least: { width: 720, height: 496 }, wanted: { width: 860, height: 496 } },
+  framed: { least: { width: 720, height: 0 }, wanted: { width: 1184, height: 452 } },
   other: { least: { width: 1184, height: 452 }, wanted: { width: 1184, height: 452 } },
   upright: { least: { width: 0, height: 440 }, wanted: { width: 1, height: 520 } },
 };
@@ -21,8 +22,9 @@ const NEEDS = {
 const UPRIGHT_WIDTH_MAX = 540;
 
 function needsOf(step: LectureStep) {
-  if (!('view' in step) || step.file || step.inside) return NEEDS.other;
-  if (step.show && step.show !== 'workers') return NEEDS.other;
+  if (!('view' in step) || step.inside || step.view === 'objects') return NEEDS.framed;
+  if (step.show && step.show !== 'workers') return step.show === 'time' ? NEEDS.other : NEEDS.framed;
+  if (step.file) return NEEDS.other;
   if (step.view === 'application' || step.view === 'service' || step.stop) return NEEDS.diagram;
   return step.view === 'cluster' ? NEEDS.map : NEEDS.other;
 }
@@ -47,10 +49,11 @@ export function PictureWithEvidence({
   const { least, wanted } = isUpright ? NEEDS.upright : needsOf(step);
   const { inner, own, layout } = useMemo(() => {
     const box = { width, height };
-    const apart = !isUpright && isBetterApart(cards, box, wanted) ? 1 : 0;
-    const rest = cards.slice(apart);
+    const shown = giveWay(cards, box, wanted, isUpright);
+    const apart = !isUpright && isBetterApart(shown, box, wanted) ? 1 : 0;
+    const rest = shown.slice(apart);
     return {
-      inner: cards.slice(0, apart),
+      inner: shown.slice(0, apart),
       own: rest,
       layout: layOutEvidence(rest, box, wanted, isUpright),
     };

@@ -3,8 +3,8 @@ import { isHidden } from '../../../../views/application/still/hiddenCallouts.ts'
 import { alignTables } from './alignTables.ts';
 import { changedLines } from './changedLines.ts';
 import type { Row, Source } from './Evidence.ts';
-import { isBetterApart, layOutEvidence } from './layOutEvidence.ts';
-import { outputRows } from './outputRows.ts';
+import { giveWay, isBetterApart, layOutEvidence } from './layOutEvidence.ts';
+import { briefRows, outputRows } from './outputRows.ts';
 import { yamlRows } from './yamlRows.ts';
 
 function source(is: 'line' | 'manifest', text: string, output = ''): Source {
@@ -140,6 +140,41 @@ describe('YAML', () => {
   it('finds nothing in text that is not a manifest', () => {
     for (const text of ['', 'hello', '[: {', '- a'])
       expect(shown(source('manifest', text))).toEqual([]);
+  });
+});
+
+describe('when space is short', () => {
+  const refusal = 'error when evicting pods/"db-0" -n "default" (will retry after 5s): Cannot evict pod';
+  const retries = Array.from({ length: 4 }, () => ['evicting pod default/db-0', refusal]).flat();
+  const drain = source('line', 'kubectl drain worker-3', ['node/worker-3 cordoned', ...retries, 'a', 'b'].join('\n'));
+  const claims = Array.from({ length: 9 }, (_, i) => `data-${i}   Bound`);
+  const list = source('line', 'kubectl get pvc', ['NAME     STATUS', ...claims].join('\n'));
+
+  it('output keeps the command, then each error once, then the lines that name the subject', () => {
+    expect(texts(briefRows(drain, {}, ['worker-3', 'db-0']))).toEqual([
+      '$ kubectl drain worker-3',
+      'node/worker-3 cordoned',
+      'evicting pod default/db-0',
+      refusal,
+    ]);
+  });
+
+  it('a table keeps its header and the subject, and marks what it omits', () => {
+    const rows = briefRows(list, {}, ['data-8']).slice(1);
+    expect(rows.map(({ cells, isCut }) => [cells![0], isCut])).toEqual([
+      ['NAME', false],
+      ['data-0', false],
+      ['data-1', true],
+      ['data-8', false],
+    ]);
+  });
+
+  it('output gives way only if the picture needs the room', () => {
+    const card = { is: 'output', rows: outputRows(list, {}), brief: briefRows(list, {}, []) } as const;
+    const rowsBeside = (width: number) =>
+      giveWay([card], { width: 1184, height: 496 }, { width, height: 440 }, false)[0]!.rows;
+    expect(rowsBeside(760)).toBe(card.rows);
+    expect(rowsBeside(1184)).toBe(card.brief);
   });
 });
 

@@ -1,7 +1,7 @@
 import type { EvidenceFields } from '../../../../../lessons/lecture/evidence.ts';
 import { changedLines, writtenObjects } from './changedLines.ts';
 import type { Evidence, Source } from './Evidence.ts';
-import { columnsOf, commandOf, outputLines, outputRows } from './outputRows.ts';
+import { briefRows, columnsOf, commandOf, outputLines, outputRows } from './outputRows.ts';
 import { yamlRows } from './yamlRows.ts';
 
 /** The kinds of evidence, the cause before its effect. */
@@ -24,8 +24,17 @@ export function findSource(is: Evidence['is'], { of, at }: Reference, all: reado
   );
 }
 
+/** The fields that name what a picture is about. */
+export interface Subject {
+  readonly focus?: readonly string[] | undefined;
+  readonly select?: string | undefined;
+  readonly subject?: string | undefined;
+}
+
 /** Returns the cards that a step's fields refer to, each with its action. */
-export function findEvidence(fields: EvidenceFields, all: readonly Source[]) {
+export function findEvidence(fields: EvidenceFields & Subject, all: readonly Source[]) {
+  const keys = [fields.select, fields.subject, ...(fields.focus ?? [])];
+  const names = keys.flatMap((key) => key?.split('/').at(-1) || []);
   return EVIDENCE_KINDS.flatMap((is) => {
     const reference = fields[is];
     const source = reference && findSource(is, reference, all);
@@ -34,7 +43,8 @@ export function findEvidence(fields: EvidenceFields, all: readonly Source[]) {
       is === 'output'
         ? outputRows(source, reference)
         : yamlRows(changedLines(source, all), reference.lines);
-    return rows.length > 0 ? { card: { is, rows } satisfies Evidence, source } : [];
+    const brief = is === 'output' && !reference.lines ? briefRows(source, reference, names) : rows;
+    return rows.length > 0 ? { card: { is, rows, brief } satisfies Evidence, source } : [];
   });
 }
 

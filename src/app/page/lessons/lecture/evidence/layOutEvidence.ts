@@ -1,4 +1,5 @@
 import type { Size } from '../../../../base/kit/geometry.ts';
+import { PLACES } from '../../../../base/draw/fitPicture.ts';
 import { alignTables, lengthOf } from './alignTables.ts';
 import type { Evidence, Row } from './Evidence.ts';
 
@@ -8,15 +9,14 @@ const EM = { line: 1.3, gapLine: 0.7, paddingX: 1.2, paddingY: 0.8, between: 0.5
 const BORDERS = 4;
 /** Characters by which a wrapped line is indented, and which a line of YAML needs for its sign. */
 const INDENT = 2;
-/** The type sizes, with how well a class can read each. */
+/** The type sizes, with how well a class can read each. Those below 20 px are a last resort. */
 const WIDE_TYPE = [
   [28, 1],
-  [24, 0.97],
-  [22, 0.92],
-  [20, 0.84],
-  [19, 0.76],
-  [18, 0.66],
-  [16, 0.45],
+  [24, 0.98],
+  [22, 0.96],
+  [20, 0.93],
+  [18, 0.4],
+  [16, 0.3],
 ] as const;
 const UPRIGHT_TYPE = [
   [16, 1],
@@ -26,6 +26,8 @@ const UPRIGHT_TYPE = [
 ] as const;
 /** The shares of the width that cards beside the picture can take, and the greatest share of the height below it. */
 const SHARES = { beside: [0.3, 0.375, 0.44, 0.48, 0.52, 0.62], below: 0.62 };
+/** Space is short if the picture gets less than this share of its usual size. */
+const SHORT_BELOW = 0.9;
 /** Each line that has to be wrapped makes a layout worse by this factor. */
 const WRAPPING = 0.95;
 /** YAML and tables lose their shape when they wrap, so each added line counts as this many. */
@@ -118,4 +120,12 @@ export function isBetterApart(cards: readonly Evidence[], box: Size, wanted: Siz
   const inner = layOutEvidence(cards.slice(0, 1), outer.picture, wanted, false);
   if (outer.scrolls || inner.scrolls || outer.place === inner.place) return false;
   return together.scrolls || scaleOf(inner.picture, wanted) > scaleOf(together.picture, wanted);
+}
+
+/** Returns the cards, with only the brief form of an output if space is short. */
+export function giveWay(cards: readonly Evidence[], box: Size, wanted: Size, isUpright: boolean): readonly Evidence[] {
+  const { picture, fontSize, scrolls } = layOutEvidence(cards, box, wanted, isUpright);
+  const isLegible = fontSize >= PLACES[isUpright ? 'uprightSlide' : 'slide'].leastText;
+  if (isLegible && !scrolls && scaleOf(picture, wanted) >= SHORT_BELOW) return cards;
+  return cards.map((card) => ({ ...card, rows: card.brief ?? card.rows }));
 }

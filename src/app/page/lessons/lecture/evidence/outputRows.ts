@@ -2,6 +2,8 @@ import type { Row, Source } from './Evidence.ts';
 
 /** The lines that are shown unless the step chooses others. Long ones take the picture's height, so there are fewer. */
 const USUAL_LINES = { short: 8, long: 4, longFrom: 60 };
+/** The lines that follow the command when space is short, and the characters at which one wraps. */
+const BRIEF = { lines: 3, columns: 112 };
 /** A longer line is cut, so that it cannot push all others off the card. */
 const LINE_MAX = 400;
 const HEADER = /^[A-Z][A-Z\d()%/_. -]*?(?:\((?:cores|bytes)\)[A-Z\d()%/_. -]*?)*$/;
@@ -52,10 +54,14 @@ export function outputLines({ output }: Pick<Source, 'output'>): readonly Row[] 
   });
 }
 
+function endsWithNewest(source: Source): boolean {
+  return source.hasFailed || CHRONOLOGICAL.test(commandOf(source));
+}
+
 /** Returns the numbers of the lines that are shown unless the step chooses others. */
 export function usualLines(source: Source, lines: readonly Row[]): readonly number[] {
   const numbers = lines.flatMap(({ text }, i) => (text === '' ? [] : i + 1));
-  const isLast = source.hasFailed || CHRONOLOGICAL.test(commandOf(source));
+  const isLast = endsWithNewest(source);
   const take = (count: number) => (isLast ? numbers.slice(-count) : numbers.slice(0, count));
   const { short, long, longFrom } = USUAL_LINES;
   const wide = take(short).filter(
@@ -101,4 +107,28 @@ export function outputRows(source: Source, choice: Choice): readonly Row[] {
       rows.push({ kind: 'gap', text: '…' });
   }
   return rows;
+}
+
+/** Returns at most four lines: the command, then errors, then those that have one of `names`, then the usual ones. */
+export function briefRows(source: Source, { columns }: Choice, names: readonly string[]): readonly Row[] {
+  const lines = outputLines(source);
+  const numbersOf = (test: (row: Row) => boolean) => lines.flatMap((row, i) => (test(row) ? i + 1 : []));
+  const usual = usualLines(source, lines);
+  const ranked = [
+    ...numbersOf(({ kind }) => kind === 'error').reverse(),
+    ...numbersOf(({ text }) => names.some((name) => text.includes(name))),
+    ...(endsWithNewest(source) ? usual.toReversed() : usual),
+  ];
+  // A command that retries prints the same line again.
+  const chosen = new Map<string, number>();
+  let room = BRIEF.lines;
+  for (const number of ranked) {
+    const { kind, text, cells } = lines[number - 1]!;
+    const needed = cells ? 1 : Math.ceil(text.length / BRIEF.columns);
+    if (kind === 'parent' || chosen.has(text) || (needed > room && chosen.size > 0)) continue;
+    chosen.set(text, number);
+    room -= needed;
+  }
+  const rows = outputRows(source, { columns, lines: chosen.size > 0 ? [...chosen.values()] : usual });
+  return rows.flatMap((row, i) => (row.kind === 'gap' ? [] : { ...row, isCut: rows[i + 1]?.kind === 'gap' }));
 }

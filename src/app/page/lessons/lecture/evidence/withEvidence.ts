@@ -4,7 +4,7 @@ import { fill } from '../../../../../lessons/variables.ts';
 import type { Slide } from '../Slide.ts';
 import { editsOf } from './editsOf.ts';
 import type { Edit, Source } from './Evidence.ts';
-import { checkEvidence, findEvidence } from './findEvidence.ts';
+import { checkEvidence, findEvidence, type Subject } from './findEvidence.ts';
 
 /** An action of a replay, with the id of its step and the time that the file gives for it. */
 export interface Performed {
@@ -34,13 +34,13 @@ function sourcesOf(performed: readonly Performed[]): readonly Source[] {
 
 /** Gives the slides of a step the output and the YAML that it refers to. */
 export function withEvidence(
-  step: EvidenceFields & { readonly id: string; readonly at?: number | undefined },
+  step: EvidenceFields & Subject & { readonly id: string; readonly at?: number | undefined },
   slides: readonly Slide[],
   performed: readonly Performed[],
 ): readonly Slide[] {
   const filled = (reference: EvidenceFields['output']) =>
     reference?.of ? { ...reference, of: fill(reference.of, slides[0]!.vars) } : reference;
-  const fields = { output: filled(step.output), yaml: filled(step.yaml) };
+  const fields = { ...step, output: filled(step.output), yaml: filled(step.yaml) };
   const sources = sourcesOf(performed);
   const isWritten = step.at === undefined;
   // Another version may print fewer lines than were recorded, which is no mistake of the author.
