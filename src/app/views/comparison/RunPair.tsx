@@ -64,28 +64,33 @@ export function RunPair({ heads, medium, direction, children }: Props) {
       data-has-switch={hasSwitch || undefined}
     >
       {hasSwitch && (
-        <BeforeAfter side={switched ? 'after' : 'before'} onChoose={(side) => choose(Number(side === 'after'))} />
+        <BeforeAfter
+          side={switched ? 'after' : 'before'}
+          onChoose={(side) => choose(Number(side === 'after'))}
+        />
       )}
       <OnCramped value={isPair ? onCramped : undefined}>
-      {heads.map(
-        ({ error }, index) =>
-          (enlarged ?? index) === index && (
-            <div key={index} className="before-after-run" inert={(switched ?? index) !== index}>
-              <RunHeading {...{ heads, index, medium }} />
-              <div className="before-after-picture flex-column">
-                {error ? <RunError error={error} /> : children(index, enlarged === index)}
+        {heads.map(
+          ({ error }, index) =>
+            (enlarged ?? index) === index && (
+              <div key={index} className="before-after-run" inert={(switched ?? index) !== index}>
+                <RunHeading {...{ heads, index, medium }} />
+                <div className="before-after-picture flex-column">
+                  {error ? <RunError error={error} /> : children(index, enlarged === index)}
+                </div>
+                {canEnlarge && (
+                  <IconButton
+                    className="run-enlarge"
+                    icon={enlarged === index ? Minimize2 : Maximize2}
+                    label={
+                      enlarged === index ? t('showBoth') : t('enlarge', { name: names[index] })
+                    }
+                    onClick={() => choose(enlarged === index ? undefined : index)}
+                  />
+                )}
               </div>
-              {canEnlarge && (
-                <IconButton
-                  className="run-enlarge"
-                  icon={enlarged === index ? Minimize2 : Maximize2}
-                  label={enlarged === index ? t('showBoth') : t('enlarge', { name: names[index] })}
-                  onClick={() => choose(enlarged === index ? undefined : index)}
-                />
-              )}
-            </div>
-          ),
-      )}
+            ),
+        )}
       </OnCramped>
       <RunsAnnouncement heads={heads} />
     </div>

@@ -33,7 +33,10 @@ export function PrintedSlide({ photo }: { photo: Photo }) {
 /** The picture of a slide, as large as its labels need. */
 function PrintedPicture({ print }: { print: Print }) {
   const { rect, size, element } = print;
-  const { scale } = fitOnPaper(print, PAPER_WIDTH / (useMedia('screen and (max-width: 720px)') ? 2 : 1));
+  const { scale } = fitOnPaper(
+    print,
+    PAPER_WIDTH / (useMedia('screen and (max-width: 720px)') ? 2 : 1),
+  );
   const translate = `${-rect.x * scale}px ${-rect.y * scale}px`;
   return (
     <div className="slide-copy" style={{ width: rect.w * scale, height: rect.h * scale }}>

@@ -81,7 +81,11 @@ export function loadSlideTexts(): Promise<void> {
 }
 
 /** Draws a slide out of sight, from the cluster as it is now, and returns a copy of its elements. */
-export async function photograph(drawn: DrawnSlide, signal?: AbortSignal, onDrawn?: (slide: Element) => void): Promise<Element> {
+export async function photograph(
+  drawn: DrawnSlide,
+  signal?: AbortSignal,
+  onDrawn?: (slide: Element) => void,
+): Promise<Element> {
   await loadSlideTexts();
   const element = document.createElement('div');
   element.className = 'lecture-slide unseen';
@@ -178,7 +182,10 @@ export async function* photographSlides(
       const shown = { step, slide, slides, view };
       const drawn = { ...deck, shown };
       // Only the handout has the whole lecture.
-      const taken = chapter === undefined ? await photographForPaper(drawn, signal) : { element: await photograph(drawn, signal) };
+      const taken =
+        chapter === undefined
+          ? await photographForPaper(drawn, signal)
+          : { element: await photograph(drawn, signal) };
       signal.throwIfAborted();
       yield { ...shown, ...taken };
     }

@@ -14,7 +14,8 @@ export interface Crop {
 }
 
 function isPainted(part: Element): boolean {
-  if (part instanceof SVGElement) return part instanceof SVGGraphicsElement && !part.firstElementChild;
+  if (part instanceof SVGElement)
+    return part instanceof SVGGraphicsElement && !part.firstElementChild;
   const { backgroundColor, borderTopWidth } = getComputedStyle(part);
   return hasText(part) || backgroundColor !== 'rgba(0, 0, 0, 0)' || borderTopWidth !== '0px';
 }
@@ -27,7 +28,9 @@ function textSizeOf(part: Element): number {
   let scale = 1;
   for (let at: Element | null = part; at; at = at.parentElement) {
     const toScreen = at instanceof SVGGraphicsElement && at.getScreenCTM();
-    scale *= toScreen ? Math.hypot(toScreen.c, toScreen.d) : parseFloat(getComputedStyle(at).scale) || 1;
+    scale *= toScreen
+      ? Math.hypot(toScreen.c, toScreen.d)
+      : parseFloat(getComputedStyle(at).scale) || 1;
     if (toScreen) break;
   }
   return scale * parseFloat(getComputedStyle(part).fontSize);
@@ -36,7 +39,10 @@ function textSizeOf(part: Element): number {
 /** Measures what a slide draws in its picture. The picture of an experiment includes its question and controls. */
 export function measureCrop(slide: Element): Crop {
   const root = slide.querySelector('.slide-picture, .slide') ?? slide;
-  const [origin, limit] = [slide, root].map((part) => part.getBoundingClientRect()) as [DOMRect, DOMRect];
+  const [origin, limit] = [slide, root].map((part) => part.getBoundingClientRect()) as [
+    DOMRect,
+    DOMRect,
+  ];
   const parts = [...root.querySelectorAll(':not(.sr, .sr *, defs *)')]
     .map((part) => ({ part, box: part.getBoundingClientRect() }))
     .filter(({ part, box }) => box.width > 1 && box.top < limit.bottom && isPainted(part));
@@ -46,7 +52,10 @@ export function measureCrop(slide: Element): Crop {
     return rectAt(left - origin.left, top - origin.top, right - left, bottom - top);
   });
   const sizes = parts.flatMap(({ part }) => (hasText(part) && textSizeOf(part)) || []);
-  return { rect: boundsOf(rects, MARGIN), smallestText: Math.min(PLACES.slide.leastText * 1.5, ...sizes) };
+  return {
+    rect: boundsOf(rects, MARGIN),
+    smallestText: Math.min(PLACES.slide.leastText * 1.5, ...sizes),
+  };
 }
 
 /** Returns how a picture fits on paper. It takes no more room than its labels need. */

@@ -23,7 +23,8 @@ const UPRIGHT_WIDTH_MAX = 540;
 
 function needsOf(step: LectureStep) {
   if (!('view' in step) || step.inside || step.view === 'objects') return NEEDS.framed;
-  if (step.show && step.show !== 'workers') return step.show === 'time' ? NEEDS.other : NEEDS.framed;
+  if (step.show && step.show !== 'workers')
+    return step.show === 'time' ? NEEDS.other : NEEDS.framed;
   if (step.file) return NEEDS.other;
   if (step.view === 'application' || step.view === 'service' || step.stop) return NEEDS.diagram;
   return step.view === 'cluster' ? NEEDS.map : NEEDS.other;

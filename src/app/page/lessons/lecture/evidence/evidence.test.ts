@@ -144,9 +144,14 @@ describe('YAML', () => {
 });
 
 describe('when space is short', () => {
-  const refusal = 'error when evicting pods/"db-0" -n "default" (will retry after 5s): Cannot evict pod';
+  const refusal =
+    'error when evicting pods/"db-0" -n "default" (will retry after 5s): Cannot evict pod';
   const retries = Array.from({ length: 4 }, () => ['evicting pod default/db-0', refusal]).flat();
-  const drain = source('line', 'kubectl drain worker-3', ['node/worker-3 cordoned', ...retries, 'a', 'b'].join('\n'));
+  const drain = source(
+    'line',
+    'kubectl drain worker-3',
+    ['node/worker-3 cordoned', ...retries, 'a', 'b'].join('\n'),
+  );
   const claims = Array.from({ length: 9 }, (_, i) => `data-${i}   Bound`);
   const list = source('line', 'kubectl get pvc', ['NAME     STATUS', ...claims].join('\n'));
 
@@ -170,7 +175,11 @@ describe('when space is short', () => {
   });
 
   it('output gives way only if the picture needs the room', () => {
-    const card = { is: 'output', rows: outputRows(list, {}), brief: briefRows(list, {}, []) } as const;
+    const card = {
+      is: 'output',
+      rows: outputRows(list, {}),
+      brief: briefRows(list, {}, []),
+    } as const;
     const rowsBeside = (width: number) =>
       giveWay([card], { width: 1184, height: 496 }, { width, height: 440 }, false)[0]!.rows;
     expect(rowsBeside(760)).toBe(card.rows);

@@ -123,7 +123,12 @@ export function isBetterApart(cards: readonly Evidence[], box: Size, wanted: Siz
 }
 
 /** Returns the cards, with only the brief form of an output if space is short. */
-export function giveWay(cards: readonly Evidence[], box: Size, wanted: Size, isUpright: boolean): readonly Evidence[] {
+export function giveWay(
+  cards: readonly Evidence[],
+  box: Size,
+  wanted: Size,
+  isUpright: boolean,
+): readonly Evidence[] {
   const { picture, fontSize, scrolls } = layOutEvidence(cards, box, wanted, isUpright);
   const isLegible = fontSize >= PLACES[isUpright ? 'uprightSlide' : 'slide'].leastText;
   if (isLegible && !scrolls && scaleOf(picture, wanted) >= SHORT_BELOW) return cards;

@@ -110,9 +110,14 @@ export function outputRows(source: Source, choice: Choice): readonly Row[] {
 }
 
 /** Returns at most four lines: the command, then errors, then those that have one of `names`, then the usual ones. */
-export function briefRows(source: Source, { columns }: Choice, names: readonly string[]): readonly Row[] {
+export function briefRows(
+  source: Source,
+  { columns }: Choice,
+  names: readonly string[],
+): readonly Row[] {
   const lines = outputLines(source);
-  const numbersOf = (test: (row: Row) => boolean) => lines.flatMap((row, i) => (test(row) ? i + 1 : []));
+  const numbersOf = (test: (row: Row) => boolean) =>
+    lines.flatMap((row, i) => (test(row) ? i + 1 : []));
   const usual = usualLines(source, lines);
   const ranked = [
     ...numbersOf(({ kind }) => kind === 'error').reverse(),
@@ -129,6 +134,11 @@ export function briefRows(source: Source, { columns }: Choice, names: readonly s
     chosen.set(text, number);
     room -= needed;
   }
-  const rows = outputRows(source, { columns, lines: chosen.size > 0 ? [...chosen.values()] : usual });
-  return rows.flatMap((row, i) => (row.kind === 'gap' ? [] : { ...row, isCut: rows[i + 1]?.kind === 'gap' }));
+  const rows = outputRows(source, {
+    columns,
+    lines: chosen.size > 0 ? [...chosen.values()] : usual,
+  });
+  return rows.flatMap((row, i) =>
+    row.kind === 'gap' ? [] : { ...row, isCut: rows[i + 1]?.kind === 'gap' },
+  );
 }
