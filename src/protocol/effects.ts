@@ -227,10 +227,9 @@ export interface HelmRelease {
   readonly members: readonly string[];
 }
 
-/** A rule that exists, whether or not it decides anything now: the content of a quiet tab. */
+/** A rule that exists, whether or not it decides anything now: the content of a quiet tab. A quota has its tightest resource. */
 export type StandingRule = { readonly source: string; readonly place: string } & (
-  | /** Its tightest resource. */
-    ({ readonly rule: 'quota'; readonly resource: string; readonly hard: Amount } & Shares)
+  | ({ readonly rule: 'quota'; readonly resource: string; readonly hard: Amount } & Shares)
   | {
       readonly rule: 'limitRange';
       /** Bounds come before defaults. */
@@ -295,12 +294,14 @@ export interface Touched extends Named {
  */
 export type DeletionCause = 'deleted' | 'replaced' | 'scaled' | 'owner' | 'evicted' | 'preempted';
 
-/** The parameters of `effects`. Without any, it is about the last action. Reading is no action. */
+/** The parameters of `effects`. Without any, it is about the last action. `kubectl get` is no action. */
 export interface EffectsQuestion {
   /** Selects the last action that began up to this time. Its effects are still read up to now. */
   readonly until?: number;
   /** Adds all earlier actions that began at or after this time, as for a task or since the previous slide. */
   readonly since?: number;
+  /** Skips the actions that write no object, such as `kubectl exec` and `curl`, to find the last one. */
+  readonly onlyWrites?: boolean;
 }
 
 /**

@@ -108,12 +108,17 @@ export class LessonWorld implements LessonPort {
     return withAddons(id, (name) => readFile(join(TEMPLATES, `${name}.yaml`), 'utf8'));
   }
 
+  /** Replaces the cluster by one that has just booted. */
+  boot(start: Lesson['start']): void {
+    const { cluster, seed, nodes } = start;
+    const key = JSON.stringify([cluster, seed, nodes]);
+    if (!BOOTED.has(key)) BOOTED.set(key, copier(new Run(startConfig(start))));
+    this.#resume(BOOTED.get(key)!());
+  }
+
   /** Starts a lesson's cluster and brings it to the beginning of a task. */
   async open(lesson: Lesson, task = 0): Promise<Attempt> {
-    const { cluster, seed, nodes } = lesson.start;
-    const key = JSON.stringify([cluster, seed, nodes]);
-    if (!BOOTED.has(key)) BOOTED.set(key, copier(new Run(startConfig(lesson.start))));
-    this.#resume(BOOTED.get(key)!());
+    this.boot(lesson.start);
     const attempt = new Attempt(lesson, this);
     await attempt.prepare(task);
     return attempt;
@@ -149,6 +154,27 @@ export class LessonWorld implements LessonPort {
   /** Runs a line as if it were typed in the terminal. */
   run(line: string): Promise<Outcome> {
     return runCommand(line, this, new AbortController().signal);
+  }
+
+  /** Like `run`, but the requests of the line are one action, as in the page. */
+  type(line: string): Promise<Outcome> {
+    let calls = 0;
+    const request: Transport['request'] = (one) =>
+      this.transport.request(Object.assign({ continues: calls++ > 0 }, one));
+    const port = {
+      order: this.order,
+      files: this.files,
+      transport: { ...this.transport, request },
+    };
+    return runCommand(line, port, new AbortController().signal);
+  }
+
+  /** Replaces the run by its record, as a reload of the page does. */
+  reload(): void {
+    const record = this.#host.present!.run.record(() => true);
+    const run = Run.from(record);
+    run.goTo(record.moment, () => false);
+    this.#resume(run);
   }
 
   /** Goes to the moment before the last change, as the page's Undo does. */

@@ -16,6 +16,8 @@ import type { PodTemplate } from '../engine/api/helpers/podTemplate.ts';
 import { containerView, imageNotes } from './answers/machine/imageAnswers.ts';
 import { puzzleOf } from './answers/tasks/puzzle.ts';
 import { plainProblem } from './answers/diagnosis/wording.ts';
+import { effects } from './answers/effects/effects.ts';
+import { rulesInForce } from './answers/effects/rulesInForce.ts';
 import { election } from './answers/failover/election.ts';
 import { losses } from './answers/failover/losses.ts';
 import { memberStates } from './answers/failover/memberStates.ts';
@@ -282,6 +284,10 @@ export const QUESTIONS = {
   followedProblems: ({ cluster }: Run) => problemsIfCheap(cluster) ?? ('unexamined' as const),
   /** The same for programs. */
   plainProblems: ({ cluster }: Run) => clusterProblems(cluster).map(plainProblem),
+  /** What an action has created, changed and deleted, and the rules that decided it. */
+  effects,
+  /** The quotas, budgets and other rules that exist, and the refusals that still block something. */
+  rulesInForce,
   /** The newest fault that was set as a puzzle, and whether it is mended. */
   puzzle: puzzleOf,
   ...RUN_QUESTIONS,

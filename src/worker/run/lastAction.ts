@@ -64,7 +64,8 @@ export function lastActions(run: {
   return found;
 }
 
-function targetOf(c: ClusterCommand): ActionTarget | undefined {
+/** Returns the object or the machine that a command is aimed at. */
+export function targetOf(c: ClusterCommand): ActionTarget | undefined {
   if (c.do === 'request') return requested(c).target;
   const machine = c.do === 'fault' ? c.fault.target : 'machine' in c && c.machine;
   const isMachine = typeof machine === 'string' && !machine.includes('/');

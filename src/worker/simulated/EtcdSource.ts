@@ -30,15 +30,15 @@ function entryOf({ value, modRevision, createRevision }: KeyValue): Entry {
 }
 
 /** Returns the resource of a key of etcd; '' if it holds no API object. */
-function resourceAt(key: string): string {
+export function resourceAt(key: string): string {
   const first = key.startsWith(REGISTRY) ? resourceOfKey(key) : '';
   if (first === 'masterleases') return '';
   if (!first.includes('.')) return first;
   return key.slice(REGISTRY.length, key.indexOf('/', REGISTRY.length + first.length + 1));
 }
 
-/** `etcdctl put` can store any text. */
-function objectIn(kv: KeyValue | undefined): Stored | undefined {
+/** Returns the object that a key holds. `etcdctl put` can store any text. */
+export function objectIn(kv: KeyValue | undefined): Stored | undefined {
   return typeof kv?.value === 'object' ? (kv.value as Stored) : undefined;
 }
 

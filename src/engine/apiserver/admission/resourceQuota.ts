@@ -28,7 +28,13 @@ const DEMANDED = new Set([
 export type Charge =
   | { readonly do: 'nothing' }
   | { readonly do: 'charge'; readonly quota: ResourceQuota }
-  | { readonly do: 'refuse'; readonly why: string };
+  /** `resource` is the first that is exceeded by `asked`, or that the object does not specify. */
+  | {
+      readonly do: 'refuse';
+      readonly why: string;
+      readonly resource?: string;
+      readonly asked?: string;
+    };
 
 const NOTHING: Charge = { do: 'nothing' };
 
@@ -47,7 +53,7 @@ function printed(a: Amounts): string {
  * Lists the required resources that a Pod's containers do not specify.
  * Models: podEvaluator.Constraints
  */
-function missing(pod: Pod, names: readonly string[]): string | undefined {
+function missing(pod: Pod, names: readonly string[]) {
   const { requests, limits } = pod.spec?.resources ?? {};
   if (Object.keys({ ...requests, ...limits }).length > 0) return undefined;
   const lacking = new Map<string, Set<string>>();
@@ -60,8 +66,9 @@ function missing(pod: Pod, names: readonly string[]): string | undefined {
     }
   }
   if (lacking.size === 0) return undefined;
-  const parts = sorted(lacking.keys()).map((n) => `${n} for: ${sorted(lacking.get(n)!).join(',')}`);
-  return `must specify ${parts.join('; ')}`;
+  const resources = sorted(lacking.keys());
+  const parts = resources.map((n) => `${n} for: ${sorted(lacking.get(n)!).join(',')}`);
+  return { resource: resources[0]!, text: `must specify ${parts.join('; ')}` };
 }
 
 /** A new object, or a changed one with its old state. */
@@ -104,7 +111,8 @@ export function chargeOf(
   if (names.length === 0 || !inScopes(q, kind, o)) return NOTHING;
   const { name } = q.metadata ?? {};
   const lacks = kind.resource === 'pods' ? missing(o as Pod, names) : undefined;
-  if (lacks !== undefined) return { do: 'refuse', why: `failed quota: ${name}: ${lacks}` };
+  if (lacks)
+    return { do: 'refuse', why: `failed quota: ${name}: ${lacks.text}`, resource: lacks.resource };
   const used = q.status?.used ?? {};
   if (names.some((n) => used[n] === undefined)) {
     const why = `status unknown for quota: ${name}, resources: ${sorted(names).join(',')}`;
@@ -117,8 +125,11 @@ export function chargeOf(
   const over = Object.keys(asked).filter((n) => compareQuantities(next[n]!, hard[n]!) > 0);
   if (over.length > 0) {
     const [r, u, l] = [asked, used, hard].map((a) => printed(masked(a, over)));
+    const resource = sorted(over)[0]!;
     return {
       do: 'refuse',
+      resource,
+      asked: asked[resource]!,
       why: `exceeded quota: ${name}, requested: ${r}, used: ${u}, limited: ${l}`,
     };
   }

@@ -3,10 +3,21 @@ import type { PodSpec } from '../../api/core/pod/fields.ts';
 import type { ObjectMeta } from '../../api/meta/ObjectMeta.ts';
 import type { Level } from './policyOf.ts';
 
-/** A Pod's violation of a level. */
+/** A field with a value that a level forbids. */
+export interface BadField {
+  /** The path in the Pod. */
+  readonly path: string;
+  /** Is empty if no value can be recommended. */
+  readonly allowed: readonly string[];
+  /** Undefined if the field is not set. */
+  readonly value: unknown;
+}
+
+/** A Pod's violation of a level, with the first field that causes it. */
 export interface Violation {
   readonly reason: string;
   readonly detail: string;
+  readonly field: BadField;
 }
 
 /** One requirement of a level. */
@@ -49,6 +60,43 @@ export function containerNames(spec: PodSpec, is: (c: Container) => boolean): re
   return containersOf(spec)
     .filter(is)
     .map((c) => c.name ?? '');
+}
+
+const CONTAINER_LISTS = ['initContainers', 'containers', 'ephemeralContainers'] as const;
+
+/** Returns a field of a named container, or of the Pod's spec if there is no name. */
+export function fieldOf(
+  spec: PodSpec,
+  container: string | undefined,
+  path: string,
+  ...allowed: string[]
+): BadField {
+  const [own] = CONTAINER_LISTS.flatMap((list) =>
+    (spec[list] ?? []).flatMap((c, i) =>
+      (c.name ?? '') === container ? { parent: c, at: `spec.${list}[${i}]` } : [],
+    ),
+  );
+  const value = path
+    .split('.')
+    .reduce<unknown>((o, key) => (o as Record<string, unknown>)?.[key], own?.parent ?? spec);
+  return { path: `${own?.at ?? 'spec'}.${path}`, allowed, value };
+}
+
+/** Returns a field of the Pod's `securityContext` if that is at fault, or else of the first container's. */
+export function contextField(
+  spec: PodSpec,
+  at: { readonly pod: boolean; readonly names: readonly string[] },
+  path: string,
+  ...allowed: string[]
+): BadField {
+  return fieldOf(spec, at.pod ? undefined : at.names[0], `securityContext.${path}`, ...allowed);
+}
+
+/** Returns the source of a volume as a field. */
+export function volumeField(spec: PodSpec, name: string, type: string): BadField {
+  const index = (spec.volumes ?? []).findIndex((v) => (v.name ?? '') === name);
+  const value = spec.volumes?.[index]?.hostPath?.path ?? name;
+  return { path: `spec.volumes[${index}].${type}`, allowed: [], value };
 }
 
 /** Lists where a forbidden value is set: the Pod, its containers, or both. */

@@ -1,15 +1,19 @@
 import { SAFE_SYSCTLS } from '../../api/core/pod/safeSysctls.ts';
 import type { Container, LifecycleHandler, Probe } from '../../api/core/pod/containerFields.ts';
 import type { PodSecurityContext, PodSpec } from '../../api/core/pod/fields.ts';
-import type { Check, Violation } from './Check.ts';
+import type { ObjectMeta } from '../../api/meta/ObjectMeta.ts';
+import type { BadField, Check, Violation } from './Check.ts';
 import {
   containersOf,
+  contextField,
   distinct,
+  fieldOf,
   hasOwnUsers,
   named,
   containerNames,
   quoted,
   settersOf,
+  volumeField,
 } from './Check.ts';
 
 type SELinuxOptions = NonNullable<PodSecurityContext['seLinuxOptions']>;
@@ -33,6 +37,16 @@ function isGoodAppArmor(v: string): boolean {
   return v === '' || v === 'runtime/default' || v.startsWith('localhost/');
 }
 
+/** The types of profiles that `isSafeProfile` accepts. */
+export const SAFE_PROFILES = ['RuntimeDefault', 'Localhost'];
+
+/** Returns the annotation that a note of the form `key="value"` is about. */
+function annotationField(meta: ObjectMeta, note: string): BadField {
+  const key = note.slice(0, note.indexOf('='));
+  const path = `metadata.annotations[${key}]`;
+  return { path, allowed: ['runtime/default'], value: meta.annotations?.[key] };
+}
+
 const APP_ARMOR_PROFILE: Check = {
   id: 'appArmorProfile',
   level: 'baseline',
@@ -52,13 +66,18 @@ const APP_ARMOR_PROFILE: Check = {
       .filter(([k, v]) => k.startsWith(APP_ARMOR) && !isGoodAppArmor(v))
       .map(([k, v]) => `${k}=${JSON.stringify(v)}`)
       .toSorted();
-    const setters = [...settersOf(bad(own), containerNames(spec, isBad))];
+    const at = { pod: bad(own), names: containerNames(spec, isBad) };
+    const setters = [...settersOf(at.pod, at.names)];
     if (notes.length > 0) setters.push(notes.length === 1 ? 'annotation' : 'annotations');
     if (setters.length === 0) return undefined;
     const values = [...distinct(types), ...notes];
     return {
       reason: `forbidden AppArmor profile${values.length === 1 ? '' : 's'}`,
       detail: `${setters.join(' and ')} must not set AppArmor profile type to ${quoted(values)}`,
+      field:
+        types.length > 0
+          ? contextField(spec, at, 'appArmorProfile.type', ...SAFE_PROFILES)
+          : annotationField(meta, notes[0]!),
     };
   },
 };
@@ -74,7 +93,15 @@ const CAPABILITIES_BASELINE: Check = {
     if (names.length === 0) return undefined;
     const values = quoted(distinct(containersOf(spec).flatMap(odd)));
     const what = `must not include ${values} in securityContext.capabilities.add`;
-    return { reason: 'non-default capabilities', detail: `${named('container', names)} ${what}` };
+    const value = containersOf(spec)
+      .map(odd)
+      .find((list) => list.length > 0);
+    const field = { ...fieldOf(spec, names[0], 'securityContext.capabilities.add'), value };
+    return {
+      reason: 'non-default capabilities',
+      detail: `${named('container', names)} ${what}`,
+      field,
+    };
   },
 };
 
@@ -85,7 +112,11 @@ const HOST_NAMESPACES: Check = {
   run(spec) {
     const set = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((k) => spec[k]);
     if (set.length === 0) return undefined;
-    return { reason: 'host namespaces', detail: set.map((k) => `${k}=true`).join(', ') };
+    return {
+      reason: 'host namespaces',
+      detail: set.map((k) => `${k}=true`).join(', '),
+      field: fieldOf(spec, undefined, set[0]!, 'false'),
+    };
   },
 };
 
@@ -96,7 +127,11 @@ const HOST_PATH_VOLUMES: Check = {
   run(spec) {
     const names = (spec.volumes ?? []).filter((v) => v.hostPath).map((v) => v.name ?? '');
     if (names.length === 0) return undefined;
-    return { reason: 'hostPath volumes', detail: named('volume', names) };
+    return {
+      reason: 'hostPath volumes',
+      detail: named('volume', names),
+      field: volumeField(spec, names[0]!, 'hostPath'),
+    };
   },
 };
 
@@ -113,21 +148,29 @@ const HOST_PORTS: Check = {
     const use = names.length === 1 ? 'uses' : 'use';
     const what = ports.length === 1 ? 'hostPort' : 'hostPorts';
     const detail = `${named('container', names)} ${use} ${what} ${ports.join(', ')}`;
-    return { reason: 'hostPort', detail };
+    const own = fieldOf(spec, names[0], 'ports');
+    const all = own.value as NonNullable<Container['ports']>;
+    const index = all.findIndex((p) => p.hostPort);
+    const field = { ...own, path: `${own.path}[${index}].hostPort`, value: all[index]!.hostPort };
+    return { reason: 'hostPort', detail, field };
   },
 };
 
-function hostsOf(c: Container): readonly string[] {
-  const handlers: readonly (Probe | LifecycleHandler | undefined)[] = [
-    c.livenessProbe,
-    c.readinessProbe,
-    c.startupProbe,
-    c.lifecycle?.postStart,
-    c.lifecycle?.preStop,
-  ];
-  return handlers
-    .flatMap((h) => [h?.httpGet?.host, h?.tcpSocket?.host])
-    .filter((h) => h !== undefined && h !== '') as readonly string[];
+/** Returns the hosts that a container's probes and hooks name, each with its field. */
+function hostsOf(c: Container): readonly { readonly host: string; readonly path: string }[] {
+  const handlers: Readonly<Record<string, Probe | LifecycleHandler | undefined>> = {
+    livenessProbe: c.livenessProbe,
+    readinessProbe: c.readinessProbe,
+    startupProbe: c.startupProbe,
+    'lifecycle.postStart': c.lifecycle?.postStart,
+    'lifecycle.preStop': c.lifecycle?.preStop,
+  };
+  return Object.entries(handlers).flatMap(([name, handler]) =>
+    (['httpGet', 'tcpSocket'] as const).flatMap((action) => {
+      const host = handler?.[action]?.host;
+      return host ? { host, path: `${name}.${action}.host` } : [];
+    }),
+  );
 }
 
 const HOST_PROBES: Check = {
@@ -137,11 +180,17 @@ const HOST_PROBES: Check = {
   run(spec) {
     const names = distinct(containerNames(spec, (c) => hostsOf(c).length > 0));
     if (names.length === 0) return undefined;
-    const hosts = distinct(containersOf(spec).flatMap(hostsOf));
+    const hosts = distinct(
+      containersOf(spec)
+        .flatMap(hostsOf)
+        .map(({ host }) => host),
+    );
+    const first = containersOf(spec).find((c) => hostsOf(c).length > 0)!;
+    const field = fieldOf(spec, first.name, hostsOf(first)[0]!.path);
     const use = names.length === 1 ? 'uses' : 'use';
     const what = `probe or lifecycle host${hosts.length === 1 ? '' : 's'}`;
     const detail = `${named('container', names)} ${use} ${what} ${quoted(hosts)}`;
-    return { reason: 'probe or lifecycle host', detail };
+    return { reason: 'probe or lifecycle host', detail, field };
   },
 };
 
@@ -153,7 +202,8 @@ const PRIVILEGED: Check = {
     const names = containerNames(spec, (c) => c.securityContext?.privileged === true);
     if (names.length === 0) return undefined;
     const what = 'must not set securityContext.privileged=true';
-    return { reason: 'privileged', detail: `${named('container', names)} ${what}` };
+    const field = fieldOf(spec, names[0], 'securityContext.privileged', 'false');
+    return { reason: 'privileged', detail: `${named('container', names)} ${what}`, field };
   },
 };
 
@@ -167,7 +217,8 @@ export function procMounts(spec: PodSpec): Violation | undefined {
   if (names.length === 0) return undefined;
   const values = quoted(distinct(containersOf(spec).flatMap(oddOf)));
   const what = `must not set securityContext.procMount to ${values}`;
-  return { reason: 'procMount', detail: `${named('container', names)} ${what}` };
+  const field = fieldOf(spec, names[0], 'securityContext.procMount', 'Default');
+  return { reason: 'procMount', detail: `${named('container', names)} ${what}`, field };
 }
 
 const PROC_MOUNT: Check = {
@@ -186,10 +237,8 @@ const SELINUX: Check = {
     const isOdd = (o: SELinuxOptions | undefined): boolean =>
       o !== undefined && (!allowed.includes(o.type ?? '') || Boolean(o.user) || Boolean(o.role));
     const own = spec.securityContext?.seLinuxOptions;
-    const setters = settersOf(
-      isOdd(own),
-      containerNames(spec, (c) => isOdd(c.securityContext?.seLinuxOptions)),
-    );
+    const names = containerNames(spec, (c) => isOdd(c.securityContext?.seLinuxOptions));
+    const setters = settersOf(isOdd(own), names);
     if (setters.length === 0) return undefined;
     const all = [own, ...containersOf(spec).map((c) => c.securityContext?.seLinuxOptions)];
     const types = distinct(all.map((o) => o?.type ?? '').filter((t) => !allowed.includes(t)));
@@ -199,7 +248,10 @@ const SELINUX: Check = {
       ...(all.some((o) => o?.role) ? ['role may not be set'] : []),
     ];
     const what = `set forbidden securityContext.seLinuxOptions: ${data.join('; ')}`;
-    return { reason: 'seLinuxOptions', detail: `${setters.join(' and ')} ${what}` };
+    const odd = all.find(isOdd)!;
+    const part = odd.user ? 'user' : odd.role ? 'role' : 'type';
+    const field = contextField(spec, { pod: isOdd(own), names }, `seLinuxOptions.${part}`);
+    return { reason: 'seLinuxOptions', detail: `${setters.join(' and ')} ${what}`, field };
   },
 };
 
@@ -209,12 +261,14 @@ export function badSeccomp(spec: PodSpec): Violation | undefined {
     p !== undefined && !isSafeProfile(p.type);
   const own = spec.securityContext?.seccompProfile;
   const isBad = (c: Container): boolean => bad(c.securityContext?.seccompProfile);
-  const setters = settersOf(bad(own), containerNames(spec, isBad));
+  const at = { pod: bad(own), names: containerNames(spec, isBad) };
+  const setters = settersOf(at.pod, at.names);
   if (setters.length === 0) return undefined;
   const all = [own, ...containersOf(spec).map((c) => c.securityContext?.seccompProfile)];
   const values = quoted(distinct(all.filter(bad).map((p) => p?.type ?? '')));
   const what = `must not set securityContext.seccompProfile.type to ${values}`;
-  return { reason: 'seccompProfile', detail: `${setters.join(' and ')} ${what}` };
+  const field = contextField(spec, at, 'seccompProfile.type', ...SAFE_PROFILES);
+  return { reason: 'seccompProfile', detail: `${setters.join(' and ')} ${what}`, field };
 }
 
 function isGoodSeccomp(v: string): boolean {
@@ -236,7 +290,11 @@ const SECCOMP_BASELINE: Check = {
     );
     if (bad.length === 0) return undefined;
     const what = bad.length === 1 ? 'annotation' : 'annotations';
-    return { reason: 'seccompProfile', detail: `forbidden ${what} ${bad.join(', ')}` };
+    return {
+      reason: 'seccompProfile',
+      detail: `forbidden ${what} ${bad.join(', ')}`,
+      field: annotationField(meta, bad[0]!),
+    };
   },
 };
 
@@ -249,7 +307,8 @@ const SYSCTLS_CHECK: Check = {
       .map((s) => s.name ?? '')
       .filter((n) => !(minor >= (SAFE_SYSCTLS[n] ?? Infinity)));
     if (bad.length === 0) return undefined;
-    return { reason: 'forbidden sysctls', detail: bad.join(', ') };
+    const field = { path: 'spec.securityContext.sysctls', allowed: [], value: bad };
+    return { reason: 'forbidden sysctls', detail: bad.join(', '), field };
   },
 };
 
@@ -258,13 +317,15 @@ const WINDOWS_HOST_PROCESS: Check = {
   level: 'baseline',
   since: 0,
   run(spec) {
-    const setters = settersOf(
-      spec.securityContext?.windowsOptions?.hostProcess === true,
-      containerNames(spec, (c) => c.securityContext?.windowsOptions?.hostProcess === true),
-    );
+    const at = {
+      pod: spec.securityContext?.windowsOptions?.hostProcess === true,
+      names: containerNames(spec, (c) => c.securityContext?.windowsOptions?.hostProcess === true),
+    };
+    const setters = settersOf(at.pod, at.names);
     if (setters.length === 0) return undefined;
     const what = 'must not set securityContext.windowsOptions.hostProcess=true';
-    return { reason: 'hostProcess', detail: `${setters.join(' and ')} ${what}` };
+    const field = contextField(spec, at, 'windowsOptions.hostProcess', 'false');
+    return { reason: 'hostProcess', detail: `${setters.join(' and ')} ${what}`, field };
   },
 };
 

@@ -1,16 +1,19 @@
 import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { PodSpec } from '../../api/core/pod/fields.ts';
-import { badSeccomp, isSafeProfile, procMounts } from './baseline.ts';
+import { badSeccomp, isSafeProfile, procMounts, SAFE_PROFILES } from './baseline.ts';
 import type { Check, Violation } from './Check.ts';
 import {
   containersOf,
+  contextField,
   distinct,
+  fieldOf,
   hasOwnUsers,
   isWindows,
   named,
   containerNames,
   quoted,
   settersOf,
+  volumeField,
 } from './Check.ts';
 
 const VOLUMES = new Set([
@@ -38,7 +41,8 @@ const ESCALATION: Check = {
     if (names.length === 0) return undefined;
     const what = 'must set securityContext.allowPrivilegeEscalation=false';
     const reason = 'allowPrivilegeEscalation != false';
-    return { reason, detail: `${named('container', names)} ${what}` };
+    const field = fieldOf(spec, names[0], 'securityContext.allowPrivilegeEscalation', 'false');
+    return { reason, detail: `${named('container', names)} ${what}`, field };
   },
 };
 
@@ -68,7 +72,11 @@ const CAPABILITIES_RESTRICTED: Check = {
         : []),
     ];
     if (details.length === 0) return undefined;
-    return { reason: 'unrestricted capabilities', detail: details.join('; ') };
+    const field =
+      keeping.length > 0
+        ? fieldOf(spec, keeping[0], 'securityContext.capabilities.drop', 'ALL')
+        : fieldOf(spec, adding[0], 'securityContext.capabilities.add', 'NET_BIND_SERVICE');
+    return { reason: 'unrestricted capabilities', detail: details.join('; '), field };
   },
 };
 
@@ -94,7 +102,11 @@ const RESTRICTED_VOLUMES: Check = {
     const use = names.length === 1 ? 'uses' : 'use';
     const what = `restricted volume type${types.length === 1 ? '' : 's'}`;
     const detail = `${named('volume', names)} ${use} ${what} ${quoted(types)}`;
-    return { reason: 'restricted volume types', detail };
+    return {
+      reason: 'restricted volume types',
+      detail,
+      field: volumeField(spec, names[0]!, typeOf(bad[0]!)),
+    };
   },
 };
 
@@ -106,18 +118,18 @@ const NON_ROOT: Check = {
     if (minor >= 35 && hasOwnUsers(spec)) return undefined;
     const reason = 'runAsNonRoot != true';
     const own = spec.securityContext?.runAsNonRoot;
-    const setters = settersOf(
-      own === false,
-      containerNames(spec, (c) => c.securityContext?.runAsNonRoot === false),
-    );
+    const names = containerNames(spec, (c) => c.securityContext?.runAsNonRoot === false);
+    const setters = settersOf(own === false, names);
     if (setters.length > 0) {
       const what = 'must not set securityContext.runAsNonRoot=false';
-      return { reason, detail: `${setters.join(' and ')} ${what}` };
+      const field = contextField(spec, { pod: own === false, names }, 'runAsNonRoot', 'true');
+      return { reason, detail: `${setters.join(' and ')} ${what}`, field };
     }
     const silent = containerNames(spec, (c) => c.securityContext?.runAsNonRoot === undefined);
     if (own === true || silent.length === 0) return undefined;
     const what = 'must set securityContext.runAsNonRoot=true';
-    return { reason, detail: `pod or ${named('container', silent)} ${what}` };
+    const field = fieldOf(spec, silent[0], 'securityContext.runAsNonRoot', 'true');
+    return { reason, detail: `pod or ${named('container', silent)} ${what}`, field };
   },
 };
 
@@ -127,12 +139,17 @@ const RUN_AS_USER: Check = {
   since: 23,
   run(spec, _, minor) {
     if (minor >= 35 && hasOwnUsers(spec)) return undefined;
-    const setters = settersOf(
-      spec.securityContext?.runAsUser === 0,
-      containerNames(spec, (c) => c.securityContext?.runAsUser === 0),
-    );
+    const at = {
+      pod: spec.securityContext?.runAsUser === 0,
+      names: containerNames(spec, (c) => c.securityContext?.runAsUser === 0),
+    };
+    const setters = settersOf(at.pod, at.names);
     if (setters.length === 0) return undefined;
-    return { reason: 'runAsUser=0', detail: `${setters.join(' and ')} must not set runAsUser=0` };
+    return {
+      reason: 'runAsUser=0',
+      detail: `${setters.join(' and ')} must not set runAsUser=0`,
+      field: contextField(spec, at, 'runAsUser'),
+    };
   },
 };
 
@@ -141,7 +158,12 @@ function silentSeccomp(spec: PodSpec): Violation | undefined {
   const silent = containerNames(spec, (c) => c.securityContext?.seccompProfile === undefined);
   if (silent.length === 0) return undefined;
   const what = 'must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"';
-  return { reason: 'seccompProfile', detail: `pod or ${named('container', silent)} ${what}` };
+  const field = fieldOf(spec, silent[0], 'securityContext.seccompProfile.type', ...SAFE_PROFILES);
+  return {
+    reason: 'seccompProfile',
+    detail: `pod or ${named('container', silent)} ${what}`,
+    field,
+  };
 }
 
 const SECCOMP_RESTRICTED: Check = {

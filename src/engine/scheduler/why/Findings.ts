@@ -26,6 +26,11 @@ const SEARCHED_NODES_MAX = 200;
 const AVOIDED_MAX = 3;
 const OTHER: Finding = { kind: 'other', subject: '', fields: [] };
 
+/** Returns the resource that a reason of NodeResourcesFit is about. */
+export function shortResource(reason: string): string {
+  return reason.startsWith(INSUFFICIENT) ? reason.slice(INSUFFICIENT.length) : 'pods';
+}
+
 /** Finds the facts behind the refusals and scores of one Pod, with that Pod taken off its node. Read-only. */
 export class Findings {
   readonly #source: ForkSource;
@@ -129,7 +134,7 @@ export class Findings {
   }
 
   #resources(node: NodeInfo, reason: string): Finding {
-    const subject = reason.startsWith(INSUFFICIENT) ? reason.slice(INSUFFICIENT.length) : 'pods';
+    const subject = shortResource(reason);
     const { has, taken, asks, pods } = roomOf(this.#pod, node, subject);
     const facts = taken + asks > has && { amounts: { has, taken, asks }, pods };
     return { kind: 'resources', subject, fields: requestFields(this.#pod, subject), ...facts };

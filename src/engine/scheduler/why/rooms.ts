@@ -15,7 +15,8 @@ export function cpuAndMemory({ milliCPU, memory }: Resource): CpuAndMemory {
   return { milliCPU, memory };
 }
 
-function amountOf(r: Resource, resource: string): number {
+/** Returns an amount in millicores, bytes or units. */
+export function amountOf(r: Resource, resource: string): number {
   if (resource === 'cpu') return r.milliCPU;
   if (resource === 'memory') return r.memory;
   return resource === 'ephemeral-storage' ? r.ephemeralStorage : r.scalar(resource);

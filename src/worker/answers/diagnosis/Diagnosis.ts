@@ -6,6 +6,7 @@ import { GO_TO_LINE } from './actions.ts';
 import { causesOnly } from './causesOnly.ts';
 import { earlierObjects } from './earlierObjects.ts';
 import type { Moment } from './Evidence.ts';
+import { Evidence } from './Evidence.ts';
 import type { Candidate, Examination } from './examine.ts';
 import { examine, subjectKind } from './examine.ts';
 import { tagsOf } from './ObjectIndex.ts';
@@ -82,6 +83,14 @@ export class Diagnosis {
     const place = ({ finding }: Candidate): number =>
       (this.#order ??= requestOrder(this.#examined)).get(finding.at) ?? 0;
     return merged(shown.sort((a, b) => place(a) - place(b) || a.rank - b.rank));
+  }
+
+  /** Returns the problems with the evidence of the present, for readers that do not wait until a fault has lasted. */
+  withEvidence(): { readonly findings: readonly Finding[]; readonly evidence: Evidence } {
+    const findings = this.findings();
+    const { source } = this.#sources;
+    const moment = { sources: this.#sources, machines: ClusterIndex.of(source), now: source.now };
+    return { findings, evidence: new Evidence(moment) };
   }
 
   #outdated(now: number): ReadonlySet<string> {

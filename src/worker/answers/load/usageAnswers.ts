@@ -106,6 +106,14 @@ export function podUsage(cluster: Cluster, pod: string): readonly ContainerUsage
   });
 }
 
+/** Returns the millicores or the bytes of memory that the Pods of a node use; undefined for another resource. */
+export function podsUsage(cluster: Cluster, node: string, resource: string): number | undefined {
+  const sources = sourcesOf(cluster, node);
+  if (!sources || (resource !== 'cpu' && resource !== 'memory')) return undefined;
+  const times = sampleTimes(cluster, cluster.sim.now).slice(-1);
+  return usageOf(times, (at) => totalAt(sources.tracks, at), [])[resource].values[0];
+}
+
 /** Returns the recent usage of a node (`Node/worker-1`). */
 export function nodeUsage(cluster: Cluster, key: string): UsageHistory | undefined {
   const sources = sourcesOf(cluster, parseKey(key).name);

@@ -80,8 +80,7 @@ function quotaUse(notes: Notes): QuotaUse | undefined {
   const { quota, charge } = charges.at(-1) ?? {};
   const { hard = {}, used = {} } = quota?.status ?? {};
   const next = charge?.do === 'charge' ? (charge.quota.status?.used ?? {}) : {};
-  const [, over, asked] =
-    (charge?.do === 'refuse' && /requested: ([^=]+)=([^,]+)/.exec(charge.why)) || [];
+  const { resource: over, asked } = charge?.do === 'refuse' && charge.asked ? charge : {};
   const resource = over ?? Object.keys(next).find((name) => next[name] !== used[name]);
   if (!resource) return undefined;
   const before = milliValue(used[resource]);

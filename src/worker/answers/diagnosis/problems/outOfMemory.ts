@@ -1,15 +1,23 @@
 import { goTo } from '../actions.ts';
 import { endingsBy } from '../endings.ts';
 import type { Rule } from '../Rule.ts';
+import type { WorkloadSubject } from '../WorkloadSubject.ts';
+
+/** Returns the containers that were killed for their memory, each with its limit if it has one. */
+export function killedForMemory(w: WorkloadSubject) {
+  const ended = w.kind === 'Pod' && w.pods.length === 0 ? w.containersIn(w.allPods) : [];
+  const killed = ended.filter((c) => c.status.state?.terminated?.reason === 'OOMKilled');
+  return [...endingsBy(w, 'memory'), ...killed].map((c) => ({
+    ...c,
+    limit: c.container.resources?.limits?.['memory'] ?? w.spec.resources?.limits?.['memory'],
+  }));
+}
 
 export const outOfMemory: Rule<'workload'> = {
   id: 'out-of-memory',
   of: 'workload',
   find(w) {
-    const ended = w.kind === 'Pod' && w.pods.length === 0 ? w.containersIn(w.allPods) : [];
-    const killed = ended.filter((c) => c.status.state?.terminated?.reason === 'OOMKilled');
-    return [...endingsBy(w, 'memory'), ...killed].map(({ name, container, field, pod }) => {
-      const limit = container.resources?.limits?.['memory'] ?? w.spec.resources?.limits?.['memory'];
+    return killedForMemory(w).map(({ name, limit, field, pod }) => {
       const says = limit
         ? {
             en: `**${name} exceeded its memory limit of ${limit}** and was killed.`,

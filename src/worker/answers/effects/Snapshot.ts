@@ -1,0 +1,52 @@
+import { prefixEnd, prefixOf } from '../../../engine/apiserver/storage.ts';
+import type { Cluster } from '../../../engine/Cluster.ts';
+import type { Named } from '../../../protocol/effects.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+import type { StoredObjects } from '../../read/StoredObjects.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
+import { workloadOf } from '../../read/workloadOf.ts';
+import { objectIn, storedObjects } from '../../simulated/EtcdSource.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
+
+/** Bounds the work for one list in a large cluster. */
+const LISTED_MAX = 5000;
+
+/** The objects of a cluster at a revision of etcd, or now. A compacted revision counts as now. */
+export class Snapshot {
+  readonly cluster: Cluster;
+  /** The objects as they are now. */
+  readonly present: StoredObjects;
+  readonly #revision: number;
+
+  constructor(cluster: Cluster, revision = 0, present = storedObjects(cluster)) {
+    this.cluster = cluster;
+    this.present = present;
+    this.#revision = revision >= newestMember(cluster).state.compacted ? revision : 0;
+  }
+
+  at(revision: number): Snapshot {
+    return new Snapshot(this.cluster, revision, this.present);
+  }
+
+  /** `name` is `default/web` or `worker-1`. */
+  get(resource: string, name: string): Stored | undefined {
+    return this.#range(prefixOf(resource, '') + name, undefined)[0];
+  }
+
+  /** Returns the objects of a resource in a Namespace, or in all, the oldest first. */
+  list(resource: string, namespace = ''): readonly Stored[] {
+    const prefix = prefixOf(resource, namespace);
+    return this.#range(prefix, prefixEnd(prefix));
+  }
+
+  named(object: Stored): Named {
+    return { key: objectKey(object), workload: objectKey(workloadOf(this.present, object)) };
+  }
+
+  #range(key: string, end: string | undefined): readonly Stored[] {
+    const { kvs } = newestMember(this.cluster).store.range(key, end, LISTED_MAX, this.#revision);
+    return kvs
+      .toSorted((a, b) => a.createRevision - b.createRevision)
+      .flatMap((kv) => objectIn(kv) ?? []);
+  }
+}

@@ -1,0 +1,77 @@
+import type { Taint } from '../../../engine/api/core/node/fields.ts';
+import { isCondition, taintSpec } from '../../../engine/api/helpers/taintSpec.ts';
+import type { WrittenField } from '../../../protocol/effects.ts';
+import type { Stored } from '../../read/ObjectSource.ts';
+
+type Branch = Readonly<Record<string, unknown>>;
+
+const FIELDS_MAX = 20;
+const VALUE_MAX = 80;
+const HIDDEN = '…';
+/** Annotations that tools and controllers keep for themselves. */
+const BOOKKEEPING =
+  /^metadata\.annotations\.(?:kubectl\.kubernetes\.io|deployment\.kubernetes\.io|deprecated\.daemonset|(?:volume|pv)\.(?:beta\.)?kubernetes\.io|meta\.helm\.sh)/;
+/** A field with such a name says little without its parent's. */
+const VAGUE = /^(?:cpu|memory|storage|name|key|type|path|port|number)$/;
+
+function isBranch(value: unknown): value is Branch {
+  return typeof value === 'object' && value !== null;
+}
+
+/** Returns the parts of an object that somebody can write, with a node's taints as text. */
+function writable({ metadata, ...rest }: Stored): Branch {
+  const { apiVersion: _, kind, status: __, ...fields } = rest as Branch;
+  const { labels, annotations } = metadata ?? {};
+  if (kind !== 'Node') return { ...fields, metadata: { labels, annotations } };
+  const spec = (rest.spec ?? {}) as { readonly taints?: readonly Taint[] };
+  const taints = spec.taints?.filter((taint) => !isCondition(taint)).map(taintSpec);
+  return { spec: { ...spec, taints }, metadata: { labels, annotations } };
+}
+
+function textOf(value: unknown): string | undefined {
+  const items = value === undefined || value === null ? [] : [value].flat();
+  return items.length > 0 ? items.join(' ') : undefined;
+}
+
+/** Returns a list's items by name if all have a different one, or else by index. */
+function itemsOf(list: unknown): Branch {
+  const items = Array.isArray(list) ? (list as readonly Branch[]) : [];
+  const names = new Set(items.map((item) => item?.['name']));
+  if (names.size < items.length || names.has(undefined)) return { ...items } as unknown as Branch;
+  return Object.fromEntries(items.map(({ name, ...item }) => [name, item]));
+}
+
+function nameOf([key = '', parent = '', list]: readonly string[]): string {
+  if (list === 'env' && key === 'value') return parent;
+  if (key.startsWith('kubectl.kubernetes.io/')) return key.split('/')[1]!;
+  const isPlain = /^(?:\d+|spec|labels|annotations|data|)$/.test(parent) || list === 'ports';
+  return VAGUE.test(key) && !isPlain ? `${parent}.${key}` : key;
+}
+
+/** Returns the fields in which two versions of an object differ, without status and bookkeeping. */
+export function writtenFields(old: Stored, object: Stored): readonly WrittenField[] {
+  const fields: WrittenField[] = [];
+  const show = (text: string | undefined, path: string): string | undefined =>
+    text !== undefined &&
+    object.kind === 'Secret' &&
+    !/^(?:metadata\.labels|type|immutable)/.test(path)
+      ? HIDDEN
+      : text?.slice(0, VALUE_MAX);
+  /** `keys` leads from the field up to the object. */
+  const visit = (a: unknown, b: unknown, path: string, keys: readonly string[]): void => {
+    if (a === b || fields.length >= FIELDS_MAX || BOOKKEEPING.test(path)) return;
+    const isList = Array.isArray(a) || Array.isArray(b);
+    if ([a, b].flat().some(isBranch)) {
+      const [was = {}, is = {}] = [a, b].map((v) => (isList ? itemsOf(v) : isBranch(v) ? v : {}));
+      for (const key of new Set([...Object.keys(is), ...Object.keys(was)])) {
+        const inner = isList ? `${path}[${key}]` : path ? `${path}.${key}` : key;
+        visit(was[key], is[key], inner, [key, ...keys]);
+      }
+    } else if (textOf(a) !== textOf(b)) {
+      const [before, after] = [show(textOf(a), path), show(textOf(b), path)];
+      fields.push({ path, name: nameOf(keys), before, after });
+    }
+  };
+  visit(writable(old), writable(object), '', []);
+  return fields;
+}
