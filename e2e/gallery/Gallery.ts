@@ -8,6 +8,11 @@ export interface PictureFault {
   readonly detail: string;
 }
 
+export interface Inspection {
+  readonly texts: readonly string[];
+  readonly faults: readonly PictureFault[];
+}
+
 /** Where a picture is shown: in the page, or in Present. */
 export type Place = 'page' | 'present';
 
@@ -41,6 +46,8 @@ export interface Gallery {
   /** Adds the screen to the recording as a slide. */
   addSlide(): Promise<void>;
   measure(): readonly PictureFault[];
+  /** Returns the labels that are in view in an element, or else in the view's picture, and their faults. */
+  inspect(selector: string, leastText: number): Promise<Inspection>;
   /** The page is painted only for a screenshot. */
   setPainted(isPainted: boolean): void;
 }

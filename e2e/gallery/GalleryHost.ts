@@ -6,6 +6,8 @@ import { SCENE_NAMES } from '../../src/protocol/sceneNames.ts';
 import { VIEWS } from '../../src/app/base/stores/views.ts';
 import { StaticHost } from '../fixtures/StaticHost.ts';
 import type { Listed, Opened, PictureFault, Place } from './Gallery.ts';
+import type { PlaceExample } from './placeExamples.ts';
+import { type Visit, visitPlaces } from './visitPlaces.ts';
 
 const BUILD = fileURLToPath(new URL('../../dist/gallery/', import.meta.url));
 
@@ -109,7 +111,18 @@ export class GalleryHost {
     await run.page.close();
   }
 
+  /** Yields the places of an example in a page that the caller closes. */
+  visits(page: Page, example: PlaceExample): AsyncGenerator<Visit> {
+    return visitPlaces(page, this.#address, example);
+  }
+
   async #load(query: string): Promise<Page> {
+    const page = await this.newPage();
+    await page.goto(`${this.#address}?lang=en&${query}`);
+    return page;
+  }
+
+  async newPage(): Promise<Page> {
     const page = await this.#browser!.newPage({
       reducedMotion: 'reduce',
       serviceWorkers: 'block',
@@ -120,7 +133,6 @@ export class GalleryHost {
       // The page then loads code only when it needs it.
       window.requestIdleCallback = () => 0;
     });
-    await page.goto(`${this.#address}?lang=en&${query}`);
     return page;
   }
 }

@@ -7,6 +7,7 @@ import { test } from '../fixtures/guardedTest.ts';
 import { ContactSheet } from './ContactSheet.ts';
 import type { Screen } from './GalleryHost.ts';
 import { faultLines, GalleryHost, LANGUAGES, picturesOf, SIZES, SUBJECTS } from './GalleryHost.ts';
+import { PLACE_EXAMPLES } from './placeExamples.ts';
 
 const RESULTS = fileURLToPath(new URL('../../test-results/gallery/', import.meta.url));
 
@@ -51,3 +52,28 @@ for (const subject of SUBJECTS) {
     expect(faults).toBe(0);
   });
 }
+
+const misplaced: string[] = [];
+
+for (const [name, example] of Object.entries(PLACE_EXAMPLES)) {
+  test(`places of ${name}`, async ({ browser }) => {
+    test.setTimeout(120_000);
+    mkdirSync(RESULTS, { recursive: true });
+    const page = await host.newPage();
+    const sheet = new ContactSheet(page);
+    const lines: string[] = [];
+    for await (const { place, faults } of host.visits(page, example)) {
+      lines.push(...faults.map((fault) => `${place} | ${fault}`));
+      await sheet.add(place, faults.length > 0);
+    }
+    const file = join(RESULTS, `places-${name}`);
+    await sheet.save(browser, `${file}.png`);
+    await page.close();
+    writeFileSync(`${file}.txt`, lines.join('\n'));
+    console.log(`places of ${name}: ${lines.length} faults`);
+    // A failed test restarts the browser, so the faults are judged together at the end.
+    misplaced.push(...lines.map((line) => `${name} | ${line}`));
+  });
+}
+
+test('places of all pictures have no fault', () => expect(misplaced).toEqual([]));

@@ -7,7 +7,7 @@ import { isSystem } from '../../../src/app/base/stores/isSystem.ts';
 import { setPresenting, useView } from '../../../src/app/base/stores/viewStore.ts';
 import type { Exhibition } from './exhibits.ts';
 import { loadExhibits } from './exhibits.ts';
-import { measure } from './measure.ts';
+import { inspect, measure } from './measure.ts';
 import { untilStill } from './waiting.ts';
 import { encodeScreen } from '../../../src/app/base/screen/screenCodec.ts';
 import { shownFields } from '../../../src/app/base/screen/screenFields.ts';
@@ -70,5 +70,22 @@ window.gallery = {
   },
   addSlide: async () => void (await (await handedIn().loadAddSlide())()),
   measure,
+  async inspect(selector, leastText) {
+    const find = () => (selector ? document.querySelector(selector) : null);
+    find()?.closest('.handout section')?.scrollIntoView({ block: 'center' });
+    await document.fonts.ready;
+    // Panels take their widths two frames after the window has changed.
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    const { settle } = await import('../../../src/app/page/lessons/lecture/photograph.tsx');
+    await settle(document.querySelector('#root')!);
+    for (const animation of document.getAnimations())
+      if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
+    // Hit tests skip what is inert.
+    const stills = [...document.querySelectorAll('[inert]')];
+    for (const still of stills) still.toggleAttribute('inert', !still.checkVisibility({ visibilityProperty: true }));
+    const found = inspect(find(), leastText);
+    for (const still of stills) still.toggleAttribute('inert', true);
+    return found;
+  },
   setPainted: (isPainted) => void (document.documentElement.style.opacity = isPainted ? '1' : ''),
 };

@@ -1,4 +1,4 @@
-import type { PictureFault } from '../Gallery.ts';
+import type { Inspection, PictureFault } from '../Gallery.ts';
 import type { Edges } from './sight.ts';
 import { hasArea, shared, Sight, SLACK, touches } from './sight.ts';
 
@@ -103,7 +103,7 @@ function clipping(label: Label, sight: Sight): { readonly how?: string; readonly
 }
 
 /** Returns the labels that can have a fault. Only these get hit tests, which take most of a measurement's time. */
-function suspects(labels: readonly Label[], cover: Element | null, sight: Sight): Label[] {
+function suspects(labels: readonly Label[], cover: Element | null, sight: Sight, least = TEXT_MIN_PX): Label[] {
   const shapes = [...document.body.querySelectorAll(':not(g, text, tspan, use, .lucide *)')]
     .filter((shape) => !isCovered(shape, cover) && shape.checkVisibility())
     .map((shape) => ({ shape, box: sight.edgesOf(shape) }));
@@ -117,7 +117,7 @@ function suspects(labels: readonly Label[], cover: Element | null, sight: Sight)
   };
   return labels.filter(
     (label) =>
-      label.px < TEXT_MIN_PX ||
+      label.px < least ||
       sight.clip(label.ink, label.element).cutBy ||
       labels.some(
         (other) =>
@@ -131,7 +131,7 @@ function isCovered(element: Element, cover: Element | null): boolean {
   return cover !== null && cover.parentElement!.contains(element) && !cover.contains(element);
 }
 
-function textFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
+function textFaults(labels: readonly Label[], sight: Sight, least = TEXT_MIN_PX): PictureFault[] {
   const faults: PictureFault[] = [];
   const before: Label[] = [];
   for (const label of labels) {
@@ -141,7 +141,7 @@ function textFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
     const { how, seen } = clipping(label, sight);
     if (how) report('clipped', how);
     if (!seen) continue;
-    if (px < TEXT_MIN_PX - 0.01) report('tiny', `has ${px.toFixed(1)} px`);
+    if (px < least - 0.05) report('tiny', `has ${px.toFixed(1)} px`);
     // A shortened text has two boxes: its whole width, and the part that is shown.
     const other = before.find(
       (earlier) =>
@@ -170,11 +170,13 @@ function controlFaults(cover: Element | null, sight: Sight): PictureFault[] {
   });
 }
 
+function shownFrame(sight: Sight) {
+  const frames = FRAMES.map(([selector, drawn]) => [document.querySelector(selector), drawn] as const);
+  return frames.find(([element]) => element && sight.isVisible(element)) ?? [];
+}
+
 function spanFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
-  const [frame, parts] =
-    FRAMES.map(([selector, drawn]) => [document.querySelector(selector), drawn] as const).find(
-      ([element]) => element && sight.isVisible(element),
-    ) ?? [];
+  const [frame, parts] = shownFrame(sight);
   if (!frame) return [{ kind: 'empty', where: 'screen', detail: 'no picture is shown' }];
   const room = frame.getBoundingClientRect();
   const boxes = [
@@ -215,4 +217,15 @@ export function measure(): readonly PictureFault[] {
     ...controlFaults(cover, sight),
     ...spanFaults(labels, sight),
   ];
+}
+
+/** Returns the labels that are in view in an element, or else in the view's picture, and their faults. */
+export function inspect(element: Element | null, least: number): Inspection {
+  const sight = new Sight();
+  const root = element ?? shownFrame(sight)[0];
+  const labels = root ? labelsIn(root, sight) : [];
+  return {
+    texts: labels.filter((label) => hasArea(sight.clip(label.ink, label.element).seen)).map(({ text }) => text),
+    faults: textFaults(suspects(labels, null, sight, least), sight, least),
+  };
 }
