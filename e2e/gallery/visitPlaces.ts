@@ -51,13 +51,19 @@ function documentsOf({ picture, action, leader }: PlaceExample) {
     duration: '25s',
     picture,
   });
-  const [kind, actions] = 'scene' in picture ? ['scene', [action]] : ['tour', [action, { wait: '9s' }]];
+  const [kind, actions] =
+    'scene' in picture ? ['scene', [action]] : ['tour', [action, { wait: '9s' }]];
   const steps = [
     { id: 'picture', kind, text: 'The picture', let: readings, do: actions, ...picture },
     { id: 'runs', kind: 'experiment', text: 'The experiment', experiment: 'example' },
   ];
   const chapters = [{ title: 'One', start, steps }];
-  const lecture = stringify({ id: 'talk', title: 'Talk', chapters, files: { example: experiment } });
+  const lecture = stringify({
+    id: 'talk',
+    title: 'Talk',
+    chapters,
+    files: { example: experiment },
+  });
   return { experiment: packed(experiment), lecture: packed(lecture) };
 }
 
@@ -74,10 +80,15 @@ async function visit(page: Page, place: Visit['place'], subject: RegExp): Promis
 }
 
 /** Takes an example through every place where its picture can appear, and yields while it is shown there. */
-export async function* visitPlaces(page: Page, address: string, example: PlaceExample): AsyncGenerator<Visit> {
+export async function* visitPlaces(
+  page: Page,
+  address: string,
+  example: PlaceExample,
+): AsyncGenerator<Visit> {
   const { picture, subject } = example;
   const { experiment, lecture } = documentsOf(example);
-  const slide = (step: string) => page.locator(`[data-step^="${step}."][aria-busy=false]`).waitFor();
+  const slide = (step: string) =>
+    page.locator(`[data-step^="${step}."][aria-busy=false]`).waitFor();
   await page.setViewportSize(SIZES.slide);
   await page.goto(`${address}?lang=en&paused=1#lecture=${lecture}`);
   await slide('picture');
@@ -100,6 +111,8 @@ export async function* visitPlaces(page: Page, address: string, example: PlaceEx
     await slide('picture');
     await page.keyboard.press('Escape');
     await page.locator('.lecture-live').waitFor();
+    await page.goto(await page.evaluate(() => window.gallery.link()));
+    await page.locator('main[aria-busy=false]').waitFor();
     yield visit(page, 'page', subject);
     yield visit(page, 'phone', subject);
   }

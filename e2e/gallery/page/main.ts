@@ -82,7 +82,8 @@ window.gallery = {
       if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
     // Hit tests skip what is inert.
     const stills = [...document.querySelectorAll('[inert]')];
-    for (const still of stills) still.toggleAttribute('inert', !still.checkVisibility({ visibilityProperty: true }));
+    for (const still of stills)
+      still.toggleAttribute('inert', !still.checkVisibility({ visibilityProperty: true }));
     const found = inspect(find(), leastText);
     for (const still of stills) still.toggleAttribute('inert', true);
     return found;

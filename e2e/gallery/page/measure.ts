@@ -103,7 +103,12 @@ function clipping(label: Label, sight: Sight): { readonly how?: string; readonly
 }
 
 /** Returns the labels that can have a fault. Only these get hit tests, which take most of a measurement's time. */
-function suspects(labels: readonly Label[], cover: Element | null, sight: Sight, least = TEXT_MIN_PX): Label[] {
+function suspects(
+  labels: readonly Label[],
+  cover: Element | null,
+  sight: Sight,
+  least = TEXT_MIN_PX,
+): Label[] {
   const shapes = [...document.body.querySelectorAll(':not(g, text, tspan, use, .lucide *)')]
     .filter((shape) => !isCovered(shape, cover) && shape.checkVisibility())
     .map((shape) => ({ shape, box: sight.edgesOf(shape) }));
@@ -171,7 +176,9 @@ function controlFaults(cover: Element | null, sight: Sight): PictureFault[] {
 }
 
 function shownFrame(sight: Sight) {
-  const frames = FRAMES.map(([selector, drawn]) => [document.querySelector(selector), drawn] as const);
+  const frames = FRAMES.map(
+    ([selector, drawn]) => [document.querySelector(selector), drawn] as const,
+  );
   return frames.find(([element]) => element && sight.isVisible(element)) ?? [];
 }
 
@@ -225,7 +232,9 @@ export function inspect(element: Element | null, least: number): Inspection {
   const root = element ?? shownFrame(sight)[0];
   const labels = root ? labelsIn(root, sight) : [];
   return {
-    texts: labels.filter((label) => hasArea(sight.clip(label.ink, label.element).seen)).map(({ text }) => text),
+    texts: labels
+      .filter((label) => hasArea(sight.clip(label.ink, label.element).seen))
+      .map(({ text }) => text),
     faults: textFaults(suspects(labels, null, sight, least), sight, least),
   };
 }

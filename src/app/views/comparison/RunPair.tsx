@@ -44,12 +44,13 @@ export function RunPair({ heads, medium, direction, children }: Props) {
   }
   const [root, setRoot] = useState<HTMLElement | null>(null);
   const isPair = !use(IsCopied) && heads.length > 1;
-  // The switch stays once it has appeared, so that a new setting moves nothing.
-  const [crampedOn, setCrampedOn] = useState<Medium>();
-  const onCramped = useCallback(() => setCrampedOn(medium), [medium]);
-  const isTooHigh = useSize(root).height > PHONE_HEIGHT_MAX && medium === 'phone';
-  if (isPair && isTooHigh && crampedOn !== medium) onCramped();
-  const hasSwitch = isPair && crampedOn === medium;
+  const { width, height } = useSize(root);
+  // The switch stays until the room changes, so that a new setting moves nothing.
+  const room = [medium, width, medium === 'phone' || height].join();
+  const [crampedIn, setCrampedIn] = useState('');
+  const onCramped = useCallback(() => setCrampedIn(room), [room]);
+  if (isPair && medium === 'phone' && height > PHONE_HEIGHT_MAX && crampedIn !== room) onCramped();
+  const hasSwitch = isPair && crampedIn === room;
   // Half of a slide can be too small for the back of a room.
   const canEnlarge = isPair && medium === 'slide' && !hasSwitch;
   const enlarged = canEnlarge ? chosen : undefined;
