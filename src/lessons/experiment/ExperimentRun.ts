@@ -21,7 +21,13 @@ export type PictureReader<Facts> = (
   picture: Experiment['picture'],
   order: SendOrder,
   vars: Variables,
-) => Promise<(end: { readonly vars: Variables; readonly output: string }) => Promise<Facts>>;
+) => Promise<
+  (end: {
+    readonly vars: Variables;
+    readonly output: string;
+    readonly files: Experiment['files'];
+  }) => Promise<Facts>
+>;
 
 /** The heading of a run: `17 of 200 requests failed`. */
 export interface RunOutcome {

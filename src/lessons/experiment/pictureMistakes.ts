@@ -3,31 +3,15 @@ import { MEASURE_NAMES } from './Experiment.ts';
 import type { Mistake } from './Mistake.ts';
 import { unlessAmong } from './Mistake.ts';
 
-/** The fields of a lecture's picture that no run draws. */
-const LECTURE_ONLY = [
-  'focus',
-  'whole',
-  'choices',
-  'backend',
-  'client',
-  'ago',
-  'file',
-  'row',
-  'since',
-  'table',
-];
-
 /** Returns the results that an experiment can name. Other pictures than Over time add theirs during the run. */
 export function knownResults({ picture }: Experiment): readonly string[] | undefined {
   if (!('show' in picture) || picture.show !== 'time') return undefined;
   return MEASURE_NAMES.filter((name) => name !== 'auto' && name !== 'outcome');
 }
 
-/** Finds fields that would have no effect, and measures and conditions that have nothing to read. */
+/** Finds measures and conditions that have nothing to read. */
 export function* pictureMistakes(experiment: Experiment): Generator<Mistake> {
   const { picture, measure, goal, sentences } = experiment;
-  for (const field of LECTURE_ONLY)
-    if (field in picture) yield [['picture', field], 'lectureOnly', field];
   const results = knownResults(experiment);
   const subject = ('subject' in picture ? picture.subject : undefined) ?? picture.select;
   const conditions = [

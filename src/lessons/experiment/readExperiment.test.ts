@@ -116,9 +116,13 @@ describe('an experiment file', () => {
     ['show: time', 'row: web'],
     ['show: time', 'since: 5'],
     ['show: time', 'table: true'],
-  ])('refuses the picture %s with the lecture field %s', (name, field) => {
+  ])('accepts the picture %s with the lecture field %s', (name, field) => {
     const picture = ['picture:', name, 'select: Pod/default/web', field].join('\n  ');
-    expectMistake(VALID.replace(/^picture:.*/m, picture), 'lectureOnly', field);
+    expect(readExperiment(VALID.replace(/^picture:.*/m, picture))).toHaveProperty([
+      'value',
+      'picture',
+      field.split(':')[0]!,
+    ]);
   });
 
   it("reports a manifest's syntax error at its line of the whole file", () => {

@@ -131,7 +131,7 @@ async function runOn<Facts extends PictureValues>(
   const recorded = isRecorded ? await order({ ask: 'trialRecording' }) : undefined;
   await trial.read(experiment.let);
   const { vars } = trial;
-  const facts = await finishPicture?.({ vars, output });
+  const facts = await finishPicture?.({ vars, output, files: variant.files });
   const judged = await judgeRun(experiment, {
     choices: variant.choices,
     vars,

@@ -5,7 +5,9 @@ import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Answers, Ask } from '../../../protocol/questions.ts';
 import type { Size } from '../kit/geometry.ts';
 import type { TextNamespace } from '../kit/translate.ts';
-import type { ViewFields } from './ViewProps.ts';
+import type { ViewFacts, ViewFields } from './ViewProps.ts';
+import type { Screen } from '../screen/Screen.ts';
+import type { Remarks } from './Remarks.ts';
 
 /** The fields that choose a scene. */
 export type SceneFields = InferOutput<ObjectSchema<typeof scenic, undefined>>;
@@ -13,15 +15,22 @@ export type SceneFields = InferOutput<ObjectSchema<typeof scenic, undefined>>;
 /** The fields that choose any picture. */
 export type Picture = ViewFields | SceneFields;
 
-/** What a reader gets at the end of a run. */
+/** A picture's fields as a file has them, without the defaults. */
+export type WrittenFields<Fields> = { readonly [Name in keyof Fields]?: unknown };
+
+/** What a reader gets at the picture's moment. */
 export interface PictureSource<Fields = ViewFields, Before = undefined> {
   /** Its variables are filled in. */
   readonly picture: Fields;
   readonly order: SendOrder;
   /** Asks a question, and keeps its answer for `useAsked` in the drawing. `rows` also fills `useCluster`. */
   readonly keep: <A extends Ask>(question: A) => Promise<Answers[A['ask']]>;
-  /** The result of the entry's `begin`. */
-  readonly before: Before;
+  /** The result of the entry's `begin`. A slide is read later, and has only `action`. */
+  readonly before: Before | undefined;
+  /** What is known about the action that has led to this moment. */
+  readonly action: ViewFacts;
+  /** The page's own cluster stays at this moment while the picture is drawn. */
+  readonly isOnPage?: boolean;
   /** When the action began and when the run ended, µs. */
   readonly beganAt: number;
   readonly now: number;
@@ -35,7 +44,11 @@ export interface PictureSource<Fields = ViewFields, Before = undefined> {
 export interface DrawingProps<Facts, Fields = ViewFields> {
   readonly picture: Fields;
   readonly facts: Facts;
-  /** The facts of the run that it is compared with, for a common scale. */
+  /** The action has not run yet, so its result must stay hidden. */
+  readonly isBefore: boolean;
+  /** The picture's `remarks`, in the page's language. */
+  readonly remarks: Remarks;
+  /** The facts that it is compared with: of the other run, the task's other end or the previous slide. */
   readonly other: Facts | undefined;
   /** On a phone the height is infinite: a drawing takes what it needs. */
   readonly box: Size;
@@ -46,12 +59,22 @@ export interface DrawingProps<Facts, Fields = ViewFields> {
   readonly onPlayEnd?: (() => void) | undefined;
 }
 
-/** How one kind of picture is read from a run and drawn. Only `drawing` may need a DOM. */
+/** The definition of a picture, for every place that shows it. Only its drawings may need a DOM. */
 export interface PictureEntry<Facts, Fields = ViewFields, Before = undefined> {
   /** The texts of its sentence and its drawing. */
   readonly texts: readonly TextNamespace[];
+  /** Returns the screen on which the live page shows it, and so its URL. */
+  open(picture: Fields): Partial<Screen>;
+  /** Returns its fields while the live page shows it. `now` is the moment that they are for, µs. */
+  current?(screen: Screen, now: number): WrittenFields<Fields>;
+  /** Its drawing marks what differs from `other`, so a slide reads the previous one too. */
+  readonly marksChanges?: boolean;
   /** Reads what the action may destroy. */
   begin?(source: Pick<PictureSource<Fields>, 'picture' | 'order'>): Promise<Before>;
+  /** Reads what only the cluster that has run the action can tell. A lecture calls it for every step, so it must be quick. */
+  end?(
+    source: Pick<PictureSource<Fields, Before>, 'picture' | 'order' | 'before'>,
+  ): Promise<Partial<ViewFacts>>;
   /** Returns plain data that does not depend on the language. */
   read(source: PictureSource<Fields, Before>): Promise<Facts>;
   /** Returns the named results that an experiment's measure and conditions can cite. */
@@ -60,15 +83,18 @@ export interface PictureEntry<Facts, Fields = ViewFields, Before = undefined> {
   sentence(facts: Facts, picture: Fields): string;
   /** Loads the component. Its controls are hidden, and its text is the picture's text alternative. */
   drawing(): Promise<ComponentType<DrawingProps<Facts, Fields>>>;
+  /** Loads the page's whole panel, which replaces the drawing on a slide of its own and wherever `choices` are given. */
+  panel?(): Promise<ComponentType<DrawingProps<Facts, Fields>>>;
 }
 
-/** All that is needed to draw a run after its cluster is gone. */
+/** All that is needed to draw a picture after its cluster is gone. */
 export interface PictureFacts {
   readonly picture: Picture;
-  /** The end of the run, µs. */
+  /** Its moment, µs. */
   readonly now: number;
   /** The result of the entry's `read`. */
   readonly facts: unknown;
+  readonly isBefore: boolean;
   readonly output: PictureSource['output'];
   readonly answers: Readonly<Record<string, unknown>>;
   readonly values: Readonly<Record<string, string | number>>;

@@ -6,28 +6,36 @@ import type { LossRun } from '../../../protocol/failover.ts';
 import type { Journey } from '../../../protocol/journey.ts';
 import type { PodInside } from '../../../protocol/podInside.ts';
 import type { Size } from '../kit/geometry.ts';
-import type { ListedObject } from './readNamespaces.ts';
+import type { RequestPath } from '../../../protocol/requestPath.ts';
+import type { Hop } from '../story/Hop.ts';
 
 /** The fields with which a lecture's step or an experiment chooses a view. */
 export type ViewFields = InferOutput<ObjectSchema<typeof drawing, undefined>> &
   Pick<EvidenceFields, 'hide'>;
 
-/** What a view needs besides the cluster's rows. */
+/** What a view needs besides the cluster at its moment. */
 export interface ViewFacts {
   /** The moment of the cluster, µs. */
   readonly at: number;
   /** The step's actions have not run yet. */
   readonly isBefore?: boolean;
-  /** The uids of the Pods that the step is about to delete, or has created. */
+  /** The uids of the Pods that the step has created. */
   readonly markedPods?: readonly string[];
-  /** The names of the Pods that it has deleted, with the uids of their owners. */
-  readonly gonePods?: readonly { readonly name: string; readonly owner: string }[];
+  /** The Pods that it has deleted, with the uids of their owners. */
+  readonly gonePods?: readonly Readonly<Record<'uid' | 'name' | 'owner', string>>[];
+  /** The requests to Services that it has sent. */
+  readonly requests?: readonly RequestPath[];
+  /** The hop that the map draws, and the command line that has caused it. */
+  readonly hop?: Hop | undefined;
+  readonly command?: string | undefined;
+  /** The audience is asked to predict the result. */
+  readonly isAsked?: boolean;
+  /** The step is about its file, and not about what the file leads to. */
+  readonly isAboutFile?: boolean;
   /** The Pod with which it has replaced the one in `inside`, and what became of the files. */
   readonly successor?: PodInside | undefined;
   /** How clusters with the step's numbers of members lose their machines. */
   readonly losses?: readonly LossRun[];
-  /** What the namespaces contain besides Pods. */
-  readonly listed?: readonly ListedObject[];
   /** The part of the application that the view `service` draws. */
   readonly service?: Application | undefined;
   /** The request that the Application view draws. */

@@ -1,21 +1,23 @@
-import type { ViewFields } from './ViewProps.ts';
 import type { Variables } from '../../../lessons/variables.ts';
 import { fill } from '../../../lessons/variables.ts';
+import type { Picture } from './PictureEntry.ts';
 
-/** Returns a step with the variables in its picture's fields filled in. `inside` implies its view. */
-export function filledPicture<Step extends ViewFields>(step: Step, vars: Variables): Step {
-  const { view, light, select, subject, stop, show } = step;
-  const inside = step.inside ?? (show === 'pod' ? subject : undefined);
-  const namespace = step.namespace ?? (show === 'matrix' ? subject : undefined);
+/** Returns a picture with its variables filled in. Where releases have had two spellings, it has only one. */
+export function filledPicture<Fields extends Picture>(written: Fields, vars: Variables): Fields {
+  const picture: Picture = written;
+  const filled = (text: string | undefined) => text && fill(text, vars);
+  if ('scene' in picture) return { ...written, select: filled(picture.select) };
+  const { view, light, select, subject, stop, show } = picture;
+  const inside = picture.inside ?? (show === 'pod' ? subject : undefined);
   const isOfApplication = inside || stop || (show && show !== 'workers');
   return {
-    ...step,
+    ...written,
     view: view === 'cluster' && isOfApplication ? 'application' : view,
-    light: light.map((name) => fill(name, vars)),
-    select: select && fill(select, vars),
-    focus: step.whole ? undefined : step.focus?.map((key) => fill(key, vars)),
-    subject: subject && fill(subject, vars),
-    inside: inside && fill(inside, vars),
-    namespace: namespace && fill(namespace, vars),
+    light: light.map(filled),
+    select: filled(select),
+    focus: picture.whole ? undefined : picture.focus?.map(filled),
+    subject: filled(subject),
+    inside: filled(inside),
+    namespace: filled(picture.namespace ?? (show === 'matrix' ? subject : undefined)),
   };
 }

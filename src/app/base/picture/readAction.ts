@@ -1,5 +1,5 @@
 import type { RequestPath } from '../../../protocol/requestPath.ts';
-import type { Hop } from '../story/Hop.ts';
+import type { Story } from '../story/Hop.ts';
 import { Stories } from '../story/Stories.ts';
 import type { PictureSource } from './PictureEntry.ts';
 
@@ -7,20 +7,11 @@ type Source = Pick<PictureSource, 'order' | 'firstRow'>;
 
 const ROWS_MAX = 20_000;
 
-/** Reads the hops of a run's action: those of its last story first, and each story's in their order. */
-export async function readHops({ order, firstRow }: Source): Promise<readonly Hop[]> {
+/** Reads the stories of a run's action, oldest first. */
+export async function readStories({ order, firstRow }: Source): Promise<Story[]> {
   const stories = new Stories();
   stories.push(await order({ ask: 'trace', since: firstRow, limit: ROWS_MAX }));
-  return stories.all.toSorted((a, b) => b.root - a.root).flatMap((story) => story.hops);
-}
-
-/** Reads the hop that a scene explains. A failure is preferred. */
-export async function findHop(
-  source: Source,
-  matches: (hop: Hop) => boolean,
-): Promise<Hop | undefined> {
-  const hops = (await readHops(source)).filter(matches);
-  return hops.find((hop) => hop.failed) ?? hops[0];
+  return stories.all.toSorted((a, b) => a.root - b.root);
 }
 
 /** Reads the requests that a run's action has sent to Services, oldest first. */

@@ -53,8 +53,12 @@ export interface Screen extends TimeSettings {
   /** The tab of the Traffic view. */
   readonly tab: TrafficTab;
   readonly leg: RequestLeg;
-  /** The Rules drawer is open. */
+  /** The Service that is called (`default/web`), and its client (`default/client` or `outside`). */
+  readonly target: string;
+  readonly client: string;
+  /** The Rules drawer is open, and the node that is chosen in it. */
   readonly rules: boolean;
+  readonly node: string;
   /** The number of Services that Path and Race assume; 0 for the cluster's own. */
   readonly services: number;
   /** The variant of iptables that Race assumes. */

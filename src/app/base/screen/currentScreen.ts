@@ -66,8 +66,10 @@ function applicationFields() {
 }
 
 function trafficFields() {
-  const { tab, leg, rules, services = 0 } = useTrafficTab.getState();
-  return { tab, leg, services, rules: rules !== undefined, backend: useBackEnd.getState() };
+  const { tab, leg, rules, node, parties, services = 0 } = useTrafficTab.getState();
+  const { service: target, client } = parties;
+  const backend = useBackEnd.getState();
+  return { tab, leg, target, client, services, rules: rules !== undefined, node, backend };
 }
 
 function sceneFields(): Pick<Screen, 'scene' | 'beat' | 'moment' | 'about'> {

@@ -17,7 +17,15 @@ import { setBackEnd } from '../stores/raceStore.ts';
 import { showMatrix } from '../stores/reachStore.ts';
 import { findSelection, keyOfSelection } from '../stores/selectedKey.ts';
 import { selectWhenThere } from '../stores/selectWhenThere.ts';
-import { closeRules, openRules, setLeg, setServices, setTrafficTab } from '../stores/trafficTab.ts';
+import {
+  chooseNode,
+  chooseParties,
+  closeRules,
+  openRules,
+  setLeg,
+  setServices,
+  setTrafficTab,
+} from '../stores/trafficTab.ts';
 import {
   chooseSection,
   drawNamespace,
@@ -48,6 +56,10 @@ function openSubview({ show, subject, cell }: Screen): void {
 function selectObject({ select: key }: Screen): void {
   select(findSelection(key));
   selectWhenThere(findKey(key) || key);
+}
+
+function nameParties({ target: service, client }: Screen): void {
+  chooseParties({ service, client }, true);
 }
 
 function openTable({ why }: Screen): void {
@@ -87,6 +99,9 @@ const SETTERS: Readonly<Record<Exclude<keyof Screen, 'view'>, (screen: Screen) =
   rollout: ({ rollout }) => setOpenedRollout(rollout, { isPinned: true }),
   access: ({ access }) => setAccessForm(access),
   rules: ({ rules }) => (rules ? openRules() : closeRules()),
+  node: ({ node }) => chooseNode(node),
+  target: nameParties,
+  client: nameParties,
   tab: ({ tab }) => setTrafficTab(tab),
   leg: ({ leg }) => setLeg(leg),
   services: ({ services }) => setServices(services || undefined),

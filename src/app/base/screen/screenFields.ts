@@ -115,7 +115,10 @@ export const FIELDS: { readonly [Name in keyof Screen]: Field<Screen[Name]> } = 
 
   tab: { ...oneOf(TRAFFIC_TABS), isShown: inTraffic, isPlace: true },
   leg: { ...oneOf(REQUEST_LEGS), initial: 'service', isShown: atTab('path'), isPlace: true },
+  target: { ...TEXT, isShown: inTraffic },
+  client: { ...TEXT, isShown: inTraffic },
   rules: { ...FLAG, isShown: atTab('path'), isPlace: true },
+  node: { ...TEXT, isShown: (screen) => atTab('path')(screen) && screen.rules },
   services: { ...wholeNumber(SERVICES_MAX, `1–${SERVICES_MAX}`), isShown: inTraffic },
   backend: { ...oneOf(['iptables-legacy', 'iptables-nft']), isShown: atTab('race') },
 
@@ -147,6 +150,9 @@ export const NO_OBJECTS = pickFields(FIRST_SCREEN, [
   'unfold',
   'rollout',
   'cell',
+  'target',
+  'client',
+  'node',
   'scene',
   'beat',
   'moment',

@@ -1,6 +1,7 @@
 import type { PathRule } from '../../../protocol/requestPath.ts';
 import { select, showView } from './viewStore.ts';
 import { createPinnable } from '../kit/pinnable.ts';
+import type { Choice } from '../../../protocol/parties.ts';
 
 /** The tabs of the view Traffic, in their order. */
 export const TRAFFIC_TABS = ['path', 'race', 'load'] as const;
@@ -22,6 +23,11 @@ interface TrafficChoice {
   readonly services: number | undefined;
   /** The drawer Rules while it is open, with the rule that opened it. */
   readonly rules: { readonly rule: PathRule | undefined } | undefined;
+  /** The node that is chosen in Rules; '' for that of the picture. */
+  readonly node: string;
+  readonly parties: Choice;
+  /** A link or a slide has named the parties, so an earlier request must not replace them. */
+  readonly arePartiesNamed: boolean;
 }
 
 /** What the view Traffic shows. Nothing here changes the cluster. */
@@ -30,6 +36,9 @@ export const useTrafficTab = createPinnable<TrafficChoice>(() => ({
   leg: 'service',
   services: undefined,
   rules: undefined,
+  node: '',
+  parties: { service: '', client: '' },
+  arePartiesNamed: false,
 }));
 
 /** Chooses a tab of the view Traffic, without opening the view. */
@@ -62,12 +71,22 @@ export function compareModes(): void {
 
 /** Opens the drawer Rules over the path, at a rule's line if one is given. */
 export function openRules(rule?: PathRule): void {
-  useTrafficTab.setState({ tab: 'path', leg: 'service', rules: { rule } });
+  useTrafficTab.setState({ tab: 'path', leg: 'service', rules: { rule }, node: '' });
 }
 
 /** Closes the drawer Rules. */
 export function closeRules(): void {
-  useTrafficTab.setState({ rules: undefined });
+  useTrafficTab.setState({ rules: undefined, node: '' });
+}
+
+/** Chooses the node whose rules are shown. */
+export function chooseNode(node: string): void {
+  useTrafficTab.setState({ node });
+}
+
+/** Chooses the Service and its client. */
+export function chooseParties(parties: Choice, arePartiesNamed = false): void {
+  useTrafficTab.setState({ parties, arePartiesNamed });
 }
 
 /** Sets the assumed number of Services; undefined for the cluster's own. */

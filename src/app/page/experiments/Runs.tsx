@@ -54,9 +54,14 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
   const { heads, medium, table, plays, onPlayEnd } = shown;
   const runs = after ? [before, after] : [before];
   if ('show' in picture && picture.show === 'time') {
-    const { lane, closeup } = picture;
+    const { row, lane, closeup } = picture;
     return (
-      <TimeRuns {...shown} runs={runs.map(({ time }) => time)} lane={lane} closeup={closeup} />
+      <TimeRuns
+        {...shown}
+        runs={runs.map(({ time }) => time)}
+        {...{ row, lane, closeup }}
+        table={table || picture.table}
+      />
     );
   }
   const stacked = medium === 'slide' && after && isTallBand(picture) ? 'bands' : 'rows';

@@ -69,7 +69,7 @@ function drawWeb(picture: object, last = 'kubectl get pods') {
 it('has a reader for every picture that a slide can name', async () => {
   const pictures = [
     ...drawing.view.wrapped.options.map((view) => ({ view })),
-    ...SUBVIEW_NAMES.filter((show) => show !== 'time').map((show) => ({ show })),
+    ...SUBVIEW_NAMES.map((show) => ({ show })),
     ...SCENE_NAMES.map((scene) => ({ scene })),
   ];
   for (const picture of pictures)

@@ -7,7 +7,7 @@ import { RichText } from '../../base/kit/RichText.tsx';
 import { useTypeScale } from '../../base/kit/typeScale.ts';
 import { KeptAnswers, questionKey } from '../../base/session/keptAnswers.ts';
 import { useApplication } from '../../base/stores/applicationStore.ts';
-import { clusterOfRows, useCluster } from '../../base/stores/clusterStore.ts';
+import { clusterOfRows, type ClusterView, useCluster } from '../../base/stores/clusterStore.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -17,8 +17,12 @@ import { useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { Pinned } from '../../base/picture/Pinned.tsx';
 import { useLoadedPicture } from './loadPicture.ts';
-import type { DrawingProps, PictureFacts } from '../../base/picture/PictureEntry.ts';
+import type { DrawingProps, Picture, PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { pictureName } from './pictureTable.ts';
+import { plainTitle } from '../../base/kit/plainTitle.ts';
+import type { Remarks } from '../../base/picture/Remarks.ts';
+import { SlideChoices } from '../../base/screen/shownChoices.ts';
+import { useBackEnd } from '../../base/stores/raceStore.ts';
 import './pictures.css';
 import './runPicture.css';
 import './runScene.css';
@@ -27,20 +31,28 @@ const NO_ROWS = { nodes: [], components: [], pods: [], objects: [], events: [], 
 
 interface Props extends Pick<DrawingProps<unknown>, 'box' | 'size' | 'plays' | 'onPlayEnd'> {
   readonly facts: PictureFacts;
-  /** The run that it is compared with. */
+  /** The picture that it is compared with. It is ignored if it is of another kind. */
   readonly other?: PictureFacts | undefined;
+  /** A slide has the page's rows of its moment and remarks with markup, and its own sentence. */
+  readonly slide?: { readonly cluster: ClusterView; readonly remarks: Remarks };
 }
 
-function pinsOf({ picture, now, answers }: PictureFacts) {
+function pinsOf({ picture, now, answers }: PictureFacts, own: ClusterView | undefined) {
   const rows = answers[questionKey({ ask: 'rows' })] as Answers['rows'] | undefined;
-  const cluster = clusterOfRows(rows ?? NO_ROWS);
+  const cluster = own ?? clusterOfRows(rows ?? NO_ROWS);
   const selected = picture.select ? findSelection(picture.select, cluster) : '';
-  const { namespace = '', details = false, system = false } = 'scene' in picture ? {} : picture;
+  const {
+    namespace = '',
+    details = false,
+    system = false,
+    backend,
+  } = 'scene' in picture ? {} : picture;
   return [
     pin(useCluster, cluster),
     pinFields(useTime, { now }),
     pinFields(useView, { selected, namespace, details, system }),
     pinFields(useTrafficTab, { services: picture.services }),
+    pin(useBackEnd, backend ?? useBackEnd.getInitialState()),
     pinFields(useApplication),
     pinFields(useScene),
     pin(useProblems, []),
@@ -49,27 +61,42 @@ function pinsOf({ picture, now, answers }: PictureFacts) {
   ];
 }
 
-/** Draws the picture of a finished run with the page's own components, which see only that run. */
-export function RunPicture({ facts: run, other, box, size, ...playing }: Props) {
-  const { picture, facts, answers } = run;
-  const found = useLoadedPicture(picture);
-  const pins = useMemo(() => pinsOf(run), [run]);
+function plainRemarks(picture: Picture): Remarks {
+  const remarks = Object.entries('view' in picture ? picture.remarks : {});
+  return new Map(remarks.map(([key, text]) => [key, plainTitle(text)]));
+}
+
+/** Draws any picture from its facts, with the page's own components, which see only those facts. */
+export function RunPicture({ facts: run, other, slide, box, size, ...playing }: Props) {
+  const { picture, facts, answers, isBefore } = run;
+  const found = useLoadedPicture(picture, !!slide);
+  const { cluster, remarks = plainRemarks(picture) } = slide ?? {};
+  const pins = useMemo(() => pinsOf(run, cluster), [run, cluster]);
   // Components remember and animate changes of one cluster, so each run gets new ones.
   const [shown, show] = useState({ run, key: 0 });
   if (shown.run !== run) show({ run, key: shown.key + 1 });
   const name = pictureName(picture);
   const compared = other && pictureName(other.picture) === name ? other.facts : undefined;
   const style = { width: box.width, height: size === 'phone' ? undefined : box.height };
+  const className = found?.isPanel ? 'panel-picture' : 'run-picture';
   return (
-    <figure className="run-picture" data-picture={name} data-size={size} style={style}>
+    <figure className={className} data-picture={name} data-size={size} style={style}>
       {found && box.width > 0 ? (
         <Guard key={shown.key} what="panel">
-          <figcaption className="sr">
-            <RichText text={found.entry.sentence(facts, picture)} />
-          </figcaption>
+          {(!slide || facts === undefined) && (
+            <figcaption className="sr">
+              <RichText text={found.entry.sentence(facts, picture)} />
+            </figcaption>
+          )}
           <KeptAnswers value={answers}>
             <Pinned pins={pins}>
-              <found.Drawing {...{ picture, facts, box, size }} {...playing} other={compared} />
+              <SlideChoices value={picture.choices}>
+                <found.Drawing
+                  {...{ picture, facts, remarks, isBefore, box, size }}
+                  {...playing}
+                  other={compared}
+                />
+              </SlideChoices>
             </Pinned>
           </KeptAnswers>
         </Guard>

@@ -6,19 +6,26 @@ import { fetchLate, reportMissingPart, useRetries } from '../../base/kit/fetchLa
 import type { Picture, PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { loadEntry, pictureName } from './pictureTable.ts';
 
-async function download(picture: Picture, language: string) {
+async function download(picture: Picture, language: string, isAlone: boolean) {
   const entry = await loadEntry(picture);
-  const [Drawing] = await Promise.all([entry.drawing(), loadTexts(language, entry.texts)]);
-  return { entry, Drawing };
+  const panel = isAlone || picture.choices ? entry.panel?.() : undefined;
+  const [Drawing] = await Promise.all([panel ?? entry.drawing(), loadTexts(language, entry.texts)]);
+  return { entry, Drawing, isPanel: panel !== undefined };
 }
 
 const loaded = new Map<string, Awaited<ReturnType<typeof download>>>();
 
-const keyOf = (picture: Picture, language: string): string => `${pictureName(picture)} ${language}`;
+const keyOf = (picture: Picture, language: string, isAlone: boolean): string =>
+  [pictureName(picture), language, isAlone || !!picture.choices].join();
 
-/** Loads a picture's code and texts. */
-export async function loadPicture(picture: Picture, language: string): Promise<void> {
-  loaded.set(keyOf(picture, language), await fetchLate(() => download(picture, language)));
+/** Loads a picture's code and texts. `isAlone` means that it has a slide to itself. */
+export async function loadPicture(
+  picture: Picture,
+  language: string,
+  isAlone = false,
+): Promise<void> {
+  const found = await fetchLate(() => download(picture, language, isAlone));
+  loaded.set(keyOf(picture, language, isAlone), found);
 }
 
 /** Fetches a picture's code and texts while its run is computed. A failure is left to its first use. */
@@ -28,15 +35,15 @@ export function preloadPicture(picture: Picture): void {
 }
 
 /** Returns a picture's entry and component, once they and their texts are loaded. */
-export function useLoadedPicture(picture: Picture | undefined) {
+export function useLoadedPicture(picture: Picture | undefined, isAlone = false) {
   const { language } = useTranslation('faults').i18n;
   const retries = useRetries();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
-  const found = picture && loaded.get(keyOf(picture, language));
+  const found = picture && loaded.get(keyOf(picture, language, isAlone));
   useEffect(() => {
-    if (picture && !found) loadPicture(picture, language).then(redraw, reportMissingPart);
+    if (picture && !found) loadPicture(picture, language, isAlone).then(redraw, reportMissingPart);
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a retry repeats the download
-  }, [picture, found, language, retries]);
+  }, [picture, found, language, isAlone, retries]);
   return found;
 }
 

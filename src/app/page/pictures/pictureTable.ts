@@ -1,14 +1,18 @@
 import type { Picture, PictureEntry } from '../../base/picture/PictureEntry.ts';
+import type { Variables } from '../../../lessons/variables.ts';
+import { filledPicture } from '../../base/picture/filledPicture.ts';
+import type { Screen } from '../../base/screen/Screen.ts';
 
 /** How the pictures of two runs share a wide room. */
 type Arrangement = 'beside' | 'stacked';
 
 type Row = readonly [Arrangement, () => Promise<{ readonly entry: unknown }>];
 
-/** Every picture but Over time, which draws both runs itself. Each is a download of its own. */
+/** Every picture. Each is a download of its own. */
 const PICTURES: Readonly<Record<string, Row>> = {
   'view:application': ['stacked', () => import('../../views/application/still/definition.ts')],
   'view:service': ['stacked', () => import('../../views/application/still/definition.ts')],
+  'show:time': ['stacked', () => import('../../views/application/time/definition.ts')],
   'show:pod': ['beside', () => import('../../views/application/pod/definition.ts')],
   'show:service': ['stacked', () => import('../../views/application/service/definition.ts')],
   'show:image': ['stacked', () => import('../../views/application/image/definition.ts')],
@@ -70,9 +74,27 @@ export function hasPlayback(picture: Picture): boolean {
   return 'scene' in picture || picture.view === 'race' || picture.view === 'controlplane';
 }
 
-/** Loads the reader of a picture. */
-export async function loadEntry(picture: Picture) {
-  const row = PICTURES[pictureName(picture)];
-  if (!row) throw new Error(`there is no reader for the picture ${pictureName(picture)}`);
-  return (await row[1]()).entry as PictureEntry<unknown, Picture, unknown>;
+type AnyEntry = PictureEntry<unknown, Picture, unknown>;
+
+const entries = new Map<string, AnyEntry>();
+
+/** Returns the definition of a picture, if it has been loaded. */
+export function loadedEntry(picture: Picture): AnyEntry | undefined {
+  return entries.get(pictureName(picture));
+}
+
+/** Loads the definition of a picture. */
+export async function loadEntry(picture: Picture): Promise<AnyEntry> {
+  const name = pictureName(picture);
+  const { entry } = await PICTURES[name]![1]();
+  entries.set(name, entry as AnyEntry);
+  return entry as AnyEntry;
+}
+
+/** Returns the screen on which the live page shows a picture. */
+export async function screenOfPicture(
+  picture: Picture,
+  vars: Variables = {},
+): Promise<Partial<Screen>> {
+  return (await loadEntry(picture)).open(filledPicture(picture, vars));
 }

@@ -1,14 +1,37 @@
-import { fill, type Variables } from '../../../lessons/variables.ts';
+import { type Variables } from '../../../lessons/variables.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { questionKey } from '../../base/session/keptAnswers.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { Picture, PictureFacts, PictureSource } from '../../base/picture/PictureEntry.ts';
 import { loadEntry } from './pictureTable.ts';
 
-function filled(picture: Picture, vars: Variables): Picture {
-  return 'scene' in picture
-    ? { ...picture, select: picture.select && fill(picture.select, vars) }
-    : filledPicture(picture, vars);
+/** Reads a picture at the moment of a cluster. Its variables are filled in. */
+export async function readMoment(
+  source: Omit<PictureSource<Picture, unknown>, 'keep' | 'now'>,
+): Promise<PictureFacts> {
+  const { picture, order, action, output } = source;
+  const { at: now, isBefore = false } = action;
+  const entry = await loadEntry(picture);
+  const answers: Record<string, unknown> = {};
+  const keep: PictureSource['keep'] = async (question) =>
+    (answers[questionKey(question)] = await order(question as never)) as never;
+  const facts = await entry.read({ ...source, keep, now });
+  return {
+    picture,
+    now,
+    facts,
+    answers,
+    values: entry.values?.(facts, picture) ?? {},
+    isBefore,
+    output,
+  };
+}
+
+interface RunEnd {
+  readonly vars?: Variables;
+  readonly output: string;
+  /** The files that the picture's `file` can name. */
+  readonly files?: Readonly<Record<string, string>>;
 }
 
 /** Starts to read a run's picture. Call it just before the action, and its result at the end of the run. */
@@ -17,27 +40,19 @@ export async function readRunPicture(written: Picture, order: SendOrder, vars: V
   const readNow = async () => (await order({ ask: 'scene', kinds: [] })).now;
   const beganAt = await readNow();
   const firstRow = ((await order({ ask: 'trace', limit: 1 }))[0]?.n ?? -1) + 1;
-  const before = await entry.begin?.({ picture: filled(written, vars), order });
-  return async (end: {
-    readonly vars?: Variables;
-    readonly output: string;
-  }): Promise<PictureFacts> => {
-    const picture = filled(written, end.vars ?? vars);
-    const answers: Record<string, unknown> = {};
-    const keep: PictureSource['keep'] = async (question) =>
-      (answers[questionKey(question)] = await order(question as never)) as never;
-    const now = await readNow();
-    const facts = await entry.read({
-      picture,
-      order,
-      keep,
-      before,
-      beganAt,
-      now,
-      firstRow,
-      output: end.output,
-    });
-    const values = entry.values?.(facts, picture) ?? {};
-    return { picture, now, facts, answers, values, output: end.output };
+  const before = await entry.begin?.({ picture: filledPicture(written, vars), order });
+  return async ({ vars: last = vars, output, files = {} }: RunEnd): Promise<PictureFacts> => {
+    const picture = filledPicture(written, last);
+    const name = 'view' in picture ? picture.file : undefined;
+    const file = Object.entries(files).find(
+      ([path]) => name && [name, `${name}.yaml`].includes(path),
+    );
+    if (name && !file) throw new Error(`there is no file ${name}`);
+    const action = {
+      at: await readNow(),
+      file: file?.[1],
+      ...(await entry.end?.({ picture, order, before })),
+    };
+    return readMoment({ picture, order, before, action, beganAt, firstRow, output });
   };
 }

@@ -2,7 +2,6 @@ import { ArrowLeft } from 'lucide-react';
 import { type ComponentProps, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
-import { useIsPinned } from '../../base/kit/pinnable.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { InViewBar } from '../../base/stores/InViewBar.tsx';
 import { setRestingCaption } from '../../base/stores/restingCaption.ts';
@@ -51,13 +50,12 @@ function PageParts({ path, name, caption }: PageProps) {
   );
 }
 
-/** The region of a subview about one object. Except on a slide, it takes the focus, sets the caption and offers the way back. */
+/** The region of a subview about one object. It takes the focus, sets the caption and offers the way back. */
 export function SubviewFrame(props: PageProps & ComponentProps<'section'>) {
   const { path, name, caption, children, ...section } = props;
-  const isOnSlide = useIsPinned();
   return (
-    <section ref={isOnSlide ? undefined : takeFocus} tabIndex={-1} data-subview {...section}>
-      {!isOnSlide && <PageParts {...{ path, name, caption }} />}
+    <section ref={takeFocus} tabIndex={-1} data-subview {...section}>
+      <PageParts {...{ path, name, caption }} />
       {children}
     </section>
   );

@@ -7,7 +7,7 @@ import { load as loadAccess } from '../../panels/access/panel.ts';
 import { PodInside } from './pod/PodInside.tsx';
 import { Reach } from './reach/Reach.tsx';
 
-/** The component of each subview, for the page, embeds and slides. */
+/** The component of each subview, for the live page and embeds. */
 export const SUBVIEWS: Readonly<Record<SubviewName, ComponentType<{ readonly subject: string }>>> =
   {
     time: late(

@@ -5,42 +5,60 @@ import { MapPicture } from './MapPicture.tsx';
 import { ObjectTree } from '../objects/ObjectTree.tsx';
 import { ProfileTree } from '../objects/ProfileTree.tsx';
 import type { DrawingProps } from '../../base/picture/PictureEntry.ts';
-import { remarksOf } from '../../base/picture/remarksOf.ts';
 import { SpokenPods } from '../../panels/canvas/SpokenPods.tsx';
 import type { ClusterFacts } from './ClusterFacts.ts';
+import { EXCERPT, FileCard, fitsExcerpt, leavesRoom } from './FileCard.tsx';
 
 const PHONE_HEIGHT = 440;
 
-/** The map, the objects or the profiles at the end of a run. */
-export function RunCluster({ picture, facts: slide, box, size }: DrawingProps<ClusterFacts>) {
-  const { view, show, light, parts = PROGRAMS } = picture;
+/** The map's width beside a file, px. */
+const MAP_BESIDE_FILE = 720;
+
+function MapWithFile({ picture, facts, box, remarks }: DrawingProps<ClusterFacts>) {
+  const { show, light, lines, focus, parts = PROGRAMS } = picture;
+  const { file, hop, command, isBefore, isAboutFile, isAsked = false } = facts;
+  const isWide = box.width > MAP_BESIDE_FILE;
+  // An upright slide has room for the whole file, or for its highlighted lines and what they led to.
+  const showsResult = !isAboutFile && !isBefore && !hop && fitsExcerpt(lines);
+  const hasRoom =
+    file === undefined ||
+    ((isWide || showsResult) && remarks.size === 0 && leavesRoom(file, lines));
+  const isExcerpt = file !== undefined && hasRoom && !isWide;
+  const showsFile = file !== undefined && !(hop && !hasRoom);
+  return (
+    <ControlPlaneFolded value={show === 'workers' || (isExcerpt && light.length === 0)}>
+      {showsFile && (
+        <FileCard name={picture.file!} text={file} lit={lines} {...{ remarks, isExcerpt }} />
+      )}
+      {(hasRoom || !showsFile) && (
+        <MapPicture
+          {...{ parts, light, focus, hop, command }}
+          remarks={file === undefined ? remarks : new Map()}
+          hidesRoles={isAsked}
+          width={showsFile && isWide ? MAP_BESIDE_FILE : box.width}
+          height={box.height - (isExcerpt ? EXCERPT.height : 0)}
+        />
+      )}
+    </ControlPlaneFolded>
+  );
+}
+
+/** The map, the objects or the profiles. */
+export function RunCluster(props: DrawingProps<ClusterFacts>) {
+  const { picture, facts: slide, remarks, box, size } = props;
+  const { view, light } = picture;
   const cluster = useCluster();
   const room = size === 'phone' ? { ...box, height: PHONE_HEIGHT } : box;
-  const remarks = remarksOf(picture);
+  const isInert =
+    view === 'cluster' && slide.file === undefined && !slide.hop && remarks.size === 0;
   return (
     <>
-      <div className="run-room" style={room} inert={view === 'cluster'}>
+      <div className="run-room" style={room} inert={isInert}>
         {view === 'objects' && <ObjectTree {...{ cluster, light, remarks, slide }} box={room} />}
-        {view === 'profiles' && (
-          <ProfileTree
-            moment={{ cluster, profiles: slide.profiles }}
-            {...{ slide, remarks }}
-            box={room}
-          />
-        )}
-        {view === 'cluster' && (
-          <ControlPlaneFolded value={show === 'workers'}>
-            <MapPicture
-              {...{ parts, light, remarks }}
-              {...room}
-              hop={undefined}
-              command={undefined}
-              hidesRoles={false}
-            />
-          </ControlPlaneFolded>
-        )}
+        {view === 'profiles' && <ProfileTree {...{ ...slide, cluster, remarks }} box={room} />}
+        {view === 'cluster' && <MapWithFile {...props} box={room} />}
       </div>
-      {view === 'cluster' && <SpokenPods />}
+      {isInert && <SpokenPods />}
     </>
   );
 }

@@ -1,16 +1,31 @@
 import { translate } from '../../base/kit/translate.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
-import { beginView, type FinishView } from '../application/beginView.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
 import type { ClusterFacts } from './ClusterFacts.ts';
+import { readNamespaces } from '../objects/readNamespaces.ts';
+import { checkLit } from './checkLit.ts';
+import { followPods, type KnownPods, readPods } from './followPods.ts';
 
 /** The map, the objects and the profiles. */
-export const entry: PictureEntry<ClusterFacts, ViewFields, FinishView> = {
+export const entry: PictureEntry<ClusterFacts, ViewFields, KnownPods | undefined> = {
   texts: ['runPicture', 'lecture', 'canvas', 'tags'],
-  // A highlight may name a variable that is read only at the end.
-  begin: ({ picture, order }) => beginView({ picture: { ...picture, light: [] }, order }),
-  async read({ picture, order, keep, before: finish, now }) {
+  open({ view, select = '', namespace = '', details, system = false }) {
+    if (view === 'objects') return { view: 'application', select, unfold: namespace };
+    return { view: 'cluster', select, namespace, system, ...(details && { details }) };
+  },
+  current: ({ select, namespace, details, system }) => ({
+    select,
+    namespace,
+    details,
+    system: details && system,
+  }),
+  begin: async ({ picture, order }) => (picture.view === 'objects' ? readPods(order) : undefined),
+  async end({ picture, order, before }) {
+    await checkLit(picture.light, order);
+    return before ? followPods(order, before) : {};
+  },
+  async read({ picture, order, keep, action }) {
     const pods = (await keep({ ask: 'rows' })).pods.filter(({ namespace }) => !isSystem(namespace));
     const counts = {
       pods: pods.length,
@@ -19,7 +34,13 @@ export const entry: PictureEntry<ClusterFacts, ViewFields, FinishView> = {
       nodes: new Set(pods.flatMap(({ node }) => node || [])).size,
     };
     const profiles = picture.view === 'profiles' ? await order({ ask: 'profiles' }) : [];
-    return { ...(await finish(now)), profiles, counts };
+    const listed = picture.view === 'profiles' ? await readNamespaces(order) : [];
+    // Before the action, the Pods that it will delete are marked.
+    const coming = action.isBefore && {
+      markedPods: action.gonePods?.map(({ uid }) => uid) ?? [],
+      gonePods: [],
+    };
+    return { ...action, ...coming, profiles, listed, counts };
   },
   values: ({ counts }) => counts,
   sentence({ counts: { pods, ready, unscheduled } }) {

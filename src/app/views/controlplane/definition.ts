@@ -4,6 +4,7 @@ import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { ControlPlaneFacts, ControlPlaneState } from './RunControlPlane.tsx';
+import { shownAt } from '../../base/picture/shownAt.ts';
 
 async function readState({ order }: { readonly order: SendOrder }): Promise<ControlPlaneState> {
   return {
@@ -20,9 +21,17 @@ function values({ view }: ControlPlaneFacts) {
 /** The members of etcd, and whether they have a majority. */
 export const entry: PictureEntry<ControlPlaneFacts, ViewFields, ControlPlaneState> = {
   texts: ['controlplane'],
+  ...shownAt({ panel: 'controlplane' }),
   begin: readState,
-  read: async (source) => ({ ...(await readState(source)), before: source.before }),
+  async read({ keep, before }) {
+    const [state] = await Promise.all([
+      readState({ order: keep as SendOrder }),
+      keep({ ask: 'rows' }),
+    ]);
+    return { ...state, before: before ?? state };
+  },
   values,
   sentence: (facts) => translate(`controlplane:quorum.${quorumState(facts.view)}`, values(facts)),
   drawing: async () => (await import('./RunControlPlane.tsx')).RunControlPlane,
+  panel: async () => (await import('./LabPanel.tsx')).LabPanel,
 };

@@ -3,8 +3,8 @@ import type { PodRow } from '../../../protocol/rows.ts';
 import { PodCard } from '../../base/draw/cards.tsx';
 import { KindIcon } from '../../base/kit/KindIcon.tsx';
 import { shortName } from '../../base/kit/shortName.ts';
-import type { ListedObject } from '../../base/picture/readNamespaces.ts';
-import { LISTED_KINDS } from '../../base/picture/readNamespaces.ts';
+import type { ListedObject } from './readNamespaces.ts';
+import { LISTED_KINDS } from './readNamespaces.ts';
 import type { Remarks } from '../../base/picture/Remarks.ts';
 import { More, NAME_MAX, ObjectCard } from './parts.tsx';
 

@@ -3,11 +3,11 @@ import type { ProfileRow } from '../../../protocol/profiles.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { shortName } from '../../base/kit/shortName.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
-import type { ViewFacts } from '../../base/picture/ViewProps.ts';
 import { ObjectsBox } from './ObjectsBox.tsx';
 import { NamespaceRows } from './NamespaceRows.tsx';
 import { NAME_MAX } from './parts.tsx';
 import type { Remarks } from '../../base/picture/Remarks.ts';
+import type { ListedObject } from './readNamespaces.ts';
 
 const NAMESPACES_MAX = 6;
 
@@ -43,18 +43,15 @@ function Profile({ profile }: { profile: ProfileRow }) {
 
 interface Props {
   readonly box: Size;
-  readonly moment: { readonly cluster: ClusterView; readonly profiles: readonly ProfileRow[] };
-  readonly slide: ViewFacts;
+  readonly at: number;
+  readonly cluster: ClusterView;
+  readonly profiles: readonly ProfileRow[];
+  readonly listed: readonly ListedObject[];
   readonly remarks: Remarks;
 }
 
 /** The lecture's profile beside another of the visitor's. With remarks, their namespaces and what is in them. */
-export function ProfileTree({
-  moment: { profiles, cluster },
-  slide: { listed = [], at },
-  remarks,
-  box,
-}: Props) {
+export function ProfileTree({ cluster, profiles, listed, at, remarks, box }: Props) {
   const shown = [profiles.find((p) => p.open), profiles.find((p) => !p.open)];
   const names = (shown[0]?.namespaces ?? [])
     .map(({ name }) => name)

@@ -1,7 +1,7 @@
 import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { session } from '../../base/session/session.ts';
-import type { CueOf, Scene } from '../../base/stores/Scene.ts';
+import type { Scene, SceneCue } from '../../base/stores/Scene.ts';
 import type { RequestLeg } from '../../base/stores/trafficTab.ts';
 import type { ViewId } from '../../base/stores/views.ts';
 import type { Hop, Story } from '../../base/story/Hop.ts';
@@ -10,8 +10,9 @@ import type { Hop, Story } from '../../base/story/Hop.ts';
 export const pageOrder: SendOrder = (order) => session.order(order);
 
 /** A scene's code and the question for its facts. */
-export interface SceneSource {
+export interface SceneSource<Facts = unknown> {
   readonly code: () => Promise<unknown>;
+  readonly read: (order: SendOrder) => Promise<Facts | undefined>;
   /** Resolves to undefined if the facts cannot be replayed. */
   readonly load: (order?: SendOrder) => Promise<Scene | undefined>;
 }
@@ -27,6 +28,8 @@ export interface Happened {
   /** The time of the hop that the scene explains, µs. The nearest one is taken. */
   readonly at?: number | undefined;
   readonly path?: PathChoice;
+  /** All stories belong to one action, so a failure in any of them is preferred. */
+  readonly isOneAction?: boolean;
 }
 
 /** How the path of a request is drawn. */
@@ -42,7 +45,7 @@ export interface PathChoice {
 }
 
 /** How the page finds a scene. Entries are in the first download, so they import their drawings late. */
-export interface SceneEntry {
+export interface SceneEntry<Facts = unknown> {
   /** Downloads its drawing and texts. A lecture calls this ahead of time. */
   readonly code: () => Promise<unknown>;
   /** The view that has the scene's subject. A lecture opens it when it goes live. */
@@ -50,26 +53,26 @@ export interface SceneEntry {
   /** Its leg in the view Traffic, if that is not Service. */
   readonly leg?: RequestLeg;
   /** Opens the scene at a hop, at Story pace. With a `view`, only while that view is shown. */
-  readonly cue?: CueOf;
+  readonly cue?: (hop: Hop, story: Story) => (SceneSource<Facts> & SceneCue) | undefined;
   /** Offers the scene under Why. `hasOwner` is asked about a deleted Pod. */
   readonly explain?: (
     hop: Hop,
     hops: readonly Hop[],
     hasOwner: (pod: string) => boolean,
-  ) => SceneSource | undefined;
-  /** Loads the scene of an action. If it finds none, the first hop with a cue or an explanation decides. */
-  readonly find?: (happened: Happened, order: SendOrder) => Promise<Scene | undefined>;
+  ) => SceneSource<Facts> | undefined;
+  /** Names the scene of an action. If that has no facts, the first hop with a cue or an explanation decides. */
+  readonly find?: (happened: Happened) => SceneSource<Facts> | undefined;
 }
 
 /** Returns a source that fetches the code while the worker reads the facts. */
 export function sceneSource<Facts>(
   code: () => Promise<(facts: Facts) => Scene>,
-  ask: (order: SendOrder) => Promise<Facts | undefined>,
+  read: (order: SendOrder) => Promise<Facts | undefined>,
   origin: Scene['origin'] = {},
-): SceneSource {
+): SceneSource<Facts> {
   const load = async (order = pageOrder) => {
-    const [sceneOf, facts] = await Promise.all([code(), ask(order)]);
-    return facts && { ...sceneOf(facts), origin };
+    const [sceneOf, facts] = await Promise.all([code(), read(order)]);
+    return facts && { origin, ...sceneOf(facts) };
   };
-  return { code, load };
+  return { code, read, load };
 }

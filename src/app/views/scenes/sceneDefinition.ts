@@ -11,8 +11,13 @@ import type {
   SceneFields,
 } from '../../base/picture/PictureEntry.ts';
 import type { BeatProps, SceneFacts } from '../../base/picture/SceneFacts.ts';
+import { readStories } from '../../base/picture/readAction.ts';
+import { sourcesOf } from './findScene.ts';
+import type { SceneEntry } from './SceneEntry.ts';
 
-interface SceneReader<Facts> {
+interface SceneReader<Facts> extends Partial<
+  Pick<PictureEntry<Facts, SceneFields>, 'open' | 'current'>
+> {
   readonly texts: readonly TextNamespace[];
   /** Resolves to undefined if nothing has happened that the scene shows. */
   readonly read: (source: PictureSource<SceneFields>) => Promise<Facts | undefined>;
@@ -23,6 +28,26 @@ interface SceneReader<Facts> {
   readonly drawing: () => Promise<ComponentType<BeatProps<Facts>>>;
 }
 
+/** Reads the facts of an action's scene, which is found as in the page and on slides. */
+export async function readScene<Facts>(
+  entry: SceneEntry<Facts>,
+  source: PictureSource<SceneFields>,
+) {
+  const {
+    order,
+    now,
+    picture: { select, ago },
+  } = source;
+  const earlier = await readStories(source);
+  const at = ago === undefined ? undefined : now - Math.round(ago * 1e6);
+  const happened = { story: earlier.pop(), earlier, requests: [], select, at, isOneAction: true };
+  for (const { read } of sourcesOf(entry, happened)) {
+    const facts = await read(order);
+    if (facts) return facts;
+  }
+  return undefined;
+}
+
 /** Loads the drawing of a scene that fills any box. */
 export async function largeOf<Facts>(sceneOf: (facts: Facts) => Scene) {
   return (await import('./sceneDrawings.tsx')).drawingOfScene(sceneOf);
@@ -30,10 +55,27 @@ export async function largeOf<Facts>(sceneOf: (facts: Facts) => Scene) {
 
 /** Returns the entry of a scene. A control can change which beats there are, so missing ones are skipped. */
 export function sceneEntry<Facts>(
+  { view = 'cluster', leg = 'service' }: SceneEntry,
   reader: SceneReader<Facts>,
 ): PictureEntry<SceneFacts<Facts>, SceneFields> {
   return {
     texts: ['runScene', ...reader.texts],
+    open(picture) {
+      const { scene, select: about = '', services = 0 } = picture;
+      // The other views draw their scenes themselves.
+      return {
+        view,
+        leg,
+        services,
+        ...(reader.open?.(picture) ?? { about }),
+        ...(view === 'cluster' && { scene }),
+      };
+    },
+    current(screen, now) {
+      const { scene, beat, about: select, moment } = screen;
+      if (scene === '') return reader.current?.(screen, now) ?? {};
+      return { beat, select, ago: moment > 0 && `${Math.max(0, Math.round(now - moment)) / 1e6}s` };
+    },
     async read(source) {
       const { picture, output } = source;
       const found = await reader.read(source);

@@ -1,6 +1,7 @@
 import { literals } from '../../../protocol/markup.ts';
 import { translate } from '../../base/kit/translate.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
+import { shownAt } from '../../base/picture/shownAt.ts';
 
 const lastLineOf = (output: string): string =>
   output
@@ -11,6 +12,7 @@ const lastLineOf = (output: string): string =>
 /** The action's commands and their output. */
 export const entry: PictureEntry<string> = {
   texts: ['runPicture'],
+  ...shownAt({ panel: 'terminal' }),
   read: async ({ output }) => output.trimEnd(),
   values: (output) => ({ lastLine: lastLineOf(output) }),
   sentence(output) {

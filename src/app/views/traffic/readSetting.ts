@@ -2,19 +2,37 @@ import { parseKey } from '../../../protocol/keys.ts';
 import { readServiceCount } from './services/readServiceCount.ts';
 import { questionOf } from './view/TrafficDriver.ts';
 import type { PictureSource } from '../../base/picture/PictureEntry.ts';
+import type { ViewFields } from '../../base/picture/ViewProps.ts';
+import type { Screen } from '../../base/screen/Screen.ts';
+import type { TrafficTab } from '../../base/stores/trafficTab.ts';
+import { useTraffic } from './view/trafficStore.ts';
+
+function partiesIn({ select = '', client = '' }: ViewFields) {
+  const { kind, fullName } = parseKey(select);
+  return { target: kind === 'Service' ? fullName : '', client };
+}
+
+/** Returns the screen of a tab of Traffic, with a picture's Service, its client and what it assumes. */
+export function openTraffic(tab: TrafficTab, picture: ViewFields): Partial<Screen> {
+  const { services = 0, backend } = picture;
+  return { view: 'traffic', tab, ...partiesIn(picture), services, ...(backend && { backend }) };
+}
+
+/** Returns the fields for the Service and the client that the view shows. */
+export function currentParties(screen: Screen) {
+  const { target, client = screen.client } = useTraffic.getState().parties ?? {};
+  const name = target ? `${target.namespace}/${target.name}` : screen.target;
+  return { select: name && `Service/${name}`, client };
+}
 
 /** Reads the rules and backends that a request to the selected Service would meet, and the number of Services. */
 export async function readSetting({ order, picture }: PictureSource) {
-  const { kind, fullName } = parseKey(picture.select ?? '');
-  const parties = await order({
-    ask: 'parties',
-    service: kind === 'Service' ? fullName : '',
-    client: '',
-  });
+  const { target: service, client } = partiesIn(picture);
+  const parties = await order({ ask: 'parties', service, client });
   const setting = await order({ ask: 'restingPath', of: questionOf(parties) });
   if (!setting)
     throw new Error(`the view ${picture.view} needs a Service and a node with kube-proxy`);
-  return { setting, count: await readServiceCount(order, picture.services) };
+  return { parties, setting, count: await readServiceCount(order, picture.services) };
 }
 
 /** What the views `path` and `race` draw. */

@@ -5,14 +5,14 @@ import { linkParameters } from '../../../base/screen/screenCodec.ts';
 import { FIRST_SCREEN } from '../../../base/screen/screenFields.ts';
 import { sharedRunOf } from '../../../panels/share/makeShare.ts';
 import type { FinishedRun } from '../../experiments/ExperimentProps.ts';
-import { screenOfExperiment } from '../../lessons/lecture/liveView.ts';
+import { screenOfPicture } from '../../pictures/pictureTable.ts';
 
 /**
  * Opens a run in the full page as a shared link. Such a link begins a visit of its own, so the
  * user's work is kept and offered.
  */
 export async function continueInPage({ variant, moment, since }: FinishedRun): Promise<void> {
-  const screen = { ...FIRST_SCREEN, ...screenOfExperiment(variant.picture), since };
+  const screen = { ...FIRST_SCREEN, ...(await screenOfPicture(variant.picture)), since };
   const files = Object.entries(variant.files).map(([name, text]) => ({ name, text }));
   const [place] = Object.values(variant.places);
   const file = files.find(({ name }) => name === place?.file) ?? files[0] ?? { name: '', text: '' };

@@ -30,10 +30,11 @@ import { Stories } from '../../../base/story/Stories.ts';
 import type { Performed } from './evidence/withEvidence.ts';
 import { HOP_NAMES } from './hopNames.ts';
 import { readMeasure } from './measures.ts';
-import { readPicture } from '../../../views/application/readPicture.ts';
 import { sceneSlides } from './sceneSlides.ts';
 import type { Slide } from './Slide.ts';
 import { ChapterNames } from './ChapterNames.ts';
+import { filledPicture } from '../../../base/picture/filledPicture.ts';
+import { loadEntry } from '../../pictures/pictureTable.ts';
 
 const SECOND = 1e6;
 /** Time before a step's actions, so that a seek to the slide before does not replay them, µs. */
@@ -161,7 +162,7 @@ export class Rehearsal {
     if (!('do' in written)) return [{ at: this.#shownAt, vars: {}, text: written.text }];
     for (const [name, check] of Object.entries(written.let))
       this.#vars = { ...this.#vars, [name]: await this.#read(check) };
-    const picture = await readPicture(written, this.#order, this.#manifest);
+    const readAction = await this.#follow(written);
     const result = await this.#act(written);
     const step = (await this.#names?.inStep(written)) ?? written;
     const [difference] = this.#failures.splice(0);
@@ -172,9 +173,9 @@ export class Rehearsal {
       ...(step !== written && { step }),
       ...(difference && { difference }),
     };
-    const facts = await picture.finish(this.#vars);
-    const before = { ...opening, ...facts.before, isBefore: true };
-    const after = { ...opening, ...result, ...facts.after };
+    const facts = await readAction();
+    const before = { ...opening, ...facts, isBefore: true };
+    const after = { ...opening, ...result, ...facts };
     switch (step.kind) {
       case 'question':
         if (step.answer !== undefined && step.at !== undefined) {
@@ -199,6 +200,17 @@ export class Rehearsal {
           return [{ ...after, hop: this.#lastHop(step.hop) }];
         return [this.#atHop(after, 'hop' in step ? step.hop : undefined)];
     }
+  }
+
+  /** Starts to read what a step's actions tell its picture. The rest is read when a slide is shown. */
+  async #follow(step: ActingStep): Promise<() => Promise<Partial<Slide>>> {
+    if (!('view' in step)) return async () => ({});
+    const entry = await loadEntry(step);
+    const file = step.file && (await this.#manifest(step.file));
+    const source = () => ({ picture: filledPicture(step, this.#vars), order: this.#order });
+    // The actions of a recorded step change with its neighbours, so its picture must not depend on them.
+    const before = step.at === undefined ? await entry.begin?.(source()) : undefined;
+    return async () => ({ file, ...(await entry.end?.({ ...source(), before })) });
   }
 
   /** Returns the newest hop of a name. */

@@ -9,6 +9,7 @@ import type { RehearsedStep } from './ChapterRun.ts';
 import { ChapterRun } from './ChapterRun.ts';
 import type { Rehearsal } from './Rehearsal.ts';
 import { loadEvidence } from './Rehearsal.ts';
+import { loadEntry } from '../../pictures/pictureTable.ts';
 
 /** The most hidden clusters of a lecture. Each keeps its past, which takes 10 MB or more. */
 export const RUNS_MAX = 16;
@@ -95,7 +96,11 @@ export class Rehearsals {
     const { start, steps: all } = this.lecture.chapters[entry.chapter]!;
     const steps = all.slice(this.#runs.get(entry.chapter)?.steps.length, entry.index + 1);
     const hasEvidence = steps.some((step) => 'do' in step && (step.output ?? step.yaml));
+    const entries = Promise.all(
+      steps.filter((step) => 'view' in step).map((step) => fetchLate(() => loadEntry(step))),
+    );
     const code = Promise.all([
+      entries,
       hasEvidence && fetchLate(loadEvidence),
       ...manifestsIn({ start, steps })
         .filter((name) => !Object.hasOwn(this.lecture.files, name))
@@ -106,7 +111,7 @@ export class Rehearsals {
     ]);
     // The step that needs the code reports a failed download.
     code.catch(() => undefined);
-    if (isAwaited) await loadShellFor({ start, steps });
+    if (isAwaited) await Promise.all([entries, loadShellFor({ start, steps })]);
     else await Promise.all([code, runsCommands({ start, steps }) && fetchLate(prefetchShell)]);
     this.#fetched = entry;
   }

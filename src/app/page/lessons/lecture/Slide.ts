@@ -1,8 +1,6 @@
 import type { Text } from '../../../../lessons/Lesson.ts';
 import type { Variables } from '../../../../lessons/variables.ts';
-import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
-import type { Hop } from '../../../base/story/Hop.ts';
 import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import type { ViewFacts } from '../../../base/picture/ViewProps.ts';
 import type { Evidence } from './evidence/Evidence.ts';
@@ -12,14 +10,11 @@ export interface Slide extends ViewFacts {
   readonly vars: Variables;
   /** The sentence. Without it, the hop or the scene's beat has one. */
   readonly text?: Text | undefined;
-  readonly hop?: Hop | undefined;
   readonly scene?: { readonly of: Scene; readonly beat: number };
   /** The step's commands with what they printed. */
   readonly output?: string;
   /** The output and the YAML beside the picture. */
   readonly evidence?: readonly Evidence[];
-  /** The requests to Services that the step has sent. */
-  readonly requests?: readonly RequestPath[];
   /** The cluster's answer to a question. */
   readonly answer?: string;
   /** The step with the names of this run, if it mentions generated names that have changed. */

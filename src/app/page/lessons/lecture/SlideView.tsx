@@ -14,7 +14,7 @@ import { LessonText } from '../LessonText.tsx';
 import type { DrawnSlide } from './Deck.ts';
 import { isRecorded, needsCluster } from './Deck.ts';
 import { isOnCard } from './evidence/isOnCard.ts';
-import { commandsOf, StepPicture } from './pictures/StepPicture.tsx';
+import { SlideError, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Cover } from './pictures/Cover.tsx';
 import { isUpright, pictureHeight, pictureWidth } from './slideSize.ts';
@@ -22,6 +22,7 @@ import { SlideText } from './SlideText.tsx';
 import { extraLines, isProse } from './textShape.ts';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
 import { SlideChoices } from '../../../base/screen/shownChoices.ts';
+import { commandsOf } from './slideFacts.ts';
 
 const ExperimentPicture = late(
   withTexts(['lessons'], async () => (await import('./ExperimentPicture.tsx')).ExperimentPicture),
@@ -128,7 +129,7 @@ function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
   const { t } = useTranslation('lecture');
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { language } = lecture;
-  const { step: written, chapter } = outline[shown.step]!;
+  const { step: written } = outline[shown.step]!;
   const slide = shown.slides[shown.slide]!;
   const { step = written } = slide;
   if (step.kind === 'title')
@@ -176,7 +177,7 @@ function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
       <StepPicture
         {...{ step, slide, language }}
         box={own}
-        chapter={lecture.chapters[chapter]!}
+        isUpright={isUpright(size)}
         moment={shown.view!}
       />
     );
@@ -184,12 +185,7 @@ function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
   return (
     <div className={`slide flex-column fills ${below ? '' : 'tall'}`}>
       <div className="slide-picture" style={{ height }} ref={setBox}>
-        {slide.error !== undefined && (
-          <div className="slide-error" role="alert">
-            <b>{t('failed')}</b>
-            <pre>{slide.error}</pre>
-          </div>
-        )}
+        {slide.error !== undefined && <SlideError error={slide.error} />}
         {slide.error === undefined && (
           <Cover key={`${shown.step}.${shown.slide}`} copy={copied || undefined} box={box} />
         )}

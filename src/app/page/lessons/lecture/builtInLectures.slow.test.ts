@@ -17,7 +17,7 @@ import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import MANUAL from '../../../../docs/writing-lectures.md?raw';
 import type { LectureEntry } from './lectureList.ts';
 import { readEntry, useLectures } from './lectureList.ts';
-import { survivedBy } from '../../../base/picture/losses.ts';
+import { survivedBy } from '../../../views/controlplane/members/losses.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import type { Slide } from './Slide.ts';
 

@@ -4,7 +4,7 @@ import { startConfig } from '../../../../lessons/startConfig.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { showClaim } from '../../../base/stores/sceneStore.ts';
-import { currentPicture } from './currentPicture.ts';
+import { currentPicture, loadCurrentPicture } from './currentPicture.ts';
 import { rememberView, screenOfStep } from './liveView.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import type { Slide } from './Slide.ts';
@@ -50,6 +50,7 @@ it.each(['write', 'gates', 'reconcile', 'schedule'])(
     );
     const open = first![1]!;
     showClaim({ owner: 'scene', scene: open.scene!.of, beat: open.scene!.beat });
+    await loadCurrentPicture();
     const [, , found] = await rehearse(
       { do: create('web') },
       { do: create('api') },
@@ -75,11 +76,12 @@ it.each([
   { view: 'application', show: 'matrix', namespace: 'shop', cell: { from: 'a', to: 'b' } },
   { view: 'race', services: 5000 },
   { view: 'load' },
-])('goes live in the view of %j, and then restores the previous view', (fields) => {
+])('goes live in the view of %j, and then restores the previous view', async (fields) => {
   const restore = rememberView();
-  navigate(screenOfStep(lectureOf(fields).chapters[0]!.steps[0]!, {}));
+  navigate(await screenOfStep(lectureOf(fields).chapters[0]!.steps[0]!, {}));
   expect(currentPicture()).toEqual({ kind: 'tour', ...fields });
   restore();
+  await loadCurrentPicture();
   expect(currentPicture()).toEqual({ kind: 'tour' });
 });
 

@@ -1,7 +1,6 @@
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { lectureSections } from '../../../../lessons/lecture/outline.ts';
 import type { Order } from '../../../../protocol/orders.ts';
-import type { ProfileRow } from '../../../../protocol/profiles.ts';
 import { storage } from '../../../base/kit/storage.ts';
 import { clusters } from '../../../base/session/clusters.ts';
 import { session } from '../../../base/session/session.ts';
@@ -16,11 +15,13 @@ import type { Home } from '../spareProfile.ts';
 import { clearForProfile, leaveProfile } from '../spareProfile.ts';
 import type { Rehearsals } from './Rehearsals.ts';
 import { switchHues } from './switchHues.ts';
+import type { Slide } from './Slide.ts';
 
 /** The cluster at the moment of a slide. */
 export interface Moment {
   readonly cluster: ClusterView;
-  readonly profiles: readonly ProfileRow[];
+  /** For each slide of this moment, the slide that its picture is compared with. */
+  readonly previous?: ReadonlyMap<Slide, Slide | undefined>;
 }
 
 const HOME_KEY = 'kubarium.lectureHome.1';
@@ -71,7 +72,7 @@ async function reach(
 ): Promise<Moment> {
   const { at } = order;
   const { epoch } = readCluster();
-  const [, profiles] = await Promise.all([session.order(order), clusters.list()]);
+  await session.order(order);
   if (order.ask === 'showHidden') setOpenProfile(order.profile);
   await new Promise<void>((resolve) => {
     const check = (): void => {
@@ -86,7 +87,7 @@ async function reach(
     signal.addEventListener('abort', check);
     check();
   });
-  return { cluster: readCluster(), profiles };
+  return { cluster: readCluster() };
 }
 
 /** Deletes the lecture's cluster and returns to the visitor's. What was done in live use is kept. */

@@ -3,8 +3,6 @@ import { flushSync } from 'react-dom';
 import { create } from 'zustand';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
-import { loadTexts } from '../../../base/i18n/loadTexts.ts';
-import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
@@ -36,6 +34,7 @@ import type { Move, Place, Shown } from './Walk.ts';
 import { Walk } from './Walk.ts';
 import { replaceUrl } from '../../../base/link/writeUrl.ts';
 import { navigate } from '../../../base/screen/navigate.ts';
+import { loadDrawing, showSlides } from './showSlides.ts';
 
 /** The lecture that is open. */
 export interface OpenLecture extends Deck {
@@ -132,11 +131,6 @@ async function leaveLesson(): Promise<void> {
   if (useLessonOpen.getState()) await (await import('../player.ts')).leaveLesson();
 }
 
-/** Loads the texts of the map's tags, so that they appear together with it. A slide can do without them. */
-function loadTags(): Promise<void> {
-  return fetchLate(() => loadTexts(i18next.language, ['tags'])).catch(() => undefined);
-}
-
 function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSignal): Walk<Moment> {
   const { entry, outline } = open;
   const change = (next: Partial<OpenLecture>): void => void (signal.aborted || update(next));
@@ -145,9 +139,11 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
   if (isPrivate(entry))
     packing.then((fragment) => change({ isTooLarge: !fragment }), reportFailure);
   const seek = async (step: OutlineEntry, at?: number): Promise<Moment> => {
-    await Promise.all([earlier, branching, needsCluster(step.step) && loadTags()]);
+    void loadDrawing(step.step);
+    await Promise.all([earlier, branching]);
     await leaveLesson();
-    return showMoment(rehearsals, step, at, signal);
+    if (at === undefined) return showMoment(rehearsals, step, at, signal);
+    return showSlides({ outline, rehearsals, signal }, step, at);
   };
   return new Walk(outline, {
     async enter(step) {
@@ -239,6 +235,7 @@ export function moveLecture(move: Move): void {
   update({ presses: open.presses + 1, awaitedSince: now });
   void follow(playing, (walk) => walk.move(move)).then(async (hasArrived) => {
     await slideDrawn(signal);
+    void loadDrawing(open.outline[playing.walk.place.step + 1]?.step);
     if (hasArrived)
       await prepareAhead(playing.rehearsals, open.outline, playing.walk.place.step, signal);
   });
@@ -271,10 +268,11 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   const name = fileAt(lecture, outline[shown.step]!);
   const text =
     name && (Object.hasOwn(lecture.files, name) ? lecture.files[name] : await templateText(name));
+  const slide = shown.slides[shown.slide]!;
+  const screen = await screenOfStep(slide.step ?? outline[shown.step]!.step, slide.vars);
   if (open !== useOpenLecture.getState() || useLectureMode.getState() !== 'script') return;
   // The user may have left the lecture while its slide was being prepared.
   if (walk !== current?.walk) return;
-  const slide = shown.slides[shown.slide]!;
   const { scene, at: end } = slide;
   const at = scene?.of.beats[scene.beat]!.at ?? end;
   if (name && text) lendFile(name, text);
@@ -283,7 +281,6 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   flushSync(() => beginLiveUse(Boolean(text), at));
   // After a reload, the selection of the visitor's own cluster may have been restored.
   select('');
-  const screen = screenOfStep(slide.step ?? outline[shown.step]!.step, slide.vars);
   // The dock would finish opening later, and then replace the slide's own panel.
   if (!screen.panel) beginTyping();
   navigate(screen);

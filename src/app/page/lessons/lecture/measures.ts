@@ -3,7 +3,7 @@ import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import type { TraceRowView } from '../../../../protocol/rows.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
-import { readLosses, survivedBy } from '../../../base/picture/losses.ts';
+import { readLosses, survivedBy } from '../../../views/controlplane/members/losses.ts';
 
 /** What a measure reads: the cluster, the messages of its chapter and the requests of its step. */
 interface Sources {

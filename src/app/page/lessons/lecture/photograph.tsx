@@ -9,12 +9,12 @@ import { ChapterBar } from './ChapterBar.tsx';
 import type { Deck, DrawnSlide } from './Deck.ts';
 import { SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
-import { showMoment } from './lectureCluster.ts';
 import type { Rehearsals } from './Rehearsals.ts';
 import { isUpright } from './slideSize.ts';
 import { SlideView } from './SlideView.tsx';
 import type { Shown } from './Walk.ts';
 import { isDrawn } from './pictures/isDrawn.ts';
+import { showSlides } from './showSlides.ts';
 import './lecture.css';
 
 /** What is complete only some frames after it first appears, and a QR code that is still loading. */
@@ -136,7 +136,7 @@ export async function* photographSlides(
     let view: Moment | undefined;
     for (const [slide, { at }] of slides.entries()) {
       if (acts && slides[slide - 1]?.at !== at)
-        view = await showMoment(rehearsals, entry, at, signal);
+        view = await showSlides({ ...deck, rehearsals, signal }, entry, at);
       const shown = { step, slide, slides, view };
       const element = await photograph({ ...deck, shown }, signal);
       signal.throwIfAborted();

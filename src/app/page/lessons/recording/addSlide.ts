@@ -22,6 +22,8 @@ import { drawThumbnails, photographMoment } from './thumbnail.ts';
 import { showNotice, useRecording } from './useRecording.ts';
 import { differencesFromPage } from './differencesFromPage.ts';
 import { keysInFocus, withSubject } from './withSubject.ts';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { isCurrentLoaded, loadCurrentPicture } from '../lecture/currentPicture.ts';
 
 /** The slide that gets what the page shows: a new one at `index`, or the one with the id `retaken`. */
 interface Target {
@@ -122,6 +124,7 @@ async function record(page: Awaited<ReturnType<typeof capture>>, target: Target)
 }
 
 async function recordPage(target: Target): Promise<string | undefined> {
+  while (!isCurrentLoaded()) if (!(await fetchClicked(loadCurrentPicture))) return undefined;
   usePendingSlides.setState((count) => count + 1, true);
   const page = capture(target);
   const turn = Promise.allSettled([adding, page]).then(async () => {

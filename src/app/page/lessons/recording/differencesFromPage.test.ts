@@ -9,7 +9,7 @@ import { FIRST_SCREEN } from '../../../base/screen/screenFields.ts';
 import { TRAFFIC_TABS } from '../../../base/stores/trafficTab.ts';
 import { VIEWS } from '../../../base/stores/views.ts';
 import { select } from '../../../base/stores/viewStore.ts';
-import { currentPicture } from '../lecture/currentPicture.ts';
+import { currentPicture, loadCurrentPicture } from '../lecture/currentPicture.ts';
 import { screenOfStep } from '../lecture/liveView.ts';
 import { differencesFromPage } from './differencesFromPage.ts';
 
@@ -60,7 +60,10 @@ const AUDIT: Readonly<Record<Audited, readonly Case[]>> = {
   since: [{ ...TIME, since: 5e6 }],
   table: [{ ...TIME, table: true }],
   tab: TRAFFIC_TABS.map((tab) => ({ view: 'traffic', tab })),
+  target: TRAFFIC_TABS.map((tab) => ({ view: 'traffic', tab, target: 'shop/web' })),
+  client: [{ view: 'traffic', client: 'shop/client' }],
   rules: [{ view: 'traffic', rules: true }],
+  node: [{ view: 'traffic', rules: true, node: 'worker-2' }],
   services: [
     { ...RACE, services: 5000 },
     { view: 'traffic', services: 5000 },
@@ -69,8 +72,9 @@ const AUDIT: Readonly<Record<Audited, readonly Case[]>> = {
 };
 const CASES = Object.values(AUDIT).flat();
 
-function record(screen: Partial<Screen>) {
+async function record(screen: Partial<Screen>) {
   vi.mocked(currentScreen).mockReturnValue({ ...FIRST_SCREEN, ...screen });
+  await loadCurrentPicture();
   const picture = currentPicture(9e6);
   const step = v.parse(LECTURE_STEP, { ...picture, id: 'new', text: 'Text' });
   return { step, differences: differencesFromPage(picture) };
@@ -78,23 +82,23 @@ function record(screen: Partial<Screen>) {
 
 beforeEach(() => select(''));
 
-it.each(CASES.filter(({ named }) => !named))('a slide keeps %j', (screen) => {
-  const { step, differences } = record(screen);
-  expect(screenOfStep(step, {})).toMatchObject(screen);
+it.each(CASES.filter(({ named }) => !named))('a slide keeps %j', async (screen) => {
+  const { step, differences } = await record(screen);
+  expect(await screenOfStep(step, {})).toMatchObject(screen);
   expect(differences).toEqual([]);
 });
 
-it.each(CASES.filter(({ named }) => named))('a slide names what it lacks of %j', (screen) => {
+it.each(CASES.filter(({ named }) => named))('a slide names what it lacks of %j', async (screen) => {
   select(screen.select ?? '');
-  expect(record(screen).differences).toEqual([screen.named]);
+  expect((await record(screen)).differences).toEqual([screen.named]);
 });
 
-it.each(SCENE_NAMES)('a slide keeps the event and the beat of the scene %s', (scene) => {
-  const { step } = record({ scene, beat: 'second', moment: 7e6, about: POD });
+it.each(SCENE_NAMES)('a slide keeps the event and the beat of the scene %s', async (scene) => {
+  const { step } = await record({ scene, beat: 'second', moment: 7e6, about: POD });
   expect(step).toMatchObject({ scene, beat: 'second', ago: 2, select: POD });
 });
 
-it('names every difference, and not only the first', () => {
+it('names every difference, and not only the first', async () => {
   select(POD);
-  expect(record({ panel: 'timeline' }).differences).toEqual(['inspector', 'history']);
+  expect((await record({ panel: 'timeline' })).differences).toEqual(['inspector', 'history']);
 });

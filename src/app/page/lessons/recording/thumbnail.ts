@@ -8,7 +8,6 @@ import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useTraffic } from '../../../views/traffic/view/trafficStore.ts';
-import { readPicture } from '../../../views/application/readPicture.ts';
 import { loadSlideTexts, photograph } from '../lecture/photograph.tsx';
 import { isDrawn } from '../lecture/pictures/isDrawn.ts';
 import { sceneSlides } from '../lecture/sceneSlides.ts';
@@ -18,6 +17,10 @@ import { holdMoment } from './holdMoment.ts';
 import { deckOfStep } from './preview/deckOfStep.ts';
 import { pictureImage } from './preview/pictureImage.ts';
 import type { RecordedMoment } from './Recording.ts';
+import { filledPicture } from '../../../base/picture/filledPicture.ts';
+import { loadEntry } from '../../pictures/pictureTable.ts';
+import { loadDrawing } from '../lecture/showSlides.ts';
+import { factsOf, readSlide } from '../lecture/slideFacts.ts';
 
 type Shown = Pick<RecordedMoment, 'at' | 'picture'>;
 
@@ -40,17 +43,27 @@ async function slideOf(step: LectureStep, at: number): Promise<Slide> {
       await sceneSlides(step, slide, { order, stories, requests: request ? [request] : [] })
     )[0]!;
   }
-  const reading = await readPicture(step, order, () => Promise.resolve(''));
-  const hop = 'hop' in step && step.hop ? litHop(playback) : undefined;
-  return { ...slide, ...(await reading.finish({})).after, hop };
+  if (!('view' in step)) return slide;
+  const ended = await (
+    await loadEntry(step)
+  ).end?.({ picture: filledPicture(step, {}), order, before: undefined });
+  return { ...slide, ...ended, hop: 'hop' in step && step.hop ? litHop(playback) : undefined };
 }
 
 async function photographPage({ at, picture }: Shown, signal: AbortSignal): Promise<Element> {
   const written = { ...picture, id: 'new', text: 'new', at: formatInstants([{ at }]) };
   const deck = deckOfStep(written, i18next.language);
-  const view = { cluster: readCluster(), profiles: [] };
-  const slides = [await slideOf(deck.outline[0]!.step, at)];
-  await loadSlideTexts();
+  const { step } = deck.outline[0]!;
+  const { parts } = deck.lecture.chapters[0]!;
+  const view = { cluster: readCluster() };
+  const slides = [await slideOf(step, at)];
+  await Promise.all([
+    readSlide(slides[0]!, { step, parts }, { ...view, order }),
+    loadDrawing(step),
+    loadSlideTexts(),
+  ]);
+  const facts = factsOf(slides[0]!);
+  if (facts instanceof Error) throw facts;
   signal.throwIfAborted();
   return photograph({ ...deck, shown: { step: 0, slide: 0, slides, view } }, signal);
 }

@@ -8,6 +8,7 @@ import { proposeEvidence } from './evidence/proposeEvidence.ts';
 import { calloutsInPicture } from './evidence/SlideEvidence.ts';
 import { slidePicture } from './slidePicture.ts';
 import { keysInFocus, withSubject } from './withSubject.ts';
+import { loadCurrentPicture } from '../lecture/currentPicture.ts';
 
 const MAP = { kind: 'tour' };
 const DIAGRAM = { kind: 'tour', view: 'application' };
@@ -58,6 +59,7 @@ it('keeps a rejection on the map, however late the slide is added', async () => 
   const teacher = new Teacher();
   await teacher.request('DELETE', '/api/v1/namespaces/default');
   await teacher.watch(30);
+  await loadCurrentPicture();
   expect(slidePicture(readTime().now + 60e6)).toMatchObject({ hop: 'rejection' });
   await teacher.create('web');
   expect(slidePicture(readTime().now + 60e6)).not.toHaveProperty('hop');

@@ -4,6 +4,7 @@ import { translate } from '../../../base/kit/translate.ts';
 import { subjectKey } from '../../../panels/access/grants.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { type AccessFacts, readAccess } from './readAccess.ts';
+import { shownAt } from '../../../base/picture/shownAt.ts';
 
 const countSubjects = ({ grants }: AccessFacts): number =>
   new Set(grants.map(({ subject }) => subjectKey(subject))).size;
@@ -11,6 +12,7 @@ const countSubjects = ({ grants }: AccessFacts): number =>
 /** What RBAC allows. */
 export const entry: PictureEntry<AccessFacts> = {
   texts: ['runPicture', 'access'],
+  ...shownAt({ view: 'application', show: 'access' }, { subject: 'subject', access: 'access' }),
   read: readAccess,
   values: (facts) => ({
     allowed: Math.sign(facts.grants.length),
@@ -40,4 +42,5 @@ export const entry: PictureEntry<AccessFacts> = {
     return translate(grant ? 'runPicture:access.granted' : 'runPicture:access.denied', values);
   },
   drawing: async () => (await import('./RunAccess.tsx')).RunAccess,
+  panel: async () => (await import('./AccessPanel.tsx')).AccessPanel,
 };

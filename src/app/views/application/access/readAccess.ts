@@ -56,13 +56,14 @@ async function readScopes(order: SendOrder, form: AccessForm, subject: string) {
 }
 
 /** Reads who may make the picture's request, or with a `subject`, what that subject may do. */
-export async function readAccess({ order, picture: { access, subject } }: PictureSource) {
+export async function readAccess({ order, keep, picture: { access, subject } }: PictureSource) {
   const written = access ?? useAccessForm.getInitialState();
   const form =
     accessOf(written).kind?.namespaced === false ? { ...written, namespace: '' } : written;
+  await keep({ ask: 'rows' });
   return {
     form,
-    grants: await readGrants(order, form, subject),
+    grants: await readGrants(keep as SendOrder, form, subject),
     scopes: subject ? await readScopes(order, form, subject) : [],
   };
 }

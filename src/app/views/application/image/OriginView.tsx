@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import type { ImageOrigin } from '../../../../protocol/imageOrigin.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { showSubview, useApplication } from '../../../base/stores/applicationStore.ts';
@@ -20,7 +19,7 @@ import { originControls } from './originControls.tsx';
 import { OriginPicture } from './OriginPicture.tsx';
 import { originCaption } from './sentences.ts';
 
-function useOrigin(subject: string, isOnSlide: boolean) {
+function useOrigin(subject: string) {
   const { key: named, container } = splitSubject(subject);
   const key = useApplication(({ facts }) => podNamed(facts, named)) ?? named;
   const version = `${useCalm(readNow)} ${useCommandsRun()}`;
@@ -30,7 +29,7 @@ function useOrigin(subject: string, isOnSlide: boolean) {
   if (value && value !== last.value) setLast({ key, value });
   // A change of the policy replaces the Pod that was opened. The picture goes on with its workload.
   const owner = last.key === key ? last.value?.owner : undefined;
-  const heir = !asking && !value && !isOnSlide && owner !== key ? owner : undefined;
+  const heir = !asking && !value && owner !== key ? owner : undefined;
   useEffect(() => {
     if (heir) showSubview('image', containerSubject(heir, container));
   }, [heir, container]);
@@ -55,9 +54,8 @@ function useLitLines(origin: ImageOrigin | undefined): void {
 /** The subview `image`: where the image of a workload's or a Pod's container comes from. */
 export function OriginView({ subject }: { readonly subject: string }) {
   const { t } = useTranslation('origin');
-  const isOnSlide = useIsPinned();
-  const { key, origin, asking } = useOrigin(subject, isOnSlide);
-  useLitLines(isOnSlide ? undefined : origin);
+  const { key, origin, asking } = useOrigin(subject);
+  useLitLines(origin);
   const [element, setElement] = useState<HTMLElement | null>(null);
   const room = useSize(element);
   const { namespace, name } = parseKey(origin?.owner ?? key);
@@ -72,10 +70,7 @@ export function OriginView({ subject }: { readonly subject: string }) {
     >
       <div className="origin-room" ref={setElement}>
         {origin && room.width > 0 && (
-          <OriginPicture
-            {...{ origin, room, isOnSlide }}
-            controls={isOnSlide ? {} : originControls(origin, t)}
-          />
+          <OriginPicture {...{ origin, room }} controls={originControls(origin, t)} />
         )}
         {!origin && asking && <Loading />}
         {!origin && !asking && (

@@ -6,10 +6,12 @@ import { absentSentence } from '../../../base/picture/absentSentence.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { readApplication } from '../readApplication.ts';
 import { translateIn } from '../../../base/picture/translateIn.ts';
+import { shownAt } from '../../../base/picture/shownAt.ts';
 
 /** Where a workload's image comes from. */
 export const entry: PictureEntry<ImageOrigin | undefined> = {
   texts: ['runPicture', 'origin'],
+  ...shownAt({ view: 'application', show: 'image' }, { subject: 'subject' }),
   async read({ order, picture }) {
     const { key, container } = splitSubject(picture.subject ?? '');
     return order({ ask: 'imageOrigin', key: (await readApplication(order, key)).key, container });

@@ -7,6 +7,7 @@ import { absentSentence } from '../../../base/picture/absentSentence.ts';
 import type { PictureEntry, PictureSource } from '../../../base/picture/PictureEntry.ts';
 import { readApplication } from '../readApplication.ts';
 import { withFates } from './withFates.ts';
+import { shownAt } from '../../../base/picture/shownAt.ts';
 
 async function readPod({ order, picture }: Pick<PictureSource, 'order' | 'picture'>) {
   const { key } = await readApplication(order, picture.inside ?? '');
@@ -21,13 +22,38 @@ function countFates(pod: PodInside | undefined) {
   return { keptFiles: count('kept'), lostFiles: count('gone') };
 }
 
+/** The Pod before an action, and the uids of all Pods. */
+interface Earlier {
+  readonly pod: PodInside | undefined;
+  readonly uids: readonly unknown[];
+}
+
+const PLACE = shownAt(
+  { view: 'application', show: 'pod' },
+  { inside: 'subject', select: 'select' },
+);
+
 /** Inside a Pod, with what the action did to its files. */
-export const entry: PictureEntry<PodInside | undefined, ViewFields, PodInside | undefined> = {
+export const entry: PictureEntry<PodInside | undefined, ViewFields, Earlier> = {
   texts: ['runPicture', 'pod', 'images'],
-  begin: readPod,
+  open: PLACE.open,
+  current: ({ subject }) => ({ show: undefined, inside: subject }),
+  async begin(source) {
+    const { objects } = await source.order({ ask: 'scene', kinds: ['Pod'] });
+    return { pod: await readPod(source), uids: objects.map(({ metadata }) => metadata?.uid) };
+  },
+  async end({ order, picture, before }) {
+    if (!before?.pod) return {};
+    const { uid, namespace, name, workload } = before.pod;
+    const old = await order({ ask: 'podInside', key: `Pod/${namespace}/${name}` });
+    const pod = old?.uid === uid ? undefined : await readPod({ order, picture });
+    const isSuccessor = pod?.workload === workload && !before.uids.includes(pod.uid);
+    return isSuccessor ? { successor: withFates(pod, before.pod) } : {};
+  },
   async read(source) {
+    const { action, before } = source;
     const pod = await readPod(source);
-    return pod && withFates(pod, source.before);
+    return (!action.isBefore && action.successor) || (pod && withFates(pod, before?.pod));
   },
   values: (pod) => ({ ...countFates(pod), status: pod?.status ?? 'none' }),
   sentence(pod, { inside }) {

@@ -2,7 +2,6 @@ import { Table2 } from 'lucide-react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import type { AppNamespace } from '../../../../protocol/application.ts';
 import type { ReachMatrix } from '../../../../protocol/reach.ts';
 import { Select } from '../../../base/kit/choices.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
@@ -15,6 +14,7 @@ import { Matrix } from './Matrix.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
 import { closeMatrixCell, showMatrix, useReach } from '../../../base/stores/reachStore.ts';
 import { useFollowed } from './useFollowed.ts';
+import { likelyNamespace } from './likelyNamespace.ts';
 import './reach.css';
 
 function Empty({ namespace }: { namespace: string }) {
@@ -77,21 +77,12 @@ function NamespaceReach({ namespace }: { namespace: string }) {
   );
 }
 
-function hasPolicies({ workloads }: AppNamespace): boolean {
-  return workloads.some((w) => w.ingress ?? w.egress);
-}
-
 /** Connectivity: a matrix of the connections that NetworkPolicies allow, for one Namespace. */
 export function Reach() {
   const { t } = useTranslation('reach');
   const own = useApplication(useShallow(({ facts }) => (facts ? ownNamespaces(facts) : [])));
   const chosen = useReach((s) => s.namespace);
-  const name = (
-    own.find((n) => n.name === chosen) ??
-    own.find(hasPolicies) ??
-    own.find((n) => n.totals.pods > 0) ??
-    own[0]
-  )?.name;
+  const name = own.some((n) => n.name === chosen) ? chosen : likelyNamespace(own);
   if (name === undefined) return null;
   const choose = (namespace: string): void => showMatrix(namespace);
   return (

@@ -4,6 +4,9 @@ import { captionText, partyName } from './wording.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { translateIn } from '../../../base/picture/translateIn.ts';
 import type { MatrixFacts } from './MatrixFacts.ts';
+import { shownAt } from '../../../base/picture/shownAt.ts';
+import { ownNamespaces } from '../applicationStatus.ts';
+import { likelyNamespace } from './likelyNamespace.ts';
 
 function summarize({ rows, columns, cells }: ReachMatrix) {
   const passages = rows.flatMap((from, i) =>
@@ -17,14 +20,30 @@ function summarize({ rows, columns, cells }: ReachMatrix) {
   return { ...Object.fromEntries(passages), dropped, passing: passages.length - dropped };
 }
 
+const PLACE = shownAt(
+  { view: 'application', show: 'matrix' },
+  { namespace: 'subject', cell: 'cell' },
+);
+
 /** The connections that NetworkPolicies allow. */
 export const entry: PictureEntry<MatrixFacts> = {
   texts: ['runPicture', 'reach'],
-  async read({ order, picture: { namespace = 'default', cell } }) {
-    const matrix = await order({ ask: 'reach', namespace });
+  open: PLACE.open,
+  current: ({ subject, cell }) => ({
+    namespace: subject,
+    cell: cell && { from: cell.from, to: cell.to },
+  }),
+  async read({ order, keep, picture }) {
+    const { cell } = picture;
+    const open = picture.namespace ? [picture.namespace] : [];
+    const application = (await order({ ask: 'application', open, known: 0 })).facts!;
+    const namespace = picture.namespace ?? likelyNamespace(ownNamespaces(application)) ?? 'default';
+    const matrix = await keep({ ask: 'reach', namespace });
     const cases =
-      cell && cellAt(matrix, cell) ? await order({ ask: 'reachCases', namespace, ...cell }) : [];
-    return { namespace, matrix, cases };
+      cell && cellAt(matrix, cell) ? await keep({ ask: 'reachCases', namespace, ...cell }) : [];
+    for (const { lines } of cases.flatMap(({ egress, ingress }) => [egress, ingress]))
+      if (lines) await keep({ ask: 'object', key: lines.policy });
+    return { application, namespace, matrix, cases };
   },
   values: ({ matrix }, { cell }) => ({
     ...summarize(matrix),
@@ -41,4 +60,5 @@ export const entry: PictureEntry<MatrixFacts> = {
     return t('runPicture:dropped', { dropped, all: dropped + passing });
   },
   drawing: async () => (await import('./RunMatrix.tsx')).RunMatrix,
+  panel: async () => (await import('./MatrixPanel.tsx')).MatrixPanel,
 };

@@ -1,12 +1,16 @@
 import { useTranslation } from 'react-i18next';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
-import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { ServicePicture } from './ServicePicture.tsx';
 import { lowLayout, LowPicture } from './WidePicture.tsx';
 import { captionOf } from './wording.ts';
 import { absentSentence } from '../../../base/picture/absentSentence.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
+import { useKeptAnswer } from '../../../base/session/keptAnswers.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+
+/** A lower box has no room for the callout and the port-forwards, px. */
+const WHOLE_FROM = 400;
 
 /** The ways into a Service at the end of a run. */
 export function RunService({
@@ -16,15 +20,25 @@ export function RunService({
   size,
 }: DrawingProps<ServiceAccess | undefined>) {
   const { t } = useTranslation('serviceAccess');
+  const found = useKeptAnswer({ ask: 'followedProblems' });
   if (!access) return <Unpictured sentence={absentSentence(picture.subject)} />;
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
-  if (size !== 'phone')
+  const isNarrow = size === 'phone' || box.width < box.height;
+  if (!isNarrow && box.height < WHOLE_FROM)
     return (
       <PictureFrame box={box} layouts={[lowLayout(access)]}>
         <LowPicture access={access} />
       </PictureFrame>
     );
-  const way = access.callers.entrance ? 'entrance' : 'service';
-  return <ServicePicture {...{ access, way }} problems={[]} room={box} />;
+  const way = picture.choices?.way ?? (access.callers.entrance ? 'entrance' : 'service');
+  const problems = found === 'unexamined' ? [] : (found ?? []);
+  return (
+    <ServicePicture
+      {...{ access, problems }}
+      way={isNarrow ? way : undefined}
+      room={box}
+      isOnSlide={size !== 'phone'}
+    />
+  );
 }

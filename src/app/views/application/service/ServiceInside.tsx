@@ -6,7 +6,6 @@ import { ServiceCard } from '../../../base/draw/cards.tsx';
 import { Segmented } from '../../../base/kit/choices.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { showSubview } from '../../../base/stores/applicationStore.ts';
@@ -61,8 +60,7 @@ function Opened({ id, subject }: { id: string; subject: string }) {
     setWay(failedCallers(access)[0] === 'entrance' ? 'entrance' : 'service');
   const [pressed, setPressed] = useState<CallerId>();
   const problems = useProblems();
-  const isOnSlide = useIsPinned();
-  const isEditable = !isOnSlide && can('change');
+  const isEditable = can('change');
   const { namespace, name } = parseKey(id);
   const shownWay = useShownChoice('way', chosenWay);
   const way = room.width < WIDE_FROM ? shownWay : undefined;
@@ -121,7 +119,7 @@ function Opened({ id, subject }: { id: string; subject: string }) {
         {isDrawn && (
           <Actions value={isEditable ? { ...changesOf(access), resend, callPort } : undefined}>
             <ServicePicture
-              {...{ access, problems, room, way, isOnSlide }}
+              {...{ access, problems, room, way }}
               tools={<Tools {...{ access, pressed, onPort }} />}
             />
           </Actions>

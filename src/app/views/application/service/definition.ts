@@ -5,12 +5,31 @@ import { captionOf } from './wording.ts';
 import { absentSentence } from '../../../base/picture/absentSentence.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { translateIn } from '../../../base/picture/translateIn.ts';
+import { shownChoices } from '../../../base/screen/shownChoices.ts';
+import { useForwards } from '../../../base/stores/forwardStore.ts';
 
 /** Who can reach a Service. */
 export const entry: PictureEntry<ServiceAccess | undefined> = {
-  texts: ['runPicture', 'serviceAccess', 'request'],
-  read: ({ order, picture }) =>
-    order({ ask: 'serviceAccess', ...choicesIn(picture.subject ?? '') }),
+  texts: ['runPicture', 'serviceAccess', 'request', 'problems'],
+  open: ({ subject = '' }) => ({ view: 'application', show: 'service', subject }),
+  current({ subject }) {
+    const forwards = useForwards
+      .getState()
+      .map(({ pod, localPort, podPort }) => ({ pod, localPort, podPort }));
+    return {
+      // When the lecture is played, its Service may get another uid.
+      subject: subject.replace(/@.*/, ''),
+      ...(forwards.length > 0 && { choices: { ...shownChoices(), forwards } }),
+    };
+  },
+  async read({ order, keep, picture: { subject = '', choices } }) {
+    await keep({ ask: 'followedProblems' });
+    return order({
+      ask: 'serviceAccess',
+      forwards: choices?.forwards ?? [],
+      ...choicesIn(subject),
+    });
+  },
   values: (access) => ({
     reached: Object.values(access?.callers ?? {}).filter((caller) => caller?.result?.hasArrived)
       .length,

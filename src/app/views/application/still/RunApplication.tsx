@@ -5,12 +5,15 @@ import { PinnedApplication, StillDiagram } from './StillDiagram.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { SpokenPods } from '../../../panels/canvas/SpokenPods.tsx';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
+import { isHidden } from './hiddenCallouts.ts';
+import { OrOwners } from './OrOwners.tsx';
 
 const PHONE_HEIGHT = 520;
 
 /** The diagram at the end of a run. */
 export function RunApplication({ picture, facts, box, size }: DrawingProps<ApplicationFacts>) {
   const worded = useWorded();
+  const shown = facts.problems.filter((problem) => !isHidden(problem, picture.hide));
   const view = {
     step: picture,
     slide: facts,
@@ -20,12 +23,14 @@ export function RunApplication({ picture, facts, box, size }: DrawingProps<Appli
     <>
       <div className="slide-lab flex-column" style={view.box} inert>
         <PinnedApplication {...view}>
-          <StillDiagram {...view} fills={size === 'slide'} />
+          <OrOwners {...view}>
+            <StillDiagram {...view} fills={size === 'slide'} />
+          </OrOwners>
         </PinnedApplication>
       </div>
       {facts.journey && <SpokenStops stops={facts.journey.stops.slice(0, picture.stop)} />}
       <p className="sr">
-        <RichText text={facts.problems.map(({ says }) => worded(says)).join(' ')} />
+        <RichText text={shown.map(({ says }) => worded(says)).join(' ')} />
       </p>
       <SpokenPods />
     </>

@@ -15,16 +15,12 @@ import { Diagram } from '../diagram/Diagram.tsx';
 import { useDiagram } from '../diagram/diagramStore.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import { useLoad } from '../load/loadStore.ts';
-import { useReach } from '../../../base/stores/reachStore.ts';
 import { useRequest } from '../request/requestStore.ts';
 import { isGood } from '../request/results.ts';
 import { useRollouts } from '../rollout/rolloutStore.ts';
 import { isHidden, isOmitted } from './hiddenCallouts.ts';
 import { Pinned } from '../../../base/picture/Pinned.tsx';
 import type { ViewProps } from '../../../base/picture/ViewProps.ts';
-import { useAccessForm } from '../../../base/stores/accessForm.ts';
-import { useTimeSettings } from '../../../base/stores/timeSettings.ts';
-import { timeSettingsOf } from '../../../base/picture/timeSettingsOf.ts';
 import '../application.css';
 import type { ReactNode } from 'react';
 import {
@@ -105,15 +101,12 @@ function pinsOf({ step, journey, namespace, all, problems, rollouts, isStacked, 
       unfolded: { [namespace]: true },
     }),
     pinFields(useRequest, { journey, stop }),
-    pinFields(useReach, { namespace, cell: step.cell }),
     pinFields(useDiagram),
     pinFields(useLoad, { flows, shares: sharesOf(flows) }),
     // A problem's callout takes the place of the bar.
     pinFields(useRollouts, {
       all: rollouts.filter(({ key }) => !shown.some(({ at }) => at === key)),
     }),
-    pinFields(useAccessForm, step.access),
-    pin(useTimeSettings, timeSettingsOf(step)),
     pin(useProblems, shown),
     pin(useTypeScale, isStacked ? 1 : HALL_SCALE),
   ];

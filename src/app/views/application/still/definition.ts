@@ -5,9 +5,28 @@ import { applicationStatus } from '../applicationStatus.ts';
 import { isGood } from '../request/results.ts';
 import { statusSentence } from '../statusSentence.ts';
 import { applicationQuestion, rolloutsQuestion } from './applicationQuestions.ts';
-import { beginView } from '../beginView.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
+import { shownAt } from '../../../base/picture/shownAt.ts';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useDiagram } from '../diagram/diagramStore.ts';
+import { matchesOf } from '../diagram/matches.ts';
+import { useRequest } from '../request/requestStore.ts';
+import { readJourney } from './readJourney.ts';
+import { readService } from './readService.ts';
+
+const DIAGRAM = shownAt(
+  { view: 'application', show: 'diagram' },
+  { namespace: 'unfold', select: 'select' },
+);
+
+/** Returns the card that is enlarged in the diagram, or else what Find has found. */
+function soughtKeys(): string[] | undefined {
+  const { opened, query } = useDiagram.getState();
+  const { facts } = useApplication.getState();
+  const keys = opened ? [opened] : facts && matchesOf(facts, query);
+  return keys?.length ? keys : undefined;
+}
 
 /** The application's diagram with its problems, and the route of the newest request. */
 export const entry: PictureEntry<ApplicationFacts> = {
@@ -21,14 +40,27 @@ export const entry: PictureEntry<ApplicationFacts> = {
     'appLoad',
     'rollout',
   ],
-  async read(source) {
-    const { picture, keep, now } = source;
-    const view = await (await beginView(source))(now);
+  marksChanges: true,
+  open: DIAGRAM.open,
+  current(screen) {
+    const { journey, stop } = useRequest.getState();
+    return {
+      ...DIAGRAM.current(screen),
+      focus: soughtKeys(),
+      stop: journey?.stops[stop] && stop + 1,
+    };
+  },
+  end: async ({ picture, order }) => ({
+    service: picture.view === 'service' ? await readService(order, picture.select) : undefined,
+    journey: picture.stop ? await readJourney(order) : undefined,
+  }),
+  async read({ picture, keep, action }) {
+    const view = action.isBefore ? { ...action, journey: undefined } : action;
     const question = applicationQuestion(picture, view);
     const application = (question ? (await keep(question)).facts : view.service)!;
     const rollouts = rolloutsQuestion(application);
     if (rollouts) await keep(rollouts);
-    await keep({ ask: 'rows' });
+    await Promise.all([keep({ ask: 'rows' }), keep({ ask: 'load' })]);
     const problems = await keep({ ask: 'followedProblems' });
     return { ...view, application, problems: problems === 'unexamined' ? [] : problems };
   },

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { createContext, use, useEffect, useState } from 'react';
 import type { TimeView } from '../../../../protocol/timeAnswer.ts';
 import { mergeTimeAnswer } from '../../../../protocol/timeAnswer.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
@@ -10,11 +10,15 @@ const REST_MS = 200;
 /** Less progress than this is not worth a render. */
 const PROGRESS_STEP = 0.02;
 
+/** A finished recording, which is shown in place of the page's. */
+export const KeptTimeView = createContext<TimeView | undefined>(undefined);
+
 /** Follows the recording of a subject, and lets the worker drop it afterward. `since` is in µs, or 0. */
 export function useTimeView(key: string, since: number): TimeView | undefined {
   const [shown, show] = useState<TimeView>();
+  const kept = use(KeptTimeView);
   useEffect(() => {
-    if (key === '') return undefined;
+    if (key === '' || kept) return undefined;
     let view: TimeView | undefined;
     let drawn: TimeView | undefined;
     const asking = repeatAsking(
@@ -41,6 +45,6 @@ export function useTimeView(key: string, since: number): TimeView | undefined {
       show(undefined);
       session.order({ ask: 'endOverTime', key }).catch(reportFailure);
     };
-  }, [key, since]);
-  return shown;
+  }, [key, since, kept]);
+  return kept ?? shown;
 }

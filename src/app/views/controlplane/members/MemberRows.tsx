@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { LossRun } from '../../../../protocol/failover.ts';
 import { Card } from '../../../base/kit/Card.tsx';
-import { survivedBy } from '../../../base/picture/losses.ts';
+import { survivedBy } from './losses.ts';
 
 interface Props {
   readonly runs: readonly LossRun[];

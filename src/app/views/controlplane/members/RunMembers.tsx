@@ -5,11 +5,11 @@ import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { MemberRows } from './MemberRows.tsx';
 
 /** The view `members`. */
-export function RunMembers({ facts, box, size }: DrawingProps<readonly LossRun[]>) {
+export function RunMembers({ facts, isBefore, box, size }: DrawingProps<readonly LossRun[]>) {
   return (
     <PictureFrame box={box} layouts={fluidLayouts(size)}>
       <div className="run-rows">
-        <MemberRows runs={facts} isBefore={false} />
+        <MemberRows runs={facts} isBefore={isBefore} />
       </div>
     </PictureFrame>
   );

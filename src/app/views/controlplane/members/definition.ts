@@ -1,7 +1,8 @@
 import type { LossRun } from '../../../../protocol/failover.ts';
-import { readLosses, survivedBy } from '../../../base/picture/losses.ts';
+import { readLosses, survivedBy } from './losses.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
+import { shownAt } from '../../../base/picture/shownAt.ts';
 
 function values(runs: readonly LossRun[]) {
   const run = runs.at(-1)!;
@@ -11,7 +12,9 @@ function values(runs: readonly LossRun[]) {
 /** How many machines etcd can lose. The values are those of the last row. */
 export const entry: PictureEntry<readonly LossRun[]> = {
   texts: ['lecture', 'runScene'],
-  read: ({ picture, order }) => readLosses(picture.members, order),
+  ...shownAt({ view: 'cluster' }),
+  end: async ({ picture, order }) => ({ losses: await readLosses(picture.members, order) }),
+  read: async ({ action }) => action.losses!,
   values,
   sentence: (runs) => translate('runScene:members', values(runs)),
   drawing: async () => (await import('./RunMembers.tsx')).RunMembers,

@@ -1,16 +1,12 @@
 import { electionBeats } from './electionBeats.ts';
 import { electionWords } from './electionWords.ts';
-import { isElection } from '../sceneHops.ts';
-import { findHop } from '../../../base/picture/readAction.ts';
-import { largeOf, sceneEntry } from '../sceneDefinition.ts';
+import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
+import { election } from './entry.ts';
 
 /** The election in etcd that the action causes. */
-export const entry = sceneEntry({
+export const entry = sceneEntry(election, {
   texts: ['election'],
-  async read(source) {
-    const hop = await findHop(source, isElection);
-    return hop && source.order({ ask: 'election', at: hop.at });
-  },
-  beats: (election) => electionBeats(election).map((beat) => electionWords(election, beat)),
+  read: (source) => readScene(election, source),
+  beats: (facts) => electionBeats(facts).map((beat) => electionWords(facts, beat)),
   drawing: async () => largeOf((await import('./electionScene.tsx')).electionScene),
 });

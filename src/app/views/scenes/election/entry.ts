@@ -1,33 +1,35 @@
 import { ELECTION_SPAN_US } from '../../../../protocol/failover.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
-import type { CueOf, Scene } from '../../../base/stores/Scene.ts';
-import type { Hop } from '../../../base/story/Hop.ts';
+import type { Hop, Story } from '../../../base/story/Hop.ts';
 import { isElection } from '../sceneHops.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
-import { pageOrder } from '../SceneEntry.ts';
+import { sceneSource } from '../SceneEntry.ts';
 
-const code = withTexts(['election'], () => import('./electionScene.tsx'));
+const code = withTexts(
+  ['election'],
+  async () => (await import('./electionScene.tsx')).electionScene,
+);
+
+const sourceAt = (at: number) =>
+  sceneSource(code, (order) => order({ ask: 'election', at }), { at });
 
 /** Loads the scene of the election that is under way at a time, or has just ended. */
-export async function loadElection(at: number, order = pageOrder): Promise<Scene | undefined> {
-  const [{ electionScene }, election] = await Promise.all([code(), order({ ask: 'election', at })]);
-  return election && { ...electionScene(election), origin: { at } };
-}
+export const loadElection = (at: number) => sourceAt(at).load();
 
 /** Opens an election at its first hop. */
-const cue: CueOf = (hop, story) => {
+const cue = (hop: Hop, story: Story) => {
   const follows = (first: Hop, later: Hop): boolean =>
     isElection(first) && isElection(later) && later.at - first.at <= ELECTION_SPAN_US;
   const isFirst = story.hops.find((h) => follows(h, hop))?.n === hop.n;
   if (!isFirst) return undefined;
-  return { load: (order) => loadElection(hop.at, order), covers: (later) => follows(hop, later) };
+  return { ...sourceAt(hop.at), covers: (later: Hop) => follows(hop, later) };
 };
 
-export const election: SceneEntry = {
+export const election = {
   code,
   cue,
-  find: async ({ at }, order) => (at === undefined ? undefined : loadElection(at, order)),
-};
+  find: ({ at }) => (at === undefined ? undefined : sourceAt(at)),
+} satisfies SceneEntry;
 
 declare global {
   interface TextFiles {

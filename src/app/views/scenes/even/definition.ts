@@ -1,14 +1,11 @@
 import { evenBeats } from './evenBeats.ts';
-import { evenFor } from './evenFor.ts';
-import { largeOf, sceneEntry } from '../sceneDefinition.ts';
+import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
+import { even } from './entry.ts';
 
 /** An odd and an even number of etcd members that lose the same machines. */
-export const entry = sceneEntry({
+export const entry = sceneEntry(even, {
   texts: ['even'],
-  async read({ order }) {
-    const { voters } = await order({ ask: 'controlPlane' });
-    return order({ ask: 'losses', even: evenFor(voters + (voters % 2)) });
-  },
+  read: (source) => readScene(even, source),
   beats: evenBeats,
   drawing: async () => largeOf((await import('./evenScene.tsx')).evenScene),
 });

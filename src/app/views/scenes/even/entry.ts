@@ -1,29 +1,19 @@
-import { quorumOf } from '../../../base/graph/componentMark.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
-import { readCluster } from '../../../base/stores/clusterStore.ts';
-import type { Scene } from '../../../base/stores/Scene.ts';
 import { evenFor } from './evenFor.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
-import { pageOrder } from '../SceneEntry.ts';
+import { sceneSource } from '../SceneEntry.ts';
 
-const code = withTexts(['even'], () => import('./evenScene.tsx'));
+const code = withTexts(['even'], async () => (await import('./evenScene.tsx')).evenScene);
+
+const source = sceneSource(code, async (order) => {
+  const { members } = await order({ ask: 'controlPlane' });
+  return order({ ask: 'losses', even: evenFor(members.length) });
+});
 
 /** Loads the scene that compares an even number of members with the odd number below it. */
-export async function loadEven(
-  members = quorumOf(readCluster().components).members,
-  order = pageOrder,
-): Promise<Scene> {
-  const [{ evenScene }, runs] = await Promise.all([
-    code(),
-    order({ ask: 'losses', even: evenFor(members) }),
-  ]);
-  return evenScene(runs);
-}
+export const loadEven = () => source.load();
 
-export const even: SceneEntry = {
-  code,
-  find: async (_, order) => loadEven((await order({ ask: 'controlPlane' })).members.length, order),
-};
+export const even = { code, find: () => source } satisfies SceneEntry;
 
 declare global {
   interface TextFiles {

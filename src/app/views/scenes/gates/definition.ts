@@ -1,16 +1,12 @@
 import { gatesBeats } from './gatesBeats.ts';
 import { sketchWords } from '../stage/SketchBeat.ts';
-import { meetsGates } from '../sceneHops.ts';
-import { findHop } from '../../../base/picture/readAction.ts';
-import { largeOf, sceneEntry } from '../sceneDefinition.ts';
+import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
+import { gates } from './entry.ts';
 
 /** The action's request in the API server. */
-export const entry = sceneEntry({
+export const entry = sceneEntry(gates, {
   texts: ['sketch', 'gates'],
-  async read(source) {
-    const hop = await findHop(source, meetsGates);
-    return hop && source.order({ ask: 'passage', row: hop.row });
-  },
+  read: (source) => readScene(gates, source),
   beats: (facts) => sketchWords('gates', gatesBeats(facts)),
   values: ({ code }) => ({ code }),
   drawing: async () => largeOf((await import('./gatesScene.tsx')).gatesScene),

@@ -8,13 +8,13 @@ const code = withTexts(
   async () => (await import('./gatesScene.tsx')).gatesScene,
 );
 
-export const gates: SceneEntry = {
+export const gates = {
   code,
   explain: (hop) =>
     meetsGates(hop)
       ? sceneSource(code, (order) => order({ ask: 'passage', row: hop.row }), { at: hop.at })
       : undefined,
-};
+} satisfies SceneEntry;
 
 declare global {
   interface TextFiles {

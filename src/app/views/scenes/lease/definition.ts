@@ -1,20 +1,11 @@
-import type { Takeover } from '../../../../protocol/failover.ts';
 import { leaseBeats, leaseWords } from './leaseBeats.ts';
-import { isTakeover } from '../sceneHops.ts';
-import { findHop } from '../../../base/picture/readAction.ts';
-import { largeOf, sceneEntry } from '../sceneDefinition.ts';
+import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
+import { lease } from './entry.ts';
 
 /** The takeover of a Lease that the action causes. */
-export const entry = sceneEntry({
+export const entry = sceneEntry(lease, {
   texts: ['lease'],
-  async read(source) {
-    const hop = await findHop(source, isTakeover);
-    const takeovers = hop && (await source.order({ ask: 'takeovers', at: hop.at }));
-    return takeovers?.length ? takeovers : undefined;
-  },
+  read: (source) => readScene(lease, source),
   beats: ([first, other]) => leaseBeats(first!).map((beat) => leaseWords(first!, beat, other)),
-  async drawing() {
-    const { leaseScene } = await import('./leaseScene.tsx');
-    return largeOf(([first, other]: readonly Takeover[]) => leaseScene(first!, other));
-  },
+  drawing: async () => largeOf((await import('./leaseScene.tsx')).leaseScene),
 });

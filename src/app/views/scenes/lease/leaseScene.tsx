@@ -6,7 +6,8 @@ import { leaseBeats, leaseMoment, leaseWords } from './leaseBeats.ts';
 import { LeasePicture } from './LeasePicture.tsx';
 
 /** Returns the scene of a takeover. Its last caption names the result of `other`. */
-export function leaseScene(takeover: Takeover, other: Takeover | undefined): Scene {
+export function leaseScene([first, other]: readonly Takeover[]): Scene {
+  const takeover = first!;
   const beats = leaseBeats(takeover);
   function Large({ beat }: SceneProps) {
     const { t } = useTranslation('lease');

@@ -1,13 +1,12 @@
 import { probeBeats } from './probeBeats.ts';
 import { sketchWords } from '../stage/SketchBeat.ts';
-import { parseKey } from '../../../../protocol/keys.ts';
-import { largeOf, sceneEntry } from '../sceneDefinition.ts';
+import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
+import { probe } from './entry.ts';
 
 /** The newest failures of a probe. */
-export const entry = sceneEntry({
+export const entry = sceneEntry(probe, {
   texts: ['sketch', 'probe'],
-  read: ({ order, picture: { select } }) =>
-    order({ ask: 'probing', ...(select && { event: `${parseKey(select).fullName}.` }) }),
+  read: (source) => readScene(probe, source),
   beats: (facts) => sketchWords('probe', probeBeats(facts)),
   drawing: async () => largeOf((await import('./probeScene.tsx')).probeScene),
 });

@@ -1,7 +1,7 @@
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import { fullName, objectRef } from '../../../base/story/objectKey.ts';
-import type { SceneEntry, SceneSource } from '../SceneEntry.ts';
+import type { SceneEntry } from '../SceneEntry.ts';
 import { sceneSource } from '../SceneEntry.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 
@@ -21,7 +21,7 @@ function failureBehind(hop: Hop, hops: readonly Hop[]): Hop | undefined {
 }
 
 /** Returns the scene of the failures that an Event counts; by default, of the newest failure. */
-export function probeSource(question: { event?: string; at?: number } = {}): SceneSource {
+export function probeSource(question: { event?: string; at?: number } = {}) {
   // An Event's name is that of its Pod with a suffix.
   const select = question.event?.replace(/^(.*)\.\w*$/, 'Pod/$1');
   return sceneSource(code, (order) => order({ ask: 'probing', ...question }), {
@@ -30,7 +30,7 @@ export function probeSource(question: { event?: string; at?: number } = {}): Sce
   });
 }
 
-export const probe: SceneEntry = {
+export const probe = {
   code,
   explain(hop, hops) {
     const failure = failureBehind(hop, hops);
@@ -38,12 +38,12 @@ export const probe: SceneEntry = {
     return event ? probeSource({ event, at: hop.at }) : undefined;
   },
   // A probe belongs to the story of its Pod's creation, not to that of the last action.
-  find: ({ select, at }, order) =>
+  find: ({ select, at }) =>
     probeSource({
       ...(select && { event: `${parseKey(select).fullName}.` }),
       ...(at !== undefined && { at }),
-    }).load(order),
-};
+    }),
+} satisfies SceneEntry;
 
 declare global {
   interface TextFiles {

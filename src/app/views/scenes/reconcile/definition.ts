@@ -1,17 +1,12 @@
 import { reconcileBeats } from './reconcileBeats.ts';
 import { sketchWords } from '../stage/SketchBeat.ts';
-import { reconciliationOf } from '../sceneHops.ts';
-import { readHops } from '../../../base/picture/readAction.ts';
-import { largeOf, sceneEntry } from '../sceneDefinition.ts';
+import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
+import { reconcile } from './entry.ts';
 
 /** The controller that creates or replaces Pods after the action. */
-export const entry = sceneEntry({
+export const entry = sceneEntry(reconcile, {
   texts: ['sketch', 'reconcile'],
-  async read(source) {
-    const hops = await readHops(source);
-    const question = hops.map((hop) => reconciliationOf(hop, hops, () => true)).find(Boolean);
-    return question && source.order(question);
-  },
+  read: (source) => readScene(reconcile, source),
   beats: (facts) => sketchWords('reconcile', reconcileBeats(facts)),
   drawing: async () => largeOf((await import('./reconcileScene.tsx')).reconcileScene),
 });

@@ -8,14 +8,14 @@ const code = withTexts(
   async () => (await import('./reconcileScene.tsx')).reconcileScene,
 );
 
-export const reconcile: SceneEntry = {
+export const reconcile = {
   code,
   view: 'application',
   explain(hop, hops, hasOwner) {
     const question = reconciliationOf(hop, hops, hasOwner);
     return question && sceneSource(code, (order) => order(question), { at: hop.at });
   },
-};
+} satisfies SceneEntry;
 
 declare global {
   interface TextFiles {

@@ -1,12 +1,15 @@
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
+import { sceneSource } from '../SceneEntry.ts';
 
-const code = withTexts(['path'], () => import('./requestScene.tsx'));
+const code = withTexts(['path'], async () => (await import('./requestScene.tsx')).requestScene);
+const readers = () => import('./readRequest.ts');
 
 export const request: SceneEntry = {
   code,
   view: 'traffic',
-  find: async ({ requests, path }, order) => (await code()).requestScene(order, requests, path),
+  find: ({ requests, path }) =>
+    sceneSource(code, async (order) => (await readers()).readRequest(order, requests, path)),
 };
 
 const legCode = withTexts(['path', 'legs'], () => import('./legScene.tsx'));
@@ -17,6 +20,10 @@ export function legEntry(leg: 'name' | 'network'): SceneEntry {
     code: legCode,
     view: 'traffic',
     leg,
-    find: async (_, order) => (await legCode()).legScene(order, leg),
+    find: () =>
+      sceneSource(
+        async () => (await legCode()).legScene.bind(undefined, leg),
+        async (order) => (await readers()).readLeg(order, leg),
+      ),
   };
 }

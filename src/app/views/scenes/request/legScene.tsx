@@ -1,15 +1,9 @@
-import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import { LEG_PICTURES } from '../../traffic/legs/legPictures.ts';
-import { readLeg } from './readRequest.ts';
+import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 
-/** Returns the scene of one leg, for the newest command's last request that has it. */
-export async function legScene(
-  order: SendOrder,
-  leg: keyof typeof LEG_PICTURES,
-): Promise<Scene | undefined> {
-  const request = await readLeg(order, leg);
-  if (!request) return undefined;
+/** Returns the scene of one leg of a request. */
+export function legScene(leg: keyof typeof LEG_PICTURES, request: WholeRequest): Scene {
   const { Picture, beatsOf } = LEG_PICTURES[leg];
   return {
     kind: 'path',

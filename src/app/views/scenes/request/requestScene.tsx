@@ -1,18 +1,9 @@
-import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import { PathPicture } from '../../traffic/path/PathPicture.tsx';
-import { readRequest } from './readRequest.ts';
-import type { PathChoice } from '../SceneEntry.ts';
-import type { SendOrder } from '../../../../protocol/orders.ts';
+import type { readRequest } from './readRequest.ts';
 
-/** Returns the scene of one of these requests. */
-export async function requestScene(
-  order: SendOrder,
-  requests: readonly RequestPath[],
-  choice?: PathChoice,
-): Promise<Scene | undefined> {
-  const facts = await readRequest(order, requests, choice);
-  if (!facts) return undefined;
+/** Returns the scene of a request. */
+export function requestScene(facts: NonNullable<Awaited<ReturnType<typeof readRequest>>>): Scene {
   const { request, tally, count, later, beats } = facts;
   return {
     kind: 'path',

@@ -3,10 +3,13 @@ import { rolloutBeat } from '../../application/rollout/rolloutBeat.ts';
 import { untilColumn } from '../../application/rollout/untilColumn.ts';
 import { readRollout } from './readRollout.ts';
 import { sceneEntry } from '../sceneDefinition.ts';
+import { SCENES } from '../registry.ts';
 
 /** The rollout that the action begins, with a beat for each change. */
-export const entry = sceneEntry({
+export const entry = sceneEntry(SCENES.rollout, {
   texts: ['rollout'],
+  open: ({ select = '' }) => ({ rollout: select }),
+  current: ({ rollout }) => ({ beat: 'last', select: rollout }),
   async read({ order, picture, beganAt, now }) {
     const found = await readRollout(order, picture.select);
     if (!found?.rollout.from.length) return undefined;

@@ -1,10 +1,14 @@
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
+import { sceneSource } from '../SceneEntry.ts';
 
-const code = withTexts(['rollout'], () => import('./rolloutScene.tsx'));
+const code = withTexts(['rollout'], async () => (await import('./rolloutScene.tsx')).rolloutScene);
 
 export const rollout: SceneEntry = {
   code,
   view: 'application',
-  find: async ({ select }, order) => (await code()).rolloutScene(order, select),
+  find: ({ select }) =>
+    sceneSource(code, async (order) =>
+      (await import('./readRollout.ts')).readRollout(order, select),
+    ),
 };

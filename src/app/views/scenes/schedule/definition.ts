@@ -1,23 +1,14 @@
-import { parseKey } from '../../../../protocol/keys.ts';
 import { beatsOf } from './beatsOf.ts';
 import { showOf } from './Show.ts';
-import { podOf } from '../sceneHops.ts';
-import { findHop } from '../../../base/picture/readAction.ts';
-import { sceneEntry } from '../sceneDefinition.ts';
+import { readScene, sceneEntry } from '../sceneDefinition.ts';
+import { schedule } from './entry.ts';
 
 /** The scheduler's decision about the selected Pod, or else about the action's first. */
-export const entry = sceneEntry({
+export const entry = sceneEntry(schedule, {
   texts: ['schedule'],
   async read(source) {
-    const { select } = source.picture;
-    const hop = select ? undefined : await findHop(source, (each) => podOf(each) !== '');
-    const question = select
-      ? { key: parseKey(select).fullName }
-      : hop && { key: podOf(hop), hopAt: hop.at };
-    const answer = question && (await source.order({ ask: 'scheduling', ...question }));
-    return answer?.first.nodes.length
-      ? showOf(answer, { brief: false, withFixes: false })
-      : undefined;
+    const answer = await readScene(schedule, source);
+    return answer && showOf(answer, { brief: false, withFixes: false });
   },
   beats: beatsOf,
   results: ['choose', 'filter'],

@@ -1,15 +1,15 @@
 import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { BATCH_US } from '../../../../protocol/scheduling.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
-import type { CueOf, Scene } from '../../../base/stores/Scene.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
-import type { Hop } from '../../../base/story/Hop.ts';
+import type { Hop, Story } from '../../../base/story/Hop.ts';
 import { isRefusal, podOf } from '../sceneHops.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
-import { pageOrder } from '../SceneEntry.ts';
+import { sceneSource } from '../SceneEntry.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
 
-const code = () => import('./loadScene.tsx');
+const code = withTexts(['schedule'], () => import('./scheduleScene.tsx'));
 
 /** The hops from a decision to the kubelet, which the Pod's flight shows. */
 const FLIGHT = new Set(['work.Decided', 'request.binding', 'watch.kubelet']);
@@ -26,17 +26,22 @@ function repeats(refusal: Hop, later: Hop): boolean {
   return later.code === 'request.status' && binaryOf(later.from) === 'kube-scheduler';
 }
 
-/** Loads the scene of a decision; with `brief`, only its Pods' flight. */
-export async function loadScheduling(
-  question: SchedulingQuestion,
-  brief = false,
-  order = pageOrder,
-): Promise<Scene | undefined> {
-  return (await code()).loadScene(question, brief, order);
+/** With `brief`, the scene has only its Pods' flight. */
+function sourceOf(question: SchedulingQuestion, brief = false) {
+  return sceneSource(
+    async () => (await code()).scheduleScene.bind(undefined, question, brief),
+    async (order) => {
+      const answer = await order({ ask: 'scheduling', ...question });
+      return answer?.first.nodes.length ? answer : undefined;
+    },
+  );
 }
 
+/** Loads the scene of a decision. */
+export const loadScheduling = (question: SchedulingQuestion) => sourceOf(question).load();
+
 /** Opens the scheduling scene for a decision. Only the first Pod that a story places gets every beat. */
-const cue: CueOf = (hop, story) => {
+const cue = (hop: Hop, story: Story) => {
   const key = podOf(hop);
   if (key === '' || useCausesHidden.getState()) return undefined;
   const { at, root } = hop;
@@ -45,27 +50,23 @@ const cue: CueOf = (hop, story) => {
   if (decisions.findIndex((h) => h.n === hop.n) >= SCENES_MAX) return undefined;
   const [first] = decisions;
   return {
-    load: (order) => loadScheduling({ key, hopAt: at }, placed && first?.n !== hop.n, order),
-    covers: (later) =>
+    ...sourceOf({ key, hopAt: at }, placed && first?.n !== hop.n),
+    covers: (later: Hop) =>
       later.root === root &&
       later.at - at < BATCH_US &&
       (placed ? !later.failed && isFlight(later) : repeats(hop, later)),
   };
 };
 
-export const schedule: SceneEntry = {
+export const schedule = {
   code,
   view: 'cluster',
   cue,
-  find: async ({ select, at }, order) =>
+  find: ({ select, at }) =>
     select
-      ? loadScheduling(
-          { key: parseKey(select).fullName, ...(at !== undefined && { hopAt: at }) },
-          false,
-          order,
-        )
+      ? sourceOf({ key: parseKey(select).fullName, ...(at !== undefined && { hopAt: at }) })
       : undefined,
-};
+} satisfies SceneEntry;
 
 declare global {
   interface TextFiles {

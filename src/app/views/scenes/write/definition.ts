@@ -1,16 +1,12 @@
 import { writeBeats } from './writeBeats.ts';
 import { sketchWords } from '../stage/SketchBeat.ts';
-import { isWrite } from '../sceneHops.ts';
-import { findHop } from '../../../base/picture/readAction.ts';
-import { largeOf, sceneEntry } from '../sceneDefinition.ts';
+import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
+import { write } from './entry.ts';
 
 /** The action's write to etcd. */
-export const entry = sceneEntry({
+export const entry = sceneEntry(write, {
   texts: ['sketch', 'write'],
-  async read(source) {
-    const hop = await findHop(source, isWrite);
-    return hop && source.order({ ask: 'replication', row: hop.row });
-  },
+  read: (source) => readScene(write, source),
   beats: (facts) => sketchWords('write', writeBeats(facts)),
   drawing: async () => largeOf((await import('./writeScene.tsx')).writeScene),
 });

@@ -8,13 +8,13 @@ const code = withTexts(
   async () => (await import('./writeScene.tsx')).writeScene,
 );
 
-export const write: SceneEntry = {
+export const write = {
   code,
   explain: (hop) =>
     isWrite(hop)
       ? sceneSource(code, (order) => order({ ask: 'replication', row: hop.row }), { at: hop.at })
       : undefined,
-};
+} satisfies SceneEntry;
 
 declare global {
   interface TextFiles {

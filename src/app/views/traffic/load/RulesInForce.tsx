@@ -2,14 +2,12 @@ import { useTranslation } from 'react-i18next';
 import { duration } from '../../../base/kit/clock.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useSampleTick } from '../../../base/stores/useSampleTick.ts';
-import { programmed } from './programmed.ts';
-
-const KINDS = ['request', 'work'] as const;
+import { programmed, PROGRAMMING } from './programmed.ts';
 
 /** How long it took from the newest Pod's readiness until the rules of every node led to it. */
 export function RulesInForce() {
   const { t } = useTranslation('load');
-  const { value } = useAsked({ ask: 'trace', kinds: KINDS }, useSampleTick());
+  const { value } = useAsked(PROGRAMMING, useSampleTick());
   const newest = programmed(value ?? []);
   if (!newest) return null;
   const { node, us } = newest.nodes.reduce((a, b) => (b.us > a.us ? b : a));

@@ -2,10 +2,11 @@ import { useTranslation } from 'react-i18next';
 import type { LoadPeriod } from '../../../../protocol/load.ts';
 import { LoadChart } from './LoadChart.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import type { SettingFacts } from '../readSetting.ts';
 import '../runTraffic.css';
 
 /** The periods of a load that have requests, and the cluster's number of Services. */
-export interface LoadFacts {
+export interface LoadFacts extends Omit<SettingFacts, 'count'> {
   readonly periods: readonly LoadPeriod[];
   readonly services: number;
 }

@@ -30,3 +30,6 @@ export function programmed(rows: readonly TraceRowView[]): Programmed | undefine
   }
   return undefined;
 }
+
+/** The question for the rows that `programmed` reads. */
+export const PROGRAMMING = { ask: 'trace', kinds: ['request', 'work'] } as const;

@@ -7,6 +7,7 @@ import { axisEnd, runners } from './runners.ts';
 import { useRaceClock } from './useRaceClock.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import type { SettingFacts } from '../readSetting.ts';
+import { useBackEnd } from '../../../base/stores/raceStore.ts';
 import './raceRow.css';
 import '../runTraffic.css';
 
@@ -21,8 +22,9 @@ function Rows({
   onPlayEnd,
 }: DrawingProps<SettingFacts>) {
   const root = useRef<HTMLDivElement>(null);
-  const all = runners(count.services, 'iptables-legacy');
-  const axisUs = axisEnd('iptables-legacy');
+  const backEnd = useBackEnd();
+  const all = runners(count.services, backEnd);
+  const axisUs = axisEnd(backEnd);
   const { running } = useRaceClock(root, axisUs);
   const end = useEffectEvent(() => onPlayEnd?.());
   useEffect(() => {

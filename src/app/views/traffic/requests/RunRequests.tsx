@@ -4,15 +4,21 @@ import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { PickRows } from './PickRows.tsx';
 import { RequestRows } from './RequestRows.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { remarksOf } from '../../../base/picture/remarksOf.ts';
 
 /** The views `requests` and `picks`. */
-export function RunRequests({ facts, picture, box, size }: DrawingProps<readonly RequestPath[]>) {
+export function RunRequests({
+  facts,
+  picture,
+  remarks,
+  isBefore,
+  box,
+  size,
+}: DrawingProps<readonly RequestPath[]>) {
   const Rows = picture.view === 'picks' ? PickRows : RequestRows;
   return (
     <PictureFrame box={box} layouts={fluidLayouts(size)}>
       <div className="run-rows">
-        <Rows requests={facts} remarks={remarksOf(picture)} isBefore={false} />
+        <Rows requests={facts} {...{ remarks, isBefore }} />
       </div>
     </PictureFrame>
   );

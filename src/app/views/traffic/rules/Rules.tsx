@@ -17,6 +17,7 @@ import { RuleTools } from './RuleTools.tsx';
 import { Syncs } from './Syncs.tsx';
 import { judgedOf, lineOf } from './wayLines.ts';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
+import { chooseNode, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import '../../../base/kit/fields.css';
 import './rules.css';
 
@@ -48,12 +49,12 @@ function useRules(node: string, second: number) {
 
 function Shown({ node: drawn, request, rule, onClose }: RulesProps) {
   const machines = useCluster((s) => s.machines);
-  const [ownNode, chooseNode] = useChoice<string>(rule);
+  const ownNode = useTrafficTab((s) => s.node);
   const [ownView, chooseView] = useChoice<RulesView>(rule);
   const [typed = '', setSearch] = useChoice<string>(rule);
   const search = useShownChoice('search', typed);
   const [asked, follow] = useChoice<string>(request?.id);
-  const node = useShownChoice('node', ownNode) ?? drawn ?? machines.at(-1) ?? '';
+  const node = machines.includes(ownNode) ? ownNode : (drawn ?? machines.at(-1) ?? '');
   const second = useTime((s) => Math.floor(s.now / 1e6));
   const moment = second + (request?.at ?? 0);
   const { rules, groups = NO_GROUPS } = useRules(node, moment);

@@ -8,6 +8,7 @@ import '../runTraffic.css';
 export interface RulesFacts {
   readonly node: string;
   readonly rules: RulesAnswer;
+  readonly search: string;
   readonly groups: readonly ExplainedGroup[];
 }
 

@@ -3,8 +3,10 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { filterGroups, lineCount } from './filterGroups.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
-import { readSetting } from '../readSetting.ts';
+import { currentParties, openTraffic, readSetting } from '../readSetting.ts';
 import type { RulesFacts } from './RunRules.tsx';
+import type { ViewFields } from '../../../base/picture/ViewProps.ts';
+import { useTraffic } from '../view/trafficStore.ts';
 
 const values = ({ node, rules, groups }: RulesFacts) => ({
   node,
@@ -12,25 +14,42 @@ const values = ({ node, rules, groups }: RulesFacts) => ({
   lines: lineCount(groups),
 });
 
+function nodeIn({ select = '', choices }: ViewFields): string {
+  const { kind, name } = parseKey(select);
+  return choices?.node ?? (kind === 'Node' ? name : '');
+}
+
 /** The rules of the selected node, or those of the selected Service on its client's node. */
 export const entry: PictureEntry<RulesFacts> = {
   texts: ['rules', 'kernel', 'frame', 'runScene'],
+  open: (picture) => ({ ...openTraffic('path', picture), rules: true, node: nodeIn(picture) }),
+  current(screen) {
+    const { request, setting } = useTraffic.getState();
+    const node = screen.node || (request?.setting ?? setting)?.node.name;
+    return node ? { select: `Node/${node}` } : currentParties(screen);
+  },
   async read(source) {
-    const { kind, fullName } = parseKey(source.picture.select ?? '');
+    const { picture, keep } = source;
+    const { kind, fullName } = parseKey(picture.select ?? '');
     const { setting } = await readSetting(source);
-    const node = kind === 'Node' ? fullName : setting.node.name;
-    const rules = await source.order({ ask: 'rules', node });
-    const groups = await source.order({ ask: 'rulesExplained', node });
+    const node = nodeIn(picture) || setting.node.name;
+    const rules = await keep({ ask: 'rules', node });
+    const groups = await keep({ ask: 'rulesExplained', node });
     if (!rules || !groups) throw new Error(`there is no node ${node}`);
+    await keep({ ask: 'rows' });
+    if (picture.choices?.tab === 'connections') await keep({ ask: 'connections', node });
     // A virtual server has only the Service's address, and no comment with its name.
-    const search = MODE_TRAITS[setting.mode].hasVirtualServers ? setting.service.address : fullName;
+    const name = MODE_TRAITS[setting.mode].hasVirtualServers ? setting.service.address : fullName;
+    const search = picture.choices?.search ?? (kind === 'Service' ? name : '');
     return {
       node,
       rules,
-      groups: kind === 'Service' ? filterGroups(groups, search, Infinity) : groups,
+      search,
+      groups: search ? filterGroups(groups, search, Infinity) : groups,
     };
   },
   values,
   sentence: (facts) => translate('runScene:rules', values(facts)),
   drawing: async () => (await import('./RunRules.tsx')).RunRules,
+  panel: async () => (await import('./RulesPanel.tsx')).RulesPanel,
 };

@@ -133,7 +133,7 @@ const SHOWS: Readonly<Record<string, (request: RequestPath, n: number) => boolea
  * objects and deletes those that it created, so a failure or a reload cannot damage the user's.
  */
 export class TrafficDriver {
-  choice: Choice = { service: '', client: '' };
+  #choice: Choice = { service: '', client: '' };
   /** What is sent instead of a request to the chosen Service's name. */
   call: Call | undefined;
   /** The root of the last request that was sent. */
@@ -144,6 +144,14 @@ export class TrafficDriver {
 
   constructor(port: Port) {
     this.#port = port;
+  }
+
+  get choice(): Choice {
+    return this.#choice;
+  }
+
+  set choice(choice: Choice) {
+    this.#choice = choice;
   }
 
   parties(): Promise<Parties> {

@@ -10,6 +10,7 @@ import { director } from '../../../base/stores/Director.ts';
 import { reportFailure, wasLeft } from '../../../base/stores/failureStore.ts';
 import { offeredModes } from '../../../base/stores/proxyModes.ts';
 import {
+  chooseParties,
   openRules,
   setLeg,
   setTrafficTab,
@@ -41,7 +42,18 @@ import {
 
 const transport = sessionTransport({ run: true, hurry: true });
 
-export const driver = new TrafficDriver({
+/** The page's choice is part of the screen. */
+class PageDriver extends TrafficDriver {
+  override get choice(): Choice {
+    return useTrafficTab.getState().parties;
+  }
+
+  override set choice(choice: Choice) {
+    chooseParties(choice);
+  }
+}
+
+export const driver = new PageDriver({
   order: (order) => session.order(order),
   request: (request) => transport.request(request),
 });

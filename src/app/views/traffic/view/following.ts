@@ -4,7 +4,12 @@ import type { Asking } from '../../../base/session/repeatAsking.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { closeRules, setLeg, useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import {
+  chooseParties,
+  closeRules,
+  setLeg,
+  useTrafficTab,
+} from '../../../base/stores/trafficTab.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { setCaptionLink } from '../captionLink.ts';
 import { drawnLegs, failedLeg, hasPicture } from '../legs/legStates.ts';
@@ -48,6 +53,17 @@ function progressOf(request: WholeRequest): string {
   return [request.outcome, failedLeg(request), ...drawnLegs(request)].join();
 }
 
+/** Returns the Service that a request has called or looked up: `default/web`. */
+function serviceOf({ path, lookup }: WholeRequest): string | undefined {
+  const service = path?.setting.service ?? lookup?.service;
+  return service && `${service.namespace}/${service.name}`;
+}
+
+function isBesideNamedService(request: WholeRequest | undefined): boolean {
+  const { parties, arePartiesNamed } = useTrafficTab.getState();
+  return !!request && arePartiesNamed && ![serviceOf(request), ''].includes(parties.service);
+}
+
 /** Keeps the open view up to date with changes and requests that come from elsewhere. */
 class Following {
   readonly #stops: readonly (() => void)[];
@@ -70,6 +86,7 @@ class Following {
     this.#stops = [
       stop,
       useTraffic.subscribe(({ busy }, was) => busy === 0 && was.busy > 0 && refreshSoon()),
+      useTrafficTab.subscribe((now, was) => now.parties !== was.parties && refreshSoon()),
     ];
   }
 
@@ -105,12 +122,15 @@ class Following {
 
   #takeRequests({ root, wanted, requests }: Reading): void {
     const { epoch } = readCluster();
+    const isPast = !this.#picture || epoch !== this.#epoch;
     if (epoch !== this.#epoch) this.#forget();
     this.#epoch = epoch;
     if (wanted) {
       driver.wanted = undefined;
       driver.lastRoot = root;
       this.#draw(requests.slice(-1));
+    } else if (isPast && isBesideNamedService(requests.at(-1))) {
+      driver.lastRoot = root;
     } else if (requests.length > 0) {
       this.#draw(requests.filter((r) => this.#drawn.get(r.id) !== progressOf(r)));
       this.#drawn = new Map(requests.map((r) => [r.id, progressOf(r)]));
@@ -143,10 +163,9 @@ class Following {
     const last = requests.at(-1);
     if (!last) return;
     this.#drewRequests = true;
-    const { client, path, lookup, outcome } = last;
-    const service = path?.setting.service ?? lookup?.service;
+    const { client, outcome } = last;
     driver.choice = {
-      service: service ? `${service.namespace}/${service.name}` : driver.choice.service,
+      service: serviceOf(last) ?? driver.choice.service,
       client: client.at === 'outside' ? OUTSIDE_CLIENT : `${client.namespace}/${client.name}`,
     };
     drawLaterPacket(false);
@@ -168,6 +187,7 @@ function close(): void {
   following = undefined;
   setCaptionLink(undefined);
   closeRules();
+  chooseParties(driver.choice);
   // A request in the past would begin a branch.
   if (!readCluster().past?.inPast && !isRevisiting()) endCase();
 }

@@ -13,6 +13,7 @@ import { Rehearsal } from '../Rehearsal.ts';
 import type { Slide } from '../Slide.ts';
 import { ObjectTree } from '../../../../views/objects/ObjectTree.tsx';
 import { NamespaceRows } from '../../../../views/objects/NamespaceRows.tsx';
+import { readNamespaces } from '../../../../views/objects/readNamespaces.ts';
 
 vi.mock('../../../../base/session/session.ts', () => ({ session: {} }));
 
@@ -91,10 +92,15 @@ it('puts each Pod in the row of its controller and the column of its node', asyn
 });
 
 it('counts or names what is in each of the default namespaces', async () => {
-  const { cluster, slide, remarks } = await open('first-namespaces');
+  const { cluster, remarks } = await open('first-namespaces');
   const [names, pods] = [[...remarks.keys()], [...cluster.pods.values()]];
   const html = renderToStaticMarkup(
-    createElement(NamespaceRows, { names, pods, remarks, listed: slide.listed! }),
+    createElement(NamespaceRows, {
+      names,
+      pods,
+      remarks,
+      listed: await readNamespaces(world.order),
+    }),
   );
   const rows = partsOf(html, 'flow');
   expect(rows).toHaveLength(4);

@@ -14,7 +14,8 @@ export interface TimeRunsProps {
   /** It takes the height that it needs on a laptop too. */
   readonly grows?: boolean;
   readonly table?: boolean | undefined;
-  /** The lane and the close-up with which the picture opens. */
+  /** The row, the lane and the close-up with which the picture opens. */
+  readonly row?: string | undefined;
   readonly lane?: TimeSettings['lane'] | undefined;
   readonly closeup?: string | undefined;
   /** Raising it starts the playback, and 0 stops it. */

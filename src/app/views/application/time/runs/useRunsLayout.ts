@@ -12,12 +12,12 @@ import type { TimeRunsProps } from './TimeRunsProps.ts';
 type Choices = Readonly<Record<number, TimeChoice | undefined>>;
 
 function inputsOf(props: TimeRunsProps, size: Size, choices: Choices): (TimeInput | undefined)[] {
-  const { heads, runs, medium, lane = '', closeup = '' } = props;
+  const { heads, runs, medium, row = '', lane = '', closeup = '' } = props;
   const isCompared = heads.length > 1;
   return heads.map((head, run) => {
     const { recording, explanation } = runs[run] ?? {};
     if (!recording || !explanation || head.error) return undefined;
-    const first = { row: '', lane, closeup: isCompared || isComputing(head) ? 'none' : closeup };
+    const first = { row, lane, closeup: isCompared || isComputing(head) ? 'none' : closeup };
     const choice = choices[run] ?? choiceOf(first, recording, explanation.selected);
     return { recording, explanation, size, medium, choice, isCompared };
   });

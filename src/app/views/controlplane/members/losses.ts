@@ -1,5 +1,5 @@
-import type { LossRun } from '../../../protocol/failover.ts';
-import type { SendOrder } from '../../../protocol/orders.ts';
+import type { LossRun } from '../../../../protocol/failover.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
 
 /** Runs a new cluster for each number of members, which loses one machine after the other. */
 export async function readLosses(

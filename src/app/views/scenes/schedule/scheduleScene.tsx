@@ -1,8 +1,5 @@
-import i18next from 'i18next';
 import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
-import { loadTexts } from '../../../base/i18n/loadTexts.ts';
-import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
@@ -16,18 +13,14 @@ import './schedule.css';
 import './pictures.css';
 import './grouped.css';
 import { showOf } from './Show.ts';
+import type { Answers } from '../../../../protocol/questions.ts';
 
-/** Asks the worker for a decision and returns its scene; undefined if there is no decision. */
-export async function loadScene(
+/** Returns the scene of a decision. */
+export function scheduleScene(
   question: SchedulingQuestion,
   brief: boolean,
-  order: SendOrder,
-): Promise<Scene | undefined> {
-  const [answer] = await Promise.all([
-    order({ ask: 'scheduling', ...question }),
-    loadTexts(i18next.language, ['schedule']),
-  ]);
-  if (!answer || answer.first.nodes.length === 0) return undefined;
+  answer: NonNullable<Answers['scheduling']>,
+): Scene {
   // In a lesson or an exam a fix would solve the learner's task, and a lecture would lose its place.
   const withFixes = !useLessonOpen.getState() && useLectureMode.getState() !== 'script';
   const show = showOf(answer, { brief, withFixes });

@@ -1,6 +1,6 @@
-import { Card } from '../../../../base/kit/Card.tsx';
-import { YamlLine } from '../../../../base/kit/YamlLine.tsx';
-import type { Remarks } from '../../../../base/picture/Remarks.ts';
+import { Card } from '../../base/kit/Card.tsx';
+import { YamlLine } from '../../base/kit/YamlLine.tsx';
+import type { Remarks } from '../../base/picture/Remarks.ts';
 
 const LINES_SHOWN = 12;
 
@@ -43,7 +43,7 @@ export function FileCard({ name, text, lit, remarks, isExcerpt }: Props) {
   return (
     <Card as="figure" className="slide-card grow slide-file" data-excerpt={isExcerpt || undefined}>
       <figcaption className="flex-spread">
-        {name}.yaml
+        {name.includes('.') ? name : `${name}.yaml`}
         {count > lines.length && (
           <small>
             {first}–{first + lines.length - 1} / {count}

@@ -1,0 +1,2 @@
+- picture: { show: image, subject: Pod/default/client }
+  shows: busybox

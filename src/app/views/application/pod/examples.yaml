@@ -1,0 +1,2 @@
+- picture: { inside: Pod/default/client }
+  shows: busybox

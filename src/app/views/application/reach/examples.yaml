@@ -1,0 +1,7 @@
+- picture:
+    {
+      show: matrix,
+      namespace: default,
+      cell: { from: Pod/default/client, to: Deployment/default/zeta },
+    }
+  shows: zeta

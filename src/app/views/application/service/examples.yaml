@@ -1,0 +1,2 @@
+- picture: { show: service, subject: Service/default/zeta }
+  shows: zeta

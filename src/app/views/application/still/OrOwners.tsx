@@ -1,0 +1,39 @@
+import type { PropsWithChildren } from 'react';
+import type { ViewProps } from '../../../base/picture/ViewProps.ts';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { selectionOfKey } from '../../../base/stores/selectedKey.ts';
+import { familyOf } from '../../objects/familyOf.ts';
+import { OwnerRows } from '../../objects/OwnerRows.tsx';
+import { ownNamespaces } from '../applicationStatus.ts';
+import { NothingApplied } from '../NothingApplied.tsx';
+import { subjectKeys } from './applicationQuestions.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import { panelLayouts } from '../../../base/picture/panelLayouts.ts';
+import { ObjectsBox } from '../../objects/ObjectsBox.tsx';
+
+/** Draws the diagram that it is given, unless that is empty or its subject is an owner that it has no card for. */
+export function OrOwners({ step, slide, box, children }: PropsWithChildren<ViewProps>) {
+  const cluster = useCluster();
+  const problems = useProblems();
+  const isEmpty = useApplication((s) => ownNamespaces(s.facts!).length === 0);
+  if (isEmpty && !step.namespace)
+    return (
+      <PictureFrame box={box} layouts={panelLayouts(720)}>
+        <NothingApplied />
+      </PictureFrame>
+    );
+  const [key] = step.whole ? [] : subjectKeys(step);
+  const subject = key ? cluster.objects[selectionOfKey(key, cluster)] : undefined;
+  const family =
+    subject && familyOf(subject, Object.values(cluster.objects), [...cluster.pods.values()]);
+  // Only the diagram has callouts.
+  if (!family || problems.some(({ at }) => at === key)) return children;
+  const remarks = new Map([['CronJob', family.top?.detail]]);
+  return (
+    <ObjectsBox box={box} at={slide.at}>
+      <OwnerRows families={[family]} others={[]} light={[subject.uid]} {...{ remarks, slide }} />
+    </ObjectsBox>
+  );
+}

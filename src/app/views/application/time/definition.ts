@@ -1,0 +1,43 @@
+import i18next from 'i18next';
+import type { TimeView } from '../../../../protocol/timeAnswer.ts';
+import { mergeTimeAnswer } from '../../../../protocol/timeAnswer.ts';
+import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
+import { shownAt } from '../../../base/picture/shownAt.ts';
+import { readApplication } from '../readApplication.ts';
+import type { TimeFacts } from './StillTime.tsx';
+import { likelySubject, subjectFor } from './subjects.ts';
+
+/** What happened to the Pods of a workload or a node. An experiment records it during the run instead, and draws both runs on one axis. */
+export const entry: PictureEntry<TimeFacts> = {
+  texts: ['overTime', 'timePicture'],
+  ...shownAt(
+    { view: 'application', show: 'time' },
+    {
+      subject: 'subject',
+      row: 'row',
+      lane: 'lane',
+      closeup: 'closeup',
+      since: 'since',
+      table: 'table',
+    },
+  ),
+  async read({ order, keep, isOnPage, picture: { subject = '', since = 0 } }) {
+    const application = (await readApplication(order, subject)).application!;
+    const key = subject ? subjectFor(application, subject) : likelySubject(application, []);
+    await keep({ ask: 'rows' });
+    // A replay can take seconds, so the page follows it and shows its progress.
+    if (isOnPage || key === '') return { application, key };
+    let view: TimeView | undefined;
+    do
+      view = mergeTimeAnswer(
+        view,
+        await order({ ask: 'overTime', key, ...(since > 0 && { since }) }),
+      );
+    while (view.progress < 1);
+    await order({ ask: 'endOverTime', key });
+    return { application, key, view };
+  },
+  sentence: ({ view }) =>
+    view?.explanation?.caption?.[i18next.language === 'ko' ? 'ko' : 'en'] ?? '',
+  drawing: async () => (await import('./StillTime.tsx')).StillTime,
+};

@@ -1,0 +1,3 @@
+- picture: { view: controlplane }
+  shows: cp-3
+  cluster: default

@@ -1,0 +1,2 @@
+- picture: { view: members, members: [1, 2] }
+  shows: '2'

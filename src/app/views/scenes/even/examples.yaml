@@ -1,0 +1,3 @@
+- picture: { scene: even }
+  shows: '4'
+  cluster: default

@@ -1,0 +1,3 @@
+- picture: { scene: gates }
+  shows: jane
+  do: [{ run: kubectl create namespace team --as=jane, mayFail: true }]

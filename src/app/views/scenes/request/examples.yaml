@@ -1,0 +1,3 @@
+- picture: { scene: request }
+  shows: zeta
+  do: [run: "kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- zeta; done'"]

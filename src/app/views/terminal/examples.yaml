@@ -1,0 +1,3 @@
+- picture: { view: terminal }
+  shows: zeta
+  do: [run: kubectl get service zeta]

@@ -1,0 +1,17 @@
+import { pinFields } from '../../../base/kit/pinnable.ts';
+import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import { WholePanel } from '../../../base/picture/WholePanel.tsx';
+import { useTraffic } from '../view/trafficStore.ts';
+import { LoadTab } from './LoadTab.tsx';
+import type { LoadFacts } from './RunLoad.tsx';
+import '../services/serviceSlider.css';
+
+/** The tab Load as a picture. */
+export function LoadPanel({ picture, facts: { parties, setting }, box }: DrawingProps<LoadFacts>) {
+  const pins = [pinFields(useTraffic, { parties, setting })];
+  return (
+    <WholePanel {...{ box, pins }} wideFrom={picture.choices?.figures ? 620 : 900}>
+      <LoadTab />
+    </WholePanel>
+  );
+}
