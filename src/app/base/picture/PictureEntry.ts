@@ -44,6 +44,8 @@ export interface PictureSource<Fields = ViewFields, Before = undefined> {
 export interface DrawingProps<Facts, Fields = ViewFields> {
   readonly picture: Fields;
   readonly facts: Facts;
+  /** It has a slide to itself, so no heading of a run says what it is about. */
+  readonly isAlone: boolean;
   /** The action has not run yet, so its result must stay hidden. */
   readonly isBefore: boolean;
   /** The picture's `remarks`, in the page's language. */

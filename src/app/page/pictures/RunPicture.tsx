@@ -94,7 +94,7 @@ export function RunPicture({ facts: run, other, slide, box, size, ...playing }: 
                 <found.Drawing
                   {...{ picture, facts, remarks, isBefore, box, size }}
                   {...playing}
-                  other={compared}
+                  other={compared} isAlone={!!slide}
                 />
               </SlideChoices>
             </Pinned>

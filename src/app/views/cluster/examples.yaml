@@ -1,5 +1,5 @@
-- picture: { view: cluster, select: Node/worker-2, focus: [Deployment/default/zeta] }
-  shows: worker-2
+- picture: { view: cluster, select: Node/worker-1, focus: [Deployment/default/zeta] }
+  shows: worker-1
 - picture: { view: objects }
   shows: zeta
 - picture: { view: profiles }

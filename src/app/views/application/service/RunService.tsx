@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
-import { ServicePicture } from './ServicePicture.tsx';
+import { ServicePicture, WIDE_FROM } from './ServicePicture.tsx';
 import { lowLayout, LowPicture } from './WidePicture.tsx';
 import { captionOf } from './wording.ts';
 import { absentSentence } from '../../../base/picture/absentSentence.ts';
@@ -18,14 +18,15 @@ export function RunService({
   facts: access,
   box,
   size,
+  isAlone,
 }: DrawingProps<ServiceAccess | undefined>) {
   const { t } = useTranslation('serviceAccess');
   const found = useKeptAnswer({ ask: 'followedProblems' });
   if (!access) return <Unpictured sentence={absentSentence(picture.subject)} />;
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
-  const isNarrow = size === 'phone' || box.width < box.height;
-  if (!isNarrow && box.height < WHOLE_FROM)
+  const isNarrow = size === 'phone' || (isAlone && box.width < WIDE_FROM);
+  if (!isNarrow && !isAlone && box.height < WHOLE_FROM)
     return (
       <PictureFrame box={box} layouts={[lowLayout(access)]}>
         <LowPicture access={access} />

@@ -11,7 +11,7 @@ import { OrOwners } from './OrOwners.tsx';
 const PHONE_HEIGHT = 520;
 
 /** The diagram at the end of a run. */
-export function RunApplication({ picture, facts, box, size }: DrawingProps<ApplicationFacts>) {
+export function RunApplication({ picture, facts, box, size, isAlone }: DrawingProps<ApplicationFacts>) {
   const worded = useWorded();
   const shown = facts.problems.filter((problem) => !isHidden(problem, picture.hide));
   const view = {
@@ -24,7 +24,7 @@ export function RunApplication({ picture, facts, box, size }: DrawingProps<Appli
       <div className="slide-lab flex-column" style={view.box} inert>
         <PinnedApplication {...view}>
           <OrOwners {...view}>
-            <StillDiagram {...view} fills={size === 'slide'} />
+            <StillDiagram {...view} fills={isAlone || size === 'slide'} />
           </OrOwners>
         </PinnedApplication>
       </div>

@@ -1,4 +1,4 @@
-- picture: { view: rules, select: Node/worker-2 }
-  shows: worker-2
+- picture: { view: rules, select: Node/cp-1 }
+  shows: cp-1
 - picture: { view: rules, select: Service/default/zeta }
   shows: zeta

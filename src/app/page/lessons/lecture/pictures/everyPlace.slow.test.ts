@@ -1,4 +1,4 @@
-import { createElement } from 'react';
+import { createElement, type ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { runExperiment } from '../../../../../lessons/experiment/runExperiment.ts';
@@ -61,6 +61,15 @@ beforeAll(async () => {
   vi.unstubAllGlobals();
 });
 
+function render(element: ReactElement): string {
+  vi.stubGlobal('window', { matchMedia: () => ({ matches: false }) });
+  try {
+    return renderToStaticMarkup(element);
+  } finally {
+    vi.unstubAllGlobals();
+  }
+}
+
 function lectureOf(example: PictureExample) {
   const read = readLecture(exampleLecture([example]));
   if ('problems' in read) throw new Error(JSON.stringify(read.problems));
@@ -84,13 +93,13 @@ async function rehearse(example: PictureExample): Promise<Slide> {
 async function drawSlide(example: PictureExample, slide: Slide): Promise<string> {
   const { chapter, step } = lectureOf(example);
   if (step.kind === 'scene')
-    return renderToStaticMarkup(createElement(slide.scene!.of.Large!, { beat: slide.scene!.beat }));
+    return render(createElement(slide.scene!.of.Large!, { beat: slide.scene!.beat }));
   const moment = { cluster: readCluster() };
   await readSlide(slide, { step, parts: chapter.parts }, { ...moment, order: world.order });
   expect(factsOf(slide)).not.toBeInstanceOf(Error);
   await loadPicture(step, 'en', true);
   const props = { step, slide, moment, language: 'en', box: BOX, isUpright: false };
-  return renderToStaticMarkup(createElement(StepPicture, props));
+  return render(createElement(StepPicture, props));
 }
 
 /** The runner records Over time itself, so here it is read as a lesson would. */
@@ -155,7 +164,7 @@ describe.each(sweep(PICTURE_EXAMPLES, SAMPLE))(
       const facts = await readRun(example);
       expect(facts.picture).toMatchObject(example.picture);
       await loadPicture(facts.picture, 'en');
-      const html = renderToStaticMarkup(
+      const html = render(
         createElement(RunPicture, { facts, box: BOX, size: 'slide' }),
       );
       expect(html).not.toContain('skeleton');
