@@ -1,10 +1,9 @@
 import type { CueOf } from '../../base/stores/Scene.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { SCENES } from '../../views/scenes/registry.ts';
-import type { SceneEntry } from '../../views/scenes/SceneEntry.ts';
 import { offerCue } from '../offers/followApplies.ts';
 
-const OFFERS: Pick<SceneEntry, 'view' | 'cue'> = { view: 'cluster', cue: offerCue };
+const OFFERS = { view: 'cluster', cue: offerCue } as const;
 
 /** Returns the cue of a hop in the view that is shown. The offers go before the scenes. */
 export const cueOf: CueOf = (hop, story) =>

@@ -10,7 +10,7 @@ import { isRecorded, SLIDE } from './Deck.ts';
 import { EvidenceCard } from './evidence/EvidenceCard.tsx';
 import { isOnCard } from './evidence/isOnCard.ts';
 import type { Photo, Print } from './photograph.tsx';
-import { commandsOf } from './pictures/StepPicture.tsx';
+import { commandsOf } from './slideFacts.ts';
 import type { Slide } from './Slide.ts';
 import { Copy } from './SlideCopy.tsx';
 import { SlideText } from './SlideText.tsx';
