@@ -1,3 +1,4 @@
+import './app/page/frame/requestWorker.ts';
 import { createRoot } from 'react-dom/client';
 import './app/base/kit/fonts.css';
 import './app/base/kit/tokens.css';

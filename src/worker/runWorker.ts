@@ -27,8 +27,14 @@ function browserScheduler(): Scheduler {
   };
 }
 
-/** Starts the worker's loop and its second download. Returns the receiver of the page's messages. */
-export function runWorker(post: (m: ToPage) => void): (m: ToWorker) => void {
+/**
+ * Starts the worker's loop, and returns the receiver of the page's messages.
+ * @param second Resolves when the entry's attempt at the second download has ended.
+ */
+export function runWorker(
+  post: (m: ToPage) => void,
+  second: Promise<unknown>,
+): (m: ToWorker) => void {
   const host = new Host(post, clock);
   const visits = new Visits(host, post, clock);
   const fail = (error: unknown): void =>
@@ -44,7 +50,8 @@ export function runWorker(post: (m: ToPage) => void): (m: ToWorker) => void {
     post({ type: 'ready', version: PROTOCOL_VERSION });
   }
 
-  void fetchQuestions((error) => early.fail(error)).then((questions) => {
+  void second.then(async () => {
+    const questions = await fetchQuestions((error) => early.fail(error));
     loop.complete(questions);
     post({ type: 'ready', version: PROTOCOL_VERSION });
     early.release();

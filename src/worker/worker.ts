@@ -8,14 +8,35 @@ declare const self: DedicatedWorkerGlobalScope;
 
 const post = (message: ToPage): void => self.postMessage(message);
 
+/** The build replaces these names with URLs. The development server has only one file. */
+const [SHARED, OWN, ...SECOND] = [
+  '%sharedFirst%',
+  '%runWorker%',
+  '%sharedSecond%',
+  '%questions%',
+].filter((name) => name.endsWith('.js'));
+
+/** Puts a file into the browser's cache. Its import reports a failure. */
+const fillCache = (url: string): Promise<unknown> =>
+  fetch(url)
+    .then((response) => response.arrayBuffer())
+    .catch(() => undefined);
+
+/** Requests the second download before it compiles the first, so that the network stays busy. */
+async function loadEngine() {
+  if (SHARED && OWN) {
+    import(/* @vite-ignore */ SHARED).catch(() => undefined);
+    await fillCache(OWN);
+  }
+  const second = Promise.all(SECOND.map(fillCache));
+  return import('./runWorker.ts').then(
+    ({ runWorker }) => runWorker(post, second),
+    (error: unknown) => post({ type: 'unloaded', message: String(error) }),
+  );
+}
+
 /** Resolves to the engine's receiver once it has been given all earlier messages. */
-let receiver = import('./runWorker.ts').then(
-  ({ runWorker }) => runWorker(post),
-  (error: unknown) => post({ type: 'unloaded', message: String(error) }),
-);
-// That import needs this file too, and reports its failure. The build replaces the name with a URL.
-for (const url of ['%sharedFirst%'].filter((name) => name.endsWith('.js')))
-  import(/* @vite-ignore */ url).catch(() => undefined);
+let receiver = loadEngine();
 
 const boots = new BootDownloads(STORED_BOOTS);
 

@@ -3,6 +3,7 @@ import { savesData, storeForOffline } from '../../base/kit/offline.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { whenIdle } from '../../base/kit/whenIdle.ts';
 import { session } from '../../base/session/session.ts';
+import { fillCache, lateFiles } from './lateFiles.ts';
 
 /** Scripts that are fetched together. */
 const GROUP_SIZE = 12;
@@ -16,13 +17,6 @@ const YIELD_MS = 500;
 /** The time after the terminal's files in which a first command has the page to itself, ms. */
 const FIRST_COMMAND_MS = 1000;
 
-/** What `build/lateFilesPlugin.ts` writes into the page. */
-interface LateFiles {
-  readonly parts: readonly string[];
-  readonly terminalCount: number;
-  readonly workers: readonly string[];
-}
-
 const isStyle = (file: string): boolean => file.endsWith('.css');
 
 /** Returns a `<link>` that fetches a stylesheet, or a script without running it. */
@@ -33,13 +27,6 @@ function linkTo(file: string): HTMLLinkElement {
   link.fetchPriority = 'low';
   link.href = new URL(file, document.baseURI).href;
   return link;
-}
-
-/** Puts a file into the browser's cache. */
-async function fillCache(file: string): Promise<boolean> {
-  const answer = await fetch(new URL(file, document.baseURI)).catch(() => undefined);
-  await answer?.blob();
-  return answer?.ok === true;
 }
 
 /** Fetches a part so that its first use needs no server; resolves to whether it loaded. */
@@ -76,9 +63,9 @@ async function fetchTerminal(files: readonly string[]): Promise<boolean[]> {
  * the page is idle. A page that was opened once keeps working fully without its server.
  */
 export function fetchRest(): void {
-  const list = document.getElementById('late-files')?.textContent;
-  if (!list || savesData()) return;
-  const { parts, terminalCount, workers } = JSON.parse(list) as LateFiles;
+  const files = lateFiles();
+  if (!files || savesData()) return;
+  const { parts, terminalCount, workers } = files;
   const jobs = [
     () => fetchTerminal(parts.slice(0, terminalCount)),
     ...groupsOf(parts.slice(terminalCount)).map((group) => () => Promise.all(group.map(fetchPart))),
