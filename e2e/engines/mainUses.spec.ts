@@ -43,7 +43,7 @@ async function useTerminal(visitor: Visitor): Promise<void> {
   await visitor.click('.terminal textarea:not(.xterm *)');
   for (const key of [...'kubectl get no'.split(''), 'Enter']) await visitor.tab.press(key);
   await visitor.sees('.terminal', /worker-1\s+Ready/);
-  expect(await visitor.tab.evaluate(PRESET_HASH)).toBe(presetHashInNode());
+  expect(await visitor.tab.evaluate(PRESET_HASH)).toBe(await presetHashInNode());
 }
 
 test.describe.configure({ timeout: 480_000 });

@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import type { ToPage, ToWorker } from '../../../src/protocol/messages.ts';
-import { POD } from '../../../src/testing/HostPage.ts';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 
@@ -11,6 +10,12 @@ declare global {
     seen: { now: number; request: boolean };
   }
 }
+
+const POD = `apiVersion: v1
+kind: Pod
+metadata: { name: ubuntu }
+spec: { containers: [{ name: ubuntu, image: "ubuntu:20.04" }] }
+`;
 
 /** Runs in the page before its scripts. */
 function watchWorker(): void {
@@ -55,6 +60,15 @@ test('a first visit runs before the second download, and an early Apply waits fo
   await page.waitForFunction(() => window.seen.request);
   release();
   await expect(editor.answers).toContainText(/pod\/\w+ created/);
+});
+
+test("the worker's second download is requested before its first has run", async ({ page }) => {
+  const release = await hold(page, /assets\/sharedFirst-/);
+  const second = page.waitForRequest(/assets\/questions-/);
+  await page.goto('/', { waitUntil: 'commit' });
+  await second;
+  release();
+  await page.evaluate(() => window.kubarium.ready);
 });
 
 test('a lesson link opens before the shell has arrived, with only its own course', async ({
@@ -149,7 +163,7 @@ test('the state hash does not depend on when code arrives, or on the stored boot
       await window.kubarium.apply(manifest);
       await window.kubarium.advance('30s');
       return window.kubarium.hash();
-    }, JSON.stringify(POD));
+    }, POD);
 
   const release = await holdSecondDownload(page);
   await page.goto(url);

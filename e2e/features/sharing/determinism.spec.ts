@@ -1,7 +1,6 @@
 import { expect } from '@playwright/test';
-import { decodeSnapshot } from '../../../src/worker/run/snapshot.ts';
-import { Run } from '../../../src/worker/run/Run.ts';
 import '../../fixtures/kubarium.ts';
+import { loadEngine } from '../../fixtures/loadEngine.ts';
 import { PRESET_HASH, presetHashInNode } from '../../fixtures/presetHash.ts';
 import { test } from '../../fixtures/test.ts';
 
@@ -13,17 +12,6 @@ metadata: { name: ubuntu }
 spec:
   containers: [{ name: ubuntu, image: "ubuntu:20.04" }]
 `;
-
-/** Replays a recorded input in Node and returns the hash at its end. */
-function hashInNode(bytes: Uint8Array): string {
-  const { config, commands, cluster } = decodeSnapshot(bytes);
-  const { now, seq } = cluster.sim;
-  const run = new Run(config);
-  run.repeat(commands, { at: now, seq, step: Infinity });
-  while (run.step(now));
-  run.idleUntil(now);
-  return run.cluster.sim.hash();
-}
 
 for (const pace of [1, 'max'] as const) {
   test(`the same seed and commands give Node's hash at pace ${pace}`, async ({ page }) => {
@@ -44,12 +32,12 @@ for (const pace of [1, 'max'] as const) {
       [POD, pace] as const,
     );
     const bytes = Buffer.from(url.slice(url.indexOf(',') + 1), 'base64');
-    expect(hashInNode(bytes)).toBe(hash);
+    expect((await loadEngine()).replayedHash(bytes)).toBe(hash);
   });
 }
 
 test("a preset has Node's hash", async ({ page }) => {
   await page.goto('/?lang=en&paused=1');
-  expect(presetHashInNode()).toMatch(/^[0-9a-f]{16}$/);
-  expect(await page.evaluate(PRESET_HASH)).toBe(presetHashInNode());
+  expect(await presetHashInNode()).toMatch(/^[0-9a-f]{16}$/);
+  expect(await page.evaluate(PRESET_HASH)).toBe(await presetHashInNode());
 });
