@@ -3,7 +3,7 @@ import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
-import type { CheckContext, CheckResult, Scene } from './checks.ts';
+import type { CheckContext, CheckResult, Inventory } from './checks.ts';
 import { evaluate, kindsOf } from './checks.ts';
 import type { Results } from './conditions.ts';
 import type { Check, Lesson, Step, Task } from './Lesson.ts';
@@ -86,12 +86,12 @@ function endlessOf({ results }: TaskStatus): CheckResult | undefined {
   return results?.find((r) => r?.endless);
 }
 
-function markOf({ now, commands }: Scene): Mark {
+function markOf({ now, commands }: Inventory): Mark {
   return { at: now, commands: commands.length, last: commands.at(-1)?.at ?? 0 };
 }
 
 /** Returns whether a moment is in the past of a scene: not undone, and not on another branch. */
-function hasPassed(mark: Mark | undefined, { now, commands }: Scene): boolean {
+function hasPassed(mark: Mark | undefined, { now, commands }: Inventory): boolean {
   if (!mark || now < mark.at) return false;
   const next = commands[mark.commands]?.at ?? Infinity;
   return (commands[mark.commands - 1]?.at ?? 0) === mark.last && next >= mark.at;
@@ -256,7 +256,7 @@ export class Attempt {
     return result;
   }
 
-  async #results(record: TaskRecord, scene: Scene, depth: Depth): Promise<Results> {
+  async #results(record: TaskRecord, scene: Inventory, depth: Depth): Promise<Results> {
     const checks = [...this.#task(record).check.entries()];
     const results: (CheckResult | undefined)[] = checks.map(() => undefined);
     let hasFailed = false;
@@ -312,8 +312,8 @@ export class Attempt {
     return this.#port.order(order);
   };
 
-  #scene(): Promise<Scene> {
-    return this.#order({ ask: 'scene', kinds: this.#kinds });
+  #scene(): Promise<Inventory> {
+    return this.#order({ ask: 'inventory', kinds: this.#kinds });
   }
 
   #task({ index }: { readonly index: number }): Task {
@@ -321,11 +321,11 @@ export class Attempt {
   }
 
   /** Is undefined when the cluster was replaced by another one. */
-  #current(scene: Scene): TaskRecord | undefined {
+  #current(scene: Inventory): TaskRecord | undefined {
     return this.records.findLast((r) => hasPassed(r.begun, scene));
   }
 
-  #context({ vars, begun }: TaskRecord, scene: Scene): CheckContext {
+  #context({ vars, begun }: TaskRecord, scene: Inventory): CheckContext {
     const { signal } = this.#abort;
     const files = lessonFolder(this.#port.files, 'check');
     return { order: this.#order, scene, files, vars, commandsBefore: begun.commands, signal };
@@ -344,7 +344,7 @@ export class Attempt {
   }
 
   /** Reads the task's variables and the first values for `same`, where they have none yet. */
-  async #readVariables(record: TaskRecord, scene: Scene): Promise<void> {
+  async #readVariables(record: TaskRecord, scene: Inventory): Promise<void> {
     for (const [name, check] of Object.entries(this.#task(record).let)) {
       if (Object.hasOwn(record.vars, name)) continue;
       const { value } = await this.#evaluate(check, this.#context(record, scene));
@@ -396,7 +396,7 @@ async function firstWarning(task: Task, read: Evaluate): Promise<number | undefi
 }
 
 /** Returns the phase of a task whose checks do not pass. */
-function openPhase(task: Task, record: TaskRecord, scene: Scene): TaskStatus['phase'] {
+function openPhase(task: Task, record: TaskRecord, scene: Inventory): TaskStatus['phase'] {
   // In a task without a solution, waiting is the solution.
   const solved = task.solution.length > 0 ? record.solved : { ...record.begun, failed: false };
   if (!solved || !hasPassed(solved, scene)) return 'open';

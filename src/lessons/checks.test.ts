@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { CheckContext, Scene } from './checks.ts';
+import type { CheckContext, Inventory } from './checks.ts';
 import { evaluate } from './checks.ts';
 import type { Check } from './Lesson.ts';
 
@@ -68,7 +68,7 @@ describe('the check `load`', () => {
     failedAt: 0,
   };
 
-  function read(load: Scene['load'], fields: Check = {}) {
+  function read(load: Inventory['load'], fields: Check = {}) {
     const base = context(0);
     const scene = { ...base.scene, now: 20e6, load };
     return evaluate({ load: 'http://Shop.example:80', ...fields }, { ...base, scene });

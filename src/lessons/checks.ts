@@ -28,12 +28,12 @@ import { fill, variablesIn } from './variables.ts';
 import { TimeLimitError, withTimeLimit } from './withTimeLimit.ts';
 
 /** The state of the cluster at one moment. */
-export type Scene = Answers['scene'];
+export type Inventory = Answers['inventory'];
 
 /** What a check reads from. */
 export interface CheckContext {
   readonly order: SendOrder;
-  readonly scene: Scene;
+  readonly scene: Inventory;
   readonly files?: ShellFiles;
   readonly vars: Variables;
   /** How many of the scene's commands came before the task. */
@@ -60,7 +60,7 @@ export interface CheckResult {
 
 type Source = Outcome & {
   readonly object?: object | undefined;
-  readonly items?: Scene['objects'];
+  readonly items?: Inventory['objects'];
   readonly finding?: Finding;
   /** There is nothing to judge, so the check does not pass even with `fails`. */
   readonly isUnread?: true;

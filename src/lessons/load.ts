@@ -42,7 +42,7 @@ export function loadCommand(
 /** Reads the recent errors of the load on an address. The output is their share, in per cent. */
 export function readLoad(
   text: string,
-  { load, now }: Pick<Answers['scene'], 'load' | 'now'>,
+  { load, now }: Pick<Answers['inventory'], 'load' | 'now'>,
 ): Outcome & { readonly finding: Finding; readonly isUnread?: true } {
   const address = loadAddress(text);
   const secondsSince = (at: number): number => Math.floor((now - at) / 1e6);

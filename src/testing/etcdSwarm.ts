@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
 import { newestProcess } from '../engine/etcd/members/newestProcess.ts';
 import { MS } from '../engine/sim/time.ts';
-import type { EtcdScene as Scene } from './EtcdScene.ts';
+import type { EtcdScene } from './EtcdScene.ts';
 import { put } from './EtcdScene.ts';
 
 /** Stops, starts, cuts and slows things at random. */
-export function disturb(s: Scene): void {
+export function disturb(s: EtcdScene): void {
   const { prng } = s.sim;
   const m = s.members[prng.int(s.members.length)]!;
   const other = s.members[prng.int(s.members.length)]!;
@@ -34,7 +34,7 @@ export function disturb(s: Scene): void {
 }
 
 /** A random call of a client on one of three keys. */
-export function act(s: Scene, n: number): void {
+export function act(s: EtcdScene, n: number): void {
   const { prng } = s.sim;
   const i = prng.int(s.members.length);
   const key = `k${prng.int(3)}`;
@@ -47,7 +47,7 @@ export function act(s: Scene, n: number): void {
  * Checks linearizability: revisions order all writes; a call that ended before another began
  * precedes it; every read returns exactly the newest write at its revision.
  */
-export function checkHistory(s: Scene): number {
+export function checkHistory(s: EtcdScene): number {
   const all = s.clients.flatMap((c) => c.client.answers);
   const done = all.filter((a) => a.response.type !== 'error').sort((x, y) => x.start - y.start);
   const byEnd = done.slice().sort((x, y) => x.end - y.end);

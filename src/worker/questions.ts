@@ -52,7 +52,7 @@ import {
   rulesAnswer,
 } from './answers/traffic/rulesAnswer.ts';
 import type { Run } from './run/Run.ts';
-import { sceneAnswer } from './answers/tasks/sceneAnswer.ts';
+import { inventoryAnswer } from './answers/tasks/inventoryAnswer.ts';
 import { schedulingAnswer } from './answers/scheduling/scheduling.ts';
 import { serviceAccess } from './answers/service/serviceAccess.ts';
 import { serviceAt } from './answers/service/serviceAt.ts';
@@ -257,7 +257,7 @@ export const QUESTIONS = {
   /** The rules and backends that a client's request to a Service would meet. */
   restingPath: ({ cluster }: Run, q: { readonly of: PathQuestion }) => restingPath(cluster, q.of),
   /** Objects of some kinds, processes and commands: the input of a lesson's checks. */
-  scene: sceneAnswer,
+  inventory: inventoryAnswer,
   /** Connectivity in a Namespace, from the kernels' policy tables. */
   reach: ({ cluster }: Run, q: { readonly namespace: string }) => reachMatrix(cluster, q.namespace),
   /** The rules that decide one cell of that matrix. */

@@ -15,8 +15,8 @@ import { showApplicationTab, showSubview } from '../../../src/app/base/stores/ap
 import { loadExamples } from '../../../src/app/views/scenes/Examples.ts';
 import { SCENES } from '../../../src/app/views/scenes/registry.ts';
 import { slowDeployment } from '../../../src/app/views/scenes/rollout/slowDeployment.ts';
-import type { Press } from '../../../src/app/views/scenes/Trial.ts';
-import { Trial } from '../../../src/app/views/scenes/Trial.ts';
+import type { Press } from '../../../src/app/views/scenes/ExampleRun.ts';
+import { ExampleRun } from '../../../src/app/views/scenes/ExampleRun.ts';
 import { loadActions } from '../../../src/app/views/traffic/view/loadActions.ts';
 import SERVICE from '../../../src/scenarios/templates/service.yaml?raw';
 import SHOP from '../../../src/scenarios/templates/shop.yaml?raw';
@@ -233,7 +233,7 @@ async function sceneExhibits(name: SceneName, named: Named): Promise<[string, Ex
     const open = async () => {
       for (const { name: step, value } of steps)
         await (step === 'wait' ? automation.advance(value) : automation.apply(value));
-      return ofPresses(await run(new Trial(name)));
+      return ofPresses(await run(new ExampleRun(name)));
     };
     return [variant, { scenario, open }];
   });

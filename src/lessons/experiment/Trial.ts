@@ -75,7 +75,7 @@ export class Trial {
     const result = await evaluate(check, {
       order,
       signal,
-      scene: await order({ ask: 'scene', kinds: kindsRead([check]) }),
+      scene: await order({ ask: 'inventory', kinds: kindsRead([check]) }),
       files: this.#files,
       vars: this.vars,
       commandsBefore: this.#commandsBefore,
@@ -96,7 +96,7 @@ export class Trial {
 
   /** Makes the present moment the one to which `same` and `sent` in these checks refer. */
   async beginAction(checks: readonly Check[]): Promise<void> {
-    const { commands } = await this.#port.order({ ask: 'scene', kinds: [] });
+    const { commands } = await this.#port.order({ ask: 'inventory', kinds: [] });
     this.#commandsBefore = commands.length;
     for (const check of checks)
       if (check.same !== undefined) this.#before.set(check, (await this.check(check)).value ?? '');

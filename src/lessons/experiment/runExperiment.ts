@@ -70,12 +70,12 @@ function timeView(
 /** Reports progress until the port is closed. Asking changes nothing, so its timing cannot affect the result. */
 function reportProgress(
   port: TrialPort,
-  plan: { readonly from: number; readonly us: number; readonly isDrawn: boolean },
+  plan: { readonly from: number; readonly us: number; readonly isOverTime: boolean },
   report: NonNullable<RunOptions<unknown>['onProgress']>,
 ): void {
   const look = async (): Promise<void> => {
     const now = (await port.order({ ask: 'now' })) * 1000;
-    const recorded = plan.isDrawn && (await port.order({ ask: 'trialRecording' }));
+    const recorded = plan.isOverTime && (await port.order({ ask: 'trialRecording' }));
     const progress = Math.min(UNFINISHED_MAX, (now - plan.from) / Math.max(1, plan.us));
     port.signal.throwIfAborted();
     report(progress, recorded ? timeView(recorded, progress) : undefined);
@@ -97,35 +97,38 @@ async function runOn<Facts extends PictureValues>(
   const variant = variantOf(experiment, choices);
   const { config, picture } = variant;
   const { order, transport } = port;
-  const isDrawn = showsTime(picture);
+  const isOverTime = showsTime(picture);
   const trial = new Trial(variant, port, options);
   if (runsCommands(experiment)) trial.loadShell();
   await port.start({
     ask: 'startTrial',
     variation,
-    keepsPast: !isDrawn,
+    keepsPast: !isOverTime,
     ...(snapshot ? { snapshot } : { config }),
   });
   // This question has no effect, but makes the worker download the recorder during the setup.
-  await Promise.all([isDrawn && order({ ask: 'endOverTime', key: '' }), trial.take(variant.setup)]);
+  await Promise.all([
+    isOverTime && order({ ask: 'endOverTime', key: '' }),
+    trial.take(variant.setup),
+  ]);
   await trial.read(experiment.action.let);
 
   const action = [...variant.action, { wait: experiment.duration }];
   const seconds = secondsOf(action);
-  const lead = isDrawn
+  const lead = isOverTime
     ? Math.min(LEAD.most, Math.max(LEAD.least, Math.floor(seconds * LEAD.share)))
     : 0;
   const zero = transport.now() + lead * 1e6;
   const key = fill(('subject' in picture ? picture.subject : picture.select) ?? '', trial.vars);
-  if (isDrawn && !key) throw new RunError('unreadable', 'show: time needs a picture.subject');
-  const isRecorded = isDrawn || RECORDED_KINDS.has(parseKey(key).kind);
+  if (isOverTime && !key) throw new RunError('unreadable', 'show: time needs a picture.subject');
+  const isRecorded = isOverTime || RECORDED_KINDS.has(parseKey(key).kind);
   if (isRecorded) await order({ ask: 'recordTrial', key, zero });
   await trial.take([{ wait: lead }]);
-  if (onProgress) reportProgress(port, { from: zero, us: seconds * 1e6, isDrawn }, onProgress);
+  if (onProgress) reportProgress(port, { from: zero, us: seconds * 1e6, isOverTime }, onProgress);
   await trial.beginAction(
     [experiment.goal, ...experiment.sentences].flatMap((each) => each?.when.check ?? []),
   );
-  const finishPicture = isDrawn ? undefined : await readPicture?.(picture, order, trial.vars);
+  const finishPicture = isOverTime ? undefined : await readPicture?.(picture, order, trial.vars);
   const output = await trial.take(action);
 
   const recorded = isRecorded ? await order({ ask: 'trialRecording' }) : undefined;
@@ -143,7 +146,7 @@ async function runOn<Facts extends PictureValues>(
   return {
     ...judged,
     picture: facts,
-    time: recorded && isDrawn ? timeView(recorded, 1) : undefined,
+    time: recorded && isOverTime ? timeView(recorded, 1) : undefined,
   };
 }
 

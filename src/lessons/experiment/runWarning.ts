@@ -16,7 +16,7 @@ async function hasSubject(
 ): Promise<boolean> {
   if (pods.length > 0 || replicas.length > 0 || schedule) return true;
   const { kind, namespace, name } = parseKey(subject);
-  const { objects } = await order({ ask: 'scene', kinds: [kind] });
+  const { objects } = await order({ ask: 'inventory', kinds: [kind] });
   return objects.some(
     ({ metadata }) => metadata?.name === name && (metadata.namespace ?? namespace) === namespace,
   );

@@ -9,7 +9,7 @@ import {
   reversed,
   running,
   trial,
-} from './Trial.ts';
+} from './ExamplePair.ts';
 
 const {
   failures,

@@ -17,7 +17,7 @@ import {
   reversed,
   running,
   trial,
-} from './Trial.ts';
+} from './ExamplePair.ts';
 
 const {
   pods,

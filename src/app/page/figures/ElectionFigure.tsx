@@ -9,7 +9,7 @@ import { automation } from '../../base/session/automation.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { Scene } from '../../base/stores/Scene.ts';
-import { leaderOf } from '../../views/scenes/Trial.ts';
+import { leaderOf } from '../../views/scenes/ExampleRun.ts';
 import { Figure } from './Figure.tsx';
 import { useTrials } from './useTrials.ts';
 

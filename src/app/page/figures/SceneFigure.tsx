@@ -8,7 +8,7 @@ import type { SceneName } from '../../../protocol/sceneNames.ts';
 import { Segmented } from '../../base/kit/choices.tsx';
 import { Button } from '../../base/kit/Button.tsx';
 import type { Examples } from '../../views/scenes/Examples.ts';
-import { Trial } from '../../views/scenes/Trial.ts';
+import { ExampleRun } from '../../views/scenes/ExampleRun.ts';
 import { Figure } from './Figure.tsx';
 import { rewind, useTrials } from './useTrials.ts';
 
@@ -24,7 +24,7 @@ export function SceneFigure({
   const [place, setPlace] = useState({ variant: chosen, n: 0 });
   const { result, error } = useTrials(chosen, async (variant) => {
     await rewind();
-    return { variant, presses: await variants[variant]!(new Trial(name)) };
+    return { variant, presses: await variants[variant]!(new ExampleRun(name)) };
   });
   const presses = result?.presses ?? [];
   const n = place.variant === result?.variant ? place.n : 0;

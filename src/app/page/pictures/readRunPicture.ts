@@ -37,7 +37,7 @@ interface RunEnd {
 /** Starts to read a run's picture. Call it just before the action, and its result at the end of the run. */
 export async function readRunPicture(written: Picture, order: SendOrder, vars: Variables = {}) {
   const entry = await loadEntry(written);
-  const readNow = async () => (await order({ ask: 'scene', kinds: [] })).now;
+  const readNow = async () => (await order({ ask: 'inventory', kinds: [] })).now;
   const beganAt = await readNow();
   const firstRow = ((await order({ ask: 'trace', limit: 1 }))[0]?.n ?? -1) + 1;
   const before = await entry.begin?.({ picture: filledPicture(written, vars), order });

@@ -5,7 +5,7 @@ import type { SendOrder } from '../../../protocol/orders.ts';
 export async function checkLit(light: readonly string[], order: SendOrder): Promise<void> {
   const names = light.filter((name) => !LIT_NAMES.includes(name) && !name.includes('/'));
   if (names.length === 0) return;
-  const { objects } = await order({ ask: 'scene', kinds: ['Node'] });
+  const { objects } = await order({ ask: 'inventory', kinds: ['Node'] });
   const known = new Set(
     objects.flatMap(({ metadata }) =>
       [metadata?.name, metadata?.labels?.['topology.kubernetes.io/zone']].filter(Boolean),

@@ -2,7 +2,7 @@ import type { SendOrder } from '../../../protocol/orders.ts';
 
 /** Reads the identity of each Pod. */
 export async function readPods(order: SendOrder) {
-  const { objects } = await order({ ask: 'scene', kinds: ['Pod'] });
+  const { objects } = await order({ ask: 'inventory', kinds: ['Pod'] });
   return objects.map(({ metadata: { uid = '', name = '', ownerReferences } = {} }) => ({
     uid,
     name,

@@ -7,7 +7,7 @@ export type ListedObject = Readonly<Record<'kind' | 'namespace' | 'name', string
 
 /** Reads the objects of those kinds. */
 export async function readNamespaces(order: SendOrder): Promise<readonly ListedObject[]> {
-  const { objects } = await order({ ask: 'scene', kinds: LISTED_KINDS });
+  const { objects } = await order({ ask: 'inventory', kinds: LISTED_KINDS });
   return objects.map(({ kind = '', metadata: { namespace = '', name = '' } = {} }) => ({
     kind,
     namespace,

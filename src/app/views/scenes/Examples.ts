@@ -1,6 +1,6 @@
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import type { LinkStep } from '../../base/link/address.ts';
-import type { Press, Trial } from './Trial.ts';
+import type { Press, ExampleRun } from './ExampleRun.ts';
 
 /** A cluster, and the steps that prepare it. */
 export interface Setup {
@@ -10,7 +10,7 @@ export interface Setup {
 
 /** Runs that lead to a scene, for its embed and the gallery. An embed begins with the first. */
 export interface Examples extends Setup {
-  readonly variants: Readonly<Record<string, (trial: Trial) => Promise<readonly Press[]>>>;
+  readonly variants: Readonly<Record<string, (trial: ExampleRun) => Promise<readonly Press[]>>>;
 }
 
 /** The default export of a scene's `examples.ts`. `named` lets the gallery try long names. */

@@ -24,7 +24,7 @@ import type { SketchBeat } from './stage/SketchBeat.ts';
 import WRITE from './write/write.en.json' with { type: 'json' };
 import { writeBeats } from './write/writeBeats.ts';
 import { SCENES } from './registry.ts';
-import { Trial } from './Trial.ts';
+import { ExampleRun } from './ExampleRun.ts';
 
 const world = new LessonWorld();
 
@@ -527,7 +527,7 @@ describe('the blocks', () => {
       await world.order({ ask: 'start', config: scenarioConfig(scenario, 1), paused: true });
       for (const step of steps)
         await (step.name === 'wait' ? world.advance(parseInt(step.value)) : act(step.value, 0));
-      const presses = await run(new Trial(name));
+      const presses = await run(new ExampleRun(name));
       found.push(presses.map(({ scene, beat }) => scene.beats[beat]!.name.split(':')[1]).join(' '));
     }
     expect(found).toEqual(expected);

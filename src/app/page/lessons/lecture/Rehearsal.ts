@@ -422,7 +422,7 @@ export class Rehearsal {
   }
 
   async #evaluate(check: Check): Promise<CheckResult> {
-    const scene = await this.#order({ ask: 'scene', kinds: kindsRead([check]) });
+    const scene = await this.#order({ ask: 'inventory', kinds: kindsRead([check]) });
     const context = { order: this.#order, scene, vars: this.#vars, commandsBefore: 0 };
     const read = (seconds?: number) =>
       evaluate(check, { ...context, signal: this.#signal, ...(seconds && { seconds }) });

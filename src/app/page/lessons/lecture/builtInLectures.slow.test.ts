@@ -228,7 +228,7 @@ describe('the lecture running-apps', () => {
   };
   async function objectsAt(id: string, kind: string) {
     await goTo(id);
-    const { objects } = await world.order({ ask: 'scene', kinds: [kind] });
+    const { objects } = await world.order({ ask: 'inventory', kinds: [kind] });
     return objects.filter(({ metadata }) => (metadata?.namespace ?? 'default') === 'default');
   }
   async function podsAt(id: string) {

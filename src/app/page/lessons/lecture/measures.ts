@@ -29,7 +29,7 @@ export async function readMeasure(measure: Measure, sources: Sources): Promise<s
     const again = requests.filter((r) => r.setting.service.name === retries && r.dials.length > 1);
     return listed(again.map((r) => r.setting.mode));
   }
-  const { components } = await order({ ask: 'scene', kinds: [] });
+  const { components } = await order({ ask: 'inventory', kinds: [] });
   const up = components.filter((c) => c.binary === working && c.state !== 'down');
   return String(up.filter((c) => c.state !== 'standby').length);
 }

@@ -83,7 +83,7 @@ function readCaptions({ stop, hop }: Moment['picture']) {
 async function readDetails(order: SendOrder): Promise<Details> {
   const [{ facts }, { objects }] = await Promise.all([
     order({ ask: 'application', open: [], known: 0 }),
-    order({ ask: 'scene', kinds: readCluster().large ? [] : ['Pod'] }),
+    order({ ask: 'inventory', kinds: readCluster().large ? [] : ['Pod'] }),
   ]);
   const keyOf = ({ metadata }: Pod): string => `Pod/${metadata?.namespace}/${metadata?.name}`;
   const pods = new Map((objects as readonly Pod[]).map((pod) => [keyOf(pod), pod]));

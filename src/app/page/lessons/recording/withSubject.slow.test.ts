@@ -25,7 +25,7 @@ class Teacher extends Viewer {
   }
 
   async addSlide(picture: Record<string, unknown>) {
-    const { now: at } = await this.send({ ask: 'scene', kinds: [] });
+    const { now: at } = await this.send({ ask: 'inventory', kinds: [] });
     const pointed = await withSubject(picture, { at, others: this.#slides }, this.send);
     this.#slides.push(at);
     return pointed;

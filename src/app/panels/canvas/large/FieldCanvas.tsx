@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import type { Drawing } from '../drawOn.ts';
 import { drawOn } from '../drawOn.ts';
-import type { Scene } from './paintField.ts';
+import type { Painting } from './paintField.ts';
 import { paintField } from './paintField.ts';
 
-interface Props extends Omit<Scene, 'top'> {
+interface Props extends Omit<Painting, 'top'> {
   readonly scroller: HTMLElement;
 }
 
@@ -12,13 +12,13 @@ interface Props extends Omit<Scene, 'top'> {
 export function FieldCanvas({ scroller, field, names, grid, fateOf, height }: Props) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const drawing = useRef<Drawing>(undefined);
-  const wanted = useRef<Omit<Scene, 'top'>>(undefined);
+  const wanted = useRef<Omit<Painting, 'top'>>(undefined);
   useEffect(() => {
-    let painted: Scene | undefined;
+    let painted: Painting | undefined;
     const own = drawOn(canvas.current!, (g, fresh) => {
-      const scene = { ...wanted.current!, top: Math.round(scroller.scrollTop) };
-      paintField(g, scene, fresh ? undefined : painted);
-      painted = scene;
+      const painting = { ...wanted.current!, top: Math.round(scroller.scrollTop) };
+      paintField(g, painting, fresh ? undefined : painted);
+      painted = painting;
       return false;
     });
     drawing.current = own;

@@ -7,11 +7,11 @@ import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { STEP } from '../useSpatialKeys.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import type { Scene } from './paintField.ts';
+import type { Painting } from './paintField.ts';
 import { podsAt, stateAt } from './paintField.ts';
 import type { ZoneGrid } from './ZoneGrid.ts';
 
-interface Props extends Pick<Scene, 'field' | 'names' | 'grid'> {
+interface Props extends Pick<Painting, 'field' | 'names' | 'grid'> {
   readonly scroller: HTMLElement;
   readonly width: number;
 }

@@ -17,7 +17,7 @@ const URGENT = ['failed', 'waiting', 'progress'] as const;
 const CLASSES = [...URGENT, 'leaving', 'unknown', 'good', 'finished'] as const;
 
 /** Everything that decides what the canvas shows. */
-export interface Scene {
+export interface Painting {
   readonly field: NodeField;
   readonly names: readonly string[];
   readonly grid: ZoneGrid;
@@ -73,7 +73,7 @@ function podGlyphs({ cells, highlight }: NodeField, node: number): readonly Glyp
 
 function paintTile(
   g: CanvasRenderingContext2D,
-  { field, names, grid }: Scene,
+  { field, names, grid }: Painting,
   node: number,
   { x, y, size }: Square,
 ): void {
@@ -128,17 +128,17 @@ function isUnchanged(a: Uint8Array, b: Uint8Array, node: number): boolean {
   return true;
 }
 
-/** Paints the visible nodes. When only cells differ from the scene `before`, it paints only those. */
+/** Paints the visible nodes. When only cells differ from the painting `before`, it paints only those. */
 export function paintField(
   g: CanvasRenderingContext2D,
-  scene: Scene,
-  before: Scene | undefined,
+  painting: Painting,
+  before: Painting | undefined,
 ): void {
-  const { field, names, grid, fateOf, top, height } = scene;
+  const { field, names, grid, fateOf, top, height } = painting;
   const isPartial =
     before !== undefined &&
     before.field.highlight?.of === field.highlight?.of &&
-    (['names', 'grid', 'fateOf', 'top'] as const).every((k) => before[k] === scene[k]);
+    (['names', 'grid', 'fateOf', 'top'] as const).every((k) => before[k] === painting[k]);
   const { pitch, size } = grid;
   g.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
   if (!isPartial) g.clearRect(0, 0, g.canvas.width / devicePixelRatio, height);
@@ -150,7 +150,7 @@ export function paintField(
     const at = { x, y: y - top, size };
     if (isPartial) g.clearRect(x, at.y, pitch, pitch);
     if (fateOf) paintFate(g, fateOf(names[node]!), at);
-    else if (pitch >= DOTS_PITCH) paintTile(g, scene, node, at);
+    else if (pitch >= DOTS_PITCH) paintTile(g, painting, node, at);
     else paintGlyph(g, nodeGlyph(field, node), at);
   }
 }

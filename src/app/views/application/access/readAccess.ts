@@ -35,7 +35,7 @@ async function readGrants(
 
 /** Reads what a subject may do near the action that is asked about. The namespace '' is the whole cluster. */
 async function readScopes(order: SendOrder, form: AccessForm, subject: string) {
-  const { objects } = await order({ ask: 'scene', kinds: ['Namespace'] });
+  const { objects } = await order({ ask: 'inventory', kinds: ['Namespace'] });
   const own = objects
     .flatMap(({ metadata }) => metadata?.name ?? [])
     .filter((name) => !isSystem(name));

@@ -39,7 +39,7 @@ export const entry: PictureEntry<PodInside | undefined, ViewFields, Earlier> = {
   open: PLACE.open,
   current: ({ subject }) => ({ show: undefined, inside: subject }),
   async begin(source) {
-    const { objects } = await source.order({ ask: 'scene', kinds: ['Pod'] });
+    const { objects } = await source.order({ ask: 'inventory', kinds: ['Pod'] });
     return { pod: await readPod(source), uids: objects.map(({ metadata }) => metadata?.uid) };
   },
   async end({ order, picture, before }) {

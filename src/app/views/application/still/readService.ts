@@ -17,7 +17,7 @@ export async function readService(order: SendOrder, key: string | undefined): Pr
   const service = namespace?.services.find((one) => (key ? one.key === key : one.uid));
   if (!namespace || !service)
     throw new Error(key ? `there is no ${key}` : 'the namespace default has no Service to show');
-  const { objects } = await order({ ask: 'scene', kinds: ['Service', 'Pod'] });
+  const { objects } = await order({ ask: 'inventory', kinds: ['Service', 'Pod'] });
   const addresses = new Map(
     (objects as unknown as Addressed[]).map(({ metadata, spec, status }) => [
       metadata.uid,

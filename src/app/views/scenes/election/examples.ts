@@ -1,6 +1,6 @@
 import type { ExamplesOf } from '../Examples.ts';
 import { prepared } from '../Examples.ts';
-import { leaderOf } from '../Trial.ts';
+import { leaderOf } from '../ExampleRun.ts';
 
 export default (() => ({
   scenario: 'default',

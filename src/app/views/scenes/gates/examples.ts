@@ -1,6 +1,6 @@
 import type { ExamplesOf } from '../Examples.ts';
 import { prepared } from '../Examples.ts';
-import type { Trial } from '../Trial.ts';
+import type { ExampleRun } from '../ExampleRun.ts';
 
 /** A quota of two Pods, and the first of them. */
 const QUOTA = `apiVersion: v1
@@ -18,7 +18,7 @@ spec: { containers: [{ name: web, image: "nginx:1.27" }] }
 /** Creates a Pod with these flags, after other commands. */
 const create =
   (name: string, flags: string, ...before: readonly string[]) =>
-  async (trial: Trial) => {
+  async (trial: ExampleRun) => {
     for (const line of [...before, `run ${name} --image=nginx:1.27 ${flags}`])
       await trial.run(line, 1);
     return trial.presses();

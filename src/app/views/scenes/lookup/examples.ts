@@ -1,10 +1,10 @@
 import type { ExamplesOf } from '../Examples.ts';
 import { prepared } from '../Examples.ts';
-import type { Trial } from '../Trial.ts';
+import type { ExampleRun } from '../ExampleRun.ts';
 
 export default ((named) => {
   const [api, shop, client] = ['api', 'shop', 'client'].map(named);
-  const calling = (name: string) => async (trial: Trial) => {
+  const calling = (name: string) => async (trial: ExampleRun) => {
     await trial.run(`create namespace ${shop}`, 1);
     await trial.run(`run ${api} -n ${shop} --image=nginx:1.27 --port=80 --expose`);
     await trial.run(`run ${client} --image=nicolaka/netshoot -- sleep infinity`, 60);

@@ -2,7 +2,7 @@ import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
 import { session } from '../../../base/session/session.ts';
 import type { ExamplesOf } from '../Examples.ts';
 import { prepared } from '../Examples.ts';
-import type { Trial } from '../Trial.ts';
+import type { ExampleRun } from '../ExampleRun.ts';
 
 const VXLAN = { do: 'podNetwork', backend: 'vxlan' } as const;
 
@@ -12,7 +12,7 @@ export default ((named) => {
   const [api, client] = ['api', 'client'].map(named);
   const calling =
     (node: string, ...commands: readonly ClusterCommand[]) =>
-    async (trial: Trial) => {
+    async (trial: ExampleRun) => {
       await trial.run(`run ${api} --image=nginx:1.27 ${on(node)}`);
       await trial.run(`expose pod ${api} --port=80`);
       await trial.run(`run ${client} --image=nicolaka/netshoot ${on('worker-1')} -- sleep 1d`, 60);

@@ -3,12 +3,12 @@ import { session } from '../../../base/session/session.ts';
 import { proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 import type { ExamplesOf } from '../Examples.ts';
 import { prepared } from '../Examples.ts';
-import type { Trial } from '../Trial.ts';
+import type { ExampleRun } from '../ExampleRun.ts';
 
 export default ((named) => ({
   scenario: 'default',
   steps: prepared(),
-  variants: byMode((mode) => async (trial: Trial) => {
+  variants: byMode((mode) => async (trial: ExampleRun) => {
     await session.order(proxyModeOrder(mode, {}));
     await trial.run(`create deployment ${named('web')} --image=nginx:1.27 --replicas=3`);
     await trial.run(`expose deployment ${named('web')} --port=80`);

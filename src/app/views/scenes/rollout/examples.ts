@@ -1,10 +1,10 @@
 import type { ExamplesOf } from '../Examples.ts';
 import { prepared } from '../Examples.ts';
-import type { Press, Trial } from '../Trial.ts';
+import type { Press, ExampleRun } from '../ExampleRun.ts';
 import { slowDeployment } from './slowDeployment.ts';
 
 /** Runs each command, waits for its seconds, and takes the picture. */
-async function pictures(trial: Trial, ...steps: readonly (readonly [string, number])[]) {
+async function pictures(trial: ExampleRun, ...steps: readonly (readonly [string, number])[]) {
   const presses: Press[] = [];
   for (const [line, seconds] of steps) {
     await trial.run(line, seconds);

@@ -1,10 +1,11 @@
 import type { ExamplesOf } from '../Examples.ts';
 import { prepared } from '../Examples.ts';
-import type { Trial } from '../Trial.ts';
+import type { ExampleRun } from '../ExampleRun.ts';
 
 const IMAGE = '--image=nginx:1.27';
 
-const after = (line: string) => (trial: Trial) => trial.run(line, 3).then(() => trial.presses());
+const after = (line: string) => (trial: ExampleRun) =>
+  trial.run(line, 3).then(() => trial.presses());
 
 export default ((named) => ({
   scenario: 'default',

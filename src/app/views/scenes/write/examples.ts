@@ -1,10 +1,10 @@
 import { session } from '../../../base/session/session.ts';
 import type { ExamplesOf } from '../Examples.ts';
 import { prepared } from '../Examples.ts';
-import type { Trial } from '../Trial.ts';
+import type { ExampleRun } from '../ExampleRun.ts';
 
 /** Writes once, and returns the machines of the followers; the one that kubectl uses is last. */
-async function followers(trial: Trial): Promise<readonly string[]> {
+async function followers(trial: ExampleRun): Promise<readonly string[]> {
   await trial.run('create namespace first', 1);
   const { row } = trial.story!.hops.find((hop) => hop.code === 'store')!;
   const { members, leader, asked } = (await session.order({ ask: 'replication', row }))!;

@@ -25,7 +25,7 @@ async function withExample(scenario?: string) {
 function stored(page: HostPage): readonly string[] {
   const kinds = ['Service', 'Deployment', 'ReplicaSet', 'Pod', 'NetworkPolicy', 'EndpointSlice'];
   return page
-    .order({ ask: 'scene', kinds })
+    .order({ ask: 'inventory', kinds })
     .objects.filter((o) => o.metadata?.namespace === 'default')
     .map((o) => `${o.kind}/${o.metadata?.namespace}/${o.metadata?.name}`)
     .map((key) => `${key} ${page.order({ ask: 'object', key })?.history[0]?.resourceVersion}`);

@@ -18,7 +18,7 @@ import {
   OWN_IMAGE as image,
   prepared,
   running,
-} from '../../../../testing/time/Trial.ts';
+} from '../../../../testing/time/ExamplePair.ts';
 import type { NoteKind } from './noteTexts.ts';
 
 const STOP = kubectl('scale deployment web --replicas=0');

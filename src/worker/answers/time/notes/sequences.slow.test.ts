@@ -10,7 +10,7 @@ import {
   web,
   webSpec,
 } from '../../../../testing/time/timeManifests.ts';
-import { created, kubectl, prepared, running } from '../../../../testing/time/Trial.ts';
+import { created, kubectl, prepared, running } from '../../../../testing/time/ExamplePair.ts';
 
 const RESTART = [kubectl('rollout restart deployment web'), { wait: 15 }];
 const DRAIN = [kubectl('drain worker-2 --ignore-daemonsets'), { wait: 10 }];

@@ -9,10 +9,13 @@ import { CONTAINER_TRIALS } from '../../../../testing/time/containerTrials.ts';
 import { CONTROLLER_TRIALS } from '../../../../testing/time/controllerTrials.ts';
 import type { TimeExample } from '../../../../testing/time/TimeExample.ts';
 import { TimeLab } from '../../../../testing/time/TimeLab.ts';
-import type { Trial } from '../../../../testing/time/Trial.ts';
+import type { ExamplePair } from '../../../../testing/time/ExamplePair.ts';
 import type { NoteKind } from './noteTexts.ts';
 
-const TRIALS: Readonly<Record<NoteKind, Trial>> = { ...CONTAINER_TRIALS, ...CONTROLLER_TRIALS };
+const TRIALS: Readonly<Record<NoteKind, ExamplePair>> = {
+  ...CONTAINER_TRIALS,
+  ...CONTROLLER_TRIALS,
+};
 
 const views = new Map<string, Required<TimeView>>();
 

@@ -107,7 +107,7 @@ export async function readEdit(
   if (2 * file.text.length > FILE_MAX) return { refused: 'largeFile' };
   try {
     const snapshot = await order({ ask: 'snapshot' });
-    const scene = await order({ ask: 'scene', kinds: READ_KINDS });
+    const scene = await order({ ask: 'inventory', kinds: READ_KINDS });
     const pods = scene.objects.filter(({ kind }) => kind === 'Pod').length;
     const wanted = [...writtenObjects(file.text, file.namespace).values()]
       .filter(({ info }) => templateOf(info.object))

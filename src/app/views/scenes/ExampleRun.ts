@@ -15,7 +15,7 @@ export interface Press {
 }
 
 /** Acts on a paused cluster, and loads a scene of the last action. */
-export class Trial {
+export class ExampleRun {
   story: Story | undefined;
   readonly #name: SceneName;
 

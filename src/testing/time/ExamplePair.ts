@@ -3,7 +3,7 @@ import type { TimeExample, TimeStep } from './TimeExample.ts';
 import { apply, described, SERVICE_AND_CLIENT } from './timeManifests.ts';
 
 /** Two examples that differ in one setting. The note appears in the first. */
-export interface Trial {
+export interface ExamplePair {
   readonly examples: readonly [TimeExample, TimeExample];
   /** How the measure changes from the first example to the second. */
   readonly change: 'rises' | 'falls';
@@ -17,14 +17,14 @@ export const OWN_IMAGE = 'shop/web:v1';
 export function trial<Value>(
   [first, second]: readonly [Value, Value],
   measure: Measure,
-  change: Trial['change'],
+  change: ExamplePair['change'],
   make: (value: Value) => TimeExample,
-): Trial {
+): ExamplePair {
   return { examples: [make(first), make(second)], measure, change };
 }
 
 /** Returns the same trial for a note that appears in its second example. */
-export function reversed({ examples: [first, second], measure, change }: Trial): Trial {
+export function reversed({ examples: [first, second], measure, change }: ExamplePair): ExamplePair {
   return { examples: [second, first], measure, change: change === 'rises' ? 'falls' : 'rises' };
 }
 

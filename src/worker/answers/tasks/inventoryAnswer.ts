@@ -12,7 +12,7 @@ import { loadErrors } from '../load/loadErrors.ts';
 import { isChange } from '../../../protocol/isChange.ts';
 
 /** The state of a cluster at one moment, as the checks of a lesson read it. */
-export interface Scene {
+export interface Inventory {
   /** Virtual time, µs. */
   readonly now: number;
   /** The stored objects of the requested kinds. */
@@ -42,8 +42,8 @@ function lineOf(c: ClusterCommand): string {
   return [c.method, c.path, ...Object.values(c.query ?? {}), typed].flat().join(' ');
 }
 
-/** Handles `scene`. Reads the store directly, so it also works without an API server. */
-export function sceneAnswer(run: Run, q: { readonly kinds: readonly string[] }): Scene {
+/** Handles `inventory`. Reads the store directly, so it also works without an API server. */
+export function inventoryAnswer(run: Run, q: { readonly kinds: readonly string[] }): Inventory {
   const { cluster } = run;
   const objects: Typed[] = [];
   newestMember(cluster).state.kvs.range('/registry/', '/registry0', (kv) => {
