@@ -8,7 +8,7 @@ type Arrangement = 'beside' | 'stacked';
 
 type Row = readonly [Arrangement, () => Promise<{ readonly entry: unknown }>];
 
-/** Every picture. Each is a download of its own. */
+/** Every picture but the scenes, which are named after their folders. Each is a download of its own. */
 const PICTURES: Readonly<Record<string, Row>> = {
   'view:application': ['stacked', () => import('../../views/application/still/definition.ts')],
   'view:service': ['stacked', () => import('../../views/application/still/definition.ts')],
@@ -22,18 +22,6 @@ const PICTURES: Readonly<Record<string, Row>> = {
   'view:objects': ['stacked', () => import('../../views/cluster/definition.ts')],
   'view:profiles': ['stacked', () => import('../../views/cluster/definition.ts')],
   'view:terminal': ['stacked', () => import('../../views/terminal/definition.ts')],
-  'scene:schedule': ['stacked', () => import('../../views/scenes/schedule/definition.ts')],
-  'scene:rollout': ['stacked', () => import('../../views/scenes/rollout/definition.ts')],
-  'scene:request': ['beside', () => import('../../views/scenes/request/definition.ts')],
-  'scene:lookup': ['beside', () => import('../../views/scenes/lookup/definition.ts')],
-  'scene:network': ['beside', () => import('../../views/scenes/network/definition.ts')],
-  'scene:write': ['beside', () => import('../../views/scenes/write/definition.ts')],
-  'scene:gates': ['beside', () => import('../../views/scenes/gates/definition.ts')],
-  'scene:reconcile': ['beside', () => import('../../views/scenes/reconcile/definition.ts')],
-  'scene:probe': ['beside', () => import('../../views/scenes/probe/definition.ts')],
-  'scene:election': ['beside', () => import('../../views/scenes/election/definition.ts')],
-  'scene:lease': ['beside', () => import('../../views/scenes/lease/definition.ts')],
-  'scene:even': ['beside', () => import('../../views/scenes/even/definition.ts')],
   'view:path': ['beside', () => import('../../views/traffic/path/definition.ts')],
   'view:rules': ['beside', () => import('../../views/traffic/rules/definition.ts')],
   'view:race': ['stacked', () => import('../../views/traffic/race/definition.ts')],
@@ -43,6 +31,15 @@ const PICTURES: Readonly<Record<string, Row>> = {
   'view:controlplane': ['beside', () => import('../../views/controlplane/definition.ts')],
   'view:members': ['stacked', () => import('../../views/controlplane/members/definition.ts')],
 };
+
+const SCENES = import.meta.glob<{ entry: unknown }>('../../views/scenes/*/definition.ts');
+const STACKED_SCENES = new Set(['schedule', 'rollout']);
+
+function rowOf(picture: Picture): Row {
+  if (!('scene' in picture)) return PICTURES[pictureName(picture)]!;
+  const load = SCENES[`../../views/scenes/${picture.scene}/definition.ts`]!;
+  return [STACKED_SCENES.has(picture.scene) ? 'stacked' : 'beside', load];
+}
 
 /** These need more height than width, so on a slide each run has its heading at the side. */
 const TALL_BANDS = new Set(['view:application', 'view:service', 'show:service', 'scene:schedule']);
@@ -61,7 +58,7 @@ export function arrangementOf(picture: Picture): Arrangement {
   const name = pictureName(picture);
   // Namespaces are drawn below each other, so a diagram that expands one is tall.
   if (name === 'view:application' && 'namespace' in picture && picture.namespace) return 'beside';
-  return PICTURES[name]?.[0] ?? 'stacked';
+  return rowOf(picture)[0];
 }
 
 /** Returns whether two stacked runs on a slide have no height to spare for their headings. */
@@ -86,7 +83,7 @@ export function loadedEntry(picture: Picture): AnyEntry | undefined {
 /** Loads the definition of a picture. */
 export async function loadEntry(picture: Picture): Promise<AnyEntry> {
   const name = pictureName(picture);
-  const { entry } = await PICTURES[name]![1]();
+  const { entry } = await rowOf(picture)[1]();
   entries.set(name, entry as AnyEntry);
   return entry as AnyEntry;
 }
