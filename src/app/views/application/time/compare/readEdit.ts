@@ -8,7 +8,7 @@ import { writtenObjects } from '../../../../../kubectl/apply/fieldPlace.ts';
 import { readableLastApplied } from '../../../../../kubectl/apply/lastApplied.ts';
 import { forkTransport } from '../../../../../kubectl/client/forkTransport.ts';
 import type { Info } from '../../../../../kubectl/manifest/manifestObjects.ts';
-import type { Scene } from '../../../../../lessons/checks.ts';
+import type { Inventory } from '../../../../../lessons/checks.ts';
 import { FILE_MAX } from '../../../../../lessons/readDocument.ts';
 import type { KubariumError } from '../../../../../protocol/Kubarium.ts';
 import type { SendOrder } from '../../../../../protocol/orders.ts';
@@ -39,7 +39,7 @@ async function rejectionsOf(
 }
 
 /** The replicas that an autoscaler has set are not an edit. */
-function withoutAutoscaling(stored: KubeObject, { objects }: Scene): KubeObject {
+function withoutAutoscaling(stored: KubeObject, { objects }: Inventory): KubeObject {
   const isScaled = objects.some(
     (each) =>
       each.metadata?.namespace === stored.metadata?.namespace &&
@@ -63,7 +63,7 @@ function changesBetween(applied: Version, edited: Version): readonly Change[] {
   );
 }
 
-async function readVersions(file: EditedFile, shown: string, order: SendOrder, scene: Scene) {
+async function readVersions(file: EditedFile, shown: string, order: SendOrder, scene: Inventory) {
   const written = writtenObjects(file.text, file.namespace);
   const keys = [...new Set([...written.keys(), ...file.appliedKeys])];
   const stored = await order({ ask: 'currentObjects', keys: [...keys, shown] });
