@@ -6,7 +6,7 @@ import { SCENE_NAMES } from '../../src/protocol/sceneNames.ts';
 import { VIEWS } from '../../src/app/base/stores/views.ts';
 import { StaticHost } from '../fixtures/StaticHost.ts';
 import type { Listed, Opened, PictureFault, Place } from './Gallery.ts';
-import type { PlaceExample } from './placeExamples.ts';
+import type { PictureExample } from '../../src/testing/pictureExamples.ts';
 import { type Visit, visitPlaces } from './visitPlaces.ts';
 
 const BUILD = fileURLToPath(new URL('../../dist/gallery/', import.meta.url));
@@ -112,8 +112,8 @@ export class GalleryHost {
   }
 
   /** Yields the places of an example in a page that the caller closes. */
-  visits(page: Page, example: PlaceExample): AsyncGenerator<Visit> {
-    return visitPlaces(page, this.#address, example);
+  visits(page: Page, example: PictureExample, only?: RegExp): AsyncGenerator<Visit> {
+    return visitPlaces(page, this.#address, example, only);
   }
 
   async #load(query: string): Promise<Page> {

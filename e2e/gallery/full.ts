@@ -7,17 +7,18 @@ import { test } from '../fixtures/guardedTest.ts';
 import { ContactSheet } from './ContactSheet.ts';
 import type { Screen } from './GalleryHost.ts';
 import { faultLines, GalleryHost, LANGUAGES, picturesOf, SIZES, SUBJECTS } from './GalleryHost.ts';
-import { PLACE_EXAMPLES } from './placeExamples.ts';
+import { PICTURE_EXAMPLES } from '../../src/testing/pictureExamples.ts';
+import { nameOf } from './visitPlaces.ts';
 
 const RESULTS = fileURLToPath(new URL('../../test-results/gallery/', import.meta.url));
+
+const ONLY = new RegExp(process.env['KUBARIUM_SCREENS'] ?? '');
 
 const SCREENS: readonly Screen[] = (['page', 'present'] as const)
   .flatMap((place) =>
     LANGUAGES.flatMap((language) => SIZES.map((size) => ({ place, size, language }))),
   )
-  .filter(({ size, language, place }) =>
-    `${size} ${language} ${place}`.match(process.env['KUBARIUM_SCREENS'] ?? ''),
-  );
+  .filter(({ size, language, place }) => `${size} ${language} ${place}`.match(ONLY));
 
 const host = new GalleryHost();
 test.beforeAll(({ browser }) => host.start(browser));
@@ -55,14 +56,15 @@ for (const subject of SUBJECTS) {
 
 const misplaced: string[] = [];
 
-for (const [name, example] of Object.entries(PLACE_EXAMPLES)) {
+for (const [index, example] of PICTURE_EXAMPLES.entries()) {
+  const name = `${index}-${nameOf(example)}`;
   test(`places of ${name}`, async ({ browser }) => {
     test.setTimeout(120_000);
     mkdirSync(RESULTS, { recursive: true });
     const page = await host.newPage();
     const sheet = new ContactSheet(page);
     const lines: string[] = [];
-    for await (const { place, faults } of host.visits(page, example)) {
+    for await (const { place, faults } of host.visits(page, example, ONLY)) {
       lines.push(...faults.map((fault) => `${place} | ${fault}`));
       await sheet.add(place, faults.length > 0);
     }

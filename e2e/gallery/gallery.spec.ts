@@ -1,12 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
+import { PICTURE_EXAMPLES } from '../../src/testing/pictureExamples.ts';
 import { sweep } from '../../src/testing/sweep.ts';
 import { test } from '../fixtures/guardedTest.ts';
 import type { FaultKind } from './Gallery.ts';
 import type { Screen } from './GalleryHost.ts';
 import { faultLines, GalleryHost, picturesOf, SUBJECTS } from './GalleryHost.ts';
 import { expectSurvival } from './expectSurvival.ts';
+import { nameOf } from './visitPlaces.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const BUILD = ['node_modules/vite/bin/vite.js', 'build', '-c', 'e2e/gallery/vite.config.ts'];
@@ -147,6 +149,21 @@ for (const [index, [subject, variant, scenario, ...allScreens]] of SAMPLE.entrie
     expect(faults).toEqual([]);
   });
 }
+
+/** The pictures of the sample that go through every place. `npm run gallery` takes all. */
+const PLACED = sweep([/^image/, /^service-subject/, /^race/], [/^image/]);
+
+test('a picture has its subject in view and legible labels in every place', async () => {
+  const examples = PICTURE_EXAMPLES.filter((one) => PLACED.some((name) => name.test(nameOf(one))));
+  expect(examples).toHaveLength(PLACED.length);
+  const page = await host.newPage();
+  const faults: string[] = [];
+  for (const example of examples)
+    for await (const visit of host.visits(page, example))
+      faults.push(...visit.faults.map((fault) => `${nameOf(example)} | ${visit.place} | ${fault}`));
+  await page.close();
+  expect(faults).toEqual([]);
+});
 
 /** The page shows these scenes only as parts of a view, whose own examples cover them. */
 const IN_VIEWS = new Set(['lookup', 'request', 'network', 'rollout']);

@@ -1,9 +1,11 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { stringify } from 'yaml';
 import { PLACES } from '../../src/app/base/draw/fitPicture.ts';
-import type { PlaceExample } from './placeExamples.ts';
-import { SETUP } from './placeExamples.ts';
+import {
+  exampleExperiment,
+  exampleLecture,
+  type PictureExample,
+} from '../../src/testing/pictureExamples.ts';
 
 const SIZES = {
   laptop: { width: 1366, height: 641 },
@@ -34,94 +36,90 @@ export interface Visit {
 
 /** The page has no view of its own for these. */
 const ONLY_STILL = /^(objects|profiles|terminal|requests|picks|members)$/;
+const SLIDE = '[data-step^="example-0."][aria-busy=false]';
 const DRAWN = '.experiment[aria-busy=false]';
 
 const packed = (text: string): string => `1.${deflateRawSync(text).toString('base64url')}`;
 
-function documentsOf({ picture, action, leader }: PlaceExample) {
-  const start = leader ? { cluster: 'default' } : { cluster: 'small', steps: SETUP };
-  const readings = leader && { leader: { cel: `leaders['${leader}']` } };
-  const experiment = stringify({
-    id: 'example',
-    question: 'What happens?',
-    start,
-    controls: [{ id: 'mode', sets: 'mode', values: ['iptables', 'ipvs'] }],
-    compare: { mode: 'ipvs' },
-    action: { label: 'Run', let: readings, steps: [action] },
-    duration: '25s',
-    picture,
-  });
-  const [kind, actions] =
-    'scene' in picture ? ['scene', [action]] : ['tour', [action, { wait: '9s' }]];
-  const steps = [
-    { id: 'picture', kind, text: 'The picture', let: readings, do: actions, ...picture },
-    { id: 'runs', kind: 'experiment', text: 'The experiment', experiment: 'example' },
-  ];
-  const chapters = [{ title: 'One', start, steps }];
-  const lecture = stringify({
-    id: 'talk',
-    title: 'Talk',
-    chapters,
-    files: { example: experiment },
-  });
-  return { experiment: packed(experiment), lecture: packed(lecture) };
+/** Returns a lecture that shows an example on a slide, and then as an experiment. */
+function lectureOf(example: PictureExample): string {
+  const lecture = JSON.parse(exampleLecture([example])) as { chapters: { steps: object[] }[] };
+  const step = { id: 'runs', kind: 'experiment', text: 'Two runs', experiment: 'example' };
+  lecture.chapters[0]!.steps.push({ ...step, values: { mode: 'nftables' } });
+  return JSON.stringify({ ...lecture, files: { example: exampleExperiment(example) } });
 }
 
-async function visit(page: Page, place: Visit['place'], subject: RegExp): Promise<Visit> {
-  const [size, selector, { leastText }] = VISITS[place];
-  await page.setViewportSize(SIZES[size]);
-  const { faults, texts } = await page.evaluate((given) => window.gallery.inspect(...given), [
-    selector,
-    leastText,
-  ] as const);
-  const lines = faults.map(({ kind, where, detail }) => `${kind} | ${where} | ${detail}`);
-  if (!subject.test(texts.join(' '))) lines.push(`subject | ${subject} is not in view`);
-  return { place, faults: lines };
+/** Returns a short name for an example, such as `application-image-subject`. */
+export function nameOf({ picture }: PictureExample): string {
+  return Object.entries(picture)
+    .map(([field, value]) => (/^(view|scene|show)$/.test(field) ? String(value) : field))
+    .join('-');
 }
 
-/** Takes an example through every place where its picture can appear, and yields while it is shown there. */
+/**
+ * Takes an example through every place where its picture can appear, and yields while it is shown there.
+ * `only` selects places by name.
+ */
 export async function* visitPlaces(
   page: Page,
   address: string,
-  example: PlaceExample,
+  example: PictureExample,
+  only = /./,
 ): AsyncGenerator<Visit> {
-  const { picture, subject } = example;
-  const { experiment, lecture } = documentsOf(example);
-  const slide = (step: string) =>
-    page.locator(`[data-step^="${step}."][aria-busy=false]`).waitFor();
+  const wanted = (...places: readonly Visit['place'][]) =>
+    places.filter((place) => only.test(place));
+  async function* visit(...places: readonly Visit['place'][]): AsyncGenerator<Visit> {
+    for (const place of wanted(...places)) {
+      const [size, selector, { leastText }] = VISITS[place];
+      await page.setViewportSize(SIZES[size]);
+      const { faults, texts } = await page.evaluate((given) => window.gallery.inspect(...given), [
+        selector,
+        leastText,
+      ] as const);
+      const lines = faults.map(({ kind, where, detail }) => `${kind} | ${where} | ${detail}`);
+      const isShown = [texts.join(''), texts.join(' ')].some((text) =>
+        text.includes(example.shows),
+      );
+      yield {
+        place,
+        faults: isShown ? lines : [...lines, `subject | "${example.shows}" is not in view`],
+      };
+    }
+  }
+  const press = async (key: string, awaited: string): Promise<void> => {
+    await page.keyboard.press(key);
+    await page.locator(awaited).waitFor();
+  };
   await page.setViewportSize(SIZES.slide);
-  await page.goto(`${address}?lang=en&paused=1#lecture=${lecture}`);
-  await slide('picture');
-  await page.keyboard.press('End');
-  await page.locator(DRAWN).waitFor();
-  yield visit(page, 'experiment on a slide', subject);
+  await page.goto(`${address}?lang=en&paused=1#lecture=${packed(lectureOf(example))}`);
+  await page.locator(SLIDE).waitFor();
+  await press('End', DRAWN);
+  yield* visit('experiment on a slide');
   // A scene is measured at its last beat.
-  await page.keyboard.press('PageUp');
-  await slide('picture');
-  yield visit(page, 'upright slide', subject);
-  yield visit(page, 'slide', subject);
+  await press('PageUp', SLIDE);
+  yield* visit('upright slide', 'slide');
 
-  await page.keyboard.press('p');
-  await page.locator('.handout[aria-busy=false]').waitFor();
-  yield visit(page, 'handout', subject);
-  yield visit(page, 'experiment in a handout', subject);
+  await press('p', '.handout[aria-busy=false]');
+  yield* visit('handout', 'experiment in a handout');
 
-  if ('view' in picture && !ONLY_STILL.test(String(picture.view))) {
-    await page.keyboard.press('Escape');
-    await slide('picture');
-    await page.keyboard.press('Escape');
-    await page.locator('.lecture-live').waitFor();
+  const { view = '' } = example.picture as { view?: string };
+  if (view && !ONLY_STILL.test(view) && wanted('page', 'phone').length > 0) {
+    await press('Escape', SLIDE);
+    await press('Escape', '.lecture-live');
     await page.goto(await page.evaluate(() => window.gallery.link()));
-    await page.locator('main[aria-busy=false]').waitFor();
-    yield visit(page, 'page', subject);
-    yield visit(page, 'phone', subject);
+    await page.evaluate(() => window.kubarium.ready);
+    yield* visit('page', 'phone');
   }
 
-  await page.goto(`${address}?lang=en&experiment=example#experiment=${experiment}`);
-  await page.locator(DRAWN).waitFor();
-  yield visit(page, 'experiment', subject);
-  yield visit(page, 'experiment on a phone', subject);
-  await page.goto(`${address}?lang=en&embed=experiment#experiment=${experiment}`);
-  await page.locator(DRAWN).waitFor();
-  yield visit(page, 'embed', subject);
+  const experiment = `values=mode:nftables#experiment=${packed(exampleExperiment(example))}`;
+  for (const [query, places] of [
+    ['experiment=example', ['experiment', 'experiment on a phone']],
+    ['embed=experiment', ['embed']],
+  ] as const) {
+    if (wanted(...places).length === 0) continue;
+    await page.setViewportSize(SIZES[VISITS[places[0]][0]]);
+    await page.goto(`${address}?lang=en&${query}&${experiment}`);
+    await page.locator(DRAWN).waitFor();
+    yield* visit(...places);
+  }
 }

@@ -42,7 +42,13 @@ function rowOf(picture: Picture): Row {
 }
 
 /** These need more height than width, so on a slide each run has its heading at the side. */
-const TALL_BANDS = new Set(['view:application', 'view:service', 'show:service', 'scene:schedule']);
+const TALL_BANDS = new Set([
+  'view:application',
+  'view:service',
+  'show:service',
+  'show:image',
+  'scene:schedule',
+]);
 
 /** Returns the name of a picture's row: `view:objects`, `show:image` or `scene:write`. */
 export function pictureName(picture: Picture): string {

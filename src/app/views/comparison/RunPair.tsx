@@ -16,6 +16,8 @@ import './comparison.css';
 
 /** Two runs that are higher than this cannot be seen together on a phone, px. */
 const PHONE_HEIGHT_MAX = 560;
+/** Only the handout has a higher room than this on a slide, px. */
+const PAPER_HEIGHT_MIN = 720;
 
 interface Props {
   /** One run or two. */
@@ -55,7 +57,10 @@ export function RunPair({ heads, medium, direction, children }: Props) {
   const canEnlarge = isPair && medium === 'slide' && !hasSwitch;
   const enlarged = canEnlarge ? chosen : undefined;
   const switched = hasSwitch ? (chosen ?? 1) : undefined;
-  const isStacked = medium === 'phone' || (enlarged ?? switched) !== undefined;
+  // Paper has no switch, but the height for one run below the other.
+  const isPrintedTall =
+    !isPair && crampedIn === room && direction === 'columns' && height > PAPER_HEIGHT_MIN;
+  const isStacked = medium === 'phone' || isPrintedTall || (enlarged ?? switched) !== undefined;
   return (
     <div
       ref={setRoot}
@@ -70,7 +75,7 @@ export function RunPair({ heads, medium, direction, children }: Props) {
           onChoose={(side) => choose(Number(side === 'after'))}
         />
       )}
-      <OnCramped value={isPair ? onCramped : undefined}>
+      <OnCramped value={heads.length > 1 ? onCramped : undefined}>
         {heads.map(
           ({ error }, index) =>
             (enlarged ?? index) === index && (

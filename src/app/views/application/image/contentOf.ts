@@ -166,6 +166,7 @@ function registryContent(origin: ImageOrigin, t: Say) {
   return {
     title: t(registry.isPrivate ? 'registry.private' : 'registry'),
     host: registry.host,
+    name: origin.repository.split('/').at(-1)!,
     crate,
     other,
     badge: isLacking ? 'cross' : registry.digest ? lock : undefined,

@@ -39,8 +39,18 @@ export function readFields(evidence: SlideEvidence | undefined): EvidenceFields 
 
 /** Returns the cards of a recorded slide without a replay, for its preview. */
 export function recordedEvidence(
-  { at, evidence }: { readonly at: number; readonly evidence?: SlideEvidence | undefined },
+  {
+    at,
+    evidence,
+    picture,
+  }: {
+    readonly at: number;
+    readonly picture?: object | undefined;
+    readonly evidence?: SlideEvidence | undefined;
+  },
   actions: readonly RecordedAction[],
 ): readonly Evidence[] {
-  return findEvidence(readFields(evidence), sourcesUntil(actions, at)).map(({ card }) => card);
+  return findEvidence({ ...picture, ...readFields(evidence) }, sourcesUntil(actions, at)).map(
+    ({ card }) => card,
+  );
 }

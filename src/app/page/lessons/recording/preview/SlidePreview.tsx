@@ -42,9 +42,12 @@ function pictureOf({ slide, isLarge }: Props): ReactNode {
 }
 
 function useEvidence(slide: RecordedSlide) {
-  const { run, at = 0, evidence } = hasMoment(slide) ? slide : {};
+  const { run, at = 0, evidence, picture } = hasMoment(slide) ? slide : {};
   const actions = useRecording((s) => s.recording?.runs.find(({ id }) => id === run)?.actions);
-  return useMemo(() => recordedEvidence({ at, evidence }, actions ?? []), [at, evidence, actions]);
+  return useMemo(
+    () => recordedEvidence({ at, evidence, picture }, actions ?? []),
+    [at, evidence, picture, actions],
+  );
 }
 
 function Content(props: Props) {

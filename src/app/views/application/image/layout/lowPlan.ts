@@ -10,6 +10,8 @@ const WIDTH = 1030;
 const AXIS = 112;
 const COMPUTER = rectAt(9, 18, 146, 124);
 const REGISTRY = rectAt(246, 2, 146, 146);
+/** The image's name is below the registry, because the band has no head. */
+const NAME = { y: 162, width: 180 };
 const CLUSTER_X = 538;
 const CACHE_X = CLUSTER_X + 202;
 const WATER = { x: CACHE_X + 80, w: 199 };
@@ -116,14 +118,15 @@ function addComputer(plan: Plan, { computer }: Content, bottom: number, t: Say):
 /** Lays the picture out as a band without its head, remarks and legend, so that two fit above each other. */
 export function lowPlan(content: Content, t: Say): Plan {
   const plan = new Plan();
-  const { title, host, crate, badge } = content.registry;
+  const { title, host, name, crate, badge } = content.registry;
   const [x] = middleOf(REGISTRY);
   plan.places.registry = REGISTRY;
   plan.label(title, [x, 21], { size: 18, max: REGISTRY.w - 10 });
   plan.label(fitName(host, SMALL, REGISTRY.w - 10), [x, 44], { ...QUIET, max: REGISTRY.w - 10 });
   plan.crate(crate, crateAt(x));
+  plan.label(fitName(name, 20, NAME.width), [x, NAME.y], { size: 18, max: NAME.width });
   if (badge) plan.badges.push({ name: badge, at: [REGISTRY.x + REGISTRY.w, AXIS] });
-  const bottom = Math.max(addCluster(plan, content, t), COMPUTER.y + COMPUTER.h + 14);
+  const bottom = Math.max(addCluster(plan, content, t), NAME.y + 14);
   plan.size = { width: WIDTH, height: addComputer(plan, content, bottom, t) };
   return plan;
 }
