@@ -209,6 +209,8 @@ export interface RulingOf<Rule extends RuleName> {
   readonly found: Comparisons[Rule]['found'];
   /** Only `refused` is a failure. `chosen`: the rule has picked a node, a path, a victim or a Service's Pods. */
   readonly outcome: 'refused' | 'warned' | 'filled' | 'chosen';
+  /** The HTTP status, if it has refused a request of the user and not of a controller. */
+  readonly code?: number;
   /** When the action that led to it began, as in `Effects.at`; 0 if that is not known. */
   readonly action: number;
 }
@@ -312,6 +314,8 @@ export interface EffectsQuestion {
 export interface Effects {
   /** When the action began; with `since`, the first one. */
   readonly at: number;
+  /** The API server has not responded to its last request yet. */
+  readonly isPending?: true;
   /** The objects that the user's requests were aimed at, whether or not they exist. */
   readonly targets: readonly string[];
   readonly created: readonly Touched[];

@@ -14,9 +14,3 @@ export interface ActionTarget {
   readonly namespace: string;
   readonly name: string;
 }
-
-/** An action with its beginning in µs, and its objects in the order of its commands. */
-export interface ActionWithTargets extends LastAction {
-  readonly at: number;
-  readonly targets: readonly ActionTarget[];
-}

@@ -109,7 +109,7 @@ export class LessonWorld implements LessonPort {
   }
 
   /** Replaces the cluster by one that has just booted. */
-  boot(start: Lesson['start']): void {
+  boot(start: Parameters<typeof startConfig>[0]): void {
     const { cluster, seed, nodes } = start;
     const key = JSON.stringify([cluster, seed, nodes]);
     if (!BOOTED.has(key)) BOOTED.set(key, copier(new Run(startConfig(start))));

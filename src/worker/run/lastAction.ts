@@ -1,6 +1,6 @@
 import type { ClusterCommand, RecordedCommand } from '../../engine/api/ClusterCommand.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import type { ActionTarget, ActionWithTargets, LastAction } from '../../protocol/lastAction.ts';
+import type { ActionTarget, LastAction } from '../../protocol/lastAction.ts';
 import { isChange } from '../../protocol/isChange.ts';
 import { lastChange } from './lastChange.ts';
 
@@ -72,16 +72,10 @@ export function targetOf(c: ClusterCommand): ActionTarget | undefined {
   return isMachine ? { resource: 'nodes', namespace: '', name: machine } : undefined;
 }
 
-/** Returns the last action up to a time in µs, with the objects that it was aimed at. */
+/** Names the last action up to a time in µs. */
 export function actionBefore(
   run: { readonly commands: readonly RecordedCommand[] },
   until: number,
-): ActionWithTargets | undefined {
-  const commands = run.commands.filter((c) => c.at <= until);
-  const action = lastAction({ commands });
-  const at = lastChange({ commands });
-  const targets = commands
-    .flatMap((c) => (c.at >= at && isChange(c.command) ? (targetOf(c.command) ?? []) : []))
-    .filter(({ name }) => name !== '');
-  return action && { ...action, at, targets };
+): LastAction | undefined {
+  return lastAction({ commands: run.commands.filter((c) => c.at <= until) });
 }

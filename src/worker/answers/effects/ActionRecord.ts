@@ -84,6 +84,11 @@ export class ActionRecord {
     this.#readAt = present.cluster.sim.now;
   }
 
+  /** Returns whether the response to a request of the action may still arrive. */
+  awaits(request: RecordedCommand): boolean {
+    return this.#readAt < request.at + ANSWERED_US && !this.#answered.has(rootOf(request));
+  }
+
   /** Prepares for another cluster, whose rows have other numbers. */
   forgetRows(): void {
     this.#row = undefined;
@@ -129,7 +134,7 @@ export class ActionRecord {
     if (row.num < 400) this.refusals.delete(key);
     else {
       const objects = present.at(revisionBefore(present.cluster, row.id));
-      this.refusals.set(key, refusedRequest(objects, command, key, row));
+      this.refusals.set(key, { ...refusedRequest(objects, command, key, row), code: row.num });
     }
   }
 }

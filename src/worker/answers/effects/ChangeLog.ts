@@ -10,6 +10,7 @@ import { requested } from '../../run/lastAction.ts';
 import { objectIn, resourceAt } from '../../simulated/EtcdSource.ts';
 import { targetKey } from './actions.ts';
 import { podFrom } from './admission.ts';
+import { CELLS_MAX } from './amounts.ts';
 import type { ObjectChange } from './ObjectChange.ts';
 import { joinChanges } from './ObjectChange.ts';
 import { defaultRuling, leftServiceRuling, placedRulings, priorityRuling } from './podRulings.ts';
@@ -40,6 +41,7 @@ export class ChangeLog {
   readonly changes = new Map<string, ObjectChange>();
   /** By rule and object or workload. */
   readonly rulings = new Map<string, Ruling>();
+  readonly #targets = new Map<RecordedCommand, string>();
   readonly #placed = new Map<string, Placed>();
   /** The workloads of `#placed` that have new Pods. */
   readonly #unjudged = new Set<string>();
@@ -52,7 +54,11 @@ export class ChangeLog {
     if (!object || resource === '' || resource === 'events') return;
     const uid = object.metadata?.uid ?? '';
     const known = this.changes.get(uid);
-    const isDirect = isAimedAt(present, command, object, known ? known.before : old);
+    const isDirect = isAimedAt(
+      this.#targetOf(present, command),
+      object,
+      known ? known.before : old,
+    );
     if (!isDirect && !known && (ROUTINE.has(resource) || this.changes.size >= CHANGES_MAX)) return;
     const ends = type === 'DELETE' || object.metadata?.deletionTimestamp !== undefined;
     const isGone = ends && (isDirect || old?.metadata?.deletionTimestamp === undefined);
@@ -78,6 +84,14 @@ export class ChangeLog {
       for (const ruling of placedRulings(present.at(revision), pods)) this.#note(workload, ruling);
     }
     this.#unjudged.clear();
+  }
+
+  /** Returns the key of the object that a request is aimed at, or ''. */
+  #targetOf({ present }: Snapshot, command: RecordedCommand): string {
+    if (command.command.do !== 'request') return '';
+    const target = this.#targets.get(command) ?? targetKey(present, command) ?? '';
+    this.#targets.set(command, target);
+    return target;
   }
 
   #created(objects: Snapshot, pod: Stored, direct: RecordedCommand | undefined): void {
@@ -109,7 +123,11 @@ export class ChangeLog {
     const placed = this.#placed.get(workload) ?? { revision, pods: [] };
     placed.pods.push(pod);
     this.#placed.set(workload, placed);
-    this.#unjudged.add(workload);
+    // A rule that had no part in so many placements has none in the rest.
+    const isRuled = ['nodeSelector', 'taint'].some((rule) =>
+      this.rulings.has(`${rule} ${workload}`),
+    );
+    if (isRuled || placed.pods.length <= CELLS_MAX) this.#unjudged.add(workload);
   }
 
   #note(about: string, ruling: Ruling | undefined): void {
@@ -117,15 +135,8 @@ export class ChangeLog {
   }
 }
 
-/** Returns whether a command has asked for this very object. */
-function isAimedAt(
-  { present }: Snapshot,
-  command: RecordedCommand,
-  object: Stored,
-  old: Stored | undefined,
-): boolean {
-  const target = command.command.do === 'request' && targetKey(present, command);
-  if (!target) return false;
+/** Returns whether a request's target is this very object. */
+function isAimedAt(target: string, object: Stored, old: Stored | undefined): boolean {
   const key = objectKey(object);
   // A StatefulSet gives the name of a deleted Pod to the next one.
   if (!old && object.metadata?.ownerReferences?.some(({ controller }) => controller)) return false;

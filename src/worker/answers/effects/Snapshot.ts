@@ -1,3 +1,4 @@
+import type { Node } from '../../../engine/api/core/node/fields.ts';
 import { prefixEnd, prefixOf } from '../../../engine/apiserver/storage.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Named } from '../../../protocol/effects.ts';
@@ -17,6 +18,7 @@ export class Snapshot {
   /** The objects as they are now. */
   readonly present: StoredObjects;
   readonly #revision: number;
+  #nodes: readonly Node[] | undefined;
 
   constructor(cluster: Cluster, revision = 0, present = storedObjects(cluster)) {
     this.cluster = cluster;
@@ -39,6 +41,14 @@ export class Snapshot {
     return this.#range(prefix, prefixEnd(prefix));
   }
 
+  /** Returns the nodes by name. */
+  nodes(): readonly Node[] {
+    return (this.#nodes ??= (this.list('nodes') as readonly Node[]).toSorted((a, b) =>
+      a.metadata!.name! < b.metadata!.name! ? -1 : 1,
+    ));
+  }
+
+  /** Returns the keys of an object and of its workload. */
   named(object: Stored): Named {
     return { key: objectKey(object), workload: objectKey(workloadOf(this.present, object)) };
   }

@@ -42,7 +42,7 @@ const workloadsOf = (all: readonly { readonly workload: string }[]) =>
 
 const WEB = 'Deployment/default/web';
 
-it('reports what was created, written and deleted, and no rule for a plain Deployment', async () => {
+it('[WE1] reports what was created, written and deleted, and no rule for a plain Deployment', async () => {
   const user = new User();
   expect(await user.order({ ask: 'effects' })).toBeUndefined();
   const created = await user.does('kubectl create deploy web --image=nginx:1.27 --replicas=2');
@@ -77,7 +77,7 @@ it('reports what was created, written and deleted, and no rule for a plain Deplo
   expect(deleted.deleted.map(({ why }) => why)).toEqual(['deleted', 'owner']);
 });
 
-it('never has the value of a Secret', async () => {
+it('[WE1] never has the value of a Secret', async () => {
   const user = new User();
   await user.applies('{apiVersion: v1, kind: Secret, metadata: {name: db}, data: {word: b2xk}}', 1);
   const effects = await user.applies(
@@ -90,7 +90,7 @@ it('never has the value of a Secret', async () => {
   expect(JSON.stringify(effects)).not.toMatch(/b2xk|bmV3/);
 });
 
-it('names every user of a quota, and counts the missing Pods', async () => {
+it('[WE2] [WE3] names every user of a quota, and counts the missing Pods', async () => {
   const user = new User();
   await user.applies(`${pod('db')}\n---\n${pod('client')}`);
   await user.does('kubectl create quota team --hard=pods=4,services=5');
@@ -126,7 +126,7 @@ it('names every user of a quota, and counts the missing Pods', async () => {
   expect((await user.effects({ until: refused.at })).rulings).toEqual(refused.rulings);
 });
 
-it('has the same effects after a reload, a compaction and Undo, and changes no hash', async () => {
+it('[WE4] has the same effects after a reload, a compaction and Undo, and changes no hash', async () => {
   const user = new User();
   await user.does('kubectl label ns default pod-security.kubernetes.io/enforce=baseline', 1);
   const privileged = pod('tool', '', 'securityContext: {privileged: true}');
@@ -144,7 +144,7 @@ it('has the same effects after a reload, a compaction and Undo, and changes no h
   expect((await user.does('kubectl delete deploy web')).written).toEqual([]);
 });
 
-it('has the fields that Pod Security refuses or warns about', async () => {
+it('[WE2] has the fields that Pod Security refuses or warns about', async () => {
   const user = new User();
   await user.does('kubectl label ns default pod-security.kubernetes.io/warn=restricted', 1);
   const [warning] = (await user.applies(deployment('web', 1))).rulings;
@@ -243,7 +243,7 @@ it('compares each node with a selector or a toleration, including the winner', a
   });
 });
 
-it('puts a preemption before the replacement that has no room', async () => {
+it('[WE2] puts a preemption before the replacement that has no room', async () => {
   const user = new User();
   const workers = (await user.type('kubectl get nodes -o name')).output.match(/worker/g)!.length;
   await user.does('kubectl create priorityclass urgent --value=1000', 1);
@@ -272,7 +272,7 @@ it('puts a preemption before the replacement that has no room', async () => {
   expect((await user.rules()).blocking).toMatchObject([{ rule: 'room' }]);
 });
 
-it('has the Pods that a budget has counted when it refused a drain', async () => {
+it('[WE3] has the Pods that a budget has counted when it refused a drain', async () => {
   const user = new User();
   await user.applies(deployment('web', 2, 'nodeName: worker-1,'));
   await user.does('kubectl create pdb web --selector=app=web --min-available=2', 2);
@@ -370,4 +370,42 @@ it('reports a Helm release in place of its Secrets', async () => {
   const { release } = await user.does('helm uninstall shop');
   expect(release).toMatchObject({ did: 'uninstall', revision: 3 });
   expect(release!.members.toSorted()).toEqual(members);
+});
+
+it('[WE1] joins the requests that a drain or Helm sends after a wait', async () => {
+  const user = new User();
+  await user.type('helm create shop');
+  await user.does('helm install shop ./shop');
+  const { at } = await user.effects();
+  const path = '/api/v1/namespaces/default/secrets/sh.helm.release.v1.shop.v1';
+  const headers = { 'content-type': 'application/merge-patch+json' };
+  const patch = (to: string, continues: boolean) =>
+    user.transport.request(
+      Object.assign({ continues }, { method: 'PATCH' as const, path: to, headers, body: {} }),
+    );
+  await patch(path, false);
+  await patch('/api/v1/namespaces/default/services/shop', true);
+  await user.advance(20);
+  await patch(path, false);
+  expect(await user.effects()).toMatchObject({ targets: ['Service/default/shop'] });
+  expect((await user.effects()).at).toBeGreaterThan(at);
+
+  await user.applies(
+    pod('kept', 'nodeName: worker-2,').replace('name: kept', 'name: kept, labels: {a: b}'),
+  );
+  await user.does('kubectl create pdb kept --selector=a=b --min-available=1', 2);
+  await user.does(
+    'kubectl drain worker-2 --ignore-daemonsets --force --pod-selector=a=b --timeout=1s',
+    4,
+  );
+  const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'kept' } };
+  await user.transport.request({
+    method: 'POST',
+    path: '/api/v1/namespaces/default/pods/kept/eviction',
+    body,
+  });
+  expect(await user.effects()).toMatchObject({
+    targets: ['Node/worker-2', 'Pod/default/kept'],
+    rulings: [{ rule: 'budget', code: 429 }],
+  });
 });

@@ -5,7 +5,7 @@ import { sourceOf } from '../../simulated/sourceOf.ts';
 import { Diagnosis } from '../diagnosis/Diagnosis.ts';
 import type { WorkloadObject } from '../diagnosis/WorkloadSubject.ts';
 import { WorkloadSubject } from '../diagnosis/WorkloadSubject.ts';
-import { selectedActions, targetKey } from './actions.ts';
+import { isWrite, selectedActions, targetKey } from './actions.ts';
 import { blockingRulings } from './blocking.ts';
 import { changedRelease, isHelmRecord } from './helmReleases.ts';
 import type { ObjectChange } from './ObjectChange.ts';
@@ -41,6 +41,7 @@ function readActions(run: Run, objects: Snapshot, question: EffectsQuestion) {
   const targets = new Set<string>();
   const refusals = new Map<string, Ruling>();
   const decided = new Map<string, Ruling>();
+  let isPending = false;
   for (const action of actions) {
     const record = recordOf(run, objects, action, action === actions.at(-1));
     const dated = (ruling: Ruling): Ruling => ({ ...ruling, action: action[0]!.at });
@@ -52,9 +53,12 @@ function readActions(run: Run, objects: Snapshot, question: EffectsQuestion) {
     }
     for (const [key, ruling] of record.refusals) refusals.set(key, dated(ruling));
     for (const [key, ruling] of record.log.rulings) decided.set(key, dated(ruling));
+    const last = action.at(-1)!;
+    isPending = last.command.do === 'request' && isWrite(last) && record.awaits(last);
     if (record.path) decided.set('path', dated(record.path));
   }
   return {
+    isPending,
     times: actions.map((action) => action[0]!.at),
     changes: [...changes.values()].sort((a, b) => a.from - b.from),
     targets: [...targets].slice(0, LISTED_MAX),
@@ -66,7 +70,11 @@ function readActions(run: Run, objects: Snapshot, question: EffectsQuestion) {
 /** Handles `effects`. */
 export function effects(run: Run, question: EffectsQuestion): Effects | undefined {
   const objects = new Snapshot(run.cluster);
-  const { times, changes, targets, refusals, decided } = readActions(run, objects, question);
+  const { times, isPending, changes, targets, refusals, decided } = readActions(
+    run,
+    objects,
+    question,
+  );
   if (times[0] === undefined) return undefined;
   const touched = touchedObjects(objects, changes);
   const changed = [...touched.written, ...touched.created, ...touched.deleted];
@@ -87,5 +95,5 @@ export function effects(run: Run, question: EffectsQuestion): Effects | undefine
   ].slice(0, LISTED_MAX);
   const release = changedRelease(objects, changes);
   const facts = { at: times[0], targets, ...touched, rulings, ...(release && { release }) };
-  return { ...facts, subject: subjectOf(facts) };
+  return { ...facts, subject: subjectOf(facts), ...(isPending && { isPending }) };
 }

@@ -5,7 +5,8 @@ import { objectKey } from '../../read/StoredObjects.ts';
 import type { ObjectChange } from './ObjectChange.ts';
 import type { Snapshot } from './Snapshot.ts';
 
-const RECORD_NAME = 'sh.helm.release.v1.';
+/** The beginning of the names of Helm's Secrets. */
+export const RECORD_NAME = 'sh.helm.release.v1.';
 const MEMBERS_MAX = 200;
 /** These have many objects, and charts do not contain them. */
 const SKIPPED = new Set(['events', 'leases', 'endpointslices', 'controllerrevisions']);

@@ -26,9 +26,11 @@ export function candidatesOf({ pod, nodes, chosen }: Omit<Placing, 'subject'>): 
   const isMeant = (node: Node): boolean =>
     !node.spec?.taints?.some(({ key }) => key === CONTROL_PLANE) ||
     (pod.spec?.nodeSelector?.[CONTROL_PLANE] !== undefined && matchesNode(pod.spec, node));
-  const all = nodes.toSorted((a, b) => (objectKey(a) < objectKey(b) ? -1 : 1));
-  const meant = [...all.filter(isChosen), ...all.filter((one) => !isChosen(one) && isMeant(one))];
-  return meant.length > 0 ? meant : all;
+  const meant = [
+    ...nodes.filter(isChosen),
+    ...nodes.filter((one) => !isChosen(one) && isMeant(one)),
+  ];
+  return meant.length > 0 ? meant : nodes;
 }
 
 /** Returns the parts of a ruling that are alike for all rules about nodes, or undefined if all nodes pass. */
@@ -43,7 +45,9 @@ function judged<Facts extends { readonly passes: boolean }>(
   }));
   const refusing = all.find(({ passes }) => !passes);
   const nodes = all.slice(0, NODES_MAX);
-  if (refusing && !nodes.includes(refusing)) nodes[NODES_MAX - 1] = refusing;
+  // The list shows both verdicts if there are both.
+  const other = all.find(({ passes }) => passes !== all[0]!.passes);
+  if (other && !nodes.includes(other)) nodes[NODES_MAX - 1] = other;
   const isPlaced = placing.chosen.size > 0;
   const place = ((isPlaced ? undefined : refusing) ?? all[0])?.node ?? '';
   const outcome = isPlaced ? ('chosen' as const) : ('refused' as const);

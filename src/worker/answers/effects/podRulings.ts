@@ -1,4 +1,3 @@
-import type { Node } from '../../../engine/api/core/node/fields.ts';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
@@ -29,7 +28,7 @@ export function placedRulings(objects: Snapshot, pods: readonly Pod[]): readonly
   const placing = {
     pod,
     subject: { ...objects.named(pod as Stored), count: pods.length, attempt: 'schedule' as const },
-    nodes: objects.list('nodes') as readonly Node[],
+    nodes: objects.nodes(),
     chosen: new Set(pods.map(({ spec }) => spec?.nodeName ?? '')),
   };
   return [selectorRuling(placing), taintRuling(placing)].filter((ruling) => ruling !== undefined);

@@ -1,4 +1,3 @@
-import type { Node } from '../../../engine/api/core/node/fields.ts';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { PodInfo } from '../../../engine/scheduler/framework/PodInfo.ts';
 import type { Scheduler } from '../../../engine/scheduler/Scheduler.ts';
@@ -101,7 +100,7 @@ export function unschedulableRulings(objects: Snapshot, pods: readonly Pod[]): r
   const placing = {
     pod,
     subject,
-    nodes: objects.list('nodes') as Node[],
+    nodes: objects.nodes(),
     chosen: new Set<string>(),
   };
   const meant = new Set(candidatesOf(placing).map((node) => node.metadata?.name));
@@ -116,12 +115,16 @@ export function unschedulableRulings(objects: Snapshot, pods: readonly Pod[]): r
   const selector = by('NodeAffinity').length > 0 ? selectorRuling(placing) : undefined;
   const taint = by('TaintToleration').length > 0 ? taintRuling(placing) : undefined;
   const drawn = ['NodeResourcesFit', 'NodeAffinity', 'TaintToleration'];
-  const known = [room, selector, taint].filter((ruling) => ruling !== undefined);
+  // A selector that some node matches is not the reason by itself.
+  const isMet = selector?.found.nodes.some(({ passes }) => passes) === true;
+  const known = (isMet ? [room, taint, selector] : [selector, room, taint]).filter(
+    (ruling) => ruling !== undefined,
+  );
   const other = otherRefusal(subject, { code: 0, reason: 'FailedScheduling' }, message);
   // The filters that are not drawn come later, except for the one that skips cordoned nodes.
   const isNearer = ({ plugin }: (typeof verdicts)[number]): boolean =>
     plugin !== 'NodeUnschedulable' && !drawn.includes(plugin);
-  if (verdicts.some(isNearer)) return [other, ...known];
+  if (verdicts.some(isNearer) || (isMet && !shortage && !taint)) return [other, ...known];
   // A shortage that has ended since the last attempt blocks nothing.
   return known.length > 0 || shortage ? known : [other];
 }

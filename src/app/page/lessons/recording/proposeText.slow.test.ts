@@ -2,9 +2,6 @@ import { readFileSync } from 'node:fs';
 import i18next from 'i18next';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
-import type { KubeRequest } from '../../../../kubectl/client/Transport.ts';
-import { runCommand } from '../../../../lessons/runCommand.ts';
-import { startConfig } from '../../../../lessons/startConfig.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { loadStoryTexts } from '../../../../testing/Viewer.ts';
@@ -14,6 +11,7 @@ import { showClaim } from '../../../base/stores/sceneStore.ts';
 import { drawJourney } from '../../../views/application/request/requestStore.ts';
 import { stopBeats } from '../../../views/application/request/stopBeats.ts';
 import { proposeText } from './proposeText.ts';
+import { keysInFocus, withSubject } from './withSubject.ts';
 
 vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 vi.setConfig({ testTimeout: 120_000 });
@@ -27,10 +25,9 @@ class Teacher {
   readonly #scripts: NotedScript[] = [];
   #previous: Parameters<typeof proposeText>[0] | undefined;
 
-  static async start(): Promise<Teacher> {
+  static start(): Teacher {
     const teacher = new Teacher();
-    const config = startConfig({ cluster: 'default', seed: 1 });
-    await teacher.world.order({ ask: 'start', config, paused: true });
+    teacher.world.boot({ cluster: 'default', seed: 1 });
     useCluster.setState({ epoch: -1 });
     return teacher;
   }
@@ -38,12 +35,8 @@ class Teacher {
   /** As in the page, the requests of a line are one action. */
   async type(text: string, seconds = 20): Promise<void> {
     const { world } = this;
-    const { now: from, order, files } = world;
-    let calls = 0;
-    const request = (one: KubeRequest) =>
-      world.transport.request(Object.assign({ continues: calls++ > 0 }, one));
-    const transport = { ...world.transport, request };
-    await runCommand(text, { order, files, transport }, new AbortController().signal);
+    const from = world.now;
+    await world.type(text);
     this.#scripts.push({
       is: 'line',
       text,
@@ -77,6 +70,12 @@ class Teacher {
     drawJourney(journey, beats.length - 1);
     showClaim({ owner: 'request', scene: { kind: 'path', beats }, beat: beats.length - 1 });
     return { ...DIAGRAM, stop: beats.length };
+  }
+
+  /** Returns the picture of a slide that would be added now. */
+  picture(shown: Record<string, unknown>) {
+    const { order, now: at } = this.world;
+    return withSubject(shown, { at, others: [this.#previous?.at ?? 0] }, order);
   }
 
   /** Returns the texts of a slide in both languages, without measured percentages. */
@@ -152,7 +151,7 @@ spec:
 `;
 
 it('is about configuration: its sources, an update, and a file against a variable', async () => {
-  const teacher = await Teacher.start();
+  const teacher = Teacher.start();
   await teacher.apply(CONFIGURED);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
     "Creating StatefulSet app and 2 other objects | StatefulSet app uses ConfigMap settings as environment variables and as files in /config. StatefulSet app gets environment variables from Secret db.
@@ -171,7 +170,7 @@ it('is about configuration: its sources, an update, and a file against a variabl
 });
 
 it('is about the Pod that fails a probe or terminates, and not about side effects', async () => {
-  const teacher = await Teacher.start();
+  const teacher = Teacher.start();
   const probed = `image: busybox, command: [sh, -c, 'touch /tmp/ready /tmp/alive; sleep 9999'],
     readinessProbe: { exec: { command: [cat, /tmp/ready] }, periodSeconds: 2 },
     livenessProbe: { exec: { command: [cat, /tmp/alive] }, periodSeconds: 2 }`;
@@ -205,7 +204,7 @@ it('is about the Pod that fails a probe or terminates, and not about side effect
 });
 
 it('is about the rule that routes a request, and the policy that blocks it', async () => {
-  const teacher = await Teacher.start();
+  const teacher = Teacher.start();
   await teacher.apply(await teacher.world.template('ingress'), 90);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
     "Creating Ingress shop and 11 other objects | Requests for shop.example.com/ go to Service front. Requests for shop.example.com/cart go to Service cart.
@@ -235,7 +234,7 @@ it('is about the rule that routes a request, and the policy that blocks it', asy
 });
 
 it('is about permissions and rejections, also long after the response', async () => {
-  const teacher = await Teacher.start();
+  const teacher = Teacher.start();
   expect(await teacher.slide({ ...DIAGRAM, show: 'access' })).toMatchInlineSnapshot(`
     "Who is allowed to make this API request? |
     이 작업은 누가 할 수 있을까요? |"
@@ -258,7 +257,7 @@ it('is about permissions and rejections, also long after the response', async ()
 });
 
 it('is about resources, OOMKilled and a Job, although an earlier Pod is still selected', async () => {
-  const teacher = await Teacher.start();
+  const teacher = Teacher.start();
   const selected = { ...DIAGRAM, select: 'Pod/default/modest' };
   await teacher.apply(
     pod('modest', 'image: nginx, resources: { requests: { cpu: 250m }, limits: { cpu: 1 } }'),
@@ -285,7 +284,7 @@ it('is about resources, OOMKilled and a Job, although an earlier Pod is still se
 });
 
 it('is about the replicas of an autoscaler under load, and not about response times', async () => {
-  const teacher = await Teacher.start();
+  const teacher = Teacher.start();
   await teacher.apply(await teacher.world.template('autoscaling'), 1);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
     "Creating HorizontalPodAutoscaler php-apache and 5 other objects | The HPA keeps Deployment php-apache between 1 and 10 replicas. Deployment php-apache has no ready Pods.
@@ -306,7 +305,7 @@ it('is about the replicas of an autoscaler under load, and not about response ti
 });
 
 it('names everyday changes by what they do', async () => {
-  const teacher = await Teacher.start();
+  const teacher = Teacher.start();
   const texts = [];
   for (const line of [
     'create deploy web --image=nginx:1.27',
@@ -342,14 +341,14 @@ it('names everyday changes by what they do', async () => {
     Deployment web 롤백 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
     Restarting Deployment web | Deployment web has 3 of 3 Pods ready.
     Deployment web 재시작 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
-    Draining Node worker-1 | The status of Node worker-1 is Ready,SchedulingDisabled.
-    Node worker-1 드레인 | Node worker-1의 상태는 Ready,SchedulingDisabled입니다.
+    Draining Node worker-1 | 1 Pod was evicted. The status of Node worker-1 is Ready,SchedulingDisabled.
+    Node worker-1 드레인 | Pod 1개가 축출되었습니다. Node worker-1의 상태는 Ready,SchedulingDisabled입니다.
     Uncordoning Node worker-1 | The status of Node worker-1 is Ready.
     Node worker-1의 스케줄링 재개 | Node worker-1의 상태는 Ready입니다.
-    Changing the taints of Node worker-1 | The status of Node worker-1 is Ready.
-    Node worker-1의 테인트 변경 | Node worker-1의 상태는 Ready입니다.
-    Changing the labels of Node worker-1 | The status of Node worker-1 is Ready.
-    Node worker-1의 레이블 변경 | Node worker-1의 상태는 Ready입니다.
+    Changing the taints of Node worker-1 | In Node worker-1, taints is now gpu:NoSchedule. The status of Node worker-1 is Ready.
+    Node worker-1의 테인트 변경 | Node worker-1의 taints 값은 이제 gpu:NoSchedule입니다. Node worker-1의 상태는 Ready입니다.
+    Changing the labels of Node worker-1 | In Node worker-1, disk is now ssd. The status of Node worker-1 is Ready.
+    Node worker-1의 레이블 변경 | Node worker-1의 disk 값은 이제 ssd입니다. Node worker-1의 상태는 Ready입니다.
     Running kubectl auth can-i list pods |
     kubectl auth can-i list pods 실행 |
     Creating Secret a |
@@ -360,14 +359,14 @@ it('names everyday changes by what they do', async () => {
 });
 
 it('takes the caption of what the teacher has opened', async () => {
-  const teacher = await Teacher.start();
+  const teacher = Teacher.start();
   expect(await teacher.slide(MAP)).toBe('The cluster and its nodes |\n클러스터와 노드 |');
   showClaim({ owner: 'problem', beat: 0, note: { text: '**`web` has no Pods.** Fix **this**.' } });
   expect(await teacher.slide()).toContain('web has no Pods. | Fix this.');
 });
 
 it('agrees with its title while a change or a view is unfinished', async () => {
-  const teacher = await Teacher.start();
+  const teacher = Teacher.start();
   await teacher.type(
     'kubectl create deploy web --image=nginx; kubectl scale deploy web --replicas=3',
   );
@@ -391,4 +390,179 @@ it('agrees with its title while a change or a view is unfinished', async () => {
   expect(await teacher.slide()).toContain(
     'Deleting Deployment web | The API server has not responded yet.',
   );
+});
+
+const workload = (kind: string, name: string, spec: string, container = ''): string => `---
+apiVersion: apps/v1
+kind: ${kind}
+metadata: { name: ${name} }
+spec:
+  ${spec}
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec: { containers: [{ name: main, image: nginx, ${container} }] }
+`;
+
+it('is about the Pod that preempts, and not about the replacement of its victim', async () => {
+  const teacher = Teacher.start();
+  await teacher.type('kubectl create priorityclass urgent --value=1000', 1);
+  await teacher.apply(
+    workload('Deployment', 'batch', 'replicas: 3', 'resources: { requests: { cpu: 3 } }'),
+  );
+  await teacher.slide(MAP);
+  const pay = pod('pay', 'image: nginx, resources: { requests: { cpu: 2 } }');
+  await teacher.apply(pay.replace('spec: {', 'spec: { priorityClassName: urgent,'), 8);
+  const shown = { ...MAP, hop: 'failure' };
+  expect(await teacher.picture(shown)).toEqual(MAP);
+  expect(await teacher.slide(shown)).toMatchInlineSnapshot(`
+    "Creating Pod pay | Pod pay (priority 1000) preempted Pod batch-576b6b675b-mdf97 (priority 0) on Node worker-3. The status of Pod pay is Running.
+    Pod pay 생성 | 우선순위가 1000인 Pod pay가 Node worker-3에서 우선순위가 0인 Pod batch-576b6b675b-mdf97을 선점했습니다. Pod pay의 상태는 Running입니다."
+  `);
+  await teacher.type('kubectl scale deploy batch --replicas=4', 1);
+  expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
+    "Scaling Deployment batch to 4 replicas | 2 Pods of Deployment batch cannot be scheduled. The request is cpu=3, and the closest fit, Node worker-3, is 1.1 short.
+    Deployment batch의 레플리카를 4개로 조정 | Deployment batch의 Pod 2개를 배치할 노드가 없습니다. 요청은 cpu=3인데 여유가 가장 많은 Node worker-3에도 1.1이 부족합니다."
+  `);
+});
+
+it('names the other users of a quota, and keeps them in the picture', async () => {
+  const teacher = Teacher.start();
+  await teacher.type(
+    'kubectl create ns other; kubectl create deploy far -n other --image=nginx',
+    1,
+  );
+  await teacher.apply(pod('db', 'image: nginx') + pod('client', 'image: nginx'));
+  await teacher.type('kubectl create quota team --hard=pods=4', 2);
+  expect(await teacher.slide()).toMatchInlineSnapshot(`
+    "Creating ResourceQuota team | ResourceQuota team allows pods=4, with 2 in use.
+    ResourceQuota team 생성 | ResourceQuota team의 한도는 pods=4이고 사용량은 2입니다."
+  `);
+  await teacher.type('kubectl create deploy shop --image=nginx --replicas=5');
+  const kept = [...(await keysInFocus(await teacher.picture(DIAGRAM), teacher.world.order))];
+  expect(kept).toEqual(
+    expect.arrayContaining(['Deployment/default/shop', 'Pod/default/db', 'Pod/default/client']),
+  );
+  expect(kept).not.toContain('Deployment/other/far');
+  showClaim({ owner: 'problem', beat: 0, note: { text: '**The quota allows 4 Pods.**' } });
+  expect(await teacher.slide()).toMatchInlineSnapshot(`
+    "Creating Deployment shop | 3 Pods of Deployment shop could not be created. ResourceQuota team allows 4 Pods, with 2 taken by Pod db and Pod client.
+    Deployment shop 생성 | Deployment shop의 Pod 3개를 생성하지 못했습니다. ResourceQuota team은 Pod를 4개까지 허용하며, 그중 2개는 Pod db, Pod client가 쓰고 있습니다."
+  `);
+});
+
+it('names a Helm release, its revision and what changed', async () => {
+  const teacher = Teacher.start();
+  await teacher.type('helm create shop', 0);
+  const texts = [];
+  for (const line of [
+    'install shop ./shop --set image.tag=1.27',
+    'upgrade shop ./shop --set image.tag=1.28',
+    'upgrade shop ./shop --set image.tag=1.28',
+    'rollback shop 1',
+    'uninstall shop',
+  ]) {
+    await teacher.type(`helm ${line}`);
+    texts.push(await teacher.slide());
+  }
+  expect(texts.join('\n')).toMatchInlineSnapshot(`
+    "Installing Helm release shop | Helm created Service shop and Deployment shop.
+    Helm 릴리스 shop 설치 | Helm이 Service shop, Deployment shop을 생성했습니다.
+    Upgrading Helm release shop to revision 2 | In Deployment shop, image changed from nginx:1.27 to nginx:1.28.
+    Helm 릴리스 shop을 리비전 2로 업그레이드 | Deployment shop의 image 값이 nginx:1.27에서 nginx:1.28로 바뀌었습니다.
+    Upgrading Helm release shop to revision 3 | None of its objects changed.
+    Helm 릴리스 shop을 리비전 3으로 업그레이드 | 릴리스의 오브젝트는 바뀌지 않았습니다.
+    Rolling back Helm release shop, as revision 4 | In Deployment shop, image changed from nginx:1.28 to nginx:1.27.
+    Helm 릴리스 shop 롤백(리비전 4) | Deployment shop의 image 값이 nginx:1.28에서 nginx:1.27로 바뀌었습니다.
+    Uninstalling Helm release shop | Helm deleted Deployment shop and Service shop.
+    Helm 릴리스 shop 삭제 | Helm이 Deployment shop, Service shop을 삭제했습니다."
+  `);
+});
+
+it('is about a StatefulSet, headless DNS, a DaemonSet, a blocked drain and Pod Security', async () => {
+  const teacher = Teacher.start();
+  await teacher.type('kubectl run client --image=busybox -- sleep 9999', 1);
+  await teacher.apply(workload('StatefulSet', 'db', 'replicas: 3\n  serviceName: db'), 40);
+  const texts = [await teacher.slide()];
+  await teacher.apply(workload('DaemonSet', 'agent', ''));
+  texts.push(await teacher.slide(MAP));
+  for (const line of [
+    'expose pod db-0 --name=db --selector=app=db --port=80 --cluster-ip=None',
+    'exec client -- nslookup db.default.svc.cluster.local',
+    'delete pod db-1',
+    'create pdb db --selector=app=db --min-available=3',
+    'drain worker-1 --ignore-daemonsets --pod-selector=app=db --timeout=12s',
+    'label ns default pod-security.kubernetes.io/enforce=baseline',
+    'run tool --image=nginx --privileged',
+    'label ns default pod-security.kubernetes.io/enforce=restricted --overwrite',
+    'create deploy web --image=nginx --replicas=2',
+  ]) {
+    await teacher.type(`kubectl ${line}`, 10);
+    texts.push(await teacher.slide());
+  }
+  expect(texts.join('\n')).toMatchInlineSnapshot(`
+    "Creating StatefulSet db | StatefulSet db created the Pods db-0 to db-2. StatefulSet db has 3 of 3 Pods ready.
+    StatefulSet db 생성 | StatefulSet db가 db-0부터 db-2까지 Pod를 만들었습니다. StatefulSet db의 Pod 3개 중 3개가 준비되었습니다.
+    Creating DaemonSet agent | DaemonSet agent has a ready Pod on 3 of 3 eligible nodes.
+    DaemonSet agent 생성 | DaemonSet agent의 Pod가 대상 노드 3개 중 3개에서 준비되었습니다.
+    Creating Service db | Service db is headless, so its name resolves to the addresses of its 3 Pods. Service db selects 3 ready Pods.
+    Service db 생성 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
+    Running nslookup db.default.svc.cluster.local in Pod client | The status of Pod client is Running.
+    Pod client에서 nslookup db.default.svc.cluster.local 실행 | Pod client의 상태는 Running입니다.
+    Deleting Pod db-1 | StatefulSet db created a new Pod with the same name. The status of Pod db-1 is Running.
+    Pod db-1 삭제 | StatefulSet db가 같은 이름으로 새 Pod를 만들었습니다. Pod db-1의 상태는 Running입니다.
+    Creating PodDisruptionBudget db | PodDisruptionBudget db requires 3 ready Pods and has 3.
+    PodDisruptionBudget db 생성 | PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다.
+    Draining Node worker-1 | Pod db-0 could not be evicted. PodDisruptionBudget db requires 3 ready Pods and has 3.
+    Node worker-1 드레인 | Pod db-0을 축출하지 못했습니다. PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다.
+    Changing the labels of Namespace default | Namespace default enforces the Pod Security level baseline. In Namespace default, pod-security.kubernetes.io/enforce is now baseline.
+    Namespace default의 레이블 변경 | Namespace default에 Pod Security baseline 수준이 적용됩니다. Namespace default의 pod-security.kubernetes.io/enforce 값은 이제 baseline입니다.
+    Trying to create Pod tool | Pod tool could not be created. The Pod Security level baseline forbids privileged: true.
+    Pod tool 생성 시도 | Pod tool을 생성하지 못했습니다. Pod Security baseline 수준은 privileged: true 설정을 금지합니다.
+    Changing the labels of Namespace default | The API server warned about Pod client. The Pod Security level restricted requires allowPrivilegeEscalation: false. There are 3 more violations. Namespace default enforces the Pod Security level restricted.
+    Namespace default의 레이블 변경 | API 서버가 Pod client에 대해 경고했습니다. Pod Security restricted 수준에는 allowPrivilegeEscalation: false 설정이 필요합니다. 위반이 3건 더 있습니다. Namespace default에 Pod Security restricted 수준이 적용됩니다.
+    Creating Deployment web | 2 Pods of Deployment web could not be created. The Pod Security level restricted requires allowPrivilegeEscalation: false. There are 3 more violations.
+    Deployment web 생성 | Deployment web의 Pod 2개를 생성하지 못했습니다. Pod Security restricted 수준에는 allowPrivilegeEscalation: false 설정이 필요합니다. 위반이 3건 더 있습니다."
+  `);
+});
+
+it('is about the LimitRange, the selector or the taint that has decided', async () => {
+  const teacher = Teacher.start();
+  const limits = '[{ type: Container, max: { memory: 512Mi }, defaultRequest: { memory: 64Mi } }]';
+  await teacher.apply(
+    `{ apiVersion: v1, kind: LimitRange, metadata: { name: sizes }, spec: { limits: ${limits} } }`,
+    1,
+  );
+  await teacher.type(
+    'kubectl label node worker-2 disk=ssd; kubectl taint node worker-1 gpu:NoSchedule',
+    1,
+  );
+  const sized = (name: string, memory: string, spec = '') =>
+    pod(name, `image: nginx, resources: { limits: { memory: ${memory} } }`).replace(
+      'spec: {',
+      `spec: { ${spec}`,
+    );
+  const texts = [];
+  for (const manifest of [
+    sized('big', '1Gi'),
+    pod('app', 'image: nginx'),
+    sized('fast', '64Mi', 'nodeSelector: { disk: ssd },'),
+    sized('lost', '64Mi', 'nodeSelector: { disk: tape },'),
+    sized('plain', '64Mi'),
+  ]) {
+    await teacher.apply(manifest, 8);
+    texts.push(await teacher.slide(MAP));
+  }
+  expect(texts.join('\n')).toMatchInlineSnapshot(`
+    "Trying to create Pod big | Pod big could not be created. limits.memory is 1Gi, but LimitRange sizes allows at most 512Mi.
+    Pod big 생성 시도 | Pod big를 생성하지 못했습니다. limits.memory 값은 1Gi인데 LimitRange sizes의 최댓값은 512Mi입니다.
+    Creating Pod app | LimitRange sizes filled in limits.memory=512Mi, requests.memory=64Mi for Pod app. Pod app requests memory=64Mi and is limited to memory=512Mi.
+    Pod app 생성 | LimitRange sizes가 Pod app에 기본값 limits.memory=512Mi, requests.memory=64Mi를 넣었습니다. Pod app의 리소스 요청은 memory=64Mi, 한도는 memory=512Mi입니다.
+    Creating Pod fast | The scheduler placed Pod fast on Node worker-2, matching disk=ssd. Pod fast requests memory=64Mi and is limited to memory=64Mi.
+    Pod fast 생성 | 스케줄러가 Pod fast를 disk=ssd 조건에 맞는 Node worker-2에 배치했습니다. Pod fast의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다.
+    Creating Pod lost | Pod lost cannot be scheduled. No worker node matches disk=tape.
+    Pod lost 생성 | Pod lost를 배치할 노드가 없습니다. disk=tape 조건에 맞는 워커 노드가 없습니다.
+    Creating Pod plain | Pod plain does not tolerate the taint gpu:NoSchedule of Node worker-1. Pod plain requests memory=64Mi and is limited to memory=64Mi.
+    Pod plain 생성 | Pod plain에는 Node worker-1의 테인트 gpu:NoSchedule에 맞는 톨러레이션이 없습니다. Pod plain의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다."
+  `);
 });

@@ -12,9 +12,10 @@ import { useRestingCaption } from '../../../base/stores/restingCaption.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { hopSentence } from '../../../base/stores/useSay.ts';
 import { useRequest } from '../../../views/application/request/requestStore.ts';
+import { describeDecisive, describeResult } from './proposal/describeAction.ts';
 import type { Details } from './proposal/describeObjects.ts';
 import { describeObjects } from './proposal/describeObjects.ts';
-import { describeAutoscaling, describeNewUses } from './proposal/describeRelations.ts';
+import { describeAutoscaling } from './proposal/describeRelations.ts';
 import { nameAction, nameObjects } from './proposal/nameAction.ts';
 import type { Action, ActionSources } from './proposal/readAction.ts';
 import { readAction } from './proposal/readAction.ts';
@@ -70,10 +71,13 @@ function readCaptions({ stop, hop }: Moment['picture']) {
   // These appear by themselves, and stay while the teacher does other things.
   const isBackground = owner === 'load' || owner === 'rollout';
   const playback = usePlayback.getState();
-  const drawn = hop ? captionHop(playback) : undefined;
+  // Only a hop at which the teacher has paused is the subject. Any other is merely the latest.
+  const isChosen = hop && hop !== 'failure' && !playback.playing;
+  const drawn = isChosen ? captionHop(playback) : undefined;
   return {
     opened: isBackground ? '' : claimed,
     background: isBackground ? claimed : '',
+    isProblem: owner === 'problem',
     resting: useRestingCaption.getState(),
     hop: drawn ? hopSentence(drawn, playback.grouped) : '',
     url: finished && finished.host + finished.path,
@@ -81,13 +85,14 @@ function readCaptions({ stop, hop }: Moment['picture']) {
 }
 
 async function readDetails(order: SendOrder): Promise<Details> {
-  const [{ facts }, { objects }] = await Promise.all([
+  const [{ facts }, { objects }, { standing }] = await Promise.all([
     order({ ask: 'application', open: [], known: 0 }),
     order({ ask: 'scene', kinds: readCluster().large ? [] : ['Pod'] }),
+    order({ ask: 'rulesInForce' }),
   ]);
   const keyOf = ({ metadata }: Pod): string => `Pod/${metadata?.namespace}/${metadata?.name}`;
   const pods = new Map((objects as readonly Pod[]).map((pod) => [keyOf(pod), pod]));
-  return { application: facts ?? { namespaces: [], calls: [] }, pods };
+  return { application: facts ?? { namespaces: [], calls: [] }, standing, pods };
 }
 
 interface Situation {
@@ -136,20 +141,13 @@ function aboutSelection({
     return { title, text: captions.resting || describeObjects([inside], details) };
   }
   if (view !== 'application' || typeof select !== 'string' || stop) return undefined;
-  if (action?.isPending && action.keys.includes(select)) return undefined;
+  const isUnsettled = action?.effects?.isPending || (action?.isNew && describeDecisive(action));
+  if (isUnsettled && action?.keys.includes(select)) return undefined;
   if (action && select === previous?.picture['select']) return undefined;
   return {
     title: actionOn(select) || nameObjects([select]),
     text: captions.opened || describeObjects([select], details),
   };
-}
-
-function describeRejection({ code, message }: NonNullable<Action['rejection']>): string {
-  const user = /User "([^"]+)" cannot/.exec(message)?.[1];
-  if (user) return translate('proposal:rejected.user', literals({ user, code }));
-  if (message.includes('exceeded quota')) return translate('proposal:rejected.quota', { code });
-  if (message.includes('disruption budget')) return translate('proposal:rejected.budget', { code });
-  return translate(code === 422 ? 'proposal:rejected.invalid' : 'proposal:rejected', { code });
 }
 
 /** Returns a title that the audience can see even if the teacher never edits it. */
@@ -160,21 +158,15 @@ function nameView({ view }: Moment['picture']): string {
 }
 
 function aboutAction({ picture, captions, action, details }: Situation): Texts {
-  const { opened, background, hop } = captions;
-  if (opened) return splitCaption(opened);
+  const { opened, background, hop, isProblem } = captions;
+  const decisive = action ? describeDecisive(action) : '';
+  // A problem's caption stays while the teacher goes on, and does not say what a command did.
+  if (opened && !(isProblem && action?.isNew && decisive)) return splitCaption(opened);
   const title = (action && nameAction(action)) || nameView(picture);
-  if (action?.rejection) return { title, text: describeRejection(action.rejection) };
+  if (decisive) return { title, text: decisive };
   const drawn = picture['kind'] === 'scene' ? background : hop;
-  if (action?.isPending) return { title, text: drawn || translate('proposal:pending') };
-  const isLoad = action?.what === 'load' || action?.what === 'stopLoad';
-  const result = isLoad
-    ? describeAutoscaling(details.application)
-    : describeObjects(
-        action?.keys ?? [],
-        details,
-        action && describeNewUses(action, details.application),
-      );
-  return { title, text: drawn || result || background };
+  if (action?.effects?.isPending) return { title, text: drawn || translate('proposal:pending') };
+  return { title, text: drawn || (action && describeResult(action, details)) || background };
 }
 
 /**

@@ -1,8 +1,6 @@
 import type { Application } from '../../../../protocol/application.ts';
+import type { Effects } from '../../../../protocol/effects.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
-import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
-import { kindNameOf } from '../../../base/story/objectKey.ts';
 import {
   connectedKeys,
   focusedApplication,
@@ -21,24 +19,24 @@ interface Moments {
 
 /** So many workloads are large enough side by side, and are often there to be compared. */
 const FEW_WORKLOADS = 2;
-const ACTIONS_MAX = 20;
 /** Objects whose point is a small part of a workload's drawing, so that even one more workload distracts from them. */
 const DETAIL =
   /^(?:ConfigMap|Secret|PersistentVolumeClaim|HorizontalPodAutoscaler|ReplicaSet|CronJob|StatefulSet)\//;
 
-/** Returns the objects of the latest actions that no slide separates, and when those began. */
+/** Returns what the latest actions have done that no slide separates, and when those began. */
 async function readTouched({ others, at }: Moments, order: SendOrder) {
-  const targets: string[][] = [];
-  let hasLoad = false;
-  let from = at + 1;
-  for (let count = 0; count < ACTIONS_MAX; count++) {
-    const action = await order({ ask: 'actionBefore', at: from - 1 });
-    if (!action || (count > 0 && others.some((other) => other > action.at && other <= from))) break;
-    targets.push(action.targets.map((target) => keyOfRow(kindNameOf(target.resource), target)));
-    hasLoad ||= action.what === 'load';
-    from = action.at;
-  }
-  return { keys: targets.flat(), latest: targets[0] ?? [], from, hasLoad };
+  const last = await order({ ask: 'effects', until: at });
+  const since = Math.max(0, ...others.filter((other) => other <= (last?.at ?? 0)));
+  const [all, { commands }] = await Promise.all([
+    order({ ask: 'effects', since, until: at }),
+    order({ ask: 'input' }),
+  ]);
+  const { at: from = at, targets = [] } = all ?? {};
+  const subject = [last, all].flatMap((effects) => effects?.subject ?? []);
+  const hasLoad = commands.some(
+    (one) => one.at >= from && one.at <= at && one.command.do === 'load',
+  );
+  return { targets, subject, last, from, hasLoad };
 }
 
 type Touched = Awaited<ReturnType<typeof readTouched>>;
@@ -69,34 +67,46 @@ function stopKeys({ stop }: Picture): readonly string[] {
 }
 
 /** Points a diagram at the Service or CronJob that the teacher has just worked on, as selecting it would. */
-function withLight(picture: Picture, { keys, latest }: Touched): Picture {
+function withLight(picture: Picture, { targets, last }: Touched): Picture {
+  const latest = last?.targets ?? [];
   const [subject = ''] = latest;
   // A CronJob's picture has no room for anything else.
   const isSubject = subject.startsWith('CronJob/')
-    ? keys.every((key) => key === subject)
+    ? targets.every((key) => key === subject)
     : subject.startsWith('Service/') && latest.length === 1;
   return isSubject && !picture['select'] && !picture['stop']
     ? { ...picture, light: [subject] }
     : picture;
 }
 
+/** Drops a failed step that is only a side effect, or that a rule in the picture explains better. */
+function withoutSideEffect(picture: Picture, last: Effects | undefined): Picture {
+  const { hop, ...still } = picture;
+  const isRuled = last?.rulings.some(({ rule }) => rule !== 'other');
+  return isRuled && (hop === 'failure' || hop === 'event') ? still : picture;
+}
+
 /** Points a picture at some nodes, and at the PodDisruptionBudget that blocks a drain. */
-async function withNodes(picture: Picture, nodes: readonly string[], order: SendOrder) {
-  const problems = await order({ ask: 'followedProblems' });
-  const onNodes = [...readCluster().pods.values()]
-    .filter(({ node }) => nodes.includes(`Node/${node}`))
-    .map((pod) => keyOfRow('Pod', pod));
-  const blocked = (problems === 'unexamined' ? [] : problems).filter(
-    ({ id, pods }) => id === 'budget-blocks-drain' && pods.some((key) => onNodes.includes(key)),
+async function withNodes(
+  picture: Picture,
+  nodes: readonly string[],
+  last: Effects | undefined,
+  order: SendOrder,
+) {
+  const { blocking } = await order({ ask: 'rulesInForce' });
+  const blocked = [...(last?.rulings ?? []), ...blocking].filter(
+    (one) => one.rule === 'budget' && nodes.includes(one.found.node),
   );
   if (!picture['view'])
     return {
-      ...(blocked[0] && { select: blocked[0].object }),
+      ...(blocked[0] && { select: blocked[0].source }),
       ...picture,
-      light: [...new Set(nodes)],
+      light: nodes,
     };
   // Anything else that happens to a node can affect every workload.
-  return blocked.length > 0 ? { ...picture, focus: blocked.map(({ at }) => at) } : picture;
+  return blocked.length > 0
+    ? { ...picture, focus: [...new Set(blocked.map(({ place }) => place))] }
+    : picture;
 }
 
 /** Returns the keys of the objects that a picture's `focus` keeps, or none if it leaves nothing out. */
@@ -126,9 +136,10 @@ export async function withSubject(
   const isDiagram = view === 'application' && !show && !inside && !focus;
   if (!isMap && !isDiagram) return picture;
   const touched = await readTouched(moments, order);
-  const nodes = touched.keys.filter((key) => key.startsWith('Node/'));
-  if (nodes.length > 0) return withNodes(picture, nodes, order);
-  const lit = isDiagram && !touched.hasLoad ? withLight(picture, touched) : picture;
+  const still = withoutSideEffect(picture, touched.last);
+  const nodes = touched.targets.filter((key) => key.startsWith('Node/'));
+  if (nodes.length > 0) return withNodes(still, nodes, touched.last, order);
+  const lit = isDiagram && !touched.hasLoad ? withLight(still, touched) : still;
   return withFocus(lit, touched, order);
 }
 
@@ -140,14 +151,16 @@ async function withFocus(picture: Picture, touched: Touched, order: SendOrder): 
   if (!all) return picture;
   const named = [
     ...selectedKeys(picture),
-    ...touched.keys,
+    ...touched.subject,
     ...stopKeys(picture),
     ...(touched.hasLoad ? useLoad.getState().flows.map(({ via }) => via) : []),
   ];
   const keys = fewest(all, [...named, ...callEnds(all, named, touched.from)]);
   const { facts, omitted } = focusedApplication(all, keys);
   const workloads = facts.namespaces.flatMap((one) => one.workloads);
-  const isAboutDetail = isDiagram && workloads.length > 0 && named.some((key) => DETAIL.test(key));
+  const aimedAt = [...selectedKeys(picture), ...touched.targets];
+  const isAboutDetail =
+    isDiagram && workloads.length > 0 && aimedAt.some((key) => DETAIL.test(key));
   const isCrowded = isAboutDetail || omitted.length + workloads.length > FEW_WORKLOADS;
   if (omitted.length === 0 || !isCrowded) return picture;
   if (namespace && facts.namespaces.every(({ name }) => name !== namespace)) return picture;

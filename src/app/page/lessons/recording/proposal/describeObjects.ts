@@ -1,6 +1,7 @@
 import i18next from 'i18next';
 import type { Pod } from '../../../../../engine/api/core/pod/fields.ts';
 import type { Application } from '../../../../../protocol/application.ts';
+import type { StandingRule } from '../../../../../protocol/effects.ts';
 import { hasLabels } from '../../../../../engine/api/helpers/labelSelector.ts';
 import { josa } from '../../../../../protocol/josa.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
@@ -14,6 +15,7 @@ import { nameObjects } from './nameAction.ts';
 /** What the page's rows do not tell about a cluster. */
 export interface Details {
   readonly application: Application;
+  readonly standing: readonly StandingRule[];
   /** By key. */
   readonly pods: ReadonlyMap<string, Pod>;
 }
@@ -41,7 +43,8 @@ function nodeState(name: string): string {
   return translate('proposal:state.status', { kind: 'Node', name, status });
 }
 
-function stateOf(key: string): string {
+/** Returns a sentence about the present state of an object, or ''. */
+export function stateOf(key: string): string {
   const { kind, namespace, name } = parseKey(key);
   if (kind === 'Pod') return podState(namespace, name);
   if (kind === 'Node') return nodeState(name);
@@ -56,9 +59,11 @@ function stateOf(key: string): string {
     return translate('proposal:state.noneReady', { kind, name });
   if (REPLICATED.includes(kind) && ready > wanted)
     return translate('proposal:state.surplus', { kind, name, wanted, count: ready });
+  if (kind === 'DaemonSet')
+    return translate('proposal:state.daemons', { name, ready, count: wanted });
   if (REPLICATED.includes(kind))
     return translate('proposal:state.replicas', { kind, name, ready, count: wanted });
-  if (!selector) return '';
+  if (kind !== 'Service' || !selector) return '';
   const count = [...pods.values()].filter(
     (p) => p.namespace === namespace && p.class === 'good' && hasLabels(selector, p.labels),
   ).length;
@@ -92,7 +97,7 @@ function resources({ metadata, spec }: Pod): string {
   });
 }
 
-/** Says what matters most about some objects: a termination, a problem, their relations, `news` or their state; or ''. */
+/** Says what matters most about some objects: a termination, a problem, `news`, their relations or their state; or ''. */
 export function describeObjects(
   keys: readonly string[],
   details: Details,
@@ -105,8 +110,8 @@ export function describeObjects(
     .find((problem) => keys.some((key) => isAbout(problem, key) || problem.other === key))?.says;
   if (says) return i18next.language === 'ko' ? josa(says.ko) : says.en;
   const sentences = [
-    ...keys.flatMap((key) => describeRelations(key, details.application)),
     ...news,
+    ...keys.flatMap((key) => describeRelations(key, details.application)),
     ...keys.flatMap((key) => details.pods.get(key) ?? []).map(resources),
     ...keys.map(stateOf),
   ];

@@ -1,4 +1,4 @@
-import type { Application, AppWorkload } from '../../../../../protocol/application.ts';
+import type { Application, AppService, AppWorkload } from '../../../../../protocol/application.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
@@ -44,6 +44,13 @@ function isolation(workloads: readonly AppWorkload[], policy: string): string[] 
   });
 }
 
+/** A name is all that a headless Service has, so what it resolves to is the point. */
+function headless({ key, type, endpoints }: AppService): string[] {
+  const count = endpoints.filter(({ ready }) => ready).length;
+  if (type !== 'Headless' || count === 0) return [];
+  return [translate('proposal:headless', { service: nameObjects([key]), count })];
+}
+
 /** Describes the autoscaler with the highest load, if any has a load. */
 export function describeAutoscaling({ namespaces }: Application): string | undefined {
   const loaded = namespaces
@@ -68,6 +75,9 @@ export function describeRelations(key: string, { namespaces, calls }: Applicatio
       .flatMap(autoscaling),
     ...workloads.flatMap((one) => usage(one, key)),
     ...isolation(workloads, key),
+    ...namespaces
+      .flatMap(({ services }) => services.filter((one) => one.key === key))
+      .flatMap(headless),
     ...(routes ?? []).map(({ host, path, service }) =>
       translate('proposal:route', {
         ...literals({ url: host + path || '/' }),

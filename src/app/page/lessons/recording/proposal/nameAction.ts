@@ -1,4 +1,5 @@
 import type { ClusterCommand } from '../../../../../engine/api/ClusterCommand.ts';
+import type { WrittenField } from '../../../../../protocol/effects.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
 import { literal } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
@@ -7,19 +8,8 @@ import type { Action } from './readAction.ts';
 
 type Request = Extract<ClusterCommand, { do: 'request' }>;
 
-/** The fields by which a patch is recognized. */
-interface Patch {
-  readonly metadata?: { readonly labels?: unknown };
-  readonly spec?: {
-    readonly replicas?: number;
-    readonly unschedulable?: boolean | null;
-    readonly taints?: unknown;
-    readonly template?: {
-      readonly metadata?: { readonly annotations?: Readonly<Record<string, unknown>> };
-      readonly spec?: { readonly containers?: readonly { readonly image?: string }[] };
-    };
-  };
-}
+/** The paths of the fields that have a title of their own. */
+const TITLE_FIELDS = /^spec\.(?:replicas|unschedulable)$|\]\.image$|\/restartedAt$/;
 
 /** A longer command would fill the title. */
 const fitsTitle = (command: string): boolean => /^[^`\n]{1,48}$/.test(command);
@@ -34,29 +24,37 @@ export function nameObjects(keys: readonly string[]): string {
   return second ? translate('proposal:objects.two', { first, second }) : first;
 }
 
-function namePatch({ method, path, body }: Request, objects: string): string | undefined {
-  if (method !== 'PATCH' && objectRef(path).subresource !== 'scale') return undefined;
-  const { metadata, spec } = (body ?? {}) as Patch;
-  // A server-side apply sends the whole object, which does not tell what has changed.
-  if (Object.keys(spec ?? {}).length > 1) return undefined;
-  const { replicas, unschedulable, taints, template } = spec ?? {};
-  const image = template?.spec?.containers?.[0]?.image;
-  if (image) return translate('proposal:action.image', { objects, image: literal(image) });
-  if (replicas !== undefined)
-    return translate('proposal:action.scale', { objects, count: replicas });
-  const signs = {
-    restart: template?.metadata?.annotations?.['kubectl.kubernetes.io/restartedAt'],
-    rollBack: Array.isArray(body) && JSON.stringify(body).includes('"path":"/spec/template"'),
-    cordon: unschedulable,
-    uncordon: unschedulable !== undefined,
-    taint: taints !== undefined,
-    label: !spec && metadata?.labels,
-  };
-  const verb = (Object.keys(signs) as (keyof typeof signs)[]).find((name) => signs[name]);
-  return verb && translate(`proposal:action.${verb}`, { objects });
+/** Returns the field that is all that an action has written, if a title can say what became of it. */
+export function titleField({ effects }: Action): WrittenField | undefined {
+  const [only, second] = effects?.written.filter(({ isDirect }) => isDirect) ?? [];
+  const [field, other] = only?.fields ?? [];
+  return !second && !other && TITLE_FIELDS.test(field?.path ?? '') ? field : undefined;
 }
 
-function nameRequests(requests: readonly Request[], { keys, what, rejection }: Action) {
+/** Names an update by what it has written. */
+function nameUpdate(action: Action, requests: readonly Request[], objects: string) {
+  const isRollback = ({ body }: Request): boolean =>
+    Array.isArray(body) && JSON.stringify(body).includes('"path":"/spec/template"');
+  if (requests.every(isRollback)) return translate('proposal:action.rollBack', { objects });
+  const written = action.effects?.written.filter(({ isDirect }) => isDirect) ?? [];
+  const { name, after } = titleField(action) ?? {};
+  const one = { objects: nameObjects(written.map(({ key }) => key)) };
+  if (name === 'image')
+    return translate('proposal:action.image', { ...one, image: literal(after ?? '') });
+  if (name === 'replicas')
+    return translate('proposal:action.scale', { ...one, count: Number(after) });
+  if (name === 'restartedAt') return translate('proposal:action.restart', one);
+  if (name === 'unschedulable')
+    return translate(`proposal:action.${after === 'true' ? 'cordon' : 'uncordon'}`, one);
+  const paths = written.flatMap(({ fields }) => fields.map(({ path }) => path));
+  if (paths.length === 0) return undefined;
+  if (paths.every((path) => path === 'spec.taints')) return translate('proposal:action.taint', one);
+  const isLabel = paths.every((path) => path.startsWith('metadata.labels.'));
+  return translate(isLabel ? 'proposal:action.label' : 'proposal:action.PATCH', one);
+}
+
+function nameRequests(requests: readonly Request[], action: Action) {
+  const { keys, what, rejection, effects } = action;
   const to = (name: string) => requests.filter(({ path }) => objectRef(path).subresource === name);
   const objects = nameObjects(keys);
   if (to('eviction').length > 0 && keys[0]!.startsWith('Node/'))
@@ -70,12 +68,20 @@ function nameRequests(requests: readonly Request[], { keys, what, rejection }: A
   if (what === 'eviction') return translate('proposal:action.evict', { objects });
   if (what !== 'POST' && what !== 'PATCH' && what !== 'DELETE') return undefined;
   const count = (name: string): number => requests.filter(({ method }) => method === name).length;
-  // Objects that are created and then adjusted are still new.
-  const areNew = count('POST') >= keys.length && count('DELETE') === 0;
-  const verb = areNew || count(what) === requests.length ? what : 'PATCH';
-  if (rejection) return translate(`proposal:attempt.${verb}`, { objects });
-  const patch = requests.length === 1 && namePatch(requests[0]!, objects);
-  return patch || translate(`proposal:action.${verb}`, { objects });
+  if (rejection) {
+    // A server-side apply creates an object with a PATCH.
+    const isCreation = effects?.rulings[0]?.subject.attempt === 'create';
+    const verb = count(what) === requests.length ? what : 'PATCH';
+    return translate(`proposal:attempt.${isCreation ? 'POST' : verb}`, { objects });
+  }
+  const [made = [], gone = []] = [effects?.created, effects?.deleted].map((all) =>
+    all?.filter(({ isDirect }) => isDirect),
+  );
+  if (made.length >= keys.length && gone.length === 0)
+    return translate('proposal:action.POST', { objects });
+  const update = made.length + gone.length === 0 && nameUpdate(action, requests, objects);
+  const verb = count(what) === requests.length ? what : 'PATCH';
+  return update || translate(`proposal:action.${verb}`, { objects });
 }
 
 function nameTraffic(command: ClusterCommand | undefined): string | undefined {
@@ -90,7 +96,11 @@ function nameTraffic(command: ClusterCommand | undefined): string | undefined {
 
 /** Returns the title of a slide about an action, or '' if the action has no name. */
 export function nameAction(action: Action): string {
-  const { what, subject, changes, keys, line } = action;
+  const { what, subject, changes, keys, line, effects } = action;
+  if (effects?.release) {
+    const { did, name, revision } = effects.release;
+    return translate(`proposal:helm.${did}`, { name: literal(name), revision });
+  }
   const requests = changes.filter((command) => command.do === 'request');
   const own =
     requests.length > 0 && keys.length > 0

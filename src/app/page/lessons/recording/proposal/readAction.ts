@@ -1,4 +1,5 @@
 import type { ClusterCommand } from '../../../../../engine/api/ClusterCommand.ts';
+import type { Effects } from '../../../../../protocol/effects.ts';
 import type { Exchange } from '../../../../../protocol/Exchange.ts';
 import { isChange } from '../../../../../protocol/isChange.ts';
 import type { LastAction } from '../../../../../protocol/lastAction.ts';
@@ -12,8 +13,8 @@ import { writesSecret } from '../../../../panels/share/secrets.ts';
 export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   /** It happened after the previous slide. */
   readonly isNew: boolean;
-  /** The API server has not responded yet, so the picture may still show the state before it. */
-  readonly isPending?: boolean;
+  /** Undefined for a line that only reads. */
+  readonly effects?: Effects;
   readonly changes: readonly ClusterCommand[];
   /** The keys of its objects, the most telling one first. */
   readonly keys: readonly string[];
@@ -36,22 +37,22 @@ const RANKS = [
   /^/,
 ];
 
-const WRITES = ['POST', 'PATCH', 'DELETE'];
-
 function ranked(all: readonly string[]): string[] {
   // A drain is about its node, and not about each Pod that it evicts.
   const keys = all[0]?.startsWith('Node/') ? all.filter((key) => !key.startsWith('Pod/')) : all;
   return [...new Set(RANKS.flatMap((rank) => keys.filter((key) => rank.test(key))))];
 }
 
-/** Returns the error that a request ended with. kubectl repeats some requests until they succeed. */
-function rejectionOf(sent: readonly Exchange[]): Action['rejection'] {
-  const attempts = new Map(
-    sent.map(({ command, reply }) => [JSON.stringify(command), reply?.response]),
-  );
-  const failed = [...attempts.values()].find((response) => response && response.code >= 400);
-  const { message = '' } = (failed?.body ?? {}) as { message?: string };
-  return failed && { code: failed.code, message };
+/** Returns the error with which the API server has answered a request that only reads. */
+function readError({ reply }: Exchange): Action['rejection'] {
+  const { code = 0, body } = reply?.response ?? {};
+  const { message = '' } = (body ?? {}) as { message?: string };
+  return code >= 400 ? { code, message } : undefined;
+}
+
+function rejectionOf({ rulings: [first] }: Effects): Action['rejection'] {
+  if (first?.code === undefined) return undefined;
+  return { code: first.code, message: first.rule === 'other' ? first.found.message : '' };
 }
 
 function readKeys({ command }: Exchange): string[] {
@@ -67,42 +68,36 @@ export async function readAction(
   { since, at }: { readonly since: number; readonly at: number },
   { order, scripts }: ActionSources,
 ): Promise<Action | undefined> {
-  const [change, input] = await Promise.all([
-    order({ ask: 'actionBefore', at }),
+  const [effects, input] = await Promise.all([
+    order({ ask: 'effects', until: at }),
     order({ ask: 'input' }),
   ]);
-  // Reading the responses would boot a second cluster of that size.
-  if (input.config.preset) return undefined;
   const commands = input.commands.filter((command) => command.at <= at);
   // A line that a reload has cut off has no end.
   const lines = scripts.filter((one) => one.is === 'line' && (one.until || one === scripts.at(-1)));
   const lineAt = (time = 0) =>
     lines.findLast(({ from, until = at }) => from <= time && time <= until);
-  const isNew = change !== undefined && change.at > since;
+  const isNew = effects !== undefined && effects.at > since;
   const typed = lineAt(commands.at(-1)?.at);
   if (!isNew && typed && typed.from > since) {
-    const { all } = await order({
-      ask: 'exchanges',
-      from: commands.length - 1,
-      to: commands.length,
-    });
-    const result = { keys: all.flatMap(readKeys), rejection: rejectionOf(all) };
+    const range = { from: commands.length - 1, to: commands.length };
+    // Reading the response would boot a second cluster of a preset's size.
+    const [read] = input.config.preset ? [] : (await order({ ask: 'exchanges', ...range })).all;
+    const result = { keys: read ? readKeys(read) : [], rejection: read && readError(read) };
     return { what: 'read', subject: '', isNew: true, changes: [], line: typed.text, ...result };
   }
-  if (!change) return undefined;
-  const { all } = await order({
-    ask: 'exchanges',
-    from: commands.findIndex((command) => command.at >= change.at),
-    to: commands.findLastIndex(({ command }) => isChange(command)) + 1,
-  });
-  const sent = all.filter(({ command }) => isChange(command));
+  if (!effects) return undefined;
+  const { what = 'other', subject = '' } =
+    (await order({ ask: 'actionBefore', at: effects.at })) ?? {};
+  const sent = commands.filter((one) => one.at >= effects.at && isChange(one.command));
   return {
-    ...change,
+    what,
+    subject,
     isNew,
-    isPending: WRITES.includes(change.what) && sent.length > 0 && !sent.at(-1)!.reply,
+    effects,
     changes: sent.map(({ command }) => command),
-    keys: ranked(change.targets.map((target) => keyOfRow(kindNameOf(target.resource), target))),
-    line: writesSecret(sent) ? '' : (lineAt(change.at)?.text ?? ''),
-    rejection: rejectionOf(sent),
+    keys: ranked(effects.targets),
+    line: writesSecret(sent) ? '' : (lineAt(effects.at)?.text ?? ''),
+    rejection: rejectionOf(effects),
   };
 }

@@ -1,0 +1,68 @@
+import type { Ruling } from '../../../../../protocol/effects.ts';
+import { parseKey } from '../../../../../protocol/keys.ts';
+import { literals } from '../../../../../protocol/markup.ts';
+import { translate } from '../../../../base/kit/translate.ts';
+import { describePods, describeRelease, describeWritten } from './describeChanges.ts';
+import type { Details } from './describeObjects.ts';
+import { describeObjects, stateOf } from './describeObjects.ts';
+import { describeAutoscaling, describeNewUses } from './describeRelations.ts';
+import { describeRuling, describeStanding } from './describeRuling.ts';
+import { titleField } from './nameAction.ts';
+import type { Action } from './readAction.ts';
+
+function describeRejection({ code, message }: NonNullable<Action['rejection']>): string {
+  const user = /User "([^"]+)" cannot/.exec(message)?.[1];
+  if (user) return translate('proposal:rejected.user', literals({ user, code }));
+  return translate(code === 422 ? 'proposal:rejected.invalid' : 'proposal:rejected', { code });
+}
+
+function sentenceOf(ruling: Ruling | undefined): string {
+  return ruling ? describeRuling(ruling, ruling.code !== undefined) : '';
+}
+
+/** Returns the text for an action that was refused, has preempted Pods or is a command of Helm; or ''. */
+export function describeDecisive({ effects, rejection }: Action): string {
+  const [first] = effects?.rulings ?? [];
+  if (first?.rule === 'priority')
+    return `${sentenceOf(first)} ${stateOf(first.subject.key)}`.trim();
+  const refusal = first?.outcome === 'refused' || first?.rule === 'path' ? sentenceOf(first) : '';
+  if (refusal || rejection) return refusal || describeRejection(rejection!);
+  return effects ? describeRelease(effects) : '';
+}
+
+/** Returns the keys of the Services whose names a command in a Pod has looked up. */
+function lookedUp({ changes, keys: [pod = ''] }: Action, { application }: Details): string[] {
+  const { query } = changes.find((command) => command.do === 'request') ?? {};
+  const [program = '', ...words] = [query?.['command'] ?? []].flat();
+  if (!['nslookup', 'dig', 'host'].includes(program)) return [];
+  const hosts = words.map((word) => word.split('.'));
+  const own = parseKey(pod).namespace;
+  return application.namespaces.flatMap(({ name: namespace, services }) =>
+    services
+      .filter(({ name }) =>
+        hosts.some(([first, second = own]) => first === name && second === namespace),
+      )
+      .map(({ key }) => key),
+  );
+}
+
+/** Returns the text for any other action: what it has changed, and the state of its objects. */
+export function describeResult(action: Action, details: Details): string {
+  const { what, keys, effects } = action;
+  if (what === 'load' || what === 'stopLoad') return describeAutoscaling(details.application) ?? '';
+  if (!effects) return describeObjects(keys, details);
+  const uses = describeNewUses(action, details.application);
+  const rules = details.standing
+    .filter(({ source }) => keys.includes(source))
+    .map(describeStanding);
+  const isTold = [...rules, ...uses].some(Boolean) || titleField(action);
+  const news = [
+    sentenceOf(effects.rulings[0]),
+    ...rules,
+    ...uses,
+    isTold ? '' : describeWritten(effects),
+    describePods(effects),
+  ];
+  const services = what === 'exec' ? lookedUp(action, details) : [];
+  return describeObjects(services.length > 0 ? services : keys, details, news);
+}
