@@ -396,7 +396,7 @@ it('[WE1] joins the requests that a drain or Helm sends after a wait', async () 
   await user.does('kubectl create pdb kept --selector=a=b --min-available=1', 2);
   await user.does(
     'kubectl drain worker-2 --ignore-daemonsets --force --pod-selector=a=b --timeout=1s',
-    4,
+    0,
   );
   const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'kept' } };
   await user.transport.request({

@@ -29,7 +29,7 @@ function writable({ metadata, ...rest }: Stored): Branch {
 }
 
 function textOf(value: unknown): string | undefined {
-  const items = value === undefined || value === null ? [] : [value].flat();
+  const items = value === undefined || value === null ? [] : ([value].flat() as readonly string[]);
   return items.length > 0 ? items.join(' ') : undefined;
 }
 
@@ -37,7 +37,7 @@ function textOf(value: unknown): string | undefined {
 function itemsOf(list: unknown): Branch {
   const items = Array.isArray(list) ? (list as readonly Branch[]) : [];
   const names = new Set(items.map((item) => item?.['name']));
-  if (names.size < items.length || names.has(undefined)) return { ...items } as unknown as Branch;
+  if (names.size < items.length || names.has(undefined)) return Object.fromEntries(items.entries());
   return Object.fromEntries(items.map(({ name, ...item }) => [name, item]));
 }
 

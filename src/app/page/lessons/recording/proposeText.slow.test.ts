@@ -345,10 +345,10 @@ it('names everyday changes by what they do', async () => {
     Node worker-1 드레인 | Pod 1개가 축출되었습니다. Node worker-1의 상태는 Ready,SchedulingDisabled입니다.
     Uncordoning Node worker-1 | The status of Node worker-1 is Ready.
     Node worker-1의 스케줄링 재개 | Node worker-1의 상태는 Ready입니다.
-    Changing the taints of Node worker-1 | In Node worker-1, taints is now gpu:NoSchedule. The status of Node worker-1 is Ready.
-    Node worker-1의 테인트 변경 | Node worker-1의 taints 값은 이제 gpu:NoSchedule입니다. Node worker-1의 상태는 Ready입니다.
-    Changing the labels of Node worker-1 | In Node worker-1, disk is now ssd. The status of Node worker-1 is Ready.
-    Node worker-1의 레이블 변경 | Node worker-1의 disk 값은 이제 ssd입니다. Node worker-1의 상태는 Ready입니다.
+    Changing the taints of Node worker-1 | Node worker-1 now has taints: gpu:NoSchedule. The status of Node worker-1 is Ready.
+    Node worker-1의 테인트 변경 | Node worker-1에 taints: gpu:NoSchedule가 설정되었습니다. Node worker-1의 상태는 Ready입니다.
+    Changing the labels of Node worker-1 | Node worker-1 now has disk: ssd. The status of Node worker-1 is Ready.
+    Node worker-1의 레이블 변경 | Node worker-1에 disk: ssd가 설정되었습니다. Node worker-1의 상태는 Ready입니다.
     Running kubectl auth can-i list pods |
     kubectl auth can-i list pods 실행 |
     Creating Secret a |
@@ -421,8 +421,8 @@ it('is about the Pod that preempts, and not about the replacement of its victim'
   `);
   await teacher.type('kubectl scale deploy batch --replicas=4', 1);
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
-    "Scaling Deployment batch to 4 replicas | 2 Pods of Deployment batch cannot be scheduled. The request is cpu=3, and the closest fit, Node worker-3, is 1.1 short.
-    Deployment batch의 레플리카를 4개로 조정 | Deployment batch의 Pod 2개를 배치할 노드가 없습니다. 요청은 cpu=3인데 여유가 가장 많은 Node worker-3에도 1.1이 부족합니다."
+    "Scaling Deployment batch to 4 replicas | 2 Pods of Deployment batch cannot be scheduled. Node worker-3 comes closest, but lacks 1.1 of the requested cpu=3.
+    Deployment batch의 레플리카를 4개로 조정 | Deployment batch의 Pod 2개를 배치할 노드가 없습니다. 여유가 가장 많은 Node worker-3에도 요청한 cpu=3 중 1.1이 부족합니다."
   `);
 });
 
@@ -472,8 +472,8 @@ it('names a Helm release, its revision and what changed', async () => {
     Helm 릴리스 shop을 리비전 2로 업그레이드 | Deployment shop의 image 값이 nginx:1.27에서 nginx:1.28로 바뀌었습니다.
     Upgrading Helm release shop to revision 3 | None of its objects changed.
     Helm 릴리스 shop을 리비전 3으로 업그레이드 | 릴리스의 오브젝트는 바뀌지 않았습니다.
-    Rolling back Helm release shop, as revision 4 | In Deployment shop, image changed from nginx:1.28 to nginx:1.27.
-    Helm 릴리스 shop 롤백(리비전 4) | Deployment shop의 image 값이 nginx:1.28에서 nginx:1.27로 바뀌었습니다.
+    Rolling back Helm release shop (new revision 4) | In Deployment shop, image changed from nginx:1.28 to nginx:1.27.
+    Helm 릴리스 shop 롤백(새 리비전 4) | Deployment shop의 image 값이 nginx:1.28에서 nginx:1.27로 바뀌었습니다.
     Uninstalling Helm release shop | Helm deleted Deployment shop and Service shop.
     Helm 릴리스 shop 삭제 | Helm이 Deployment shop, Service shop을 삭제했습니다."
   `);
@@ -507,16 +507,16 @@ it('is about a StatefulSet, headless DNS, a DaemonSet, a blocked drain and Pod S
     DaemonSet agent 생성 | DaemonSet agent의 Pod가 대상 노드 3개 중 3개에서 준비되었습니다.
     Creating Service db | Service db is headless, so its name resolves to the addresses of its 3 Pods. Service db selects 3 ready Pods.
     Service db 생성 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
-    Running nslookup db.default.svc.cluster.local in Pod client | The status of Pod client is Running.
-    Pod client에서 nslookup db.default.svc.cluster.local 실행 | Pod client의 상태는 Running입니다.
+    Running nslookup db.default.svc.cluster.local in Pod client | Service db is headless, so its name resolves to the addresses of its 3 Pods. Service db selects 3 ready Pods.
+    Pod client에서 nslookup db.default.svc.cluster.local 실행 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
     Deleting Pod db-1 | StatefulSet db created a new Pod with the same name. The status of Pod db-1 is Running.
     Pod db-1 삭제 | StatefulSet db가 같은 이름으로 새 Pod를 만들었습니다. Pod db-1의 상태는 Running입니다.
     Creating PodDisruptionBudget db | PodDisruptionBudget db requires 3 ready Pods and has 3.
     PodDisruptionBudget db 생성 | PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다.
     Draining Node worker-1 | Pod db-0 could not be evicted. PodDisruptionBudget db requires 3 ready Pods and has 3.
     Node worker-1 드레인 | Pod db-0을 축출하지 못했습니다. PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다.
-    Changing the labels of Namespace default | Namespace default enforces the Pod Security level baseline. In Namespace default, pod-security.kubernetes.io/enforce is now baseline.
-    Namespace default의 레이블 변경 | Namespace default에 Pod Security baseline 수준이 적용됩니다. Namespace default의 pod-security.kubernetes.io/enforce 값은 이제 baseline입니다.
+    Changing the labels of Namespace default | Namespace default enforces the Pod Security level baseline.
+    Namespace default의 레이블 변경 | Namespace default에 Pod Security baseline 수준이 적용됩니다.
     Trying to create Pod tool | Pod tool could not be created. The Pod Security level baseline forbids privileged: true.
     Pod tool 생성 시도 | Pod tool을 생성하지 못했습니다. Pod Security baseline 수준은 privileged: true 설정을 금지합니다.
     Changing the labels of Namespace default | The API server warned about Pod client. The Pod Security level restricted requires allowPrivilegeEscalation: false. There are 3 more violations. Namespace default enforces the Pod Security level restricted.
