@@ -1,7 +1,7 @@
 import type { TextKeys } from '../kit/translate.ts';
 
 /** What has happened to a whole object. */
-export type Existence = 'new' | 'replaced' | 'deleted';
+export type Existence = 'new' | 'replaced' | 'deleted' | 'scaled' | 'evicted' | 'preempted';
 
 /** A changed value; '' means that it is not set. Each of two compared runs has only its own side. */
 export interface ValueChange {

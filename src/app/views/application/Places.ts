@@ -8,6 +8,9 @@ export function gateKey(workload: string, direction: 'ingress' | 'egress'): stri
   return `${direction}:${workload}`;
 }
 
+/** Returns the key of the slot that a workload's refused Pods share. */
+export const refusedKey = (workload: string): string => `${workload}#refused`;
+
 /** Where the diagram has drawn what, in its own pixels. */
 export interface Places {
   readonly width: number;

@@ -1,5 +1,6 @@
 import { Lock } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { ChangeMark } from '../../../base/draw/ChangeMark.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import type { MarkName } from '../../../base/kit/marks.ts';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
@@ -30,7 +31,8 @@ function Age({ service }: { service: string }) {
   return t('ago.hours', { n: Math.floor(seconds / 3600) });
 }
 
-function Run({ text, style, tone, hue = 1, ageOf, copies }: Span) {
+function Run({ text, style, tone, hue = 1, ageOf, copies, change }: Span) {
+  if (change) return <ChangeMark {...change} />;
   if (style === 'chip') return <WorkloadChip letter={text} hue={hue} />;
   if (style === 'mark') return <Mark name={text as MarkName} size={13} />;
   if (style === 'lock') return <Lock className="dg-lock" size={13} strokeWidth={2.25} />;

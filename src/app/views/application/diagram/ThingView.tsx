@@ -141,6 +141,7 @@ export const ThingView = memo(function ThingView(props: Props) {
       {shape === 'tile' && <PodShare pod={id} />}
       {thing.mark && <Mark name={thing.mark} />}
       {aside && <Lines text={aside} className="dg-aside" />}
+      {thing.tag && <Lines text={thing.tag} className="dg-change" />}
       {thing.sends && can('request') && (
         <span className="dg-send" ref={skipInTabOrder}>
           <SendButton target={id} />

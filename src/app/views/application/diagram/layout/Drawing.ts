@@ -1,6 +1,7 @@
 import type { TextKey, TextKeys } from '../../../../base/kit/translate.ts';
 import type {
   AppCall,
+  Application,
   AppNamespace,
   AppShelfItem,
   AppWorkload,
@@ -10,6 +11,8 @@ import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import type { Condition } from '../../../../base/draw/things.ts';
 import type { MarkName } from '../../../../base/kit/marks.ts';
 import type { Workload } from '../../../../base/stores/workloads.ts';
+import type { Changes } from './Changes.ts';
+import type { Reserved } from './Reserved.ts';
 import type { Text, Tone } from './text.ts';
 
 export type Icon =
@@ -52,6 +55,7 @@ export interface Thing {
     | 'gauge'
     | 'gate'
     | 'item'
+    | 'gone'
     | 'note';
   readonly box: Rect;
   /** The column in which the arrow keys find it. */
@@ -65,6 +69,8 @@ export interface Thing {
   readonly text?: Text;
   /** Text at its right edge. */
   readonly aside?: Text;
+  /** The mark of a change, on its upper edge. */
+  readonly tag?: Text;
   /** Its accessible name. A thing without one is not in the tree. */
   readonly label?: string;
   readonly description?: string;
@@ -138,6 +144,28 @@ export interface GatewayPart<Sheet = unknown> {
   finish(sheet: Sheet): void;
 }
 
+/** The place of a unit in the grid of its frame. */
+export interface GridPlace {
+  readonly column: number;
+  readonly row: number;
+}
+
+/** The room that the drawing of rules needs. */
+export interface RuleRoom {
+  /** The Namespaces that have tabs. Their frames are drawn even if they are empty. */
+  readonly framed: readonly string[];
+  /** The workloads whose missing Pods were refused. These share the slot `refusedKey(workload)`. */
+  readonly refused: readonly string[];
+}
+
+/** What a picture that is short of room draws in less detail. */
+export interface Brevity {
+  /** The workloads that are only named, in a small box. */
+  readonly small: ReadonlySet<string>;
+  /** If it is set, only these Pods and troubled ones have tiles. The others are marks. */
+  readonly tiled?: ReadonlySet<string> | undefined;
+}
+
 /** What the layout reads besides the Namespaces. */
 export interface Setting {
   readonly width: number;
@@ -155,7 +183,7 @@ export interface Setting {
   readonly language: 'en' | 'ko';
   readonly chip: (namespace: string, name: string) => Workload;
   readonly calls: readonly AppCall[];
-  /** The calls that decide the columns. They lag behind `calls` while nothing may move. */
+  /** The calls that decide the columns: those of all states. They lag behind `calls` while nothing may move. */
   readonly settled: readonly AppCall[];
   readonly findings: readonly Finding[];
   /** Set while causes are hidden: what the user's requests have reached. */
@@ -166,6 +194,15 @@ export interface Setting {
   readonly opened: string;
   /** The Namespaces whose shelf is shown below their small cards. */
   readonly shelves: readonly string[];
+  /** The states before and after this one that share its layout. */
+  readonly earlier: readonly Application[];
+  readonly later: readonly Application[];
+  readonly reserved: Reserved;
+  /** The cells that units had before, by the keys of their objects. */
+  readonly cells?: ReadonlyMap<string, GridPlace> | undefined;
+  readonly changes: Changes;
+  readonly ruleRoom?: RuleRoom | undefined;
+  readonly brevity?: Brevity | undefined;
   /** Is undefined until its code is loaded. */
   readonly gatewayPicture?:
     | ((ns: AppNamespace, setting: Setting, left: number) => GatewayPart)

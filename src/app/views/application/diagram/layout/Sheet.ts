@@ -2,7 +2,9 @@ import type { AppNamespace } from '../../../../../protocol/application.ts';
 import { plainText } from '../../../../../protocol/markup.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
 import type { Point, Rect } from '../../../../base/kit/geometry.ts';
-import type { Form, Setting, Sign, Thing, Wire } from './Drawing.ts';
+import type { FieldChange } from './Changes.ts';
+import type { Form, GridPlace, Setting, Sign, Thing, Wire } from './Drawing.ts';
+import type { AtLeast } from './Reserved.ts';
 import type { Port } from './router.ts';
 import type { Text, Tone } from './text.ts';
 
@@ -85,9 +87,22 @@ export class Sheet {
   isFlat = false;
   /** The tiles that each card keeps room for. */
   kept = 0;
+  /** The Namespace in each state that shares the layout, and the union of these. */
+  versions: readonly AppNamespace[];
+  united: AppNamespace;
+  /** The keys of what only other states have. It is drawn to keep its place, and then removed. */
+  readonly vacant = new Set<string>();
+  /** The changed fields that a thing's own text shows. */
+  readonly marked = new Set<FieldChange>();
+  /** The cell of each object. */
+  readonly cells = new Map<string, GridPlace>();
+  /** Returns the coordinate or size that something has in all states. */
+  held: AtLeast = (_, value) => value;
 
   constructor(ns: AppNamespace, setting: Setting, form: Form) {
     this.ns = ns;
+    this.versions = [ns];
+    this.united = ns;
     this.setting = setting;
     this.form = form;
     this.width = setting.width;
@@ -105,6 +120,10 @@ export class Sheet {
 
   findingsAt(key: string): Finding[] {
     return this.setting.findings.filter((f) => f.at === key);
+  }
+
+  fieldsOf(key: string): readonly FieldChange[] {
+    return this.setting.changes.objects.get(key)?.fields ?? [];
   }
 
   /** Returns the word for an object that is named but not there. It is unknown if its kind may not be read. */

@@ -2,7 +2,7 @@ import type { AppWorkload } from '../../../../../protocol/application.ts';
 
 /** The most tiles of a card, and how many of them a gauge replaces. */
 export const TILES_MAX = 5;
-export const GAUGE_TILES = 2;
+const GAUGE_TILES = 2;
 /** A gap closes when no Pod of its workload has come or gone for this long: sooner once all wanted Pods are ready. */
 const QUIET_MS = 5_000;
 const SETTLED_MS = 1_000;
@@ -11,6 +11,9 @@ interface Row {
   readonly keys: readonly string[];
   readonly changed: number;
 }
+
+/** Returns the most tiles that a workload's card has. */
+export const tilesMaxOf = ({ gauge }: AppWorkload): number => TILES_MAX - (gauge ? GAUGE_TILES : 0);
 
 export const ordinalOf = (name: string): number => Number(/-(\d+)$/.exec(name)?.[1] ?? 0);
 
@@ -26,7 +29,7 @@ function next(old: Row | undefined, workload: AppWorkload, now: number): Row {
 
 /** Moves Pods from beyond the room of the tiles into its gaps, and into the slots of terminating Pods. */
 function withinRoom(row: Row, workload: AppWorkload): Row {
-  const room = TILES_MAX - (workload.gauge ? GAUGE_TILES : 0);
+  const room = tilesMaxOf(workload);
   if (row.keys.length <= room || workload.kind === 'StatefulSet') return row;
   const leaving = new Set(workload.pods.filter((p) => p.class === 'leaving').map((p) => p.key));
   const keys = [...row.keys];

@@ -1,11 +1,11 @@
 import type { AppGauge, AppWorkload } from '../../../../../protocol/application.ts';
 import type { Rect } from '../../../../base/kit/geometry.ts';
+import { fieldSpans } from './changeText.ts';
 import type { Thing } from './Drawing.ts';
 import { type Sheet, toneOf } from './Sheet.ts';
-import { GAUGE_TILES, TILES_MAX } from './Slots.ts';
 import { countOf, spokenWorkload } from './spoken.ts';
-import { span, widthOf, wrap } from './text.ts';
-import { drawPods, pitchOf, type Seat, slotCount, tileOf } from './tiles.ts';
+import { type Span, span, widthOf, wrap } from './text.ts';
+import { drawPods, pitchOf, rowsFor, type Seat, tileOf } from './tiles.ts';
 
 const PADDING = 10;
 /** The room between a card's edge and its tiles. */
@@ -16,7 +16,9 @@ const AROUND_HEAD = { usual: 19, flat: 15 };
 const COUNT_GAP = 6;
 /** What a gauge's bar adds to its texts, and the room below it. */
 const GAUGE = { bar: 15, below: 7 };
-const BELOW_PLAYED = 5;
+const BELOW_FOOT = 5;
+/** Further changed fields are only counted. */
+const FIELDS_MAX = 2;
 
 export interface Card {
   readonly workload: AppWorkload;
@@ -39,6 +41,16 @@ export function workloadThing(sheet: Sheet, w: AppWorkload) {
   } satisfies Partial<Thing>;
 }
 
+/** Returns the line of a card's first changed field, which takes the place of its image; undefined if none fits. */
+function changedLine(sheet: Sheet, w: AppWorkload, width: number): Span[] | undefined {
+  const fields = sheet.fieldsOf(w.key);
+  const field = fields.find(({ name }) => name === 'image') ?? fields[0];
+  const line = field && fieldSpans(field, width, sheet.setting);
+  if (!line || widthOf(...line) > width) return undefined;
+  sheet.marked.add(field);
+  return line;
+}
+
 function headOf(sheet: Sheet, w: AppWorkload, width: number) {
   const name = span(w.name, widthOf(span(w.name, 'title')) + 30 > width ? 'name' : 'title');
   const count = countOf(w, sheet.setting);
@@ -52,11 +64,15 @@ function headOf(sheet: Sheet, w: AppWorkload, width: number) {
   const title = wrap([[name]], width - kept - COUNT_GAP);
   const image = w.image.replace(/@.*/, '').replace(/.*\//, '');
   const kind = span(`${w.kind} · `, 'plain');
-  const fits = widthOf(kind, span(image, 'code')) <= width + 6;
-  const about = fits
-    ? [[kind, span(image, 'code')]]
-    : [[span(w.kind, 'plain')], [span(image, 'code')]];
-  const rest = wrap([...about, [span(w.schedule, 'code')]], width + 6);
+  const room = width + 6;
+  const isOneLine = widthOf(kind, span(image, 'code')) <= room;
+  const changed = changedLine(sheet, w, room);
+  const detail = changed ?? [span(image, 'code')];
+  const alone = [span(w.kind, 'plain')];
+  // A change replaces the kind before it takes a further line, which would move the Pods.
+  const shared = widthOf(kind, ...detail) <= room ? [kind, ...detail] : detail;
+  const about = isOneLine ? [image || changed ? shared : alone] : [alone, detail];
+  const rest = wrap([...about, [span(w.schedule, 'code')]], room);
   const lines = [...title.lines, ...rest.lines];
   return { aside, text: { lines, w: Math.max(title.w, rest.w), h: title.h + rest.h } };
 }
@@ -88,19 +104,25 @@ function drawGauge(sheet: Sheet, w: AppWorkload, at: Omit<Rect, 'h'>, column: nu
   return box.h + GAUGE.below;
 }
 
-/** Draws the last line of a card that a stand-in plays, and returns its height. */
-function drawPlayed(sheet: Sheet, w: AppWorkload, at: Omit<Rect, 'h'>): number {
-  if (!w.isPlayed) return 0;
-  const text = wrap([[span(sheet.setting.t('played'), 'dim')]], at.w);
-  sheet.put({
-    id: `${w.key}#played`,
-    shape: 'note',
-    box: { ...at, h: text.h },
-    text,
-    column: -1,
-    within: w.key,
-  });
-  return text.h + BELOW_PLAYED;
+/** Returns the lines of the changed fields that a card's head does not show. */
+function furtherChanges(sheet: Sheet, w: AppWorkload, width: number): Span[][] {
+  const all = sheet.fieldsOf(w.key);
+  const rest = all.filter((field) => !sheet.marked.has(field));
+  const lines = rest
+    .slice(0, FIELDS_MAX - all.length + rest.length)
+    .map((field) => fieldSpans(field, width, sheet.setting));
+  for (const field of rest) sheet.marked.add(field);
+  const count = all.length - FIELDS_MAX;
+  return count > 0 ? [...lines, [span(sheet.setting.t('moreChanges', { count }), 'dim', 'blue')]] : lines;
+}
+
+/** Draws lines at the foot of a card, and returns their height. */
+function drawFoot(sheet: Sheet, id: string, lines: Span[][], at: Omit<Rect, 'h'>): number {
+  const text = wrap(lines, at.w);
+  if (text.h === 0) return 0;
+  const box = { ...at, h: text.h };
+  sheet.put({ id, shape: 'note', box, text, column: -1, within: id.split('#')[0] });
+  return text.h + BELOW_FOOT;
 }
 
 /** Draws a card with its Pods. Room is kept for `kept` tiles, or for more while it uses them. */
@@ -111,23 +133,28 @@ export function drawCard(
   kept: number,
 ): Card {
   const tiles = { x: x + TILE_INSET, w: width - 2 * TILE_INSET };
-  const pitch = pitchOf(sheet, w, tiles.w);
+  const pitch = sheet.held(`${w.key} pitch`, pitchOf(sheet, w, tiles.w));
   if (w.kind === 'Pod') {
     const { seats } = drawPods(sheet, w, { ...tiles, y, h: pitch, pitch, column });
     const box = { x: tiles.x, y, w: tiles.w, h: pitch - 6 };
     return { workload: w, box, seats, first: y + 21, end: y + box.h };
   }
   const head = headOf(sheet, w, width - 2 * PADDING);
-  const top = y + head.text.h + sheet.sized(AROUND_HEAD);
-  const most = TILES_MAX - (w.gauge ? GAUGE_TILES : 0);
-  const rows = Math.min(most, Math.max(kept, slotCount(sheet, w)));
-  const room = { ...tiles, y: top, h: rows * pitch, pitch, column };
+  const top = y + sheet.held(`${w.key} head`, head.text.h) + sheet.sized(AROUND_HEAD);
+  const room = { ...tiles, y: top, h: rowsFor(sheet, w, kept) * pitch, pitch, column };
   const index = sheet.things.length;
-  const { seats, h } = drawPods(sheet, w, room);
+  const { seats, h: used } = drawPods(sheet, w, room);
+  // A live card shrinks with its Pods. A still one is as high in all states.
+  const h = sheet.setting.isSlide ? sheet.held(`${w.key} Pods`, used) : used;
   const below = { x: x + PADDING, y: top + h, w: width - 2 * PADDING };
   const gauge = drawGauge(sheet, w, below, column);
-  const foot = gauge + drawPlayed(sheet, w, { ...below, y: below.y + gauge });
-  const box = { x, y, w: width, h: top - y + h + foot + 2 };
+  const played = w.isPlayed ? [[span(sheet.setting.t('played'), 'dim')]] : [];
+  const foot = gauge + drawFoot(sheet, `${w.key}#played`, played, { ...below, y: below.y + gauge });
+  const changed = drawFoot(sheet, `${w.key}#changes`, furtherChanges(sheet, w, below.w), {
+    ...below,
+    y: below.y + foot,
+  });
+  const box = { x, y, w: width, h: top - y + h + foot + changed + 2 };
   const inside = sheet.things.splice(index);
   sheet.put({ ...workloadThing(sheet, w), ...head, shape: 'card', box, column, workload: w });
   sheet.things.push(...inside);
@@ -136,6 +163,7 @@ export function drawCard(
     box,
     seats,
     first: top + tileOf(sheet, w).h / 2,
-    end: top + room.h + foot + 2,
+    // The lines of changes use the room that is kept for Pods first.
+    end: Math.max(top + room.h + foot + 2, y + box.h),
   };
 }

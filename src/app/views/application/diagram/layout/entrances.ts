@@ -102,11 +102,11 @@ function drawEntrance(
   at: { y: number; w: number },
 ): Rect {
   const { x } = column;
-  const { y } = at;
+  const y = sheet.held(e.key, at.y);
   const room = at.w - BESIDE_TEXT;
   const text = wrap(linesOf(sheet, e, room), room);
   const least = sheet.sized(LEAST_H);
-  const w = Math.max(Math.min(USUAL_W, at.w), text.w + BESIDE_TEXT);
+  const w = sheet.held(`${e.key} width`, Math.max(Math.min(USUAL_W, at.w), text.w + BESIDE_TEXT));
   const box = { x, y, w, h: Math.max(least, text.h + sheet.sized(AROUND_TEXT)) };
   sheet.put({ ...entranceThing(sheet, e), box, text, column: column.index, sends: true });
   sheet.blocks.push(box);
@@ -149,7 +149,7 @@ export function drawEntrances(sheet: Sheet, columns: readonly Column[], top: num
     const box = drawEntrance(sheet, e, columns[0]!, { y, w });
     drawController(sheet, e, box);
     const isLast = e === entrances.at(-1);
-    y = sheet.gap(y + box.h, isLast ? sheet.sized(LANES_BELOW) : LANES_BETWEEN);
+    y = sheet.gap(box.y + box.h, isLast ? sheet.sized(LANES_BELOW) : LANES_BETWEEN);
   }
   return y;
 }
@@ -171,8 +171,8 @@ export function drawEntrancesBeside(sheet: Sheet, column: Column, top: number): 
   let y = Math.max(top, level - half);
   for (const e of sheet.ns.entrances) {
     const box = drawEntrance(sheet, e, column, { y, w: column.w });
-    sheet.outs.set(e.key, rightPort(column, box.x + box.w, y + half));
-    y += box.h + NOTE.gap;
+    sheet.outs.set(e.key, rightPort(column, box.x + box.w, box.y + half));
+    y = box.y + box.h + NOTE.gap;
     if (!e.controller || sheet.setting.reached) continue;
     const note = sheet.note(`${e.key}#by`, controllerNote(sheet, e, column.w), [box.x, y]);
     sheet.blocks.push(note);

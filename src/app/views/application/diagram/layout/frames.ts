@@ -1,31 +1,23 @@
 import type { AppNamespace } from '../../../../../protocol/application.ts';
 import { clamp } from '../../../../base/kit/geometry.ts';
-import type { Form, GatewayPart, Setting } from './Drawing.ts';
+import { NO_CHANGES } from './Changes.ts';
+import type { Form, Setting } from './Drawing.ts';
 import { entrancesWidth } from './entrances.ts';
+import { type Frame, frameOf } from './Frame.ts';
 import { drawFull, type FullPlan, GUTTER } from './fullFrame.ts';
 import { bent, type Cell, fill, inOneColumn, rank, type Ranking } from './grid.ts';
 import { drawName } from './heads.ts';
-import { nameInKey, namespaceInKey } from './keys.ts';
+import { nameInKey } from './keys.ts';
 import { drawLinks } from './links.ts';
 import { asMeant, looseCalls } from './looseEnds.ts';
+import { markChanges } from './marks.ts';
 import { indentOf } from './pills.ts';
-import { FRAME_PADDING, Sheet, SMALL_H, type Column } from './Sheet.ts';
+import { Sheet, SMALL_H, type Column } from './Sheet.ts';
 import { TILES_MAX } from './Slots.ts';
 import { BESIDE_NAME, drawSmall } from './smallFrame.ts';
 import { shownCalls } from './spoken.ts';
-import { symptomsOf } from './symptoms.ts';
 import { span, widthOf } from './text.ts';
-import {
-  foreignUnits,
-  isOpenToOutside,
-  unitKeys,
-  neighboursOf,
-  routedIn,
-  standIns,
-  type Unit,
-  unitsOf,
-  withBackends,
-} from './units.ts';
+import { unitKeys, neighboursOf, routedIn, standIns, type Unit } from './units.ts';
 
 /** Above these numbers the cards are small. */
 export const COLUMNS_MAX = 3;
@@ -47,34 +39,45 @@ const BESIDE = { pod: 170, card: 166, pill: 142 };
 /** The width in which a LoadBalancer's type and address share a line. */
 const LOAD_BALANCER_W = 270;
 
-interface Frame {
-  readonly ns: AppNamespace;
-  readonly setting: Setting;
-  readonly units: readonly Unit[];
-  /** The units that a wire from an entrance or the browser leads to. */
-  readonly entered: Set<Unit>;
-  /** The x of the first column, and the width that the columns and their gutters have. */
-  readonly x: number;
-  readonly room: number;
-  readonly gateways: GatewayPart | undefined;
-  /** The column of the entrances, if they are not above the others. */
-  readonly entrances?: Column;
+/** An arrangement of cells. Its other fields tell it apart from the others that are tried. */
+type Plan = Pick<FullPlan, 'cells' | 'columns'>;
+
+/** Returns the sheet for a plan. The same plan has the same positions in all states. */
+function sheetFor({ ns, setting, ...frame }: Frame, form: Form, plan: Plan): Sheet {
+  const sheet = new Sheet(ns, setting, form);
+  const cells = plan.cells.map(({ unit, column, row }) => [column, row, unitKeys(unit)]);
+  const isPaired = 'pair' in plan && plan.pair !== undefined;
+  sheet.held = setting.reserved.in(
+    JSON.stringify([ns.name, setting.width, form, { ...plan, cells, pair: isPaired }]),
+  );
+  sheet.versions = frame.versions;
+  sheet.united = frame.united;
+  for (const key of frame.vacant) sheet.vacant.add(key);
+  for (const { unit, column, row } of plan.cells)
+    for (const key of unitKeys(unit)) sheet.cells.set(key, { column, row });
+  return sheet;
 }
 
-/** Draws the Gateways and routes of a new sheet, and then the rest. */
+/** Draws the Gateways and routes of a new sheet, and then the rest. It gets the cells with this state's objects. */
 function drawn(
-  { ns, setting, gateways }: Frame,
+  frame: Frame,
   form: Form,
-  drawRest: (sheet: Sheet) => void,
+  plan: Plan,
+  drawRest: (sheet: Sheet, cells: readonly Cell[]) => void,
 ): Sheet {
-  const sheet = new Sheet(ns, setting, form);
+  const { gateways } = frame;
+  const sheet = sheetFor(frame, form, plan);
   sheet.indent = gateways?.beside ?? 0;
   const end = gateways?.draw(sheet) ?? 0;
   // Small cards are as high as rules, so they begin beside the first one.
   const [, rule = 0] = sheet.routed.find((wire) => wire.start)?.start!.stub[0] ?? [];
-  sheet.drop = sheet.indent === 0 ? end : form === 'small' ? rule - SMALL_H / 2 : 0;
-  drawRest(sheet);
-  sheet.height = Math.max(sheet.height, end);
+  const drop = sheet.indent === 0 ? end : form === 'small' ? rule - SMALL_H / 2 : 0;
+  sheet.drop = sheet.held('drop', drop);
+  drawRest(
+    sheet,
+    plan.cells.map((cell) => ({ ...cell, unit: frame.own(cell.unit) })),
+  );
+  sheet.height = sheet.held('height', Math.max(sheet.height, end));
   return sheet;
 }
 
@@ -148,7 +151,7 @@ function fullGrid(frame: Frame, ranking: Ranking, pair?: Unit): Grid | undefined
   const wanted = wantedWidth(frame);
   const needed = Math.min(ranking.cells.length + ranking.loose.length, fit(FULL.least + 20));
   const count = Math.max(1, ranking.columns, needed, fit(wanted));
-  const cells = withStacks(fill(ranking, count, 0));
+  const cells = withStacks(fill(ranking, count, 0, frame.setting.cells));
   const double = cells.find((cell) => cell.unit === pair)?.column;
   if (cells.filter((cell) => cell.column === double).length > 1) return undefined;
   const extras = Array.from({ length: count }, (_, i) => {
@@ -172,13 +175,14 @@ function fullGrid(frame: Frame, ranking: Ranking, pair?: Unit): Grid | undefined
   return { cells, columns: columnsAt(frame.x, widths, FULL.gutter), pair, isFlat: false };
 }
 
-function full(frame: Frame, plan: FullPlan): Sheet {
-  return drawn(frame, 'full', (sheet) => {
+function full(frame: Frame, plan: FullPlan & { readonly isTrial?: true }): Sheet {
+  return drawn(frame, 'full', plan, (sheet, cells) => {
     sheet.isFlat = plan.isFlat;
     sheet.kept = plan.kept;
     const last = plan.columns.at(-1)!;
     sheet.width = Math.max(sheet.width, last.x + last.w + 8);
-    drawFull(sheet, plan, frame.entrances);
+    const pair = cells[plan.cells.findIndex(({ unit }) => unit === plan.pair)]?.unit;
+    drawFull(sheet, { ...plan, cells, pair }, frame.entrances);
   });
 }
 
@@ -192,26 +196,25 @@ function single(frame: Frame, ranking: Ranking, isWhole: boolean): Sheet {
   return isTooHigh ? full(frame, { ...plan, isFlat: true }) : sheet;
 }
 
-/** Returns the drawing that keeps the most room for tiles within the height. */
+/** Returns the drawing that keeps the most room for tiles within the height. A still knows all its Pods, and keeps none. */
 function fitted(frame: Frame, grid: Grid, isWhole: boolean): Sheet {
-  for (let kept = TILES_MAX; ; kept--) {
+  for (let kept = frame.setting.isSlide ? 1 : TILES_MAX; ; kept--) {
     const sheet = full(frame, { ...grid, kept, isSingle: false, isWhole });
     if (sheet.height + (frame.gateways ? CLASS_H : 0) <= frame.setting.height || kept === 1)
       return sheet;
   }
 }
 
-/** Returns whether every card is in view with `kept` tiles. The number of Pods plays no part. */
+/** Returns whether every card is in view with `kept` tiles. The number of Pods and the marks of changes play no part. */
 function isLowEnough(frame: Frame, grid: Grid, kept: number): boolean {
   const bare = ({ gauge: _, ...w }: Unit['workloads'][number]) => ({ ...w, pods: [], wanted: 1 });
-  const cells = grid.cells.map((c) => ({
-    ...c,
-    unit: { ...c.unit, workloads: c.unit.workloads.map(bare) },
-  }));
-  const pair = cells[grid.cells.findIndex((c) => c.unit === grid.pair)]?.unit;
-  const setting = { ...frame.setting, slots: () => [] };
-  const plan = { ...grid, cells, pair, kept, isSingle: false, isWhole: false };
-  return full({ ...frame, setting }, plan).cardsEnd <= setting.height;
+  const own = (unit: Unit): Unit => {
+    const present = frame.own(unit);
+    return { ...present, workloads: present.workloads.map(bare) };
+  };
+  const setting = { ...frame.setting, slots: () => [], changes: NO_CHANGES };
+  const plan = { ...grid, kept, isSingle: false, isWhole: false, isTrial: true } as const;
+  return full({ ...frame, setting, own }, plan).cardsEnd <= setting.height;
 }
 
 /** Returns the grid at full size, a sideways or a flat one in a low panel, or undefined if the cards must be small. */
@@ -244,7 +247,7 @@ function longestWord(cells: readonly Cell[]): number {
 function small(frame: Frame): Sheet {
   const { ns, setting, entered } = frame;
   const doors = ns.entrances.map((e) => standIns([e.key]));
-  const routed = ns.entrances.flatMap((e) =>
+  const routed = frame.united.entrances.flatMap((e) =>
     e.routes.map((r) => ({ from: e.key, service: r.service, namedIn: e.key, first: 0, last: 0 })),
   );
   const loose = looseCalls(setting, ns.name).map((call) => standIns([call.service]));
@@ -271,7 +274,7 @@ function small(frame: Frame): Sheet {
     isSingle ? SMALL.most : wanted + 12,
   );
   const below = Math.max(0, ...ranking.cells.map((cell) => cell.row + 1));
-  const cells = isSingle ? inOneColumn(ranking) : fill(ranking, count, below);
+  const cells = isSingle ? inOneColumn(ranking) : fill(ranking, count, below, setting.cells);
   const columns = columnsAt(
     frame.x + 10,
     Array.from({ length: count }, (_, i) =>
@@ -279,9 +282,9 @@ function small(frame: Frame): Sheet {
     ),
     SMALL.gutter,
   );
-  return drawn(frame, 'small', (sheet) => {
+  return drawn(frame, 'small', { cells, columns }, (sheet, own) => {
     sheet.width = Math.max(setting.width, columns.at(-1)!.x + columns.at(-1)!.w + 12);
-    drawSmall(sheet, cells, columns);
+    drawSmall(sheet, own, columns);
   });
 }
 
@@ -316,7 +319,9 @@ function besideEntrances(frame: Frame, ranking: Ranking): Sheet | undefined {
   const { ns, setting, gateways, x, room } = frame;
   if (!setting.isSlide || setting.stacked || gateways || ns.entrances.length === 0)
     return undefined;
-  const width = entrancesWidth(new Sheet(ns, setting, 'full'));
+  const width = Math.max(
+    ...frame.versions.map((version) => entrancesWidth(new Sheet(version, setting, 'full'))),
+  );
   const entrances = columnsAt(x, [width], FULL.gutter)[0]!;
   const taken = width + ENTRANCE_GUTTER;
   const rest = { ...frame, entrances, x: x + taken, room: room - taken };
@@ -347,33 +352,12 @@ function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
 
 /** Draws an open Namespace in the largest form that its room allows. */
 export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
-  const { left } = new Sheet(facts, setting, 'full');
-  const gateways = facts.gatewayApi && setting.gatewayPicture?.(facts, setting, left);
-  const { shelf = facts.shelf, backends = [], beside = 0 } = gateways ?? {};
-  const rest = gateways ? { ...facts, shelf } : facts;
-  const ns = setting.reached ? symptomsOf(rest, setting.reached) : rest;
-  const near = backends.filter((key) => namespaceInKey(key) === ns.name);
-  const routed = new Set([...routedIn(ns), ...near]);
-  const own = unitsOf(ns, setting.reached ? [] : routed);
-  const calls = shownCalls({ calls: setting.settled, reached: setting.reached });
-  const units = withBackends(ns.name, [...own, ...foreignUnits(ns.name, own, calls)], backends);
-  const entered = new Set(
-    units.filter(
-      (u) => u.isRouted ?? u.services.some((s) => routed.has(s.key) || isOpenToOutside(s)),
-    ),
-  );
-  const x = beside || left + FRAME_PADDING;
-  const { sheet, isOpened } = arrange({
-    ns,
-    setting,
-    units,
-    entered,
-    x,
-    room: setting.width - x + 22,
-    gateways,
-  });
+  const frame = frameOf(facts, setting);
+  const { sheet, isOpened } = arrange(frame);
   drawName(sheet, isOpened);
-  gateways?.finish(sheet);
+  frame.gateways?.finish(sheet);
+  sheet.above = sheet.held('above', sheet.above);
+  markChanges(sheet);
   drawLinks(sheet);
   return sheet;
 }

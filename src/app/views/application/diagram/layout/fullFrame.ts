@@ -98,7 +98,8 @@ function drawCards(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
   let end = cell.end;
   const cards = unit.workloads.map((workload, i) => {
     const plates = platesIn(sheet, cell, workload);
-    const y = i === 0 ? top : end + 8 + headroom(sheet, cell, workload);
+    const least = i === 0 ? top : end + 8 + headroom(sheet, cell, workload);
+    const y = sheet.held(workload.key, least);
     // The labels of a fence have the place of a rollout's bar, so the card gives up one tile for it.
     const yields = plates.length > 0 && workload.pods.some((pod) => pod.version);
     const at = { x, y: yields ? y + ABOVE_CARD : y, w, column: column.index };
@@ -154,7 +155,7 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
       ? [Math.max(CALL_NOTE.h, noteOf(sheet, service, columnOf(cell).w).h) + CALL_NOTE.gap]
       : [];
   });
-  const y = top + Math.max(0, ...notes);
+  const y = sheet.held(`pills ${row[0]!.row}`, top + Math.max(0, ...notes));
   const started = row.map((cell): Started => {
     const column = columnOf(cell);
     const own = cell.unit === plan.pair ? halfOf(column, 0) : column;
@@ -171,7 +172,7 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
     const draw = cell.unit === plan.pair ? drawPair : drawCards;
     const { end, users } = draw(sheet, cell, level, plan);
     const last = cell.unit.standIns.reduce(
-      (at, key) => drawStandIn(sheet, key, cell.column, at) + STAND_IN_GAP,
+      (at, key) => drawStandIn(sheet, key, cell.column, sheet.held(key, at)) + STAND_IN_GAP,
       end,
     );
     sheet.blocks.push({ x: cell.column.x, y: top, w: cell.column.w, h: last - top });
@@ -188,14 +189,16 @@ export function drawFull(sheet: Sheet, plan: FullPlan, entrances?: Column): void
   let y = entrances ? first : drawEntrances(sheet, columns, first);
   const users: User[] = [];
   for (const [i, row] of rowsOf(plan.cells).entries()) {
+    y = sheet.held(`row ${i}`, y);
     const top = i === 0 ? y : sheet.gap(y + 2, LANES_BETWEEN_ROWS);
     const band = { ...plan, top, free: i === 0 ? first : undefined };
-    const drawn = drawRow(sheet, row, drawLooseEnds(sheet, row, band), plan);
+    const below = sheet.held(`below loose ends ${i}`, drawLooseEnds(sheet, row, band));
+    const drawn = drawRow(sheet, row, below, plan);
     users.push(...drawn.users);
     y = drawn.end;
   }
   if (entrances) y = Math.max(y, drawEntrancesBeside(sheet, entrances, first));
-  sheet.cardsEnd = y;
+  y = sheet.cardsEnd = sheet.held('cards', y);
   if (isSingle)
     sheet.tops.forEach((port, key) => key.startsWith('Service/') && sheet.ins.set(key, port));
   const drawn = new Set(sheet.things.map((thing) => thing.key));

@@ -1,4 +1,5 @@
 import type { AppCall } from '../../../../../protocol/application.ts';
+import type { Setting } from './Drawing.ts';
 import { unitKeys, type Unit } from './units.ts';
 
 export interface Cell {
@@ -85,11 +86,24 @@ export function bent(ranking: Ranking, columns: number): Ranking {
   return { ...ranking, columns, cells: ranking.cells.map(bend) };
 }
 
-/** Puts the loose units into the free cells from row `from` on. */
-export function fill({ cells, loose }: Ranking, columns: number, from: number): Cell[] {
+/** Puts the loose units into the free cells from row `from` on. One that has had a cell keeps it. */
+export function fill(
+  { cells, loose }: Ranking,
+  columns: number,
+  from: number,
+  former?: Setting['cells'],
+): Cell[] {
   const taken = new Set(cells.map((cell) => cell.row * columns + cell.column));
+  const staying = new Map<Unit, Cell>();
+  for (const unit of former ? loose : []) {
+    const [cell] = unitKeys(unit).flatMap((key) => former?.get(key) ?? []);
+    if (!cell || cell.column >= columns || cell.row < from) continue;
+    if (!taken.has(cell.row * columns + cell.column)) staying.set(unit, { ...cell, unit });
+    taken.add(cell.row * columns + cell.column);
+  }
   let at = from * columns;
   const added = loose.map((unit) => {
+    if (staying.has(unit)) return staying.get(unit)!;
     while (taken.has(at)) at++;
     return { unit, column: at % columns, row: Math.floor(at++ / columns) };
   });

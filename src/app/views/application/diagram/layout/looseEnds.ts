@@ -105,7 +105,7 @@ export function drawLooseEnds(
     const high = { ...boxOf(sheet, call, column, free ?? top), x: column.x, w: column.w };
     const fits =
       high.y + high.h + GAP <= top && !sheet.blocks.some((block) => overlaps(block, high));
-    const y = fits ? high.y : (ends.get(column) ?? top) + GAP;
+    const y = sheet.held(call.service, fits ? high.y : (ends.get(column) ?? top) + GAP);
     const end = drawLooseEnd(sheet, call, {
       column,
       y,

@@ -1,6 +1,8 @@
 import type { AppCall, AppService } from '../../../../../protocol/application.ts';
 import { can } from '../../../../base/stores/realStore.ts';
 import type { Point, Rect } from '../../../../base/kit/geometry.ts';
+import { ownValue, valueSpan } from './changeText.ts';
+import type { FieldChange } from './Changes.ts';
 import type { Thing } from './Drawing.ts';
 import { BESIDE_TEXT, DISC_X, USUAL_W } from './entrances.ts';
 import { nameInKey } from './keys.ts';
@@ -84,7 +86,7 @@ export function noteOf(sheet: Sheet, s: AppService, width: number): Text {
 }
 
 /** Returns `nodePort 30080 → port 80 → targetPort 8080` for each port. A line breaks only before an arrow. */
-function portLines(sheet: Sheet, s: AppService, width: number): Span[][] {
+function portLines(sheet: Sheet, s: AppService, width: number, changed: readonly FieldChange[]) {
   const wrong = sheet.findingsAt(s.key).filter((f) => f.field.includes('targetPort'));
   return s.ports.flatMap(({ nodePort, port, targetPort, protocol }, i) => {
     const fields = {
@@ -95,7 +97,13 @@ function portLines(sheet: Sheet, s: AppService, width: number): Span[][] {
     const lines: Span[][] = [];
     for (const [name, value] of Object.entries(fields)) {
       const tone = toneOf(wrong.filter((f) => name === 'targetPort' && f.field.includes(i)));
-      const number = span(String(value), tone ? 'id' : 'address', tone);
+      const field = changed.find(
+        (one) => one.path.endsWith(`.${name}`) && ownValue(one, sheet.setting) === String(value),
+      );
+      if (field) sheet.marked.add(field);
+      const number = field
+        ? valueSpan(field, sheet.setting)
+        : span(String(value), tone ? 'id' : 'address', tone);
       const line = lines.at(-1);
       const joined = [span(` → ${name} `, 'dim'), number];
       if (line && widthOf(...line, ...joined) <= width) line.push(...joined);
@@ -103,6 +111,17 @@ function portLines(sheet: Sheet, s: AppService, width: number): Span[][] {
     }
     return lines;
   });
+}
+
+/** Marks changed ports where they are. If both of their values would take a further line, the pill's tag has them. */
+function markedPorts(sheet: Sheet, s: AppService, width: number): Span[][] {
+  const plain = portLines(sheet, s, width, []);
+  const changed = sheet.fieldsOf(s.key).filter(({ path }) => path.startsWith('spec.ports'));
+  if (changed.length === 0) return plain;
+  const lines = portLines(sheet, s, width, changed);
+  if (lines.length <= plain.length || sheet.setting.changes.side !== 'both') return lines;
+  for (const field of changed) sheet.marked.delete(field);
+  return plain;
 }
 
 function typeLine(sheet: Sheet, s: AppService): Span[] {
@@ -114,12 +133,19 @@ function typeLine(sheet: Sheet, s: AppService): Span[] {
   return [span(`${s.type} `, 'dim'), span(s.outside[0] ?? '<pending>', 'code')];
 }
 
-function selectorLine(sheet: Sheet, s: AppService): Span[] {
+function selectorLine(sheet: Sheet, s: AppService, width: number): Span[] {
   const { t, reached } = sheet.setting;
   if (reached || !s.uid || s.type === 'ExternalName') return [];
   if (s.selector.length === 0) return [span(t('noSelector'), 'dim')];
   const tone = s.workloads.length === 0 ? toneOf(sheet.findingsAt(s.key)) : undefined;
-  const tags = s.selector.flatMap((label) => [span(' ', 'dim'), span(label, 'tag', tone)]);
+  const changed = sheet.fieldsOf(s.key).filter(({ path }) => path.startsWith('spec.selector'));
+  const tags = s.selector.flatMap((label) => {
+    const field = changed.find((one) => `${one.name}=${ownValue(one, sheet.setting)}` === label);
+    const mark = field && valueSpan(field, sheet.setting);
+    if (!mark || widthOf(mark) > width) return [span(' ', 'dim'), span(label, 'tag', tone)];
+    sheet.marked.add(field);
+    return [span(' ', 'dim'), span(`${field.name}=`, 'code'), mark];
+  });
   return [span(t('selects'), 'dim'), ...tags];
 }
 
@@ -148,8 +174,8 @@ function drawPill(
   const room = column.x + column.w - x;
   const head = [span(`${s.name} `, 'name'), span('Service', 'dim')];
   const width = room - BESIDE_TEXT;
-  const text = wrap([head, typeLine(sheet, s), ...portLines(sheet, s, width)], width);
-  const w = Math.min(room, Math.max(USUAL_W, text.w + BESIDE_TEXT));
+  const text = wrap([head, typeLine(sheet, s), ...markedPorts(sheet, s, width)], width);
+  const w = sheet.held(`${s.key} width`, Math.min(room, Math.max(USUAL_W, text.w + BESIDE_TEXT)));
   const box = { x, y, w, h: Math.max(2 * sheet.sized(RADIUS), text.h + sheet.sized(AROUND_TEXT)) };
   sheet.ins.set(s.key, leftPort(column, x, y + sheet.sized(RADIUS)));
   return sheet.put({ ...serviceThing(sheet, s), box, text, column: column.index, sends: !!s.uid });
@@ -167,13 +193,13 @@ export function drawPills(
     const x = column.x + i * INDENT;
     const room = column.w - i * INDENT;
     const note = noteOf(sheet, s, room);
-    if (i > 0) end += Math.max(CALL_NOTE.h, note.h) + 2 * CALL_NOTE.gap;
+    if (i > 0) end = sheet.held(s.key, end + Math.max(CALL_NOTE.h, note.h) + 2 * CALL_NOTE.gap);
     // A callout needs the room above a Service that has a problem.
     if (sheet.findingsAt(s.key).length === 0 || isCalled(sheet, s))
       sheet.note(`${s.key}#calls`, note, [x + NOTE_X, end - note.h - CALL_NOTE.gap]);
     const box = drawPill(sheet, s, column, [x, end]);
     if (i === 0) sheet.tops.set(s.key, verticalPort([x + DISC_X, y], top - 2, column.before));
-    const selector = wrap([selectorLine(sheet, s)], room - NOTE_X);
+    const selector = wrap([selectorLine(sheet, s, room - NOTE_X)], room - NOTE_X);
     end += box.h + sheet.sized(ABOVE_SELECTOR);
     end += sheet.note(`${s.key}#selector`, selector, [x + NOTE_X, end]).h;
     const isAlone = services.length === 1;

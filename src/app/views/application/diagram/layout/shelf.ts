@@ -1,4 +1,4 @@
-import type { AppShelfItem, AppUse, AppWorkload } from '../../../../../protocol/application.ts';
+import type { AppNamespace, AppShelfItem, AppUse, AppWorkload } from '../../../../../protocol/application.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
 import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import type { Card } from './cards.ts';
@@ -34,24 +34,42 @@ export interface User {
 
 /** An item without a uid does not exist: a workload only names it. */
 function itemOf(sheet: Sheet, key: string): AppShelfItem {
-  const known = sheet.ns.shelf.find((item) => item.key === key);
+  const { shelf } = sheet.vacant.has(key) ? sheet.united : sheet.ns;
+  const known = shelf.find((item) => item.key === key);
   const { kind, name } = parseKey(key);
   return known ?? { kind, name, key, uid: '', keys: [], size: '', phase: '' };
 }
 
-/** Returns the items that `workloads` use, and if `all`, the others too. Tiles show their own claims. */
+function keysOnShelf({ form }: Sheet, ns: AppNamespace, users: readonly AppWorkload[], all: boolean) {
+  const inTiles = new Set(form === 'full' ? users.flatMap((w) => ownClaims(ns, w)) : []);
+  const used = users.flatMap((w) => w.uses.map((use) => use.object));
+  const keys = [...used, ...(all ? ns.shelf.map((item) => item.key) : [])];
+  return keys.filter((key) => !inTiles.has(key));
+}
+
+/** Returns the items that `workloads` use in any state, and if `all`, the others too. Tiles show their own claims. */
 export function shelfItems(
   sheet: Sheet,
   workloads: readonly AppWorkload[],
   all: boolean,
 ): AppShelfItem[] {
-  const inTiles = new Set(
-    sheet.form === 'full' ? workloads.flatMap((w) => ownClaims(sheet, w)) : [],
+  const keys = new Set(
+    sheet.versions.flatMap((ns) => {
+      const byKey = new Map(ns.workloads.map((w) => [w.key, w]));
+      const users = workloads.flatMap(({ key }) => byKey.get(key) ?? []);
+      return keysOnShelf(sheet, ns, users, all);
+    }),
   );
-  const used = workloads.flatMap((w) => w.uses.map((use) => use.object));
-  const keys = new Set([...used, ...(all ? sheet.ns.shelf.map((item) => item.key) : [])]);
-  return [...keys].filter((key) => !inTiles.has(key)).map((key) => itemOf(sheet, key));
+  if (sheet.versions.length > 1) {
+    const present = new Set(keysOnShelf(sheet, sheet.ns, sheet.ns.workloads, true));
+    for (const key of keys) if (!present.has(key)) sheet.vacant.add(key);
+  }
+  return [...keys].map((key) => itemOf(sheet, key));
 }
+
+/** Returns a card's workload with the uses of all states, which decide where the items are. */
+export const unitedOf = ({ united }: Sheet, { workload }: User): AppWorkload =>
+  united.workloads.find(({ key }) => key === workload.key) ?? workload;
 
 export const kindName = (kind: string): string => (kind === CLAIM ? 'PVC' : kind);
 
@@ -128,17 +146,18 @@ export function tetherTone(sheet: Sheet, from: string, to: string): Tone | undef
 }
 
 /** Gives each item the free cell that is nearest to its first user, row by row. */
-function seat(items: readonly AppShelfItem[], users: readonly User[], columns: number) {
+function seat(sheet: Sheet, items: readonly AppShelfItem[], users: readonly User[], columns: number) {
   const own = items.map((item) => ({
     item,
     users: users.filter((u) => usesOf(u.workload, item.key).length > 0),
+    wish: users.find((u) => usesOf(unitedOf(sheet, u), item.key).length > 0)?.column,
   }));
   const rows = Math.ceil(items.length / columns);
   const free = new Set(Array.from({ length: rows * columns }, (_, i) => i));
   const cells = new Map<(typeof own)[number], number>();
   for (const isExact of [true, false]) {
     for (const entry of own.filter((e) => !cells.has(e))) {
-      const wish = entry.users[0]?.column;
+      const { wish } = entry;
       const far = (i: number): number =>
         wish === undefined ? i : Math.abs((i % columns) - wish) * rows + Math.floor(i / columns);
       const best = [...free].reduce((a, b) => (far(b) < far(a) ? b : a));
@@ -163,14 +182,15 @@ export function drawShelf(
 ): number {
   const started = new Map<User, number>();
   let y = top;
-  for (const row of rowsOf(seat(items, users, columns.length))) {
+  for (const row of rowsOf(seat(sheet, items, users, columns.length))) {
     const aside = row.filter((cell) => cell.users.some((user) => user.column !== cell.column));
     const free = sheet.gap(y, Math.min(4, Math.max(1, aside.length))) + 4;
     const labels = row.map((cell) => {
       const width = columns[cell.column]!.w - indent - TETHER_X - LABEL_X;
       return wrap(cell.users.length > 0 ? useLines(sheet, cell.item.key, cell.users) : [], width);
     });
-    const at = free + Math.max(12, ...labels.map((label) => label.h));
+    const least = free + Math.max(12, ...labels.map((label) => label.h));
+    const at = sheet.held(`shelf ${row[0]!.row}`, least);
     for (const [i, cell] of row.entries()) {
       const column = columns[cell.column]!;
       const { key } = cell.item;
@@ -209,7 +229,7 @@ export function drawOwnShelf(sheet: Sheet, card: Card, top: number): number {
     const id = isRepeated ? `${item.key}#${workload.key}` : item.key;
     const thing = itemThing(sheet, item, {
       x: above.x + TETHER_X,
-      y: y + 8,
+      y: sheet.held(`${item.key} of ${workload.key}`, y + 8),
       w: above.w - TETHER_X,
     });
     const how = rich(howUsed(sheet, usesOf(workload, item.key)), 'dim');
@@ -217,6 +237,8 @@ export function drawOwnShelf(sheet: Sheet, card: Card, top: number): number {
     const text = wrap([[span(item.name, 'label')], about, how], above.w - TETHER_X - BESIDE_TEXT);
     const box = { ...thing.box, w: above.w - TETHER_X, h: Math.max(OWN_ITEM_H, text.h + 10) };
     sheet.put({ ...thing, id, box, text, column: 0 });
+    y = box.y + box.h;
+    if (usesOf(workload, item.key).length === 0) continue;
     const x = above.x + TETHER_X / 2;
     const points: Wire['points'] = [
       [x, above.y + above.h],
@@ -229,7 +251,6 @@ export function drawOwnShelf(sheet: Sheet, card: Card, top: number): number {
       look: 'tether',
       tone: tetherTone(sheet, workload.key, item.key),
     });
-    y = box.y + box.h;
   }
   return y;
 }

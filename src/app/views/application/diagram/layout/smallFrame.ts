@@ -150,11 +150,11 @@ function drawUnit(sheet: Sheet, unit: Unit, column: Column, top: number): number
   let y = top;
   for (const w of unit.workloads) {
     const box = drawSmallCard(sheet, w, column, {
-      y,
+      y: sheet.held(w.key, y),
       services: cards.size === 0 ? unit.services : [],
     });
     cards.set(w, box);
-    y += box.h + CARD_GAP;
+    y = box.y + box.h + CARD_GAP;
   }
   unit.services.forEach((s, i) =>
     drawDisc(sheet, s, column, { y: top + SMALL_H / 2 + i * DISC_PITCH, cards }),
@@ -173,10 +173,12 @@ function drawCount(sheet: Sheet, top: number): number {
   );
   const missing = items.filter(
     ({ key }) =>
+      !sheet.vacant.has(key) &&
       !existing.some((item) => item.key === key) &&
       !sheet.ns.unknownKinds?.includes(parseKey(key).kind),
   ).length;
   if (missing > 0) counts.push(t('shelf.missing', { n: missing }));
+  if (counts.length === 0) return top;
   const isShown = shelves.includes(sheet.ns.name);
   const verb = t(isShown ? 'shelf.hide' : 'shelf.show');
   const x = sheet.indent || sheet.left + FRAME_PADDING;
@@ -206,7 +208,7 @@ export function drawSmall(sheet: Sheet, cells: readonly Cell[], columns: readonl
   sheet.streets.push(TOP - 8);
   let y = Math.max(TOP, sheet.drop) - ROW_GAP;
   for (const row of rowsOf(cells)) {
-    const top = y + ROW_GAP;
+    const top = sheet.held(`row ${row[0]!.row}`, y + ROW_GAP);
     for (const { unit, column: index } of row) {
       const column = columns[index]!;
       const end = drawUnit(sheet, unit, column, top);
@@ -215,6 +217,6 @@ export function drawSmall(sheet: Sheet, cells: readonly Cell[], columns: readonl
     }
     sheet.streets.push(y + 10, y + 5, y + 15);
   }
-  sheet.cardsEnd = y;
+  y = sheet.cardsEnd = sheet.held('cards', y);
   sheet.height = drawCount(sheet, y) + ROW_GAP;
 }

@@ -1,4 +1,4 @@
-import type { AppShelfItem } from '../../../../../protocol/application.ts';
+import type { AppShelfItem, AppWorkload } from '../../../../../protocol/application.ts';
 import { overlaps } from '../../../../base/kit/geometry.ts';
 import { FRAME_PADDING, type Sheet, verticalPort } from './Sheet.ts';
 import {
@@ -8,6 +8,7 @@ import {
   LABEL_X,
   TETHER_X,
   tetherTone,
+  unitedOf,
   type User,
   usesOf,
 } from './shelf.ts';
@@ -33,8 +34,8 @@ interface Stretch {
   readonly drops: readonly Drop[];
 }
 
-const labelOf = (sheet: Sheet, user: User, item: AppShelfItem, width: number): Text =>
-  wrap([rich(howUsed(sheet, usesOf(user.workload, item.key)), 'dim')], width);
+const labelOf = (sheet: Sheet, user: AppWorkload, item: AppShelfItem, width: number): Text =>
+  wrap([rich(howUsed(sheet, usesOf(user, item.key)), 'dim')], width);
 
 /** Puts the items into one row, each under all of its users, or returns undefined if they do not fit. */
 function stretch(sheet: Sheet, items: readonly AppShelfItem[], all: readonly User[], w: number) {
@@ -42,7 +43,7 @@ function stretch(sheet: Sheet, items: readonly AppShelfItem[], all: readonly Use
   const middle = (users: readonly User[]): number =>
     users[0] ? users[0].box.x + users.at(-1)!.box.x : 2 * sheet.width;
   const entries = items
-    .map((item) => ({ item, users: sorted.filter((u) => usesOf(u.workload, item.key)[0]) }))
+    .map((item) => ({ item, users: sorted.filter((u) => usesOf(unitedOf(sheet, u), item.key)[0]) }))
     .sort((a, b) => middle(a.users) - middle(b.users));
   const row: Stretch[] = [];
   let next = sheet.indent || sheet.left + FRAME_PADDING;
@@ -52,7 +53,7 @@ function stretch(sheet: Sheet, items: readonly AppShelfItem[], all: readonly Use
     const drops = users.map((user) => ({ user, x: Math.max(x, user.box.x) + TETHER_X }));
     if (drops.some((drop) => drop.x > drop.user.box.x + drop.user.box.w - 10)) return undefined;
     const last = drops.at(-1);
-    const label = last ? Math.min(labelOf(sheet, last.user, item, w).w, w - TETHER_X) : 0;
+    const label = last ? Math.min(labelOf(sheet, unitedOf(sheet, last.user), item, w).w, w - TETHER_X) : 0;
     const right = Math.max(x + w, (last?.x ?? 0) + Math.max(20, label - TETHER_X));
     row.push({ item, x, w: right - x, drops });
     next = right + GAP;
@@ -82,12 +83,13 @@ export function drawStraightShelf(
   const row =
     stretch(sheet, items, users, WIDTH.usual) ?? stretch(sheet, items, users, WIDTH.least);
   const all = row?.flatMap(({ item, drops }) => drops.map((drop) => ({ ...drop, item }))) ?? [];
-  if (!row || all.length === 0 || !isClear(sheet, all, top)) return undefined;
+  if (!row || all.length === 0) return undefined;
+  if (sheet.held('tethers blocked', Number(!isClear(sheet, all, top))) > 0) return undefined;
   const labels = all.map(({ user, item, x }, i) =>
-    labelOf(sheet, user, item, (all[i + 1]?.x ?? sheet.width) - x - LABEL_X - 4),
+    labelOf(sheet, user.workload, item, (all[i + 1]?.x ?? sheet.width) - x - LABEL_X - 4),
   );
   const free = sheet.gap(top, 1);
-  const y = free + Math.max(...labels.map((label) => label.h)) + 2;
+  const y = sheet.held('straight shelf', free + Math.max(...labels.map((label) => label.h)) + 2);
   const boxes = row.map(({ item, x, w, drops }) => {
     const thing = itemThing(sheet, item, { x, y, w });
     const column = drops[0]?.user.column ?? 0;
@@ -95,6 +97,7 @@ export function drawStraightShelf(
   });
   sheet.blocks.push(...boxes);
   for (const [i, { user, item, x }] of all.entries()) {
+    if (usesOf(user.workload, item.key).length === 0) continue;
     const from = user.workload.key;
     const id = `${item.key}#${from}`;
     sheet.blocks.push(sheet.note(id, labels[i]!, [x + LABEL_X, y - labels[i]!.h - 2]));

@@ -1,3 +1,4 @@
+import type { Change } from '../../../../base/draw/change.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 
 /** Font size, line height, padding and font of each style. The padding is the room beside the letters. */
@@ -15,6 +16,7 @@ const STYLES = {
   tag: [12, 22, 14, 'mono'],
   version: [12, 16, 8, 'mono'],
   updated: [12, 16, 8, 'mono'],
+  change: [12, 16, 9, 'mono'],
   chip: [0, 18, 21, 'mono'],
   mark: [0, 18, 15, 'mono'],
   disk: [0, 16, 15, 'mono'],
@@ -44,6 +46,8 @@ export interface Span {
   readonly copies?: string;
   /** A Service. The age of its last call is shown in place of `text`, which only keeps the room. */
   readonly ageOf?: string;
+  /** The blue mark that is shown in place of `text`. */
+  readonly change?: Change;
 }
 
 interface Line {
@@ -80,7 +84,7 @@ export function widthOf(...spans: readonly Span[]): number {
 const BREAKS = [/(?<= )/, /(?<=[-./=:_,])|(?<=[a-z])(?=[A-Z])/, /(?:)/u];
 
 function pieces(s: Span, width: number, level = 0): string[] {
-  const isWhole = s.ageOf !== undefined || STYLES[s.style][0] === 0;
+  const isWhole = s.ageOf !== undefined || s.change !== undefined || STYLES[s.style][0] === 0;
   const rule = BREAKS[level];
   if (isWhole || !rule || (level > 0 && widthOf(s) <= width)) return [s.text];
   return s.text.split(rule).flatMap((text) => pieces({ ...s, text }, width, level + 1));

@@ -1,12 +1,13 @@
-import type { AppPod, AppWorkload } from '../../../../../protocol/application.ts';
+import type { AppNamespace, AppPod, AppWorkload } from '../../../../../protocol/application.ts';
 import { podNameEnd, shortPodName } from '../../../../../protocol/podName.ts';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { podMark } from '../../../../base/graph/podMark.ts';
 import { shortName } from '../../../../base/kit/shortName.ts';
+import { refusedKey } from '../../Places.ts';
 import type { Thing } from './Drawing.ts';
 import { nameInKey } from './keys.ts';
 import { type Sheet, toneOf } from './Sheet.ts';
-import { ordinalOf } from './Slots.ts';
+import { ordinalOf, tilesMaxOf } from './Slots.ts';
 import { podReason, spokenPod } from './spoken.ts';
 import { type Span, span, type Text, type Tone, widthOf, wrap } from './text.ts';
 
@@ -43,11 +44,11 @@ export const isTroubled = (pod: AppPod): boolean =>
   pod.class === 'failed' || pod.class === 'waiting' || pod.class === 'unknown';
 
 /** Returns the claims on the shelf that a StatefulSet made for the Pods that it should have. */
-export function ownClaims(sheet: Sheet, w: AppWorkload): string[] {
+export function ownClaims({ shelf }: AppNamespace, w: AppWorkload): string[] {
   if (w.kind !== 'StatefulSet') return [];
   const isOwn = (name: string): boolean =>
     ordinalOf(name) < w.wanted && name.endsWith(`-${w.name}-${ordinalOf(name)}`);
-  const made = sheet.ns.shelf.filter((i) => i.kind === 'PersistentVolumeClaim' && isOwn(i.name));
+  const made = shelf.filter((i) => i.kind === 'PersistentVolumeClaim' && isOwn(i.name));
   return [...new Set([...made.map((item) => item.key), ...w.pods.flatMap((pod) => pod.claims)])];
 }
 
@@ -130,7 +131,7 @@ export function pitchOf(sheet: Sheet, w: AppWorkload, width: number): number {
   const inner = width - PADDING - SOCKET_W;
   const last = Math.max(0, w.wanted - 1);
   const name = span(w.kind === 'Pod' ? w.name : `${w.name}-${last}`, 'id');
-  const claims = ownClaims(sheet, w).filter((key) => ordinalOf(key) === 0);
+  const claims = ownClaims(sheet.ns, w).filter((key) => ordinalOf(key) === 0);
   const disks = wrap(
     claims.map((key) => claimLine(sheet, key)),
     inner,
@@ -162,24 +163,48 @@ function tileLook(pod: AppPod, text: Text, box: Rect): string[] {
   ];
 }
 
-/** Splits the slots into tiles and marks. Troubled Pods get the tiles first. */
-function divide(slots: readonly (AppPod | undefined)[], rows: number, perRow: number) {
+/** Returns whether a Pod keeps its tile when others become marks. */
+const standsOut = ({ setting }: Sheet, pod: AppPod | undefined): boolean =>
+  pod !== undefined && (isTroubled(pod) || setting.brevity?.tiled?.has(pod.key) === true);
+
+/** Splits the slots into tiles and marks. The Pods that stand out get the tiles first. */
+function divide(sheet: Sheet, slots: readonly (AppPod | undefined)[], rows: number, perRow: number) {
   if (slots.length <= rows) return { tiles: slots, marks: [] };
-  const troubled = slots.filter((pod) => pod && isTroubled(pod)).length;
+  const troubled = slots.filter((pod) => standsOut(sheet, pod)).length;
   let count = rows - 1;
   while (count > troubled && slots.length - count > (rows - count) * perRow) count--;
   const [tiles, marks] = [slots.slice(0, count), slots.slice(count)];
   for (const [i, pod] of marks.entries()) {
-    const free = pod && isTroubled(pod) ? tiles.findLastIndex((p) => !p || !isTroubled(p)) : -1;
+    const free = standsOut(sheet, pod) ? tiles.findLastIndex((p) => !standsOut(sheet, p)) : -1;
     if (free >= 0) [tiles[free], marks[i]] = [pod, tiles[free]];
   }
   return { tiles, marks };
 }
 
-/** Returns how many slots a workload uses, with those of its missing Pods. Gaps at the end are none. */
-export function slotCount(sheet: Sheet, w: AppWorkload): number {
+const isRefused = ({ setting }: Sheet, w: AppWorkload): boolean =>
+  setting.ruleRoom?.refused.includes(w.key) === true;
+
+/** Returns how many slots a workload uses, with those of its missing Pods unless these were refused. Gaps at the end are none. */
+function slotCount(sheet: Sheet, w: AppWorkload): number {
   const taken = sheet.setting.slots(w).findLastIndex((key) => key !== '') + 1;
-  return Math.max(1, taken, COUNTED.has(w.kind) ? w.wanted : 0);
+  return isRefused(sheet, w) ? taken : Math.max(1, taken, COUNTED.has(w.kind) ? w.wanted : 0);
+}
+
+/** Returns the number of rows that a card has room for, which is at least `kept`. */
+export function rowsFor(sheet: Sheet, w: AppWorkload, kept: number): number {
+  const refused = Number(isRefused(sheet, w));
+  const rows = Math.min(tilesMaxOf(w), Math.max(kept, slotCount(sheet, w) + refused));
+  if (!sheet.setting.brevity?.tiled) return rows;
+  const keys = sheet.setting.slots(w);
+  // An outline is never a mark.
+  if (keys.some((key) => isGone(sheet, w, key))) return rows;
+  return Math.min(rows, w.pods.filter((pod) => standsOut(sheet, pod)).length + 1 + refused);
+}
+
+/** Returns whether a slot is kept for a deleted Pod. */
+function isGone({ setting }: Sheet, w: AppWorkload, key: string): boolean {
+  const is = setting.changes.objects.get(key)?.is;
+  return is !== undefined && is !== 'new' && !w.pods.some((pod) => pod.key === key);
 }
 
 interface Room extends Rect {
@@ -190,12 +215,20 @@ interface Room extends Rect {
 function drawSlot(sheet: Sheet, w: AppWorkload, box: Rect, i: number): void {
   const { t } = sheet.setting;
   const isMissing = COUNTED.has(w.kind) && w.pods.length < w.wanted;
+  if (isRefused(sheet, w)) return;
   const isEmpty = i === 0 && w.pods.length === 0 && !isMissing;
   if (!isMissing && !isEmpty) return;
   const says = isEmpty ? t(w.kind === 'CronJob' ? 'noRun' : 'noPods') : '';
   const tone = toneOf(sheet.findingsAt(w.key).filter((f) => f.pods.length === 0 && !f.other));
   const text = wrap([[span(says, 'dim')]], box.w - PADDING);
   sheet.put({ id: `${w.key}#slot${i}`, shape: 'slot', box, text, tone, column: -1, within: w.key });
+}
+
+/** Puts a deleted Pod into its slot, where `markChanges` makes an outline of it. */
+function drawGone(sheet: Sheet, w: AppWorkload, key: string, { column, ...box }: Rect & { column: number }): void {
+  const place = w.kind === 'Pod' ? {} : { within: w.key, level: 3 };
+  sheet.vacant.add(key);
+  sheet.put({ id: key, key, shape: 'tile', box, column, ...place });
 }
 
 /** Draws a cross on a tile's upper edge for each failed probe that led to its restart. */
@@ -250,10 +283,14 @@ export function drawPods(sheet: Sheet, w: AppWorkload, room: Room): { seats: Sea
     byKey.get(keys[i] ?? ''),
   );
   const perRow = Math.floor(room.w / MARK_PITCH) * Math.floor(room.pitch / MARK_PITCH);
-  const { tiles, marks } = divide(slots, Math.round(room.h / room.pitch), perRow);
+  const forRefused = isRefused(sheet, w) ? room.pitch : 0;
+  const rows = Math.round((room.h - forRefused) / room.pitch);
+  const { tiles, marks } = divide(sheet, slots, rows, perRow);
   const seats = tiles.flatMap((pod, i): Seat[] => {
     const box = { x: room.x, y: room.y + i * room.pitch, w: room.w, h: room.pitch - tile.gap };
-    if (!pod) drawSlot(sheet, w, box, i);
+    const key = w.kind === 'Pod' ? w.key : (keys[i] ?? '');
+    if (!pod && isGone(sheet, w, key)) drawGone(sheet, w, key, { ...box, column: room.column });
+    else if (!pod) drawSlot(sheet, w, box, i);
     if (!pod) return [];
     const { text, isWide } = tileText(sheet, pod, w, room.w);
     const chip = isWide ? undefined : sheet.setting.chip(sheet.ns.name, w.name);
@@ -277,10 +314,14 @@ export function drawPods(sheet: Sheet, w: AppWorkload, room: Room): { seats: Sea
     sheet,
     w,
     { pods: marks, count: all - tiles.length },
-    { ...room, y: room.y + used, h: room.h - used },
+    { ...room, y: room.y + used, h: room.h - used - forRefused },
   );
   for (const { pod, box } of [...seats, ...rest.seats]) {
     for (const claim of pod.claims) sheet.boxes.set(claim, box);
   }
-  return { seats: [...seats, ...rest.seats], h: used + rest.h };
+  if (forRefused > 0) {
+    const box = { x: room.x, y: room.y + used + rest.h, w: room.w, h: room.pitch - tile.gap };
+    sheet.boxes.set(refusedKey(w.key), box);
+  }
+  return { seats: [...seats, ...rest.seats], h: used + rest.h + forRefused };
 }

@@ -27,7 +27,7 @@ export const standIns = (keys: readonly string[]): Unit => ({
 });
 
 /** A Service without a uid does not exist: an Ingress or a route only names it. */
-function outline(key: string): AppService {
+export function missingService(key: string): AppService {
   const lists = { ports: [], selector: [], workloads: [], endpoints: [], elsewhere: [] };
   return { key, uid: '', name: nameInKey(key), type: 'ClusterIP', outside: [], ...lists };
 }
@@ -44,7 +44,7 @@ export function routedIn(ns: AppNamespace): Set<string> {
 export function unitsOf(ns: AppNamespace, named: Iterable<string>): Unit[] {
   const known = new Set(ns.services.map((s) => s.key));
   const missing = [...named].filter((key) => !known.has(key));
-  const services = [...ns.services, ...missing.map(outline)];
+  const services = [...ns.services, ...missing.map(missingService)];
   const parents = new Map<string, string>();
   const root = (key: string): string => (parents.has(key) ? root(parents.get(key)!) : key);
   for (const s of services) {

@@ -1,0 +1,123 @@
+import type { Application, AppNamespace } from '../../../../../protocol/application.ts';
+import type { GatewayPart, Setting } from './Drawing.ts';
+import { namespaceInKey } from './keys.ts';
+import { type Column, FRAME_PADDING, Sheet } from './Sheet.ts';
+import { shownCalls } from './spoken.ts';
+import { symptomsOf } from './symptoms.ts';
+import { padded, unitedNamespace } from './united.ts';
+import {
+  foreignUnits,
+  isOpenToOutside,
+  missingService,
+  routedIn,
+  standIns,
+  type Unit,
+  unitKeys,
+  unitsOf,
+  withBackends,
+} from './units.ts';
+
+/** A Namespace that is to be arranged. Its units are those of all states that share the layout. */
+export interface Frame extends Pick<Sheet, 'ns' | 'setting' | 'versions' | 'united'> {
+  readonly units: readonly Unit[];
+  /** Returns a unit with its objects as they are in the drawn state. */
+  readonly own: (unit: Unit) => Unit;
+  /** The keys of what only other states have. */
+  readonly vacant: readonly string[];
+  /** The units that a wire from an entrance or the browser leads to. */
+  readonly entered: Set<Unit>;
+  /** The x of the first column, and the width that the columns and their gutters have. */
+  readonly x: number;
+  readonly room: number;
+  readonly gateways: GatewayPart | undefined;
+  /** The column of the entrances, if they are not above the others. */
+  readonly entrances?: Column;
+}
+
+/** Returns one state of a Namespace as it is shown, with the keys of the Services that its routes name. */
+function shownOf(facts: AppNamespace, setting: Setting, left: number) {
+  const gateways = facts.gatewayApi && setting.gatewayPicture?.(facts, setting, left);
+  const rest = gateways ? { ...facts, shelf: gateways.shelf } : facts;
+  const ns = setting.reached ? symptomsOf(rest, setting.reached) : rest;
+  const near = (gateways?.backends ?? []).filter((key) => namespaceInKey(key) === ns.name);
+  return { ns, gateways, routed: [...routedIn(ns), ...near] };
+}
+
+type Shown = ReturnType<typeof shownOf>;
+
+/** Returns the Gateways and routes of a state, with the room that any state needs for its own. */
+function gatewaysAmong({ ns, gateways }: Shown, all: readonly Shown[]): GatewayPart | undefined {
+  const parts = all.flatMap((state) => state.gateways ?? []);
+  if (parts.length === 0) return undefined;
+  return {
+    shelf: ns.shelf,
+    backends: [...new Set(parts.flatMap(({ backends }) => backends))],
+    beside: Math.max(...parts.map(({ beside }) => beside)),
+    draw: (sheet) => gateways?.draw(sheet) ?? 0,
+    finish: (sheet) => gateways?.finish(sheet),
+  };
+}
+
+/** Gathers the units that a short picture only names into one stack. */
+function withSmall(units: readonly Unit[], { brevity }: Setting): Unit[] {
+  const isSmall = ({ workloads }: Unit): boolean =>
+    workloads.length > 0 && workloads.every(({ key }) => brevity?.small.has(key));
+  const keys = units.filter(isSmall).flatMap(({ workloads }) => workloads.map(({ key }) => key));
+  return [...units.filter((unit) => !isSmall(unit)), ...keys.map((key) => standIns([key]))];
+}
+
+/** Returns the keys of what a state draws in the cells of a frame. */
+function presentIn({ ns, gateways, routed }: Shown, setting: Setting): ReadonlySet<string> {
+  const calls = shownCalls(setting).flatMap(({ from, service, missing }) =>
+    missing ? service : [from, service].filter((key) => namespaceInKey(key) !== ns.name),
+  );
+  return new Set([
+    ...[...ns.entrances, ...ns.services, ...ns.workloads].map(({ key }) => key),
+    ...(setting.reached ? [] : routed),
+    ...(gateways?.backends.filter((key) => namespaceInKey(key) !== ns.name) ?? []),
+    ...calls,
+  ]);
+}
+
+/** Returns a Namespace with its units. */
+export function frameOf(facts: AppNamespace, setting: Setting): Frame {
+  const { left } = new Sheet(facts, setting, 'full');
+  const shownIn = ({ namespaces }: Application): Shown[] =>
+    namespaces.filter(({ name }) => name === facts.name).map((ns) => shownOf(ns, setting, left));
+  const shown = shownOf(facts, setting, left);
+  const all = [...setting.earlier.flatMap(shownIn), shown, ...setting.later.flatMap(shownIn)];
+  const versions = all.map(({ ns }) => ns);
+  const united = unitedNamespace(versions);
+  const gateways = gatewaysAmong(shown, all);
+  const routed = new Set(all.flatMap((state) => state.routed));
+  const local = withSmall(unitsOf(united, setting.reached ? [] : routed), setting);
+  const calls = shownCalls({ calls: setting.settled, reached: setting.reached });
+  const foreign = foreignUnits(facts.name, local, calls);
+  const units = withBackends(facts.name, [...local, ...foreign], gateways?.backends ?? []);
+  const entered = new Set(
+    units.filter(
+      (u) => u.isRouted ?? u.services.some((s) => routed.has(s.key) || isOpenToOutside(s)),
+    ),
+  );
+  const present = presentIn(shown, setting);
+  const vacant = [
+    ...units.flatMap(unitKeys),
+    ...united.entrances.map(({ key }) => key),
+    ...calls.flatMap(({ service, missing }) => (missing ? service : [])),
+  ].filter((key) => !present.has(key));
+  const ns = padded(shown.ns, united);
+  const services = new Map(ns.services.map((s) => [s.key, s]));
+  const workloads = new Map(ns.workloads.map((w) => [w.key, w]));
+  const existing = new Set(shown.ns.services.map(({ key }) => key));
+  const isMissing = (key: string): boolean => present.has(key) && !existing.has(key);
+  const own = (unit: Unit): Unit => ({
+    ...unit,
+    services: unit.services.map(
+      ({ key }) => (isMissing(key) ? undefined : services.get(key)) ?? missingService(key),
+    ),
+    workloads: unit.workloads.map(({ key }) => workloads.get(key)!),
+  });
+  const x = gateways?.beside || left + FRAME_PADDING;
+  const room = setting.width - x + 22;
+  return { ns, setting, versions, united, units, own, vacant, entered, x, room, gateways };
+}

@@ -1,0 +1,80 @@
+import { parseKey } from '../../../../../protocol/keys.ts';
+import { shortPodName } from '../../../../../protocol/podName.ts';
+import type { ObjectChange } from './Changes.ts';
+import { existenceSpan, fieldSpans, spokenChanges, valueSpan } from './changeText.ts';
+import type { Thing } from './Drawing.ts';
+import { nameInKey } from './keys.ts';
+import type { Sheet } from './Sheet.ts';
+import { kindName } from './shelf.ts';
+import { type Span, span, wrap } from './text.ts';
+
+/** What the socket, the chip, the status mark and the gaps take of a tile's width. */
+const BESIDE_TILE_TEXT = 84;
+/** The paddings beside the text of an outline, and what a tag leaves free of an edge. */
+const PADDING = 20;
+
+const keysIn = (id: string): string[] => id.split(/[>#]/);
+
+/** Returns the tag on a thing's edge, with what its own text does not show. */
+function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: number): Span[] {
+  const { setting } = sheet;
+  if (is) return [existenceSpan(is, setting)];
+  const [first, ...rest] = fields.filter((field) => !sheet.marked.has(field));
+  const more = span(rest.length > 0 ? ` +${rest.length}` : '', 'dim');
+  if (first) return [...fieldSpans(first, width - PADDING, setting), more];
+  return ready ? [span(`${setting.t('pod.ready')} `, 'plain'), valueSpan(ready, setting)] : [];
+}
+
+function marked(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
+  const { shape, box, text, look = '' } = thing;
+  const description = [spokenChanges(change, sheet.setting), thing.description ?? []].flat();
+  const described = { ...thing, description: description.join('. ') };
+  if (shape === 'mark' || shape === 'disc') return { ...described, look: `${look} changed` };
+  const tag = wrap([tagSpans(sheet, change, box.w)], Infinity);
+  if (tag.h === 0) return described;
+  const isInside = shape === 'tile' && (text?.w ?? 0) + tag.w + BESIDE_TILE_TEXT <= box.w;
+  return { ...described, tag, look: isInside ? `${look} tag-inside` : look };
+}
+
+/** Returns the dotted outline that keeps the place of a deleted object. */
+function outlineOf(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
+  const { id, box, column, within, level, shape } = thing;
+  const { kind, name } = parseKey(thing.key!);
+  const tag = wrap([[existenceSpan(change.is!, sheet.setting)]], Infinity);
+  const outline = {
+    ...({ id: `${id}#gone`, shape: 'gone', box, column, within, level: level ?? 2 } as const),
+    label: `${spokenChanges(change, sheet.setting)}: ${kind} ${name}`,
+  };
+  if (shape === 'mark' || shape === 'disc') return outline;
+  const width = box.w - PADDING;
+  const lines =
+    kind === 'Pod'
+      ? [[span(within ? shortPodName(name, nameInKey(within)) : name, 'code')]]
+      : [[span(name, 'label')], [span(kindName(kind), 'dim')]];
+  const text = wrap(lines, width);
+  return { ...outline, text, tag, look: text.w + tag.w < width ? 'tag-inside' : '' };
+}
+
+function removeWhere<T>(list: T[], isRemoved: (item: T) => boolean): void {
+  list.splice(0, list.length, ...list.filter((item) => !isRemoved(item)));
+}
+
+/** Removes what only keeps the place of an object of another state, outlines what was deleted, and tags what has changed. */
+export function markChanges(sheet: Sheet): void {
+  const { vacant, things, setting } = sheet;
+  if (vacant.size + setting.changes.objects.size === 0) return;
+  const isVacant = ({ id }: { readonly id: string }): boolean =>
+    keysIn(id).some((key) => vacant.has(key));
+  const shown = things.flatMap((thing): Thing | [] => {
+    const change = setting.changes.objects.get(thing.key ?? '');
+    if (!isVacant(thing)) return change ? marked(sheet, thing, change) : thing;
+    if (!change?.is || change.is === 'new') return [];
+    sheet.boxes.set(thing.key!, thing.box);
+    return outlineOf(sheet, thing, change);
+  });
+  things.splice(0, things.length, ...shown);
+  removeWhere(sheet.wires, isVacant);
+  removeWhere(sheet.signs, isVacant);
+  for (const key of vacant)
+    for (const ports of [sheet.ins, sheet.outs, sheet.tops]) ports.delete(key);
+}
