@@ -1,13 +1,15 @@
 import type { ComponentProps } from 'react';
 import { useState } from 'react';
 import type { ComparisonState } from '../../../lessons/experiment/ExperimentRun.ts';
+import { PicturePlace } from '../../base/draw/useFit.ts';
+import { PLACES } from '../../base/draw/fitPicture.ts';
 import type { ExperimentPicture } from '../../../lessons/experiment/Experiment.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { useSize } from '../../base/kit/useSize.ts';
 import { TimeRuns } from '../../views/application/time/runs/lateTimeRuns.ts';
 import type { TimeRunsProps } from '../../views/application/time/runs/TimeRunsProps.ts';
-import { BeforeAfter } from '../../views/comparison/BeforeAfter.tsx';
+import { RunPair } from '../../views/comparison/RunPair.tsx';
 import { useRunSentence } from '../pictures/loadPicture.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { arrangementOf, hasPlayback, isTallBand } from '../pictures/pictureTable.ts';
@@ -20,11 +22,14 @@ interface Props extends Omit<TimeRunsProps, 'runs'> {
 }
 
 function FittedRun(props: Omit<ComponentProps<typeof RunPicture>, 'box'>) {
-  const { facts, other, plays = 0, onPlayEnd } = props;
+  const { facts, other, size, plays = 0, onPlayEnd } = props;
   const [room, setRoom] = useState<HTMLElement | null>(null);
+  const { width, height } = useSize(room);
   return (
     <div ref={setRoom} className="experiment-run">
-      <RunPicture {...props} box={useSize(room)} />
+      <PicturePlace value={PLACES[size === 'slide' ? 'slide' : 'page']}>
+        <RunPicture {...props} box={{ width, height: size === 'phone' ? Infinity : height }} />
+      </PicturePlace>
       {plays > 0 && !hasPlayback(facts.picture) && (
         <PlayedCommands output={facts.output} other={other?.output ?? ''} onEnd={onPlayEnd} />
       )}
@@ -57,7 +62,7 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
   const stacked = medium === 'slide' && after && isTallBand(picture) ? 'bands' : 'rows';
   const direction = arrangementOf(picture) === 'beside' ? 'columns' : stacked;
   return (
-    <BeforeAfter heads={heads} medium={medium} direction={direction}>
+    <RunPair heads={heads} medium={medium} direction={direction}>
       {(index, isEnlarged) => {
         const facts = runs[index]!.picture;
         if (!facts) return <Loading />;
@@ -71,6 +76,6 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
           />
         );
       }}
-    </BeforeAfter>
+    </RunPair>
   );
 }

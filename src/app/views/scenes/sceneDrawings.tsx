@@ -8,7 +8,6 @@ import { IsCopied } from '../../base/stores/motion.ts';
 import type { Beat, Scene } from '../../base/stores/Scene.ts';
 import type { DrawingProps, SceneFields } from '../../base/picture/PictureEntry.ts';
 import type { BeatProps, SceneFacts } from '../../base/picture/SceneFacts.ts';
-import { SceneFrame } from '../../base/picture/SceneFrame.tsx';
 
 type Props<Facts> = DrawingProps<SceneFacts<Facts>, SceneFields>;
 
@@ -55,16 +54,19 @@ export function withBeats<Facts>(Drawing: ComponentType<BeatProps<Facts>>) {
       );
     const caption = beat && <RichText text={t(beat.caption, literals(beat.params))} />;
     return (
-      <SceneFrame {...{ size, caption }}>
-        <IsCopied value={!beat}>
-          <Drawing
-            facts={facts.found}
-            other={other?.found}
-            beat={index ?? facts.resting}
-            {...{ box, size }}
-          />
-        </IsCopied>
-      </SceneFrame>
+      <div className="run-scene" data-resting={caption ? undefined : ''}>
+        <div className="run-scene-stage">
+          <IsCopied value={!beat}>
+            <Drawing
+              facts={facts.found}
+              other={other?.found}
+              beat={index ?? facts.resting}
+              {...{ box, size }}
+            />
+          </IsCopied>
+        </div>
+        <output data-id="scene/beat">{caption}</output>
+      </div>
     );
   };
 }
