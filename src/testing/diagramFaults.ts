@@ -1,10 +1,15 @@
 import { createInstance } from 'i18next';
 import EN from '../app/views/application/diagram/diagram.en.json' with { type: 'json' };
 import KO from '../app/views/application/diagram/diagram.ko.json' with { type: 'json' };
+import CHANGE_EN from '../app/base/draw/change.en.json' with { type: 'json' };
+import CHANGE_KO from '../app/base/draw/change.ko.json' with { type: 'json' };
 import GATEWAY_EN from '../app/views/application/gateway/gateway.en.json' with { type: 'json' };
 import GATEWAY_KO from '../app/views/application/gateway/gateway.ko.json' with { type: 'json' };
 import { gatewayPicture } from '../app/views/application/gateway/gatewayPicture.ts';
 import type { Setting, Thing } from '../app/views/application/diagram/layout/Drawing.ts';
+import { NO_CHANGES } from '../app/views/application/diagram/layout/Changes.ts';
+import { Reserved } from '../app/views/application/diagram/layout/Reserved.ts';
+import type { Wording } from '../app/views/application/diagram/useWording.ts';
 import { drawFrame } from '../app/views/application/diagram/layout/frames.ts';
 import { drawFolded } from '../app/views/application/diagram/layout/heads.ts';
 import { nameInKey } from '../app/views/application/diagram/layout/keys.ts';
@@ -25,8 +30,8 @@ export const ROOMS = {
 const texts = createInstance();
 void texts.init({
   resources: {
-    en: { translation: EN, gateway: GATEWAY_EN },
-    ko: { translation: KO, gateway: GATEWAY_KO },
+    en: { translation: EN, gateway: GATEWAY_EN, change: CHANGE_EN },
+    ko: { translation: KO, gateway: GATEWAY_KO, change: CHANGE_KO },
   },
   initAsync: false,
   keySeparator: false,
@@ -34,13 +39,16 @@ void texts.init({
 });
 texts.services.formatter?.add('grouped', String);
 
+export function wordingIn(language: Setting['language']): Wording {
+  const t: Setting['t'] = (key, values) => texts.t(key, { ...values, lng: language });
+  return { t, language, chip: workloadNamed, gatewayPicture };
+}
+
 /** Draws the complete Namespaces open and the others folded. */
 export function drawAll(facts: Application, chosen: Partial<Setting> = {}): Sheet[] {
   const setting: Setting = {
     ...ROOMS.desktop,
-    t: (key, values) => texts.t(key, { ...values, lng: chosen.language ?? 'en' }),
-    language: 'en',
-    chip: workloadNamed,
+    ...wordingIn(chosen.language ?? 'en'),
     calls: facts.calls,
     settled: facts.calls,
     findings: [],
@@ -48,7 +56,10 @@ export function drawAll(facts: Application, chosen: Partial<Setting> = {}): Shee
     slots: (w) => w.pods.map((pod) => pod.key),
     opened: '',
     shelves: [],
-    gatewayPicture,
+    earlier: [],
+    later: [],
+    reserved: new Reserved(),
+    changes: NO_CHANGES,
     ...chosen,
   };
   return facts.namespaces.map((ns) => (ns.complete ? drawFrame : drawFolded)(ns, setting));
@@ -105,10 +116,10 @@ function crossings({ wires, things }: Sheet): string[] {
   });
 }
 
-function absent({ ns, things, boxes, form, setting }: Sheet): string[] {
+function absent({ ns, things, boxes, form, setting, vacant }: Sheet): string[] {
   if (form === 'folded' || setting.opened) return [];
   const pods = ns.workloads.flatMap((w) => w.pods);
-  const drawn = new Set([...things.map((thing) => thing.key), ...boxes.keys()]);
+  const drawn = new Set([...things.map((thing) => thing.key), ...boxes.keys(), ...vacant]);
   const { gateways = [], routes = [], grants = [] } = ns.gatewayApi ?? {};
   const all = [
     ...gateways,

@@ -1,11 +1,20 @@
 import type { Application } from '../../../protocol/application.ts';
+import type { Effects } from '../../../protocol/effects.ts';
 import { createPinnable } from '../kit/pinnable.ts';
 import type { SubviewName } from '../../../protocol/subviews.ts';
 import { useView } from './viewStore.ts';
 
+/** The user's last action. */
+export interface LastAction {
+  readonly effects: Effects;
+  /** The facts from before it, if they were followed then. */
+  readonly before: Application | undefined;
+}
+
 interface ApplicationState {
   /** Undefined until the worker has answered. Parts that did not change keep their identity. */
   readonly facts: Application | undefined;
+  readonly action: LastAction | undefined;
   readonly shows: 'diagram' | SubviewName;
   /** What the subview is about, such as the key of the opened Pod; or ''. */
   readonly subject: string;
@@ -27,6 +36,7 @@ interface ApplicationState {
 
 export const useApplication = createPinnable<ApplicationState>(() => ({
   facts: undefined,
+  action: undefined,
   shows: 'diagram',
   subject: '',
   awaitedPod: '',
@@ -44,8 +54,8 @@ useView.subscribe(({ view }, was) => {
 });
 
 /** Takes the worker's facts; undefined when they are no longer followed. */
-export function setFacts(facts: Application | undefined): void {
-  useApplication.setState({ facts });
+export function setFacts(facts: Application | undefined, action?: LastAction): void {
+  useApplication.setState({ facts, action });
 }
 
 /** Shows a subview or the diagram. An opened rollout stays behind a subview. */

@@ -1,9 +1,13 @@
+import type { Effects } from '../../../protocol/effects.ts';
 import type { Answers } from '../../../protocol/questions.ts';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { setFacts, useApplication } from '../../base/stores/applicationStore.ts';
+import { can } from '../../base/stores/realStore.ts';
+import { subjectOf } from './diagram/changes/lastAction.ts';
 import { namespaceInKey } from './diagram/layout/keys.ts';
 import { keepUnchanged } from './keepUnchanged.ts';
 import { readTime, useTime } from '../../base/stores/timeStore.ts';
@@ -26,16 +30,24 @@ function restMs(tookMs: number): number {
   return Math.min(1000, APART_MS * crowding());
 }
 
-function write({ facts, calls }: Answers['application']): void {
-  const old = useApplication.getState().facts;
+/** Takes an answer. The effects were read after it, so the old facts are from before an action that is new. */
+function write({ facts, calls }: Answers['application'], effects: Effects | undefined, hasJumped: boolean): void {
+  const { facts: old, action: known } = useApplication.getState();
   const fresh = facts ?? (old && calls && { ...old, calls });
-  if (fresh) setFacts(keepUnchanged(old, fresh));
+  const earlier = known?.effects.at === effects?.at ? known?.before : old;
+  const before = hasJumped ? undefined : earlier;
+  const kept = effects && keepUnchanged(known?.effects, effects);
+  const isKnown = kept === known?.effects && before === known?.before;
+  const action = isKnown ? known : kept && { effects: kept, before };
+  if (fresh ?? action !== known) setFacts(fresh ? keepUnchanged(old, fresh) : old, action);
 }
 
 /** Returns the Namespaces whose content the page needs even where the worker would fold them. */
 function openNamespaces(): readonly string[] {
-  const { unfolded, needed, subject, awaitedPod } = useApplication.getState();
-  const keys = [...needed, subject, awaitedPod, ...useProblems.getState().map((p) => p.at)];
+  const { unfolded, needed, subject, awaitedPod, action } = useApplication.getState();
+  const changed = action && !useCausesHidden.getState() && !readCluster().large ? subjectOf(action.effects) : [];
+  const troubled = useProblems.getState().map((p) => p.at);
+  const keys = [...needed, subject, awaitedPod, ...changed, ...troubled];
   const opened = Object.keys(unfolded).filter((name) => unfolded[name]);
   return [...new Set([...opened, ...keys.flatMap((key) => namespaceInKey(key) || [])])].sort();
 }
@@ -49,11 +61,15 @@ export function followFacts(): () => void {
     () => {
       open = openNamespaces();
       const version = known.epoch === readCluster().epoch ? known.version : 0;
-      return session.order({ ask: 'application', open, known: version });
+      return Promise.all([
+        session.order({ ask: 'application', open, known: version }),
+        can('change') ? session.order({ ask: 'effects' }) : undefined,
+      ]);
     },
-    (answer) => {
+    ([answer, effects]) => {
+      const hasJumped = known.epoch !== readCluster().epoch;
       known = { epoch: readCluster().epoch, version: answer.version };
-      write(answer);
+      write(answer, effects, hasJumped);
     },
     { restMs, followsClock: true },
   );

@@ -1,40 +1,27 @@
 import { memo, type MouseEvent, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
-import type { Rect } from '../../../base/kit/geometry.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
-import { can } from '../../../base/stores/realStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { LoadLayer } from '../load/LoadLayer.tsx';
-import type { Places } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';
-import { RequestLayer } from '../request/RequestLayer.tsx';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
 import { SelectionInView, useBesideInspector } from './besideInspector.ts';
 import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
 import { FittedView } from './FittedView.tsx';
 import { FrameView } from './FrameView.tsx';
-import { SignView, WireView } from './figures.tsx';
+import { Layers } from './Layers.tsx';
 import { namespaceInKey } from './layout/keys.ts';
-import { bridgesOf, leadOf, type Placed, placesOf } from './layout/places.ts';
+import { type Placed, placesOf } from './layout/places.ts';
 import { ROOMS } from './layout/text.ts';
 import { matchesOf } from './matches.ts';
 import { type Spot, thingAt } from './moves.ts';
 import { elementAt, goBack, press, pressKey, spotOf } from './presses.ts';
 import { type Panel, useFrames } from './useFrames.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { StillView } from './StillView.tsx';
-import './diagram.css';
-import './ink.css';
-
-/** A wide slide stays legible if it shrinks its drawing to gain this much room for a callout, px. */
-const SLIDE_SPARE_WIDTH = 200;
-/** The same below the drawing of an upright slide. */
-const SLIDE_SPARE_HEIGHT = 240;
+import { subjectIn } from './subjectIn.ts';
 
 const ROOM_PROPERTIES = pxProperties(ROOMS);
 
@@ -75,40 +62,6 @@ function useRoomForRequests(frames: readonly Placed[]): void {
   }, [frames]);
 }
 
-/** The browser's wire begins this far left of the drawing, so that it reaches a centred one, px. */
-const LEAD_IN = 600;
-
-/** The browser's wire up to each frame that it enters, and the wires between frames. */
-function Leads({ frames, places }: { frames: readonly Placed[]; places: Places }) {
-  const isPinned = useIsPinned();
-  const bridges = useMemo(() => bridgesOf(frames, places), [frames, places]);
-  return (
-    <svg className="dg-ink" data-form={frames[0]?.sheet.form} aria-hidden="true">
-      {frames.map((frame) => {
-        const { door, wires, ns, setting } = frame.sheet;
-        const works = wires.some((w) => w.id.startsWith('browser>') && w.look === 'solid');
-        const lead = leadOf(frames, frame);
-        const start =
-          setting.stacked || isPinned
-            ? []
-            : lead.slice(0, 1).map(([, y]) => [-LEAD_IN, y] as const);
-        const wire = {
-          id: ns.name,
-          points: [...start, ...lead],
-          look: works ? 'solid' : 'off',
-        } as const;
-        return door && can('request') && <WireView key={ns.name} wire={wire} />;
-      })}
-      {bridges.wires.map((wire) => (
-        <WireView key={wire.id} wire={wire} />
-      ))}
-      {bridges.signs.map((sign) => (
-        <SignView key={sign.id} sign={sign} />
-      ))}
-    </svg>
-  );
-}
-
 const same = (next: Spot | undefined) => (old: Spot | undefined) =>
   old?.id === next?.id && old?.frame === next?.frame ? old : next;
 
@@ -136,7 +89,6 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const [hovered, setHovered] = useState<Spot>();
   const [current, setCurrent] = useState<Spot>();
   const [hasFocus, setHasFocus] = useState(false);
-  const [callouts, setCallouts] = useState<readonly Rect[]>([]);
   const selected = useView((s) => s.selected);
   const query = useDiagram((s) => s.query.trim());
   const found = useMemo(() => matchesOf(facts, query), [facts, query]);
@@ -144,12 +96,11 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const [wasFull, setWasFull] = useState(false);
   // Small cards could hide the selected thing.
   const staysFull = isNarrowed && wasFull;
-  const { frames, room } = useFrames(facts, { ...panel, staysFull }, hovered?.id, found);
+  const { frames, room, subject, ...fitting } = useFrames(facts, { ...panel, staysFull }, hovered?.id, found);
   const places = useMemo(() => placesOf(frames), [frames]);
   const isEnlarged = useDiagram((s) => s.opened !== '');
   const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');
   if (!isNarrowed && isFull !== wasFull) setWasFull(isFull);
-  const isPinned = useIsPinned();
   const scrolls = panel.height === Infinity;
   useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
   useSought(root, frames);
@@ -166,7 +117,6 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
     const thing = thingAt(frames, spotOf(e.target));
     if (thing && !(e.target as Element).closest('button, fieldset')) press(thing);
   };
-  const spareBottom = panel.fills && panel.stacked ? places.height + SLIDE_SPARE_HEIGHT : 0;
   const content = (
     <div className="dg-content" style={{ width: places.width, height: places.height }}>
       <div
@@ -190,36 +140,32 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
           <FrameView key={frame.sheet.ns.name} frame={frame} attention={attention} />
         ))}
       </div>
-      <Leads frames={frames} places={places} />
-      <LoadLayer places={places} />
-      {can('request') && <RequestLayer places={places} />}
-      <Callouts
-        places={places}
-        height={scrolls ? 0 : Math.max(room.height, spareBottom)}
-        spareWidth={isPinned && !panel.stacked ? SLIDE_SPARE_WIDTH : 0}
-        onPlaced={isPinned ? setCallouts : undefined}
-      />
+      <Layers frames={frames} places={places} />
+      <Callouts places={places} height={scrolls ? 0 : room.height} />
       {isNarrowed && root && <SelectionInView root={root} />}
     </div>
   );
   if (scrolls) return content;
   const height = Math.max(places.height, room.height);
-  if (isPinned) return <StillView {...{ frames, places, callouts, panel }}>{content}</StillView>;
   return (
-    <FittedView width={places.width} height={height} panel={panel} isNarrowed={isNarrowed}>
+    <FittedView
+      {...{ width: places.width, height, panel, isNarrowed }}
+      {...fitting}
+      subject={subjectIn(frames, subject)}
+    >
       {content}
     </FittedView>
   );
 });
 
-type Props = Pick<Panel, 'stacked' | 'alone' | 'fills'> & { readonly scrolls: boolean };
+type Props = Pick<Panel, 'stacked' | 'alone'> & { readonly scrolls: boolean };
 
 /** The application as one would sketch it, fitted to its panel. On a phone it is part of a scrolling page. */
-export function Diagram({ stacked, alone, fills, scrolls }: Props) {
+export function Diagram({ stacked, alone, scrolls }: Props) {
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const facts = useShownFacts();
-  const panel = { width, height: scrolls ? Infinity : height, stacked, alone, fills };
+  const panel = { width, height: scrolls ? Infinity : height, stacked, alone };
   return (
     <div
       className="dg"

@@ -1,28 +1,50 @@
 import { ViewportPortal } from '@xyflow/react';
-import { type FocusEvent, type ReactNode, useEffect, useEffectEvent, useMemo } from 'react';
-import type { Size } from '../../../base/kit/geometry.ts';
+import { type FocusEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef } from 'react';
+import { rectStyle, type Size } from '../../../base/kit/geometry.ts';
 import { CameraTools } from '../../../panels/canvas/CameraTools.tsx';
 import { CameraView } from '../../../panels/canvas/CameraView.tsx';
-import { useCamera } from '../../../panels/canvas/useCamera.ts';
+import { type Camera, useCamera } from '../../../panels/canvas/useCamera.ts';
 import { Reveal } from '../Reveal.ts';
 import { LEGIBLE } from './layout/scales.ts';
+import type { Subject } from './subjectIn.ts';
 import type { Panel } from './useFrames.ts';
 
 interface Props extends Size {
   readonly panel: Panel;
   /** The inspector has taken a part of the panel. */
   readonly isNarrowed: boolean;
+  readonly subject: Subject | undefined;
+  readonly canGrow: boolean;
+  readonly refit: () => void;
   readonly children: ReactNode;
 }
 
+/** Pans to a new subject, and back to it whenever the camera has fitted the drawing by itself. */
+function SubjectInView({ subject: { id, box }, camera }: { subject: Subject; camera: Camera }) {
+  const anchor = useRef<HTMLSpanElement>(null);
+  const revealed = useRef('');
+  const show = useEffectEvent(() => {
+    if (revealed.current !== id || !camera.moved) camera.reveal(anchor.current!);
+    revealed.current = id;
+  });
+  useEffect(() => {
+    // The camera fits the new drawing first.
+    const frame = requestAnimationFrame(show);
+    return () => cancelAnimationFrame(frame);
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- `fit` changes with the drawing's size
+  }, [id, camera.fit]);
+  return <span ref={anchor} className="dg-subject" style={rectStyle(box)} />;
+}
+
 /** Shows a drawing of a size through the camera of the map. */
-export function FittedView({ width, height, panel, isNarrowed, children }: Props) {
+export function FittedView({ width, height, panel, isNarrowed, children, ...layout }: Props) {
+  const { subject, canGrow, refit } = layout;
   const picture = useMemo(() => ({ width, height }), [width, height]);
   const zoom = Math.min(panel.width / width, panel.height / height);
-  // A drawing that is too high to stay legible is dragged, except on a slide or in a wide block.
+  // A drawing that is too high to stay legible is dragged, except in a presentation or a wide block.
   const isDragged = !panel.alone || panel.stacked;
   const leastZoom = isDragged ? Math.min(LEGIBLE, panel.width / width) : undefined;
-  const camera = useCamera(picture, { leastZoom });
+  const camera = useCamera(picture, { leastZoom, forget: refit });
   const { setBox, reveal } = camera;
   const fit = useEffectEvent(() => camera.moved && camera.fit());
   useEffect(() => {
@@ -43,10 +65,11 @@ export function FittedView({ width, height, panel, isNarrowed, children }: Props
         <CameraView camera={camera}>
           <ViewportPortal>
             <Reveal value={reveal}>{children}</Reveal>
+            {subject && <SubjectInView subject={subject} camera={camera} />}
           </ViewportPortal>
         </CameraView>
       </div>
-      {(camera.moved || zoom < LEGIBLE) && <CameraTools camera={camera} />}
+      {(camera.moved || zoom < LEGIBLE || canGrow) && <CameraTools camera={camera} />}
     </>
   );
 }

@@ -5,14 +5,17 @@ import type { Thing } from './layout/Drawing.ts';
 import type { Placed } from './layout/places.ts';
 import { FRAME_TOP } from './layout/Sheet.ts';
 import { ThingView } from './ThingView.tsx';
+import './changes/changes.css';
+import './diagram.css';
+import './ink.css';
 
 /** What the user points at, has focused, has selected and looks for. */
 interface Attention {
-  readonly hovered: Thing | undefined;
-  readonly focused: Thing | undefined;
-  readonly current: Thing | undefined;
+  readonly hovered?: Thing | undefined;
+  readonly focused?: Thing | undefined;
+  readonly current?: Thing | undefined;
   readonly selected: string;
-  readonly found: readonly string[] | undefined;
+  readonly found?: readonly string[] | undefined;
 }
 
 /** Returns the items, each as the object from the last render if it is equal to that. */

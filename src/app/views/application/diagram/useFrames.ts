@@ -1,17 +1,16 @@
 import { useEffect, useMemo, useReducer, useState } from 'react';
-import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../../protocol/application.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { hasGatewayApi, usePicture } from '../gateway/usePicture.ts';
+import { hasGatewayApi } from '../gateway/usePicture.ts';
+import { type LiveChanges, useLiveChanges } from './changes/useLiveChanges.ts';
+import { withGonePods } from './changes/withGonePods.ts';
 import { useDiagram } from './diagramStore.ts';
 import { openByThemselves } from './folding.ts';
 import type { Setting } from './layout/Drawing.ts';
@@ -20,30 +19,27 @@ import { stack } from './layout/places.ts';
 import { largestScaled, type Scaled } from './layout/scales.ts';
 import { sheetsByRoom } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
-import { fillingLayout } from './layout/fillingLayout.ts';
-import { useShownChoice } from '../../../base/screen/shownChoices.ts';
+import { namespacesAmong, unitedCalls } from './layout/united.ts';
+import { type Kept, useKeeping, useKept } from './useKept.ts';
+import { useWording } from './useWording.ts';
 
-/** The diagram's panel. In a scrolling page its height is infinite. `alone`: it is a slide, a presentation or a block. */
+/** The diagram's panel. In a scrolling page its height is infinite. `alone`: it is a presentation or a block. */
 export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & {
   readonly alone: boolean;
-  /** It takes whichever layout fills it best. Pictures that are compared must keep the same one. */
-  readonly fills?: boolean | undefined;
 };
 
 /** How much larger than the type around it a small application is drawn. */
 const GROWTH = { page: 1.4, alone: 2 };
 
-const WITH_GATEWAYS = ['diagram', 'gateway'] as const;
-
 /** Returns the slots of all Pods. Gaps stay open while `held`. */
-function useSlots(facts: Application, held: boolean): Setting['slots'] {
+function useSlots({ namespaces }: Application, { before, changes }: LiveChanges, held: boolean): Setting['slots'] {
   const [slots] = useState(() => new Slots(() => pageClock.now()));
   const [closed, close] = useReducer(() => pageClock.now(), 0);
   const read = useMemo((): Setting['slots'] => {
-    slots.update(facts.namespaces.flatMap((ns) => ns.workloads));
+    slots.update(withGonePods({ namespaces, calls: [] }, before, changes));
     slots.closeGaps(closed);
     return (workload) => slots.of(workload);
-  }, [slots, facts.namespaces, closed]);
+  }, [slots, namespaces, before, changes, closed]);
   const { due } = slots;
   useEffect(() => {
     if (held || due === Infinity) return;
@@ -52,8 +48,8 @@ function useSlots(facts: Application, held: boolean): Setting['slots'] {
   return read;
 }
 
-/** Returns the names of the open Namespaces. One that has opened by itself stays open. */
-function useOpen({ namespaces }: Application, found: readonly string[]): ReadonlySet<string> {
+/** Returns the names of the open Namespaces. One that has opened by itself stays open, but only the `essential` ones do where the subject needs their room. */
+function useOpen({ namespaces }: Application, found: readonly string[], subject: readonly string[]) {
   const [earlier] = useState(() => new Set<string>());
   const unfolded = useApplication((s) => s.unfolded);
   const needed = useApplication((s) => s.needed);
@@ -63,82 +59,90 @@ function useOpen({ namespaces }: Application, found: readonly string[]): Readonl
     const troubled = findings.map((f) => f.at);
     const keys = [...troubled, ...needed, ...verdicts.map((v) => v.object ?? '')];
     for (const name of openByThemselves(namespaces, keys)) earlier.add(name);
-    const wanted = new Set([...troubled, ...found].map((key) => namespaceInKey(key)));
-    const isOpen = (name: string) => unfolded[name] ?? (earlier.has(name) || wanted.has(name));
-    return new Set(namespaces.flatMap((ns) => (ns.complete && isOpen(ns.name) ? ns.name : [])));
-  }, [namespaces, earlier, unfolded, needed, findings, verdicts, found]);
+    const wanted = new Set([...troubled, ...found, ...subject].map((key) => namespaceInKey(key)));
+    const openWith = (others: ReadonlySet<string>): ReadonlySet<string> => {
+      const isOpen = (name: string) => unfolded[name] ?? (others.has(name) || wanted.has(name));
+      return new Set(namespaces.flatMap((ns) => (ns.complete && isOpen(ns.name) ? ns.name : [])));
+    };
+    return { open: openWith(earlier), essential: openWith(new Set(needed.map(namespaceInKey))) };
+  }, [namespaces, earlier, unfolded, needed, findings, verdicts, found, subject]);
+}
+
+/** Returns whether the cards of a frame with a part of the subject end below the room. */
+function hides({ frames, room }: Scaled, subject: readonly string[]): boolean {
+  const names = new Set(subject.map(namespaceInKey));
+  return frames.some(({ sheet, top }) => names.has(sheet.ns.name) && top + sheet.cardsEnd > room.height);
+}
+
+/** Returns the part of a setting that is the same in every room. */
+function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: boolean) {
+  const wording = useWording(hasGatewayApi(facts));
+  const { calls } = facts;
+  const { before, changes } = live;
+  const { reserved, cells } = kept;
+  const lagging = useHeld(calls, isHeld);
+  const findings = useProblems();
+  const hidden = useCausesHidden();
+  const reached = useApplication((s) => (hidden ? s.reached : undefined));
+  const opened = useDiagram((s) => s.opened);
+  const shelves = useDiagram((s) => s.shelves);
+  return useMemo(
+    () => ({
+      ...wording,
+      ...{ calls, findings, opened, shelves, changes, reserved, cells },
+      settled: unitedCalls(before?.calls ?? [], lagging),
+      reached: reached && new Set(reached),
+      earlier: before ? [before] : [],
+      later: [],
+    }),
+    [wording, calls, findings, opened, shelves, changes, reserved, cells, before, lagging, reached],
+  );
+}
+
+/** The live layout. */
+interface Frames extends Scaled {
+  /** The keys of what the last action is about. */
+  readonly subject: readonly string[];
+  /** A new layout would be larger. */
+  readonly canGrow: boolean;
+  /** Lays the diagram out anew. */
+  readonly refit: () => void;
 }
 
 /** Lays the application out. Nothing changes its column while the pointer is on a thing (`pointed` is its id) or while a request is drawn. */
 export function useFrames(
   facts: Application,
-  { width, height, stacked, alone, fills, staysFull }: Panel & { readonly staysFull: boolean },
+  { width, height, stacked, alone, staysFull }: Panel & { readonly staysFull: boolean },
   pointed: string | undefined,
   found: readonly string[],
-): Scaled {
-  const hasGateways = hasGatewayApi(facts);
-  const { t, i18n, ready } = useTranslation(hasGateways ? WITH_GATEWAYS : 'diagram');
-  const picture = usePicture(hasGateways);
-  const gatewayPicture = ready ? picture : undefined;
+): Frames {
+  const live = useLiveChanges(facts);
+  const { before, subject } = live;
+  const [kept, refit] = useKept({ width, height }, live.at);
   const holding = useApplication((s) => s.holding);
-  const held = holding || pointed !== undefined;
-  const settled = useHeld(facts.calls, held);
-  const slots = useSlots(facts, holding || pointed?.startsWith('Pod/') === true);
-  const open = useOpen(facts, found);
-  const findings = useProblems();
-  const hidden = useCausesHidden();
-  const reached = useApplication((s) => (hidden ? s.reached : undefined));
-  const opened = useShownChoice(
-    'card',
-    useDiagram((s) => s.opened),
-  );
-  const shelves = useDiagram((s) => s.shelves);
-  const language = i18n.language === 'ko' ? 'ko' : 'en';
-  const say = useMemo(() => remembered((key, values) => t(key, { ...values })), [t]);
-  const { calls, namespaces } = facts;
-  const isSlide = useIsPinned();
-  const form = useMemo(() => ({ stacked, staysFull, isSlide }), [stacked, staysFull, isSlide]);
+  const setting = useSetting(facts, live, kept, holding || pointed !== undefined);
+  const slots = useSlots(facts, live, holding || pointed?.startsWith('Pod/') === true);
+  const { open, essential } = useOpen(facts, found, subject);
   const sheetsIn = useMemo(
-    () =>
-      sheetsByRoom({
-        ...form,
-        language,
-        calls,
-        settled,
-        findings,
-        opened,
-        shelves,
-        gatewayPicture,
-        t: say,
-        chip: workloadNamed,
-        reached: reached && new Set(reached),
-      }),
-    [form, language, calls, settled, findings, opened, shelves, say, reached, gatewayPicture],
+    () => sheetsByRoom({ ...setting, stacked, staysFull }),
+    [setting, stacked, staysFull],
   );
   const usual = useTypeScale();
-  const hasCallouts = findings.length > 0;
   // The callouts of problems need the room that a larger drawing would take.
-  const most = hasCallouts ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
-  return useMemo(() => {
-    const all = namespaces.toSorted((a, b) => Number(a.system) - Number(b.system));
-    const draw = (room: Size) =>
-      stack(all.map((ns) => sheetsIn(room).of(ns, open.has(ns.name), slots)));
+  const most = setting.findings.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
+  const layout = useMemo(() => {
+    const all = namespacesAmong(facts, before ? [before, facts] : [facts]);
+    const drawing = (names: ReadonlySet<string>) => (room: Size) =>
+      stack(all.map((ns) => sheetsIn(room).of(ns, names.has(ns.name), slots)));
     const room = { width, height };
-    if (height === Infinity) return { frames: draw(room), room };
-    const scaled = largestScaled(room, { usual, most }, draw);
-    return fills ? fillingLayout(scaled, { panel: room, hasCallouts }, draw) : scaled;
-  }, [namespaces, width, height, usual, most, fills, hasCallouts, sheetsIn, slots, open]);
-}
-
-const TEXTS_MAX = 5_000;
-
-/** Caches a translation, which would otherwise take most of a layout's time. */
-function remembered(t: Setting['t']): Setting['t'] {
-  const texts = new Map<string, string>();
-  return (key, values) => {
-    const id = values ? key + Object.values(values).join('\n') : key;
-    if (texts.size >= TEXTS_MAX) texts.clear();
-    if (!texts.has(id)) texts.set(id, t(key, values));
-    return texts.get(id)!;
-  };
+    if (height === Infinity) return { frames: drawing(open)(room), room, scale: 1, canGrow: false };
+    const fit = (names: ReadonlySet<string>, ceiling: number): Scaled =>
+      largestScaled(room, { usual, most: Math.min(most, ceiling) }, drawing(names));
+    const whole = fit(open, kept.scale);
+    const names = essential.size < open.size && hides(whole, subject) ? essential : open;
+    const scaled = names === open ? whole : fit(names, kept.scale);
+    return { ...scaled, canGrow: kept.scale < most && fit(names, most).scale > scaled.scale };
+  }, [facts, before, subject, width, height, usual, most, kept, sheetsIn, slots, open, essential]);
+  useKeeping(kept, layout);
+  return { ...layout, subject, refit };
 }

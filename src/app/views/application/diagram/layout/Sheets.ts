@@ -24,7 +24,7 @@ export class Sheets {
   }
 }
 
-/** More rooms than the scales of one panel and `fillingLayout` try together. */
+/** More rooms than the scales of one panel try. */
 const ROOMS_MAX = 64;
 
 /** Returns a function that gives the same sheets whenever it is asked for the same room. */

@@ -20,6 +20,9 @@ const BELOW_FOOT = 5;
 /** Further changed fields are only counted. */
 const FIELDS_MAX = 2;
 
+/** How far below the top of a Pod without a card its wires are. */
+export const LONE_POD_WIRE = 21;
+
 export interface Card {
   readonly workload: AppWorkload;
   readonly box: Rect;
@@ -137,7 +140,7 @@ export function drawCard(
   if (w.kind === 'Pod') {
     const { seats } = drawPods(sheet, w, { ...tiles, y, h: pitch, pitch, column });
     const box = { x: tiles.x, y, w: tiles.w, h: pitch - 6 };
-    return { workload: w, box, seats, first: y + 21, end: y + box.h };
+    return { workload: w, box, seats, first: y + LONE_POD_WIRE, end: y + box.h };
   }
   const head = headOf(sheet, w, width - 2 * PADDING);
   const top = y + sheet.held(`${w.key} head`, head.text.h) + sheet.sized(AROUND_HEAD);

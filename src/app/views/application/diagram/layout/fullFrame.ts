@@ -1,11 +1,11 @@
 import type { AppWorkload } from '../../../../../protocol/application.ts';
 import type { Point } from '../../../../base/kit/geometry.ts';
-import { type Card, drawCard } from './cards.ts';
+import { type Card, drawCard, LONE_POD_WIRE } from './cards.ts';
 import { drawEntrances, drawEntrancesBeside } from './entrances.ts';
 import { drawFence, FENCE_GAP, platesHeight, platesOf, plateX } from './fences.ts';
 import { type Cell, rowsOf } from './grid.ts';
 import { drawLooseEnds } from './looseEnds.ts';
-import { CALL_NOTE, cardOffset, drawPills, noteOf, type Trunk } from './pills.ts';
+import { CALL_NOTE, cardOffset, drawPills, noteOf, RADIUS, type Trunk } from './pills.ts';
 import { drawStraightShelf } from './straightShelf.ts';
 import { drawElsewhere, drawSockets, drawTrunk } from './plugs.ts';
 import { LANE, rightPort, type Column, type Sheet, verticalPort } from './Sheet.ts';
@@ -51,6 +51,17 @@ interface Started {
   readonly trunks: readonly Trunk[];
   /** The lower edge of the pills. */
   readonly end: number;
+  readonly isClient?: boolean;
+}
+
+/**
+ * Returns whether a unit is a lone Pod that only calls a Service. It stands level with the Services, and at the left
+ * of its column, so that a request has a long, straight wire.
+ */
+function isClient({ united, setting }: Sheet, { services, workloads: [own] }: Unit): boolean {
+  const w = united.workloads.find(({ key }) => key === own?.key);
+  if (w?.kind !== 'Pod' || services.length > 0 || w.uses.length > 0) return false;
+  return !w.ingress && !w.egress && setting.settled.some(({ from }) => from === w.key);
 }
 
 function platesIn(sheet: Sheet, { column, trunks }: Started, w: AppWorkload) {
@@ -92,8 +103,9 @@ function userOf(card: Card, column: Column, free: number, isLast: boolean): User
 /** Draws the cards of a unit, the first at `top`. Returns their lower edge. */
 function drawCards(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
   const { unit, column, trunks } = cell;
-  const x = column.x + cardOffset(column, unit);
-  const w = column.x + column.w - 10 - x;
+  const offset = cardOffset(column, unit);
+  const x = column.x + (cell.isClient ? 0 : offset);
+  const w = column.w - 10 - offset;
   const users: User[] = [];
   let end = cell.end;
   const cards = unit.workloads.map((workload, i) => {
@@ -159,7 +171,9 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
   const started = row.map((cell): Started => {
     const column = columnOf(cell);
     const own = cell.unit === plan.pair ? halfOf(column, 0) : column;
-    return { unit: cell.unit, column, ...drawPills(sheet, cell.unit, own, { top, y }) };
+    const pills = drawPills(sheet, cell.unit, own, { top, y });
+    const isLevel = notes.length > 0 && isClient(sheet, cell.unit);
+    return { unit: cell.unit, column, ...pills, isClient: isLevel };
   });
   const tops = started.map((cell) => {
     const [first] = cell.unit.workloads;
@@ -170,7 +184,8 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
     // Cards line up unless that takes much room, as beside a unit with several Services.
     const level = Math.max(...tops.filter((other) => other - tops[i]! <= LINE_UP_MAX));
     const draw = cell.unit === plan.pair ? drawPair : drawCards;
-    const { end, users } = draw(sheet, cell, level, plan);
+    const at = cell.isClient ? y + sheet.sized(RADIUS) - LONE_POD_WIRE : level;
+    const { end, users } = draw(sheet, cell, at, plan);
     const last = cell.unit.standIns.reduce(
       (at, key) => drawStandIn(sheet, key, cell.column, sheet.held(key, at)) + STAND_IN_GAP,
       end,

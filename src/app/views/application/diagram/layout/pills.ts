@@ -15,7 +15,7 @@ import type { Unit } from './units.ts';
 const INDENT = 24;
 const NOTE_X = 38;
 const NAMES_MAX = 2;
-const RADIUS = { usual: 26, flat: 22 };
+export const RADIUS = { usual: 26, flat: 22 };
 /** The paddings above and below the text, together. */
 const AROUND_TEXT = { usual: 14, flat: 9 };
 /** The room that is kept above a pill for one line of its note, and the gap below that. */

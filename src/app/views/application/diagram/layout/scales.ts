@@ -19,6 +19,8 @@ const SHARING_MAX = 3;
 export interface Scaled {
   readonly frames: readonly Placed[];
   readonly room: Size;
+  /** How much larger than the room its panel is. */
+  readonly scale: number;
 }
 
 /** Returns whether the frames fit and lose nothing. Cards that are small in `usual` must need no more rows than there. */
@@ -42,7 +44,7 @@ function isCramped({ frames }: Scaled): boolean {
 }
 
 /** Lays the frames out in a room. The open ones leave the folded rows their height, and share the rest if they must. */
-function laidOut(room: Size, draw: (room: Size) => readonly Placed[]): Scaled {
+function laidOut(room: Size, draw: (room: Size) => readonly Placed[]): Omit<Scaled, 'scale'> {
   const frames = draw(room);
   if (heightOf(frames) <= room.height) return { frames, room };
   const folded = frames.filter(({ sheet }) => sheet.form === 'folded');
@@ -63,12 +65,11 @@ export function largestScaled(
   { usual, most }: { readonly usual: number; readonly most: number },
   draw: (room: Size) => readonly Placed[],
 ): Scaled {
-  const at = (scale: number): Scaled =>
-    laidOut(
-      { width: Math.floor(panel.width / scale), height: Math.floor(panel.height / scale) },
-      draw,
-    );
-  const least = Math.max(LEGIBLE, Math.min(usual, panel.width / THREE_COLUMNS));
+  const at = (scale: number): Scaled => {
+    const room = { width: Math.floor(panel.width / scale), height: Math.floor(panel.height / scale) };
+    return { ...laidOut(room, draw), scale };
+  };
+  const least = Math.max(LEGIBLE, Math.min(usual, most, panel.width / THREE_COLUMNS));
   const first = at(least);
   if (isCramped(first) && !isCramped(at(LEGIBLE))) {
     for (let scale = least / STEP; scale > LEGIBLE; scale /= STEP) {

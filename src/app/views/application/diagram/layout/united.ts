@@ -5,6 +5,7 @@ import type {
   AppService,
   AppWorkload,
 } from '../../../../../protocol/application.ts';
+import { isSystemNamespace } from '../../../../../protocol/isSystemNamespace.ts';
 import { isOpenToOutside } from './units.ts';
 
 /** Returns one item for each id, in the order in which they first appear. */
@@ -53,12 +54,19 @@ export function unitedCalls(...states: readonly (readonly AppCall[])[]): AppCall
   );
 }
 
-/** Returns the Namespaces of a state, and an empty one for each that only other states have. */
-export function namespacesAmong(own: Application, states: readonly Application[]): AppNamespace[] {
+/** Returns the Namespaces of a state, and an empty one for each that only other states have or that is `framed`. */
+export function namespacesAmong(
+  own: Application,
+  states: readonly Application[],
+  framed: readonly string[] = [],
+): AppNamespace[] {
   const all = merged(
-    states.flatMap(({ namespaces }) => namespaces),
+    [
+      ...states.flatMap(({ namespaces }) => namespaces),
+      ...framed.map((name) => ({ name, system: isSystemNamespace(name), complete: true })),
+    ],
     ({ name }) => name,
-    newer,
+    (first) => first,
   );
   const lists = { names: [], entrances: [], services: [], workloads: [], shelf: [] };
   const totals = { workloads: 0, pods: 0, ready: 0 };

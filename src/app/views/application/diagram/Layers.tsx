@@ -1,0 +1,58 @@
+import { useMemo } from 'react';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { can } from '../../../base/stores/realStore.ts';
+import { LoadLayer } from '../load/LoadLayer.tsx';
+import type { Places } from '../Places.ts';
+import { RequestLayer } from '../request/RequestLayer.tsx';
+import { SignView, WireView } from './figures.tsx';
+import { bridgesOf, leadOf, type Placed } from './layout/places.ts';
+
+interface Props {
+  readonly frames: readonly Placed[];
+  readonly places: Places;
+}
+
+/** The browser's wire begins this far left of the drawing, so that it reaches a centred one, px. */
+const LEAD_IN = 600;
+
+/** The browser's wire up to each frame that it enters, and the wires between frames. */
+function Leads({ frames, places }: Props) {
+  const isPinned = useIsPinned();
+  const bridges = useMemo(() => bridgesOf(frames, places), [frames, places]);
+  return (
+    <svg className="dg-ink" data-form={frames[0]?.sheet.form} aria-hidden="true">
+      {frames.map((frame) => {
+        const { door, wires, ns, setting } = frame.sheet;
+        const works = wires.some((w) => w.id.startsWith('browser>') && w.look === 'solid');
+        const lead = leadOf(frames, frame);
+        const start =
+          setting.stacked || isPinned
+            ? []
+            : lead.slice(0, 1).map(([, y]) => [-LEAD_IN, y] as const);
+        const wire = {
+          id: ns.name,
+          points: [...start, ...lead],
+          look: works ? 'solid' : 'off',
+        } as const;
+        return door && can('request') && <WireView key={ns.name} wire={wire} />;
+      })}
+      {bridges.wires.map((wire) => (
+        <WireView key={wire.id} wire={wire} />
+      ))}
+      {bridges.signs.map((sign) => (
+        <SignView key={sign.id} sign={sign} />
+      ))}
+    </svg>
+  );
+}
+
+/** What lies above the frames, in the live diagram and in a still one. */
+export function Layers({ frames, places }: Props) {
+  return (
+    <>
+      <Leads frames={frames} places={places} />
+      <LoadLayer places={places} />
+      {can('request') && <RequestLayer places={places} />}
+    </>
+  );
+}

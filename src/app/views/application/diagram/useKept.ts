@@ -1,0 +1,35 @@
+import { useEffect, useMemo, useReducer, useState } from 'react';
+import type { Size } from '../../../base/kit/geometry.ts';
+import type { GridPlace } from './layout/Drawing.ts';
+import { Reserved } from './layout/Reserved.ts';
+import type { Scaled } from './layout/scales.ts';
+
+/** What the live diagram keeps of its layout, so that an action moves only what it changes. */
+export interface Kept {
+  readonly reserved: Reserved;
+  /** The cells and the scale from before the last action. */
+  readonly cells: ReadonlyMap<string, GridPlace> | undefined;
+  readonly scale: number;
+  /** Holds the layout that is shown. */
+  readonly shown: Map<'layout', Scaled>;
+}
+
+/** Returns what is kept through the action that began `at`, and a function that forgets it. A new size does that too. */
+export function useKept({ width, height }: Size, at: number): readonly [Kept, () => void] {
+  const [refits, refit] = useReducer((n: number) => n + 1, 0);
+  const id = [width, height, refits].join();
+  const fresh = () => ({ id, reserved: new Reserved(), shown: new Map<'layout', Scaled>() });
+  const [memory, setMemory] = useState(fresh);
+  if (memory.id !== id) setMemory(fresh());
+  const kept = useMemo((): Kept => {
+    const last = at > 0 ? memory.shown.get('layout') : undefined;
+    const cells = last && new Map(last.frames.flatMap(({ sheet }) => [...sheet.cells]));
+    return { ...memory, cells, scale: last?.scale ?? Infinity };
+  }, [memory, at]);
+  return [kept, refit];
+}
+
+/** Records the layout that the next action keeps. */
+export function useKeeping({ shown }: Kept, layout: Scaled): void {
+  useEffect(() => void shown.set('layout', layout), [shown, layout]);
+}
