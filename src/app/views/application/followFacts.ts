@@ -63,7 +63,7 @@ export function followFacts(): () => void {
       const version = known.epoch === readCluster().epoch ? known.version : 0;
       return Promise.all([
         session.order({ ask: 'application', open, known: version }),
-        can('change') ? session.order({ ask: 'effects' }) : undefined,
+        can('change') ? session.order({ ask: 'effects', onlyWrites: true }) : undefined,
       ]);
     },
     ([answer, effects]) => {

@@ -53,12 +53,19 @@ function ownerByName({ namespaces }: Application, key: string): string | undefin
     .sort((a, b) => b.name.length - a.name.length)[0]?.key;
 }
 
-/** Returns the keys of the given objects and of all that is connected to them. Objects that the diagram lacks are ignored. */
-export function connectedKeys(all: Application, keys: readonly string[]): ReadonlySet<string> {
+/**
+ * Returns the keys of the given objects and of all that is connected to them. Objects that the diagram lacks are
+ * ignored. With `near`, only the Services of a workload count, and not what it calls or what leads to it.
+ */
+export function connectedKeys(
+  all: Application,
+  keys: readonly string[],
+  reach: 'all' | 'near' = 'all',
+): ReadonlySet<string> {
   const groups = [
     ...all.namespaces.flatMap(groupsIn),
     // A client that has once called many Services must not tie them together.
-    ...all.calls.filter(({ namedIn }) => namedIn).map(({ from, service }) => [from, service]),
+    ...all.calls.flatMap((c) => (c.namedIn && reach === 'all' ? [[c.from, c.service]] : [])),
   ];
   const workloads = all.namespaces.flatMap((namespace) => namespace.workloads);
   const known = new Set([...groups.flat(), ...workloads.flatMap(partsOf)]);
@@ -68,16 +75,16 @@ export function connectedKeys(all: Application, keys: readonly string[]): Readon
   // A shared ConfigMap or policy brings in all its workloads only if it is the subject itself.
   for (const workload of workloads)
     if (partsOf(workload).some((part) => found.has(part))) found.add(workload.key);
-  const followed = groups.filter((group) => found.has(group[0]!) || !isSharedIngress(group));
+  const isFollowed = (group: readonly string[]): boolean =>
+    reach === 'all' ? !isSharedIngress(group) : group[0]!.startsWith('Service/');
+  const followed = groups.filter((group) => found.has(group[0]!) || isFollowed(group));
   for (const key of found)
     for (const other of followed.filter((group) => group.includes(key)).flat()) found.add(other);
   return new Set([...found, ...workloads.filter(({ key }) => found.has(key)).flatMap(partsOf)]);
 }
 
-/** Returns the part of an application that is connected to some objects, and the workloads that this leaves out. If none of the objects is there, all stays. */
-export function focusedApplication(all: Application, keys: readonly string[]) {
-  const kept = connectedKeys(all, keys);
-  if (kept.size === 0) return { facts: all, omitted: [] };
+/** Returns an application with only the objects of some keys. */
+export function narrowedApplication(all: Application, kept: ReadonlySet<string>): Application {
   const isKept = ({ key }: { readonly key: string }): boolean => kept.has(key);
   const names = new Set([...kept].map((key) => parseKey(key).namespace));
   const narrow = ({ gatewayApi, ...namespace }: AppNamespace): AppNamespace => {
@@ -98,10 +105,16 @@ export function focusedApplication(all: Application, keys: readonly string[]) {
       }),
     };
   };
-  const facts: Application = {
+  return {
     namespaces: all.namespaces.filter(({ name }) => names.has(name)).map(narrow),
     calls: all.calls.filter((c) => kept.has(c.from) && (c.missing ?? kept.has(c.service))),
   };
+}
+
+/** Returns the part of an application that is connected to some objects, and the workloads that this leaves out. If none of the objects is there, all stays. */
+export function focusedApplication(all: Application, keys: readonly string[]) {
+  const kept = connectedKeys(all, keys);
+  if (kept.size === 0) return { facts: all, omitted: [] };
   const own = all.namespaces.flatMap(({ system, workloads }) => (system ? [] : workloads));
-  return { facts, omitted: own.filter((workload) => !isKept(workload)) };
+  return { facts: narrowedApplication(all, kept), omitted: own.filter(({ key }) => !kept.has(key)) };
 }

@@ -38,16 +38,19 @@ export function existenceSpan(is: Existence, { t }: Setting): Span {
   return { ...span('_'.repeat(letters), 'change'), change: { is } };
 }
 
+const inOneLine = (value: string): string => value.replaceAll(/\s+/g, ' ');
+
 /** Returns the start that two values share, up to a separator: `nginx:` of two tags. */
 function sharedStart({ was, now }: FieldChange): string {
   let length = 0;
   while (length < was.length && was[length] === now[length]) length++;
   // The rest of a value must not be empty, which would read as "none".
-  return /^.*[:/=]/.exec(was.slice(0, Math.min(length, was.length - 1, now.length - 1)))?.[0] ?? '';
+  return /^.*[:/= ]/.exec(was.slice(0, Math.min(length, was.length - 1, now.length - 1)))?.[0] ?? '';
 }
 
 /** Returns `replicas 1 → 5` in one line if that fits a width, and otherwise in its shortest form. */
-export function fieldSpans(field: FieldChange, width: number, setting: Setting): Span[] {
+export function fieldSpans(written: FieldChange, width: number, setting: Setting): Span[] {
+  const field = { ...written, was: inOneLine(written.was), now: inOneLine(written.now) };
   const start = sharedStart(field);
   const [was, now] = [field.was.slice(start.length), field.now.slice(start.length)];
   const name = span(`${shortName(field.name, 24)} `, 'plain');

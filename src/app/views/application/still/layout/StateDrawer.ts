@@ -1,0 +1,88 @@
+import type { Application } from '../../../../../protocol/application.ts';
+import type { Size } from '../../../../base/kit/geometry.ts';
+import { withGonePods, workloadsOf } from '../../diagram/changes/withGonePods.ts';
+import { openByThemselves } from '../../diagram/folding.ts';
+import type { Setting } from '../../diagram/layout/Drawing.ts';
+import { drawFrame } from '../../diagram/layout/frames.ts';
+import { drawFolded } from '../../diagram/layout/heads.ts';
+import { namespaceInKey } from '../../diagram/layout/keys.ts';
+import { type Placed, stack } from '../../diagram/layout/places.ts';
+import { Reserved } from '../../diagram/layout/Reserved.ts';
+import { Slots } from '../../diagram/layout/Slots.ts';
+import { namespacesAmong, unitedCalls } from '../../diagram/layout/united.ts';
+import type { Wording } from '../../diagram/useWording.ts';
+import type { Cut } from './cuts.ts';
+import type { Stills } from './Stills.ts';
+
+/** Returns the slots of each state. A Pod keeps its slot from one moment to the next. */
+function slotsOf(stills: Stills, { states }: Cut): Setting['slots'][] {
+  let slots = new Slots(() => 0);
+  return states.map((state, i) => {
+    const { changes } = stills.states[i]!;
+    if (changes.side !== 'both') slots = new Slots(() => 0);
+    slots.update(withGonePods(state, states[i - 1], changes));
+    slots.closeGaps(Infinity);
+    const rows = new Map(workloadsOf(state).map((w) => [w.key, slots.of(w)]));
+    return ({ key }) => rows.get(key) ?? [];
+  });
+}
+
+/** Returns the names of the Namespaces that are open. */
+function openIn(stills: Stills, states: readonly Application[]): ReadonlySet<string> {
+  const troubled = stills.states.flatMap(({ findings }) => findings.map(({ at }) => at));
+  const keys = [...stills.subject, ...stills.focus, ...troubled];
+  return new Set([
+    stills.namespace,
+    ...keys.map(namespaceInKey),
+    ...(stills.ruleRoom?.framed ?? []),
+    ...states.flatMap(({ namespaces }) => openByThemselves(namespaces, keys)),
+  ]);
+}
+
+/** Lays the states of a cut out in a room. */
+export class StateDrawer {
+  readonly #stills: Stills;
+  readonly #cut: Cut;
+  readonly #open: ReadonlySet<string>;
+  readonly #settings: readonly Omit<Setting, keyof Size | 'reserved'>[];
+
+  constructor(stills: Stills, cut: Cut, look: Wording & Pick<Setting, 'stacked'>) {
+    const { states, brevity } = cut;
+    const { opened, ruleRoom } = stills;
+    const slots = slotsOf(stills, cut);
+    const settled = unitedCalls(...states.map(({ calls }) => calls));
+    this.#stills = stills;
+    this.#cut = cut;
+    this.#open = openIn(stills, states);
+    this.#settings = stills.states.map(({ findings, changes }, i) => ({
+      ...{ ...look, settled, findings, changes, opened, ruleRoom, brevity },
+      calls: states[i]!.calls,
+      slots: slots[i]!,
+      earlier: states.slice(0, i),
+      later: states.slice(i + 1),
+      isSlide: true,
+      reached: undefined,
+      shelves: [],
+    }));
+  }
+
+  /** Returns the frames of the last state alone, which are nearly as large as those of all. */
+  sketch(room: Size): Placed[] {
+    return this.#draw(this.#settings.length - 1, room, new Reserved());
+  }
+
+  /** Returns the frames of each state. */
+  drawAll(room: Size): Placed[][] {
+    const reserved = new Reserved();
+    return reserved.settle(() => this.#settings.map((_, i) => this.#draw(i, room, reserved)));
+  }
+
+  #draw(i: number, room: Size, reserved: Reserved): Placed[] {
+    const { states } = this.#cut;
+    const setting = { ...this.#settings[i]!, ...room, reserved };
+    const all = namespacesAmong(states[i]!, states, this.#stills.ruleRoom?.framed);
+    return stack(
+      all.map((ns) => (ns.complete && this.#open.has(ns.name) ? drawFrame : drawFolded)(ns, setting)),
+    );
+  }
+}

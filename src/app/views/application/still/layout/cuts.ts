@@ -1,0 +1,99 @@
+import type { Application, AppNamespace } from '../../../../../protocol/application.ts';
+import { kindAndName, parseKey } from '../../../../../protocol/keys.ts';
+import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
+import type { Brevity } from '../../diagram/layout/Drawing.ts';
+import { namespaceInKey } from '../../diagram/layout/keys.ts';
+import { connectedKeys, narrowedApplication } from '../focusedApplication.ts';
+import type { Stills } from './Stills.ts';
+
+/** What is left of the states at one step of dropping. */
+export interface Cut {
+  readonly states: readonly Application[];
+  readonly brevity?: Brevity;
+  /** The images and ports of unrelated objects are left out. */
+  readonly lacksDetails?: boolean;
+}
+
+/** Returns the keys that are connected to some others in any state. */
+function connectedInAll(states: readonly Application[], keys: readonly string[], reach: 'all' | 'near') {
+  let found = new Set<string>();
+  for (let size = -1; size < found.size; ) {
+    size = found.size;
+    const known = [...keys, ...found];
+    // A shared ConfigMap that a workload has brought along must not bring in its other users.
+    const starts = known.filter((key) => keys.includes(key) || !PART.test(key));
+    found = new Set(states.flatMap((state) => [...connectedKeys(state, starts, reach)]));
+  }
+  return found;
+}
+
+const PART = /^(?:ConfigMap|Secret|PersistentVolumeClaim|NetworkPolicy)\//;
+
+function withoutDetails(ns: AppNamespace, related: ReadonlySet<string>): AppNamespace {
+  return {
+    ...ns,
+    shelf: ns.shelf.filter(({ key }) => related.has(key)),
+    services: ns.services.map((s) => (related.has(s.key) ? s : { ...s, ports: [] })),
+    workloads: ns.workloads.map((w) => (related.has(w.key) ? w : { ...w, image: '', uses: [] })),
+  };
+}
+
+/** Returns the states without system Namespaces that are not meant, and with only what the picture focuses on. */
+function widest({ states, subject, focus, namespace }: Stills): Application[] {
+  const named = new Set([namespace, ...[...subject, ...focus].map(namespaceInKey)]);
+  const all = states.map(({ facts }) => ({
+    ...facts,
+    namespaces: facts.namespaces.filter(({ name, system }) => !system || named.has(name)),
+  }));
+  const kept = connectedInAll(all, focus, 'all');
+  return kept.size > 0 ? all.map((state) => narrowedApplication(state, kept)) : all;
+}
+
+/** Yields ever less of the states, alike for all of them. The subject always stays. */
+export function* cutsOf(stills: Stills): Generator<Cut> {
+  const { subject, ruleRoom } = stills;
+  const all = widest(stills);
+  yield { states: all };
+  const related = connectedInAll(all, subject, 'all');
+  if (related.size === 0) return;
+  const names = new Set([...related, ...subject].map(namespaceInKey));
+  for (const name of ruleRoom?.framed ?? []) names.add(name);
+  const near = all.map(({ namespaces, calls }) => ({
+    namespaces: namespaces.filter(({ name }) => names.has(name)),
+    calls: calls.filter((c) => [c.from, c.service].every((key) => names.has(namespaceInKey(key)))),
+  }));
+  yield { states: near };
+  const others = near.flatMap(workloadsOf).flatMap(({ key }) => (related.has(key) ? [] : key));
+  const plain = near.map((state) => ({
+    ...state,
+    namespaces: state.namespaces.map((ns) => withoutDetails(ns, related)),
+  }));
+  yield { states: plain, lacksDetails: others.length > 0 };
+  if (others.length > 0) yield { states: plain, brevity: { small: new Set(others) } };
+  yield { states: all.map((state) => narrowedApplication(state, related)) };
+  const core = connectedInAll(all, subject, 'near');
+  const least = core.size > 0 ? all.map((state) => narrowedApplication(state, core)) : near;
+  if (core.size < related.size) yield { states: least };
+  yield { states: least, brevity: { small: new Set(), tiled: new Set(subject) } };
+}
+
+/** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */
+export function droppedNames(whole: Application, cut: Application, brevity?: Brevity): string[] {
+  const objectsOf = (namespaces: readonly AppNamespace[]) => [
+    ...namespaces.flatMap(({ workloads }) => workloads),
+    ...namespaces.flatMap(({ entrances, services, shelf, gatewayApi }) =>
+      [entrances, services, gatewayApi?.gateways ?? [], gatewayApi?.routes ?? [], shelf].flat(),
+    ),
+  ];
+  const kept = new Set(objectsOf(cut.namespaces).map(({ key }) => key));
+  for (const { key, workloads } of cut.namespaces.flatMap(({ services }) => services))
+    if (workloads.some((workload) => brevity?.small.has(workload))) kept.delete(key);
+  const shown = new Set(cut.namespaces.map(({ name }) => name));
+  const meant = whole.namespaces.filter(({ name, system }) => !system || shown.has(name));
+  const keptNames = new Set(workloadsOf(cut).map(({ name }) => name));
+  const dropped = objectsOf(meant).filter(({ key }) => !kept.has(key));
+  // A name alone would seem to mean the card that is drawn.
+  const nameOf = ({ key, name }: (typeof dropped)[number]): string =>
+    !keptNames.has(name) ? name : shown.has(namespaceInKey(key)) ? kindAndName(key) : parseKey(key).fullName;
+  return [...new Set(dropped.map(nameOf))];
+}

@@ -1,0 +1,61 @@
+import { boundsOf, type Rect, rectAround, rectAt } from '../../../../base/kit/geometry.ts';
+import { type Placed, placesOf } from '../../diagram/layout/places.ts';
+import { BROWSER } from '../../Places.ts';
+import type { Stills } from './Stills.ts';
+
+/** The room around the things for sockets, fences and the marks of a request. */
+const MARGIN = { x: 24, y: 14 };
+/** The room above a workload for the bar of its rollout. */
+const BAR_HEIGHT = 30;
+/** The browser at the left of a drawing, and above it. */
+const BROWSER_SIZE = { beside: 60, above: { width: 92, height: 26 } };
+
+/** The part of a drawing that all its states need. */
+export interface Extent {
+  readonly bounds: Rect;
+  /** The right edge of the frames, or undefined if `default` is the only Namespace and has no frame. */
+  readonly frameRight: number | undefined;
+}
+
+/** Returns the boxes of the things, wires and slots of a frame. Each card has `above` px of room above it. */
+function contentOf({ sheet, top }: Placed, hasName: boolean, above: number): Rect[] {
+  return [
+    ...sheet.things
+      .filter(({ shape }) => hasName || shape !== 'namespace')
+      .map(({ box, shape }) => {
+        const room = shape === 'card' ? above : 0;
+        return { ...box, y: top + box.y - room, h: box.h + room };
+      }),
+    ...sheet.wires.flatMap(({ points }) => points.map(([x, y]) => rectAt(x, top + y, 0, 0))),
+  ];
+}
+
+/** Returns the box of the browser, if a state's drawing has one. */
+export function browserOf(frames: readonly Placed[], { hasBrowser }: Stills): Rect | undefined {
+  const [first] = frames;
+  if (!first || !(hasBrowser || frames.some(({ sheet }) => sheet.door))) return undefined;
+  const { x, y } = placesOf(frames).box(BROWSER)!;
+  const { beside, above } = BROWSER_SIZE;
+  return first.sheet.setting.stacked
+    ? rectAround([x, y - above.height / 2], above.width, above.height)
+    : rectAround([x - beside / 2, y], beside);
+}
+
+/** Returns what must be in view of the frames of some states. */
+export function extentOf(states: readonly (readonly Placed[])[], stills: Stills): Extent {
+  const all = states.flat();
+  const isFramed =
+    all.some(({ sheet }) => sheet.ns.name !== 'default') ||
+    all.every(({ sheet }) => sheet.things.length === 1) ||
+    (stills.ruleRoom?.framed.length ?? 0) > 0;
+  const above = stills.hasRollouts ? BAR_HEIGHT : 0;
+  const boxes = all.flatMap((frame) => contentOf(frame, isFramed, above));
+  const content = boundsOf(boxes.length > 0 ? boxes : [rectAt(0, 0, 0, 0)], MARGIN.x, MARGIN.y);
+  const right = Math.min(Math.max(0, ...all.map(({ sheet }) => sheet.width)), content.x + content.w);
+  const bottom = Math.max(0, ...all.map(({ sheet, top }) => top + sheet.height));
+  const browsers = states.flatMap((frames) => browserOf(frames, stills) ?? []);
+  return {
+    bounds: boundsOf([isFramed ? rectAt(0, 0, right, bottom) : content, ...browsers]),
+    frameRight: isFramed ? right : undefined,
+  };
+}

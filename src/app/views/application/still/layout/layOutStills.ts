@@ -1,0 +1,146 @@
+import type { Place } from '../../../../base/draw/fitPicture.ts';
+import type { Rect, Size } from '../../../../base/kit/geometry.ts';
+import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
+import type { Placed } from '../../diagram/layout/places.ts';
+import type { Wording } from '../../diagram/useWording.ts';
+import { type Cut, cutsOf, droppedNames } from './cuts.ts';
+import { type Extent, extentOf } from './extentOf.ts';
+import { StateDrawer } from './StateDrawer.ts';
+import type { Stills } from './Stills.ts';
+
+/** The size of the diagram's smallest text, px. */
+export const SMALLEST_TEXT = 12;
+/** The height of the line that says what is not shown, as a multiple of the least text. */
+export const NOTE_LINE = 1.4;
+/** In a narrower box that is not low, the browser is above the drawing, px. */
+const STACKED_BELOW = 700;
+/** The rooms that are tried, px. A low one makes a drawing run sideways, and a high one downward. */
+const WIDTHS = [340, 480, 560, 640, 720, 820, 940, 1080];
+const HEIGHTS = [900, 340, 260];
+/** Larger applications have small cards in every room, and take long to lay out. */
+const WORKLOADS_MAX = 20;
+/** How much of its scale a form is worth, given that it says less. */
+const WORTH = { full: 1, flat: 0.88, small: 0.6 };
+/** A drawing gains nothing by growing beyond this multiple of the legible scale. */
+const LARGE_ENOUGH = 1.15;
+/** Dropping more is worth it only if it makes the drawing this much larger. */
+const GAIN_MIN = 1.08;
+/** About what a callout needs beside a drawing, and below it. */
+const CALLOUT = { width: 250, height: 105, wide: 360 };
+
+/** The layout that all states share. */
+export interface StillLayout extends Extent {
+  /** The frames of each state. */
+  readonly states: readonly (readonly Placed[])[];
+  /** For each state, the names of what it leaves out. */
+  readonly omitted: readonly (readonly string[])[];
+  readonly lacksDetails: boolean;
+  /** The box of the drawing, above the line that says what is not shown. */
+  readonly box: Size;
+  /** The area in which callouts are placed. */
+  readonly area: Size;
+}
+
+interface Candidate {
+  readonly room: Size;
+  /** Its scale as a multiple of the legible one, weighted by its form. */
+  readonly worth: number;
+  /** It is legible, and has no small cards. */
+  readonly suffices: boolean;
+}
+
+/** Returns the scale of a drawing with its callouts beside or below it, and the area that they then have. */
+function withCallouts({ x, y, w, h }: Rect, box: Size, count: number) {
+  const across = Math.max(1, Math.floor(w / CALLOUT.wide));
+  const sizes = [
+    [w + Math.min(1, count) * CALLOUT.width, Math.max(h, count * CALLOUT.height)],
+    [w, h + Math.ceil(count / across) * CALLOUT.height],
+  ] as const;
+  const [beside = 0, below = 0] = sizes.map(([a, b]) => Math.min(box.width / a, box.height / b));
+  const scale = Math.max(beside, below);
+  const height = beside >= below ? Math.min(box.height / scale, 3 * sizes[0][1]) : 2 * sizes[1][1];
+  return { scale, area: { width: x + box.width / scale, height: y + height } };
+}
+
+function formOf(frames: readonly Placed[]): keyof typeof WORTH {
+  if (frames.some(({ sheet }) => sheet.form === 'small')) return 'small';
+  return frames.some(({ sheet }) => sheet.isFlat) ? 'flat' : 'full';
+}
+
+const calloutsOf = ({ states }: Stills): number =>
+  Math.min(2, Math.max(...states.map(({ findings }) => findings.length)));
+
+/** One step of dropping, with its layouts. */
+class Attempt {
+  readonly #stills: Stills;
+  readonly #cut: Cut;
+  readonly #drawer: StateDrawer;
+  readonly #legible: number;
+  readonly #omitted: StillLayout['omitted'];
+  readonly #box: Size;
+  readonly best: Candidate;
+
+  constructor(stills: Stills, cut: Cut, { box, place, wording }: Surroundings) {
+    const { states, brevity, lacksDetails } = cut;
+    const stacked = box.width < STACKED_BELOW && box.height > box.width / 1.5;
+    this.#stills = stills;
+    this.#cut = cut;
+    this.#drawer = new StateDrawer(stills, cut, { ...wording, stacked });
+    this.#legible = place.leastText / SMALLEST_TEXT;
+    this.#omitted = states.map((state, i) => droppedNames(stills.states[i]!.facts, state, brevity));
+    const hasNote = lacksDetails === true || this.#omitted.some((names) => names.length > 0);
+    this.#box = { ...box, height: box.height - (hasNote ? NOTE_LINE * place.leastText : 0) };
+    this.best = this.#search();
+  }
+
+  layout(): StillLayout {
+    const states = this.#drawer.drawAll(this.best.room);
+    const extent = extentOf(states, this.#stills);
+    const { area } = withCallouts(extent.bounds, this.#box, calloutsOf(this.#stills));
+    const lacksDetails = this.#cut.lacksDetails === true;
+    return { ...extent, states, area, lacksDetails, omitted: this.#omitted, box: this.#box };
+  }
+
+  #judge(room: Size, states: readonly (readonly Placed[])[]): Candidate {
+    const { bounds } = extentOf(states, this.#stills);
+    const share = withCallouts(bounds, this.#box, calloutsOf(this.#stills)).scale / this.#legible;
+    const form = formOf(states.flat());
+    const worth = Math.min(LARGE_ENOUGH, share) * WORTH[form];
+    return { room, worth, suffices: share >= 1 && form !== 'small' };
+  }
+
+  #search(): Candidate {
+    const { width } = this.#box;
+    const own = Math.floor(width / this.#legible);
+    const isLarge = this.#cut.states.some((state) => workloadsOf(state).length > WORKLOADS_MAX);
+    const widths = isLarge ? [own] : [own, ...WIDTHS.toReversed()];
+    const sketches: Candidate[] = [];
+    for (const room of HEIGHTS.flatMap((height) => widths.map((w) => ({ width: w, height })))) {
+      sketches.push(this.#judge(room, [this.#drawer.sketch(room)]));
+      if (sketches.at(-1)!.worth >= LARGE_ENOUGH) break;
+    }
+    const { room } = sketches.toSorted(byMerit)[0]!;
+    return this.#judge(room, this.#drawer.drawAll(room));
+  }
+}
+
+const byMerit = (a: Candidate, b: Candidate): number =>
+  Number(b.suffices) - Number(a.suffices) || b.worth - a.worth;
+
+/** Where a still diagram is drawn. */
+interface Surroundings {
+  readonly box: Size;
+  readonly place: Place;
+  readonly wording: Wording;
+}
+
+/** Lays all states out alike, and drops what is unrelated to their subject until the text is legible. */
+export function layOutStills(stills: Stills, around: Surroundings): StillLayout {
+  let chosen: Attempt | undefined;
+  for (const cut of cutsOf(stills)) {
+    const attempt = new Attempt(stills, cut, around);
+    if (attempt.best.suffices) return attempt.layout();
+    if (!chosen || attempt.best.worth > GAIN_MIN * chosen.best.worth) chosen = attempt;
+  }
+  return chosen!.layout();
+}
