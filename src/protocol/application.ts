@@ -194,3 +194,16 @@ export interface Application {
   readonly namespaces: readonly AppNamespace[];
   readonly calls: readonly AppCall[];
 }
+
+/** The fields of an object that somebody can write, named like those of an action's effects. */
+export interface ObjectFields {
+  readonly key: string;
+  readonly fields: readonly {
+    readonly path: string;
+    readonly name: string;
+    /** A long value is cut, and a Secret's is `…`. */
+    readonly value: string;
+    /** Tells whether the whole value in a ConfigMap or Secret has changed. */
+    readonly digest?: number;
+  }[];
+}

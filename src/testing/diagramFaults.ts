@@ -15,6 +15,7 @@ import { drawFolded } from '../app/views/application/diagram/layout/heads.ts';
 import { nameInKey } from '../app/views/application/diagram/layout/keys.ts';
 import { overlaps, type Rect } from '../app/base/kit/geometry.ts';
 import { segmentsOf } from '../app/base/kit/polyline.ts';
+import type { Placed } from '../app/views/application/diagram/layout/places.ts';
 import type { Sheet } from '../app/views/application/diagram/layout/Sheet.ts';
 import { workloadNamed } from '../app/base/stores/workloads.ts';
 import type { Application } from '../protocol/application.ts';
@@ -145,4 +146,25 @@ function repeated({ things, wires, signs }: Sheet): string[] {
 export function diagramFaults(sheet: Sheet): string[] {
   const cut = sheet.things.filter(isCut).map((thing) => `${thing.id} is cut`);
   return [...collisions(sheet), ...cut, ...crossings(sheet), ...absent(sheet), ...repeated(sheet)];
+}
+
+/** Returns the objects that two states draw in different places. An outline stands for its object, and a Pod for its slot. */
+export function movedBoxes(states: readonly (readonly Placed[])[]): string[] {
+  const [before, after] = states.map((frames) => {
+    const things = frames.flatMap(({ sheet, top }) =>
+      sheet.things.map((thing) => ({ ...thing, top, frame: sheet.ns.name })),
+    );
+    const boxes = things.filter(({ shape }) => shape !== 'note');
+    return new Map(
+      boxes.map(({ id, within, shape, box, top, frame }, i) => {
+        const slot = boxes.slice(0, i).filter((other) => other.within === within).length;
+        const isPod = within !== undefined && /^Pod\//.test(id);
+        const name = isPod ? `${within} ${shape} ${slot}` : id.replace('#gone', '');
+        return [`${frame}: ${name}`, `${box.x},${box.y + top}`];
+      }),
+    );
+  });
+  return [...before!].flatMap(([id, at]) =>
+    (after!.get(id) ?? at) === at ? [] : `${id} moves from ${at} to ${after!.get(id)}`,
+  );
 }

@@ -1,4 +1,5 @@
 import { applicationAnswer } from './answers/application/applicationAnswer.ts';
+import { objectFields } from './answers/application/objectFields.ts';
 import { obstacles } from './answers/diagnosis/nodeRoom.ts';
 import { imageOrigin } from './answers/image/imageOrigin.ts';
 import { currentObjects, workloadKey } from './answers/object/currentObjects.ts';
@@ -41,6 +42,8 @@ export const SOURCE_QUESTIONS = {
   list: listPage,
   /** What the view Application draws, unless the page has it already. */
   application: applicationAnswer,
+  /** The fields of some objects, for comparing two moments or runs. */
+  objectFields,
   /** The rollouts in the history, and those of workloads that still have old Pods. */
   rollouts: (source: Source, q: { readonly keys: readonly string[] }) => rollouts(source, q.keys),
   /** The rollout of one workload, or the newest. */

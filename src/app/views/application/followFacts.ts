@@ -31,7 +31,11 @@ function restMs(tookMs: number): number {
 }
 
 /** Takes an answer. The effects were read after it, so the old facts are from before an action that is new. */
-function write({ facts, calls }: Answers['application'], effects: Effects | undefined, hasJumped: boolean): void {
+function write(
+  { facts, calls }: Answers['application'],
+  effects: Effects | undefined,
+  hasJumped: boolean,
+): void {
   const { facts: old, action: known } = useApplication.getState();
   const fresh = facts ?? (old && calls && { ...old, calls });
   const earlier = known?.effects.at === effects?.at ? known?.before : old;
@@ -45,7 +49,8 @@ function write({ facts, calls }: Answers['application'], effects: Effects | unde
 /** Returns the Namespaces whose content the page needs even where the worker would fold them. */
 function openNamespaces(): readonly string[] {
   const { unfolded, needed, subject, awaitedPod, action } = useApplication.getState();
-  const changed = action && !useCausesHidden.getState() && !readCluster().large ? subjectOf(action.effects) : [];
+  const changed =
+    action && !useCausesHidden.getState() && !readCluster().large ? subjectOf(action.effects) : [];
   const troubled = useProblems.getState().map((p) => p.at);
   const keys = [...needed, subject, awaitedPod, ...changed, ...troubled];
   const opened = Object.keys(unfolded).filter((name) => unfolded[name]);

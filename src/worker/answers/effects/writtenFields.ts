@@ -49,7 +49,11 @@ function nameOf([key = '', parent = '', list]: readonly string[]): string {
 }
 
 /** Returns the fields in which two versions of an object differ, without status and bookkeeping. */
-export function writtenFields(old: Stored, object: Stored): readonly WrittenField[] {
+export function writtenFields(
+  old: Stored,
+  object: Stored,
+  most = FIELDS_MAX,
+): readonly WrittenField[] {
   const fields: WrittenField[] = [];
   const show = (text: string | undefined, path: string): string | undefined =>
     text !== undefined &&
@@ -59,7 +63,7 @@ export function writtenFields(old: Stored, object: Stored): readonly WrittenFiel
       : text?.slice(0, VALUE_MAX);
   /** `keys` leads from the field up to the object. */
   const visit = (a: unknown, b: unknown, path: string, keys: readonly string[]): void => {
-    if (a === b || fields.length >= FIELDS_MAX || BOOKKEEPING.test(path)) return;
+    if (a === b || fields.length >= most || BOOKKEEPING.test(path)) return;
     const isList = Array.isArray(a) || Array.isArray(b);
     if ([a, b].flat().some(isBranch)) {
       const [was = {}, is = {}] = [a, b].map((v) => (isList ? itemsOf(v) : isBranch(v) ? v : {}));

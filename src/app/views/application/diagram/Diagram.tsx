@@ -96,7 +96,12 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const [wasFull, setWasFull] = useState(false);
   // Small cards could hide the selected thing.
   const staysFull = isNarrowed && wasFull;
-  const { frames, room, subject, ...fitting } = useFrames(facts, { ...panel, staysFull }, hovered?.id, found);
+  const { frames, room, subject, ...fitting } = useFrames(
+    facts,
+    { ...panel, staysFull },
+    hovered?.id,
+    found,
+  );
   const places = useMemo(() => placesOf(frames), [frames]);
   const isEnlarged = useDiagram((s) => s.opened !== '');
   const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');

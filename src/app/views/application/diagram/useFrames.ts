@@ -21,6 +21,7 @@ import { sheetsByRoom } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
 import { namespacesAmong, unitedCalls } from './layout/united.ts';
 import { type Kept, useKeeping, useKept } from './useKept.ts';
+import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import { useWording } from './useWording.ts';
 
 /** The diagram's panel. In a scrolling page its height is infinite. `alone`: it is a presentation or a block. */
@@ -32,7 +33,11 @@ export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & {
 const GROWTH = { page: 1.4, alone: 2 };
 
 /** Returns the slots of all Pods. Gaps stay open while `held`. */
-function useSlots({ namespaces }: Application, { before, changes }: LiveChanges, held: boolean): Setting['slots'] {
+function useSlots(
+  { namespaces }: Application,
+  { before, changes }: LiveChanges,
+  held: boolean,
+): Setting['slots'] {
   const [slots] = useState(() => new Slots(() => pageClock.now()));
   const [closed, close] = useReducer(() => pageClock.now(), 0);
   const read = useMemo((): Setting['slots'] => {
@@ -49,7 +54,11 @@ function useSlots({ namespaces }: Application, { before, changes }: LiveChanges,
 }
 
 /** Returns the names of the open Namespaces. One that has opened by itself stays open, but only the `essential` ones do where the subject needs their room. */
-function useOpen({ namespaces }: Application, found: readonly string[], subject: readonly string[]) {
+function useOpen(
+  { namespaces }: Application,
+  found: readonly string[],
+  subject: readonly string[],
+) {
   const [earlier] = useState(() => new Set<string>());
   const unfolded = useApplication((s) => s.unfolded);
   const needed = useApplication((s) => s.needed);
@@ -71,7 +80,9 @@ function useOpen({ namespaces }: Application, found: readonly string[], subject:
 /** Returns whether the cards of a frame with a part of the subject end below the room. */
 function hides({ frames, room }: Scaled, subject: readonly string[]): boolean {
   const names = new Set(subject.map(namespaceInKey));
-  return frames.some(({ sheet, top }) => names.has(sheet.ns.name) && top + sheet.cardsEnd > room.height);
+  return frames.some(
+    ({ sheet, top }) => names.has(sheet.ns.name) && top + sheet.cardsEnd > room.height,
+  );
 }
 
 /** Returns the part of a setting that is the same in every room. */
@@ -84,7 +95,10 @@ function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: b
   const findings = useProblems();
   const hidden = useCausesHidden();
   const reached = useApplication((s) => (hidden ? s.reached : undefined));
-  const opened = useDiagram((s) => s.opened);
+  const opened = useShownChoice(
+    'card',
+    useDiagram((s) => s.opened),
+  );
   const shelves = useDiagram((s) => s.shelves);
   return useMemo(
     () => ({

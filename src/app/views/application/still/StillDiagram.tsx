@@ -11,7 +11,8 @@ import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { Diagram } from '../diagram/Diagram.tsx';
+import { StillDrawing } from './StillDrawing.tsx';
+import { stillsOf } from './stillsOf.ts';
 import { useDiagram } from '../diagram/diagramStore.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import { useLoad } from '../load/loadStore.ts';
@@ -67,11 +68,17 @@ function RequestLine({ journey }: { journey: Journey }) {
 }
 
 /** The diagram with its request. It must be inside `PinnedApplication`. */
-export function StillDiagram({ slide, box, fills }: ViewProps & { readonly fills?: boolean }) {
+export function StillDiagram({ step, slide }: ViewProps & { readonly fills?: boolean }) {
+  const application = useApplication((s) => s.facts!);
+  const problems = useProblems();
+  const stills = useMemo(() => {
+    const states = [{ application, problems, journey: slide.journey }];
+    return stillsOf(step, { states, of: 'moments' }, shownNamespace(step, slide));
+  }, [step, slide, application, problems]);
   return (
     <>
       {slide.journey && <RequestLine journey={slide.journey} />}
-      <Diagram alone fills={fills} stacked={box.width < STACKED_BELOW} scrolls={false} />
+      <StillDrawing stills={stills} shown={0} />
     </>
   );
 }

@@ -16,6 +16,7 @@ export const entry: PictureEntry<ApplicationFacts> = {
     'application',
     'images',
     'diagram',
+    'change',
     'problems',
     'request',
     'appLoad',

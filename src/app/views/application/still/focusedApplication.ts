@@ -116,5 +116,8 @@ export function focusedApplication(all: Application, keys: readonly string[]) {
   const kept = connectedKeys(all, keys);
   if (kept.size === 0) return { facts: all, omitted: [] };
   const own = all.namespaces.flatMap(({ system, workloads }) => (system ? [] : workloads));
-  return { facts: narrowedApplication(all, kept), omitted: own.filter(({ key }) => !kept.has(key)) };
+  return {
+    facts: narrowedApplication(all, kept),
+    omitted: own.filter(({ key }) => !kept.has(key)),
+  };
 }

@@ -16,7 +16,9 @@ export function withGonePods(
   const present = new Set(workloads.flatMap(({ pods }) => pods.map(({ key }) => key)));
   const former = new Map(workloadsOf(earlier).map(({ key, pods }) => [key, pods]));
   return workloads.map((w) => {
-    const gone = (former.get(w.key) ?? []).filter(({ key }) => objects.has(key) && !present.has(key));
+    const gone = (former.get(w.key) ?? []).filter(
+      ({ key }) => objects.has(key) && !present.has(key),
+    );
     const fits = Math.max(w.pods.length, w.wanted) + gone.length <= tilesMaxOf(w);
     return fits ? { ...w, pods: [...gone, ...w.pods] } : w;
   });

@@ -116,7 +116,9 @@ function furtherChanges(sheet: Sheet, w: AppWorkload, width: number): Span[][] {
     .map((field) => fieldSpans(field, width, sheet.setting));
   for (const field of rest) sheet.marked.add(field);
   const count = all.length - FIELDS_MAX;
-  return count > 0 ? [...lines, [span(sheet.setting.t('moreChanges', { count }), 'dim', 'blue')]] : lines;
+  return count > 0
+    ? [...lines, [span(sheet.setting.t('moreChanges', { count }), 'dim', 'blue')]]
+    : lines;
 }
 
 /** Draws lines at the foot of a card, and returns their height. */

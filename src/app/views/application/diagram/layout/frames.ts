@@ -49,7 +49,13 @@ function sheetFor({ ns, setting, ...frame }: Frame, form: Form, plan: Plan): She
   const isPaired = 'pair' in plan && plan.pair !== undefined;
   const callers = new Set(setting.settled.map(({ from }) => from));
   sheet.held = setting.reserved.in(
-    JSON.stringify([ns.name, setting.width, form, callers.size, { ...plan, cells, pair: isPaired }]),
+    JSON.stringify([
+      ns.name,
+      setting.width,
+      form,
+      callers.size,
+      { ...plan, cells, pair: isPaired },
+    ]),
   );
   sheet.versions = frame.versions;
   sheet.united = frame.united;

@@ -66,7 +66,10 @@ export function largestScaled(
   draw: (room: Size) => readonly Placed[],
 ): Scaled {
   const at = (scale: number): Scaled => {
-    const room = { width: Math.floor(panel.width / scale), height: Math.floor(panel.height / scale) };
+    const room = {
+      width: Math.floor(panel.width / scale),
+      height: Math.floor(panel.height / scale),
+    };
     return { ...laidOut(room, draw), scale };
   };
   const least = Math.max(LEGIBLE, Math.min(usual, most, panel.width / THREE_COLUMNS));

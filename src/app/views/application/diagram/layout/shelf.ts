@@ -1,4 +1,9 @@
-import type { AppNamespace, AppShelfItem, AppUse, AppWorkload } from '../../../../../protocol/application.ts';
+import type {
+  AppNamespace,
+  AppShelfItem,
+  AppUse,
+  AppWorkload,
+} from '../../../../../protocol/application.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
 import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import type { Card } from './cards.ts';
@@ -40,7 +45,12 @@ function itemOf(sheet: Sheet, key: string): AppShelfItem {
   return known ?? { kind, name, key, uid: '', keys: [], size: '', phase: '' };
 }
 
-function keysOnShelf({ form }: Sheet, ns: AppNamespace, users: readonly AppWorkload[], all: boolean) {
+function keysOnShelf(
+  { form }: Sheet,
+  ns: AppNamespace,
+  users: readonly AppWorkload[],
+  all: boolean,
+) {
   const inTiles = new Set(form === 'full' ? users.flatMap((w) => ownClaims(ns, w)) : []);
   const used = users.flatMap((w) => w.uses.map((use) => use.object));
   const keys = [...used, ...(all ? ns.shelf.map((item) => item.key) : [])];
@@ -146,7 +156,12 @@ export function tetherTone(sheet: Sheet, from: string, to: string): Tone | undef
 }
 
 /** Gives each item the free cell that is nearest to its first user, row by row. */
-function seat(sheet: Sheet, items: readonly AppShelfItem[], users: readonly User[], columns: number) {
+function seat(
+  sheet: Sheet,
+  items: readonly AppShelfItem[],
+  users: readonly User[],
+  columns: number,
+) {
   const own = items.map((item) => ({
     item,
     users: users.filter((u) => usesOf(u.workload, item.key).length > 0),

@@ -53,7 +53,9 @@ function stretch(sheet: Sheet, items: readonly AppShelfItem[], all: readonly Use
     const drops = users.map((user) => ({ user, x: Math.max(x, user.box.x) + TETHER_X }));
     if (drops.some((drop) => drop.x > drop.user.box.x + drop.user.box.w - 10)) return undefined;
     const last = drops.at(-1);
-    const label = last ? Math.min(labelOf(sheet, unitedOf(sheet, last.user), item, w).w, w - TETHER_X) : 0;
+    const label = last
+      ? Math.min(labelOf(sheet, unitedOf(sheet, last.user), item, w).w, w - TETHER_X)
+      : 0;
     const right = Math.max(x + w, (last?.x ?? 0) + Math.max(20, label - TETHER_X));
     row.push({ item, x, w: right - x, drops });
     next = right + GAP;

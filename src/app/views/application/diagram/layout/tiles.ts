@@ -168,7 +168,12 @@ const standsOut = ({ setting }: Sheet, pod: AppPod | undefined): boolean =>
   pod !== undefined && (isTroubled(pod) || setting.brevity?.tiled?.has(pod.key) === true);
 
 /** Splits the slots into tiles and marks. The Pods that stand out get the tiles first. */
-function divide(sheet: Sheet, slots: readonly (AppPod | undefined)[], rows: number, perRow: number) {
+function divide(
+  sheet: Sheet,
+  slots: readonly (AppPod | undefined)[],
+  rows: number,
+  perRow: number,
+) {
   if (slots.length <= rows) return { tiles: slots, marks: [] };
   const troubled = slots.filter((pod) => standsOut(sheet, pod)).length;
   let count = rows - 1;
@@ -225,7 +230,12 @@ function drawSlot(sheet: Sheet, w: AppWorkload, box: Rect, i: number): void {
 }
 
 /** Puts a deleted Pod into its slot, where `markChanges` makes an outline of it. */
-function drawGone(sheet: Sheet, w: AppWorkload, key: string, { column, ...box }: Rect & { column: number }): void {
+function drawGone(
+  sheet: Sheet,
+  w: AppWorkload,
+  key: string,
+  { column, ...box }: Rect & { column: number },
+): void {
   const place = w.kind === 'Pod' ? {} : { within: w.key, level: 3 };
   sheet.vacant.add(key);
   sheet.put({ id: key, key, shape: 'tile', box, column, ...place });

@@ -73,7 +73,13 @@ export function namespacesAmong(
   return all
     .map(
       ({ name, system, complete }) =>
-        own.namespaces.find((ns) => ns.name === name) ?? { name, system, complete, totals, ...lists },
+        own.namespaces.find((ns) => ns.name === name) ?? {
+          name,
+          system,
+          complete,
+          totals,
+          ...lists,
+        },
     )
     .sort((a, b) => Number(a.system) - Number(b.system));
 }
@@ -93,10 +99,14 @@ export function padded(own: AppNamespace, all: AppNamespace): AppNamespace {
     ...own,
     entrances: pad(own.entrances, all.entrances, (e) => e),
     services: pad(own.services, all.services, (s) => ({ ...s, ...unconnected })),
-    workloads: pad(own.workloads, all.workloads, ({ ingress: _, egress: __, gauge: ___, ...w }) => ({
-      ...w,
-      pods: [],
-      uses: [],
-    })),
+    workloads: pad(
+      own.workloads,
+      all.workloads,
+      ({ ingress: _, egress: __, gauge: ___, ...w }) => ({
+        ...w,
+        pods: [],
+        uses: [],
+      }),
+    ),
   };
 }

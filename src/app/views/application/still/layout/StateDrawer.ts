@@ -82,7 +82,9 @@ export class StateDrawer {
     const setting = { ...this.#settings[i]!, ...room, reserved };
     const all = namespacesAmong(states[i]!, states, this.#stills.ruleRoom?.framed);
     return stack(
-      all.map((ns) => (ns.complete && this.#open.has(ns.name) ? drawFrame : drawFolded)(ns, setting)),
+      all.map((ns) =>
+        (ns.complete && this.#open.has(ns.name) ? drawFrame : drawFolded)(ns, setting),
+      ),
     );
   }
 }

@@ -15,9 +15,13 @@ export interface Cut {
 }
 
 /** Returns the keys that are connected to some others in any state. */
-function connectedInAll(states: readonly Application[], keys: readonly string[], reach: 'all' | 'near') {
+function connectedInAll(
+  states: readonly Application[],
+  keys: readonly string[],
+  reach: 'all' | 'near',
+) {
   let found = new Set<string>();
-  for (let size = -1; size < found.size; ) {
+  for (let size = -1; size < found.size;) {
     size = found.size;
     const known = [...keys, ...found];
     // A shared ConfigMap that a workload has brought along must not bring in its other users.
@@ -94,6 +98,10 @@ export function droppedNames(whole: Application, cut: Application, brevity?: Bre
   const dropped = objectsOf(meant).filter(({ key }) => !kept.has(key));
   // A name alone would seem to mean the card that is drawn.
   const nameOf = ({ key, name }: (typeof dropped)[number]): string =>
-    !keptNames.has(name) ? name : shown.has(namespaceInKey(key)) ? kindAndName(key) : parseKey(key).fullName;
+    !keptNames.has(name)
+      ? name
+      : shown.has(namespaceInKey(key))
+        ? kindAndName(key)
+        : parseKey(key).fullName;
   return [...new Set(dropped.map(nameOf))];
 }

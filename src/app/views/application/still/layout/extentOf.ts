@@ -51,7 +51,10 @@ export function extentOf(states: readonly (readonly Placed[])[], stills: Stills)
   const above = stills.hasRollouts ? BAR_HEIGHT : 0;
   const boxes = all.flatMap((frame) => contentOf(frame, isFramed, above));
   const content = boundsOf(boxes.length > 0 ? boxes : [rectAt(0, 0, 0, 0)], MARGIN.x, MARGIN.y);
-  const right = Math.min(Math.max(0, ...all.map(({ sheet }) => sheet.width)), content.x + content.w);
+  const right = Math.min(
+    Math.max(0, ...all.map(({ sheet }) => sheet.width)),
+    content.x + content.w,
+  );
   const bottom = Math.max(0, ...all.map(({ sheet, top }) => top + sheet.height));
   const browsers = states.flatMap((frames) => browserOf(frames, stills) ?? []);
   return {

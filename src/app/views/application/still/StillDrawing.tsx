@@ -1,0 +1,161 @@
+import { Globe } from 'lucide-react';
+import { use, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { PictureFrame, PicturePlace } from '../../../base/draw/PictureFrame.tsx';
+import { boundsOf, type Rect, rectStyle } from '../../../base/kit/geometry.ts';
+import { pin, pinFields } from '../../../base/kit/pinnable.ts';
+import { pxProperties } from '../../../base/kit/pxProperties.ts';
+import { useSize } from '../../../base/kit/useSize.ts';
+import { Pinned } from '../../../base/picture/Pinned.tsx';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { FrameView } from '../diagram/FrameView.tsx';
+import { Layers } from '../diagram/Layers.tsx';
+import { placesOf } from '../diagram/layout/places.ts';
+import { ROOMS } from '../diagram/layout/text.ts';
+import { useWording } from '../diagram/useWording.ts';
+import { hasGatewayApi } from '../gateway/usePicture.ts';
+import { Callouts } from '../problems/Callouts.tsx';
+import { browserOf } from './layout/extentOf.ts';
+import { layOutStills, NOTE_LINE, SMALLEST_TEXT, type StillLayout } from './layout/layOutStills.ts';
+import type { Stills } from './layout/Stills.ts';
+import './still.css';
+
+/** The room around a callout for its shadow. */
+const CALLOUT_MARGIN = 10;
+/** The drawing shrinks to gain this much room for a callout that finds none, px. */
+const SPARE_WIDTH = 240;
+/** A drawing is enlarged up to this multiple of the legible scale. */
+const GROWTH_MAX = 1.45;
+
+interface Props {
+  readonly stills: Stills;
+  /** The index of the state that is drawn. */
+  readonly shown: number;
+}
+
+interface StateProps extends Props {
+  readonly layout: StillLayout;
+}
+
+/** The callouts of one state. */
+function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) => void }) {
+  const { stills, shown, layout, onPlaced } = props;
+  const { facts, findings } = stills.states[shown]!;
+  const pins = useMemo(
+    () => [pin(useProblems, findings), pinFields(useApplication, { facts })],
+    [facts, findings],
+  );
+  const places = useMemo(
+    () => ({ ...placesOf(layout.states[shown]!), width: layout.area.width }),
+    [layout, shown],
+  );
+  return (
+    <Pinned pins={pins}>
+      <Callouts {...{ places, onPlaced }} height={layout.area.height} spareWidth={SPARE_WIDTH} />
+    </Pinned>
+  );
+}
+
+/** Returns the boxes of each state's callouts once they are placed, and the functions that take them. */
+function usePlacedCallouts(layout: StillLayout) {
+  type Boxes = readonly (readonly Rect[] | undefined)[];
+  const [placed, setPlaced] = useState({ layout, boxes: [] as Boxes });
+  const takers = useMemo(
+    () =>
+      layout.states.map((_, i) => (own: readonly Rect[]) => {
+        setPlaced((old) => {
+          const known = old.layout === layout ? old.boxes : [];
+          return { layout, boxes: layout.states.map((__, n) => (n === i ? own : known[n])) };
+        });
+      }),
+    [layout],
+  );
+  return { boxes: placed.layout === layout ? placed.boxes : [], takers };
+}
+
+/** Draws a state. The callouts of the other states are only measured, so that all get the same bounds. */
+function State({ stills, shown, layout }: StateProps) {
+  const { t } = useTranslation('diagram');
+  const selected = useView((s) => s.selected);
+  const { leastText } = use(PicturePlace);
+  const { boxes, takers } = usePlacedCallouts(layout);
+  const frames = layout.states[shown]!;
+  const places = useMemo(() => placesOf(frames), [frames]);
+  const callouts = boxes.flatMap((own = []) => own.map((box) => boundsOf([box], CALLOUT_MARGIN)));
+  const { x, y, w, h } = boundsOf([layout.bounds, ...callouts]);
+  const scaleMax = (GROWTH_MAX * leastText) / SMALLEST_TEXT;
+  const browser = browserOf(frames, stills);
+  const { left = 0, setting } = frames[0]?.sheet ?? {};
+  const names = new Set(stills.states[shown]!.facts.namespaces.map(({ name }) => name));
+  const present = frames.filter(
+    ({ sheet: { ns, things } }) =>
+      names.has(ns.name) || things.length > 1 || stills.ruleRoom?.framed.includes(ns.name),
+  );
+  return (
+    <PictureFrame
+      box={layout.box}
+      layouts={[{ width: w, height: h, smallestText: SMALLEST_TEXT, scaleMax }]}
+    >
+      <div
+        className={layout.frameRight === undefined ? 'dg-content dg-frameless' : 'dg-content'}
+        style={{
+          ...{ width: places.width, height: places.height, translate: `${-x}px ${-y}px` },
+          ...pxProperties({ 'frame-width': (layout.frameRight ?? places.width) - left }),
+        }}
+      >
+        <div role="tree" aria-label={t('name')}>
+          {present.map((frame) => (
+            <FrameView key={frame.sheet.ns.name} frame={frame} attention={{ selected }} />
+          ))}
+        </div>
+        {browser && (
+          <p className="dg-browser" data-id="diagram/browser" style={rectStyle(browser)}>
+            <Globe size={setting?.stacked ? 16 : 24} strokeWidth={1.75} aria-hidden />
+            {t('browser')}
+          </p>
+        )}
+        <Layers frames={frames} places={places} />
+        {[...takers.entries()].map(
+          ([i, onPlaced]) =>
+            (i === shown || !boxes[i]) && (
+              <StateCallouts key={i} {...{ stills, layout, onPlaced }} shown={i} />
+            ),
+        )}
+      </div>
+    </PictureFrame>
+  );
+}
+
+/** One of the states that share a layout, as large as its room allows. It says what it leaves out. */
+export function StillDrawing({ stills, shown }: Props) {
+  const { t } = useTranslation('diagram');
+  const [element, setElement] = useState<HTMLElement | null>(null);
+  const { width, height } = useSize(element);
+  const place = use(PicturePlace);
+  const wording = useWording(stills.states.some(({ facts }) => hasGatewayApi(facts)));
+  const layout = useMemo(
+    () => width * height > 0 && layOutStills(stills, { box: { width, height }, place, wording }),
+    [stills, width, height, place, wording],
+  );
+  const omitted = layout
+    ? [...layout.omitted[shown]!, ...(layout.lacksDetails ? [t('notShown.details')] : [])]
+    : [];
+  return (
+    <div
+      className="dg dg-still"
+      style={pxProperties(ROOMS)}
+      data-id="diagram"
+      data-stacked={(layout && layout.states[0]![0]?.sheet.setting.stacked) || undefined}
+      ref={setElement}
+    >
+      {layout && <State {...{ stills, shown, layout }} />}
+      {omitted.length > 0 && (
+        <p className="dg-omitted cut" style={{ fontSize: place.leastText, lineHeight: NOTE_LINE }}>
+          {t('notShown', { names: omitted.join(', ') })}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,278 @@
+import { describe, expect, it } from 'vitest';
+import type { Application, AppNamespace } from '../../../../../protocol/application.ts';
+import type { WrittenField } from '../../../../../protocol/effects.ts';
+import { diagramFaults, movedBoxes, wordingIn } from '../../../../../testing/diagramFaults.ts';
+import { randomApplication } from '../../../../../testing/randomApplication.ts';
+import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
+import { sweep } from '../../../../../testing/sweep.ts';
+import { PLACES } from '../../../../base/draw/fitPicture.ts';
+import type { ViewFields } from '../../../../base/picture/ViewProps.ts';
+import type { Thing } from '../../diagram/layout/Drawing.ts';
+import { type Compared, type DiagramFacts, stillsOf } from '../stillsOf.ts';
+import { layOutStills, SMALLEST_TEXT, type StillLayout } from './layOutStills.ts';
+
+const BOXES = {
+  slide: { box: { width: 1184, height: 452 }, place: PLACES.slide },
+  page: { box: { width: 940, height: 600 }, place: PLACES.page },
+  phone: { box: { width: 366, height: 520 }, place: PLACES.page },
+};
+const WEB = 'Deployment/shop/web';
+
+/** An edit of one object: its key, its field's path, and the old and the new value. */
+type Edit = readonly [key: string, path: string, was: string, now: string];
+
+function pair(before: Application, after: Application, edits: readonly Edit[] = []) {
+  return [before, after].map((application, i): DiagramFacts => {
+    const fields = [...Map.groupBy(edits, ([key]) => key)].map(([key, own]) => ({
+      key,
+      fields: own.map(([, path, ...values]) => ({
+        path,
+        name: path.split('.').at(-1)! satisfies WrittenField['name'],
+        value: values[i]!,
+      })),
+    }));
+    return { application, problems: [], fields };
+  });
+}
+
+function layOut(compared: Compared, fields: object = {}, where: keyof typeof BOXES = 'page') {
+  const step = { view: 'application', light: [], ...fields } as unknown as ViewFields;
+  return layOutStills(stillsOf(step, compared, ''), { ...BOXES[where], wording: wordingIn('en') });
+}
+
+const thingsOf = ({ states }: StillLayout, i: number): Thing[] =>
+  states[i]!.flatMap(({ sheet }) => sheet.things);
+
+/** Returns the blue marks of a state, as `id: mark`. */
+function marksOf(layout: StillLayout, i: number): string[] {
+  return thingsOf(layout, i).flatMap(({ id, text, tag }) =>
+    [text, tag]
+      .flatMap((part) => part?.lines.flatMap(({ spans }) => spans) ?? [])
+      .flatMap(({ change }) =>
+        change ? `${id.replace(/\/\w+\//, ' ')}: ${Object.values(change).join('>')}` : [],
+      ),
+  );
+}
+
+function edited(facts: Application, change: (ns: AppNamespace) => Partial<AppNamespace>) {
+  const [first, ...rest] = facts.namespaces;
+  return { ...facts, namespaces: [{ ...first!, ...change(first!) }, ...rest] };
+}
+
+const withFirst = <T>(all: readonly T[], change: (first: T) => Partial<T>): T[] =>
+  all.map((one, i) => (i === 0 ? { ...one, ...change(one) } : one));
+
+const LONG = 'a-rather-long-value-that-needs-a-line-of-its-own';
+
+/** Changes of one field that add and remove no box. */
+const EDITS: Record<string, (ns: AppNamespace) => Partial<AppNamespace>> = {
+  'spec.template.image': (ns) => ({ workloads: withFirst(ns.workloads, () => ({ image: LONG })) }),
+  'spec.template.env.LEVEL': (ns) => ({ workloads: [...ns.workloads] }),
+  'spec.template.mountPath': (ns) => ({
+    workloads: withFirst(ns.workloads, ({ uses }) => ({
+      uses: uses.map((use) => ({ ...use, path: `/${LONG}` })),
+    })),
+  }),
+  'spec.ports.targetPort': (ns) => ({
+    services: withFirst(ns.services, ({ ports }) => ({
+      ports: withFirst(ports, () => ({ targetPort: 'http-metrics' })),
+    })),
+  }),
+  'spec.type': (ns) => ({ services: withFirst(ns.services, () => ({ type: 'LoadBalancer' })) }),
+  'spec.selector.app': (ns) => ({
+    services: withFirst(ns.services, () => ({
+      selector: [`app=${LONG}`],
+      workloads: ns.workloads.slice(-1).map(({ key }) => key),
+      endpoints: [],
+      elsewhere: [],
+    })),
+  }),
+  'spec.rules.host': (ns) => ({
+    entrances: withFirst(ns.entrances, ({ routes }) => ({
+      routes: withFirst(routes, () => ({ host: `${LONG}.example` })),
+    })),
+  }),
+};
+
+describe.each(['slide', 'page', 'phone'] as const)('two random states on a %s', (where) => {
+  const sizes = [[1], [2], [3], [4, 2], [8]];
+  const seeds = sweep(
+    Array.from({ length: 60 }, (_, i) => i + 1),
+    7,
+  );
+
+  it.each(seeds)('have no moved box when one field changes: seed %i', (seed) => {
+    const before = randomApplication(seed, sizes[seed % sizes.length]!);
+    for (const [path, edit] of Object.entries(EDITS)) {
+      const [[list, objects]] = Object.entries(edit(before.namespaces[0]!)) as [
+        [string, { key: string }[]],
+      ];
+      const key = objects[0]?.key ?? list;
+      const states = pair(before, edited(before, edit), [[key, path, 'old', 'new']]);
+      const layout = layOut({ states, of: seed % 2 ? 'runs' : 'moments' }, {}, where);
+      const faults = layout.states.flat().flatMap(({ sheet }) => diagramFaults(sheet));
+      expect([path, ...movedBoxes(layout.states), ...faults]).toEqual([path]);
+    }
+  });
+
+  it.each(seeds)('have no moved box when objects are deleted: seed %i', (seed) => {
+    const before = randomApplication(seed, [2 + (seed % 3)]);
+    const [{ key }, service] = [
+      before.namespaces[0]!.workloads[0]!,
+      before.namespaces[0]!.services.at(-1),
+    ];
+    const fewer = edited(before, ({ workloads, services, entrances, shelf }) => ({
+      workloads: workloads.slice(1),
+      services: services
+        .slice(0, -1)
+        .map((s) => ({ ...s, workloads: s.workloads.filter((w) => w !== key) })),
+      entrances: entrances.slice(1),
+      shelf: shelf.slice(1),
+    }));
+    const calls = before.calls.filter((c) => c.from !== key && c.service !== service?.key);
+    const layout = layOut({ states: pair(before, { ...fewer, calls }), of: 'moments' }, {}, where);
+    const faults = layout.states.flat().flatMap(({ sheet }) => diagramFaults(sheet));
+    expect([...movedBoxes(layout.states), ...faults]).toEqual([]);
+    expect(thingsOf(layout, 1).map(({ id }) => id)).toContain(`${key}#gone`);
+  });
+});
+
+describe('marks', () => {
+  const app = (...workloads: Parameters<typeof workload>[]) =>
+    shop(
+      workloads.map((one) => workload(...one)),
+      [],
+    );
+  const moments = (...all: Parameters<typeof pair>) =>
+    layOut({ states: pair(...all), of: 'moments' });
+
+  it('are in the later moment, and a new workload has one for all its Pods', () => {
+    const layout = moments(app(['web']), app(['web', ['a', 'b', 'c']], ['db']), [
+      [WEB, 'spec.replicas', '2', '3'],
+    ]);
+    expect(marksOf(layout, 0)).toEqual([]);
+    expect(marksOf(layout, 1).sort()).toEqual([
+      'Deployment db: new',
+      'Deployment web: 2>3',
+      'Pod web-c: new',
+      'Service db: new',
+    ]);
+    expect(thingsOf(layout, 0).filter(({ id }) => id.includes('db'))).toEqual([]);
+  });
+
+  it('keep the slot of a replaced Pod, without a wire', () => {
+    const layout = moments(app(['web']), app(['web', ['b', 'c']]));
+    const boxOf = (i: number, id: string) => thingsOf(layout, i).find((t) => t.id === id)!.box;
+    expect(marksOf(layout, 1)).toEqual(['Pod web-a#gone: replaced', 'Pod web-c: new']);
+    expect(boxOf(1, 'Pod/shop/web-a#gone')).toEqual(boxOf(0, 'Pod/shop/web-a'));
+    expect(layout.states[1]![0]!.sheet.wires.filter(({ id }) => id.includes('web-a'))).toEqual([]);
+  });
+
+  it('show two undrawn fields and count the rest, but a screen reader gets all', () => {
+    const edits = ['A', 'B', 'C', 'D'].map((name): Edit => [WEB, `spec.env.${name}`, '', name]);
+    const layout = moments(app(['web']), app(['web']), edits);
+    expect(marksOf(layout, 1)).toEqual(['Deployment web: >A', 'Deployment web#changes: >B']);
+    expect(JSON.stringify(thingsOf(layout, 1))).toContain('2 more changes');
+    expect(thingsOf(layout, 1).find(({ id }) => id === WEB)!.description).toContain(
+      'D changed from none to D',
+    );
+  });
+
+  it('show each run its own value, and match Pods by slot', () => {
+    const edit: Edit = ['Service/shop/web', 'spec.ports[0].targetPort', '80', '8080'];
+    const states = pair(app(['web']), shop([workload('web', ['x', 'y'])], [], 8080), [edit]);
+    const layout = layOut({ states, of: 'runs' });
+    expect([marksOf(layout, 0), marksOf(layout, 1)]).toEqual([
+      ['Service web: 80'],
+      ['Service web: 8080'],
+    ]);
+  });
+
+  it('show that Pods have become ready', () => {
+    const unready = shop([{ ...workload('web'), ready: 0 }], []);
+    expect(marksOf(moments(unready, app(['web'])), 1)).toEqual(['Deployment web: 0>2']);
+  });
+
+  it('are withheld from the picture and from screen readers while a question is open', () => {
+    const states = pair(app(['web'], ['db']), app(['web', ['c']]), [
+      [WEB, 'spec.replicas', '2', '1'],
+    ]);
+    const drawn = (isWithheld: boolean) =>
+      JSON.stringify(thingsOf(layOut({ states, of: 'moments', isWithheld }), 1));
+    expect(drawn(false)).toMatch(/"change"|changed|#gone/);
+    expect(drawn(true)).not.toMatch(/"change"|changed|#gone/);
+  });
+});
+
+describe('when space is short', () => {
+  const NAMES = ['web', 'api', 'db', 'cart', 'mail'];
+  const many = shop(
+    NAMES.map((name) => workload(name)),
+    [],
+  );
+  const one = (application: Application): Compared => ({
+    states: [{ application, problems: [] }],
+    of: 'moments',
+  });
+  const scaleOf = ({ box, bounds }: StillLayout): number =>
+    Math.min(box.width / bounds.w, box.height / bounds.h);
+
+  it.each([
+    { width: 1184, height: 452, count: 1, least: 1.4 },
+    { width: 710, height: 452, count: 2, least: 1 },
+    { width: 366, height: 514, count: 5, least: 0.7 },
+  ])('$count workloads in $width px have a scale of $least or more', ({ count, least, ...box }) => {
+    const facts = shop(many.namespaces[0]!.workloads.slice(0, count), []);
+    const stills = stillsOf(
+      { view: 'application', light: [] } as unknown as ViewFields,
+      one(facts),
+      '',
+    );
+    const layout = layOutStills(stills, { box, place: PLACES.slide, wording: wordingIn('en') });
+    expect(scaleOf(layout)).toBeGreaterThanOrEqual(least);
+    expect(layout.omitted).toEqual([[]]);
+  });
+
+  it('unrelated cards are named instead of drawn before the text gets too small', () => {
+    const layout = layOut(one(many), { select: 'Deployment/shop/db' }, 'slide');
+    expect(scaleOf(layout) * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
+    expect(thingsOf(layout, 0).filter(({ shape }) => shape === 'card')).toMatchObject([
+      { key: 'Deployment/shop/db' },
+    ]);
+    expect(layout.omitted[0]).toEqual(expect.arrayContaining(['web', 'api', 'cart', 'mail']));
+  });
+
+  it('nothing is dropped while all fits', () => {
+    const two = shop(many.namespaces[0]!.workloads.slice(0, 2), []);
+    expect(layOut(one(two), { select: WEB }).omitted).toEqual([[]]);
+  });
+
+  it('a changed object in kube-system stays, and the unchanged Namespace goes', () => {
+    const system = JSON.stringify(many.namespaces[0]).replaceAll('shop', 'kube-system');
+    const namespaces = [
+      ...many.namespaces,
+      { ...(JSON.parse(system) as AppNamespace), system: true },
+    ];
+    const key = named('Deployment', 'db').key.replace('shop', 'kube-system');
+    const facts = { namespaces, calls: [] };
+    const states = pair(facts, facts, [[key, 'spec.replicas', '0', '2']]);
+    const { states: drawn } = layOut({ states, of: 'moments' }, {}, 'slide');
+    for (const frames of drawn) {
+      expect(frames.map(({ sheet }) => sheet.ns.name)).toEqual(['kube-system']);
+      expect(frames[0]!.sheet.things.find(({ id }) => id === key)?.shape).toBe('card');
+    }
+  });
+
+  it.each(
+    sweep(
+      Array.from({ length: 40 }, (_, i) => i + 1),
+      6,
+    ),
+  )('the subject of a random application is drawn without a fault: seed %i', (seed) => {
+    const facts = randomApplication(seed, [5, 2]);
+    const { key } = facts.namespaces[0]!.workloads[seed % 5]!;
+    const layout = layOut(one(facts), { select: key }, seed % 2 ? 'slide' : 'phone');
+    expect(thingsOf(layout, 0).map(({ id }) => id)).toContain(key);
+    expect(layout.states[0]!.flatMap(({ sheet }) => diagramFaults(sheet))).toEqual([]);
+  });
+});

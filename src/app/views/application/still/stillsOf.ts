@@ -1,0 +1,97 @@
+import type { Application, ObjectFields } from '../../../../protocol/application.ts';
+import type { WrittenField } from '../../../../protocol/effects.ts';
+import type { Journey } from '../../../../protocol/journey.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
+import type { ViewFields } from '../../../base/picture/ViewProps.ts';
+import { changesBetween, type Comparison } from '../diagram/changes/changesBetween.ts';
+import { workloadsOf } from '../diagram/changes/withGonePods.ts';
+import { type Changes, NO_CHANGES } from '../diagram/layout/Changes.ts';
+import { neededKeys, subjectKeys } from './applicationQuestions.ts';
+import { connectedKeys } from './focusedApplication.ts';
+import { isHidden, isOmitted } from './hiddenCallouts.ts';
+import type { Stills } from './layout/Stills.ts';
+import { withMatchingLabels } from './withMatchingLabels.ts';
+
+/** What a still diagram needs of a moment or a run. */
+export interface DiagramFacts {
+  readonly application: Application;
+  readonly problems: readonly Finding[];
+  readonly journey?: Journey | undefined;
+  /** Without them, only existence and readiness are compared. */
+  readonly fields?: readonly ObjectFields[] | undefined;
+}
+
+/** One state, or two that are compared. */
+export interface Compared {
+  /** The earlier moment, or the run Before, comes first. */
+  readonly states: readonly DiagramFacts[];
+  readonly of: Comparison['of'];
+  /** The marks would give away the answer to a question. */
+  readonly isWithheld?: boolean | undefined;
+}
+
+/** Returns the fields of each object that differ between two states. */
+function writtenBetween(before: DiagramFacts, after: DiagramFacts): Comparison['written'] {
+  const former = new Map(before.fields?.map(({ key, fields }) => [key, fields]));
+  return (after.fields ?? []).flatMap(({ key, fields }) => {
+    const old = former.get(key);
+    if (!old) return [];
+    const [was, now] = [old, fields].map((all) => new Map(all.map((one) => [one.path, one])));
+    const written = [...new Map([...now!, ...was!])].flatMap(([path, { name }]): WrittenField[] => {
+      const [a, b] = [was!.get(path), now!.get(path)];
+      const isSame = a?.value === b?.value && a?.digest === b?.digest;
+      return isSame ? [] : [{ path, name, before: a?.value, after: b?.value }];
+    });
+    return { key, fields: written };
+  });
+}
+
+/** Returns the marks of each state. An earlier moment has none, and the run Before only its own values. */
+function changesOf({ states, of }: Compared): Changes[] {
+  const [before, after] = states;
+  if (!before || !after) return [NO_CHANGES];
+  const written = writtenBetween(before, after);
+  const objects = changesBetween(before.application, after.application, { of, written });
+  return of === 'moments'
+    ? [NO_CHANGES, { objects, side: 'both' }]
+    : [
+        { objects, side: 'was' },
+        { objects, side: 'now' },
+      ];
+}
+
+/** Returns the problems that a picture points out. */
+export function shownProblems(step: ViewFields, state: DiagramFacts): Finding[] {
+  const kept = connectedKeys(state.application, step.focus ? neededKeys(step, state.journey) : []);
+  const found = step.view === 'service' ? [] : state.problems;
+  return found.filter((problem) => !isHidden(problem, step.hide) && !isOmitted(problem, kept));
+}
+
+/** Returns the states of a picture with their marks. Its subject is what it names, what has changed, and its problems. */
+export function stillsOf(step: ViewFields, compared: Compared, namespace: string): Stills {
+  const { states, isWithheld } = compared;
+  const changes = changesOf(compared);
+  const named = states.flatMap(({ journey }) => neededKeys(step, journey));
+  const stills = states.map((state, i) => ({
+    facts: withMatchingLabels(state.application, subjectKeys(step)),
+    findings: shownProblems(step, state),
+    changes: isWithheld ? NO_CHANGES : changes[i]!,
+  }));
+  const subject = [
+    ...named,
+    ...subjectKeys(step),
+    ...stills.flatMap(({ findings }) => findings.map(({ at }) => at)),
+    ...(step.focus ? [] : stills.at(-1)!.changes.objects.keys()),
+  ];
+  return {
+    states: stills,
+    subject: step.whole ? [] : [...new Set(subject)],
+    focus: step.focus ? named : [],
+    namespace,
+    opened: step.choices?.card ?? '',
+    hasBrowser: states.some(({ journey }) => journey?.client === ''),
+    hasRollouts: states.some(({ application }) =>
+      workloadsOf(application).some(({ pods }) => pods.some(({ updated }) => !updated)),
+    ),
+  };
+}
