@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Application, AppNamespace } from '../../../../../protocol/application.ts';
-import type { WrittenField } from '../../../../../protocol/effects.ts';
 import { diagramFaults, movedBoxes, wordingIn } from '../../../../../testing/diagramFaults.ts';
 import { randomApplication } from '../../../../../testing/randomApplication.ts';
 import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
@@ -16,6 +15,7 @@ const BOXES = {
   page: { box: { width: 940, height: 600 }, place: PLACES.page },
   phone: { box: { width: 366, height: 520 }, place: PLACES.page },
 };
+const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 const WEB = 'Deployment/shop/web';
 
 /** An edit of one object: its key, its field's path, and the old and the new value. */
@@ -23,11 +23,11 @@ type Edit = readonly [key: string, path: string, was: string, now: string];
 
 function pair(before: Application, after: Application, edits: readonly Edit[] = []) {
   return [before, after].map((application, i): DiagramFacts => {
-    const fields = [...Map.groupBy(edits, ([key]) => key)].map(([key, own]) => ({
+    const fields = [...new Set(edits.map(([key]) => key))].map((key) => ({
       key,
-      fields: own.map(([, path, ...values]) => ({
+      fields: edits.filter(([own]) => own === key).map(([, path, ...values]) => ({
         path,
-        name: path.split('.').at(-1)! satisfies WrittenField['name'],
+        name: path.split('.').at(-1)!,
         value: values[i]!,
       })),
     }));
@@ -96,18 +96,13 @@ const EDITS: Record<string, (ns: AppNamespace) => Partial<AppNamespace>> = {
 
 describe.each(['slide', 'page', 'phone'] as const)('two random states on a %s', (where) => {
   const sizes = [[1], [2], [3], [4, 2], [8]];
-  const seeds = sweep(
-    Array.from({ length: 60 }, (_, i) => i + 1),
-    7,
-  );
+  const seeds = upTo(sweep(25, 3));
 
   it.each(seeds)('have no moved box when one field changes: seed %i', (seed) => {
     const before = randomApplication(seed, sizes[seed % sizes.length]!);
     for (const [path, edit] of Object.entries(EDITS)) {
-      const [[list, objects]] = Object.entries(edit(before.namespaces[0]!)) as [
-        [string, { key: string }[]],
-      ];
-      const key = objects[0]?.key ?? list;
+      const { workloads, services, entrances } = edit(before.namespaces[0]!);
+      const key = (workloads ?? services ?? entrances)?.[0]?.key ?? '';
       const states = pair(before, edited(before, edit), [[key, path, 'old', 'new']]);
       const layout = layOut({ states, of: seed % 2 ? 'runs' : 'moments' }, {}, where);
       const faults = layout.states.flat().flatMap(({ sheet }) => diagramFaults(sheet));
@@ -264,10 +259,7 @@ describe('when space is short', () => {
   });
 
   it.each(
-    sweep(
-      Array.from({ length: 40 }, (_, i) => i + 1),
-      6,
-    ),
+    upTo(sweep(40, 3)),
   )('the subject of a random application is drawn without a fault: seed %i', (seed) => {
     const facts = randomApplication(seed, [5, 2]);
     const { key } = facts.namespaces[0]!.workloads[seed % 5]!;
