@@ -203,6 +203,8 @@ export interface Setting {
   readonly changes: Changes;
   readonly ruleRoom?: RuleRoom | undefined;
   readonly brevity?: Brevity | undefined;
+  /** Only its size is wanted, so the wires between things are left out, which take most of the time. */
+  readonly isSketch?: boolean;
   /** Is undefined until its code is loaded. */
   readonly gatewayPicture?:
     | ((ns: AppNamespace, setting: Setting, left: number) => GatewayPart)

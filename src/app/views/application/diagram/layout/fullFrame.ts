@@ -71,7 +71,9 @@ function platesIn(sheet: Sheet, { column, trunks }: Started, w: AppWorkload) {
 function headroom(sheet: Sheet, cell: Started, w: AppWorkload): number {
   const plates = platesHeight(platesIn(sheet, cell, w));
   if (plates > 0) return plates + 6;
-  if (w.kind === 'Pod') return ABOVE_POD;
+  // A still card has no − and +.
+  const hasNothingAbove = sheet.setting.isSlide && w.pods.every(({ updated }) => updated);
+  if (w.kind === 'Pod' || hasNothingAbove) return ABOVE_POD;
   return sheet.isFlat ? ABOVE_CARD - FLAT_SAVES : ABOVE_CARD;
 }
 
@@ -161,10 +163,12 @@ function drawPair(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
 
 function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan) {
   const columnOf = (cell: Cell): Column => plan.columns[cell.column]!;
+  // No call can add a note to a still, but a wire from an entrance needs that room.
+  const least = sheet.setting.isSlide && sheet.ns.entrances.length === 0 ? 0 : CALL_NOTE.h;
   const notes = row.flatMap((cell) => {
     const [service] = cell.unit.services;
     return service
-      ? [Math.max(CALL_NOTE.h, noteOf(sheet, service, columnOf(cell).w).h) + CALL_NOTE.gap]
+      ? [Math.max(least, noteOf(sheet, service, columnOf(cell).w).h) + CALL_NOTE.gap]
       : [];
   });
   const y = sheet.held(`pills ${row[0]!.row}`, top + Math.max(0, ...notes));

@@ -204,6 +204,7 @@ export function drawLinks(sheet: Sheet): void {
     ...calls,
     ...sheet.tethers,
   ];
+  if (sheet.setting.isSketch) return;
   const wanted = links.map(({ from, to, look, ports, width }) => ({
     from: look === 'tether' ? `${from}#uses` : width ? `${from}>${to}` : from,
     // The wire of a weight shares no lane.

@@ -68,7 +68,7 @@ export class StateDrawer {
 
   /** Returns the frames of the last state alone, which are nearly as large as those of all. */
   sketch(room: Size): Placed[] {
-    return this.#draw(this.#settings.length - 1, room, new Reserved());
+    return this.#draw(this.#settings.length - 1, { ...room, isSketch: true }, new Reserved());
   }
 
   /** Returns the frames of each state. */
@@ -77,7 +77,7 @@ export class StateDrawer {
     return reserved.settle(() => this.#settings.map((_, i) => this.#draw(i, room, reserved)));
   }
 
-  #draw(i: number, room: Size, reserved: Reserved): Placed[] {
+  #draw(i: number, room: Size & Pick<Setting, 'isSketch'>, reserved: Reserved): Placed[] {
     const { states } = this.#cut;
     const setting = { ...this.#settings[i]!, ...room, reserved };
     const all = namespacesAmong(states[i]!, states, this.#stills.ruleRoom?.framed);

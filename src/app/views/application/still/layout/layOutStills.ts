@@ -1,6 +1,7 @@
 import type { Place } from '../../../../base/draw/fitPicture.ts';
 import type { Rect, Size } from '../../../../base/kit/geometry.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
+import { SINGLE_BELOW } from '../../diagram/layout/frames.ts';
 import type { Placed } from '../../diagram/layout/places.ts';
 import type { Wording } from '../../diagram/useWording.ts';
 import { type Cut, cutsOf, droppedNames } from './cuts.ts';
@@ -15,12 +16,15 @@ export const NOTE_LINE = 1.4;
 /** In a narrower box that is not low, the browser is above the drawing, px. */
 const STACKED_BELOW = 700;
 /** The rooms that are tried, px. A low one makes a drawing run sideways, and a high one downward. */
-const WIDTHS = [340, 480, 560, 640, 720, 820, 940, 1080];
+const WIDTHS = [340, 500, 620, 760, 900, 1080];
+const WIDER_MAX = 1.35;
 const HEIGHTS = [900, 340, 260];
 /** Larger applications have small cards in every room, and take long to lay out. */
 const WORKLOADS_MAX = 20;
 /** How much of its scale a form is worth, given that it says less. */
 const WORTH = { full: 1, flat: 0.88, small: 0.6 };
+/** Below this share of the legible scale, what full cards say more cannot be read. */
+const ILLEGIBLE_BELOW = 0.6;
 /** A drawing gains nothing by growing beyond this multiple of the legible scale. */
 const LARGE_ENOUGH = 1.15;
 /** Dropping more is worth it only if it makes the drawing this much larger. */
@@ -78,6 +82,7 @@ class Attempt {
   readonly #legible: number;
   readonly #omitted: StillLayout['omitted'];
   readonly #box: Size;
+  #states: StillLayout['states'] | undefined;
   readonly best: Candidate;
 
   constructor(stills: Stills, cut: Cut, { box, place, wording }: Surroundings) {
@@ -93,8 +98,17 @@ class Attempt {
     this.best = this.#search();
   }
 
+  /** Returns whether all states are legible, with their wires. */
+  suffices(): boolean {
+    return this.best.suffices && this.#judge(this.best.room, this.#drawn()).suffices;
+  }
+
+  #drawn(): readonly (readonly Placed[])[] {
+    return (this.#states ??= this.#drawer.drawAll(this.best.room));
+  }
+
   layout(): StillLayout {
-    const states = this.#drawer.drawAll(this.best.room);
+    const states = this.#drawn();
     const extent = extentOf(states, this.#stills);
     const { area } = withCallouts(extent.bounds, this.#box, calloutsOf(this.#stills));
     const lacksDetails = this.#cut.lacksDetails === true;
@@ -105,22 +119,26 @@ class Attempt {
     const { bounds } = extentOf(states, this.#stills);
     const share = withCallouts(bounds, this.#box, calloutsOf(this.#stills)).scale / this.#legible;
     const form = formOf(states.flat());
-    const worth = Math.min(LARGE_ENOUGH, share) * WORTH[form];
+    const isIllegible = form !== 'small' && share < ILLEGIBLE_BELOW;
+    const worth = Math.min(LARGE_ENOUGH, share) * WORTH[isIllegible ? 'small' : form];
     return { room, worth, suffices: share >= 1 && form !== 'small' };
   }
 
   #search(): Candidate {
-    const { width } = this.#box;
-    const own = Math.floor(width / this.#legible);
+    const own = Math.floor(this.#box.width / this.#legible);
     const isLarge = this.#cut.states.some((state) => workloadsOf(state).length > WORKLOADS_MAX);
-    const widths = isLarge ? [own] : [own, ...WIDTHS.toReversed()];
+    const widths = isLarge ? [own] : [own, ...WIDTHS];
     const sketches: Candidate[] = [];
-    for (const room of HEIGHTS.flatMap((height) => widths.map((w) => ({ width: w, height })))) {
-      sketches.push(this.#judge(room, [this.#drawer.sketch(room)]));
-      if (sketches.at(-1)!.worth >= LARGE_ENOUGH) break;
+    for (const width of widths) {
+      // In a much wider room, the text is smaller than in one that has been tried.
+      if (sketches.some(({ worth }) => worth * width > WIDER_MAX * own)) continue;
+      for (const height of isLarge || width < SINGLE_BELOW ? [HEIGHTS[0]!, HEIGHTS[2]!] : HEIGHTS) {
+        const sketch = this.#judge({ width, height }, [this.#drawer.sketch({ width, height })]);
+        if (sketch.worth >= LARGE_ENOUGH) return sketch;
+        sketches.push(sketch);
+      }
     }
-    const { room } = sketches.toSorted(byMerit)[0]!;
-    return this.#judge(room, this.#drawer.drawAll(room));
+    return sketches.toSorted(byMerit)[0]!;
   }
 }
 
@@ -137,9 +155,14 @@ interface Surroundings {
 /** Lays all states out alike, and drops what is unrelated to their subject until the text is legible. */
 export function layOutStills(stills: Stills, around: Surroundings): StillLayout {
   let chosen: Attempt | undefined;
+  let last = '';
   for (const cut of cutsOf(stills)) {
+    // A step may find nothing to drop.
+    const content = cut.brevity ? '' : JSON.stringify(cut.states);
+    if (content !== '' && content === last) continue;
+    last = content || last;
     const attempt = new Attempt(stills, cut, around);
-    if (attempt.best.suffices) return attempt.layout();
+    if (attempt.suffices()) return attempt.layout();
     if (!chosen || attempt.best.worth > GAIN_MIN * chosen.best.worth) chosen = attempt;
   }
   return chosen!.layout();

@@ -104,7 +104,7 @@ describe.each(['slide', 'page', 'phone'] as const)('two random states on a %s', 
       const { workloads, services, entrances } = edit(before.namespaces[0]!);
       const key = (workloads ?? services ?? entrances)?.[0]?.key ?? '';
       const states = pair(before, edited(before, edit), [[key, path, 'old', 'new']]);
-      const layout = layOut({ states, of: seed % 2 ? 'runs' : 'moments' }, {}, where);
+      const layout = layOut({ states, of: seed % 2 ? 'runs' : 'moments' }, { whole: true }, where);
       const faults = layout.states.flat().flatMap(({ sheet }) => diagramFaults(sheet));
       expect([path, ...movedBoxes(layout.states), ...faults]).toEqual([path]);
     }
@@ -223,7 +223,8 @@ describe('when space is short', () => {
       one(facts),
       '',
     );
-    const layout = layOutStills(stills, { box, place: PLACES.slide, wording: wordingIn('en') });
+    const place = box.width < box.height ? PLACES.uprightSlide : PLACES.slide;
+    const layout = layOutStills(stills, { box, place, wording: wordingIn('en') });
     expect(scaleOf(layout)).toBeGreaterThanOrEqual(least);
     expect(layout.omitted).toEqual([[]]);
   });
