@@ -52,6 +52,8 @@ export interface DrawingProps<Facts, Fields = ViewFields> {
   readonly remarks: Remarks;
   /** The facts that it is compared with: of the other run, the task's other end or the previous slide. */
   readonly other: Facts | undefined;
+  /** Set for one of two runs: 0 for Before, and 1 for After. */
+  readonly side?: number | undefined;
   /** On a phone the height is infinite: a drawing takes what it needs. */
   readonly box: Size;
   /** `PicturePlace` says how large its text must be. */

@@ -76,6 +76,7 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
           <FittedRun
             facts={facts}
             other={isEnlarged ? undefined : runs[1 - index]?.picture}
+            side={index}
             size={medium === 'laptop' ? 'page' : medium}
             {...{ plays, onPlayEnd }}
           />

@@ -29,7 +29,7 @@ import './runScene.css';
 
 const NO_ROWS = { nodes: [], components: [], pods: [], objects: [], events: [], gone: {} };
 
-interface Props extends Pick<DrawingProps<unknown>, 'box' | 'size' | 'plays' | 'onPlayEnd'> {
+interface Props extends Pick<DrawingProps<unknown>, 'box' | 'size' | 'side' | 'plays' | 'onPlayEnd'> {
   readonly facts: PictureFacts;
   /** The picture that it is compared with. It is ignored if it is of another kind. */
   readonly other?: PictureFacts | undefined;

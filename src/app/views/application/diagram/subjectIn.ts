@@ -10,7 +10,7 @@ export interface Subject {
 
 /** Returns where some objects are, or their outlines; undefined if none of them is drawn. */
 export function subjectIn(frames: readonly Placed[], keys: readonly string[]): Subject | undefined {
-  const wanted = new Set(keys.flatMap((key) => [key, `${key}#gone`]));
+  const wanted = new Set(keys);
   const drawn = frames.flatMap(({ sheet, top }) =>
     sheet.things
       .filter(({ id, within }) => wanted.has(id) && !wanted.has(within ?? ''))

@@ -1,4 +1,4 @@
-import type { Application } from '../../../../protocol/application.ts';
+import type { Application, ObjectFields } from '../../../../protocol/application.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { ViewFacts } from '../../../base/picture/ViewProps.ts';
 
@@ -6,4 +6,5 @@ import type { ViewFacts } from '../../../base/picture/ViewProps.ts';
 export interface ApplicationFacts extends ViewFacts {
   readonly application: Application;
   readonly problems: readonly Finding[];
+  readonly fields: readonly ObjectFields[];
 }

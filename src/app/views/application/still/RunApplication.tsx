@@ -1,37 +1,48 @@
+import { useMemo } from 'react';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { SpokenStops } from './SpokenStops.tsx';
-import { PinnedApplication, StillDiagram } from './StillDiagram.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { SpokenPods } from '../../../panels/canvas/SpokenPods.tsx';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
-import { isHidden } from './hiddenCallouts.ts';
+import { shownNamespace } from './applicationQuestions.ts';
+import { comparedStates } from './comparedStates.ts';
 import { OrOwners } from './OrOwners.tsx';
+import { SpokenChanges } from './SpokenChanges.tsx';
+import { SpokenStops } from './SpokenStops.tsx';
+import { PinnedApplication, StillDiagram } from './StillDiagram.tsx';
+import { stillsOf } from './stillsOf.ts';
 
 const PHONE_HEIGHT = 520;
 
-/** The diagram at the end of a run. */
-export function RunApplication({ picture, facts, box, size, isAlone }: DrawingProps<ApplicationFacts>) {
+/** The diagram at one moment. It shares its layout with the one that it is compared with. */
+export function RunApplication(props: DrawingProps<ApplicationFacts>) {
+  const { picture, facts, other, side, isBefore, size } = props;
   const worded = useWorded();
-  const shown = facts.problems.filter((problem) => !isHidden(problem, picture.hide));
-  const view = {
-    step: picture,
-    slide: facts,
-    box: size === 'phone' ? { ...box, height: PHONE_HEIGHT } : box,
-  };
+  const { stills, shown, hasRequest } = useMemo(() => {
+    const { states, of } = comparedStates(facts, other, side);
+    const compared = { states, of, isWithheld: isBefore };
+    return {
+      stills: stillsOf(picture, compared, shownNamespace(picture, facts)),
+      shown: of === 'runs' ? side! : states.indexOf(facts),
+      hasRequest: states.some(({ journey }) => journey),
+    };
+  }, [picture, facts, other, side, isBefore]);
+  const state = stills.states[shown]!;
+  const box = size === 'phone' ? { ...props.box, height: PHONE_HEIGHT } : props.box;
   return (
     <>
-      <div className="slide-lab flex-column" style={view.box} inert>
-        <PinnedApplication {...view}>
-          <OrOwners {...view}>
-            <StillDiagram {...view} fills={isAlone || size === 'slide'} />
+      <div className="slide-lab flex-column" style={box} inert>
+        <PinnedApplication facts={facts} state={state} stop={picture.stop}>
+          <OrOwners step={picture} slide={facts} box={box}>
+            <StillDiagram {...{ stills, shown, hasRequest }} journey={facts.journey} />
           </OrOwners>
         </PinnedApplication>
       </div>
       {facts.journey && <SpokenStops stops={facts.journey.stops.slice(0, picture.stop)} />}
       <p className="sr">
-        <RichText text={shown.map(({ says }) => worded(says)).join(' ')} />
+        <RichText text={state.findings.map(({ says }) => worded(says)).join(' ')} />
       </p>
+      <SpokenChanges changes={state.changes} />
       <SpokenPods />
     </>
   );

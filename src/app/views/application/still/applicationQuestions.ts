@@ -19,11 +19,11 @@ export function shownNamespace(step: ViewFields, { service }: ViewFacts): string
   return step.namespace ?? service?.namespaces[0]!.name ?? '';
 }
 
-/** Returns the question for a picture's application. The view `service` has already read its own. */
-export function applicationQuestion(step: ViewFields, facts: ViewFacts) {
+/** Returns the question for a picture's application. The view `service` has already read its own. `changed` are further keys. */
+export function applicationQuestion(step: ViewFields, facts: ViewFacts, changed: readonly string[] = []) {
   const names = [
     shownNamespace(step, facts),
-    ...neededKeys(step, facts.journey).map(namespaceInKey),
+    ...[...neededKeys(step, facts.journey), ...changed].map(namespaceInKey),
   ];
   const open = [...new Set(names)].filter(Boolean);
   return facts.service ? undefined : ({ ask: 'application', open, known: 0 } as const);

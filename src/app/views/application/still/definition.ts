@@ -9,6 +9,8 @@ import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { writableKeys } from '../diagram/changes/changesBetween.ts';
+import { subjectOf } from '../diagram/changes/lastAction.ts';
 import { useDiagram } from '../diagram/diagramStore.ts';
 import { matchesOf } from '../diagram/matches.ts';
 import { useRequest } from '../request/requestStore.ts';
@@ -55,15 +57,17 @@ export const entry: PictureEntry<ApplicationFacts> = {
     service: picture.view === 'service' ? await readService(order, picture.select) : undefined,
     journey: picture.stop ? await readJourney(order) : undefined,
   }),
-  async read({ picture, keep, action }) {
+  async read({ picture, order, keep, action }) {
     const view = action.isBefore ? { ...action, journey: undefined } : action;
-    const question = applicationQuestion(picture, view);
+    const effects = await order({ ask: 'effects', onlyWrites: true });
+    const question = applicationQuestion(picture, view, effects && subjectOf(effects));
     const application = (question ? (await keep(question)).facts : view.service)!;
     const rollouts = rolloutsQuestion(application);
     if (rollouts) await keep(rollouts);
     await Promise.all([keep({ ask: 'rows' }), keep({ ask: 'load' })]);
     const problems = await keep({ ask: 'followedProblems' });
-    return { ...view, application, problems: problems === 'unexamined' ? [] : problems };
+    const fields = await order({ ask: 'objectFields', keys: writableKeys(application) });
+    return { ...view, application, fields, problems: problems === 'unexamined' ? [] : problems };
   },
   values: ({ journey, problems }) => ({
     problems: problems.length,

@@ -61,7 +61,7 @@ function changesOf({ states, of }: Compared): Changes[] {
 }
 
 /** Returns the problems that a picture points out. */
-export function shownProblems(step: ViewFields, state: DiagramFacts): Finding[] {
+function shownProblems(step: ViewFields, state: DiagramFacts): Finding[] {
   const kept = connectedKeys(state.application, step.focus ? neededKeys(step, state.journey) : []);
   const found = step.view === 'service' ? [] : state.problems;
   return found.filter((problem) => !isHidden(problem, step.hide) && !isOmitted(problem, kept));
@@ -80,7 +80,7 @@ export function stillsOf(step: ViewFields, compared: Compared, namespace: string
   const subject = [
     ...named,
     ...subjectKeys(step),
-    ...stills.flatMap(({ findings }) => findings.map(({ at }) => at)),
+    ...stills.flatMap(({ findings }) => findings.flatMap(({ at, other }) => [at, other])),
     ...(step.focus ? [] : stills.at(-1)!.changes.objects.keys()),
   ];
   return {

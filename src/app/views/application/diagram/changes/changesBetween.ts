@@ -27,7 +27,7 @@ interface Drawn {
 const policiesOf = ({ ingress, egress }: AppWorkload) =>
   [ingress, egress].flatMap((gate) => gate?.policies ?? []);
 
-function drawnIn(ns: AppNamespace, { of }: Comparison): Drawn[] {
+function drawnIn(ns: AppNamespace, of: Comparison['of']): Drawn[] {
   const { gateways = [], routes = [], grants = [] } = ns.gatewayApi ?? {};
   // A CronJob's Pods come and go without any change.
   const hasOwnPods = ({ kind }: AppWorkload): boolean =>
@@ -45,6 +45,11 @@ function drawnIn(ns: AppNamespace, { of }: Comparison): Drawn[] {
       })),
     ]),
   ];
+}
+
+/** Returns the keys of the objects whose fields get marks. A controller's Pods are not among them. */
+export function writableKeys({ namespaces }: Application): string[] {
+  return [...new Set(namespaces.flatMap((ns) => drawnIn(ns, 'runs')).map(({ key }) => key))];
 }
 
 /** A policy or an autoscaler is drawn as a part of its card, so the card says that it is gone. */
@@ -100,7 +105,7 @@ export function changesBetween(
   const folded = new Set(namespaces.flatMap(({ name, complete }) => (complete ? [] : name)));
   const states = [earlier, later].map((state) => {
     const open = state.namespaces.filter(({ name }) => !folded.has(name));
-    return new Map(open.flatMap((ns) => drawnIn(ns, comparison)).map((one) => [one.key, one]));
+    return new Map(open.flatMap((ns) => drawnIn(ns, comparison.of)).map((one) => [one.key, one]));
   });
   const [before, after] = states as [Map<string, Drawn>, Map<string, Drawn>];
   const changes = new Map<string, ObjectChange>();

@@ -42,10 +42,10 @@ function outlineOf(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   const { kind, name } = parseKey(thing.key!);
   const tag = wrap([[existenceSpan(change.is!, sheet.setting)]], Infinity);
   const outline = {
-    ...({ id: `${id}#gone`, shape: 'gone', box, column, within, level: level ?? 2 } as const),
+    ...({ id, shape: 'gone', box, column, within, level: level ?? 2 } as const),
     label: `${spokenChanges(change, sheet.setting)}: ${kind} ${name}`,
   };
-  if (shape === 'mark' || shape === 'disc') return outline;
+  if (shape === 'disc') return { ...outline, shape, look: 'gone' };
   const width = box.w - PADDING;
   const lines =
     kind === 'Pod'

@@ -1,4 +1,4 @@
-import type { Application, AppNamespace } from '../../../../../protocol/application.ts';
+import type { Application, AppNamespace, AppWorkload } from '../../../../../protocol/application.ts';
 import { kindAndName, parseKey } from '../../../../../protocol/keys.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Brevity } from '../../diagram/layout/Drawing.ts';
@@ -42,6 +42,28 @@ function withoutDetails(ns: AppNamespace, related: ReadonlySet<string>): AppName
   };
 }
 
+function withWorkloads(state: Application, change: (w: AppWorkload) => AppWorkload): Application {
+  const namespaces = state.namespaces.map((ns) => ({ ...ns, workloads: ns.workloads.map(change) }));
+  return { ...state, namespaces };
+}
+
+const withoutPods = (state: Application, small: ReadonlySet<string>): Application =>
+  withWorkloads(state, (w) => (small.has(w.key) ? { ...w, pods: [] } : w));
+
+/** Drops the ConfigMaps and Secrets that workloads use, unless they are the subject. */
+function withoutShelf(state: Application, subject: readonly string[]): Application {
+  const used = workloadsOf(state).flatMap(({ uses }) => uses.filter(({ how }) => how !== 'disk'));
+  const dropped = new Set(used.flatMap(({ object }) => (subject.includes(object) ? [] : object)));
+  const { namespaces, calls } = withWorkloads(state, (w) => ({
+    ...w,
+    uses: w.uses.filter(({ object }) => !dropped.has(object)),
+  }));
+  return {
+    namespaces: namespaces.map((ns) => ({ ...ns, shelf: ns.shelf.filter(({ key }) => !dropped.has(key)) })),
+    calls,
+  };
+}
+
 /** Returns the states without system Namespaces that are not meant, and with only what the picture focuses on. */
 function widest({ states, subject, focus, namespace }: Stills): Application[] {
   const named = new Set([namespace, ...[...subject, ...focus].map(namespaceInKey)]);
@@ -73,16 +95,19 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
     namespaces: state.namespaces.map((ns) => withoutDetails(ns, related)),
   }));
   yield { states: plain, lacksDetails: others.length > 0 };
-  if (others.length > 0) yield { states: plain, brevity: { small: new Set(others) } };
+  const small = new Set(others);
+  const named = new Set([...related, ...others]);
+  if (small.size > 0)
+    yield { states: plain.map((state) => withoutPods(narrowedApplication(state, named), small)), brevity: { small } };
   yield { states: all.map((state) => narrowedApplication(state, related)) };
   const core = connectedInAll(all, subject, 'near');
-  const least = core.size > 0 ? all.map((state) => narrowedApplication(state, core)) : near;
-  if (core.size < related.size) yield { states: least };
+  const least = all.map((state) => withoutShelf(narrowedApplication(state, core), subject));
+  yield { states: least };
   yield { states: least, brevity: { small: new Set(), tiled: new Set(subject) } };
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */
-export function droppedNames(whole: Application, cut: Application, brevity?: Brevity): string[] {
+export function droppedNames(whole: Application, cut: Application): string[] {
   const objectsOf = (namespaces: readonly AppNamespace[]) => [
     ...namespaces.flatMap(({ workloads }) => workloads),
     ...namespaces.flatMap(({ entrances, services, shelf, gatewayApi }) =>
@@ -90,8 +115,6 @@ export function droppedNames(whole: Application, cut: Application, brevity?: Bre
     ),
   ];
   const kept = new Set(objectsOf(cut.namespaces).map(({ key }) => key));
-  for (const { key, workloads } of cut.namespaces.flatMap(({ services }) => services))
-    if (workloads.some((workload) => brevity?.small.has(workload))) kept.delete(key);
   const shown = new Set(cut.namespaces.map(({ name }) => name));
   const meant = whole.namespaces.filter(({ name, system }) => !system || shown.has(name));
   const keptNames = new Set(workloadsOf(cut).map(({ name }) => name));

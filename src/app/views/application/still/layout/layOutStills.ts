@@ -1,7 +1,6 @@
 import type { Place } from '../../../../base/draw/fitPicture.ts';
 import type { Rect, Size } from '../../../../base/kit/geometry.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
-import { SINGLE_BELOW } from '../../diagram/layout/frames.ts';
 import type { Placed } from '../../diagram/layout/places.ts';
 import type { Wording } from '../../diagram/useWording.ts';
 import { type Cut, cutsOf, droppedNames } from './cuts.ts';
@@ -17,8 +16,7 @@ export const NOTE_LINE = 1.4;
 const STACKED_BELOW = 700;
 /** The rooms that are tried, px. A low one makes a drawing run sideways, and a high one downward. */
 const WIDTHS = [340, 500, 620, 760, 900, 1080];
-const WIDER_MAX = 1.35;
-const HEIGHTS = [900, 340, 260];
+const HEIGHTS = [900, 400, 200];
 /** Larger applications have small cards in every room, and take long to lay out. */
 const WORKLOADS_MAX = 20;
 /** How much of its scale a form is worth, given that it says less. */
@@ -83,19 +81,21 @@ class Attempt {
   readonly #omitted: StillLayout['omitted'];
   readonly #box: Size;
   #states: StillLayout['states'] | undefined;
-  readonly best: Candidate;
+  best!: Candidate;
 
   constructor(stills: Stills, cut: Cut, { box, place, wording }: Surroundings) {
-    const { states, brevity, lacksDetails } = cut;
+    const { states, lacksDetails } = cut;
     const stacked = box.width < STACKED_BELOW && box.height > box.width / 1.5;
     this.#stills = stills;
     this.#cut = cut;
     this.#drawer = new StateDrawer(stills, cut, { ...wording, stacked });
     this.#legible = place.leastText / SMALLEST_TEXT;
-    this.#omitted = states.map((state, i) => droppedNames(stills.states[i]!.facts, state, brevity));
+    this.#omitted = states.map((state, i) => droppedNames(stills.states[i]!.facts, state));
     const hasNote = lacksDetails === true || this.#omitted.some((names) => names.length > 0);
     this.#box = { ...box, height: box.height - (hasNote ? NOTE_LINE * place.leastText : 0) };
-    this.best = this.#search();
+    const own = Math.floor(box.width / this.#legible);
+    const beside = own - CALLOUT.width;
+    this.#search(calloutsOf(stills) > 0 && beside >= WIDTHS[0]! ? [own, beside] : [own]);
   }
 
   /** Returns whether all states are legible, with their wires. */
@@ -124,21 +124,22 @@ class Attempt {
     return { room, worth, suffices: share >= 1 && form !== 'small' };
   }
 
-  #search(): Candidate {
-    const own = Math.floor(this.#box.width / this.#legible);
-    const isLarge = this.#cut.states.some((state) => workloadsOf(state).length > WORKLOADS_MAX);
-    const widths = isLarge ? [own] : [own, ...WIDTHS];
-    const sketches: Candidate[] = [];
-    for (const width of widths) {
-      // In a much wider room, the text is smaller than in one that has been tried.
-      if (sketches.some(({ worth }) => worth * width > WIDER_MAX * own)) continue;
-      for (const height of isLarge || width < SINGLE_BELOW ? [HEIGHTS[0]!, HEIGHTS[2]!] : HEIGHTS) {
+  /** Tries the rooms of some widths, and keeps the best. */
+  #search(widths: readonly number[]): void {
+    for (const width of widths)
+      for (const height of HEIGHTS) {
+        if (this.best && this.best.worth >= LARGE_ENOUGH) return;
         const sketch = this.#judge({ width, height }, [this.#drawer.sketch({ width, height })]);
-        if (sketch.worth >= LARGE_ENOUGH) return sketch;
-        sketches.push(sketch);
+        if (!this.best || byMerit(sketch, this.best) < 0) this.best = sketch;
       }
-    }
-    return sketches.toSorted(byMerit)[0]!;
+  }
+
+  /** Tries all rooms, for a drawing that is legible in none. */
+  searchAll(): this {
+    const isLarge = this.#cut.states.some((state) => workloadsOf(state).length > WORKLOADS_MAX);
+    this.#states = undefined;
+    this.#search(isLarge ? [] : WIDTHS);
+    return this;
   }
 }
 
@@ -165,5 +166,5 @@ export function layOutStills(stills: Stills, around: Surroundings): StillLayout 
     if (attempt.suffices()) return attempt.layout();
     if (!chosen || attempt.best.worth > GAIN_MIN * chosen.best.worth) chosen = attempt;
   }
-  return chosen!.layout();
+  return chosen!.searchAll().layout();
 }

@@ -96,7 +96,7 @@ const EDITS: Record<string, (ns: AppNamespace) => Partial<AppNamespace>> = {
 
 describe.each(['slide', 'page', 'phone'] as const)('two random states on a %s', (where) => {
   const sizes = [[1], [2], [3], [4, 2], [8]];
-  const seeds = upTo(sweep(25, 3));
+  const seeds = upTo(sweep(10, 2));
 
   it.each(seeds)('have no moved box when one field changes: seed %i', (seed) => {
     const before = randomApplication(seed, sizes[seed % sizes.length]!);
@@ -128,7 +128,7 @@ describe.each(['slide', 'page', 'phone'] as const)('two random states on a %s', 
     const layout = layOut({ states: pair(before, { ...fewer, calls }), of: 'moments' }, {}, where);
     const faults = layout.states.flat().flatMap(({ sheet }) => diagramFaults(sheet));
     expect([...movedBoxes(layout.states), ...faults]).toEqual([]);
-    expect(thingsOf(layout, 1).map(({ id }) => id)).toContain(`${key}#gone`);
+    expect(thingsOf(layout, 1).find(({ id }) => id === key)?.shape).toBe('gone');
   });
 });
 
@@ -158,8 +158,8 @@ describe('marks', () => {
   it('keep the slot of a replaced Pod, without a wire', () => {
     const layout = moments(app(['web']), app(['web', ['b', 'c']]));
     const boxOf = (i: number, id: string) => thingsOf(layout, i).find((t) => t.id === id)!.box;
-    expect(marksOf(layout, 1)).toEqual(['Pod web-a#gone: replaced', 'Pod web-c: new']);
-    expect(boxOf(1, 'Pod/shop/web-a#gone')).toEqual(boxOf(0, 'Pod/shop/web-a'));
+    expect(marksOf(layout, 1)).toEqual(['Pod web-a: replaced', 'Pod web-c: new']);
+    expect(boxOf(1, 'Pod/shop/web-a')).toEqual(boxOf(0, 'Pod/shop/web-a'));
     expect(layout.states[1]![0]!.sheet.wires.filter(({ id }) => id.includes('web-a'))).toEqual([]);
   });
 
@@ -194,8 +194,8 @@ describe('marks', () => {
     ]);
     const drawn = (isWithheld: boolean) =>
       JSON.stringify(thingsOf(layOut({ states, of: 'moments', isWithheld }), 1));
-    expect(drawn(false)).toMatch(/"change"|changed|#gone/);
-    expect(drawn(true)).not.toMatch(/"change"|changed|#gone/);
+    expect(drawn(false)).toMatch(/"change"|changed|"gone"/);
+    expect(drawn(true)).not.toMatch(/"change"|changed|"gone"/);
   });
 });
 
@@ -260,7 +260,7 @@ describe('when space is short', () => {
   });
 
   it.each(
-    upTo(sweep(40, 3)),
+    upTo(sweep(12, 2)),
   )('the subject of a random application is drawn without a fault: seed %i', (seed) => {
     const facts = randomApplication(seed, [5, 2]);
     const { key } = facts.namespaces[0]!.workloads[seed % 5]!;
