@@ -29,7 +29,10 @@ import './runScene.css';
 
 const NO_ROWS = { nodes: [], components: [], pods: [], objects: [], events: [], gone: {} };
 
-interface Props extends Pick<DrawingProps<unknown>, 'box' | 'size' | 'side' | 'plays' | 'onPlayEnd'> {
+interface Props extends Pick<
+  DrawingProps<unknown>,
+  'box' | 'size' | 'side' | 'plays' | 'onPlayEnd'
+> {
   readonly facts: PictureFacts;
   /** The picture that it is compared with. It is ignored if it is of another kind. */
   readonly other?: PictureFacts | undefined;
@@ -94,7 +97,8 @@ export function RunPicture({ facts: run, other, slide, box, size, ...playing }: 
                 <found.Drawing
                   {...{ picture, facts, remarks, isBefore, box, size }}
                   {...playing}
-                  other={compared} isAlone={!!slide}
+                  other={compared}
+                  isAlone={!!slide}
                 />
               </SlideChoices>
             </Pinned>

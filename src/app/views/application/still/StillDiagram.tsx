@@ -76,7 +76,12 @@ interface PinnedProps {
 }
 
 /** Gives its children the application as it is at the moment of a picture. */
-export function PinnedApplication({ facts, state, stop = 1, children }: PropsWithChildren<PinnedProps>) {
+export function PinnedApplication({
+  facts,
+  state,
+  stop = 1,
+  children,
+}: PropsWithChildren<PinnedProps>) {
   const { application, journey, at } = facts;
   const load = useAsked({ ask: 'load' }, at).value;
   const rollouts = useAsked(rolloutsQuestion(application), at).value;

@@ -20,7 +20,11 @@ export function shownNamespace(step: ViewFields, { service }: ViewFacts): string
 }
 
 /** Returns the question for a picture's application. The view `service` has already read its own. `changed` are further keys. */
-export function applicationQuestion(step: ViewFields, facts: ViewFacts, changed: readonly string[] = []) {
+export function applicationQuestion(
+  step: ViewFields,
+  facts: ViewFacts,
+  changed: readonly string[] = [],
+) {
   const names = [
     shownNamespace(step, facts),
     ...[...neededKeys(step, facts.journey), ...changed].map(namespaceInKey),

@@ -13,5 +13,8 @@ export function comparedStates(
 ): { states: readonly ApplicationFacts[]; of: Comparison['of'] } {
   if (!other || partOf(own) !== partOf(other)) return { states: [own], of: 'moments' };
   const isFirst = side === undefined ? own.at < other.at : side === 0;
-  return { states: isFirst ? [own, other] : [other, own], of: side === undefined ? 'moments' : 'runs' };
+  return {
+    states: isFirst ? [own, other] : [other, own],
+    of: side === undefined ? 'moments' : 'runs',
+  };
 }

@@ -16,7 +16,10 @@ const VALUE_MOST = 60;
 /** The width of a letter of the style `change`, px. */
 const LETTER_W = 6;
 
-function ownSide({ was, now }: ValueChange, { changes: { side } }: Pick<Setting, 'changes'>): ValueChange {
+function ownSide(
+  { was, now }: ValueChange,
+  { changes: { side } }: Pick<Setting, 'changes'>,
+): ValueChange {
   return side === 'both' ? { was, now } : side === 'was' ? { was } : { now };
 }
 
@@ -73,7 +76,10 @@ export function fieldSpans(written: FieldChange, width: number, setting: Setting
 }
 
 /** Returns what a screen reader says about a changed object. */
-export function spokenChanges({ is, fields, ready }: ObjectChange, setting: Pick<Setting, 't' | 'changes'>): string {
+export function spokenChanges(
+  { is, fields, ready }: ObjectChange,
+  setting: Pick<Setting, 't' | 'changes'>,
+): string {
   const { t } = setting;
   const say = (change: Change): string =>
     spokenChange(change, (key, values) => t(`change:${key}`, values));

@@ -1,4 +1,8 @@
-import type { Application, AppNamespace, AppWorkload } from '../../../../../protocol/application.ts';
+import type {
+  Application,
+  AppNamespace,
+  AppWorkload,
+} from '../../../../../protocol/application.ts';
 import { kindAndName, parseKey } from '../../../../../protocol/keys.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Brevity } from '../../diagram/layout/Drawing.ts';
@@ -59,7 +63,10 @@ function withoutShelf(state: Application, subject: readonly string[]): Applicati
     uses: w.uses.filter(({ object }) => !dropped.has(object)),
   }));
   return {
-    namespaces: namespaces.map((ns) => ({ ...ns, shelf: ns.shelf.filter(({ key }) => !dropped.has(key)) })),
+    namespaces: namespaces.map((ns) => ({
+      ...ns,
+      shelf: ns.shelf.filter(({ key }) => !dropped.has(key)),
+    })),
     calls,
   };
 }
@@ -98,7 +105,10 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
   const small = new Set(others);
   const named = new Set([...related, ...others]);
   if (small.size > 0)
-    yield { states: plain.map((state) => withoutPods(narrowedApplication(state, named), small)), brevity: { small } };
+    yield {
+      states: plain.map((state) => withoutPods(narrowedApplication(state, named), small)),
+      brevity: { small },
+    };
   yield { states: all.map((state) => narrowedApplication(state, related)) };
   const core = connectedInAll(all, subject, 'near');
   const least = all.map((state) => withoutShelf(narrowedApplication(state, core), subject));

@@ -9,6 +9,7 @@ import type { ViewFields } from '../../../../base/picture/ViewProps.ts';
 import type { Thing } from '../../diagram/layout/Drawing.ts';
 import { type Compared, type DiagramFacts, stillsOf } from '../stillsOf.ts';
 import { layOutStills, SMALLEST_TEXT, type StillLayout } from './layOutStills.ts';
+import { StateDrawer } from './StateDrawer.ts';
 
 const BOXES = {
   slide: { box: { width: 1184, height: 452 }, place: PLACES.slide },
@@ -25,22 +26,29 @@ function pair(before: Application, after: Application, edits: readonly Edit[] = 
   return [before, after].map((application, i): DiagramFacts => {
     const fields = [...new Set(edits.map(([key]) => key))].map((key) => ({
       key,
-      fields: edits.filter(([own]) => own === key).map(([, path, ...values]) => ({
-        path,
-        name: path.split('.').at(-1)!,
-        value: values[i]!,
-      })),
+      fields: edits
+        .filter(([own]) => own === key)
+        .map(([, path, ...values]) => ({
+          path,
+          name: path.split('.').at(-1)!,
+          value: values[i]!,
+        })),
     }));
     return { application, problems: [], fields };
   });
 }
 
+const stepOf = (fields: object) =>
+  ({ view: 'application', light: [], ...fields }) as unknown as ViewFields;
+
 function layOut(compared: Compared, fields: object = {}, where: keyof typeof BOXES = 'page') {
-  const step = { view: 'application', light: [], ...fields } as unknown as ViewFields;
-  return layOutStills(stillsOf(step, compared, ''), { ...BOXES[where], wording: wordingIn('en') });
+  return layOutStills(stillsOf(stepOf(fields), compared, ''), {
+    ...BOXES[where],
+    wording: wordingIn('en'),
+  });
 }
 
-const thingsOf = ({ states }: StillLayout, i: number): Thing[] =>
+const thingsOf = ({ states }: Pick<StillLayout, 'states'>, i: number): Thing[] =>
   states[i]!.flatMap(({ sheet }) => sheet.things);
 
 /** Returns the blue marks of a state, as `id: mark`. */
@@ -94,9 +102,20 @@ const EDITS: Record<string, (ns: AppNamespace) => Partial<AppNamespace>> = {
   }),
 };
 
-describe.each(['slide', 'page', 'phone'] as const)('two random states on a %s', (where) => {
+const ROOMS = [
+  { width: 900, height: 900, stacked: false },
+  { width: 710, height: 200, stacked: false },
+  { width: 366, height: 900, stacked: true },
+];
+
+describe.each(ROOMS)('two random states in $width × $height', ({ stacked, ...room }) => {
+  const draw = (compared: Compared) => {
+    const cut = { states: compared.states.map(({ application }) => application) };
+    const stills = stillsOf(stepOf({}), compared, 'team-0');
+    return { states: new StateDrawer(stills, cut, { ...wordingIn('en'), stacked }).drawAll(room) };
+  };
   const sizes = [[1], [2], [3], [4, 2], [8]];
-  const seeds = upTo(sweep(10, 2));
+  const seeds = upTo(sweep(20, 3));
 
   it.each(seeds)('have no moved box when one field changes: seed %i', (seed) => {
     const before = randomApplication(seed, sizes[seed % sizes.length]!);
@@ -104,7 +123,7 @@ describe.each(['slide', 'page', 'phone'] as const)('two random states on a %s', 
       const { workloads, services, entrances } = edit(before.namespaces[0]!);
       const key = (workloads ?? services ?? entrances)?.[0]?.key ?? '';
       const states = pair(before, edited(before, edit), [[key, path, 'old', 'new']]);
-      const layout = layOut({ states, of: seed % 2 ? 'runs' : 'moments' }, { whole: true }, where);
+      const layout = draw({ states, of: seed % 2 ? 'runs' : 'moments' });
       const faults = layout.states.flat().flatMap(({ sheet }) => diagramFaults(sheet));
       expect([path, ...movedBoxes(layout.states), ...faults]).toEqual([path]);
     }
@@ -125,7 +144,7 @@ describe.each(['slide', 'page', 'phone'] as const)('two random states on a %s', 
       shelf: shelf.slice(1),
     }));
     const calls = before.calls.filter((c) => c.from !== key && c.service !== service?.key);
-    const layout = layOut({ states: pair(before, { ...fewer, calls }), of: 'moments' }, {}, where);
+    const layout = draw({ states: pair(before, { ...fewer, calls }), of: 'moments' });
     const faults = layout.states.flat().flatMap(({ sheet }) => diagramFaults(sheet));
     expect([...movedBoxes(layout.states), ...faults]).toEqual([]);
     expect(thingsOf(layout, 1).find(({ id }) => id === key)?.shape).toBe('gone');
@@ -218,11 +237,7 @@ describe('when space is short', () => {
     { width: 366, height: 514, count: 5, least: 0.7 },
   ])('$count workloads in $width px have a scale of $least or more', ({ count, least, ...box }) => {
     const facts = shop(many.namespaces[0]!.workloads.slice(0, count), []);
-    const stills = stillsOf(
-      { view: 'application', light: [] } as unknown as ViewFields,
-      one(facts),
-      '',
-    );
+    const stills = stillsOf(stepOf({}), one(facts), '');
     const place = box.width < box.height ? PLACES.uprightSlide : PLACES.slide;
     const layout = layOutStills(stills, { box, place, wording: wordingIn('en') });
     expect(scaleOf(layout)).toBeGreaterThanOrEqual(least);
@@ -259,13 +274,14 @@ describe('when space is short', () => {
     }
   });
 
-  it.each(
-    upTo(sweep(12, 2)),
-  )('the subject of a random application is drawn without a fault: seed %i', (seed) => {
-    const facts = randomApplication(seed, [5, 2]);
-    const { key } = facts.namespaces[0]!.workloads[seed % 5]!;
-    const layout = layOut(one(facts), { select: key }, seed % 2 ? 'slide' : 'phone');
-    expect(thingsOf(layout, 0).map(({ id }) => id)).toContain(key);
-    expect(layout.states[0]!.flatMap(({ sheet }) => diagramFaults(sheet))).toEqual([]);
-  });
+  it.each(upTo(sweep(12, 2)))(
+    'the subject of a random application is drawn without a fault: seed %i',
+    (seed) => {
+      const facts = randomApplication(seed, [5, 2]);
+      const { key } = facts.namespaces[0]!.workloads[seed % 5]!;
+      const layout = layOut(one(facts), { select: key }, seed % 2 ? 'slide' : 'phone');
+      expect(thingsOf(layout, 0).map(({ id }) => id)).toContain(key);
+      expect(layout.states[0]!.flatMap(({ sheet }) => diagramFaults(sheet))).toEqual([]);
+    },
+  );
 });
