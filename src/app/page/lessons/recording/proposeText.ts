@@ -87,7 +87,7 @@ function readCaptions({ stop, hop }: Moment['picture']) {
 async function readDetails(order: SendOrder): Promise<Details> {
   const [{ facts }, { objects }, { standing }] = await Promise.all([
     order({ ask: 'application', open: [], known: 0 }),
-    order({ ask: 'scene', kinds: readCluster().large ? [] : ['Pod'] }),
+    order({ ask: 'inventory', kinds: readCluster().large ? [] : ['Pod'] }),
     order({ ask: 'rulesInForce' }),
   ]);
   const keyOf = ({ metadata }: Pod): string => `Pod/${metadata?.namespace}/${metadata?.name}`;
