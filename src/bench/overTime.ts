@@ -7,6 +7,7 @@ import { mergeTimeAnswer } from '../protocol/timeAnswer.ts';
 import type { TimeStep } from '../testing/time/TimeExample.ts';
 import { takeSteps } from '../testing/time/TimeExample.ts';
 import { apply, load, SERVICE_AND_CLIENT, web } from '../testing/time/timeManifests.ts';
+import { forgetKept } from '../worker/answers/time/kept.ts';
 import { RunFollower } from '../worker/answers/time/RunFollower.ts';
 import { endOverTime, timeAnswer } from '../worker/answers/time/timeAnswer.ts';
 import { sourceOf } from '../worker/simulated/sourceOf.ts';
@@ -84,6 +85,7 @@ class Viewing {
   close(): void {
     endOverTime(sourceOf(this.driver.run.cluster), { key: SUBJECT });
     this.#follower = undefined;
+    forgetKept();
   }
 
   /** A rollout each minute keeps the picture from holding still. */
@@ -130,7 +132,7 @@ export async function overTimeCost(id: string): Promise<void> {
   ]);
   const open = heapMB();
   few.close();
-  report('heap', 'heap that closing then frees, with the copy of the cluster', open - heapMB(), [
+  report('heap', 'heap that dropping it then frees, with the copy of the cluster', open - heapMB(), [
     40,
     'MB',
   ]);

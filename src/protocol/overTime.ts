@@ -219,6 +219,8 @@ export interface TimeAction {
     /** A Deployment returned to the template of an earlier revision. */
     | 'rollback'
     | 'scale'
+    /** The user described what one of the workload's images does. */
+    | 'describe'
     /** Any other change of an object or a machine. */
     | 'edit'
     | 'delete'

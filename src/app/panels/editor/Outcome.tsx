@@ -2,6 +2,7 @@ import { ChevronDown, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import type { TextKey } from '../../base/kit/translate.ts';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
@@ -30,6 +31,9 @@ import { Verdicts } from './Verdicts.tsx';
 
 const Notes = late(async () => (await import('./notes/Notes.tsx')).Notes);
 const DiffersNote = late(async () => (await import('./change/DiffersNote.tsx')).DiffersNote);
+const CompareButton = late(
+  withTexts(['compareButton'], async () => (await import('./change/CompareButton.tsx')).CompareButton),
+);
 const FileProblems = late(() => handedIn().loadFileProblems());
 
 /** The id of an empty element after Apply, for buttons that follow it in the Tab order. */
@@ -158,7 +162,9 @@ export function Outcome() {
           {compares && <DiffersNote key={active} />}
           {troubled && !hidden && <FileProblems />}
         </div>
-        <div className="beside-apply" ref={setBesideApply} />
+        <div className="beside-apply" ref={setBesideApply}>
+          {noted && !hidden && <CompareButton />}
+        </div>
         <ApplyButton first={first} />
       </div>
       <div id={AFTER_APPLY} />

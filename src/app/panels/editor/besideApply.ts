@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 
-/** The element before the Apply button, into which a view can render a button of its own. */
+/** The element before the Apply button, which holds Compare. */
 export const useBesideApply = create<HTMLElement | null>(() => null);
 
 /** Is the `ref` of that element. */

@@ -2,25 +2,40 @@ import type { ClipboardEvent } from 'react';
 import { MANIFEST_MAX } from '../../../kubectl/manifest/manifestMax.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { session } from '../../base/session/session.ts';
-import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
+import type { EditorFile } from '../../base/stores/editorStore.ts';
+import { activeFile, FIRST_FILES, isExample, useEditor } from '../../base/stores/editorStore.ts';
 import { widenEditorFor } from '../../base/stores/editorWidth.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { showRefused, useFilesNotes } from './files/filesNotes.ts';
 
-async function openLink(address: string): Promise<void> {
-  const before = activeFile(useEditor.getState());
-  // Monaco inserts a text some time after the event.
-  const pasted = new Promise<void>((resolve) => {
+/** Monaco inserts a text some time after the event. */
+function untilInserted(before: EditorFile): Promise<void> {
+  return new Promise((resolve) => {
     const stop = useEditor.subscribe((s) => {
       if (activeFile(s).text === before.text) return;
       stop();
       resolve();
     });
   });
+}
+
+async function openLink(address: string): Promise<void> {
+  const before = activeFile(useEditor.getState());
+  const pasted = untilInserted(before);
   const [code] = await Promise.all([fetchClicked(() => import('./openPastedLink.ts')), pasted]);
   await code?.openPastedLink(address, before);
 }
 
-/** Opens a pasted link, widens the editor for a text, or cancels a paste that is longer than a manifest may be. */
+async function renameExample(text: string): Promise<void> {
+  const before = activeFile(useEditor.getState());
+  const isUnused = isExample(before) || before.text.trim() === '';
+  if (!isUnused || useLessonOpen.getState() || !FIRST_FILES.some((f) => f.name === before.name))
+    return;
+  await untilInserted(before);
+  (await fetchClicked(() => import('./namePasted.ts')))?.namePasted(before, text);
+}
+
+/** Opens a pasted link, makes room and a file name for a text, or cancels a paste that is longer than a manifest may be. */
 export function takePaste(e: ClipboardEvent): void {
   // React also passes on the events of the editor's dialogs.
   if (!e.currentTarget.contains(e.target as Node)) return;
@@ -28,7 +43,10 @@ export function takePaste(e: ClipboardEvent): void {
   const fits = text.length <= MANIFEST_MAX;
   showRefused(fits ? [] : [{ code: 'pasteTooLarge', params: {} }]);
   if (fits && /^\s*https?:\/\/\S+\s*$/.test(text)) return void openLink(text.trim());
-  if (fits) return widenEditorFor(text);
+  if (fits) {
+    void renameExample(text);
+    return widenEditorFor(text);
+  }
   e.preventDefault();
   e.stopPropagation();
 }

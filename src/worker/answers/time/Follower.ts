@@ -1,5 +1,9 @@
 import type { TimeAction } from '../../../protocol/overTime.ts';
+import type { TimeView } from '../../../protocol/timeAnswer.ts';
 import type { TimeLog } from './record/TimeLog.ts';
+
+/** What a picture shows. */
+export type DrawnView = Omit<TimeView, 'progress'>;
 
 /** Keeps the recording of one subject up to date with a cluster. */
 export interface Follower {
@@ -11,4 +15,8 @@ export interface Follower {
   readonly log: TimeLog | undefined;
   /** Recent actions at which a picture can begin, if the past can be replayed. */
   readonly starts?: readonly TimeAction[];
+  /** Returns the view that was kept of the present moment. */
+  recall?(): DrawnView | undefined;
+  /** Keeps the complete view of the present moment. */
+  keep?(view: DrawnView): void;
 }

@@ -4,7 +4,9 @@ import type { TimeAction } from '../../../protocol/overTime.ts';
 import { Run } from '../../run/Run.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { beginSlice } from '../preview/beginSlice.ts';
-import type { Follower } from './Follower.ts';
+import type { DrawnView, Follower } from './Follower.ts';
+import type { KeptView } from './kept.ts';
+import { dropReplay, keepReplay, keepView, keptReplays, keptView } from './kept.ts';
 import { EFFECT_US } from './observe/ActionObserver.ts';
 import { LIMITS } from './record/limits.ts';
 import { Subject } from './record/Subject.ts';
@@ -22,6 +24,10 @@ const STARTS_MAX = 6;
 /** Progress stays below 1 until the last step. */
 const UNFINISHED_MAX = 0.99;
 
+function awaitsAction({ plan, recorder }: Replay): boolean {
+  return (recorder?.lastActionAt ?? 0) < (plan.actionAt ?? 0);
+}
+
 /** Records a run on a copy: first its past, and then each step that the run has taken since. */
 export class RunFollower implements Follower {
   readonly #run: Run;
@@ -31,13 +37,14 @@ export class RunFollower implements Follower {
   readonly #unrelated = new Set<number>();
   /** A replay from before this time does not lead to the run's state. */
   #exactFrom = 0;
-  #replay: Replay;
+  /** A picture whose view was kept needs none until the clock moves. */
+  #replay: Replay | undefined;
+  #kept: KeptView | undefined;
 
   constructor(run: Run, subject: string, since: number | undefined) {
     this.#run = run;
     this.#subject = subject;
     this.#since = since;
-    this.#replay = this.#begin();
   }
 
   get position(): string {
@@ -47,28 +54,30 @@ export class RunFollower implements Follower {
 
   advance(): number {
     const isOver = beginSlice();
-    if (this.#isOutdated()) {
+    if (!this.#replay || this.#isOutdated(this.#replay)) {
       this.#unrelated.clear();
       this.#replay = this.#begin();
     }
     const replay = this.#replay;
     const { actionAt = 0, until = Infinity } = replay.plan;
-    const isOnTrial = this.#awaitsAction();
-    const end = replay.advance(isOnTrial ? actionAt + EFFECT_US : until, isOver);
+    const isOnTrial = awaitsAction(replay);
+    const end = replay.advance(this.#run, isOnTrial ? actionAt + EFFECT_US : until, isOver);
+    if (this.log) keepReplay(replay);
     if (end === 'diverged') {
+      dropReplay(replay);
       const { now } = this.#run.cluster.sim;
       const starts = [this.#run.past().from, this.#run.lastKeyframe];
       this.#exactFrom = starts.find((at) => at > replay.plan.from && at < now) ?? now;
       this.#replay = this.#begin();
-    } else if (end === 'reached' && this.#awaitsAction()) {
+    } else if (end === 'reached' && awaitsAction(replay)) {
       this.#unrelated.add(actionAt);
       this.#replay = this.#begin();
     } else if (end === 'reached' && !isOnTrial) return 1;
-    return Math.min(UNFINISHED_MAX, this.#replay.progress);
+    return Math.min(UNFINISHED_MAX, this.#replay.progressIn(this.#run));
   }
 
   get log(): TimeLog | undefined {
-    return this.#awaitsAction() ? undefined : this.#replay.recorder?.log;
+    return this.#replay && !awaitsAction(this.#replay) ? this.#replay.recorder?.log : undefined;
   }
 
   get starts(): readonly TimeAction[] {
@@ -78,15 +87,22 @@ export class RunFollower implements Follower {
     return startingActions(subject, related).slice(-STARTS_MAX);
   }
 
-  #awaitsAction(): boolean {
-    const { plan, recorder } = this.#replay;
-    return (recorder?.lastActionAt ?? 0) < (plan.actionAt ?? 0);
+  recall(): DrawnView | undefined {
+    return keptView(this.#run, this.#picture);
   }
 
-  #isOutdated(): boolean {
-    const { plan, now, isInPastOfRun } = this.#replay;
+  keep(view: DrawnView): void {
+    this.#kept = keepView(this.#run, this.#picture, view, this.#kept);
+  }
+
+  get #picture(): string {
+    return `${this.#subject} ${this.#since}`;
+  }
+
+  #isOutdated(replay: Replay): boolean {
+    const { plan, now } = replay;
     const present = this.#run.cluster.sim.now;
-    if (!isInPastOfRun || present < plan.from) return true;
+    if (!replay.isInPastOf(this.#run) || present < plan.from) return true;
     if (plan.until !== undefined) return this.#plan().until !== plan.until;
     // Beginning again is faster than catching up with a clock that has run this far ahead.
     return present - Math.max(now, plan.from) > LIMITS.us + MINUTE;
@@ -124,7 +140,17 @@ export class RunFollower implements Follower {
   }
 
   #begin(): Replay {
+    const run = this.#run;
     const plan = this.#plan();
-    return new Replay(this.#run, this.#copyBefore(plan.from), this.#subject, plan);
+    const kept = keptReplays(run, this.#subject);
+    const { actionAt } = plan;
+    if (actionAt !== undefined && kept.some((replay) => replay.hasIgnored(actionAt))) {
+      this.#unrelated.add(actionAt);
+      return this.#begin();
+    }
+    return (
+      kept.find((replay) => replay.serves(plan, run)) ??
+      new Replay(run, this.#copyBefore(plan.from), this.#subject, plan)
+    );
   }
 }

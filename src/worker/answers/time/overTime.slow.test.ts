@@ -18,6 +18,7 @@ import { decodeSnapshot } from '../../run/snapshot.ts';
 import { RUN_QUESTIONS } from '../../runQuestions.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';
 import { endlessLoad } from '../load/loadAnswer.ts';
+import { forgetKept } from './kept.ts';
 import { overTime } from './overTime.ts';
 import { endOverTime } from './timeAnswer.ts';
 
@@ -40,6 +41,7 @@ async function serving(replicas = 2): Promise<TimeLab> {
 
 function reopened(lab: TimeLab): TimeRecording {
   endOverTime(sourceOf(lab.driver.run.cluster), { key });
+  forgetKept();
   return lab.view().recording;
 }
 
@@ -219,6 +221,15 @@ describe('[WT3] a picture', () => {
     expect(reopened(lab)).toMatchObject({ from, zero, until, actions });
   });
 
+  it("names the description of an image, which edits no object", async () => {
+    const lab = await serving();
+    await lab.take(
+      { command: { do: 'describeImage', image: 'nginx:1.27', description: 'cpu=140ms' } },
+      { wait: 5 },
+    );
+    expect(kindsOf(lab.view().recording)).toEqual(['describe']);
+  });
+
   it('holds still, sends nothing meanwhile, and goes on at the next request', async () => {
     const lab = await serving();
     const view = lab.view();
@@ -312,8 +323,10 @@ describe('[WT4] the recording', () => {
     const reloaded = Run.from(record);
     reloaded.goTo(record.moment, () => false);
     const opened = new Run(run.cluster.config, decodeSnapshot(RUN_QUESTIONS.snapshot(run)));
-    for (const other of [reloaded, opened])
+    for (const other of [reloaded, opened]) {
+      forgetKept();
       expect(completeView(other, { key }).recording).toEqual(recording);
+    }
   });
 
   it('begins at a snapshot whose commands do not lead to its state', async () => {

@@ -1,7 +1,7 @@
-import type { TimeAnswer, TimeQuestion, TimeView } from '../../../protocol/timeAnswer.ts';
+import type { TimeAnswer, TimeQuestion } from '../../../protocol/timeAnswer.ts';
 import type { ObjectSource } from '../../read/ObjectSource.ts';
 import { StoredObjects } from '../../read/StoredObjects.ts';
-import type { Follower } from './Follower.ts';
+import type { DrawnView, Follower } from './Follower.ts';
 import { explain } from './notes/explain.ts';
 import { subjectKey } from './record/Subject.ts';
 import { WatchFollower } from './WatchFollower.ts';
@@ -13,7 +13,7 @@ const SLICES_PER_VIEW = 10;
 interface Picture {
   readonly question: TimeQuestion;
   readonly follower: Follower;
-  view: Omit<TimeView, 'progress'>;
+  view: DrawnView;
   /** The follower's position at that view, if it had caught up. */
   position: string | undefined;
   slices: number;
@@ -29,6 +29,11 @@ let versions = 0;
 
 function update(picture: Picture): number {
   const { follower, view } = picture;
+  const kept = follower.recall?.();
+  if (kept) {
+    Object.assign(picture, { view: kept, position: follower.position, slices: 0 });
+    return 1;
+  }
   const progress = follower.advance();
   const position = progress === 1 ? follower.position : undefined;
   const isDue = position
@@ -46,6 +51,7 @@ function update(picture: Picture): number {
       explanation: explain(recording, log.reasons),
       starts: follower.starts ?? [],
     };
+  if (position) follower.keep?.(picture.view);
   return progress;
 }
 
@@ -73,7 +79,7 @@ export function timeAnswer(
   return { ...picture.view, progress, recording: { ...recording, pods } };
 }
 
-/** Handles `endOverTime`: releases the recording and the copy of the cluster. */
+/** Handles `endOverTime`: closes the picture. What it has replayed stays in `kept.ts` for a while. */
 export function endOverTime(source: ObjectSource, { key }: Pick<TimeQuestion, 'key'>): void {
   pictures.set(source, pictures.get(source)?.filter(({ question }) => question.key !== key) ?? []);
 }

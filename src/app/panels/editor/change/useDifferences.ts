@@ -1,4 +1,5 @@
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
+import { create } from 'zustand';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
@@ -13,35 +14,55 @@ const restMs = (tookMs: number): number => Math.min(Math.max(700, 10 * tookMs), 
 
 const shownFile = () => activeFile(useEditor.getState());
 
-/** Returns where the active file differs from the cluster, as both change. */
+const useFound = create<readonly Difference[]>(() => []);
+
+function show(found: readonly Difference[] | undefined): void {
+  if (found && !equalJson(useFound.getState(), found)) useFound.setState(found, true);
+}
+
+function follow(): () => void {
+  const asking = repeatAsking(
+    async () => {
+      const file = shownFile();
+      const found = await differencesOf(file, (keys) =>
+        session.order({ ask: 'currentObjects', keys }),
+      );
+      return file.text === shownFile().text ? found : undefined;
+    },
+    show,
+    { restMs, followsClock: true },
+  );
+  const stops = [
+    asking.stop,
+    useEditor.subscribe(({ active }, was) => {
+      if (active === was.active) return asking.refreshSoon();
+      show([]);
+      asking.refresh();
+    }),
+    // Undo and Redo change the file just after the cluster, and the two differ in between.
+    useApplying.subscribe(({ sent }, was) => {
+      if (sent === was.sent) return;
+      show([]);
+      asking.refresh();
+    }),
+    useContextOf.subscribe(asking.refreshSoon),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+    show([]);
+  };
+}
+
+let readers = 0;
+let stopFollowing: () => void;
+
+/** Returns where the active file differs from the cluster, as both change. All readers share one comparison. */
 export function useDifferences(): readonly Difference[] {
-  const [differences, setDifferences] = useState<readonly Difference[]>([]);
   useEffect(() => {
-    const asking = repeatAsking(
-      async () => {
-        const file = shownFile();
-        const found = await differencesOf(file, (keys) =>
-          session.order({ ask: 'currentObjects', keys }),
-        );
-        return file.text === shownFile().text ? found : undefined;
-      },
-      (found) => setDifferences((old) => (!found || equalJson(old, found) ? old : found)),
-      { restMs, followsClock: true },
-    );
-    const stops = [
-      asking.stop,
-      useEditor.subscribe(asking.refreshSoon),
-      // Undo and Redo change the file just after the cluster, and the two differ in between.
-      useApplying.subscribe(({ sent }, was) => {
-        if (sent === was.sent) return;
-        setDifferences([]);
-        asking.refresh();
-      }),
-      useContextOf.subscribe(asking.refreshSoon),
-    ];
+    if (readers++ === 0) stopFollowing = follow();
     return () => {
-      for (const stop of stops) stop();
+      if (--readers === 0) stopFollowing();
     };
   }, []);
-  return differences;
+  return useFound();
 }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { TimeAction } from '../../../../protocol/overTime.ts';
@@ -12,7 +12,6 @@ import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { useTimeSettings } from '../../../base/stores/timeSettings.ts';
 import { OutcomeText } from '../../comparison/OutcomeText.tsx';
-import { CompareButton } from './compare/CompareButton.tsx';
 import { useCompareRequest } from './compare/useCompareRequest.ts';
 import { EditorMarks } from './EditorMarks.tsx';
 import { SinceMenu } from './SinceMenu.tsx';
@@ -140,19 +139,10 @@ function LivePicture({ subject, onActions }: LiveProps) {
 /** What happened to the Pods of a workload or a node, and why. Without a subject it picks a workload. */
 export function OverTime({ subject: named }: { readonly subject: string }) {
   const subject = useSubject(named);
-  const canCompare = !useIsPinned() && can('change');
-  const actions = useRef<readonly TimeAction[]>([]);
-  const { request, compare, choose, close } = useCompareRequest(subject);
-  return (
-    <>
-      {request ? (
-        <CompareView key={request.number} request={request} onAction={choose} onClose={close} />
-      ) : (
-        <LivePicture subject={subject} onActions={(done) => void (actions.current = done)} />
-      )}
-      {canCompare && (
-        <CompareButton isComparing={!!request} onClick={() => compare(actions.current)} />
-      )}
-    </>
+  const { request, report, choose, close } = useCompareRequest(subject);
+  return request ? (
+    <CompareView key={request.number} request={request} onAction={choose} onClose={close} />
+  ) : (
+    <LivePicture subject={subject} onActions={report} />
   );
 }

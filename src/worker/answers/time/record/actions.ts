@@ -64,7 +64,7 @@ export function attemptOf(command: ClusterCommand, subject: Subject): Untimed | 
   const isDescribed =
     command.do === 'describeImage' &&
     subject.template?.spec?.containers?.some((c) => c.image === command.image);
-  return isDescribed ? { kind: 'edit', target: subject.key } : undefined;
+  return isDescribed ? { kind: 'describe', target: subject.key } : undefined;
 }
 
 /** Names an edit by what it changed. Returns undefined if it cannot affect a Pod. */

@@ -25,6 +25,7 @@ import { PODS_MAX } from './readEdit.ts';
 import { SaveExperiment } from './SaveExperiment.tsx';
 import type { CompareRequest } from './useCompareRequest.ts';
 import { useEdit } from './useEdit.ts';
+import './compareEdit.css';
 
 function Refusal({ refused, line, message, file }: EditRefusal & { file: number }) {
   const { t } = useTranslation('compareEdit');

@@ -1,9 +1,11 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { TimeAction } from '../../../../../protocol/overTime.ts';
 import type { EditorFile } from '../../../../base/stores/editorStore.ts';
-import { activeFile, useEditor } from '../../../../base/stores/editorStore.ts';
 import { useApplying } from '../../../../panels/editor/applying.ts';
-import { wantPicture } from '../../../../panels/editor/besideApply.ts';
+import {
+  comparisonWanted,
+  wantComparison,
+} from '../../../../panels/editor/change/comparisonWanted.ts';
 import type { CompareAction } from './actions.ts';
 
 /** A click on Compare. */
@@ -18,27 +20,40 @@ export interface CompareRequest {
   readonly action?: CompareAction | undefined;
 }
 
-/** Keeps the open comparison. It closes when a file is applied or another subject is shown. */
+/**
+ * Keeps the open comparison. It opens once the picture has reported the user's actions, one of which
+ * it repeats. It closes when a file is applied or another subject is shown.
+ */
 export function useCompareRequest(shown: string) {
   const [request, setRequest] = useState<CompareRequest>();
+  const reported = useRef<Pick<CompareRequest, 'shown' | 'done'>>({ shown: '', done: [] });
   if (request && request.shown !== shown) setRequest(undefined);
+  const openIfWanted = (): void => {
+    const file = comparisonWanted.getState();
+    const known = shown === '' ? { shown, done: [] } : reported.current;
+    if (!file || known.shown !== shown) return;
+    wantComparison(undefined);
+    setRequest({ ...known, number: (request?.number ?? 0) + 1, file, action: request?.action });
+  };
+  const onWanted = useEffectEvent(openIfWanted);
   useEffect(() => {
-    return useApplying.subscribe(({ sent }, was) => {
-      if (sent !== was.sent) setRequest(undefined);
-    });
+    onWanted();
+    const stops = [
+      comparisonWanted.subscribe(() => onWanted()),
+      useApplying.subscribe(({ sent }, was) => {
+        if (sent !== was.sent) setRequest(undefined);
+      }),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+      wantComparison(undefined);
+    };
   }, []);
   return {
     request,
-    compare: (done: readonly TimeAction[]): void => {
-      wantPicture();
-      const file = activeFile(useEditor.getState());
-      setRequest({
-        number: (request?.number ?? 0) + 1,
-        file,
-        shown,
-        done,
-        action: request?.action,
-      });
+    report: (done: readonly TimeAction[]): void => {
+      reported.current = { shown, done };
+      openIfWanted();
     },
     choose: (action: CompareAction): void => setRequest(request && { ...request, action }),
     close: (): void => setRequest(undefined),

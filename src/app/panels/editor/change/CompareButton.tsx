@@ -1,0 +1,60 @@
+import { useTranslation } from 'react-i18next';
+import { parseKey } from '../../../../protocol/keys.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { navigate } from '../../../base/screen/navigate.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { comparing } from '../../../base/stores/comparing.ts';
+import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { can } from '../../../base/stores/realStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useApplying } from '../applying.ts';
+import { wantPicture } from '../besideApply.ts';
+import { workloadOf } from '../subjectOf.ts';
+import { wantComparison } from './comparisonWanted.ts';
+import { appliedKeys, isPlainManifest } from './findObject.ts';
+import { useDifferences } from './useDifferences.ts';
+import './compareButton.css';
+
+/** Offers Compare beside Apply, once an applied file has been edited. A lesson or an embed has it only in Over time. */
+export function CompareButton() {
+  const { t } = useTranslation('compareButton');
+  const file = useEditor(activeFile);
+  const { sent, pending } = useApplying();
+  const isComparing = comparing();
+  const showsTime = useApplication(({ shows }) => shows === 'time');
+  const isInTime = useView(({ view }) => view === 'application') && showsTime;
+  const canLeave = !useLessonOpen() && !handedIn().isBlock;
+  // After a reload, only the cluster tells whether a file has been edited.
+  const differs = useDifferences().some(({ sort }) => sort !== 'object');
+  const keys = appliedKeys(file);
+  // Another manifest is no edit. This does not parse the text, so the button stays while the user types.
+  const isEdited =
+    (sent[file.id] ?? file.text) !== file.text &&
+    keys.some((key) => file.text.includes(parseKey(key).name));
+  const isOffered = (differs || isEdited) && (isInTime || canLeave) && can('change');
+  if (pending || !(isOffered || isComparing) || !isPlainManifest(file)) return null;
+  const compare = (): void => {
+    wantPicture();
+    wantComparison(file);
+    if (!isInTime)
+      navigate({ view: 'application', show: 'time', subject: workloadOf(keys) ?? '', select: '' });
+  };
+  return (
+    <>
+      <p className="compare-edit-differs" data-id="compare/differs">
+        {isComparing && <RichText text={t('differs')} />}
+      </p>
+      <Button
+        className="apply-button compare-edit-button"
+        data-id="button/compare-edit"
+        title={t('about')}
+        onClick={compare}
+      >
+        {t('compare')}
+      </Button>
+    </>
+  );
+}
