@@ -28,6 +28,8 @@ const SHORT = [
   'race',
   'policy-page',
   'time-frame',
+  'time-return',
+  'thumbnail',
 ];
 /** The others take 2 GB, ten minutes, an hour or a real API server, and run only when they are named. */
 const PAGE = [...SHORT, 'large-page', 'memory-max', 'memory-hour', 'view'];

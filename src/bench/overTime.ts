@@ -132,10 +132,12 @@ export async function overTimeCost(id: string): Promise<void> {
   ]);
   const open = heapMB();
   few.close();
-  report('heap', 'heap that dropping it then frees, with the copy of the cluster', open - heapMB(), [
-    40,
-    'MB',
-  ]);
+  report(
+    'heap',
+    'heap that dropping it then frees, with the copy of the cluster',
+    open - heapMB(),
+    [40, 'MB'],
+  );
   const many = new Viewing();
   await many.begin(200);
   const { frameMs, replay } = await many.rollOut(100);

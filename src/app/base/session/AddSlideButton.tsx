@@ -1,13 +1,21 @@
 import { CopyPlus } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { IconButton } from '../kit/Button.tsx';
+import { Button } from '../kit/Button.tsx';
 import { fetchClicked } from '../kit/fetchLate.ts';
 import { can } from '../stores/realStore.ts';
 import { handedIn } from './handedIn.ts';
 
+interface Props {
+  readonly className?: string;
+  readonly onDone?: () => void;
+  /** A word beside the icon. */
+  readonly children?: ReactNode;
+}
+
 /** Adds what the page shows to the lecture that is being recorded. Its code loads with the first press. */
-export function AddSlideButton({ className, onDone }: { className?: string; onDone?: () => void }) {
+export function AddSlideButton({ className, onDone, children }: Props) {
   const { t } = useTranslation('frame');
   const [isBusy, setBusy] = useState(false);
   if (!can('request') || handedIn().isBlock) return null;
@@ -18,7 +26,8 @@ export function AddSlideButton({ className, onDone }: { className?: string; onDo
     if (addSlide) onDone?.();
   };
   return (
-    <IconButton
+    <Button
+      look="bare"
       icon={CopyPlus}
       label={t('addSlide')}
       className={className}
@@ -26,6 +35,8 @@ export function AddSlideButton({ className, onDone }: { className?: string; onDo
       data-no-picture
       aria-busy={isBusy}
       onClick={() => void add().finally(() => setBusy(false))}
-    />
+    >
+      {children}
+    </Button>
   );
 }

@@ -60,6 +60,7 @@ export function ExperimentView(props: ExperimentProps) {
     setEvent('');
   };
   const goal = <Goal setup={setup} runs={state} isShort={form !== 'wide'} />;
+  const onward = onContinue && <ContinueButton onContinue={() => finished().then(onContinue)} />;
   const result = (
     <>
       <div className="experiment-picture">
@@ -91,6 +92,7 @@ export function ExperimentView(props: ExperimentProps) {
             )}
           </Button>
         )}
+        {form === 'wide' && onward}
         {medium === 'slide' && goal}
       </RunCaption>
     </>
@@ -117,11 +119,10 @@ export function ExperimentView(props: ExperimentProps) {
       aria-busy={isBusy}
     >
       <Arrangement
-        {...{ setup, marks, result }}
+        {...{ setup, marks, result, onward }}
         action={actionSlot && !isNarrow ? createPortal(action, actionSlot) : action}
         question={hasQuestion && <Question {...props} choices={variant.choices} />}
         goal={medium !== 'slide' && goal}
-        onward={onContinue && <ContinueButton onContinue={() => finished().then(onContinue)} />}
       />
       {form === 'embed' && <RealNote setup={setup} />}
     </div>

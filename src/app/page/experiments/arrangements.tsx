@@ -50,7 +50,7 @@ function Commands({ setup }: { setup: Setup }) {
 }
 
 /** The question and the controls in a column beside the picture. */
-export function Beside({ setup, marks, question, result, action, goal, onward }: Parts) {
+export function Beside({ setup, marks, question, result, action, goal }: Parts) {
   const { t } = useTranslation('experiment');
   return (
     <>
@@ -66,7 +66,6 @@ export function Beside({ setup, marks, question, result, action, goal, onward }:
         </div>
         {goal}
         <RealNote setup={setup} />
-        {onward}
       </section>
       {result}
     </>

@@ -19,6 +19,7 @@ import './caption.css';
 import { CaptionText, useCaptionHop } from './CaptionText.tsx';
 import { HowLink } from './HowLink.tsx';
 import { IdleText } from './IdleText.tsx';
+import { ModesLink } from './ModesLink.tsx';
 import { redo } from './undo.ts';
 import { StopLoad } from './StopLoad.tsx';
 import { useApplicationInSight } from './useApplicationInSight.ts';
@@ -116,6 +117,7 @@ export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
       )}
       {!scene && !undone && !isStatus && !onProblem && <TrafficLink />}
       {inApplication && <StoryLink />}
+      {hasMap && about === undefined && !scene && !undone && <ModesLink />}
       <OffersLink />
       <StopLoad />
       {troubled && inApplication && !scene && <LateNextProblem />}

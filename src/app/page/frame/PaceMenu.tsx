@@ -60,7 +60,7 @@ export function PaceMenu() {
       className="btn bare"
       entries={entries}
     >
-      {paceName(pace, t)}
+      <span className="pace-word">{t('pace')}:</span> {paceName(pace, t)}
       <ChevronDown size={14} strokeWidth={1.75} aria-hidden className="ic flip" />
     </LazyMenu>
   );

@@ -1,3 +1,4 @@
+import { useTranslation } from 'react-i18next';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import { shownView } from '../../base/kit/picture/shownView.ts';
 import { AddSlideButton } from '../../base/session/AddSlideButton.tsx';
@@ -7,6 +8,7 @@ import { useBegun } from './useBegun.ts';
 
 /** Saves the shown view as a slide or a picture. The first screen does without it, and a scene has its own. */
 export function SaveViewButton() {
+  const { t } = useTranslation('frame');
   const name = useView((s) => (s.inPlace === 'controlplane' ? s.inPlace : s.view));
   const isBegun = useBegun();
   const isCovered = useScene(({ scene }) => scene?.Large !== undefined && !scene.OnMap);
@@ -14,8 +16,12 @@ export function SaveViewButton() {
   return (
     (isBegun || name !== 'cluster') && (
       <>
-        <AddSlideButton className={className} />
-        <SavePictureButton of={shownView} {...{ name, className }} />
+        <AddSlideButton className={className}>
+          <span className="view-word">{t('addSlide.short')}</span>
+        </AddSlideButton>
+        <SavePictureButton of={shownView} {...{ name, className }}>
+          <span className="view-word">{t('savePicture.short')}</span>
+        </SavePictureButton>
       </>
     )
   );

@@ -44,13 +44,13 @@ export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen }: Props) {
         }}
         label={(id) => t(`tab.${id}`)}
       />
-      <div className="view-bar-end">
+      <div className="view-bar-end" data-words={hidden ? undefined : view}>
         {hasSlots && <div className="view-bar-slot flex-row" ref={setEndSlot} />}
         <OldNote />
         {hidden && <HiddenNote about="bar" />}
         {!hidden && (troubled || view === 'application') && <LateProblemCount />}
         {hasPicture && <SaveViewButton />}
-        {hasPicture && <ViewManualLink />}
+        {hasPicture && view !== 'cluster' && <ViewManualLink />}
         <DetailsSwitch />
       </div>
     </div>

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { baseName } from '../../../engine/shell/paths.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
-import { Button, CloseButton, IconButton } from '../../base/kit/Button.tsx';
+import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { useSize } from '../../base/kit/useSize.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
@@ -89,15 +89,18 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
         data-id="button/templates"
         onClick={() => onDialog('gallery')}
       >
-        {!edited && !details && <span>{t('templates')}</span>}
+        {tabs.length <= 2 && <span>{t('templates')}</span>}
       </Button>
       {applies && (edited || details) && (
-        <IconButton
+        <Button
+          look="bare"
           icon={FileDiff}
           label={t('preview')}
           data-id="button/preview"
           onClick={() => onDialog('preview')}
-        />
+        >
+          {tabs.length === 1 && <span>{t('preview')}</span>}
+        </Button>
       )}
       {(!handedIn().isBlock || count > end - start) && (
         <Button

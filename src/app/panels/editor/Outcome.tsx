@@ -32,7 +32,10 @@ import { Verdicts } from './Verdicts.tsx';
 const Notes = late(async () => (await import('./notes/Notes.tsx')).Notes);
 const DiffersNote = late(async () => (await import('./change/DiffersNote.tsx')).DiffersNote);
 const CompareButton = late(
-  withTexts(['compareButton'], async () => (await import('./change/CompareButton.tsx')).CompareButton),
+  withTexts(
+    ['compareButton'],
+    async () => (await import('./change/CompareButton.tsx')).CompareButton,
+  ),
 );
 const FileProblems = late(() => handedIn().loadFileProblems());
 

@@ -44,7 +44,11 @@ it.each([
 });
 
 it.each([
-  ['a part of the text', manifest('Pod', 'web'), `${FIRST_FILE.text}\n---\n${manifest('Pod', 'web')}`],
+  [
+    'a part of the text',
+    manifest('Pod', 'web'),
+    `${FIRST_FILE.text}\n---\n${manifest('Pod', 'web')}`,
+  ],
   ['no manifest', '# homework', undefined],
   ['a name that is no file name', manifest('Pod', '"a b"'), undefined],
 ])('keeps the name for %s', (_, pasted, text) => {

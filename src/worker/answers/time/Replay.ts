@@ -56,7 +56,9 @@ export class Replay {
     const moment = run.moment();
     const next = this.#pending(run)[0] ?? moment;
     const isSameBranch =
-      this.#count === 0 ? this.#origin.deref() === run : run.commandsFrom(this.#count - 1)[0] === this.#last;
+      this.#count === 0
+        ? this.#origin.deref() === run
+        : run.commandsFrom(this.#count - 1)[0] === this.#last;
     return (
       isSameBranch && this.#count <= moment.commands && sim.steps <= next.step && sim.now <= next.at
     );
@@ -102,9 +104,7 @@ export class Replay {
   }
 
   #pending(run: Run): readonly RecordedCommand[] {
-    return run
-      .commandsFrom(this.#count)
-      .slice(0, Math.max(0, run.moment().commands - this.#count));
+    return run.commandsFrom(this.#count).slice(0, Math.max(0, run.moment().commands - this.#count));
   }
 
   #runTo(at: number, step: number, isOver: () => boolean): boolean {

@@ -80,7 +80,10 @@ describe('[WT8] returning', () => {
     const { picture, work } = visit(run);
     expect(work).toEqual({ steps: run.cluster.sim.steps - left, copies: 0 });
     // Of the time before the picture, a new replay knows only what the objects say.
-    const drawn = ({ recording: { from, zero, until, actions, pods }, ...rest }: typeof picture) => ({
+    const drawn = ({
+      recording: { from, zero, until, actions, pods },
+      ...rest
+    }: typeof picture) => ({
       ...{ ...rest, from, zero, until, actions },
       pods: pods.map((pod) => (pod.createdAt < from ? pod.uid : pod)),
     });

@@ -221,7 +221,7 @@ describe('[WT3] a picture', () => {
     expect(reopened(lab)).toMatchObject({ from, zero, until, actions });
   });
 
-  it("names the description of an image, which edits no object", async () => {
+  it('names the description of an image, which edits no object', async () => {
     const lab = await serving();
     await lab.take(
       { command: { do: 'describeImage', image: 'nginx:1.27', description: 'cpu=140ms' } },

@@ -1,4 +1,5 @@
 import { ImageDown } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fetchClicked } from '../fetchLate.ts';
@@ -11,10 +12,12 @@ interface Props {
   readonly name: string;
   readonly className?: string;
   readonly size?: number;
+  /** A word beside the icon. */
+  readonly children?: ReactNode;
 }
 
 /** Saves a part of the page as a PNG file. The code for that loads with the first press. */
-export function SavePictureButton({ of, name, className = '', size = 16 }: Props) {
+export function SavePictureButton({ of, name, className = '', size = 16, children }: Props) {
   const { t } = useTranslation('frame');
   const [isBusy, setBusy] = useState(false);
   const save = async (button: HTMLElement): Promise<void> => {
@@ -36,6 +39,7 @@ export function SavePictureButton({ of, name, className = '', size = 16 }: Props
       onClick={(e) => void (isBusy || save(e.currentTarget))}
     >
       <ImageDown size={size} strokeWidth={1.75} aria-hidden />
+      {children}
     </Button>
   );
 }

@@ -185,7 +185,7 @@ describe('the scheduling scene', () => {
   const rack = 'kubectl label node worker-1 worker-2 rack=r1';
   /** What is there, the new Pod's spec, the cause and verdict on worker-1, and words of the caption. */
   const CAUSES: [readonly (object | string)[], object, string, string][] = [
-    [[onWorker('db', { cpu: '2' })], {}, 'db less room left', 'the largest share'],
+    [[onWorker('db', { cpu: '2' })], {}, 'db less room than the winner', 'the largest share'],
     [
       ['kubectl label node worker-1 disk=ssd'],
       PREFERS_DISK,

@@ -6,6 +6,8 @@ import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { useCaption } from '../useCaption.ts';
@@ -25,6 +27,8 @@ const ROWS = {
   '--modes': PROXY_MODES.length,
   '--mode-rows': PROXY_MODES.map((mode) => `${MODE_LOOKS[mode].raceHeight}fr`).join(' '),
 };
+
+const TO_LOAD = { text: 'race:next', act: () => setTrafficTab('load') } as const;
 
 interface Props {
   /** The view Traffic shows it, with the verdict as its caption and with the sources. */
@@ -47,7 +51,8 @@ export function Race({ inView = false, faults }: Props) {
   const lastUs = Math.min(axisUs, Math.max(...times));
   const { running, start, finish } = useRaceClock(root, lastUs);
   const verdict = useVerdict(all, services, running, faults);
-  useCaption('race', inView ? verdict : undefined, start);
+  const leadsOn = !running && !faults && !handedIn().isBlock;
+  useCaption('race', inView ? verdict : undefined, start, leadsOn ? TO_LOAD : undefined);
   return (
     <div ref={root} className="surface race fills" data-id="race" data-failing={faults?.service}>
       <div className="race-board" style={{ ...ROWS, '--own': ownUs / axisUs } as CSSProperties}>

@@ -2,6 +2,9 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { isSystem } from '../../../base/stores/isSystem.ts';
 import { SERVICES_MAX, setServices } from '../../../base/stores/trafficTab.ts';
 import { nextCount } from './serviceCount.ts';
 import { useServices } from './useServices.ts';
@@ -12,10 +15,18 @@ const STOPS = [10_000, 20_000, SERVICES_MAX];
 /** The share of the slider that the label of its start needs. */
 const START_ROOM = 0.3;
 
+function hasOnlyBuiltIn({ large, objects }: ClusterView): boolean {
+  const services = Object.values(objects).filter(({ kind }) => kind === 'Service');
+  return (
+    !large && services.every(({ namespace, name }) => isSystem(namespace) || name === 'kubernetes')
+  );
+}
+
 /** Renders a number of Services and the slider that sets it. It starts at the cluster's own. */
 export function ServiceSlider({ onMove }: { onMove?: () => void }) {
   const { t } = useTranslation('trafficView');
   const { services: value, own } = useServices();
+  const here = useCluster(hasOnlyBuiltIn) ? 'services.builtIn' : 'services.here';
   const set = (count: number): void => {
     onMove?.();
     setServices(count === own ? undefined : count);
@@ -28,7 +39,7 @@ export function ServiceSlider({ onMove }: { onMove?: () => void }) {
         <span>
           <RichText text={t('services.count', params)} />
         </span>
-        <small>{t(value === own ? 'services.here' : 'services.whatIf')}</small>
+        <small>{t(value === own ? here : 'services.whatIf')}</small>
       </p>
       <div className="service-slider">
         <input

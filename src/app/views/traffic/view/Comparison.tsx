@@ -87,6 +87,7 @@ function showRace(): void {
 /** The column beside the path: the number of Services, and the modes with their times. */
 export function Comparison() {
   const { t } = useTranslation('trafficView');
+  const hasCompared = useTraffic((s) => Object.keys(shownKept(s).requests).length > 1);
   return (
     <div className="path-side flex-column">
       <div className="path-services">
@@ -95,8 +96,13 @@ export function Comparison() {
       <KeptTimes />
       <EqualNote />
       <CaseNote />
-      <Button look="link" data-id="button/race-all" onClick={showRace}>
-        {t('race')}
+      <Button
+        look="link"
+        className={hasCompared ? 'is-next' : undefined}
+        data-id="button/race-all"
+        onClick={showRace}
+      >
+        {t(hasCompared ? 'race.next' : 'race')}
       </Button>
     </div>
   );

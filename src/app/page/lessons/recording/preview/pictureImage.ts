@@ -1,6 +1,7 @@
 import { drawPicture } from '../../../../base/kit/picture/savePicture.ts';
 import { SLIDE } from '../../lecture/Deck.ts';
 import { inkBounds } from './inkBounds.ts';
+import { nextTask, timeSlices } from './timeSlices.ts';
 import './slidePreview.css';
 
 /** Copying styles is most of the work. These repeat a physical property, or change nothing in a slide's image. */
@@ -41,8 +42,11 @@ export async function pictureImage(photo: Element, scale: number): Promise<strin
     // A copy starts the animations of its original again.
     for (const animation of room.getAnimations({ subtree: true }))
       if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
-    const whole = await drawPicture(picture, scale, IGNORED);
+    await nextTask();
+    const whole = await drawPicture(picture, scale, { ignored: IGNORED, giveWay: timeSlices() });
+    await nextTask();
     const canvas = whole && cropped(whole);
+    await nextTask();
     const webp = canvas?.toDataURL('image/webp', 0.7);
     // Safari returns a much larger PNG in place of WebP.
     return webp?.startsWith('data:image/webp') ? webp : canvas?.toDataURL('image/jpeg', 0.6);

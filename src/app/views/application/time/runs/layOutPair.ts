@@ -39,8 +39,12 @@ const DETAILS: Readonly<Record<Medium, readonly Detail[]>> = {
   phone: [],
   laptop: [
     ...WITH_ALL_ROWS,
+    // What each Pod does explains the result, so the type gives way before the Pods are folded.
+    { notes: 1, lanes: 'shown', type: 13 },
+    { notes: 1, lanes: 'shown', type: 12 },
     { notes: 1, lanes: 'shown', folds: 'others' },
     { notes: 1, lanes: 'shown', folds: 'all' },
+    { notes: 1, lanes: 'shown', folds: 'all', type: 12 },
   ],
   slide: [
     ...WITH_ALL_ROWS,
@@ -102,13 +106,22 @@ function toggleOf(panels: readonly PlacedPanel[], run: number): Label {
   return free ?? labelAt(say('closeUp'), [margin, panels.at(-1)!.axis.y], letters);
 }
 
-function layOutAt(inputs: Pair, contents: readonly Panel[], scale: number): TimeLayout {
+function layOutAt(
+  inputs: Pair,
+  contents: readonly Panel[],
+  scale: number,
+  typeMin?: number,
+): TimeLayout {
   const main = mainRun(inputs);
   const { size, medium, explanation } = inputs[main]!;
   const heading = HEAD_HEIGHT[medium] / scale;
   // A run that is still empty gets as much room as the other, so that little moves when it arrives.
   const expected = contents.map((panel, run) => (inputs[run] ? panel : contents[main]!));
-  const measures = measure(expected, { medium, size: { ...size, width: size.width / scale } });
+  const measures = measure(
+    expected,
+    { medium, size: { ...size, width: size.width / scale } },
+    typeMin,
+  );
   const [upper = 0, lower = 0] = expected.map((panel) => estimateHeight(panel, measures));
   const hasOneAxis =
     new Set(contents.map(({ actions }) => actions.map(actionText).join())).size < 2;
@@ -153,7 +166,7 @@ export function layOutPair(inputs: Pair): TimeLayout {
   const { size, medium } = inputs[mainRun(inputs)]!;
   const layOutWith = (detail: Detail): TimeLayout => {
     const contents = pairPanels(inputs, detail);
-    return atFittingScale((scale) => layOutAt(inputs, contents, scale));
+    return atFittingScale((scale) => layOutAt(inputs, contents, scale, detail.type));
   };
   const fits = ({ height, scale, unplaced }: TimeLayout): boolean =>
     Math.floor(height * scale) <= size.height && unplaced.length === 0;

@@ -20,6 +20,8 @@ export interface Detail {
   readonly folds?: 'others' | 'all';
   /** The most rows of Pods, if not all fit. Each revision keeps one even so. */
   readonly pods?: number;
+  /** A type size below the usual smallest one, px. */
+  readonly type?: number;
 }
 
 /** Returns a run's main note, then the notable ones that the other run lacks and that need no close-up. */

@@ -34,6 +34,7 @@ export function estimateHeight(
 export function measure(
   panels: readonly Panel[],
   { size, medium }: Pick<TimeInput, 'size' | 'medium'>,
+  typeMin = TYPE_MIN[medium],
 ): Measures {
   const width = Math.floor(size.width);
   const isPhone = medium === 'phone';
@@ -42,7 +43,7 @@ export function measure(
   const type = Math.floor(
     clamp(
       size.height / heightAt(0.7),
-      TYPE_MIN[medium],
+      typeMin,
       isPhone ? Math.min(13, width / 29) : width / (medium === 'slide' ? 52 : 59),
     ),
   );

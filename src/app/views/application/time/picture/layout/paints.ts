@@ -25,6 +25,7 @@ export const PAINTS = {
   capped: { tone: 'wait', width: 4 },
   ribbon: { fill: 'data 17' },
   thread: { tone: 'data', width: 1 },
+  connection: { tone: 'data', width: 1.5 },
   response: { tone: 'data', width: 1.5 },
   dot: { tone: 'data', className: 'time-picture-dot' },
   largeDot: { tone: 'data', width: 9 },

@@ -4,6 +4,7 @@ import type { TimeRequests } from '../../../../../../protocol/overTime.ts';
 import { formatNumber } from '../../../../../base/kit/formatNumber.ts';
 import type { Rect } from '../../../../../base/kit/geometry.ts';
 import { rectAround, rectAt } from '../../../../../base/kit/geometry.ts';
+import { keptConnections } from '../rows/keptConnections.ts';
 import type { Row } from '../rows/Row.ts';
 import { isWithin, touches } from '../rows/spans.ts';
 import { lengthText, say } from '../words.ts';
@@ -42,12 +43,6 @@ function countPerPixel({ from, until, left, right }: Plot, { requests = [], pods
     }
   }
   return { good, failed, total };
-}
-
-/** Returns whether the latest requests mostly reused their connections. */
-function isKeptAlive({ connection }: TimeRequests): boolean {
-  const latest = connection.slice(-24);
-  return new Set(latest).size < latest.length / 2;
 }
 
 /** Returns the pixels that have a request, leaving out those that follow too closely. */
@@ -127,7 +122,8 @@ export function drawTraffic(ink: Ink, plot: Plot, row: Row): Rect[] {
   const busy = answered.length > 0 ? [strip(answered[0]!, answered.at(-1)!)] : [];
   for (const rect of busy) {
     ink.draw(isLarge ? 'largeDot' : 'dot', dots(answered));
-    if (row.requests!.some(isKeptAlive)) ink.draw('thread', `M${rect.x} ${y}h${rect.w}`);
+    if (row.requests!.some(keptConnections))
+      ink.box('connection', strip(rect.x - height / 2, rect.x + rect.w + height / 2), height / 2);
     ink.body(rect);
   }
   if (isLarge) {

@@ -1,6 +1,7 @@
 // The bar of a Pod or of one of its containers.
 import type { TimeContainer, TimePod, TimeRun } from '../../../../../../protocol/overTime.ts';
 import { kindInKey, lengthText, say } from '../words.ts';
+import { keptConnections } from './keptConnections.ts';
 import type { Moment, Phase, Stretch } from './Row.ts';
 import type { Boundary } from './spans.ts';
 import { covers, isDuring, phase, stretchesBetween, valueAt } from './spans.ts';
@@ -78,6 +79,8 @@ function runningPhase(life: Life, runs: readonly TimeRun[], at: number): Phase {
       );
     if (isJobPod(pod)) return phase('ready', ...workLabels(run));
     if (life.isPassedOver) return phase('ready', say('bar.passedOver'), say('bar.ready'));
+    const count = container || run.attempt > 0 ? 0 : keptConnections(pod.requests);
+    if (count > 0) return phase('ready', say('bar.keptAlive', { count }), say('bar.ready'));
     return phase('ready', say(run.attempt > 0 ? 'bar.restarted' : 'bar.ready'), say('bar.ready'));
   }
   if (covers(run.postStart, at)) return phase('unready', 'postStart');
@@ -94,11 +97,11 @@ function backOffPhase({ runs, waiting }: TimeContainer, at: number): Phase | und
   if (!backOff) return undefined;
   const next = runs[index + 1];
   if (!next)
-    return phase('idle', waiting.at(-1)?.value || say('line.backOff'), say('line.backOff'));
+    return phase('stuck', waiting.at(-1)?.value || say('line.backOff'), say('line.backOff'));
   // The kubelet restarts it at its first sync after the back-off.
-  if (at >= backOff.until) return phase('idle', say('line.waiting'));
+  if (at >= backOff.until) return phase('stuck', say('line.waiting'));
   const length = lengthText(backOff.until - backOff.from);
-  return phase('idle', `${say('line.backOff')} ${length}`, length);
+  return phase('stuck', `${say('line.backOff')} ${length}`, length);
 }
 
 function idlePhase(life: Life, at: number): Phase | undefined {
@@ -160,7 +163,7 @@ export function lifeStretches(life: Life): Stretch[] {
   });
 }
 
-function exitOf(pod: TimePod, { until: at, exit, signals, stop }: TimeRun): Moment[] {
+function exitOf(pod: TimePod, { until: at, exit, signals, stop, backOff }: TimeRun): Moment[] {
   if (at === undefined || !exit) return [];
   const { code, reason } = exit;
   const moment = (look: Moment['look'], ...labels: string[]) => [{ at, look, labels }];
@@ -173,7 +176,8 @@ function exitOf(pod: TimePod, { until: at, exit, signals, stop }: TimeRun): Mome
   if (signals.some(({ value }) => value === 'SIGKILL')) return moment('kill', 'SIGKILL');
   if (at >= (pod.deletedAt ?? Infinity)) return moment('exit', say('exit.exits'));
   if (stop) return moment('kill', say('exit.stopped'), say('exit.killed'));
-  return code === 0
+  // A check mark on each exit would make a restart loop look like a series of successes.
+  return code === 0 && !backOff
     ? moment('done', say('exit.completed'))
     : moment('crash', say('exit.code', { code }), `exit ${code}`);
 }
