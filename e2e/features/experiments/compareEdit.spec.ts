@@ -42,6 +42,7 @@ test('Compare draws an edit and the applied version without changing the cluster
   const compare = editor.region.getByRole('button', { name: 'Compare', exact: true });
   await expect(compare).toBeHidden();
 
+  await page.getByRole('tab', { name: 'Diagram' }).click();
   await editor.paste(manifest(', lifecycle: {preStop: {sleep: {seconds: 5}}}'));
   await compare.click();
   await expect(byId(page, 'run/announcement')).toHaveText(

@@ -28,6 +28,7 @@ test('the question comes before the engine, and one key shows before and after',
     await route.continue();
   });
   await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.setViewportSize({ width: 1280, height: 593 });
   await page.goto(DEPLOY, { waitUntil: 'commit' });
   await drawn(page);
   const [before, after] = [byId(page, 'run/before/outcome'), byId(page, 'run/after/outcome')];
@@ -43,6 +44,9 @@ test('the question comes before the engine, and one key shows before and after',
   await expect(after).toHaveAttribute('data-tone', 'good');
   await expect(byId(page, 'run/announcement')).toContainText(`Before, ${failed}. After,`);
   await expect(page).toHaveURL(/values=sleep:5$/);
+  for (const part of ['.experiment-goal', '.experiment-real', '.time-picture'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.time-picture')).toContainText('terminating, preStop hook runs');
   expect((await (await axeFor(page, '.experiment-page')).analyze()).violations).toEqual([]);
 
   await byId(page, 'experiment/table').click();

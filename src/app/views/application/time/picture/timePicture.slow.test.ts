@@ -277,6 +277,21 @@ describe('rows', () => {
     expect(Number.parseFloat(ink.paths.get('dot')!.slice(1))).toBeCloseTo(xOf(plot, end), -0.5);
   });
 
+  it('draws no check mark for a container that finishes and is restarted', async () => {
+    const lab = new TimeLab('Pod/default/ubuntu');
+    await lab.take({ run: 'kubectl run ubuntu --image=ubuntu:24.04' }, { wait: 40 });
+    const [row] = layOut({ ...inputs.deploy, ...lab.view() }).panels[0]!.rows;
+    expect(row!.row.moments!.length).toBeGreaterThan(2);
+    expect(row!.ink.paths.has('pass')).toBe(false);
+    expect(row!.ink.paths.has('stuck')).toBe(true);
+  });
+
+  it('draws the connection of requests only if they share it', () => {
+    const connected = (name: Name) => rowsOf(name).filter(({ ink }) => ink.paths.has('connection'));
+    expect(connected('deploy')).toEqual([]);
+    expect(connected('keepAlive')[0]!.ink.labels[0]!.text).toMatch(/share \d+ open connection/);
+  });
+
   it('lets the finished Pods of a Job share rows', () => {
     expect(rowsOf('batch')).toHaveLength(3);
     expect(rowsOf('batch').flatMap(({ row }) => row.moments!.map(({ look }) => look))).toEqual(
@@ -359,7 +374,8 @@ describe('two runs', () => {
       ])
         for (const [medium, width, height, leastType] of ROOMS) {
           const layout = layOutPair(pairOf(names, { medium, size: { width, height } }));
-          expect.soft(faultsOf(layout, leastType), `${names[0]} at ${width} px`).toEqual([]);
+          const least = medium === 'laptop' && height < 600 ? 12 : leastType;
+          expect.soft(faultsOf(layout, least), `${names[0]} at ${width} px`).toEqual([]);
         }
     },
   );
@@ -380,6 +396,17 @@ describe('two runs', () => {
     ).toEqual(numbered.map((_, index) => index + 1));
     for (const { rows } of layOutPair(pairOf(['manyPods', 'deploy'])).panels)
       expect(rows.filter(({ row }) => !row.lane && row.pods.length > 0).length).toBeLessThan(5);
+  });
+
+  it('keep their Pods apart in a low window, with smaller type', () => {
+    const rowCounts = ({ panels }: TimeLayout) => panels.map(({ rows }) => rows.length);
+    const [roomy, low] = [700, 500].map((height) =>
+      layOutPair(pairOf(FIX, { size: { width: 885, height } })),
+    );
+    expect(rowCounts(low!)).toEqual(rowCounts(roomy!));
+    expect(low!.height).toBeLessThanOrEqual(500);
+    expect([roomy!.type >= 14, low!.type < 14]).toEqual([true, true]);
+    expect(faultsOf(low!, 12)).toEqual([]);
   });
 
   it('fit a low slide by leaving out the Pods that say the least', () => {

@@ -110,18 +110,16 @@ function layOutAt(
   inputs: Pair,
   contents: readonly Panel[],
   scale: number,
-  typeMin?: number,
+  type?: number,
 ): TimeLayout {
   const main = mainRun(inputs);
   const { size, medium, explanation } = inputs[main]!;
   const heading = HEAD_HEIGHT[medium] / scale;
   // A run that is still empty gets as much room as the other, so that little moves when it arrives.
   const expected = contents.map((panel, run) => (inputs[run] ? panel : contents[main]!));
-  const measures = measure(
-    expected,
-    { medium, size: { ...size, width: size.width / scale } },
-    typeMin,
-  );
+  // Without any height, the type and the spacing are the smallest.
+  const room = { width: size.width / scale, height: type ? 0 : size.height };
+  const measures = measure(expected, { medium, size: room }, type);
   const [upper = 0, lower = 0] = expected.map((panel) => estimateHeight(panel, measures));
   const hasOneAxis =
     new Set(contents.map(({ actions }) => actions.map(actionText).join())).size < 2;

@@ -163,7 +163,8 @@ export function lifeStretches(life: Life): Stretch[] {
   });
 }
 
-function exitOf(pod: TimePod, { until: at, exit, signals, stop, backOff }: TimeRun): Moment[] {
+function exitOf(pod: TimePod, run: TimeRun, isRestarted: boolean): Moment[] {
+  const { until: at, exit, signals, stop, backOff } = run;
   if (at === undefined || !exit) return [];
   const { code, reason } = exit;
   const moment = (look: Moment['look'], ...labels: string[]) => [{ at, look, labels }];
@@ -177,7 +178,7 @@ function exitOf(pod: TimePod, { until: at, exit, signals, stop, backOff }: TimeR
   if (at >= (pod.deletedAt ?? Infinity)) return moment('exit', say('exit.exits'));
   if (stop) return moment('kill', say('exit.stopped'), say('exit.killed'));
   // A check mark on each exit would make a restart loop look like a series of successes.
-  return code === 0 && !backOff
+  return code === 0 && !backOff && !isRestarted
     ? moment('done', say('exit.completed'))
     : moment('crash', say('exit.code', { code }), `exit ${code}`);
 }
@@ -186,7 +187,7 @@ function exitOf(pod: TimePod, { until: at, exit, signals, stop, backOff }: TimeR
 export function lifeMoments(life: Life): Moment[] {
   const exits = containersOf(life).flatMap(({ runs, role }) =>
     runs
-      .flatMap((run) => exitOf(life.pod, run))
+      .flatMap((run) => exitOf(life.pod, run, role !== 'init' && run !== runs.at(-1)))
       // The regular end of an init container or a sidecar is no event of the whole Pod.
       .filter(
         ({ look }) =>
