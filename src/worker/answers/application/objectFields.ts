@@ -2,7 +2,7 @@ import { hashString } from '../../../engine/sim/hash.ts';
 import type { ObjectFields } from '../../../protocol/application.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Source } from '../../read/Internals.ts';
-import { writtenFields } from '../effects/writtenFields.ts';
+import { writtenFields } from '../../read/writtenFields.ts';
 
 const FIELDS_MAX = 200;
 /** Values that the cluster makes up, which differ between two runs of the same manifest. */

@@ -3,7 +3,7 @@ import type { DeletionCause, Effects, Touched } from '../../../protocol/effects.
 import { isHelmRecord } from './helmReleases.ts';
 import type { ObjectChange } from './ObjectChange.ts';
 import type { Snapshot } from './Snapshot.ts';
-import { writtenFields } from './writtenFields.ts';
+import { writtenFields } from '../../read/writtenFields.ts';
 
 /** The most entries of a list in `Effects`. */
 export const LISTED_MAX = 200;

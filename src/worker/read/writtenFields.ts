@@ -1,7 +1,7 @@
-import type { Taint } from '../../../engine/api/core/node/fields.ts';
-import { isCondition, taintSpec } from '../../../engine/api/helpers/taintSpec.ts';
-import type { WrittenField } from '../../../protocol/effects.ts';
-import type { Stored } from '../../read/ObjectSource.ts';
+import type { Taint } from '../../engine/api/core/node/fields.ts';
+import { isCondition, taintSpec } from '../../engine/api/helpers/taintSpec.ts';
+import type { WrittenField } from '../../protocol/effects.ts';
+import type { Stored } from './ObjectSource.ts';
 
 type Branch = Readonly<Record<string, unknown>>;
 
