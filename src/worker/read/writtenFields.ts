@@ -1,7 +1,7 @@
-import type { Taint } from '../../../engine/api/core/node/fields.ts';
-import { isCondition, taintSpec } from '../../../engine/api/helpers/taintSpec.ts';
-import type { WrittenField } from '../../../protocol/effects.ts';
-import type { Stored } from '../../read/ObjectSource.ts';
+import type { Taint } from '../../engine/api/core/node/fields.ts';
+import { isCondition, taintSpec } from '../../engine/api/helpers/taintSpec.ts';
+import type { WrittenField } from '../../protocol/effects.ts';
+import type { Stored } from './ObjectSource.ts';
 
 type Branch = Readonly<Record<string, unknown>>;
 
@@ -29,7 +29,7 @@ function writable({ metadata, ...rest }: Stored): Branch {
 }
 
 function textOf(value: unknown): string | undefined {
-  const items = value === undefined || value === null ? [] : [value].flat();
+  const items = value === undefined || value === null ? [] : ([value].flat() as readonly string[]);
   return items.length > 0 ? items.join(' ') : undefined;
 }
 
@@ -37,7 +37,7 @@ function textOf(value: unknown): string | undefined {
 function itemsOf(list: unknown): Branch {
   const items = Array.isArray(list) ? (list as readonly Branch[]) : [];
   const names = new Set(items.map((item) => item?.['name']));
-  if (names.size < items.length || names.has(undefined)) return { ...items } as unknown as Branch;
+  if (names.size < items.length || names.has(undefined)) return Object.fromEntries(items.entries());
   return Object.fromEntries(items.map(({ name, ...item }) => [name, item]));
 }
 
@@ -49,7 +49,11 @@ function nameOf([key = '', parent = '', list]: readonly string[]): string {
 }
 
 /** Returns the fields in which two versions of an object differ, without status and bookkeeping. */
-export function writtenFields(old: Stored, object: Stored): readonly WrittenField[] {
+export function writtenFields(
+  old: Stored,
+  object: Stored,
+  most = FIELDS_MAX,
+): readonly WrittenField[] {
   const fields: WrittenField[] = [];
   const show = (text: string | undefined, path: string): string | undefined =>
     text !== undefined &&
@@ -59,7 +63,7 @@ export function writtenFields(old: Stored, object: Stored): readonly WrittenFiel
       : text?.slice(0, VALUE_MAX);
   /** `keys` leads from the field up to the object. */
   const visit = (a: unknown, b: unknown, path: string, keys: readonly string[]): void => {
-    if (a === b || fields.length >= FIELDS_MAX || BOOKKEEPING.test(path)) return;
+    if (a === b || fields.length >= most || BOOKKEEPING.test(path)) return;
     const isList = Array.isArray(a) || Array.isArray(b);
     if ([a, b].flat().some(isBranch)) {
       const [was = {}, is = {}] = [a, b].map((v) => (isList ? itemsOf(v) : isBranch(v) ? v : {}));
