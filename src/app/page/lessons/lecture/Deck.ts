@@ -15,6 +15,8 @@ export interface Deck {
 /** All that is needed to draw a slide. */
 export interface DrawnSlide extends Deck {
   readonly shown: Shown<Moment>;
+  /** The picture takes the room of the output and the YAML. */
+  readonly hidesCards?: boolean;
 }
 
 /** A slide is laid out at this size, and then scaled. */

@@ -41,6 +41,7 @@ interface Props {
 /** The factors by which the type of a text shrinks, until it fits. */
 const SHRINKING = [1, 0.92, 0.84, 0.76, 0.68, 0.6];
 const COMMANDS_MAX = 2;
+const NO_CARDS = [] as const;
 /** The type size of the text below a heading, px, and its line height. */
 const BODY = { wide: 26, upright: 17, line: 1.32 };
 
@@ -125,7 +126,7 @@ interface ViewProps extends DrawnSlide {
   readonly picture?: ReactNode;
 }
 
-function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
+function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: ViewProps) {
   const { t } = useTranslation('lecture');
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { language } = lecture;
@@ -146,7 +147,7 @@ function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
         {picture ?? <ExperimentPicture key={step.id} step={step} files={lecture.files} />}
       </div>
     );
-  const { evidence: cards = [] } = slide;
+  const cards = (!hidesCards && slide.evidence) || NO_CARDS;
   const verbatim = slide.difference
     ? `${t('differs')} ${slide.difference}`
     : verbatimOf(step, slide, shown.slides.length === 1);

@@ -147,9 +147,10 @@ async function photographForPaper(drawn: DrawnSlide, signal: AbortSignal) {
   const hasPicture = step.kind !== 'title' && step.kind !== 'recap';
   const hasCards = Boolean(shown.slides[shown.slide]!.evidence?.length);
   if (!hasPicture || (!hasCards && !fitOnPaper(print).isCramped)) return { element, print };
-  const slides = shown.slides.map((slide) => ({ ...slide, evidence: [] }));
-  const alone = { ...drawn, shown: { ...shown, slides }, size: TALL_SLIDE };
-  return { element, print: await photographCropped(alone, signal) };
+  const tall = await photographCropped({ ...drawn, hidesCards: true, size: TALL_SLIDE }, signal);
+  // With more room, a picture may choose a fuller layout with smaller labels.
+  const printedText = (one: Print): number => one.smallestText * fitOnPaper(one).scale;
+  return { element, print: hasCards || printedText(tall) > printedText(print) ? tall : print };
 }
 
 /** A slide with its photograph. */

@@ -12,9 +12,9 @@ const INDENT = 2;
 /** The type sizes, with how well a class can read each. Those below 20 px are a last resort. */
 const WIDE_TYPE = [
   [28, 1],
-  [24, 0.98],
-  [22, 0.96],
-  [20, 0.93],
+  [24, 0.97],
+  [22, 0.92],
+  [20, 0.84],
   [18, 0.4],
   [16, 0.3],
 ] as const;
