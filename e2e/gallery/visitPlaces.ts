@@ -99,12 +99,14 @@ export async function* visitPlaces(
   await press('PageUp', SLIDE);
   yield* visit('upright slide', 'slide');
 
-  await press('p', '.handout[aria-busy=false]');
-  yield* visit('handout', 'experiment in a handout');
+  if (wanted('handout', 'experiment in a handout').length > 0) {
+    await press('p', '.handout[aria-busy=false]');
+    yield* visit('handout', 'experiment in a handout');
+    await press('Escape', SLIDE);
+  }
 
   const { view = '' } = example.picture as { view?: string };
   if (view && !ONLY_STILL.test(view) && wanted('page', 'phone').length > 0) {
-    await press('Escape', SLIDE);
     await press('Escape', '.lecture-live');
     await page.goto(await page.evaluate(() => window.gallery.link()));
     await page.evaluate(() => window.kubarium.ready);

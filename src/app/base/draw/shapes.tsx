@@ -186,7 +186,8 @@ interface PlateProps {
 }
 
 /** A word on a label with round ends, centred on a point. */
-export function Plate({ at, tone, size = 22, hollow, children }: PlateProps) {
+export function Plate({ at, tone, size: usual = 22, hollow, children }: PlateProps) {
+  const size = Math.max(usual, use(LeastType));
   const rect = rectAround(at, textWidth(children, size) + size * 1.4, size * 1.8);
   const painted = hollow ? { fill: 'panel', tone, width: 2.5 } : { fill: tone };
   return (

@@ -38,7 +38,7 @@ function textSizeOf(part: Element): number {
 
 /** Measures what a slide draws in its picture. The picture of an experiment includes its question and controls. */
 export function measureCrop(slide: Element): Crop {
-  const root = slide.querySelector('.slide-picture, .slide') ?? slide;
+  const root = slide.querySelector('.slide-picture') ?? slide.querySelector('.slide') ?? slide;
   const [origin, limit] = [slide, root].map((part) => part.getBoundingClientRect()) as [
     DOMRect,
     DOMRect,

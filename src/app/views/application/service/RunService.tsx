@@ -39,7 +39,7 @@ export function RunService({
       {...{ access, problems }}
       way={isNarrow ? way : undefined}
       room={box}
-      isOnSlide={size !== 'phone'}
+      isOnSlide={isAlone || size !== 'phone'}
     />
   );
 }

@@ -12,6 +12,8 @@ import './service.css';
 
 const LABELS = { smallestText: 21, labelsGrow: true };
 const NARROW_SCALE_MAX = 1.2;
+/** The room that an upright slide keeps for the callout, px. */
+const CALLOUT_HEIGHT = 100;
 
 /** A narrower room shows one way at a time, px. */
 export const WIDE_FROM = WIDE.width * 0.66;
@@ -33,10 +35,11 @@ export function ServicePicture({ access, problems, room, way, tools, isOnSlide }
   if (way) {
     const scaleMax = isOnSlide ? 1 : NARROW_SCALE_MAX;
     const layout = { ...narrowSize(access, way), ...LABELS, scaleMax };
+    const height = isOnSlide ? room.height - (causeOf(access) ? CALLOUT_HEIGHT : 0) : Infinity;
     return (
       <>
         {callout}
-        <PictureFrame box={{ ...room, height: Infinity }} layouts={[layout]}>
+        <PictureFrame box={{ ...room, height }} layouts={[layout]}>
           <NarrowPicture {...{ access, way }} />
         </PictureFrame>
         {tools}

@@ -75,7 +75,8 @@ function addCluster(plan: Plan, { nodes, footnotes }: Content, t: Say): number {
   plan.label(t('cache.heading'), [CACHE_X, top + 15], { size: 18 });
   plan.label(t('pods'), [WATER.x + WATER.w / 2, top + 15], { size: 18 });
   let y = top + HEADINGS_H;
-  for (const group of nodes) y += addNode(plan, group, y, t) + 3;
+  // The words around a badge are higher than a row.
+  for (const group of nodes) y += addNode(plan, group, y, t) + (group.request?.badge ? 12 : 3);
   for (const node of plan.nodes) addRequest(plan, node);
   for (const text of footnotes)
     y += plan.remark({ text, tone: 'ink-2' }, [(CLUSTER_X + WIDTH) / 2, y], { max: 400 });
