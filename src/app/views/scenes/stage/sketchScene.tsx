@@ -32,7 +32,7 @@ interface Sketch<Kind extends TextNamespace, Facts, B> {
 const TOP = 110;
 const WIDE = rectAt(40, TOP, 1200, 526);
 /** The pictures have room for their small labels up to this size. */
-const LABELS = { smallestText: 21.5, labelsGrow: true };
+const LABELS = { smallestText: 22.2, labelsGrow: true };
 
 /** Returns a scene whose beats are SVG pictures of a fixed size, scaled to their box. */
 export function sketchScene<Kind extends TextNamespace, Facts, B extends SketchBeat>(

@@ -14,7 +14,7 @@ import '../path/pathMotion.css';
 import './legs.css';
 
 /** Larger labels would overlap, in the picture's units. */
-const LEAST_TYPE_MAX = 22;
+const LEAST_TYPE_MAX = 22.2;
 const UPRIGHT = { smallestText: 16.5, scaleMax: 1.2 };
 
 interface Content {

@@ -221,7 +221,7 @@ const layoutOf = (size: PathSize, smallestText: number) => ({
 /** The layouts that each size may use. A slide's picture gives way to the smaller ones. */
 export const LAYOUTS = {
   large: [layoutOf('large', 16)],
-  slide: [layoutOf('slide', 21.5), layoutOf('wide', 14.5), layoutOf('upright', 14.5)],
+  slide: [layoutOf('slide', 22.3), layoutOf('wide', 14.5), layoutOf('upright', 14.5)],
   wide: [layoutOf('wide', 14.5)],
   upright: [layoutOf('upright', 14.5)],
 };
