@@ -67,6 +67,7 @@ interface TextFiles {
   comparison: typeof import('./views/comparison/comparison.en.json');
   overTime: typeof import('./views/application/time/overTime.en.json');
   rollout: typeof import('./views/application/rollout/rollout.en.json');
+  ruleMarks: typeof import('./base/draw/rules/ruleMarks.en.json');
   rules: typeof import('./views/traffic/rules/rules.en.json');
   runPicture: typeof import('./base/picture/runPicture.en.json');
   search: typeof import('./page/frame/search/search.en.json');

@@ -1,0 +1,169 @@
+import { type CSSProperties, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { parseKey } from '../../../../protocol/keys.ts';
+import { Button } from '../../kit/Button.tsx';
+import type { Rect } from '../../kit/geometry.ts';
+import { useEscape } from '../../kit/useEscape.ts';
+import { Outline } from './Outline.tsx';
+import { type Ground, placeRules, type RuleSpot, type RuleWish } from './placeRules.ts';
+import { RuleMark } from './RuleMark.tsx';
+import { type AnchoredRule, COUNT_SIZE, countedTabs, RULE_TEXT, tabSize } from './tabs.ts';
+
+/** A rule with what is drawn in and around it. */
+export interface LaidRule extends AnchoredRule {
+  /** Its refused object is drawn above it, because no card has a slot for that. */
+  readonly hasOutline?: boolean;
+  /** The buttons that it has whenever it is open. */
+  readonly buttons?: ReactNode;
+  readonly showHow?: (() => void) | undefined;
+}
+
+interface Props {
+  readonly rules: readonly LaidRule[];
+  readonly ground: Ground;
+  /** The id of the rule that the user has pressed, or ''. */
+  readonly selected: string;
+  readonly onSelect: (id: string) => void;
+  /** Nothing can be drawn below the picture, so a rule without free room is a tab. */
+  readonly hasNoDock?: boolean;
+  readonly onPlaced?: ((spots: readonly RuleSpot[]) => void) | undefined;
+  readonly children?: ReactNode;
+}
+
+/** The tabs of one frame that are only counted. */
+interface Count extends Pick<AnchoredRule, 'anchor'> {
+  readonly place: string;
+  readonly ids: readonly string[];
+}
+
+type Spots = ReadonlyMap<string, RuleSpot | undefined>;
+
+const keyOf = ({ rule }: AnchoredRule): string => `${rule.id} ${rule.place}`;
+
+function countsOf(rules: readonly LaidRule[], unfolded: string): readonly Count[] {
+  const framed = rules.filter(({ edge, rule }) => edge === 'top' && rule.place !== unfolded);
+  return [...Map.groupBy(framed, ({ rule }) => rule.place)].flatMap(([place, some]) => {
+    const ids = countedTabs(some).map(({ rule }) => rule.id);
+    return ids.length > 0 ? { place, ids, anchor: some[0]!.anchor } : [];
+  });
+}
+
+/** Returns the size of an open rule with its outline, even if it is drawn as a tab now. */
+function openSizeOf(element: HTMLElement): RuleWish['open'] {
+  const wasShut = element.hasAttribute('data-shut');
+  element.toggleAttribute('data-shut', false);
+  const above = element.querySelector<HTMLElement>('.rule-mark')!.offsetTop;
+  const size = { width: element.offsetWidth, height: element.offsetHeight, above };
+  element.toggleAttribute('data-shut', wasShut);
+  return size;
+}
+
+function styleOf(spot: RuleSpot | undefined): CSSProperties {
+  if (!spot) return { visibility: 'hidden' };
+  const { box, beak } = spot;
+  return { left: box.x, top: box.y, '--beak': beak && `${beak.y}px` } as CSSProperties;
+}
+
+interface ItemProps extends Pick<Props, 'selected' | 'onSelect' | 'hasNoDock'> {
+  readonly laid: LaidRule;
+  readonly spot: RuleSpot | undefined;
+}
+
+function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
+  const { t } = useTranslation('ruleMarks');
+  const { rule, isOpen, hasOutline, buttons, showHow } = laid;
+  const isSelected = rule.id === selected;
+  const how = isSelected && showHow;
+  const isShut = hasNoDock && spot?.isDocked;
+  // Away from its edge, a rule has to name it.
+  const isDocked = spot?.isDocked && !isShut;
+  const title = isDocked ? `${parseKey(rule.place).name} · ${rule.title}` : rule.title;
+  return (
+    <div
+      className="rule-spot"
+      style={styleOf(spot)}
+      data-beak={spot?.beak?.side}
+      data-shut={isShut ? '' : undefined}
+      data-docked={isDocked || undefined}
+      data-place={rule.place}
+    >
+      {isOpen && hasOutline && rule.absent && (
+        <Outline object={rule.absent} isRefused>
+          {t('notCreated')}
+        </Outline>
+      )}
+      <RuleMark rule={{ ...rule, title }} {...{ isOpen, isSelected }} onPress={() => onSelect(isSelected ? '' : rule.id)}>
+        {isOpen && (buttons || how) && (
+          <div className="rule-buttons" data-no-picture>
+            {buttons}
+            {how && (
+              <Button look="link" data-id="button/rule-how" onClick={how}>
+                {t('showHow')}
+              </Button>
+            )}
+          </div>
+        )}
+      </RuleMark>
+    </div>
+  );
+}
+
+/** Returns the tab that stands for an open rule which has found no room. */
+function shutSpot({ rule, anchor }: AnchoredRule): RuleSpot {
+  const { width, height } = tabSize(rule);
+  const { x, y, w, h } = anchor;
+  const box: Rect = { x: x + (w - width) / 2, y: y + h - height / 2, w: width, h: height };
+  return { box, isDocked: true };
+}
+
+/** Draws rules over a picture, in its pixels. It moves nothing of the picture. */
+export function RuleLayer({ rules, ground, onPlaced, children, ...choice }: Props) {
+  const { t } = useTranslation('ruleMarks');
+  const { selected, onSelect, hasNoDock } = choice;
+  const layer = useRef<HTMLDivElement>(null);
+  const [spots, setSpots] = useState<Spots>(new Map());
+  const [unfolded, unfold] = useState('');
+  const counts = countsOf(rules, unfolded);
+  const isCounted = ({ rule }: LaidRule) => counts.some(({ ids }) => ids.includes(rule.id));
+  const drawn = rules.filter((laid) => laid.isOpen || !isCounted(laid));
+  useEscape(selected !== '' && (() => onSelect('')), 'view');
+  useLayoutEffect(() => {
+    const elements = layer.current!.querySelectorAll<HTMLElement>('.rule-spot[data-place]');
+    const wishes = drawn.map((laid, i): RuleWish => {
+      const { rule, anchor, edge, isOpen } = laid;
+      const open = isOpen && rule.body ? openSizeOf(elements[i]!) : undefined;
+      const hasTab = !open || (rule.brief !== undefined && !isCounted(laid));
+      const tab = hasTab ? tabSize(rule) : undefined;
+      return { anchor, edge, open, tab, insists: rule.id === selected };
+    });
+    const more = counts.map(({ anchor }): RuleWish => ({ anchor, edge: 'top', tab: COUNT_SIZE }));
+    // A count is at the end of its edge.
+    const placed = placeRules([...more, ...wishes], ground).map((spot, i) =>
+      spot?.isDocked && hasNoDock ? shutSpot(drawn[i - more.length]!) : spot,
+    );
+    const keys = [...counts.map(({ place }) => place), ...drawn.map(keyOf)];
+    setSpots(new Map(keys.map((key, i) => [key, placed[i]])));
+    onPlaced?.(placed.flatMap((spot) => spot ?? []));
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the lists follow from these
+  }, [rules, ground, selected, unfolded, hasNoDock, onPlaced]);
+  return (
+    <div ref={layer} className="rule-layer" style={{ fontSize: RULE_TEXT }}>
+      {children}
+      {drawn.map((laid) => (
+        <Item key={keyOf(laid)} laid={laid} spot={spots.get(keyOf(laid))} {...choice} />
+      ))}
+      {counts.map(({ place, ids }) => {
+        const count = ids.filter((id) => !drawn.some(({ rule }) => rule.id === id)).length;
+        return (
+          count > 0 && (
+            <div key={place} className="rule-spot rule-mark" style={styleOf(spots.get(place))}>
+              <Button look="plain" label={t('moreRules', { count })} onClick={() => unfold(place)}>
+                +{count}
+              </Button>
+            </div>
+          )
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,163 @@
+import type { Amount, Named, RulingOf, Shares } from '../../../../protocol/effects.ts';
+import { textWidth } from '../../kit/textWidth.ts';
+import type { Meter, Say } from './DrawnRule.ts';
+import type { Part } from './meterRow.ts';
+import { barScale, CELLS_MAX, meterRow, nameOf, partOf, partsOf, UNIT_WIDTH } from './meterRow.ts';
+
+/** The widest cell that names a Pod, em. */
+const NAMED_WIDTH_MAX = 3.8;
+const SHORTFALL = { hue: 0, look: 'over', texts: [] } as const;
+
+/** Returns an amount with the unit that a manifest leaves out. */
+export function withUnit({ text }: Amount, resource: string): string {
+  return /(?:^|\.)cpu$/.test(resource) ? `${text} CPU` : text;
+}
+
+/** Returns whether a quota's resource is a number of Pods. */
+export const countsPods = (resource: string): boolean => /^(?:count\/)?pods$/.test(resource);
+
+interface QuotaUse extends Shares {
+  readonly resource: string;
+  readonly hard: Amount;
+}
+
+/** Returns the meter of a quota, with the objects that it has refused. */
+export function quotaMeter(
+  { resource, hard, total, users }: QuotaUse,
+  refused: (Named & { readonly count: number; readonly asked: Amount }) | undefined,
+  t: Say,
+): Meter {
+  const count = refused?.count ?? 0;
+  const asked = count * (refused?.asked.value ?? 0);
+  const end = Math.max(hard.value, total.value + asked);
+  const isCounted = !/cpu|memory|storage/.test(resource) && end <= CELLS_MAX;
+  const isJoined = users.length + count > CELLS_MAX || (!isCounted && countsPods(resource));
+  const asking = refused
+    ? isJoined
+      ? [partOf(refused, asked, 'asked')]
+      : Array.from({ length: count }, () =>
+          partOf(refused, refused.asked.value, 'asked', refused.asked.text),
+        )
+    : [];
+  const parts = [...partsOf(users, isJoined), ...asking];
+  const listed = users.reduce((sum, { amount }) => sum + amount.value, 0);
+  const unlisted: Part = { amount: total.value - listed, hue: 0, look: 'taken', texts: [] };
+  const scale = isCounted ? UNIT_WIDTH : barScale(hard.value, end);
+  return {
+    is: 'meter',
+    flag: t('atMost', { amount: withUnit(hard, resource) }),
+    allows: 'less',
+    rows: [meterRow(unlisted.amount > 0 ? [unlisted, ...parts] : parts, hard.value, scale)],
+    total: countsPods(resource)
+      ? t('quota.podsExist', { count: total.value })
+      : t('quota.taken', { amount: withUnit(total, resource) }),
+    ...(refused && { lack: t('quota.refused', { count }) }),
+  };
+}
+
+/** Returns the meter of one value against the bound of a LimitRange. */
+export function boundMeter(
+  { required, subject }: RulingOf<'limitBound'>,
+  amount: Amount,
+  beyond: Amount,
+  t: Say,
+): Meter {
+  const isRatio = required.bound === 'ratio';
+  const say = (one: Amount) => (isRatio ? `${one.text}×` : withUnit(one, required.resource));
+  const wall = required.amount.value;
+  const own = partOf(subject, amount.value, 'asked', say(amount));
+  const isLeast = required.bound === 'min';
+  const parts = isLeast ? [own, { ...SHORTFALL, amount: beyond.value }] : [own];
+  const row = meterRow(parts, wall, barScale(wall, amount.value));
+  return {
+    is: 'meter',
+    flag: t(isLeast ? 'atLeast' : 'atMost', { amount: say(required.amount) }),
+    allows: isLeast ? 'more' : 'less',
+    rows: [row],
+    ...(row.before[0]?.text !== own.texts[0] && { total: `${nameOf(subject)}: ${say(amount)}` }),
+    lack: t(isLeast ? 'short' : 'tooMuch', { amount: say(beyond) }),
+  };
+}
+
+interface Readiness {
+  readonly required: number;
+  readonly ready: number;
+  readonly pods: readonly Named[];
+}
+
+/** Returns the meter of a disruption budget. `evicted` is the key of the Pod that was to go. */
+export function budgetMeter(
+  { required, ready, pods }: Readiness,
+  evicted: string | undefined,
+  t: Say,
+): Meter {
+  const end = Math.max(required, ready);
+  const isCounted = end <= CELLS_MAX && pods.length === ready;
+  const widest = Math.max(0, ...pods.map((pod) => textWidth(nameOf(pod), 1) + 1));
+  const unit = end <= CELLS_MAX / 2 && widest <= NAMED_WIDTH_MAX ? NAMED_WIDTH_MAX : UNIT_WIDTH;
+  const rowOf = (label: string, some: readonly Named[], count: number) => {
+    const missing = Math.max(0, required - count);
+    const whole = some[0] && { ...partOf(some[0], count, 'taken'), texts: [String(count)] };
+    const parts: readonly Part[] = isCounted
+      ? [
+          ...some.map((pod) => partOf(pod, 1, 'taken')),
+          ...Array.from({ length: missing }, () => ({ ...SHORTFALL, amount: 1 })),
+        ]
+      : [...(whole ? [whole] : []), { ...SHORTFALL, amount: missing }];
+    const row = meterRow(parts, required, isCounted ? unit : barScale(required, end));
+    return { label, ...row, ...(missing > 0 && { lack: t('budget.short', { count: missing }) }) };
+  };
+  const staying = pods.filter(({ key }) => key !== evicted);
+  const after = ready - (pods.length - staying.length);
+  return {
+    is: 'meter',
+    flag: t('budget.atLeast', { count: required }),
+    allows: 'more',
+    rows: [
+      rowOf(t('budget.now'), pods, ready),
+      ...(evicted === undefined ? [] : [rowOf(t('budget.ifEvicted'), staying, after)]),
+    ],
+  };
+}
+
+/** Returns the meter of a node's requests and of its usage, which share one scale. */
+export function roomMeter(
+  { required: { resource, asked }, subject }: RulingOf<'room'>,
+  { allocatable, requested, short, used }: RulingOf<'room'>['found']['nodes'][number],
+  t: Say,
+): Meter {
+  const wall = allocatable.value;
+  const scale = barScale(wall, requested.total.value + asked.value);
+  const own = partOf({ ...subject, key: subject.workload }, asked.value, 'asked', asked.text);
+  const parts = [...partsOf(requested.users, true), own];
+  const usage: Part[] = used ? [{ amount: used.value, hue: 0, look: 'usage', texts: [] }] : [];
+  return {
+    is: 'meter',
+    flag: withUnit(allocatable, resource),
+    allows: 'less',
+    rows: [
+      { label: t('room.requested'), ...meterRow(parts, wall, scale) },
+      ...(used ? [{ label: t('room.used'), ...meterRow(usage, wall, scale) }] : []),
+    ],
+    ...(used && { total: withUnit(used, resource) }),
+    lack: t('short', { amount: withUnit(short, resource) }),
+  };
+}
+
+/** Returns the meter of a container that was killed: its usage had reached the wall. */
+export function memoryMeter({ required, found, subject }: RulingOf<'memoryLimit'>, t: Say): Meter {
+  const wall = required.limit.value;
+  const scale = barScale(wall, wall);
+  const { request } = found;
+  const requested = request && { ...partOf(subject, request.value, 'taken'), texts: [request.text] };
+  const usage: Part = { amount: wall, hue: 0, look: 'usage', texts: [] };
+  return {
+    is: 'meter',
+    flag: t('atMost', { amount: required.limit.text }),
+    allows: 'less',
+    rows: [
+      ...(requested ? [{ label: t('room.requested'), ...meterRow([requested], wall, scale) }] : []),
+      { label: t('room.used'), ...meterRow([usage], wall, scale), lack: 'OOMKilled' },
+    ],
+  };
+}

@@ -1,0 +1,163 @@
+import { boundsOf, clamp, overlaps, type Rect, rectAt, type Size } from '../../kit/geometry.ts';
+
+/** Where a rule lies on what it governs: across its upper or lower edge, in its lower part, or next to it. */
+export type Edge = 'top' | 'bottom' | 'inside' | 'side';
+
+/** A rule that is to be placed. */
+export interface RuleWish {
+  readonly anchor: Rect;
+  readonly edge: Edge;
+  /** The size of its quiet tab. The tab's place is kept while the rule is open. */
+  readonly tab: Size | undefined;
+  /** Its size if it is open, of which `above` is the outline of a refused object. */
+  readonly open?: (Size & { readonly above: number }) | undefined;
+  /** Without free room it covers the drawing, because the user has asked for it. */
+  readonly insists?: boolean;
+}
+
+export interface RuleSpot {
+  readonly box: Rect;
+  /** It points to an anchor on this side. */
+  readonly beak?: { readonly side: 'left' | 'right'; readonly y: number };
+  /** It has found no free room, and lies below the drawing. */
+  readonly isDocked?: boolean;
+}
+
+/** The drawing that rules are laid over. */
+export interface Ground {
+  readonly area: Rect;
+  /** What an open rule must not cover. A wire has no width or no height. */
+  readonly taken: readonly Rect[];
+  /** The corner of the first rule that is docked. */
+  readonly dock: { readonly x: number; readonly y: number };
+}
+
+/** A rule's distance from corners and neighbours, how far it reaches into a card, and the step of the search, px. */
+const GAP = 8;
+const OVERLAP = 5;
+const STEP = 8;
+/** The part of a tab that is above a frame's edge. */
+const RISE = 11;
+/** A rule shares at least this much with the edge that it lies on. */
+const CONTACT = 28;
+/** Costs in px of distance: a place next to the anchor instead of on its edge, and each covered wire. */
+const COST = { beside: 120, wire: 150 };
+
+type Candidate = RuleSpot & { readonly cost: number };
+
+function steps(from: number, to: number): number[] {
+  const count = Math.max(0, Math.floor((to - from) / STEP) + 1);
+  return Array.from({ length: count }, (_, i) => from + i * STEP);
+}
+
+/** Returns the box in which a rule lies if nothing is in its way. */
+function homeOf({ anchor, edge }: RuleWish, { width, height }: Size, above: number): Rect {
+  const { x, y, w, h } = anchor;
+  if (edge === 'top') return rectAt(x + w - width, y - RISE - above, width, height);
+  if (edge === 'bottom') return rectAt(x + GAP, y + h - OVERLAP, width, height);
+  if (edge === 'inside') return rectAt(x + (w - width) / 2, y + h - height - GAP, width, height);
+  return rectAt(x + w + GAP, y + (h - height) / 2, width, height);
+}
+
+function besides({ x, y, w, h }: Rect, { width, height }: Size, cost: number): Candidate[] {
+  const middle = y + (h - height) / 2;
+  return [middle, ...steps(y + CONTACT - height, y + h - CONTACT / 2)].flatMap((top) =>
+    (['left', 'right'] as const).map((side) => ({
+      box: rectAt(side === 'left' ? x + w + GAP : x - GAP - width, top, width, height),
+      beak: { side, y: clamp(y + h / 2 - top, GAP + 2, height - GAP - 2) },
+      cost: cost + Math.abs(top - middle),
+    })),
+  );
+}
+
+function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
+  const { anchor, edge } = wish;
+  const size = { width: home.w, height: home.h };
+  if (edge === 'side') return besides(anchor, size, 0);
+  const xs =
+    edge === 'top'
+      ? steps(anchor.x, area.x + area.w - home.w)
+      : steps(anchor.x + CONTACT - home.w, anchor.x + anchor.w - CONTACT);
+  const ys = edge === 'inside' ? steps(anchor.y, anchor.y + anchor.h - OVERLAP) : [];
+  const onEdge = [home.x, ...xs].flatMap((x) =>
+    [home.y, ...ys].map((y) => ({
+      box: { ...home, x, y },
+      cost: Math.abs(x - home.x) * (edge === 'inside' ? 4 : 1) + Math.abs(y - home.y),
+    })),
+  );
+  return edge === 'top' ? onEdge : [...onEdge, ...besides(anchor, size, COST.beside)];
+}
+
+const isWire = ({ w, h }: Rect): boolean => w === 0 || h === 0;
+
+const contains = (outer: Rect, { x, y, w, h }: Rect): boolean =>
+  x >= outer.x && y >= outer.y && x + w <= outer.x + outer.w && y + h <= outer.y + outer.h;
+
+function keptIn(area: Rect, box: Rect): Rect {
+  const x = clamp(box.x, area.x, area.x + area.w - box.w);
+  return { ...box, x, y: clamp(box.y, area.y, area.y + area.h - box.h) };
+}
+
+function freeSpot(wish: RuleWish, home: Rect, { area, taken }: Ground): RuleSpot | undefined {
+  const all = candidatesOf(wish, home, area).filter(({ box }) => contains(area, box));
+  if (all.length === 0) return undefined;
+  const reach = boundsOf(all.map(({ box }) => box));
+  const near = taken.filter((box) => overlaps(box, reach, 2) && !contains(box, wish.anchor));
+  let best: Candidate | undefined;
+  for (const one of all.toSorted((a, b) => a.cost - b.cost)) {
+    if (best && one.cost >= best.cost) break;
+    const covered = near.filter((box) => overlaps(box, one.box, 2));
+    const cost = one.cost + covered.length * COST.wire;
+    if (covered.every(isWire) && cost < (best?.cost ?? Infinity)) best = { ...one, cost };
+  }
+  return best && { box: best.box, ...(best.beak && { beak: best.beak }) };
+}
+
+/** Returns the tabs' boxes. Those of one edge stand side by side, and continue in a further row. */
+function placeTabs(wishes: readonly RuleWish[], { area }: Ground): (Rect | undefined)[] {
+  const boxes: (Rect | undefined)[] = [];
+  for (const wish of wishes) {
+    const { tab, anchor, edge } = wish;
+    const home = tab && homeOf(wish, tab, 0);
+    const last = boxes.findLast((box, i) => box && wishes[i]!.anchor === anchor);
+    if (!home || !last) {
+      boxes.push(home && { ...home, x: keptIn(area, home).x });
+      continue;
+    }
+    const x = edge === 'top' ? last.x - GAP - home.w : last.x + last.w + GAP;
+    const fits = x >= anchor.x && x + home.w <= anchor.x + anchor.w;
+    boxes.push(fits ? { ...home, x, y: last.y } : { ...home, y: last.y + last.h + 2 });
+  }
+  return boxes;
+}
+
+/** Places tabs on their edges, and open rules in the nearest free room. No tab moves when a rule opens. */
+export function placeRules(
+  wishes: readonly RuleWish[],
+  ground: Ground,
+): readonly (RuleSpot | undefined)[] {
+  const { area } = ground;
+  const tabs = placeTabs(wishes, ground);
+  const opened: Rect[] = [];
+  let dock = { ...ground.dock, next: ground.dock.y };
+  return wishes.map((wish, i) => {
+    const { open, edge, insists } = wish;
+    const tab = tabs[i];
+    if (!open) return tab && { box: tab };
+    const wished = homeOf(wish, open, open.above);
+    const x = tab && edge === 'top' ? tab.x + tab.w - open.width : wished.x;
+    const home = { ...wished, x, y: Math.max(wished.y, area.y) };
+    const others = tabs.flatMap((box, n) => (n !== i && box) || []);
+    const free = freeSpot(wish, home, { ...ground, taken: [...ground.taken, ...others, ...opened] });
+    const spot = free ?? (insists ? { box: keptIn(area, home) } : undefined);
+    if (spot) {
+      opened.push(spot.box);
+      return spot;
+    }
+    if (dock.x > ground.dock.x && dock.x + open.width > area.x + area.w)
+      dock = { x: ground.dock.x, y: dock.next, next: dock.next };
+    const box = rectAt(dock.x, dock.y, open.width, open.height);
+    dock = { x: box.x + box.w + GAP, y: box.y, next: Math.max(dock.next, box.y + box.h + GAP) };
+    return { box, isDocked: true };
+  });
+}

@@ -1,0 +1,19 @@
+import type { Ruling } from '../../../protocol/effects.ts';
+import { parseKey } from '../../../protocol/keys.ts';
+import { readCluster } from '../stores/clusterStore.ts';
+import { director } from '../stores/Director.ts';
+import { handedIn } from './handedIn.ts';
+
+/** Returns the function that opens the scene of a decision, if there is one that can be replayed. */
+export function showHow({ rule, subject, action }: Ruling): (() => void) | undefined {
+  const { past, large } = readCluster();
+  if (!past || large) return undefined;
+  if (subject.attempt === 'schedule') {
+    const key = parseKey(subject.key).fullName;
+    return () => director.scenes.open(() => handedIn().loadScheduling({ key }));
+  }
+  if (subject.attempt === 'run' || subject.attempt === 'request' || rule === 'selector')
+    return undefined;
+  return () =>
+    director.scenes.open(() => handedIn().recallScene('gates', action ? { at: action } : {}));
+}

@@ -1,0 +1,127 @@
+import type { RuleName, Ruling, StandingRule } from '../../../../protocol/effects.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
+import type { DrawnRule, Say } from '../../../base/draw/rules/DrawnRule.ts';
+import { drawRuling } from '../../../base/draw/rules/drawRuling.ts';
+import { drawStanding } from '../../../base/draw/rules/drawStanding.ts';
+import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleRoom } from '../diagram/layout/Drawing.ts';
+
+/** The rules of nodes are drawn on the map. */
+const ON_MAP: ReadonlySet<RuleName> = new Set([
+  'priority',
+  'nodeSelector',
+  'taint',
+  'room',
+  'memoryLimit',
+]);
+
+/** A rule of the diagram, with its decision and with the problem that it has caused. */
+export interface DiagramRule {
+  readonly rule: DrawnRule;
+  readonly isOpen: boolean;
+  readonly ruling?: Ruling | undefined;
+  readonly problem?: Finding | undefined;
+}
+
+/** What the user has chosen, and which places the drawing has. */
+interface Choice {
+  /** The id of a rule, or ''. */
+  readonly selected: string;
+  /** The problem that the user went to. */
+  readonly visited?: Finding | undefined;
+  readonly isDrawn: (key: string) => boolean;
+}
+
+/** Returns the decisions that the diagram draws, those of the last action first. */
+export function rulingsOf({ effects, blocking }: RuleFacts): readonly Ruling[] {
+  return [...(effects?.rulings ?? []), ...blocking].filter(
+    ({ rule, subject }) => !ON_MAP.has(rule) && subject.attempt !== 'schedule',
+  );
+}
+
+/** Returns whether a decision has refused the Pods of a controller, which have a slot in its card. */
+export function refusesPods({ outcome, subject }: Ruling, facts: RuleFacts): boolean {
+  if (outcome !== 'refused' || subject.attempt !== 'create') return false;
+  return facts.blocking.some((other) => other.subject.key === subject.key);
+}
+
+/** Returns the room that the layout has to keep for rules. */
+export function ruleRoomOf(facts: RuleFacts): RuleRoom {
+  const rulings = rulingsOf(facts);
+  const places = [...facts.standing, ...rulings].map(({ place }) => parseKey(place));
+  const framed = places.flatMap(({ kind, name }) => (kind === 'Namespace' ? name : []));
+  const refused = rulings.flatMap((one) => (refusesPods(one, facts) ? one.subject.workload : []));
+  return { framed: [...new Set(framed)].sort(), refused: [...new Set(refused)].sort() };
+}
+
+/** Returns whether a problem says what a decision shows. */
+export function isCausedBy({ id, at, object }: Finding, ruling: Ruling): boolean {
+  const { rule, outcome, subject, source, place } = ruling;
+  if (outcome !== 'refused') return false;
+  if (rule === 'budget') return id === 'budget-blocks-drain' && object === source;
+  if (rule === 'path') return id === 'ingress-no-rule' && at === place;
+  // The sentence of a problem says more than a bare message.
+  if (rule === 'other') return false;
+  return (id === 'quota-exceeded' || id === 'pods-refused') && at === subject.workload;
+}
+
+type Release = Extract<StandingRule, { rule: 'helm' }>;
+
+/** Returns the tab of a release, and if it is selected or changed, one for each further member. */
+function releaseTabs(release: Release, { effects }: RuleFacts, choice: Choice, t: Say) {
+  const own = drawStanding(release, effects?.release, t);
+  const members = release.members.filter(choice.isDrawn);
+  if (!own.change && own.id !== choice.selected)
+    return members.slice(0, 1).map((place) => ({ ...own, place }));
+  const touched = [...(effects?.created ?? []), ...(effects?.written ?? [])].map(({ key }) => key);
+  return members.map((place, i): DrawnRule => {
+    if (i === 0) return { ...own, place };
+    const isSame = own.change && !touched.includes(place);
+    const brief = isSame ? `${own.title} · ${t('helm.unchanged')}` : own.title;
+    const spoken = `${brief}, ${parseKey(place).name}`;
+    return { id: own.id, place, title: own.title, brief, spoken };
+  });
+}
+
+/**
+ * Returns the diagram's rules. One of them is open: the selected one, or else the last action's, or else
+ * that of the first problem.
+ */
+export function diagramRules(
+  facts: RuleFacts,
+  problems: readonly Finding[],
+  choice: Choice,
+  t: Say,
+): readonly DiagramRule[] {
+  const decided = rulingsOf(facts)
+    .filter(({ place }) => choice.isDrawn(place))
+    // A controller's refusal without a rule of its own has a problem, which explains it.
+    .filter((ruling) => ruling.rule !== 'other' || !refusesPods(ruling, facts))
+    .map((ruling) => ({
+      ruling,
+      rule: drawRuling(ruling, t)[0]!,
+      problem: problems.find((problem) => isCausedBy(problem, ruling)),
+    }));
+  const first =
+    decided.find(({ problem }) => problem && problem === choice.visited) ??
+    decided.find(({ ruling }) => facts.effects?.rulings.includes(ruling)) ??
+    problems.flatMap((one) => decided.filter(({ problem }) => problem === one))[0] ??
+    decided[0];
+  const ranked = first ? [first, ...decided] : [];
+  const standing = facts.standing.flatMap((rule) =>
+    rule.rule === 'helm'
+      ? releaseTabs(rule, facts, choice, t)
+      : choice.isDrawn(rule.place)
+        ? drawStanding(rule, undefined, t)
+        : [],
+  );
+  const tabs = standing.map((tab): Omit<DiagramRule, 'isOpen'> => {
+    const made = ranked.find(({ rule }) => rule.id === tab.id);
+    return made ? { ...made, rule: { ...made.rule, brief: tab.brief } } : { rule: tab };
+  });
+  const all = first && !standing.some(({ id }) => id === first.rule.id) ? [...tabs, first] : tabs;
+  const chosen = all.find(({ rule }) => rule.id === choice.selected && rule.body);
+  const open = (chosen ?? first)?.rule.id;
+  return all.map((one) => ({ ...one, isOpen: one.rule.id === open }));
+}
