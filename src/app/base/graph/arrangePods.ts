@@ -6,6 +6,9 @@ import type { PodRow } from '../../../protocol/rows.ts';
  */
 export type PodSize = 'card' | 'row' | 'slim' | 'half' | 'chip';
 
+/** What the arrangement reads of a Pod. */
+export type ArrangedPod = Pick<PodRow, 'uid' | 'namespace' | 'name' | 'class'>;
+
 /** A Pod's size in the water. */
 export interface PodSlot {
   readonly uid: string;
@@ -60,17 +63,17 @@ const SIZES: readonly (readonly [well: PodSize, troubled: PodSize])[] = [
 ];
 
 /** Returns whether a Pod has failed or waits for something. */
-export function isTroubled(p: PodRow): boolean {
+export function isTroubled(p: ArrangedPod): boolean {
   return p.class === 'failed' || p.class === 'waiting';
 }
 
-function rank(p: PodRow, tank: Tank): number {
+function rank(p: ArrangedPod, tank: Tank): number {
   if (isTroubled(p)) return p.class === 'failed' ? 0 : 1;
   if (tank.isSystem(p.namespace)) return 4;
   return p.class === 'finished' ? 3 : 2;
 }
 
-function slotOf(p: PodRow, wanted: PodSize, tank: Tank): PodSlot {
+function slotOf(p: ArrangedPod, wanted: PodSize, tank: Tank): PodSlot {
   const { uid } = p;
   const quiet = p.class === 'good' && !tank.lost;
   const yields = quiet && tank.isSystem(p.namespace) && (wanted === 'card' || wanted === 'row');
@@ -95,7 +98,7 @@ function countFitting(slots: readonly PodSlot[], tank: Tank): number {
 }
 
 /** Draws as many Pods as chips as fit, the selected one first. */
-function someAsChips(sorted: readonly PodRow[], tank: Tank): Arrangement {
+function someAsChips(sorted: readonly ArrangedPod[], tank: Tank): Arrangement {
   const first = sorted.toSorted((a, b) => +(b.uid === tank.selected) - +(a.uid === tank.selected));
   const slots = first.map((p) => slotOf(p, 'chip', tank));
   // The count of the others takes the last place.
@@ -104,7 +107,7 @@ function someAsChips(sorted: readonly PodRow[], tank: Tank): Arrangement {
 }
 
 /** Returns the roomiest arrangement in which all Pods fit: trouble first, then workload by workload. */
-export function arrangePods(pods: readonly PodRow[], tank: Tank): Arrangement {
+export function arrangePods(pods: readonly ArrangedPod[], tank: Tank): Arrangement {
   const sorted = pods.toSorted(
     (a, b) =>
       rank(a, tank) - rank(b, tank) ||

@@ -24,6 +24,7 @@ import { usePodName } from './usePodName.ts';
 import { WaitMark } from './WaitMark.tsx';
 import { WaitingStatus } from './WaitText.tsx';
 import { MapButton } from './MapButton.tsx';
+import { usePodMarks } from './rules/podMarks.ts';
 
 /** For each size: the width that chip, mark and gaps take, and that of an average character, px. */
 const PRINT = {
@@ -126,6 +127,7 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
   const until = pod?.wait?.until ?? 0;
   const over = useTime((s) => until <= s.now);
   const podName = usePodName();
+  const noteIn = usePodMarks((s) => row && s.notes.get(`Pod/${row.namespace}/${row.name}`));
   const item = useRef<HTMLLIElement>(null);
   useChangePulse(item, `${pod?.class} ${pod?.status}`);
   if (!pod) return null;
@@ -134,6 +136,8 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
   const wait = lost || over || pod.class === 'good' ? null : pod.wait;
   const system = isSystem(namespace);
   const isTagged = version !== '' && size !== 'chip' && w >= WORD_W;
+  const room = isTagged ? w - VERSION_W : w;
+  const marks = noteIn?.(room, isTagged);
   // The cluster's own Pods take none of the workloads' hues.
   const chip = system
     ? { letter: name.charAt(0).toUpperCase(), hue: 0 }
@@ -155,7 +159,7 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
       data-size={size}
       data-version={version || undefined}
       data-probe={t('probe')}
-      aria-label={podName(pod)}
+      aria-label={marks ? `${podName(pod)}, ${marks.spoken}` : podName(pod)}
       onPointerEnter={() => hover(uid)}
       onPointerLeave={() => hover('')}
     >
@@ -180,8 +184,9 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
           <WorkloadChip letter={chip.letter} hue={chip.hue} />
         )}
         {size !== 'chip' && (
-          <PodText {...{ pod, size, h, lost, wait }} w={isTagged ? w - VERSION_W : w} />
+          <PodText {...{ pod, size, h, lost, wait }} w={room - (marks?.width ?? 0)} />
         )}
+        {marks?.content}
         {isTagged && <span className="version">{t(`version.${version}`)}</span>}
         {wait ? (
           <WaitMark wait={wait} mark={mark} calm={pod.class === 'finished'} />

@@ -4,7 +4,7 @@ import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { lookOf } from '../../base/draw/things.ts';
-import type { Arrangement, Tank } from '../../base/graph/arrangePods.ts';
+import type { ArrangedPod, Arrangement, Tank } from '../../base/graph/arrangePods.ts';
 import { arrangePods } from '../../base/graph/arrangePods.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
@@ -17,6 +17,7 @@ import { useGone } from './useGone.ts';
 import { usePods } from './usePods.ts';
 import { wavesIn } from './Water.tsx';
 import { MapButton } from './MapButton.tsx';
+import { usePodMarks } from './rules/podMarks.ts';
 import { SubjectPods } from './SubjectPods.ts';
 
 const FOLDED_PX = 22;
@@ -28,22 +29,23 @@ function isRoomy({ slots }: Arrangement): boolean {
 }
 
 /** Arranges all Pods, or folds the healthy system Pods where they would crowd the user's. */
-function withSystemPods(pods: readonly PodRow[], tank: Tank) {
-  const all = arrangePods(pods, tank);
+function withSystemPods(pods: readonly PodRow[], outlines: readonly ArrangedPod[], tank: Tank) {
+  const all = arrangePods([...pods, ...outlines], tank);
   const own = pods.filter((p) => isAlwaysShown(p) || p.uid === tank.selected);
   if (isRoomy(all) || own.length === pods.length) return { ...all, folded: 0 };
-  const rest = arrangePods(own, { ...tank, h: tank.h - FOLDED_PX });
-  const fits = own.length === 0 || isRoomy(rest);
+  const kept = [...own, ...outlines];
+  const rest = arrangePods(kept, { ...tank, h: tank.h - FOLDED_PX });
+  const fits = kept.length === 0 || isRoomy(rest);
   return fits
     ? { ...rest, folded: pods.length - own.length }
-    : { ...arrangePods(own, tank), folded: 0 };
+    : { ...arrangePods(kept, tank), folded: 0 };
 }
 
 /** Arranges only a slide's own Pods, if all together would lose their names. */
-function withOthersFolded(pods: readonly PodRow[], tank: Tank, isOwn: (pod: PodRow) => boolean) {
-  const all = arrangePods(pods, tank);
+function withOthersFolded(pods: readonly PodRow[], outlines: readonly ArrangedPod[], tank: Tank, isOwn: (pod: PodRow) => boolean) {
+  const all = arrangePods([...pods, ...outlines], tank);
   const own = pods.filter(isOwn);
-  const rest = arrangePods(own, { ...tank, h: tank.h - FOLDED_PX });
+  const rest = arrangePods([...own, ...outlines], { ...tank, h: tank.h - FOLDED_PX });
   const helps = all.slots.some(({ size }) => size === 'chip') && rest.more === 0;
   return helps && own.length < pods.length
     ? { ...rest, folded: pods.length - own.length }
@@ -74,15 +76,21 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
       guestsOnly ? isGuest(p) : details || isAlwaysShown(p) || p.uid === selected;
     return all.filter((p) => isShown(p) && (namespace === '' || p.namespace === namespace));
   }, [all, guestsOnly, details, selected, namespace]);
+  const deleted = usePodMarks((s) => s.outlines.get(node));
+  // A Pod that is still terminating has its own tile.
+  const outlines = useMemo(
+    () => deleted?.filter(({ uid }) => !all.some((p) => p.uid === uid)) ?? [],
+    [deleted, all],
+  );
   const { slots, more, folded, waves, margin } = useMemo(() => {
     const arrange = (top: number, edge: number) => {
       const tank = { w: water.w - 2 * edge, h: water.h - top - 2 * edge, selected, lost, isSystem };
       if (isSubject)
-        return { ...withOthersFolded(pods, tank, isSubject), waves: top, margin: edge };
+        return { ...withOthersFolded(pods, outlines, tank, isSubject), waves: top, margin: edge };
       const folds = !system && namespace === '';
       const arranged = folds
-        ? withSystemPods(pods, tank)
-        : { ...arrangePods(pods, tank), folded: 0 };
+        ? withSystemPods(pods, outlines, tank)
+        : { ...arrangePods([...pods, ...outlines], tank), folded: 0 };
       return { ...arranged, waves: top, margin: edge };
     };
     if (isSubject) return arrange(0, 1);
@@ -92,7 +100,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
     );
     // Pods cover the waves before they lose their names.
     return submerged.slots.some(({ size }) => size === 'chip') ? arrange(0, 1) : submerged;
-  }, [pods, water, selected, lost, system, namespace, isSubject]);
+  }, [pods, outlines, water, selected, lost, system, namespace, isSubject]);
   const gone = useGone(slots);
   const single = slots.length + gone.length === 1 && folded === 0;
   const moored = volume && isRoomy({ slots, more }) && userOf(volume, pods)?.uid;
@@ -106,9 +114,12 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
       }}
       aria-label={t('podsOf', { node })}
     >
-      {ordered.map((slot) => (
-        <PodItem key={slot.uid} {...slot} lost={lost} />
-      ))}
+      {ordered.map(
+        (slot) =>
+          outlines.find(({ uid }) => uid === slot.uid)?.draw(slot) ?? (
+            <PodItem key={slot.uid} {...slot} lost={lost} />
+          ),
+      )}
       {more > 0 && (
         <li className="more" title={t('morePods', { count: more })}>
           +{more}

@@ -97,12 +97,14 @@ interface CalloutsProps {
   readonly height: number;
   /** The room at the right of the drawing for callouts that find none inside it. */
   readonly spareWidth?: number;
+  /** A problem that an open rule shows instead. */
+  readonly replaced?: Finding | undefined;
   /** Gets the boxes of the open callouts whenever they have been placed. */
   readonly onPlaced?: ((boxes: readonly Rect[]) => void) | undefined;
 }
 
 /** Renders the problems over the diagram: the first as callouts in free room, the rest as octagons. */
-export function Callouts({ places, height, spareWidth = 0, onPlaced }: CalloutsProps) {
+export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }: CalloutsProps) {
   const worded = useWorded();
   const problems = useProblems();
   const namespaces = useApplication((s) => s.facts?.namespaces);
@@ -113,10 +115,10 @@ export function Callouts({ places, height, spareWidth = 0, onPlaced }: CalloutsP
   const all = useMemo(
     () =>
       problems.flatMap((problem, i): readonly Anchored[] => {
-        const target = targetOf(problem, places, namespaces);
+        const target = problem !== replaced && targetOf(problem, places, namespaces);
         return target ? [{ key: problemKey(problem), n: i + 1, problem, ...target }] : [];
       }),
-    [problems, places, namespaces],
+    [problems, places, namespaces, replaced],
   );
   const open = useMemo(() => {
     const late = all.slice(OPEN_MAX).filter((item) => item.key === current.key);

@@ -1,0 +1,34 @@
+import { useLayoutEffect, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Layout } from '../../../base/graph/layout.ts';
+import { useFollowedRules } from '../../../base/session/followRules.ts';
+import { useRuleFacts } from '../../../base/stores/ruleStore.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
+import { useWhy } from '../../../base/stores/whyStore.ts';
+import { ChangedFields } from './ChangedFields.tsx';
+import { drawPodMarks } from './drawPodMarks.tsx';
+import { mapMarks } from './mapMarks.ts';
+import { MapRules } from './MapRules.tsx';
+import { markPods } from './podMarks.ts';
+
+/** The rules and changes of the live map. It marks changes with Details, or where a rule has decided. */
+export function LiveMarks({ layout }: { layout: Layout }) {
+  const { t } = useTranslation('ruleMarks');
+  useFollowedRules();
+  const facts = useRuleFacts();
+  const marks = useMemo(() => mapMarks(facts, layout.details), [facts, layout.details]);
+  useLayoutEffect(() => markPods(drawPodMarks(marks, t)), [marks, t]);
+  // A scene and the scheduler's table draw their own decision on the nodes.
+  const hasScene = useScene((s) => s.scene?.OnMap !== undefined);
+  const hasTable = useWhy((s) => s.answer !== undefined);
+  const { ruling } = marks;
+  const { x, y, h } = layout.bands.controlPlane;
+  return (
+    <>
+      {!layout.narrow && !hasScene && (
+        <ChangedFields marks={marks} style={{ position: 'absolute', left: x, top: y + h }} />
+      )}
+      {ruling && !hasScene && !hasTable && <MapRules key={ruling.action} {...{ ruling, layout }} />}
+    </>
+  );
+}

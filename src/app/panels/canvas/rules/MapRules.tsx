@@ -1,0 +1,102 @@
+import { useLayoutEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Ruling } from '../../../../protocol/effects.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
+import { drawRuling } from '../../../base/draw/rules/drawRuling.ts';
+import type { RuleSpot } from '../../../base/draw/rules/placeRules.ts';
+import { type LaidRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
+import type { Layout } from '../../../base/graph/layout.ts';
+import { type Rect, rectAt } from '../../../base/kit/geometry.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { showHow } from '../../../base/session/showHow.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { usePodMarks } from './podMarks.ts';
+import './mapRules.css';
+
+/** What a rule must not cover. It may lie on the water of a node, and on the lines. */
+const TAKEN =
+  '.host.master, .hh, .port, .pod:not(.gone), .pod-outline, .more, .folded, .who, .band-title > *, .shelf > *, .tank-facts > *, .map-changes';
+const DOCK_GAP = 4;
+
+interface Measured {
+  readonly taken: readonly Rect[];
+  /** The tiles and the outlines of Pods, by key. */
+  readonly pods: ReadonlyMap<string, Rect>;
+}
+
+/** Measures the map in its own pixels, because the browser arranges the Pods of a tank. */
+function measure(probe: HTMLElement, layout: Layout): Measured {
+  const map = probe.closest('.still-map, .react-flow')!;
+  const origin = probe.getBoundingClientRect();
+  const scale = origin.width / layout.width || 1;
+  const pods = new Map<string, Rect>();
+  const taken = [...map.querySelectorAll<HTMLElement>(TAKEN)].flatMap((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    // A new tile grows from its middle.
+    const [w, h] = [element.offsetWidth || width / scale, element.offsetHeight || height / scale];
+    const [u, v] = [(x + width / 2 - origin.x) / scale, (y + height / 2 - origin.y) / scale];
+    const box = rectAt(Math.round(u - w / 2), Math.round(v - h / 2), w, h);
+    const key = element.dataset['gone'] ?? element.dataset['id'];
+    if (key?.startsWith('Pod/')) pods.set(key, box);
+    return w > 0 && h > 0 ? box : [];
+  });
+  return { taken, pods };
+}
+
+/** Returns the key of the Pod that a decision is drawn at, if it is not drawn on nodes. */
+function podOf(ruling: Ruling): string | undefined {
+  if (ruling.rule === 'priority') return ruling.found.victims[0]?.key;
+  return ruling.subject.attempt === 'schedule' ? undefined : ruling.subject.key;
+}
+
+interface Props {
+  readonly ruling: Ruling;
+  readonly layout: Layout;
+  /** Gets the places of the rules. Without it, nothing can be docked below the map. */
+  readonly onPlaced?: (spots: readonly RuleSpot[]) => void;
+}
+
+/** Draws a decision on the map: at its Pod, or on each node that was compared. */
+export function MapRules({ ruling, layout, onPlaced }: Props) {
+  const { t } = useTranslation('ruleMarks');
+  const [probe, setProbe] = useState<HTMLElement | null>(null);
+  const [measured, setMeasured] = useState<Measured>();
+  const [selected, select] = useState('');
+  const isPinned = useIsPinned();
+  const pods = useCluster((s) => s.pods);
+  const marks = usePodMarks();
+  useLayoutEffect(() => {
+    if (probe) setMeasured(measure(probe, layout));
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- Pods and their marks move the tiles
+  }, [probe, layout, pods, marks]);
+  const rules = useMemo(() => {
+    const tile = measured?.pods.get(podOf(ruling) ?? '');
+    const how = isPinned ? undefined : showHow(ruling);
+    return drawRuling(ruling, t).flatMap((rule): LaidRule | [] => {
+      const node = ruling.rule === 'budget' ? ruling.found.node : rule.place;
+      const anchor = tile ?? layout.places.get(parseKey(node).name);
+      // Every node lacks room, and the one that lacks the least shows that best.
+      const isShown = ruling.rule !== 'room' || rule.place === ruling.place;
+      if (!anchor || !isShown) return [];
+      return { rule, anchor, edge: tile ? 'side' : 'inside', isOpen: true, showHow: how };
+    });
+  }, [ruling, measured, layout, isPinned, t]);
+  const { width, height } = layout;
+  const ground = useMemo(
+    () =>
+      measured && {
+        area: rectAt(0, 0, width, height),
+        taken: measured.taken,
+        dock: { x: DOCK_GAP, y: height + DOCK_GAP },
+      },
+    [measured, width, height],
+  );
+  return (
+    <>
+      <span ref={setProbe} className="map-rules-probe" style={{ width }} />
+      {ground && (
+        <RuleLayer {...{ rules, ground, selected, onPlaced }} onSelect={select} hasNoDock={!onPlaced} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,129 @@
+import { type ComponentProps, useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Ruling } from '../../../../protocol/effects.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
+import { Outline } from '../../../base/draw/rules/Outline.tsx';
+import type { RuleSpot } from '../../../base/draw/rules/placeRules.ts';
+import { type LaidRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
+import { rectStyle } from '../../../base/kit/geometry.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { showHow } from '../../../base/session/showHow.ts';
+import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import { type RuleFacts, useRuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { Placed } from '../diagram/layout/places.ts';
+import { type Places, refusedKey } from '../Places.ts';
+import { Callouts } from '../problems/Callouts.tsx';
+import { leaveProblem, useCurrentProblem } from '../problems/currentProblem.ts';
+import { ProblemText } from '../problems/ProblemText.tsx';
+import { anchorsOf, groundOf } from './anchors.ts';
+import { diagramRules, refusesPods, rulingsOf } from './diagramRules.ts';
+import './diagramRules.css';
+
+type Anchors = ReturnType<typeof anchorsOf>;
+
+const NOWHERE: readonly RuleSpot[] = [];
+
+/** The outlines of controllers' missing Pods, and the notes on objects for which something was refused. */
+function Refusals({ facts, places, anchors }: { facts: RuleFacts; places: Places; anchors: Anchors }) {
+  const { t } = useTranslation('ruleMarks');
+  const refused = rulingsOf(facts).filter(({ outcome }) => outcome === 'refused');
+  // The present refusals come last, and have the number of Pods that are missing now.
+  const bySubject = new Map(refused.map(({ subject }) => [subject.key, subject]));
+  return [...bySubject.values()].map((subject) => {
+    const { key, attempt } = subject;
+    const slot = places.row(refusedKey(key));
+    if (attempt === 'create')
+      return (
+        slot && (
+          <Outline key={key} object={subject} isRefused style={rectStyle(slot)}>
+            {t('notCreated')}
+          </Outline>
+        )
+      );
+    const box = anchors.boxOf(key);
+    const isNoted = attempt === 'update' || attempt === 'delete' || attempt === 'evict';
+    return (
+      box &&
+      isNoted && (
+        <span key={key} className="rule-note" style={{ left: box.x + box.w - 24, top: box.y }}>
+          <span className="sr">{parseKey(key).name}: </span>
+          {t(`refused.${attempt}`)}
+        </span>
+      )
+    );
+  });
+}
+
+/** Returns whether a refused object is drawn above its rule. It may have a slot, or exist after all. */
+function standsOutside(ruling: Ruling, facts: RuleFacts, anchors: Anchors): boolean {
+  return !refusesPods(ruling, facts) && !anchors.boxOf(ruling.subject.key);
+}
+
+interface Props extends Omit<ComponentProps<typeof Callouts>, 'places' | 'replaced'> {
+  readonly frames: readonly Placed[];
+  readonly places: Places;
+  /** Gets the places of the rules whenever they have been placed. */
+  readonly onRuled: (spots: readonly RuleSpot[]) => void;
+}
+
+/** Draws the rules over the diagram, and the callouts of the problems that the open rule does not show. */
+export function RulesAndCallouts({ frames, places, onRuled, ...callouts }: Props) {
+  const { t } = useTranslation('ruleMarks');
+  const facts = useRuleFacts();
+  const problems = useProblems();
+  const isPinned = useIsPinned();
+  const current = useCurrentProblem((s) => s.key);
+  const action = facts.effects?.at;
+  const [choice, choose] = useState({ id: '', action, current });
+  // The next action or problem decides again which rule is open.
+  const selected = choice.action === action && choice.current === current ? choice.id : '';
+  const [spots, setSpots] = useState<readonly RuleSpot[]>([]);
+  const anchors = useMemo(() => anchorsOf(frames, places, isPinned), [frames, places, isPinned]);
+  const rules = useMemo(() => {
+    const visited = problems.find((problem) => problemKey(problem) === current);
+    const isDrawn = (key: string): boolean => anchors.of(key) !== undefined;
+    const all = diagramRules(facts, problems, { selected, visited, isDrawn }, t);
+    return all.map(({ rule, isOpen, ruling, problem }) => {
+      const buttons = problem && !isPinned && (
+        <div className="rule-problem" data-id={`problem/${problems.indexOf(problem) + 1}`}>
+          <ProblemText problem={problem} onTake={leaveProblem} />
+        </div>
+      );
+      const laid: LaidRule = {
+        ...anchors.of(rule.place)!,
+        rule,
+        isOpen,
+        buttons,
+        hasOutline: ruling !== undefined && standsOutside(ruling, facts, anchors),
+        showHow: ruling && !isPinned ? showHow(ruling) : undefined,
+      };
+      return { ...laid, problem };
+    });
+  }, [facts, problems, current, selected, anchors, isPinned, t]);
+  const { height, spareWidth = 0 } = callouts;
+  const ground = useMemo(
+    () => groundOf(frames, places, { height, spareWidth, isPinned }),
+    [frames, places, height, spareWidth, isPinned],
+  );
+  const hasRules = rules.length > 0 || facts.blocking.length > 0;
+  useEffect(() => onRuled(hasRules ? spots : NOWHERE), [onRuled, hasRules, spots]);
+  const around = useMemo(
+    () => (hasRules ? { ...places, taken: [...places.taken, ...spots.map(({ box }) => box)] } : places),
+    [places, spots, hasRules],
+  );
+  const replaced = rules.find(({ isOpen }) => isOpen)?.problem;
+  return (
+    <>
+      {hasRules && (
+        <RuleLayer
+          {...{ rules, ground, selected }}
+          onSelect={(id) => choose({ id, action, current })}
+          onPlaced={setSpots}
+        >
+          <Refusals {...{ facts, places, anchors }} />
+        </RuleLayer>
+      )}
+      <Callouts places={around} replaced={replaced} {...callouts} />
+    </>
+  );
+}

@@ -1,0 +1,68 @@
+import { parseKey } from '../../../../protocol/keys.ts';
+import type { Ground } from '../../../base/draw/rules/placeRules.ts';
+import type { AnchoredRule } from '../../../base/draw/rules/tabs.ts';
+import { type Rect, rectAt } from '../../../base/kit/geometry.ts';
+import { namespaceInKey, namespaceKey } from '../diagram/layout/keys.ts';
+import type { Placed } from '../diagram/layout/places.ts';
+import { FRAME_TOP } from '../diagram/layout/Sheet.ts';
+import type { Places } from '../Places.ts';
+
+type Anchor = Pick<AnchoredRule, 'anchor' | 'edge'>;
+
+/** The distance of tabs from a frame's name and from its corner, and of a docked rule from the drawing, px. */
+const MARGIN = 12;
+/** The frame of a still picture is only as wide as its content, but has room for two tabs, px. */
+const TABS_WIDTH = 340;
+/** A still picture grows by this much for a rule, before that is docked, px. */
+const STILL_SPARE = { above: 40, right: 60, below: 110 };
+
+/** Returns the part of a frame's upper edge that is free for tabs. */
+function upperEdge({ sheet, top }: Placed, isPinned: boolean): Rect {
+  const name = sheet.things[0]!.box;
+  const x = name.x + name.w + MARGIN;
+  const content = Math.max(x + TABS_WIDTH, ...sheet.things.map(({ box }) => box.x + box.w));
+  const right = Math.min(sheet.width - MARGIN, isPinned ? content : Infinity);
+  return rectAt(x, top + FRAME_TOP, right - x, 0);
+}
+
+/** Returns where the diagram has the edges on which rules lie. Folded Namespaces have none. */
+export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: boolean) {
+  const open = frames.filter(({ sheet }) => sheet.form !== 'folded');
+  const known = new Map<string, Anchor>(
+    open.map((frame) => [
+      namespaceKey(frame.sheet.ns.name),
+      { anchor: upperEdge(frame, isPinned), edge: 'top' },
+    ]),
+  );
+  /** Returns the box of an object that is drawn by itself. */
+  const boxOf = (key: string): Rect | undefined => {
+    const sheet = open.find((frame) => frame.sheet.ns.name === namespaceInKey(key))?.sheet;
+    const isDrawn = sheet?.things.some((thing) => thing.key === key && thing.shape !== 'gone');
+    return isDrawn ? places.box(key) : undefined;
+  };
+  const of = (key: string): Anchor | undefined => {
+    const anchor = known.has(key) || parseKey(key).kind === 'Namespace' ? undefined : boxOf(key);
+    if (anchor) known.set(key, { anchor, edge: 'bottom' });
+    return known.get(key);
+  };
+  return { of, boxOf };
+}
+
+interface Room {
+  /** The height of the diagram's panel. */
+  readonly height: number;
+  readonly spareWidth: number;
+  readonly isPinned: boolean;
+}
+
+/** Returns the room in which the diagram's rules may open. */
+export function groundOf(frames: readonly Placed[], places: Places, room: Room): Ground {
+  const spare = room.isPinned ? STILL_SPARE : { above: 0, right: 0, below: 0 };
+  const width = places.width + (room.spareWidth > 0 ? spare.right : 0);
+  const height = Math.max(places.height + spare.below, room.height) + spare.above;
+  return {
+    area: rectAt(0, -spare.above, width, height),
+    taken: places.taken,
+    dock: { x: frames[0]?.sheet.left ?? 0, y: places.height + MARGIN },
+  };
+}
