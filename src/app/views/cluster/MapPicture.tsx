@@ -1,4 +1,4 @@
-import { use, useLayoutEffect, useRef } from 'react';
+import { use, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
@@ -20,6 +20,17 @@ import type { Remarks } from '../../base/picture/Remarks.ts';
 import { SubjectPods } from '../../panels/canvas/SubjectPods.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
+import type { RuleSpot } from '../../base/draw/rules/placeRules.ts';
+import { pin } from '../../base/kit/pinnable.ts';
+import { Pinned } from '../../base/picture/Pinned.tsx';
+import { useRulesAt } from '../../base/session/followRules.ts';
+import { NO_RULES } from '../../base/stores/ruleStore.ts';
+import { useTime } from '../../base/stores/timeStore.ts';
+import { ChangedFields } from '../../panels/canvas/rules/ChangedFields.tsx';
+import { drawPodMarks } from '../../panels/canvas/rules/drawPodMarks.tsx';
+import { type MapMarks, mapMarks } from '../../panels/canvas/rules/mapMarks.ts';
+import { MapRules } from '../../panels/canvas/rules/MapRules.tsx';
+import { usePodMarks } from '../../panels/canvas/rules/podMarks.ts';
 import './mapPicture.css';
 
 interface Props extends Emphasis, Size {

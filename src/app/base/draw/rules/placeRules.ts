@@ -1,6 +1,6 @@
 import { boundsOf, clamp, overlaps, type Rect, rectAt, type Size } from '../../kit/geometry.ts';
 
-/** Where a rule lies on what it governs: across its upper or lower edge, in its lower part, or next to it. */
+/** Where a rule lies on what it governs: across its upper or lower edge, in its lower part, or if possible next to it. */
 export type Edge = 'top' | 'bottom' | 'inside' | 'side';
 
 /** A rule that is to be placed. */
@@ -54,9 +54,8 @@ function steps(from: number, to: number): number[] {
 function homeOf({ anchor, edge }: RuleWish, { width, height }: Size, above: number): Rect {
   const { x, y, w, h } = anchor;
   if (edge === 'top') return rectAt(x + w - width, y - RISE - above, width, height);
-  if (edge === 'bottom') return rectAt(x + GAP, y + h - OVERLAP, width, height);
   if (edge === 'inside') return rectAt(x + (w - width) / 2, y + h - height - GAP, width, height);
-  return rectAt(x + w + GAP, y + (h - height) / 2, width, height);
+  return rectAt(x + GAP, y + h - OVERLAP, width, height);
 }
 
 function besides({ x, y, w, h }: Rect, { width, height }: Size, cost: number): Candidate[] {
@@ -73,7 +72,6 @@ function besides({ x, y, w, h }: Rect, { width, height }: Size, cost: number): C
 function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
   const { anchor, edge } = wish;
   const size = { width: home.w, height: home.h };
-  if (edge === 'side') return besides(anchor, size, 0);
   const xs =
     edge === 'top'
       ? steps(anchor.x, area.x + area.w - home.w)
@@ -85,7 +83,8 @@ function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
       cost: Math.abs(x - home.x) * (edge === 'inside' ? 4 : 1) + Math.abs(y - home.y),
     })),
   );
-  return edge === 'top' ? onEdge : [...onEdge, ...besides(anchor, size, COST.beside)];
+  if (edge === 'top') return onEdge;
+  return [...besides(anchor, size, edge === 'side' ? -COST.beside : COST.beside), ...onEdge];
 }
 
 const isWire = ({ w, h }: Rect): boolean => w === 0 || h === 0;
