@@ -2,6 +2,8 @@ import { use, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
+import { PicturePlace } from '../../base/draw/useFit.ts';
+import { NO_RULES } from '../../base/stores/ruleStore.ts';
 import { NARROW_BELOW } from '../../base/graph/grid.ts';
 import { FITTING_H } from '../../base/graph/MachineInput.ts';
 import type { Size } from '../../base/kit/geometry.ts';
@@ -23,9 +25,7 @@ import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import type { RuleSpot } from '../../base/draw/rules/placeRules.ts';
 import { pin } from '../../base/kit/pinnable.ts';
 import { Pinned } from '../../base/picture/Pinned.tsx';
-import { useRulesAt } from '../../base/session/followRules.ts';
-import { NO_RULES } from '../../base/stores/ruleStore.ts';
-import { useTime } from '../../base/stores/timeStore.ts';
+import type { StillRules } from '../../base/picture/readRules.ts';
 import { ChangedFields } from '../../panels/canvas/rules/ChangedFields.tsx';
 import { drawPodMarks } from '../../panels/canvas/rules/drawPodMarks.tsx';
 import { type MapMarks, mapMarks } from '../../panels/canvas/rules/mapMarks.ts';
@@ -41,6 +41,7 @@ interface Props extends Emphasis, Size {
   readonly command: string | undefined;
   /** Does not show who leads, which could answer an open question. */
   readonly hidesRoles: boolean;
+  readonly rules: StillRules;
 }
 
 /** The heights at which the map is laid out before it is enlarged, and the part of its control plane. */
@@ -52,27 +53,32 @@ const ROW_H = 1.9 * FITTING_H;
 /** The rows that a tank has at the least height. */
 const ROWS_LEAST = 2;
 const REMARKS_H = { line: 52, each: 26 };
+/** The rows that an open rule takes in a tank, and the height of the line of changed fields, in the size of its text. */
+const RULE_ROWS = 2;
+const CHANGES_H = 1.9;
 const NO_MACHINES = { controlPlanes: [{ name: 'cp-1' }], workers: [] };
 
 /** Returns the rows of Pods, taints and disks in the fullest worker. */
-function rowsInTanks(cluster: ClusterView): number {
+function rowsInTanks(cluster: ClusterView, { ruling, deleted }: MapMarks): number {
   const { nodes, podsOn, pods } = cluster;
   const machines = machineInputs(Object.values(nodes), NO_MACHINES, localVolumes(cluster));
   const rows = machines
     .filter((machine) => !machine.controlPlane)
     .map(({ name, fittings }) => {
-      const shown = podsOn[name]?.filter((uid) => isAlwaysShown(pods.get(uid)!)).length ?? 0;
+      const gone = deleted.filter(({ node, uid }) => node === `Node/${name}` && !pods.get(uid));
+      const own = podsOn[name]?.filter((uid) => isAlwaysShown(pods.get(uid)!)) ?? [];
+      const shown = own.length + gone.length + (ruling ? RULE_ROWS : 0);
       return Math.max(1, shown) + (fittings ? fittings.lids + Math.min(3, 3 * fittings.disks) : 0);
     });
   return Math.max(ROWS_LEAST, ...rows);
 }
 
 /** Returns the smallest room with the box's shape in which the tanks show what they hold. */
-function useRoom({ width, height }: Size): Size {
+function useRoom({ width, height }: Size, marks: MapMarks): Size {
   const { details, selected } = useView();
   const hasShelf = useCluster((s) => selected in s.objects) || details;
   const extra =
-    (rowsInTanks(useCluster()) - ROWS_LEAST) * ROW_H -
+    (rowsInTanks(useCluster(), marks) - ROWS_LEAST) * ROW_H -
     (use(ControlPlaneFolded) ? HEIGHT.controlPlane : 0);
   const needed = hasShelf
     ? HEIGHT.withShelf
@@ -82,24 +88,63 @@ function useRoom({ width, height }: Size): Size {
   return { width: Math.round(width / zoom), height: Math.round(height / zoom) };
 }
 
-/** The page's map, enlarged for a lecture hall, with the step's highlights and remarks. */
-export function MapPicture(props: Props) {
-  const { t } = useTranslation('canvas');
-  const { parts, light, remarks, hop, command, hidesRoles, width, focus } = props;
-  const names = focus?.map((key) => parseKey(key).fullName);
-  const isSubject = names && ((pod: PodRow) => names.includes(`${pod.namespace}/${pod.workload}`));
-  const pods = useCluster((s) => s.pods);
-  const subjects = isSubject
-    ? [...pods.values()].filter(isSubject).map((pod) => keyOfRow('Pod', pod))
-    : [];
-  const lines = hop ? 2 : remarks.size;
-  const below = width < NARROW_BELOW ? lines * REMARKS_H.each : Math.sign(lines) * REMARKS_H.line;
-  const box = { width, height: props.height - below };
-  const layout = useLayout(NO_MACHINES, 'card', useRoom(box));
+/** Returns which Pods keep their tiles in a crowded node: those in focus, and those that have marks. */
+function subjectPods(focus: Props['focus'], { ruling, pods }: MapMarks) {
+  const workloads = [...(focus ?? []), ...(ruling ? [ruling.subject.workload] : [])];
+  const names = workloads.map((key) => parseKey(key).fullName);
+  const isSubject = (pod: PodRow): boolean =>
+    names.includes(`${pod.namespace}/${pod.workload}`) || pods.has(keyOfRow('Pod', pod));
+  return (focus ?? ruling) ? isSubject : undefined;
+}
+
+function FramedMap({ box, marks, ...props }: Props & { box: Size; marks: MapMarks }) {
+  const { t } = useTranslation('ruleMarks');
+  const { parts, light, hop, hidesRoles, focus } = props;
+  const names = focus?.map((key) => parseKey(key).fullName) ?? [];
+  const inFocus = [...useCluster((s) => s.pods).values()]
+    .filter((pod) => names.includes(`${pod.namespace}/${pod.workload}`))
+    .map((pod) => keyOfRow('Pod', pod));
+  const layout = useLayout(NO_MACHINES, 'card', useRoom(box, marks));
+  const pins = useMemo(() => [pin(usePodMarks, drawPodMarks(marks, t))], [marks, t]);
+  const [spots, setSpots] = useState<readonly RuleSpot[]>([]);
   const map = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    markLit(map.current!, { parts, hop, light: [...light, ...subjects] }, layout);
+    markLit(map.current!, { parts, hop, light: [...light, ...inFocus] }, layout);
   });
+  const { ruling } = marks;
+  const ends = ruling ? spots.map((spot) => spot.box.y + spot.box.h) : [];
+  const size = { width: layout.width, height: Math.max(layout.height, ...ends) };
+  return (
+    <div aria-hidden={hidesRoles} ref={map}>
+      <PictureFrame box={box} layouts={[{ ...size, ...LABELS }]}>
+        <Pinned pins={pins}>
+          <SubjectPods value={subjectPods(focus, marks)}>
+            <StillMap layout={layout} hop={hop}>
+              <AddOns l={layout} named={[...parts, ...light]} />
+              {ruling && <MapRules {...{ ruling, layout }} onPlaced={setSpots} />}
+            </StillMap>
+          </SubjectPods>
+        </Pinned>
+      </PictureFrame>
+    </div>
+  );
+}
+
+/** The page's map, enlarged for a lecture hall, with the step's highlights, rule, changes and remarks. */
+export function MapPicture(props: Props) {
+  const { t } = useTranslation('canvas');
+  const { light, remarks, hop, command, hidesRoles, width, rules } = props;
+  // A hop is a moment before the action's result.
+  const marks = useMemo(() => mapMarks(hop ? NO_RULES : rules, rules.isFresh), [hop, rules]);
+  const { leastText } = use(PicturePlace);
+  const isNarrow = width < NARROW_BELOW;
+  const lines = hop ? 2 : remarks.size;
+  const below = isNarrow ? lines * REMARKS_H.each : Math.sign(lines) * REMARKS_H.line;
+  const changeLines = isNarrow ? marks.fields.length : Math.sign(marks.fields.length);
+  const above = Math.ceil(changeLines * CHANGES_H * leastText);
+  // The rule and what it counted need the room, unless the slide points at a program.
+  const givesWay = marks.ruling !== undefined && light.every((name) => name.includes('/'));
+  const isFolded = use(ControlPlaneFolded) || (givesWay && remarks.size === 0);
   return (
     <figure
       className="slide-map"
@@ -108,18 +153,10 @@ export function MapPicture(props: Props) {
       data-hides-roles={hidesRoles || undefined}
       style={{ width }}
     >
-      <div aria-hidden={hidesRoles} ref={map}>
-        <PictureFrame
-          box={box}
-          layouts={[{ width: layout.width, height: layout.height, ...LABELS }]}
-        >
-          <SubjectPods value={isSubject}>
-            <StillMap layout={layout} hop={hop}>
-              <AddOns l={layout} named={[...parts, ...light]} />
-            </StillMap>
-          </SubjectPods>
-        </PictureFrame>
-      </div>
+      <ChangedFields marks={marks} style={{ height: above, fontSize: leastText }} />
+      <ControlPlaneFolded value={isFolded}>
+        <FramedMap {...props} marks={marks} box={{ width, height: props.height - above - below }} />
+      </ControlPlaneFolded>
       {below > 0 && (
         <ul className="part-remarks" style={{ height: below }}>
           {hop ? (

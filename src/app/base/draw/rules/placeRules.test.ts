@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { overlaps, rectAt } from '../../kit/geometry.ts';
+import { placeRules, type RuleWish } from './placeRules.ts';
+import { countedTabs } from './tabs.ts';
+
+const EDGE = rectAt(150, 50, 640, 0);
+const TAB: RuleWish = { anchor: EDGE, edge: 'top', tab: { width: 150, height: 23 } };
+const OPEN = { ...TAB, open: { width: 200, height: 130, above: 30 } };
+const ground = (...taken: ReturnType<typeof rectAt>[]) => ({
+  area: rectAt(0, 0, 800, 400),
+  taken,
+  dock: { x: 20, y: 410 },
+});
+
+it('opens a rule on its edge, in free room, and moves no other tab', () => {
+  const card = rectAt(560, 90, 240, 200);
+  const [, quiet] = placeRules([TAB, TAB], ground(card));
+  const [open, still] = placeRules([OPEN, TAB], ground(card));
+  expect(still).toEqual(quiet);
+  expect([card, quiet!.box].some((box) => overlaps(box, open!.box))).toBe(false);
+  // The outline is above the frame.
+  expect(open!.box.y + OPEN.open.above).toBe(quiet!.box.y);
+});
+
+it('docks a rule without free room, unless the user has selected it', () => {
+  const full = ground(rectAt(0, 70, 800, 330));
+  expect(placeRules([OPEN], full)).toEqual([{ box: rectAt(20, 410, 200, 130), isDocked: true }]);
+  expect(placeRules([{ ...OPEN, insists: true }], full)).toEqual([
+    { box: rectAt(590, 9, 200, 130) },
+  ]);
+});
+
+it('shows two tabs of a frame, or as many as fit, and counts the others', () => {
+  const rule = { id: '', place: '', title: '', brief: 'Pod Security baseline', spoken: '' };
+  const counted = (count: number, width: number): number =>
+    countedTabs(
+      Array.from({ length: count }, () => ({
+        rule,
+        anchor: { ...EDGE, w: width },
+        edge: 'top' as const,
+        isOpen: false,
+      })),
+    ).length;
+  expect([counted(2, 640), counted(4, 640), counted(2, 220)]).toEqual([0, 2, 1]);
+});
