@@ -1,6 +1,7 @@
 import { type CSSProperties, Fragment } from 'react';
 import { ChangeMark } from '../ChangeMark.tsx';
 import type { Cell, DrawnRule, Meter, Pair, PairRow } from './DrawnRule.ts';
+import './ruleMarks.css';
 
 function Cells({ cells }: { cells: readonly Cell[] }) {
   return cells.map(({ width, text, hue, look }, i) => (

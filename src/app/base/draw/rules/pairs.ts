@@ -105,16 +105,19 @@ function comparedRows(rule: PairRow, fact: PairRow, passes: boolean): readonly P
   ];
 }
 
+interface Labels {
+  /** That of the Pod or its workload. */
+  readonly name: string;
+  readonly needs: readonly string[];
+  readonly has: readonly string[];
+  readonly passes: boolean;
+}
+
 /** Returns the pair of the labels that a Pod needs and those of one node. */
-export function labelsPair(
-  { required, subject }: RulingOf<'nodeSelector'>,
-  { labels, passes }: RulingOf<'nodeSelector'>['found']['nodes'][number],
-  t: Say,
-): Pair {
-  const name = parseKey(subject.workload).name;
-  const needs = { label: t('node.needs', { name }), value: listOf(required.labels, t) };
-  const has = { label: t('node.has'), value: listOf(labels, t) };
-  return { is: 'pair', rows: comparedRows(needs, has, passes) };
+export function neededLabels({ name, needs, has, passes }: Labels, t: Say): Pair {
+  const rule = { label: t('node.needs', { name }), value: listOf(needs, t) };
+  const fact = { label: t('node.has'), value: listOf(has, t) };
+  return { is: 'pair', rows: comparedRows(rule, fact, passes) };
 }
 
 /** Returns the pair of one node's taint and a Pod's tolerations. */

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { NodeCard, PodCard } from '../../../base/draw/cards.tsx';
 import { variables } from './Board.ts';
 import { FixButton } from './FixButton.tsx';
+import { decidingLabel, LabelPair, lackedLabel } from './LabelPair.tsx';
 import { drawnPod } from './podName.ts';
 import { RefusalPicture } from './RefusalPicture.tsx';
 import type { Measures } from './Requested.tsx';
@@ -39,12 +40,12 @@ function Victims({ node: { victims } }: NodeProps) {
   );
 }
 
-function Passed({ node }: NodeProps) {
+function Passed(p: NodeProps) {
   const { t } = useTranslation('schedule');
-  const [label = ''] = node.facts?.requiredLabels ?? [];
+  const [label = ''] = p.node.facts?.requiredLabels ?? [];
   return (
     <>
-      <Token icon={Tag} text={withoutDomain(label)} />
+      {decidingLabel(pictureAt(p)) ? <LabelPair {...p} /> : <Token icon={Tag} text={withoutDomain(label)} />}
       {(['cpu', 'memory', 'taint'] as const).map((check) => (
         <p key={check} className="sched-line">
           <Check className="ok" />
@@ -66,7 +67,8 @@ export function NodeFacts(p: NodeProps & { stamped: boolean }) {
     <div key={String(preempts)} className="sched-facts" aria-hidden="true">
       {preempts && <Victims {...p} />}
       {!preempts && node.refusal && p.stamped && <Stamp refusal={node.refusal} />}
-      {!preempts && node.refusal && (
+      {!preempts && node.refusal && <LabelPair {...p} />}
+      {!preempts && node.refusal && !lackedLabel(node) && (
         <RefusalPicture
           refusal={node.refusal}
           pod={pod}
@@ -122,6 +124,7 @@ export function Candidate({ style, children, ...p }: Props) {
     >
       <div key={String(step === 'second')} className="sched-body">
         <Requested {...p} />
+        {score && <LabelPair {...p} />}
         {score ? <ScoreRows {...p} score={score} /> : <NodeFacts {...p} stamped />}
         {fix && <FixButton fix={fix} main={fix === show.fixes[0]} />}
       </div>

@@ -2,6 +2,7 @@ import { Dice3 } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { variables } from './Board.ts';
 import { Causes, causesOf } from './Causes.tsx';
+import { decidingLabel } from './LabelPair.tsx';
 import type { Picture } from './Picture.ts';
 import type { Score, ScoreRow } from './scores.ts';
 import { winningReason } from './scores.ts';
@@ -9,7 +10,7 @@ import type { NodeProps, Show } from './Show.ts';
 import { pictureAt } from './Show.ts';
 
 /** The least heights in a scored node's body, em. `rest` has the cells, the reason and the folded line. */
-const HEIGHTS = { rest: 6.2, causes: 1.8, row: 1.55 };
+const HEIGHTS = { rest: 6.2, causes: 1.8, row: 1.55, pair: 3.4 };
 
 const hasCauses = ({ ranked }: Picture): boolean =>
   ranked.some((node) => causesOf(node).length > 0);
@@ -18,7 +19,8 @@ const hasCauses = ({ ranked }: Picture): boolean =>
 export function scoresHeight({ first, second = first, steps }: Show): number {
   const heightOf = (picture: Picture): number =>
     (picture.winner?.score?.rows.length ?? 0) * HEIGHTS.row +
-    (hasCauses(picture) ? HEIGHTS.causes : 0);
+    (hasCauses(picture) ? HEIGHTS.causes : 0) +
+    (decidingLabel(picture) ? HEIGHTS.pair : 0);
   return steps.includes('score') ? HEIGHTS.rest + Math.max(heightOf(first), heightOf(second)) : 0;
 }
 

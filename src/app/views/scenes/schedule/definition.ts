@@ -7,7 +7,7 @@ import { sceneEntry } from '../sceneDefinition.ts';
 
 /** The scheduler's decision about the selected Pod, or else about the action's first. */
 export const entry = sceneEntry({
-  texts: ['schedule'],
+  texts: ['schedule', 'ruleMarks'],
   async read(source) {
     const { select } = source.picture;
     const hop = select ? undefined : await findHop(source, (each) => podOf(each) !== '');
