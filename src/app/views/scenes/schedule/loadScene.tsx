@@ -25,7 +25,7 @@ export async function loadScene(
 ): Promise<Scene | undefined> {
   const [answer] = await Promise.all([
     order({ ask: 'scheduling', ...question }),
-    loadTexts(i18next.language, ['schedule']),
+    loadTexts(i18next.language, ['schedule', 'ruleMarks']),
   ]);
   if (!answer || answer.first.nodes.length === 0) return undefined;
   // In a lesson or an exam a fix would solve the learner's task, and a lecture would lose its place.
