@@ -1,11 +1,11 @@
 import type { AppWorkload } from '../../../../../protocol/application.ts';
 import type { Point } from '../../../../base/kit/geometry.ts';
-import { type Card, drawCard } from './cards.ts';
+import { type Card, drawCard, LONE_POD_WIRE } from './cards.ts';
 import { drawEntrances, drawEntrancesBeside } from './entrances.ts';
 import { drawFence, FENCE_GAP, platesHeight, platesOf, plateX } from './fences.ts';
 import { type Cell, rowsOf } from './grid.ts';
 import { drawLooseEnds } from './looseEnds.ts';
-import { CALL_NOTE, cardOffset, drawPills, noteOf, type Trunk } from './pills.ts';
+import { CALL_NOTE, cardOffset, drawPills, noteOf, RADIUS, type Trunk } from './pills.ts';
 import { drawStraightShelf } from './straightShelf.ts';
 import { drawElsewhere, drawSockets, drawTrunk } from './plugs.ts';
 import { LANE, rightPort, type Column, type Sheet, verticalPort } from './Sheet.ts';
@@ -51,6 +51,17 @@ interface Started {
   readonly trunks: readonly Trunk[];
   /** The lower edge of the pills. */
   readonly end: number;
+  readonly isClient?: boolean;
+}
+
+/**
+ * Returns whether a unit is a lone Pod that only calls a Service. It stands level with the Services, and at the left
+ * of its column, so that a request has a long, straight wire.
+ */
+function isClient({ united, setting }: Sheet, { services, workloads: [own] }: Unit): boolean {
+  const w = united.workloads.find(({ key }) => key === own?.key);
+  if (w?.kind !== 'Pod' || services.length > 0 || w.uses.length > 0) return false;
+  return !w.ingress && !w.egress && setting.settled.some(({ from }) => from === w.key);
 }
 
 function platesIn(sheet: Sheet, { column, trunks }: Started, w: AppWorkload) {
@@ -92,13 +103,15 @@ function userOf(card: Card, column: Column, free: number, isLast: boolean): User
 /** Draws the cards of a unit, the first at `top`. Returns their lower edge. */
 function drawCards(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
   const { unit, column, trunks } = cell;
-  const x = column.x + cardOffset(column, unit);
-  const w = column.x + column.w - 10 - x;
+  const offset = cardOffset(column, unit);
+  const x = column.x + (cell.isClient ? 0 : offset);
+  const w = column.w - 10 - offset;
   const users: User[] = [];
   let end = cell.end;
   const cards = unit.workloads.map((workload, i) => {
     const plates = platesIn(sheet, cell, workload);
-    const y = i === 0 ? top : end + 8 + headroom(sheet, cell, workload);
+    const least = i === 0 ? top : end + 8 + headroom(sheet, cell, workload);
+    const y = sheet.held(workload.key, least);
     // The labels of a fence have the place of a rollout's bar, so the card gives up one tile for it.
     const yields = plates.length > 0 && workload.pods.some((pod) => pod.version);
     const at = { x, y: yields ? y + ABOVE_CARD : y, w, column: column.index };
@@ -154,11 +167,13 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
       ? [Math.max(CALL_NOTE.h, noteOf(sheet, service, columnOf(cell).w).h) + CALL_NOTE.gap]
       : [];
   });
-  const y = top + Math.max(0, ...notes);
+  const y = sheet.held(`pills ${row[0]!.row}`, top + Math.max(0, ...notes));
   const started = row.map((cell): Started => {
     const column = columnOf(cell);
     const own = cell.unit === plan.pair ? halfOf(column, 0) : column;
-    return { unit: cell.unit, column, ...drawPills(sheet, cell.unit, own, { top, y }) };
+    const pills = drawPills(sheet, cell.unit, own, { top, y });
+    const isLevel = notes.length > 0 && isClient(sheet, cell.unit);
+    return { unit: cell.unit, column, ...pills, isClient: isLevel };
   });
   const tops = started.map((cell) => {
     const [first] = cell.unit.workloads;
@@ -169,9 +184,10 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
     // Cards line up unless that takes much room, as beside a unit with several Services.
     const level = Math.max(...tops.filter((other) => other - tops[i]! <= LINE_UP_MAX));
     const draw = cell.unit === plan.pair ? drawPair : drawCards;
-    const { end, users } = draw(sheet, cell, level, plan);
+    const at = cell.isClient ? y + sheet.sized(RADIUS) - LONE_POD_WIRE : level;
+    const { end, users } = draw(sheet, cell, at, plan);
     const last = cell.unit.standIns.reduce(
-      (at, key) => drawStandIn(sheet, key, cell.column, at) + STAND_IN_GAP,
+      (at, key) => drawStandIn(sheet, key, cell.column, sheet.held(key, at)) + STAND_IN_GAP,
       end,
     );
     sheet.blocks.push({ x: cell.column.x, y: top, w: cell.column.w, h: last - top });
@@ -188,14 +204,16 @@ export function drawFull(sheet: Sheet, plan: FullPlan, entrances?: Column): void
   let y = entrances ? first : drawEntrances(sheet, columns, first);
   const users: User[] = [];
   for (const [i, row] of rowsOf(plan.cells).entries()) {
+    y = sheet.held(`row ${i}`, y);
     const top = i === 0 ? y : sheet.gap(y + 2, LANES_BETWEEN_ROWS);
     const band = { ...plan, top, free: i === 0 ? first : undefined };
-    const drawn = drawRow(sheet, row, drawLooseEnds(sheet, row, band), plan);
+    const below = sheet.held(`below loose ends ${i}`, drawLooseEnds(sheet, row, band));
+    const drawn = drawRow(sheet, row, below, plan);
     users.push(...drawn.users);
     y = drawn.end;
   }
   if (entrances) y = Math.max(y, drawEntrancesBeside(sheet, entrances, first));
-  sheet.cardsEnd = y;
+  y = sheet.cardsEnd = sheet.held('cards', y);
   if (isSingle)
     sheet.tops.forEach((port, key) => key.startsWith('Service/') && sheet.ins.set(key, port));
   const drawn = new Set(sheet.things.map((thing) => thing.key));
