@@ -23,6 +23,8 @@ import { RequestPanel } from './request/RequestPanel.tsx';
 import { followRollouts } from './rollout/followRollouts.ts';
 import { RolloutList, RolloutPanel } from './rollout/RolloutPanel.tsx';
 import { useOpenedRollout } from './rollout/rolloutStore.ts';
+import { useFollowedRules } from '../../base/session/followRules.ts';
+import { useRuleRoom } from './rules/useLiveRules.ts';
 import { Strip, StripButton } from './strip/Strip.tsx';
 import { SUBVIEWS } from './subviews.ts';
 import type { SubviewName } from '../../../protocol/subviews.ts';
@@ -125,6 +127,8 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   useEffect(() => {
     return can('seeInside') ? followShown() : undefined;
   }, []);
+  useFollowedRules();
+  const isRuled = useRuleRoom().framed.length > 0;
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const shows = useShows();
@@ -132,7 +136,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const inLesson = useLessonOpen();
   const content = useApplication(({ facts, subject }) => {
     if (!facts) return 'unknown';
-    return subject === '' && ownNamespaces(facts).length === 0 ? 'nothing' : 'some';
+    return subject === '' && !isRuled && ownNamespaces(facts).length === 0 ? 'nothing' : 'some';
   });
   const isTab = ['diagram', 'time', 'matrix', 'access'].includes(shows);
   const tabs: Tab[] = ['diagram'];

@@ -1,13 +1,15 @@
-import { memo, type MouseEvent, useEffect, useMemo, useState } from 'react';
+import { memo, type MouseEvent, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { Callouts } from '../problems/Callouts.tsx';
+import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
+import { useLiveRules } from '../rules/useLiveRules.ts';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
 import { SelectionInView, useBesideInspector } from './besideInspector.ts';
 import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
@@ -62,6 +64,16 @@ function useRoomForRequests(frames: readonly Placed[]): void {
   }, [frames]);
 }
 
+/** Returns the lower edge of a drawing with what is docked below it, and the function that takes those boxes. */
+function useBottom(height: number) {
+  const [end, setEnd] = useState(0);
+  const take = useCallback(
+    (boxes: readonly Rect[]) => setEnd(Math.max(0, ...boxes.map(({ y, h }) => y + h))),
+    [],
+  );
+  return [Math.max(height, end), take] as const;
+}
+
 const same = (next: Spot | undefined) => (old: Spot | undefined) =>
   old?.id === next?.id && old?.frame === next?.frame ? old : next;
 
@@ -103,6 +115,8 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
     found,
   );
   const places = useMemo(() => placesOf(frames), [frames]);
+  const rules = useLiveRules();
+  const [bottom, onPlaced] = useBottom(places.height);
   const isEnlarged = useDiagram((s) => s.opened !== '');
   const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');
   if (!isNarrowed && isFull !== wasFull) setWasFull(isFull);
@@ -123,7 +137,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
     if (thing && !(e.target as Element).closest('button, fieldset')) press(thing);
   };
   const content = (
-    <div className="dg-content" style={{ width: places.width, height: places.height }}>
+    <div className="dg-content" style={{ width: places.width, height: bottom }}>
       <div
         ref={setRoot}
         role="tree"
@@ -146,12 +160,12 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
         ))}
       </div>
       <Layers frames={frames} places={places} />
-      <Callouts places={places} height={scrolls ? 0 : room.height} />
+      <RulesAndCallouts {...{ frames, places, onPlaced }} facts={rules} height={scrolls ? 0 : room.height} />
       {isNarrowed && root && <SelectionInView root={root} />}
     </div>
   );
   if (scrolls) return content;
-  const height = Math.max(places.height, room.height);
+  const height = Math.max(bottom, room.height);
   return (
     <FittedView
       {...{ width: places.width, height, panel, isNarrowed }}

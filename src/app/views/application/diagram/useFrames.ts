@@ -9,6 +9,7 @@ import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { hasGatewayApi } from '../gateway/usePicture.ts';
+import { useRuleRoom } from '../rules/useLiveRules.ts';
 import { type LiveChanges, useLiveChanges } from './changes/useLiveChanges.ts';
 import { withGonePods } from './changes/withGonePods.ts';
 import { useDiagram } from './diagramStore.ts';
@@ -100,16 +101,17 @@ function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: b
     useDiagram((s) => s.opened),
   );
   const shelves = useDiagram((s) => s.shelves);
+  const ruleRoom = useRuleRoom();
   return useMemo(
     () => ({
       ...wording,
-      ...{ calls, findings, opened, shelves, changes, reserved, cells },
+      ...{ calls, findings, opened, shelves, changes, reserved, cells, ruleRoom },
       settled: unitedCalls(before?.calls ?? [], lagging),
       reached: reached && new Set(reached),
       earlier: before ? [before] : [],
       later: [],
     }),
-    [wording, calls, findings, opened, shelves, changes, reserved, cells, before, lagging, reached],
+    [wording, calls, findings, opened, shelves, changes, reserved, cells, before, lagging, reached, ruleRoom],
   );
 }
 
@@ -142,10 +144,11 @@ export function useFrames(
     [setting, stacked, staysFull],
   );
   const usual = useTypeScale();
-  // The callouts of problems need the room that a larger drawing would take.
-  const most = setting.findings.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
+  const { framed } = setting.ruleRoom;
+  // Callouts and open rules need the room that a larger drawing would take.
+  const most = setting.findings.length + framed.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
   const layout = useMemo(() => {
-    const all = namespacesAmong(facts, before ? [before, facts] : [facts]);
+    const all = namespacesAmong(facts, before ? [before, facts] : [facts], framed);
     const drawing = (names: ReadonlySet<string>) => (room: Size) =>
       stack(all.map((ns) => sheetsIn(room).of(ns, names.has(ns.name), slots)));
     const room = { width, height };
@@ -156,7 +159,7 @@ export function useFrames(
     const names = essential.size < open.size && hides(whole, subject) ? essential : open;
     const scaled = names === open ? whole : fit(names, kept.scale);
     return { ...scaled, canGrow: kept.scale < most && fit(names, most).scale > scaled.scale };
-  }, [facts, before, subject, width, height, usual, most, kept, sheetsIn, slots, open, essential]);
+  }, [facts, before, subject, width, height, usual, most, kept, sheetsIn, slots, open, essential, framed]);
   useKeeping(kept, layout);
   return { ...layout, subject, refit };
 }

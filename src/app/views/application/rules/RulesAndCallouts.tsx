@@ -1,15 +1,15 @@
-import { type ComponentProps, useEffect, useMemo, useState } from 'react';
+import { type ComponentProps, useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Ruling } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Outline } from '../../../base/draw/rules/Outline.tsx';
 import type { RuleSpot } from '../../../base/draw/rules/placeRules.ts';
 import { type LaidRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
-import { rectStyle } from '../../../base/kit/geometry.ts';
+import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { showHow } from '../../../base/session/showHow.ts';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
-import { type RuleFacts, useRuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
 import type { Placed } from '../diagram/layout/places.ts';
 import { type Places, refusedKey } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';
@@ -20,8 +20,6 @@ import { diagramRules, refusesPods, rulingsOf } from './diagramRules.ts';
 import './diagramRules.css';
 
 type Anchors = ReturnType<typeof anchorsOf>;
-
-const NOWHERE: readonly RuleSpot[] = [];
 
 /** The outlines of controllers' missing Pods, and the notes on objects for which something was refused. */
 function Refusals({ facts, places, anchors }: { facts: RuleFacts; places: Places; anchors: Anchors }) {
@@ -62,14 +60,12 @@ function standsOutside(ruling: Ruling, facts: RuleFacts, anchors: Anchors): bool
 interface Props extends Omit<ComponentProps<typeof Callouts>, 'places' | 'replaced'> {
   readonly frames: readonly Placed[];
   readonly places: Places;
-  /** Gets the places of the rules whenever they have been placed. */
-  readonly onRuled: (spots: readonly RuleSpot[]) => void;
+  readonly facts: RuleFacts;
 }
 
 /** Draws the rules over the diagram, and the callouts of the problems that the open rule does not show. */
-export function RulesAndCallouts({ frames, places, onRuled, ...callouts }: Props) {
+export function RulesAndCallouts({ frames, places, facts, onPlaced, ...callouts }: Props) {
   const { t } = useTranslation('ruleMarks');
-  const facts = useRuleFacts();
   const problems = useProblems();
   const isPinned = useIsPinned();
   const current = useCurrentProblem((s) => s.key);
@@ -77,7 +73,7 @@ export function RulesAndCallouts({ frames, places, onRuled, ...callouts }: Props
   const [choice, choose] = useState({ id: '', action, current });
   // The next action or problem decides again which rule is open.
   const selected = choice.action === action && choice.current === current ? choice.id : '';
-  const [spots, setSpots] = useState<readonly RuleSpot[]>([]);
+  const [spots, setSpots] = useState<readonly RuleSpot[]>();
   const anchors = useMemo(() => anchorsOf(frames, places, isPinned), [frames, places, isPinned]);
   const rules = useMemo(() => {
     const visited = problems.find((problem) => problemKey(problem) === current);
@@ -100,16 +96,20 @@ export function RulesAndCallouts({ frames, places, onRuled, ...callouts }: Props
       return { ...laid, problem };
     });
   }, [facts, problems, current, selected, anchors, isPinned, t]);
-  const { height, spareWidth = 0 } = callouts;
+  const { height } = callouts;
   const ground = useMemo(
-    () => groundOf(frames, places, { height, spareWidth, isPinned }),
-    [frames, places, height, spareWidth, isPinned],
+    () => groundOf(frames, places, { height, isPinned }),
+    [frames, places, height, isPinned],
   );
   const hasRules = rules.length > 0 || facts.blocking.length > 0;
-  useEffect(() => onRuled(hasRules ? spots : NOWHERE), [onRuled, hasRules, spots]);
+  const boxes = useMemo(() => (hasRules ? spots?.map(({ box }) => box) : []), [hasRules, spots]);
   const around = useMemo(
-    () => (hasRules ? { ...places, taken: [...places.taken, ...spots.map(({ box }) => box)] } : places),
-    [places, spots, hasRules],
+    () => ({ ...places, taken: [...places.taken, ...(boxes ?? [])] }),
+    [places, boxes],
+  );
+  const report = useCallback(
+    (own: readonly Rect[]) => boxes && onPlaced?.([...boxes, ...own]),
+    [boxes, onPlaced],
   );
   const replaced = rules.find(({ isOpen }) => isOpen)?.problem;
   return (
@@ -123,7 +123,7 @@ export function RulesAndCallouts({ frames, places, onRuled, ...callouts }: Props
           <Refusals {...{ facts, places, anchors }} />
         </RuleLayer>
       )}
-      <Callouts places={around} replaced={replaced} {...callouts} />
+      <Callouts places={around} replaced={replaced} onPlaced={report} {...callouts} />
     </>
   );
 }

@@ -13,15 +13,15 @@ type Anchor = Pick<AnchoredRule, 'anchor' | 'edge'>;
 const MARGIN = 12;
 /** The frame of a still picture is only as wide as its content, but has room for two tabs, px. */
 const TABS_WIDTH = 340;
-/** A still picture grows by this much for a rule, before that is docked, px. */
-const STILL_SPARE = { above: 40, right: 60, below: 110 };
+/** A still picture grows upward by this much for an outline, px. */
+const STILL_SPARE = 40;
 
 /** Returns the part of a frame's upper edge that is free for tabs. */
-function upperEdge({ sheet, top }: Placed, isPinned: boolean): Rect {
+function upperEdge({ sheet, top }: Placed, width: number, isPinned: boolean): Rect {
   const name = sheet.things[0]!.box;
   const x = name.x + name.w + MARGIN;
   const content = Math.max(x + TABS_WIDTH, ...sheet.things.map(({ box }) => box.x + box.w));
-  const right = Math.min(sheet.width - MARGIN, isPinned ? content : Infinity);
+  const right = Math.min(width - MARGIN, isPinned ? content : Infinity);
   return rectAt(x, top + FRAME_TOP, right - x, 0);
 }
 
@@ -31,7 +31,7 @@ export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: b
   const known = new Map<string, Anchor>(
     open.map((frame) => [
       namespaceKey(frame.sheet.ns.name),
-      { anchor: upperEdge(frame, isPinned), edge: 'top' },
+      { anchor: upperEdge(frame, places.width, isPinned), edge: 'top' },
     ]),
   );
   /** Returns the box of an object that is drawn by itself. */
@@ -51,17 +51,14 @@ export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: b
 interface Room {
   /** The height of the diagram's panel. */
   readonly height: number;
-  readonly spareWidth: number;
   readonly isPinned: boolean;
 }
 
 /** Returns the room in which the diagram's rules may open. */
 export function groundOf(frames: readonly Placed[], places: Places, room: Room): Ground {
-  const spare = room.isPinned ? STILL_SPARE : { above: 0, right: 0, below: 0 };
-  const width = places.width + (room.spareWidth > 0 ? spare.right : 0);
-  const height = Math.max(places.height + spare.below, room.height) + spare.above;
+  const above = room.isPinned ? STILL_SPARE : 0;
   return {
-    area: rectAt(0, -spare.above, width, height),
+    area: rectAt(0, -above, places.width, Math.max(places.height, room.height) + above),
     taken: places.taken,
     dock: { x: frames[0]?.sheet.left ?? 0, y: places.height + MARGIN },
   };

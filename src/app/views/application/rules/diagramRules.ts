@@ -33,11 +33,36 @@ interface Choice {
   readonly isDrawn: (key: string) => boolean;
 }
 
+/** The prefix `/` matches every request, so it decides nothing. */
+function takesAll({ rule, required, outcome }: Ruling): boolean {
+  return rule === 'path' && outcome === 'chosen' && required.path === '/' && required.pathType !== 'Exact';
+}
+
 /** Returns the decisions that the diagram draws, those of the last action first. */
 export function rulingsOf({ effects, blocking }: RuleFacts): readonly Ruling[] {
   return [...(effects?.rulings ?? []), ...blocking].filter(
-    ({ rule, subject }) => !ON_MAP.has(rule) && subject.attempt !== 'schedule',
+    (one) => !ON_MAP.has(one.rule) && one.subject.attempt !== 'schedule' && !takesAll(one),
   );
+}
+
+/** Returns the facts without some decisions. */
+export function withoutRulings(facts: RuleFacts, isOmitted: (one: Ruling) => boolean): RuleFacts {
+  const { standing, blocking, effects } = facts;
+  const kept = (all: readonly Ruling[]) => all.filter((one) => !isOmitted(one));
+  return {
+    standing,
+    blocking: kept(blocking),
+    effects: effects && { ...effects, rulings: kept(effects.rulings) },
+  };
+}
+
+/** Returns what must be in view with the rule that opens by itself: its place, its subject and all that it counted. */
+export function ruleSubjectOf(facts: RuleFacts): readonly string[] {
+  const [ruling] = rulingsOf(facts);
+  const members = facts.effects?.release?.members ?? [];
+  if (!ruling) return members;
+  const users = ruling.rule === 'quota' ? ruling.found.users.map(({ workload }) => workload) : [];
+  return [ruling.place, ruling.subject.workload, ...users, ...members];
 }
 
 /** Returns whether a decision has refused the Pods of a controller, which have a slot in its card. */
@@ -47,11 +72,10 @@ export function refusesPods({ outcome, subject }: Ruling, facts: RuleFacts): boo
 }
 
 /** Returns the room that the layout has to keep for rules. */
-export function ruleRoomOf(facts: RuleFacts): RuleRoom {
-  const rulings = rulingsOf(facts);
-  const places = [...facts.standing, ...rulings].map(({ place }) => parseKey(place));
+export function ruleRoomOf(...states: readonly RuleFacts[]): RuleRoom {
+  const places = states.flatMap((facts) => [...facts.standing, ...rulingsOf(facts)]).map(({ place }) => parseKey(place));
   const framed = places.flatMap(({ kind, name }) => (kind === 'Namespace' ? name : []));
-  const refused = rulings.flatMap((one) => (refusesPods(one, facts) ? one.subject.workload : []));
+  const refused = states.flatMap((facts) => rulingsOf(facts).flatMap((one) => (refusesPods(one, facts) ? one.subject.workload : [])));
   return { framed: [...new Set(framed)].sort(), refused: [...new Set(refused)].sort() };
 }
 
@@ -64,6 +88,12 @@ export function isCausedBy({ id, at, object }: Finding, ruling: Ruling): boolean
   // The sentence of a problem says more than a bare message.
   if (rule === 'other') return false;
   return (id === 'quota-exceeded' || id === 'pods-refused') && at === subject.workload;
+}
+
+/** Returns the number of boxes that need free room: the open rule, and the callouts that it does not replace. */
+export function openCount(facts: RuleFacts, problems: readonly Finding[]): number {
+  const [ruling] = rulingsOf(facts);
+  return ruling ? 1 + problems.filter((one) => !isCausedBy(one, ruling)).length : problems.length;
 }
 
 type Release = Extract<StandingRule, { rule: 'helm' }>;

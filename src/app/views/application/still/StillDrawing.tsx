@@ -16,7 +16,7 @@ import { placesOf } from '../diagram/layout/places.ts';
 import { ROOMS } from '../diagram/layout/text.ts';
 import { useWording } from '../diagram/useWording.ts';
 import { hasGatewayApi } from '../gateway/usePicture.ts';
-import { Callouts } from '../problems/Callouts.tsx';
+import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { browserOf } from './layout/extentOf.ts';
 import { layOutStills, NOTE_LINE, SMALLEST_TEXT, type StillLayout } from './layout/layOutStills.ts';
 import type { Stills } from './layout/Stills.ts';
@@ -42,7 +42,7 @@ interface StateProps extends Props {
 /** The callouts of one state. */
 function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) => void }) {
   const { stills, shown, layout, onPlaced } = props;
-  const { facts, findings } = stills.states[shown]!;
+  const { facts, findings, rules } = stills.states[shown]!;
   const pins = useMemo(
     () => [pin(useProblems, findings), pinFields(useApplication, { facts })],
     [facts, findings],
@@ -53,7 +53,7 @@ function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) 
   );
   return (
     <Pinned pins={pins}>
-      <Callouts {...{ places, onPlaced }} height={layout.area.height} spareWidth={SPARE_WIDTH} />
+      <RulesAndCallouts {...{ places, onPlaced }} frames={layout.states[shown]!} facts={rules} height={layout.area.height} spareWidth={SPARE_WIDTH} />
     </Pinned>
   );
 }
@@ -85,6 +85,8 @@ function State({ stills, shown, layout }: StateProps) {
   const places = useMemo(() => placesOf(frames), [frames]);
   const callouts = boxes.flatMap((own = []) => own.map((box) => boundsOf([box], CALLOUT_MARGIN)));
   const { x, y, w, h } = boundsOf([layout.bounds, ...callouts]);
+  // A frame reaches as far as the rules on its edge.
+  const right = stills.ruleRoom?.framed.length ? x + w : (layout.frameRight ?? places.width);
   const scaleMax = (GROWTH_MAX * leastText) / SMALLEST_TEXT;
   const browser = browserOf(frames, stills);
   const { left = 0, setting } = frames[0]?.sheet ?? {};
@@ -102,7 +104,7 @@ function State({ stills, shown, layout }: StateProps) {
         className={layout.frameRight === undefined ? 'dg-content dg-frameless' : 'dg-content'}
         style={{
           ...{ width: places.width, height: places.height, translate: `${-x}px ${-y}px` },
-          ...pxProperties({ 'frame-width': (layout.frameRight ?? places.width) - left }),
+          ...pxProperties({ 'frame-width': right - left }),
         }}
       >
         <div role="tree" aria-label={t('name')}>

@@ -3,9 +3,11 @@ import type { WrittenField } from '../../../../protocol/effects.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
+import { NO_RULES, type RuleFacts } from '../../../base/stores/ruleStore.ts';
 import { changesBetween, type Comparison } from '../diagram/changes/changesBetween.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import { type Changes, NO_CHANGES } from '../diagram/layout/Changes.ts';
+import { isCausedBy, ruleRoomOf, ruleSubjectOf, withoutRulings } from '../rules/diagramRules.ts';
 import { neededKeys, subjectKeys } from './applicationQuestions.ts';
 import { connectedKeys } from './focusedApplication.ts';
 import { isHidden, isOmitted } from './hiddenCallouts.ts';
@@ -17,6 +19,7 @@ export interface DiagramFacts {
   readonly application: Application;
   readonly problems: readonly Finding[];
   readonly journey?: Journey | undefined;
+  readonly rules?: RuleFacts | undefined;
   /** Without them, only existence and readiness are compared. */
   readonly fields?: readonly ObjectFields[] | undefined;
 }
@@ -67,6 +70,15 @@ export function shownProblems(step: ViewFields, state: DiagramFacts): Finding[] 
   return found.filter((problem) => !isHidden(problem, step.hide) && !isOmitted(problem, kept));
 }
 
+/** Returns the rules that a picture draws: no path without its request, and none in place of a hidden callout. */
+function shownRules(step: ViewFields, { rules = NO_RULES, problems, journey }: DiagramFacts) {
+  const hidden = problems.filter((problem) => isHidden(problem, step.hide));
+  return withoutRulings(
+    step.view === 'service' ? NO_RULES : rules,
+    (one) => (one.rule === 'path' && !journey) || hidden.some((problem) => isCausedBy(problem, one)),
+  );
+}
+
 /** Returns the states of a picture with their marks. Its subject is what it names, what has changed, and its problems. */
 export function stillsOf(step: ViewFields, compared: Compared, namespace: string): Stills {
   const { states, isWithheld } = compared;
@@ -76,10 +88,12 @@ export function stillsOf(step: ViewFields, compared: Compared, namespace: string
     facts: withMatchingLabels(state.application, subjectKeys(step)),
     findings: shownProblems(step, state),
     changes: isWithheld ? NO_CHANGES : changes[i]!,
+    rules: isWithheld ? NO_RULES : shownRules(step, state),
   }));
   const subject = [
     ...named,
     ...subjectKeys(step),
+    ...stills.flatMap(({ rules }) => ruleSubjectOf(rules)),
     ...stills.flatMap(({ findings }) => findings.map(({ at }) => at)),
     ...(step.focus ? [] : stills.at(-1)!.changes.objects.keys()),
   ];
@@ -88,6 +102,7 @@ export function stillsOf(step: ViewFields, compared: Compared, namespace: string
     subject: step.whole ? [] : [...new Set(subject)],
     focus: step.focus ? named : [],
     namespace,
+    ruleRoom: ruleRoomOf(...stills.map(({ rules }) => rules)),
     opened: step.choices?.card ?? '',
     hasBrowser: states.some(({ journey }) => journey?.client === ''),
     hasRollouts: states.some(({ application }) =>

@@ -357,13 +357,17 @@ function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
   return sheet ? { sheet, isOpened: true } : whole(small(frame));
 }
 
+/** The room above a frame for the outline of an object that its rules refuse. A still picture grows instead. */
+const OUTLINE_ROOM = 28;
+
 /** Draws an open Namespace in the largest form that its room allows. */
 export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
   const frame = frameOf(facts, setting);
   const { sheet, isOpened } = arrange(frame);
   drawName(sheet, isOpened);
   frame.gateways?.finish(sheet);
-  sheet.above = sheet.held('above', sheet.above);
+  const hasRules = !setting.isSlide && setting.ruleRoom?.framed.includes(facts.name);
+  sheet.above = sheet.held('above', Math.max(sheet.above, hasRules ? OUTLINE_ROOM : 0));
   markChanges(sheet);
   drawLinks(sheet);
   return sheet;

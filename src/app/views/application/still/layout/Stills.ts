@@ -1,5 +1,6 @@
 import type { Application } from '../../../../../protocol/application.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
+import type { RuleFacts } from '../../../../base/stores/ruleStore.ts';
 import type { Changes } from '../../diagram/layout/Changes.ts';
 import type { RuleRoom } from '../../diagram/layout/Drawing.ts';
 
@@ -9,6 +10,7 @@ export interface StillState {
   /** The problems that get a callout. */
   readonly findings: readonly Finding[];
   readonly changes: Changes;
+  readonly rules: RuleFacts;
 }
 
 /** The states that share one layout, from the earliest to the latest, and what they are about. */

@@ -3,6 +3,7 @@ import type { Rect, Size } from '../../../../base/kit/geometry.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Placed } from '../../diagram/layout/places.ts';
 import type { Wording } from '../../diagram/useWording.ts';
+import { openCount } from '../../rules/diagramRules.ts';
 import { type Cut, cutsOf, droppedNames } from './cuts.ts';
 import { type Extent, extentOf } from './extentOf.ts';
 import { StateDrawer } from './StateDrawer.ts';
@@ -68,7 +69,7 @@ function formOf(frames: readonly Placed[]): keyof typeof WORTH {
 }
 
 const calloutsOf = ({ states }: Stills): number =>
-  Math.min(2, Math.max(...states.map(({ findings }) => findings.length)));
+  Math.min(2, Math.max(...states.map(({ findings, rules }) => openCount(rules, findings))));
 
 /** One step of dropping, with its layouts. */
 class Attempt {
