@@ -9,6 +9,7 @@ export const LateApplicationView = late(
       'pod',
       'images',
       'diagram',
+      'ruleMarks',
       'change',
       'problems',
       'request',

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useReducer, useState } from 'react';
-import type { Application } from '../../../../protocol/application.ts';
+import type { Application, AppNamespace } from '../../../../protocol/application.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
@@ -149,8 +149,9 @@ export function useFrames(
   const most = setting.findings.length + framed.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
   const layout = useMemo(() => {
     const all = namespacesAmong(facts, before ? [before, facts] : [facts], framed);
+    const isEmptyFrame = (ns: AppNamespace) => framed.includes(ns.name) && !facts.namespaces.includes(ns);
     const drawing = (names: ReadonlySet<string>) => (room: Size) =>
-      stack(all.map((ns) => sheetsIn(room).of(ns, names.has(ns.name), slots)));
+      stack(all.map((ns) => sheetsIn(room).of(ns, names.has(ns.name) || isEmptyFrame(ns), slots)));
     const room = { width, height };
     if (height === Infinity) return { frames: drawing(open)(room), room, scale: 1, canGrow: false };
     const fit = (names: ReadonlySet<string>, ceiling: number): Scaled =>

@@ -4,7 +4,7 @@ import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { usePicture } from '../gateway/usePicture.ts';
 import type { Setting } from './layout/Drawing.ts';
 
-const TEXTS = ['diagram', 'change'] as const;
+const TEXTS = ['diagram', 'change', 'ruleMarks'] as const;
 const WITH_GATEWAYS = [...TEXTS, 'gateway'] as const;
 const TEXTS_MAX = 5_000;
 
