@@ -1,7 +1,8 @@
 import { Globe } from 'lucide-react';
 import { use, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { PictureFrame, PicturePlace } from '../../../base/draw/PictureFrame.tsx';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { boundsOf, type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
