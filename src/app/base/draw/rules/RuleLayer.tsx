@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Button } from '../../kit/Button.tsx';
 import type { Rect } from '../../kit/geometry.ts';
-import { groupBy } from '../../kit/groupBy.ts';
+import { groupedBy } from '../../kit/groupedBy.ts';
 import { useEscape } from '../../kit/useEscape.ts';
 import { Outline } from './Outline.tsx';
 import { type Ground, placeRules, type RuleSpot, type RuleWish } from './placeRules.ts';
@@ -43,7 +43,7 @@ const keyOf = ({ rule }: AnchoredRule): string => `${rule.id} ${rule.place}`;
 
 function countsOf(rules: readonly LaidRule[], unfolded: string): readonly Count[] {
   const framed = rules.filter(({ edge, rule }) => edge === 'top' && rule.place !== unfolded);
-  return [...groupBy(framed, ({ rule }) => rule.place)].flatMap(([place, some]) => {
+  return [...groupedBy(framed, ({ rule }) => rule.place)].flatMap(([place, some]) => {
     const ids = countedTabs(some).map(({ rule }) => rule.id);
     return ids.length > 0 ? { place, ids, anchor: some[0]!.anchor } : [];
   });

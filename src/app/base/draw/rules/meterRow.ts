@@ -2,7 +2,7 @@ import type { Named, Share } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { shortPodName } from '../../../../protocol/podName.ts';
 import { clamp } from '../../kit/geometry.ts';
-import { groupBy } from '../../kit/groupBy.ts';
+import { groupedBy } from '../../kit/groupedBy.ts';
 import { textWidth } from '../../kit/textWidth.ts';
 import { isSystem } from '../../stores/isSystem.ts';
 import { workloadNamed } from '../../stores/workloads.ts';
@@ -42,7 +42,7 @@ export function partOf(object: Named, amount: number, look: Part['look'], text =
 
 /** Returns the parts of a resource's users. Those of a workload are joined if there are many, and the cluster's own always. */
 export function partsOf(users: readonly Share[], isJoined = users.length > CELLS_MAX): Part[] {
-  const groups = groupBy(users, ({ key, workload }) =>
+  const groups = groupedBy(users, ({ key, workload }) =>
     isSystem(parseKey(workload).namespace) ? '' : isJoined ? workload : key,
   );
   return [...groups.values()].map((group) => {

@@ -1,5 +1,5 @@
 import { parseKey } from '../../../../protocol/keys.ts';
-import { groupBy } from '../../../base/kit/groupBy.ts';
+import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { ChangeMark } from '../../../base/draw/ChangeMark.tsx';
 import type { Say } from '../../../base/draw/rules/DrawnRule.ts';
 import { Outline } from '../../../base/draw/rules/Outline.tsx';
@@ -57,7 +57,7 @@ function outlineOf(pod: MapMarks['deleted'][number]) {
 
 /** Returns what the tiles and the tanks of the map draw of its marks. */
 export function drawPodMarks({ pods, deleted }: MapMarks, t: Say): PodMarks {
-  const byNode = groupBy(deleted, ({ node }) => parseKey(node).name);
+  const byNode = groupedBy(deleted, ({ node }) => parseKey(node).name);
   return {
     notes: new Map(
       [...pods].map(([key, facts]) => [key, (room, tagged) => noteOf(facts, room, tagged, t)]),

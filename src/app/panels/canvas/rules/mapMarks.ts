@@ -1,6 +1,6 @@
 import type { Effects, RuleName, Ruling, WrittenField } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
-import { groupBy } from '../../../base/kit/groupBy.ts';
+import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
 
@@ -78,7 +78,7 @@ export function mapMarks(facts: RuleFacts, marksChanges: boolean): MapMarks {
   return {
     ruling,
     pods: podsOf(ruling, effects),
-    deleted: [...groupBy(deleted, ({ node }) => node).values()].flatMap((some) =>
+    deleted: [...groupedBy(deleted, ({ node }) => node).values()].flatMap((some) =>
       some.slice(0, OUTLINES_MAX),
     ),
     fields: fields.slice(0, FIELDS_MAX),

@@ -1,5 +1,5 @@
-/** Returns the items by a key, in the order of their first appearance. Node 20 has no `Map.groupBy`. */
-export function groupBy<T, Key>(items: readonly T[], keyOf: (item: T) => Key): Map<Key, T[]> {
+/** Returns the items by a key, in the order of their first appearance. */
+export function groupedBy<T, Key>(items: readonly T[], keyOf: (item: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>();
   for (const item of items) {
     const key = keyOf(item);
