@@ -17,7 +17,7 @@ import EXAMPLE from '../editor/exampleLecture.yaml?raw';
 import MANUAL from '../../../../docs/writing-lectures.md?raw';
 import type { LectureEntry } from './lectureList.ts';
 import { readEntry, useLectures } from './lectureList.ts';
-import { survivedBy } from '../../../base/picture/losses.ts';
+import { survivedBy } from '../../../views/controlplane/members/losses.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import type { Slide } from './Slide.ts';
 
@@ -228,7 +228,7 @@ describe('the lecture running-apps', () => {
   };
   async function objectsAt(id: string, kind: string) {
     await goTo(id);
-    const { objects } = await world.order({ ask: 'scene', kinds: [kind] });
+    const { objects } = await world.order({ ask: 'inventory', kinds: [kind] });
     return objects.filter(({ metadata }) => (metadata?.namespace ?? 'default') === 'default');
   }
   async function podsAt(id: string) {
