@@ -35,6 +35,7 @@ function MapWithFile({ picture, facts, box, remarks }: DrawingProps<ClusterFacts
           {...{ parts, light, focus, hop, command }}
           remarks={file === undefined ? remarks : new Map()}
           hidesRoles={isAsked}
+          rules={facts.rules}
           width={showsFile && isWide ? MAP_BESIDE_FILE : box.width}
           height={box.height - (isExcerpt ? EXCERPT.height : 0)}
         />

@@ -2,6 +2,7 @@ import { translate } from '../../base/kit/translate.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
+import { readRules } from '../../base/picture/readRules.ts';
 import type { ClusterFacts } from './ClusterFacts.ts';
 import { readNamespaces } from '../objects/readNamespaces.ts';
 import { checkLit } from './checkLit.ts';
@@ -9,7 +10,7 @@ import { followPods, type KnownPods, readPods } from './followPods.ts';
 
 /** The map, the objects and the profiles. */
 export const entry: PictureEntry<ClusterFacts, ViewFields, KnownPods | undefined> = {
-  texts: ['runPicture', 'lecture', 'canvas', 'tags'],
+  texts: ['runPicture', 'lecture', 'canvas', 'tags', 'ruleMarks', 'change'],
   open({ view, select = '', namespace = '', details, system = false }) {
     if (view === 'objects') return { view: 'application', select, unfold: namespace };
     return { view: 'cluster', select, namespace, system, ...(details && { details }) };
@@ -25,7 +26,8 @@ export const entry: PictureEntry<ClusterFacts, ViewFields, KnownPods | undefined
     await checkLit(picture.light, order);
     return before ? followPods(order, before) : {};
   },
-  async read({ picture, order, keep, action }) {
+  async read(source) {
+    const { picture, order, keep, action } = source;
     const pods = (await keep({ ask: 'rows' })).pods.filter(({ namespace }) => !isSystem(namespace));
     const counts = {
       pods: pods.length,
@@ -40,7 +42,7 @@ export const entry: PictureEntry<ClusterFacts, ViewFields, KnownPods | undefined
       markedPods: action.gonePods?.map(({ uid }) => uid) ?? [],
       gonePods: [],
     };
-    return { ...action, ...coming, profiles, listed, counts };
+    return { ...action, ...coming, profiles, listed, counts, rules: await readRules(source) };
   },
   values: ({ counts }) => counts,
   sentence({ counts: { pods, ready, unscheduled } }) {

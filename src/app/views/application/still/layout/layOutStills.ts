@@ -16,12 +16,14 @@ export const NOTE_LINE = 1.4;
 /** In a narrower box that is not low, the browser is above the drawing, px. */
 const STACKED_BELOW = 700;
 /** The rooms that are tried, px. A low one makes a drawing run sideways, and a high one downward. */
-const WIDTHS = [340, 480, 560, 640, 720, 820, 940, 1080];
-const HEIGHTS = [900, 340, 260];
+const WIDTHS = [340, 500, 620, 760, 900, 1080];
+const HEIGHTS = [900, 400, 200];
 /** Larger applications have small cards in every room, and take long to lay out. */
 const WORKLOADS_MAX = 20;
 /** How much of its scale a form is worth, given that it says less. */
 const WORTH = { full: 1, flat: 0.88, small: 0.6 };
+/** Below this share of the legible scale, what full cards say more cannot be read. */
+const ILLEGIBLE_BELOW = 0.6;
 /** A drawing gains nothing by growing beyond this multiple of the legible scale. */
 const LARGE_ENOUGH = 1.15;
 /** Dropping more is worth it only if it makes the drawing this much larger. */
@@ -79,23 +81,35 @@ class Attempt {
   readonly #legible: number;
   readonly #omitted: StillLayout['omitted'];
   readonly #box: Size;
-  readonly best: Candidate;
+  #states: StillLayout['states'] | undefined;
+  best!: Candidate;
 
   constructor(stills: Stills, cut: Cut, { box, place, wording }: Surroundings) {
-    const { states, brevity, lacksDetails } = cut;
+    const { states, lacksDetails } = cut;
     const stacked = box.width < STACKED_BELOW && box.height > box.width / 1.5;
     this.#stills = stills;
     this.#cut = cut;
     this.#drawer = new StateDrawer(stills, cut, { ...wording, stacked });
     this.#legible = place.leastText / SMALLEST_TEXT;
-    this.#omitted = states.map((state, i) => droppedNames(stills.states[i]!.facts, state, brevity));
+    this.#omitted = states.map((state, i) => droppedNames(stills.states[i]!.facts, state));
     const hasNote = lacksDetails === true || this.#omitted.some((names) => names.length > 0);
     this.#box = { ...box, height: box.height - (hasNote ? NOTE_LINE * place.leastText : 0) };
-    this.best = this.#search();
+    const own = Math.floor(box.width / this.#legible);
+    const beside = own - CALLOUT.width;
+    this.#search(calloutsOf(stills) > 0 && beside >= WIDTHS[0]! ? [own, beside] : [own]);
+  }
+
+  /** Returns whether all states are legible, with their wires. */
+  suffices(): boolean {
+    return this.best.suffices && this.#judge(this.best.room, this.#drawn()).suffices;
+  }
+
+  #drawn(): readonly (readonly Placed[])[] {
+    return (this.#states ??= this.#drawer.drawAll(this.best.room));
   }
 
   layout(): StillLayout {
-    const states = this.#drawer.drawAll(this.best.room);
+    const states = this.#drawn();
     const extent = extentOf(states, this.#stills);
     const { area } = withCallouts(extent.bounds, this.#box, calloutsOf(this.#stills));
     const lacksDetails = this.#cut.lacksDetails === true;
@@ -106,22 +120,27 @@ class Attempt {
     const { bounds } = extentOf(states, this.#stills);
     const share = withCallouts(bounds, this.#box, calloutsOf(this.#stills)).scale / this.#legible;
     const form = formOf(states.flat());
-    const worth = Math.min(LARGE_ENOUGH, share) * WORTH[form];
+    const isIllegible = form !== 'small' && share < ILLEGIBLE_BELOW;
+    const worth = Math.min(LARGE_ENOUGH, share) * WORTH[isIllegible ? 'small' : form];
     return { room, worth, suffices: share >= 1 && form !== 'small' };
   }
 
-  #search(): Candidate {
-    const { width } = this.#box;
-    const own = Math.floor(width / this.#legible);
+  /** Tries the rooms of some widths, and keeps the best. */
+  #search(widths: readonly number[]): void {
+    for (const width of widths)
+      for (const height of HEIGHTS) {
+        if (this.best && this.best.worth >= LARGE_ENOUGH) return;
+        const sketch = this.#judge({ width, height }, [this.#drawer.sketch({ width, height })]);
+        if (!this.best || byMerit(sketch, this.best) < 0) this.best = sketch;
+      }
+  }
+
+  /** Tries all rooms, for a drawing that is legible in none. */
+  searchAll(): this {
     const isLarge = this.#cut.states.some((state) => workloadsOf(state).length > WORKLOADS_MAX);
-    const widths = isLarge ? [own] : [own, ...WIDTHS.toReversed()];
-    const sketches: Candidate[] = [];
-    for (const room of HEIGHTS.flatMap((height) => widths.map((w) => ({ width: w, height })))) {
-      sketches.push(this.#judge(room, [this.#drawer.sketch(room)]));
-      if (sketches.at(-1)!.worth >= LARGE_ENOUGH) break;
-    }
-    const { room } = sketches.toSorted(byMerit)[0]!;
-    return this.#judge(room, this.#drawer.drawAll(room));
+    this.#states = undefined;
+    this.#search(isLarge ? [] : WIDTHS);
+    return this;
   }
 }
 
@@ -138,10 +157,15 @@ interface Surroundings {
 /** Lays all states out alike, and drops what is unrelated to their subject until the text is legible. */
 export function layOutStills(stills: Stills, around: Surroundings): StillLayout {
   let chosen: Attempt | undefined;
+  let last = '';
   for (const cut of cutsOf(stills)) {
+    // A step may find nothing to drop.
+    const content = cut.brevity ? '' : JSON.stringify(cut.states);
+    if (content !== '' && content === last) continue;
+    last = content || last;
     const attempt = new Attempt(stills, cut, around);
-    if (attempt.best.suffices) return attempt.layout();
+    if (attempt.suffices()) return attempt.layout();
     if (!chosen || attempt.best.worth > GAIN_MIN * chosen.best.worth) chosen = attempt;
   }
-  return chosen!.layout();
+  return chosen!.searchAll().layout();
 }
