@@ -19,10 +19,8 @@ export function Outline({ object, isRefused, children, ...rest }: Props) {
       <span className="rule-initial" aria-hidden>
         {workloadNamed(namespace, name).letter}
       </span>
-      <code className="cut grow">
-        {nameOf(object)}
-        {object.count > 1 && ` × ${object.count}`}
-      </code>{' '}
+      <code className="cut">{nameOf(object)}</code>{' '}
+      <code className="rule-count">{object.count > 1 && `× ${object.count}`}</code>{' '}
       {children}
     </span>
   );

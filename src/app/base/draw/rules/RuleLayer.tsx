@@ -16,6 +16,10 @@ export interface LaidRule extends AnchoredRule {
   readonly hasOutline?: boolean;
   /** The buttons that it has whenever it is open. */
   readonly buttons?: ReactNode;
+  /** It must not be wider than this, unless it is selected. */
+  readonly widthMax?: number | undefined;
+  /** Its tab lies below this box if it finds no room and cannot dock. */
+  readonly holder?: Rect | undefined;
   readonly showHow?: (() => void) | undefined;
 }
 
@@ -38,6 +42,9 @@ interface Count extends Pick<AnchoredRule, 'anchor'> {
 }
 
 type Spots = ReadonlyMap<string, RuleSpot | undefined>;
+
+/** A slimmer pair has only its values. */
+const LABELLED_FROM = 175;
 
 const keyOf = ({ rule }: AnchoredRule): string => `${rule.id} ${rule.place}`;
 
@@ -62,7 +69,7 @@ function openSizeOf(element: HTMLElement): RuleWish['open'] {
 function styleOf(spot: RuleSpot | undefined): CSSProperties {
   if (!spot) return { visibility: 'hidden' };
   const { box, beak } = spot;
-  return { left: box.x, top: box.y, '--beak': beak && `${beak.y}px` } as CSSProperties;
+  return { left: box.x, top: box.y, '--beak': beak && `${beak.at}px` } as CSSProperties;
 }
 
 interface ItemProps extends Pick<Props, 'selected' | 'onSelect' | 'hasNoDock'> {
@@ -75,6 +82,7 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
   const { rule, isOpen, hasOutline, buttons, showHow } = laid;
   const isSelected = rule.id === selected;
   const how = isSelected && showHow;
+  const maxWidth = isSelected ? undefined : laid.widthMax;
   const isShut = hasNoDock && spot?.isDocked;
   // Away from its edge, a rule has to name it.
   const isDocked = spot?.isDocked && !isShut;
@@ -82,7 +90,8 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
   return (
     <div
       className="rule-spot"
-      style={styleOf(spot)}
+      style={{ ...styleOf(spot), maxWidth }}
+      data-slim={(maxWidth !== undefined && maxWidth < LABELLED_FROM) || undefined}
       data-beak={spot?.beak?.side}
       data-shut={isShut ? '' : undefined}
       data-docked={isDocked || undefined}
@@ -110,9 +119,9 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
 }
 
 /** Returns the tab that stands for an open rule which has found no room. */
-function shutSpot({ rule, anchor }: AnchoredRule): RuleSpot {
+function shutSpot({ rule, anchor, holder = anchor }: LaidRule): RuleSpot {
   const { width, height } = tabSize(rule);
-  const { x, y, w, h } = anchor;
+  const { x, y, w, h } = holder;
   const box: Rect = { x: x + (w - width) / 2, y: y + h - height / 2, w: width, h: height };
   return { box, isDocked: true };
 }

@@ -39,7 +39,10 @@ export function quotaMeter(
           partOf(refused, refused.asked.value, 'asked', refused.asked.text),
         )
     : [];
-  const parts = [...partsOf(users, isJoined), ...asking];
+  // Counted cells are alike: each has only its workload's letter.
+  const parts = [...partsOf(users, isJoined), ...asking].map((part) =>
+    isCounted ? { ...part, texts: part.texts.slice(-1) } : part,
+  );
   const listed = users.reduce((sum, { amount }) => sum + amount.value, 0);
   const unlisted: Part = { amount: total.value - listed, hue: 0, look: 'taken', texts: [] };
   const scale = isCounted ? UNIT_WIDTH : barScale(hard.value, end);

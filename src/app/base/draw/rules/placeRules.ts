@@ -17,8 +17,8 @@ export interface RuleWish {
 
 export interface RuleSpot {
   readonly box: Rect;
-  /** It points to an anchor on this side. */
-  readonly beak?: { readonly side: 'left' | 'right'; readonly y: number };
+  /** It points to an anchor on this side, so far from its corner. */
+  readonly beak?: { readonly side: 'left' | 'right' | 'top'; readonly at: number };
   /** It has found no free room, and lies below the drawing. */
   readonly isDocked?: boolean;
 }
@@ -40,6 +40,8 @@ const STEP = 8;
 const RISE = 11;
 /** A rule shares at least this much with the edge that it lies on. */
 const CONTACT = 28;
+/** A rule may hang this far below its anchor, past a note. */
+const DROP_MAX = 64;
 /** Costs in px of distance: a place next to the anchor instead of on its edge, and each covered wire. */
 const COST = { beside: 120, wire: 150 };
 
@@ -63,8 +65,19 @@ function besides({ x, y, w, h }: Rect, { width, height }: Size, cost: number): C
   return [middle, ...steps(y + CONTACT - height, y + h - CONTACT / 2)].flatMap((top) =>
     (['left', 'right'] as const).map((side) => ({
       box: rectAt(side === 'left' ? x + w + GAP : x - GAP - width, top, width, height),
-      beak: { side, y: clamp(y + h / 2 - top, GAP + 2, height - GAP - 2) },
+      beak: { side, at: clamp(y + h / 2 - top, GAP + 2, height - GAP - 2) },
       cost: cost + Math.abs(top - middle),
+    })),
+  );
+}
+
+function below({ x, y, w, h }: Rect, { width, height }: Size): Candidate[] {
+  const middle = x + w / 2;
+  return steps(middle + CONTACT - width, middle - CONTACT).flatMap((left) =>
+    steps(y + h + GAP, y + h + DROP_MAX).map((top) => ({
+      box: rectAt(left, top, width, height),
+      beak: { side: 'top', at: middle - left },
+      cost: COST.beside / 2 + Math.abs(left - x) + top - y - h,
     })),
   );
 }
@@ -84,7 +97,7 @@ function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
     })),
   );
   if (edge === 'top') return onEdge;
-  return [...besides(anchor, size, edge === 'side' ? -COST.beside : COST.beside), ...onEdge];
+  return [...besides(anchor, size, edge === 'side' ? -COST.beside : COST.beside), ...onEdge, ...(edge === 'inside' ? [] : below(anchor, size))];
 }
 
 const isWire = ({ w, h }: Rect): boolean => w === 0 || h === 0;

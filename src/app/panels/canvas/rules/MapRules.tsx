@@ -13,9 +13,9 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { usePodMarks } from './podMarks.ts';
 import './mapRules.css';
 
-/** What a rule must not cover. It may lie on the water of a node, and on the lines. */
+/** What a rule must not cover. It may lie on the lines, and on the water, the system Pods and the lower programs of a node. */
 const TAKEN =
-  '.host.master, .hh, .port, .pod:not(.gone), .pod-outline, .more, .folded, .who, .band-title > *, .shelf > *, .tank-facts > *, .map-changes';
+  '.host.master, .hh, .pod:not(.gone, .sys), .pod-outline, .more, .who, .band-title > *, .shelf > *, .tank-facts > *, .map-changes';
 const DOCK_GAP = 4;
 
 interface Measured {
@@ -74,11 +74,14 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
     const how = isPinned ? undefined : showHow(ruling);
     return drawRuling(ruling, t).flatMap((rule): LaidRule | [] => {
       const node = ruling.rule === 'budget' ? ruling.found.node : rule.place;
-      const anchor = tile ?? layout.places.get(parseKey(node).name);
+      const holder = layout.places.get(parseKey(node).name);
+      const anchor = tile ?? holder;
       // Every node lacks room, and the one that lacks the least shows that best.
       const isShown = ruling.rule !== 'room' || rule.place === ruling.place;
       if (!anchor || !isShown) return [];
-      return { rule, anchor, edge: tile ? 'side' : 'inside', isOpen: true, showHow: how };
+      // The pairs of neighbouring nodes stand side by side.
+      const widthMax = !tile && rule.body?.is === 'pair' ? anchor.w : undefined;
+      return { rule, anchor, holder, widthMax, edge: tile ? 'side' : 'inside', isOpen: true, showHow: how };
     });
   }, [ruling, measured, layout, isPinned, t]);
   const { width, height } = layout;

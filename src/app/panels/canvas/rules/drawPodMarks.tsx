@@ -12,8 +12,9 @@ import './mapRules.css';
 /** What a tile needs for its chip, its mark and the name of its workload, and the size of a note's text, px. */
 const NAME_ROOM = 92;
 const TEXT = 12;
-/** A slimmer outline has no room to say why. */
-const WORDED_FROM = 130;
+/** A slimmer outline has no room to say why, or for its letter as well. */
+const WORDED_FROM = 110;
+const LETTERED_FROM = 180;
 
 function noteOf({ isNew, priority, isKept }: PodFacts, room: number, hasVersion: boolean, t: Say) {
   const fresh = isNew && !hasVersion ? t('change:new') : '';
@@ -45,7 +46,7 @@ function outlineOf(pod: MapMarks['deleted'][number]) {
   const why = pod.why === 'owner' ? 'deleted' : pod.why;
   const draw = ({ uid, w, h }: PodSlot) => (
     <li key={uid} className="pod-outline" style={{ width: w, height: h }} data-gone={pod.key}>
-      <Outline object={{ ...pod, count: 1 }}>
+      <Outline object={{ ...pod, count: 1 }} data-narrow={(w >= WORDED_FROM && w < LETTERED_FROM) || undefined}>
         <span className={w < WORDED_FROM ? 'sr' : undefined}>
           <ChangeMark is={why} />
         </span>

@@ -19,6 +19,9 @@ import { anchorsOf, groundOf } from './anchors.ts';
 import { diagramRules, refusesPods, rulingsOf } from './diagramRules.ts';
 import './diagramRules.css';
 
+/** A narrower outline has no room for its workload's letter, px. */
+const CHIP_FROM = 165;
+
 type Anchors = ReturnType<typeof anchorsOf>;
 
 /** The outlines of controllers' missing Pods, and the notes on objects for which something was refused. */
@@ -26,14 +29,14 @@ function Refusals({ facts, places, anchors }: { facts: RuleFacts; places: Places
   const { t } = useTranslation('ruleMarks');
   const refused = rulingsOf(facts).filter(({ outcome }) => outcome === 'refused');
   // The present refusals come last, and have the number of Pods that are missing now.
-  const bySubject = new Map(refused.map(({ subject }) => [subject.key, subject]));
+  const bySubject = new Map(refused.map(({ subject }) => [subject.workload, subject]));
   return [...bySubject.values()].map((subject) => {
     const { key, attempt } = subject;
     const slot = places.row(refusedKey(key));
     if (attempt === 'create')
       return (
         slot && (
-          <Outline key={key} object={subject} isRefused style={rectStyle(slot)}>
+          <Outline key={key} object={subject} isRefused style={rectStyle(slot)} data-narrow={slot.w < CHIP_FROM || undefined}>
             {t('notCreated')}
           </Outline>
         )
