@@ -17,6 +17,10 @@ export async function readRules(source: Source): Promise<StillRules> {
   const last = await order({ ask: 'effects' });
   // A slide does not know when its action began, but it has the output of its commands.
   if (!last || beganAt === now || last.at < beganAt)
-    return { ...inForce, effects: last, isFresh: beganAt === now && output !== '' && !action.isBefore };
+    return {
+      ...inForce,
+      effects: last,
+      isFresh: beganAt === now && output !== '' && !action.isBefore,
+    };
   return { ...inForce, effects: await order({ ask: 'effects', since: beganAt }), isFresh: true };
 }

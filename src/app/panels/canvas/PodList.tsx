@@ -42,7 +42,12 @@ function withSystemPods(pods: readonly PodRow[], outlines: readonly ArrangedPod[
 }
 
 /** Arranges only a slide's own Pods, if all together would lose their names. */
-function withOthersFolded(pods: readonly PodRow[], outlines: readonly ArrangedPod[], tank: Tank, isOwn: (pod: PodRow) => boolean) {
+function withOthersFolded(
+  pods: readonly PodRow[],
+  outlines: readonly ArrangedPod[],
+  tank: Tank,
+  isOwn: (pod: PodRow) => boolean,
+) {
   const all = arrangePods([...pods, ...outlines], tank);
   const own = pods.filter(isOwn);
   const rest = arrangePods([...own, ...outlines], { ...tank, h: tank.h - FOLDED_PX });

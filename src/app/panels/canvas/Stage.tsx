@@ -29,7 +29,9 @@ import { WireLayer } from './WireLayer.tsx';
 const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
 const Fittings = late(async () => (await import('./NodeFittings.tsx')).NodeFittings);
 const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
-const LiveMarks = late(withTexts(['ruleMarks', 'change'], async () => (await import('./rules/LiveMarks.tsx')).LiveMarks));
+const LiveMarks = late(
+  withTexts(['ruleMarks', 'change'], async () => (await import('./rules/LiveMarks.tsx')).LiveMarks),
+);
 const Messages = late(async () => (await import('./Messages.tsx')).Messages);
 const Shelf = late(async () => (await import('./Shelf.tsx')).Shelf);
 const TileMarks = late(async () => (await import('./tiles/TileMarks.tsx')).TileMarks);
@@ -125,7 +127,9 @@ export const Stage = memo(function Stage({ layout, camera, bare = false }: Props
   const isRunning = useCluster((s) => s.machines.length > 0);
   const hasLogin = useLogin((machine) => machine !== '');
   const isTagged = useCluster(hasTags) || hasLogin;
-  const hasOwnPods = useCluster((s) => layout.level === 'card' && [...s.pods.values()].some((p) => !isSystem(p.namespace)));
+  const hasOwnPods = useCluster(
+    (s) => layout.level === 'card' && [...s.pods.values()].some((p) => !isSystem(p.namespace)),
+  );
   const explainsPod = useWhy((s) => s.answer !== undefined);
   return (
     <CameraView

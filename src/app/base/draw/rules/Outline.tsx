@@ -15,13 +15,17 @@ interface Props extends ComponentProps<'span'> {
 export function Outline({ object, isRefused, children, ...rest }: Props) {
   const { namespace, name } = parseKey(object.workload);
   return (
-    <span className="rule-outline" data-id="outline" data-refused={isRefused || undefined} {...rest}>
+    <span
+      className="rule-outline"
+      data-id="outline"
+      data-refused={isRefused || undefined}
+      {...rest}
+    >
       <span className="rule-initial" aria-hidden>
         {workloadNamed(namespace, name).letter}
       </span>
       <code className="cut">{nameOf(object)}</code>{' '}
-      <code className="rule-count">{object.count > 1 && `× ${object.count}`}</code>{' '}
-      {children}
+      <code className="rule-count">{object.count > 1 && `× ${object.count}`}</code> {children}
     </span>
   );
 }

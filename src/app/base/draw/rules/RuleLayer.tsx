@@ -102,7 +102,11 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
           {t('notCreated')}
         </Outline>
       )}
-      <RuleMark rule={{ ...rule, title }} {...{ isOpen, isSelected }} onPress={() => onSelect(isSelected ? '' : rule.id)}>
+      <RuleMark
+        rule={{ ...rule, title }}
+        {...{ isOpen, isSelected }}
+        onPress={() => onSelect(isSelected ? '' : rule.id)}
+      >
         {isOpen && (buttons || how) && (
           <div className="rule-buttons" data-no-picture>
             {buttons}

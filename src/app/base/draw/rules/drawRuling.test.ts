@@ -28,7 +28,13 @@ function draw<Rule extends RuleName>(
 it('cuts a value at its bound, to scale, and hatches the excess', () => {
   const { body, spoken, absent } = draw({
     rule: 'limitBound',
-    required: { resource: 'memory', of: 'limit', bound: 'max', amount: amount(512, '512Mi'), per: 'Container' },
+    required: {
+      resource: 'memory',
+      of: 'limit',
+      bound: 'max',
+      amount: amount(512, '512Mi'),
+      per: 'Container',
+    },
     found: { container: 'main', amount: amount(768, '768Mi'), beyond: amount(256, '256Mi') },
   });
   const { before, after } = (body as Meter).rows[0]!;

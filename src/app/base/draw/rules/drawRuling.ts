@@ -64,7 +64,15 @@ function contentOf(ruling: Ruling, t: Say): Content | readonly Content[] {
     case 'nodeSelector':
       return ruling.found.nodes.map((node) => ({
         title: ruling.required.field,
-        body: pairs.neededLabels({ name: parseKey(ruling.subject.workload).name, needs: ruling.required.labels, has: node.labels, passes: node.passes }, t),
+        body: pairs.neededLabels(
+          {
+            name: parseKey(ruling.subject.workload).name,
+            needs: ruling.required.labels,
+            has: node.labels,
+            passes: node.passes,
+          },
+          t,
+        ),
         ...onNode(ruling, node),
       }));
     case 'taint':

@@ -152,7 +152,10 @@ export function memoryMeter({ required, found, subject }: RulingOf<'memoryLimit'
   const wall = required.limit.value;
   const scale = barScale(wall, wall);
   const { request } = found;
-  const requested = request && { ...partOf(subject, request.value, 'taken'), texts: [request.text] };
+  const requested = request && {
+    ...partOf(subject, request.value, 'taken'),
+    texts: [request.text],
+  };
   const usage: Part = { amount: wall, hue: 0, look: 'usage', texts: [] };
   return {
     is: 'meter',

@@ -97,7 +97,11 @@ function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
     })),
   );
   if (edge === 'top') return onEdge;
-  return [...besides(anchor, size, edge === 'side' ? -COST.beside : COST.beside), ...onEdge, ...(edge === 'inside' ? [] : below(anchor, size))];
+  return [
+    ...besides(anchor, size, edge === 'side' ? -COST.beside : COST.beside),
+    ...onEdge,
+    ...(edge === 'inside' ? [] : below(anchor, size)),
+  ];
 }
 
 const isWire = ({ w, h }: Rect): boolean => w === 0 || h === 0;
@@ -160,7 +164,10 @@ export function placeRules(
     const x = tab && edge === 'top' ? tab.x + tab.w - open.width : wished.x;
     const home = { ...wished, x, y: Math.max(wished.y, area.y) };
     const others = tabs.flatMap((box, n) => (n !== i && box) || []);
-    const free = freeSpot(wish, home, { ...ground, taken: [...ground.taken, ...others, ...opened] });
+    const free = freeSpot(wish, home, {
+      ...ground,
+      taken: [...ground.taken, ...others, ...opened],
+    });
     const spot = free ?? (insists ? { box: keptIn(area, home) } : undefined);
     if (spot) {
       opened.push(spot.box);

@@ -2,6 +2,8 @@ import { useLayoutEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { useFollowedRules } from '../../../base/session/followRules.ts';
+import { InViewBar } from '../../../base/stores/InViewBar.tsx';
+import { useViewBarSlots } from '../../../base/stores/viewBarSlots.ts';
 import { useRuleFacts } from '../../../base/stores/ruleStore.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
@@ -21,12 +23,14 @@ export function LiveMarks({ layout }: { layout: Layout }) {
   // A scene and the scheduler's table draw their own decision on the nodes.
   const hasScene = useScene((s) => s.scene?.OnMap !== undefined);
   const hasTable = useWhy((s) => s.answer !== undefined);
+  const hasBar = useViewBarSlots((s) => Boolean(s.start));
   const { ruling } = marks;
-  const { x, y, h } = layout.bands.controlPlane;
   return (
     <>
-      {!layout.narrow && !hasScene && (
-        <ChangedFields marks={marks} style={{ position: 'absolute', left: x, top: y + h }} />
+      {hasBar && !layout.narrow && (
+        <InViewBar slot="start">
+          <ChangedFields marks={marks} />
+        </InViewBar>
       )}
       {ruling && !hasScene && !hasTable && <MapRules key={ruling.action} {...{ ruling, layout }} />}
     </>

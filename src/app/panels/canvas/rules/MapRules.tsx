@@ -81,7 +81,15 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
       if (!anchor || !isShown) return [];
       // The pairs of neighbouring nodes stand side by side.
       const widthMax = !tile && rule.body?.is === 'pair' ? anchor.w : undefined;
-      return { rule, anchor, holder, widthMax, edge: tile ? 'side' : 'inside', isOpen: true, showHow: how };
+      return {
+        rule,
+        anchor,
+        holder,
+        widthMax,
+        edge: tile ? 'side' : 'inside',
+        isOpen: true,
+        showHow: how,
+      };
     });
   }, [ruling, measured, layout, isPinned, t]);
   const { width, height } = layout;
@@ -98,7 +106,11 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
     <>
       <span ref={setProbe} className="map-rules-probe" style={{ width }} />
       {ground && (
-        <RuleLayer {...{ rules, ground, selected, onPlaced }} onSelect={select} hasNoDock={!onPlaced} />
+        <RuleLayer
+          {...{ rules, ground, selected, onPlaced }}
+          onSelect={select}
+          hasNoDock={!onPlaced}
+        />
       )}
     </>
   );

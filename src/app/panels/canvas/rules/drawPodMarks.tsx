@@ -46,7 +46,10 @@ function outlineOf(pod: MapMarks['deleted'][number]) {
   const why = pod.why === 'owner' ? 'deleted' : pod.why;
   const draw = ({ uid, w, h }: PodSlot) => (
     <li key={uid} className="pod-outline" style={{ width: w, height: h }} data-gone={pod.key}>
-      <Outline object={{ ...pod, count: 1 }} data-narrow={(w >= WORDED_FROM && w < LETTERED_FROM) || undefined}>
+      <Outline
+        object={{ ...pod, count: 1 }}
+        data-narrow={(w >= WORDED_FROM && w < LETTERED_FROM) || undefined}
+      >
         <span className={w < WORDED_FROM ? 'sr' : undefined}>
           <ChangeMark is={why} />
         </span>

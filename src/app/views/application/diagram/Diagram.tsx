@@ -160,7 +160,11 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
         ))}
       </div>
       <Layers frames={frames} places={places} />
-      <RulesAndCallouts {...{ frames, places, onPlaced }} facts={rules} height={scrolls ? 0 : room.height} />
+      <RulesAndCallouts
+        {...{ frames, places, onPlaced }}
+        facts={rules}
+        height={scrolls ? 0 : room.height}
+      />
       {isNarrowed && root && <SelectionInView root={root} />}
     </div>
   );

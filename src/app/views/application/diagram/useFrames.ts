@@ -111,7 +111,20 @@ function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: b
       earlier: before ? [before] : [],
       later: [],
     }),
-    [wording, calls, findings, opened, shelves, changes, reserved, cells, before, lagging, reached, ruleRoom],
+    [
+      wording,
+      calls,
+      findings,
+      opened,
+      shelves,
+      changes,
+      reserved,
+      cells,
+      before,
+      lagging,
+      reached,
+      ruleRoom,
+    ],
   );
 }
 
@@ -146,10 +159,14 @@ export function useFrames(
   const usual = useTypeScale();
   const { framed } = setting.ruleRoom;
   // Callouts and open rules need the room that a larger drawing would take.
-  const most = setting.findings.length + framed.length > 0 ? usual : usual * (alone ? GROWTH.alone : GROWTH.page);
+  const most =
+    setting.findings.length + framed.length > 0
+      ? usual
+      : usual * (alone ? GROWTH.alone : GROWTH.page);
   const layout = useMemo(() => {
     const all = namespacesAmong(facts, before ? [before, facts] : [facts], framed);
-    const isEmptyFrame = (ns: AppNamespace) => framed.includes(ns.name) && !facts.namespaces.includes(ns);
+    const isEmptyFrame = (ns: AppNamespace) =>
+      framed.includes(ns.name) && !facts.namespaces.includes(ns);
     const drawing = (names: ReadonlySet<string>) => (room: Size) =>
       stack(all.map((ns) => sheetsIn(room).of(ns, names.has(ns.name) || isEmptyFrame(ns), slots)));
     const room = { width, height };
@@ -160,7 +177,21 @@ export function useFrames(
     const names = essential.size < open.size && hides(whole, subject) ? essential : open;
     const scaled = names === open ? whole : fit(names, kept.scale);
     return { ...scaled, canGrow: kept.scale < most && fit(names, most).scale > scaled.scale };
-  }, [facts, before, subject, width, height, usual, most, kept, sheetsIn, slots, open, essential, framed]);
+  }, [
+    facts,
+    before,
+    subject,
+    width,
+    height,
+    usual,
+    most,
+    kept,
+    sheetsIn,
+    slots,
+    open,
+    essential,
+    framed,
+  ]);
   useKeeping(kept, layout);
   return { ...layout, subject, refit };
 }

@@ -25,7 +25,15 @@ const CHIP_FROM = 165;
 type Anchors = ReturnType<typeof anchorsOf>;
 
 /** The outlines of controllers' missing Pods, and the notes on objects for which something was refused. */
-function Refusals({ facts, places, anchors }: { facts: RuleFacts; places: Places; anchors: Anchors }) {
+function Refusals({
+  facts,
+  places,
+  anchors,
+}: {
+  facts: RuleFacts;
+  places: Places;
+  anchors: Anchors;
+}) {
   const { t } = useTranslation('ruleMarks');
   const refused = rulingsOf(facts).filter(({ outcome }) => outcome === 'refused');
   // The present refusals come last, and have the number of Pods that are missing now.
@@ -36,7 +44,13 @@ function Refusals({ facts, places, anchors }: { facts: RuleFacts; places: Places
     if (attempt === 'create')
       return (
         slot && (
-          <Outline key={key} object={subject} isRefused style={rectStyle(slot)} data-narrow={slot.w < CHIP_FROM || undefined}>
+          <Outline
+            key={key}
+            object={subject}
+            isRefused
+            style={rectStyle(slot)}
+            data-narrow={slot.w < CHIP_FROM || undefined}
+          >
             {t('notCreated')}
           </Outline>
         )

@@ -35,7 +35,12 @@ interface Choice {
 
 /** The prefix `/` matches every request, so it decides nothing. */
 function takesAll({ rule, required, outcome }: Ruling): boolean {
-  return rule === 'path' && outcome === 'chosen' && required.path === '/' && required.pathType !== 'Exact';
+  return (
+    rule === 'path' &&
+    outcome === 'chosen' &&
+    required.path === '/' &&
+    required.pathType !== 'Exact'
+  );
 }
 
 /** Returns the decisions that the diagram draws, those of the last action first. */
@@ -73,9 +78,13 @@ export function refusesPods({ outcome, subject }: Ruling, facts: RuleFacts): boo
 
 /** Returns the room that the layout has to keep for rules. */
 export function ruleRoomOf(...states: readonly RuleFacts[]): RuleRoom {
-  const places = states.flatMap((facts) => [...facts.standing, ...rulingsOf(facts)]).map(({ place }) => parseKey(place));
+  const places = states
+    .flatMap((facts) => [...facts.standing, ...rulingsOf(facts)])
+    .map(({ place }) => parseKey(place));
   const framed = places.flatMap(({ kind, name }) => (kind === 'Namespace' ? name : []));
-  const refused = states.flatMap((facts) => rulingsOf(facts).flatMap((one) => (refusesPods(one, facts) ? one.subject.workload : [])));
+  const refused = states.flatMap((facts) =>
+    rulingsOf(facts).flatMap((one) => (refusesPods(one, facts) ? one.subject.workload : [])),
+  );
   return { framed: [...new Set(framed)].sort(), refused: [...new Set(refused)].sort() };
 }
 

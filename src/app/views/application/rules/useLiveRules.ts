@@ -16,6 +16,8 @@ export function useLiveRules() {
 
 /** Returns the room that the live layout keeps for rules. A passing refusal gets none, so that it moves nothing. */
 export function useRuleRoom(): RuleRoom {
-  const text = useRuleFacts(({ standing, blocking }) => JSON.stringify(ruleRoomOf({ standing, blocking })));
+  const text = useRuleFacts(({ standing, blocking }) =>
+    JSON.stringify(ruleRoomOf({ standing, blocking })),
+  );
   return useMemo(() => JSON.parse(text) as RuleRoom, [text]);
 }

@@ -54,7 +54,13 @@ function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) 
   );
   return (
     <Pinned pins={pins}>
-      <RulesAndCallouts {...{ places, onPlaced }} frames={layout.states[shown]!} facts={rules} height={layout.area.height} spareWidth={SPARE_WIDTH} />
+      <RulesAndCallouts
+        {...{ places, onPlaced }}
+        frames={layout.states[shown]!}
+        facts={rules}
+        height={layout.area.height}
+        spareWidth={SPARE_WIDTH}
+      />
     </Pinned>
   );
 }

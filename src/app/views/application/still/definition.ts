@@ -71,7 +71,13 @@ export const entry: PictureEntry<ApplicationFacts> = {
     const problems = await keep({ ask: 'followedProblems' });
     const fields = await order({ ask: 'objectFields', keys: writableKeys(application) });
     const rules = await readRules(source);
-    return { ...view, application, fields, rules, problems: problems === 'unexamined' ? [] : problems };
+    return {
+      ...view,
+      application,
+      fields,
+      rules,
+      problems: problems === 'unexamined' ? [] : problems,
+    };
   },
   values: ({ journey, problems }) => ({
     problems: problems.length,

@@ -75,7 +75,8 @@ function shownRules(step: ViewFields, { rules = NO_RULES, problems, journey }: D
   const hidden = problems.filter((problem) => isHidden(problem, step.hide));
   return withoutRulings(
     step.view === 'service' ? NO_RULES : rules,
-    (one) => (one.rule === 'path' && !journey) || hidden.some((problem) => isCausedBy(problem, one)),
+    (one) =>
+      (one.rule === 'path' && !journey) || hidden.some((problem) => isCausedBy(problem, one)),
   );
 }
 

@@ -45,7 +45,11 @@ function Passed(p: NodeProps) {
   const [label = ''] = p.node.facts?.requiredLabels ?? [];
   return (
     <>
-      {decidingLabel(pictureAt(p)) ? <LabelPair {...p} /> : <Token icon={Tag} text={withoutDomain(label)} />}
+      {decidingLabel(pictureAt(p)) ? (
+        <LabelPair {...p} />
+      ) : (
+        <Token icon={Tag} text={withoutDomain(label)} />
+      )}
       {(['cpu', 'memory', 'taint'] as const).map((check) => (
         <p key={check} className="sched-line">
           <Check className="ok" />

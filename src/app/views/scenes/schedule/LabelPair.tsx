@@ -8,12 +8,11 @@ import { withoutDomain } from './Stamp.tsx';
 
 type Node = NodeProps['node'];
 
-const keyOf = (label: string): string => label.split(/[= ]/)[0]!;
+const keyOf = (label: string): string => label.split('=')[0]!;
 
-/** Returns the label for whose lack a node was ruled out. */
+/** Returns the selector's label for whose lack a node was ruled out. */
 export function lackedLabel({ refusal }: Node): string | undefined {
-  const { kind, subject } = refusal?.finding ?? {};
-  return ((kind === 'selector' || kind === 'nodeAffinity') && subject) || undefined;
+  return refusal?.finding.kind === 'selector' ? refusal.finding.subject : undefined;
 }
 
 /** Returns the label that has ruled out a node, and so has chosen among them. */

@@ -43,7 +43,6 @@ function drawingOf(refusal: Refusal, pod: ShownPod): ReactNode {
       return <Token icon={Lock} text={withoutDomain(subject)} />;
     case 'cordon':
       return <i className="sched-barrier" />;
-    case 'selector':
     case 'nodeAffinity':
     case 'spreadLabel':
       return <Token icon={Tag} text={withoutDomain(subject)} missing />;
@@ -84,6 +83,8 @@ function sentenceOf({
   status,
 }: Refusal): TextKeys['schedule'] | undefined {
   if (kind === 'other' || kind === 'resources' || (kind === 'spread' && !amounts)) return undefined;
+  // `LabelPair` draws a selector.
+  if (kind === 'selector') return undefined;
   if (kind === 'volume') {
     const known = VOLUME_REASONS.find(([words]) => status.reasons[0]?.includes(words));
     return known && `lacks.volume.${known[1]}`;

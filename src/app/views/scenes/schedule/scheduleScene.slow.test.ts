@@ -3,6 +3,7 @@ import i18next from 'i18next';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { initReactI18next } from 'react-i18next';
+import ruleMarks from '../../../base/draw/rules/ruleMarks.en.json' with { type: 'json' };
 import { beforeAll, describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import type { Decision } from '../../../../engine/scheduler/Decision.ts';
@@ -65,7 +66,7 @@ beforeAll(async () => {
   const schedule = JSON.parse(readFileSync(new URL('schedule.en.json', import.meta.url), 'utf8'));
   await i18next.use(initReactI18next).init({
     lng: 'en',
-    resources: { en: { schedule } },
+    resources: { en: { schedule, ruleMarks } },
     keySeparator: false,
     interpolation: { escapeValue: false },
   });
@@ -359,13 +360,13 @@ const FILTERS: Record<string, [readonly (object | string)[], object, string, str
   selector: [
     [],
     specWith(SMALL, SSD),
-    'nodeSelector disk=ssd this label is missing',
+    'nodeSelector Pod needs disk=ssd node has none',
     ['disk: ssd'],
   ],
   'another value': [
     ['kubectl label node worker-1 disk=hdd'],
     specWith(SMALL, SSD),
-    'disk=ssd the node has disk=hdd',
+    'Pod needs disk=ssd node has disk= hdd',
     ['disk: ssd'],
   ],
   'node affinity': [
