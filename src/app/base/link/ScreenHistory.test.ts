@@ -90,6 +90,13 @@ const SCREENS: Readonly<Record<string, Partial<Screen>>> = {
     since: 1e15,
     table: true,
   },
+  'a Service and its client': {
+    view: 'traffic',
+    tab: 'load',
+    target: 'shop/web',
+    client: 'outside',
+  },
+  'the rules of a node': { view: 'traffic', rules: true, node: 'worker-2' },
   'a rollout': { view: 'application', rollout: 'Deployment/shop/web', unfold: 'shop' },
   'a list of Pods': { overview: 'pods', namespace: 'shop', system: true },
   'a scheduling table': { why: 'Pod/shop/web' },

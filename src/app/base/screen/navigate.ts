@@ -58,8 +58,8 @@ function selectObject({ select: key }: Screen): void {
   selectWhenThere(findKey(key) || key);
 }
 
-function nameParties({ target: service, client }: Screen): void {
-  chooseParties({ service, client }, true);
+function nameParties({ view, target: service, client }: Screen): void {
+  chooseParties({ service, client }, view === 'traffic');
 }
 
 function openTable({ why }: Screen): void {
@@ -128,6 +128,8 @@ export function navigate(to: Partial<Screen>): void {
     called.add(show);
     show({ ...now, ...to });
   }
+  // Naming the current Service also keeps an earlier request to another out of the picture.
+  if (to.target) nameParties(currentScreen());
 }
 
 let isBrowsing = false;

@@ -22,12 +22,9 @@ export interface DrawnSlide extends Deck {
 /** A slide is laid out at this size, and then scaled. */
 export const SLIDE = { width: 1280, height: 720 };
 
-/** The views that draw only what a step has done. The others take their colors from the page's cluster. */
-const OF_ACTIONS = new Set(['terminal', 'requests', 'picks', 'members']);
-
 /** Returns whether a step's picture needs the cluster of its moment. */
 export function needsCluster(step: LectureStep): boolean {
-  return 'view' in step && !OF_ACTIONS.has(step.view);
+  return 'view' in step;
 }
 
 /** Returns whether a step was recorded. Its line breaks were typed on purpose, unlike those that wrap a file. */

@@ -18,7 +18,10 @@ vi.mock('../../../base/session/scriptJournal.ts', () => ({ notedScripts: vi.fn()
 vi.mock('../../../base/stores/timeStore.ts', () => ({ readTime: () => ({ now: 0 }) }));
 vi.mock('../../../base/stores/viewStore.ts', () => ({ useView: {} }));
 vi.mock('./proposeText.ts', () => ({ proposeText: vi.fn() }));
-vi.mock('../lecture/currentPicture.ts', () => ({ isCurrentLoaded: () => true }));
+vi.mock('../lecture/currentPicture.ts', () => ({
+  isCurrentLoaded: () => true,
+  loadCurrentPicture: vi.fn(),
+}));
 vi.mock('./slidePicture.ts', () => ({
   isSceneLost: vi.fn(),
   slidePicture: () => ({}),

@@ -6,6 +6,7 @@ import { LessonText } from '../../LessonText.tsx';
 import type { Moment } from '../lectureCluster.ts';
 import type { Slide } from '../Slide.ts';
 import { factsOf } from '../slideFacts.ts';
+import { Loading } from '../../../../base/kit/Loading.tsx';
 
 interface Props {
   readonly step: PicturedStep;
@@ -18,7 +19,8 @@ interface Props {
 
 /** Draws the picture of a step, whatever the user has chosen in the page. */
 export function StepPicture({ step, slide, moment, language, box, isUpright }: Props) {
-  const facts = factsOf(slide)!;
+  const facts = factsOf(slide);
+  if (!facts) return <Loading />;
   if (facts instanceof Error) return <SlideError error={facts.message} />;
   const previous = moment.previous?.get(slide);
   const other = previous && factsOf(previous);

@@ -164,9 +164,7 @@ describe.each(sweep(PICTURE_EXAMPLES, SAMPLE))(
       const facts = await readRun(example);
       expect(facts.picture).toMatchObject(example.picture);
       await loadPicture(facts.picture, 'en');
-      const html = render(
-        createElement(RunPicture, { facts, box: BOX, size: 'slide' }),
-      );
+      const html = render(createElement(RunPicture, { facts, box: BOX, size: 'slide' }));
       expect(html).not.toContain('skeleton');
       expect(html).toContain(example.shows);
       const { beats, resting } = slide.scene ? (facts.facts as SceneFacts<unknown>) : {};
