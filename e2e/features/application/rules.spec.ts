@@ -28,6 +28,6 @@ test('a quota opens in place of its callout, moves no card, and shows how it ref
   expect(await placeOfCard()).toEqual(before);
 
   await tab.press('Enter');
-  await rule.getByRole('button', { name: 'Show how' }).press('Enter');
+  await rule.getByRole('button', { name: 'Why?' }).press('Enter');
   await expect(page.locator('[data-id="scene/gates"]')).toBeVisible();
 });

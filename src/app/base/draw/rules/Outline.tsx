@@ -2,7 +2,7 @@ import type { ComponentProps } from 'react';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { workloadNamed } from '../../stores/workloads.ts';
 import type { Absent } from './DrawnRule.ts';
-import { nameOf } from './meterRow.ts';
+import { shortNameOf } from './meterRow.ts';
 import './ruleMarks.css';
 
 interface Props extends ComponentProps<'span'> {
@@ -24,7 +24,7 @@ export function Outline({ object, isRefused, children, ...rest }: Props) {
       <span className="rule-initial" aria-hidden>
         {workloadNamed(namespace, name).letter}
       </span>
-      <code className="cut">{nameOf(object)}</code>{' '}
+      <code className="cut">{shortNameOf(object)}</code>{' '}
       <code className="rule-count">{object.count > 1 && `× ${object.count}`}</code> {children}
     </span>
   );

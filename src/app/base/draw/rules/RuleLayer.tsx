@@ -112,7 +112,7 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
             {buttons}
             {how && (
               <Button look="link" data-id="button/rule-how" onClick={how}>
-                {t('showHow')}
+                {t('story:showHow')}
               </Button>
             )}
           </div>

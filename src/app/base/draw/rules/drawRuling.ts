@@ -2,7 +2,7 @@ import type { Ruling, RulingOf } from '../../../../protocol/effects.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import type { DrawnRule, Say } from './DrawnRule.ts';
 import { quotaTexts, ruleId } from './drawStanding.ts';
-import { nameOf } from './meterRow.ts';
+import { shortNameOf } from './meterRow.ts';
 import { boundMeter, budgetMeter, memoryMeter, quotaMeter, roomMeter } from './meters.ts';
 import * as pairs from './pairs.ts';
 import { spokenBody } from './spokenBody.ts';
@@ -12,7 +12,10 @@ type Content = Pick<DrawnRule, 'title' | 'body'> & Partial<DrawnRule>;
 function quotaContent({ required, found, subject }: RulingOf<'quota'>, t: Say): Content {
   const { asked } = found;
   if (!asked)
-    return { title: 'ResourceQuota', body: pairs.unsetPair(required.resource, nameOf(subject), t) };
+    return {
+      title: 'ResourceQuota',
+      body: pairs.unsetPair(required.resource, shortNameOf(subject), t),
+    };
   const use = { ...required, ...found };
   const body = quotaMeter(use, { ...subject, asked }, t);
   return { body, ...quotaTexts(use, body, t) };
@@ -25,7 +28,7 @@ function boundContent(ruling: RulingOf<'limitBound'>, t: Say): Content {
   const body =
     amount && beyond
       ? boundMeter(ruling, amount, beyond, t)
-      : pairs.unsetPair(`${of}s.${resource}`, nameOf(ruling.subject), t);
+      : pairs.unsetPair(`${of}s.${resource}`, shortNameOf(ruling.subject), t);
   return { title: `LimitRange · ${field}`, body };
 }
 
@@ -110,7 +113,7 @@ export function drawRuling(ruling: Ruling, t: Say): readonly DrawnRule[] {
     const { title, body, place = ruling.place, verdict = failure } = content;
     const node = place.startsWith('Node/') ? parseKey(place).name : '';
     const result = isAbsent
-      ? t('say.notCreated', { name: nameOf(subject) })
+      ? t('say.notCreated', { name: shortNameOf(subject) })
       : verdict && t(`say.${verdict}`);
     const said = [node, title, ...spokenBody(body, t), result];
     return {

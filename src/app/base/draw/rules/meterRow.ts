@@ -26,7 +26,7 @@ export interface Part extends Pick<Cell, 'hue' | 'look'> {
 }
 
 /** Returns an object's name, shortened if it is that of a generated Pod. */
-export function nameOf({ key, workload }: Named): string {
+export function shortNameOf({ key, workload }: Named): string {
   return shortPodName(parseKey(key).name, parseKey(workload).name);
 }
 
@@ -35,7 +35,7 @@ export function partOf(object: Named, amount: number, look: Part['look'], text =
   const { namespace, name } = parseKey(object.workload);
   if (isSystem(namespace)) return { amount, look, hue: 0, texts: [] };
   const { hue, letter } = workloadNamed(namespace, name);
-  const own = nameOf(object);
+  const own = shortNameOf(object);
   const texts = [...(text ? [`${own}: ${text}`] : []), own, name, letter];
   return { amount, look, hue, texts };
 }

@@ -2,7 +2,15 @@ import type { Amount, Named, RulingOf, Shares } from '../../../../protocol/effec
 import { textWidth } from '../../kit/textWidth.ts';
 import type { Meter, Say } from './DrawnRule.ts';
 import type { Part } from './meterRow.ts';
-import { barScale, CELLS_MAX, meterRow, nameOf, partOf, partsOf, UNIT_WIDTH } from './meterRow.ts';
+import {
+  barScale,
+  CELLS_MAX,
+  meterRow,
+  shortNameOf,
+  partOf,
+  partsOf,
+  UNIT_WIDTH,
+} from './meterRow.ts';
 
 /** The widest cell that names a Pod, em. */
 const NAMED_WIDTH_MAX = 3.8;
@@ -77,7 +85,9 @@ export function boundMeter(
     flag: t(isLeast ? 'atLeast' : 'atMost', { amount: say(required.amount) }),
     allows: isLeast ? 'more' : 'less',
     rows: [row],
-    ...(row.before[0]?.text !== own.texts[0] && { total: `${nameOf(subject)}: ${say(amount)}` }),
+    ...(row.before[0]?.text !== own.texts[0] && {
+      total: `${shortNameOf(subject)}: ${say(amount)}`,
+    }),
     lack: t(isLeast ? 'short' : 'tooMuch', { amount: say(beyond) }),
   };
 }
@@ -96,7 +106,7 @@ export function budgetMeter(
 ): Meter {
   const end = Math.max(required, ready);
   const isCounted = end <= CELLS_MAX && pods.length === ready;
-  const widest = Math.max(0, ...pods.map((pod) => textWidth(nameOf(pod), 1) + 1));
+  const widest = Math.max(0, ...pods.map((pod) => textWidth(shortNameOf(pod), 1) + 1));
   const unit = end <= CELLS_MAX / 2 && widest <= NAMED_WIDTH_MAX ? NAMED_WIDTH_MAX : UNIT_WIDTH;
   const rowOf = (label: string, some: readonly Named[], count: number) => {
     const missing = Math.max(0, required - count);

@@ -1,7 +1,7 @@
 import type { RulingOf, StandingRule } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Pair, PairRow, Say } from './DrawnRule.ts';
-import { nameOf } from './meterRow.ts';
+import { shortNameOf } from './meterRow.ts';
 import { withUnit } from './meters.ts';
 
 /** A longer list ends with the number of the others. */
@@ -62,7 +62,7 @@ export function securityPair({ found, subject }: RulingOf<'podSecurity'>, t: Say
       : { label: t('mustNotBe'), value };
   const rows = [
     { ...demand, isRule: true },
-    { label: t('has', { name: nameOf(subject) }), value, differsFrom: 0 },
+    { label: t('has', { name: shortNameOf(subject) }), value, differsFrom: 0 },
   ];
   return { is: 'pair', field, rows, more: moreOf(found.violations, 1, t) };
 }
@@ -76,7 +76,7 @@ export function priorityPair({ required, found, subject }: RulingOf<'priority'>,
       isRule: true,
     },
     ...found.victims.slice(0, LISTED_MAX).map((victim) => ({
-      label: nameOf(victim),
+      label: shortNameOf(victim),
       value: t('priority.of', { value: victim.priority }),
     })),
   ];

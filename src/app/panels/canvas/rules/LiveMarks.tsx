@@ -19,7 +19,9 @@ export function LiveMarks({ layout }: { layout: Layout }) {
   useFollowedRules();
   const facts = useRuleFacts();
   const marks = useMemo(() => mapMarks(facts, layout.details), [facts, layout.details]);
-  useLayoutEffect(() => markPods(drawPodMarks(marks, t)), [marks, t]);
+  useLayoutEffect(() => {
+    return markPods(drawPodMarks(marks, t));
+  }, [marks, t]);
   // A scene and the scheduler's table draw their own decision on the nodes.
   const hasScene = useScene((s) => s.scene?.OnMap !== undefined);
   const hasTable = useWhy((s) => s.answer !== undefined);
