@@ -29,7 +29,7 @@ function writable({ metadata, ...rest }: Stored): Branch {
 }
 
 function textOf(value: unknown): string | undefined {
-  const items = value === undefined || value === null ? [] : ([value].flat() as readonly string[]);
+  const items = value === undefined || value === null ? [] : [value].flat().map(String);
   return items.length > 0 ? items.join(' ') : undefined;
 }
 

@@ -21,7 +21,7 @@ function policyIn(objects: Snapshot, namespace: string): SecurityPolicy {
 
 function shown({ path, allowed, value }: BadField): SecurityViolation {
   const field = path.replace(/^.*(?:\]|securityContext|^spec)\./, '');
-  const items = value === undefined ? [] : ([value].flat() as readonly string[]);
+  const items = value === undefined ? [] : [value].flat().map(String);
   return { field, path, allowed, value: items.length > 0 ? items.join(', ') : undefined };
 }
 
