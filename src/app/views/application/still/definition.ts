@@ -7,6 +7,7 @@ import { statusSentence } from '../statusSentence.ts';
 import { applicationQuestion, rolloutsQuestion } from './applicationQuestions.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
+import { readRules } from '../../../base/picture/readRules.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { writableKeys } from '../diagram/changes/changesBetween.ts';
@@ -38,6 +39,7 @@ export const entry: PictureEntry<ApplicationFacts> = {
     'images',
     'diagram',
     'change',
+    'ruleMarks',
     'problems',
     'request',
     'appLoad',
@@ -57,7 +59,8 @@ export const entry: PictureEntry<ApplicationFacts> = {
     service: picture.view === 'service' ? await readService(order, picture.select) : undefined,
     journey: picture.stop ? await readJourney(order) : undefined,
   }),
-  async read({ picture, order, keep, action }) {
+  async read(source) {
+    const { picture, order, keep, action } = source;
     const view = action.isBefore ? { ...action, journey: undefined } : action;
     const effects = await order({ ask: 'effects', onlyWrites: true });
     const question = applicationQuestion(picture, view, effects && subjectOf(effects));
@@ -67,7 +70,14 @@ export const entry: PictureEntry<ApplicationFacts> = {
     await Promise.all([keep({ ask: 'rows' }), keep({ ask: 'load' })]);
     const problems = await keep({ ask: 'followedProblems' });
     const fields = await order({ ask: 'objectFields', keys: writableKeys(application) });
-    return { ...view, application, fields, problems: problems === 'unexamined' ? [] : problems };
+    const rules = await readRules(source);
+    return {
+      ...view,
+      application,
+      fields,
+      rules,
+      problems: problems === 'unexamined' ? [] : problems,
+    };
   },
   values: ({ journey, problems }) => ({
     problems: problems.length,
