@@ -65,7 +65,9 @@ test('slides point at their subject, fill their space, and say where a request s
   const slide = (id: string) => page.locator(`[data-step="${id}.1"][aria-busy="false"]`);
   const pointedPods = async () => {
     const [pointer] = await boxesOf(slide('readiness').locator('.problem-pointers path'));
-    const pods = await boxesOf(slide('readiness').locator('[data-id^="Pod/"]'));
+    // Where room is short, the other Pods are marks and come last.
+    const boxes = [0, 1, 2].map((i) => slide('readiness').locator(`[data-id$="/web-${i}"]`));
+    const pods = (await Promise.all(boxes.map(boxesOf))).flat();
     // A pointer that comes from below ends at its upper left corner.
     return pods.map((pod) => overlaps({ ...pointer!, w: 0, h: 0 }, pod, 3));
   };

@@ -19,6 +19,14 @@ interface Props extends Size {
   readonly children: ReactNode;
 }
 
+/** A subject that takes more than this share of the panel's height only has to begin in view. */
+const SUBJECT_SHARE_MAX = 0.7;
+const SUBJECT_START = 120;
+
+function startOf({ id, box }: Subject, { height }: Size): Subject {
+  return { id, box: box.h > SUBJECT_SHARE_MAX * height ? { ...box, h: SUBJECT_START } : box };
+}
+
 /** Pans to a new subject, and back to it whenever the camera has fitted the drawing by itself. */
 function SubjectInView({ subject: { id, box }, camera }: { subject: Subject; camera: Camera }) {
   const anchor = useRef<HTMLSpanElement>(null);
@@ -65,7 +73,7 @@ export function FittedView({ width, height, panel, isNarrowed, children, ...layo
         <CameraView camera={camera}>
           <ViewportPortal>
             <Reveal value={reveal}>{children}</Reveal>
-            {subject && <SubjectInView subject={subject} camera={camera} />}
+            {subject && <SubjectInView subject={startOf(subject, panel)} camera={camera} />}
           </ViewportPortal>
         </CameraView>
       </div>

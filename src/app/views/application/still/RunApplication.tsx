@@ -16,17 +16,17 @@ const PHONE_HEIGHT = 520;
 
 /** The diagram at one moment. It shares its layout with the one that it is compared with. */
 export function RunApplication(props: DrawingProps<ApplicationFacts>) {
-  const { picture, facts, other, side, isBefore, size } = props;
+  const { picture, facts, other, side, isAlone, isBefore, size } = props;
   const worded = useWorded();
   const { stills, shown, hasRequest } = useMemo(() => {
-    const { states, of } = comparedStates(facts, other, side);
+    const { states, of } = comparedStates(facts, other, { side, isAlone });
     const compared = { states, of, isWithheld: isBefore };
     return {
       stills: stillsOf(picture, compared, shownNamespace(picture, facts)),
       shown: of === 'runs' ? side! : states.indexOf(facts),
       hasRequest: states.some(({ journey }) => journey),
     };
-  }, [picture, facts, other, side, isBefore]);
+  }, [picture, facts, other, side, isAlone, isBefore]);
   const state = stills.states[shown]!;
   const box = size === 'phone' ? { ...props.box, height: PHONE_HEIGHT } : props.box;
   return (

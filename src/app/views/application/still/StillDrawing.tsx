@@ -94,6 +94,8 @@ function State({ stills, shown, layout }: StateProps) {
   const { x, y, w, h } = boundsOf([layout.bounds, ...callouts]);
   // A frame reaches as far as the rules on its edge.
   const right = stills.ruleRoom?.framed.length ? x + w : (layout.frameRight ?? places.width);
+  // The marks of a request keep clear of the right edge.
+  const visible = useMemo(() => ({ ...places, width: x + w }), [places, x, w]);
   const scaleMax = (GROWTH_MAX * leastText) / SMALLEST_TEXT;
   const browser = browserOf(frames, stills);
   const { left = 0, setting } = frames[0]?.sheet ?? {};
@@ -125,7 +127,7 @@ function State({ stills, shown, layout }: StateProps) {
             {t('browser')}
           </p>
         )}
-        <Layers frames={frames} places={places} />
+        <Layers frames={frames} places={visible} />
         {[...takers.entries()].map(
           ([i, onPlaced]) =>
             (i === shown || !boxes[i]) && (

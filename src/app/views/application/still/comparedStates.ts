@@ -1,18 +1,31 @@
+import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import type { Comparison } from '../diagram/changes/changesBetween.ts';
+import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
 
 /** The view `service` reads only one Service, so what another picture has besides is not gone. */
 const partOf = ({ service }: ApplicationFacts): string | undefined =>
   service?.namespaces[0]?.services[0]?.key;
 
-/** Returns a picture's facts and those that it is compared with, in order. `side` is set for a run. */
+/** Returns whether most workloads have been exchanged for others, as when a lecture turns to a new example. */
+function isOtherExample(own: ApplicationFacts, other: ApplicationFacts): boolean {
+  const [now, was] = [own, other].map(({ application }) =>
+    workloadsOf(application).map(({ uid }) => uid),
+  ) as [string[], string[]];
+  const kept = now.filter((uid) => was.includes(uid)).length;
+  const [added, gone] = [now.length - kept, was.length - kept];
+  return added > 0 && gone > 0 && kept < added + gone;
+}
+
+/** Returns a picture's facts and those that it is compared with, in order. */
 export function comparedStates(
   own: ApplicationFacts,
   other: ApplicationFacts | undefined,
-  side: number | undefined,
+  { side, isAlone }: Pick<DrawingProps<unknown>, 'side' | 'isAlone'>,
 ): { states: readonly ApplicationFacts[]; of: Comparison['of'] } {
-  if (!other || partOf(own) !== partOf(other)) return { states: [own], of: 'moments' };
-  const isFirst = side === undefined ? own.at < other.at : side === 0;
+  if (!other || partOf(own) !== partOf(other) || (isAlone && isOtherExample(own, other)))
+    return { states: [own], of: 'moments' };
+  const isFirst = side === undefined ? !isAlone && own.at < other.at : side === 0;
   return {
     states: isFirst ? [own, other] : [other, own],
     of: side === undefined ? 'moments' : 'runs',

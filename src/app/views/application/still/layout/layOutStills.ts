@@ -17,7 +17,10 @@ export const NOTE_LINE = 1.4;
 const STACKED_BELOW = 700;
 /** The rooms that are tried, px. A low one makes a drawing run sideways, and a high one downward. */
 const WIDTHS = [340, 500, 620, 760, 900, 1080];
+const WIDTH_LEAST = 300;
 const HEIGHTS = [900, 400, 200];
+/** The browser and the margins may lie outside of a room. */
+const BESIDE_ROOM = 70;
 /** Larger applications have small cards in every room, and take long to lay out. */
 const WORKLOADS_MAX = 20;
 /** How much of its scale a form is worth, given that it says less. */
@@ -29,7 +32,7 @@ const LARGE_ENOUGH = 1.15;
 /** Dropping more is worth it only if it makes the drawing this much larger. */
 const GAIN_MIN = 1.08;
 /** About what a callout needs beside a drawing, and below it. */
-const CALLOUT = { width: 250, height: 105, wide: 360 };
+const CALLOUT = { width: 250, height: 105, wide: 360, shadow: 10 };
 
 /** The layout that all states share. */
 export interface StillLayout extends Extent {
@@ -62,7 +65,7 @@ function withCallouts({ x, y, w, h }: Rect, box: Size, count: number) {
   const [beside = 0, below = 0] = sizes.map(([a, b]) => Math.min(box.width / a, box.height / b));
   const scale = Math.max(beside, below);
   const height = beside >= below ? Math.min(box.height / scale, 3 * sizes[0][1]) : 2 * sizes[1][1];
-  return { scale, area: { width: x + box.width / scale, height: y + height } };
+  return { scale, area: { width: x + box.width / scale - CALLOUT.shadow, height: y + height } };
 }
 
 function formOf(frames: readonly Placed[]): keyof typeof WORTH {
@@ -96,7 +99,8 @@ class Attempt {
     this.#box = { ...box, height: box.height - (hasNote ? NOTE_LINE * place.leastText : 0) };
     const own = Math.floor(box.width / this.#legible);
     const beside = own - CALLOUT.width;
-    this.#search(calloutsOf(stills) > 0 && beside >= WIDTHS[0]! ? [own, beside] : [own]);
+    this.#search([own, own - BESIDE_ROOM]);
+    if (calloutsOf(stills) > 0 && beside >= WIDTHS[0]!) this.#search([beside]);
   }
 
   /** Returns whether all states are legible, with their wires. */
@@ -127,7 +131,7 @@ class Attempt {
 
   /** Tries the rooms of some widths, and keeps the best. */
   #search(widths: readonly number[]): void {
-    for (const width of widths)
+    for (const width of widths.map((wanted) => Math.max(wanted, WIDTH_LEAST)))
       for (const height of HEIGHTS) {
         if (this.best && this.best.worth >= LARGE_ENOUGH) return;
         const sketch = this.#judge({ width, height }, [this.#drawer.sketch({ width, height })]);
