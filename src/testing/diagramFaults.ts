@@ -158,7 +158,7 @@ export function movedBoxes(states: readonly (readonly Placed[])[]): string[] {
     return new Map(
       boxes.map(({ id, within, shape, box, top, frame }, i) => {
         const slot = boxes.slice(0, i).filter((other) => other.within === within).length;
-        const isPod = within !== undefined && /^Pod\//.test(id);
+        const isPod = within !== undefined && id.startsWith('Pod/');
         const name = isPod ? `${within} ${shape} ${slot}` : id;
         return [`${frame}: ${name}`, `${box.x},${box.y + top}`];
       }),

@@ -105,7 +105,14 @@ function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: b
   return useMemo(
     () => ({
       ...wording,
-      ...{ calls, findings, opened, shelves, changes, reserved, cells, ruleRoom },
+      calls,
+      findings,
+      opened,
+      shelves,
+      changes,
+      reserved,
+      cells,
+      ruleRoom,
       settled: unitedCalls(before?.calls ?? [], lagging),
       reached: reached && new Set(reached),
       earlier: before ? [before] : [],

@@ -31,5 +31,7 @@ export function useKept({ width, height }: Size, at: number): readonly [Kept, ()
 
 /** Records the layout that the next action keeps. */
 export function useKeeping({ shown }: Kept, layout: Scaled): void {
-  useEffect(() => void shown.set('layout', layout), [shown, layout]);
+  useEffect(() => {
+    shown.set('layout', layout);
+  }, [shown, layout]);
 }

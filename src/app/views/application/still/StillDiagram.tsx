@@ -2,6 +2,8 @@ import { Globe } from 'lucide-react';
 import { type PropsWithChildren, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Journey } from '../../../../protocol/journey.ts';
+import type { LoadAnswer } from '../../../../protocol/load.ts';
+import type { Rollout } from '../../../../protocol/rollout.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { computedKey } from '../../../base/kit/translate.ts';
 import { Pinned } from '../../../base/picture/Pinned.tsx';
@@ -75,29 +77,39 @@ interface PinnedProps {
   readonly stop: number | undefined;
 }
 
+function pinsOf(
+  { facts, state, stop = 1 }: PinnedProps,
+  load?: LoadAnswer,
+  rollouts?: readonly Rollout[],
+) {
+  const { application, journey } = facts;
+  const { findings } = state;
+  const flows = load ? flowsOf(load, application) : [];
+  return [
+    pinFields(useApplication, { facts: state.facts }),
+    pinFields(useRequest, { journey, stop: Math.min(stop, journey?.stops.length ?? 1) - 1 }),
+    pinFields(useLoad, { flows, shares: sharesOf(flows) }),
+    // A problem's callout takes the place of the bar.
+    pinFields(useRollouts, {
+      all: (rollouts ?? []).filter(({ key }) => !findings.some((problem) => problem.at === key)),
+    }),
+    pin(useProblems, findings),
+  ];
+}
+
 /** Gives its children the application as it is at the moment of a picture. */
 export function PinnedApplication({
   facts,
   state,
-  stop = 1,
+  stop,
   children,
 }: PropsWithChildren<PinnedProps>) {
-  const { application, journey, at } = facts;
+  const { application, at } = facts;
   const load = useAsked({ ask: 'load' }, at).value;
   const rollouts = useAsked(rolloutsQuestion(application), at).value;
-  const pins = useMemo(() => {
-    const { findings } = state;
-    const flows = load ? flowsOf(load, application) : [];
-    return [
-      pinFields(useApplication, { facts: state.facts }),
-      pinFields(useRequest, { journey, stop: Math.min(stop, journey?.stops.length ?? 1) - 1 }),
-      pinFields(useLoad, { flows, shares: sharesOf(flows) }),
-      // A problem's callout takes the place of the bar.
-      pinFields(useRollouts, {
-        all: (rollouts ?? []).filter(({ key }) => !findings.some((problem) => problem.at === key)),
-      }),
-      pin(useProblems, findings),
-    ];
-  }, [application, journey, state, stop, load, rollouts]);
+  const pins = useMemo(
+    () => pinsOf({ facts, state, stop }, load, rollouts),
+    [facts, state, stop, load, rollouts],
+  );
   return <Pinned pins={pins}>{children}</Pinned>;
 }

@@ -20,7 +20,7 @@ import { hasGatewayApi } from '../gateway/usePicture.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { browserOf } from './layout/extentOf.ts';
 import { layOutStills, NOTE_LINE, SMALLEST_TEXT, type StillLayout } from './layout/layOutStills.ts';
-import type { Stills } from './layout/Stills.ts';
+import type { Stills, StillState } from './layout/Stills.ts';
 import './still.css';
 
 /** The room around a callout for its shadow. */
@@ -40,14 +40,16 @@ interface StateProps extends Props {
   readonly layout: StillLayout;
 }
 
+const pinsOf = (facts: StillState['facts'], findings: StillState['findings']) => [
+  pin(useProblems, findings),
+  pinFields(useApplication, { facts }),
+];
+
 /** The callouts of one state. */
 function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) => void }) {
   const { stills, shown, layout, onPlaced } = props;
   const { facts, findings, rules } = stills.states[shown]!;
-  const pins = useMemo(
-    () => [pin(useProblems, findings), pinFields(useApplication, { facts })],
-    [facts, findings],
-  );
+  const pins = useMemo(() => pinsOf(facts, findings), [facts, findings]);
   const places = useMemo(
     () => ({ ...placesOf(layout.states[shown]!), width: layout.area.width }),
     [layout, shown],
@@ -112,7 +114,9 @@ function State({ stills, shown, layout }: StateProps) {
       <div
         className={layout.frameRight === undefined ? 'dg-content dg-frameless' : 'dg-content'}
         style={{
-          ...{ width: places.width, height: places.height, translate: `${-x}px ${-y}px` },
+          width: places.width,
+          height: places.height,
+          translate: `${-x}px ${-y}px`,
           ...pxProperties({ 'frame-width': right - left }),
         }}
       >

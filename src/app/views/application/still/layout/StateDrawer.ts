@@ -55,7 +55,13 @@ export class StateDrawer {
     this.#cut = cut;
     this.#open = openIn(stills, states);
     this.#settings = stills.states.map(({ findings, changes }, i) => ({
-      ...{ ...look, settled, findings, changes, opened, ruleRoom, brevity },
+      ...look,
+      settled,
+      findings,
+      changes,
+      opened,
+      ruleRoom,
+      brevity,
       calls: states[i]!.calls,
       slots: slots[i]!,
       earlier: states.slice(0, i),
