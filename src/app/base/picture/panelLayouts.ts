@@ -15,6 +15,9 @@ export function panelLayouts(width: number, fills: FramedLayout['fills'] = PANEL
 }
 
 /** Returns the layouts of a panel that adapts to any width, and is enlarged only to make it legible. */
-export function fluidLayouts(size: keyof typeof SCALES): readonly FramedLayout[] {
-  return [{ ...PANEL, width: 0, scaleMax: SCALES[size] }];
+export function fluidLayouts(
+  size: keyof typeof SCALES,
+  fills: FramedLayout['fills'] = PANEL.fills,
+): readonly FramedLayout[] {
+  return [{ ...PANEL, fills, width: 0, scaleMax: SCALES[size] }];
 }

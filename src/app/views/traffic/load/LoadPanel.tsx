@@ -9,8 +9,10 @@ import '../services/serviceSlider.css';
 /** The tab Load as a picture. */
 export function LoadPanel({ picture, facts: { parties, setting }, box }: DrawingProps<LoadFacts>) {
   const pins = [pinFields(useTraffic, { parties, setting })];
+  // The chart takes the height that is left, so it need not shrink.
+  const hasFigures = picture.choices?.figures === true;
   return (
-    <WholePanel {...{ box, pins }} wideFrom={picture.choices?.figures ? 620 : 900}>
+    <WholePanel {...{ box, pins }} wideFrom={hasFigures ? 620 : box.width} isList={!hasFigures}>
       <LoadTab />
     </WholePanel>
   );
