@@ -231,10 +231,14 @@ export function inspect(element: Element | null, least: number): Inspection {
   const sight = new Sight();
   const root = element ?? shownFrame(sight)[0];
   const labels = root ? labelsIn(root, sight) : [];
+  const chosen = [...(root?.querySelectorAll('select') ?? [])].filter((list) =>
+    sight.isVisible(list),
+  );
   return {
     texts: labels
       .filter((label) => hasArea(sight.clip(label.ink, label.element).seen))
-      .map(({ text }) => text),
+      .map(({ text }) => text)
+      .concat(chosen.map(({ value }) => value)),
     faults: textFaults(suspects(labels, null, sight, least), sight, least),
   };
 }

@@ -16,6 +16,7 @@ export interface RulesFacts {
 export function RunRules({ facts }: DrawingProps<RulesFacts>) {
   return (
     <div className="run-scene run-scene-stage" data-resting="">
+      <b translate="no">{facts.node}</b>
       <section className="run-rules rule-body fills" aria-label={facts.node}>
         <NodeRules {...facts} search="" chosen={undefined} />
       </section>
