@@ -116,7 +116,9 @@ function drawCards(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
     const y = sheet.held(workload.key, least);
     // The labels of a fence have the place of a rollout's bar, so the card gives up one tile for it.
     const yields = plates.length > 0 && workload.pods.some((pod) => pod.version);
-    const at = { x, y: yields ? y + ABOVE_CARD : y, w, column: column.index };
+    const own = yields ? y + ABOVE_CARD : y;
+    const lowest = sheet.setting.isSlide ? sheet.held(`${workload.key} card`, own) : own;
+    const at = { x, y: lowest, w, column: column.index };
     const kept = unit.workloads.length > 1 ? Math.min(plan.kept, 3) : plan.kept;
     const card = drawCard(sheet, workload, at, yields ? kept - 1 : kept);
     drawFence(sheet, card, plates, { column, trunks, top: y - platesHeight(plates) });

@@ -51,7 +51,8 @@ function outlineOf(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
     kind === 'Pod'
       ? [[span(within ? shortPodName(name, nameInKey(within)) : name, 'code')]]
       : [[span(name, 'label')], [span(kindName(kind), 'dim')]];
-  const text = wrap(lines, width);
+  const whole = wrap(lines, width);
+  const text = whole.h <= box.h ? whole : wrap(lines.slice(0, 1), width);
   return { ...outline, text, tag, look: text.w + tag.w < width ? 'tag-inside' : '' };
 }
 
