@@ -163,11 +163,13 @@ export function drawCard(
   const inside = sheet.things.splice(index);
   sheet.put({ ...workloadThing(sheet, w), ...head, shape: 'card', box, column, workload: w });
   sheet.things.push(...inside);
+  // No wire begins at an outline.
+  const isFirstGone = sheet.vacant.has(inside[0]?.id ?? '');
   return {
     workload: w,
     box,
     seats,
-    first: top + tileOf(sheet, w).h / 2,
+    first: (isFirstGone ? seats[0]?.y : undefined) ?? top + tileOf(sheet, w).h / 2,
     // The lines of changes use the room that is kept for Pods first.
     end: Math.max(top + room.h + foot + 2, y + box.h),
   };

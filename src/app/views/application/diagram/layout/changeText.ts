@@ -62,7 +62,8 @@ export function fieldSpans(written: FieldChange, width: number, setting: Setting
   const repository = field.name === 'image' ? start.replace(/.*\//, '') : '';
   const leads = [
     repository ? [span(repository, 'code')] : [name, span(start, 'code')],
-    [name, span(start && '…', 'code')],
+    // Two tags tell that they are an image's.
+    repository ? [] : [name, span(start && '…', 'code')],
   ];
   const lineOf = (lead: Span[], most: number): Span[] => [
     ...lead,

@@ -6,10 +6,11 @@ import type { Thing } from './Drawing.ts';
 import { nameInKey } from './keys.ts';
 import type { Sheet } from './Sheet.ts';
 import { kindName } from './shelf.ts';
-import { type Span, span, wrap } from './text.ts';
+import { type Span, span, type Text, wrap } from './text.ts';
+import { CHIP_W } from './tiles.ts';
 
-/** What the socket, the chip, the status mark and the gaps take of a tile's width. */
-const BESIDE_TILE_TEXT = 84;
+/** What the socket, the status mark and the gaps take of a tile's width. */
+const BESIDE_TILE_TEXT = 57;
 /** The paddings beside the text of an outline, and what a tag leaves free of an edge. */
 const PADDING = 20;
 
@@ -25,15 +26,26 @@ function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: numb
   return ready ? [span(`${setting.t('pod.ready')} `, 'plain'), valueSpan(ready, setting)] : [];
 }
 
+/** Puts a tag inside a tile. In a narrow one it replaces the chip, and then the workload's part of the name. */
+function taggedTile(tile: Thing, tag: Text): Thing {
+  const { box, text, within, look = '' } = tile;
+  const room = box.w - BESIDE_TILE_TEXT - tag.w;
+  const inside = { ...tile, tag, look: `${look} tag-inside` };
+  if (!text || text.w + CHIP_W <= room) return inside;
+  const [name = [], ...rest] = text.lines.map(({ spans }) => spans);
+  const isSplit = name.length === 2 && name.every(({ copies }) => copies);
+  const short = text.w > room && isSplit ? wrap([name.slice(1), ...rest], text.w) : text;
+  return within && short.w <= room ? { ...inside, chip: undefined, text: short } : { ...tile, tag };
+}
+
 function marked(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
-  const { shape, box, text, look = '' } = thing;
+  const { shape, box, look = '' } = thing;
   const description = [spokenChanges(change, sheet.setting), thing.description ?? []].flat();
   const described = { ...thing, description: description.join('. ') };
   if (shape === 'mark' || shape === 'disc') return { ...described, look: `${look} changed` };
   const tag = wrap([tagSpans(sheet, change, box.w)], Infinity);
   if (tag.h === 0) return described;
-  const isInside = shape === 'tile' && (text?.w ?? 0) + tag.w + BESIDE_TILE_TEXT <= box.w;
-  return { ...described, tag, look: isInside ? `${look} tag-inside` : look };
+  return shape === 'tile' ? taggedTile(described, tag) : { ...described, tag };
 }
 
 /** Returns the dotted outline that keeps the place of a deleted object. */

@@ -20,7 +20,7 @@ const MARK = 22;
 const MARK_PITCH = 24;
 /** What the socket, the chip and the mark take of a tile's width. */
 const SOCKET_W = 19;
-const CHIP_W = 27;
+export const CHIP_W = 27;
 const MARK_W = 18;
 const PADDING = 17;
 const TONES: Partial<Record<AppPod['class'], Tone>> = {
