@@ -39,6 +39,7 @@ interface TextFiles {
   recording: typeof import('./page/lessons/recording/recording.en.json');
   ownExperiments: typeof import('./page/lessons/experiment/ownExperiments.en.json');
   lecture: typeof import('./page/lessons/lecture/lecture.en.json');
+  taskResult: typeof import('./page/lessons/result/taskResult.en.json');
   lessons: typeof import('./page/lessons/lessons.en.json');
   link: typeof import('./base/link/link.en.json');
   live: typeof import('./panels/live/live.en.json');

@@ -32,7 +32,7 @@ export interface LessonPort {
 }
 
 /** A moment of one branch: its time, the number of commands before it and the time of the last one. */
-interface Mark {
+export interface Mark {
   readonly at: number;
   readonly commands: number;
   readonly last: number;
@@ -174,6 +174,11 @@ export class Attempt {
     if (!record || !hasPassed(record.done, scene) || !this.lesson.tasks[record.index + 1]) return;
     this.records.length = this.records.indexOf(record) + 1;
     await this.#begin(record.index + 1, record.vars);
+  }
+
+  /** Returns what has happened in a task that has begun. */
+  recordOf(index: number): TaskRecord | undefined {
+    return this.records.findLast((record) => record.index === index);
   }
 
   /** Resolves to objects of the cluster by key. Rejects if the attempt has ended meanwhile. */

@@ -7,6 +7,8 @@ import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
 import { ALL_SCENARIOS } from '../scenarios/scenarios.ts';
 import { DOMAIN_IDS } from './domains.ts';
 import { compileExpression } from './expression.ts';
+import { language, list, scalar, text, words } from './fields.ts';
+import { drawing, scenic } from './lecture/picture.ts';
 import { loadAddress } from './load.ts';
 import { variablesIn } from './variables.ts';
 import { isInFolder } from './lessonFolder.ts';
@@ -16,7 +18,6 @@ import { SUBVIEW_NAMES } from '../protocol/subviews.ts';
 // The schema of a lesson file, as `docs/writing-lessons.md` describes it.
 // The message of a validation is the code of a `Problem`, a space, and its detail.
 
-const LIST_MAX = 50;
 const SECONDS_MAX = 900;
 const RATE_MAX = 100;
 
@@ -34,11 +35,6 @@ function parsedBy(parse: (text: string) => unknown) {
   );
 }
 
-function list<S extends v.GenericSchema>(item: S, least = 0) {
-  const message = `count ${least}–${LIST_MAX}`;
-  return v.pipe(v.array(item), v.minLength(least, message), v.maxLength(LIST_MAX, message));
-}
-
 function countOf(o: object, keys: readonly string[]): number {
   return keys.filter((key) => key in o).length;
 }
@@ -49,11 +45,6 @@ const fileName = v.pipe(
   v.string(),
   v.check((name) => ID.test(name) || isInFolder(name), 'id'),
 );
-const words = v.pipe(v.string(), v.trim(), v.nonEmpty('empty'));
-const scalar = v.pipe(v.union([v.string(), v.number(), v.boolean()]), v.transform(String));
-const language = v.pipe(v.string(), v.regex(/^[a-z]{2}$/, 'language'));
-const translations = v.pipe(v.record(language, words), v.minEntries(1, 'empty'));
-const text = v.lazy((input) => (typeof input === 'object' && input ? translations : words));
 const pattern = parsedBy(goPattern);
 const target = parsedBy((t) => kindNamed(t.split('/')[0]!));
 const quantity = v.pipe(
@@ -163,6 +154,14 @@ const question = v.strictObject({
   options: list(v.strictObject({ value: scalar, text: v.optional(text) }), 2),
 });
 
+/** These steps run on copies of the task's start and end, before the picture is read from each. */
+const trial = { do: v.optional(list(step)) };
+const viewResult = v.strictObject({ ...drawing, ...trial });
+const sceneResult = v.strictObject({ ...scenic, ...trial });
+const result = v.lazy((input) =>
+  typeof input === 'object' && input && 'scene' in input ? sceneResult : viewResult,
+);
+
 const task = v.strictObject({
   id,
   text,
@@ -181,6 +180,7 @@ const task = v.strictObject({
   inside: v.optional(words),
   show: v.optional(v.picklist(SUBVIEW_NAMES)),
   subject: v.optional(words),
+  namespace: v.optional(words),
   visit: v.optional(words),
   causes: v.optional(v.picklist(['shown', 'hidden'])),
   panel: v.optional(
@@ -205,6 +205,7 @@ const task = v.strictObject({
   // Files that were copied from the built-in lessons of earlier releases have it. It is ignored.
   wrong: v.optional(list(step)),
   after: v.optional(text),
+  result: v.optional(result),
 });
 
 const start = v.strictObject({

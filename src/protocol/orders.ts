@@ -18,6 +18,8 @@ export type TrialOrder = {
   | { readonly config: ClusterConfig; readonly booted?: Uint8Array }
   /** A worker decodes only the first snapshot that it is given. */
   | { readonly snapshot: Uint8Array }
+  /** The open cluster at a keyframe up to a time. As it advances, it repeats this many of the commands. */
+  | { readonly past: Pick<Position, 'at' | 'commands'> }
 );
 
 /** A request from the page to the worker, which responds with `done` or `failed`. */

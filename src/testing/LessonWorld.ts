@@ -7,7 +7,7 @@ import type { Lesson } from '../lessons/Lesson.ts';
 import type { Outcome } from '../lessons/runCommand.ts';
 import { runCommand } from '../lessons/runCommand.ts';
 import type { Frame, ToPage, ToWorker } from '../protocol/messages.ts';
-import type { SendOrder } from '../protocol/orders.ts';
+import type { Order, SendOrder } from '../protocol/orders.ts';
 import { startConfig } from '../lessons/startConfig.ts';
 import { withAddons } from '../scenarios/templates.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
@@ -19,6 +19,8 @@ const TEMPLATES = join(import.meta.dirname, '../scenarios/templates');
 
 /** A command that waits for longer than this fails, µs. */
 const WAIT_MAX_US = 120e6;
+
+const HIDDEN = { hidden: 1 };
 
 /** For each scenario and seed, returns a copy of its cluster just after the boot. */
 const BOOTED = new Map<string, () => Run>();
@@ -61,23 +63,29 @@ export class LessonWorld implements LessonPort {
   }
 
   readonly order: SendOrder = async (order) => {
-    const m = this.#send({ type: 'order', id: ++this.#id, order });
+    const value = this.#order<never>(order, {});
     if (order.ask !== 'advance') this.#since = this.now;
-    if (m.type !== 'done') throw new Error('message' in m ? m.message : m.type);
-    return m.value as never;
+    return value;
   };
 
   readonly transport: Transport = {
-    request: async (request) => {
-      const m = this.#send({ type: 'call', id: ++this.#id, ...request, run: true });
-      if (m.type !== 'reply') throw new Error('message' in m ? m.message : m.type);
-      return m;
-    },
+    request: async (request) => this.#call(request, {}),
     watch: () => Promise.reject(new Error('the built-in lessons open no watch')),
     now: () => this.now,
     sleep: async (us) => {
       if (this.now - this.#since > WAIT_MAX_US) throw new Error('the command does not end');
       await this.order({ ask: 'advance', us });
+    },
+  };
+
+  /** The connection to a hidden cluster, from which the result of a task is read. */
+  readonly hidden: Pick<LessonPort, 'order' | 'hurried'> = {
+    order: async (order) => this.#order<never>(order, HIDDEN),
+    hurried: {
+      ...this.transport,
+      request: async (request) => this.#call(request, HIDDEN),
+      now: () => Math.round(this.#order<number>({ ask: 'now' }, HIDDEN) * 1000),
+      sleep: async (us) => void this.#order({ ask: 'advance', us }, HIDDEN),
     },
   };
 
@@ -163,6 +171,18 @@ export class LessonWorld implements LessonPort {
     this.#host.receive({ type: 'drawn' });
     this.#host.frame();
     return this.#inbox.splice(0).find((m) => m.type === 'frame')!;
+  }
+
+  #order<Value = never>(order: Order, to: Partial<typeof HIDDEN>): Value {
+    const m = this.#send({ type: 'order', id: ++this.#id, order, ...to });
+    if (m.type !== 'done') throw new Error('message' in m ? m.message : m.type);
+    return m.value as Value;
+  }
+
+  #call(request: Parameters<Transport['request']>[0], to: Partial<typeof HIDDEN>) {
+    const m = this.#send({ type: 'call', id: ++this.#id, ...request, run: true, ...to });
+    if (m.type !== 'reply') throw new Error('message' in m ? m.message : m.type);
+    return m;
   }
 
   #send(message: ToWorker): ToPage {

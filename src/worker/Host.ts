@@ -80,7 +80,7 @@ export class Host {
     });
     this.#frames = new FrameSender(post, clock);
     this.#questions = questions;
-    const origins = new TrialOrigins();
+    const origins = new TrialOrigins(() => this.#run);
     this.#hidden = new HiddenHosts(post, (respond) => {
       const host = new Host(respond, clock, this.#questions);
       host.#trials = origins;

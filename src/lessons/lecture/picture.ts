@@ -1,14 +1,12 @@
 import * as v from 'valibot';
 import { SCENE_NAMES } from '../../protocol/sceneNames.ts';
-import { PARTS } from '../Lesson.ts';
+import { list, scalar, text, words } from '../fields.ts';
 import { between, whole } from './ranges.ts';
 import { SUBVIEW_NAMES } from '../../protocol/subviews.ts';
 import { CLOSE_UP_FORM, POD_LANES } from '../../protocol/timeSettings.ts';
 import { RULES_TABS } from '../../protocol/viewChoices.ts';
 
 // The fields that choose a step's picture, as `docs/writing-lectures.md` describes them.
-
-const { words, scalar, text, list } = PARTS;
 
 /** The programs that the map draws. */
 export const PROGRAMS = [

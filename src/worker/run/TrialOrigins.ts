@@ -1,5 +1,7 @@
 import { Prng } from '../../engine/sim/Prng.ts';
 import type { TrialOrder } from '../../protocol/orders.ts';
+import type { Position } from '../../protocol/Position.ts';
+import { Refusal } from './Refusal.ts';
 import { Run } from './Run.ts';
 import type { Snapshot } from './snapshot.ts';
 import { decodeSnapshot } from './snapshot.ts';
@@ -7,7 +9,7 @@ import { decodeSnapshot } from './snapshot.ts';
 /** Enough for every value of a control that changes the nodes. */
 const ORIGINS_MAX = 6;
 
-function originOf(order: TrialOrder): Snapshot {
+function originOf(order: Exclude<TrialOrder, { past: unknown }>): Snapshot {
   if ('snapshot' in order) return decodeSnapshot(order.snapshot);
   const { config, booted } = order;
   if (booted) return { ...decodeSnapshot(booted), config };
@@ -18,8 +20,15 @@ function originOf(order: TrialOrder): Snapshot {
 export class TrialOrigins {
   /** The most recently used one is last. */
   readonly #origins = new Map<string, Snapshot>();
+  readonly #open: (() => Run | undefined) | undefined;
+
+  /** `open` returns the cluster that the page shows, whose past a hidden one can repeat. */
+  constructor(open?: () => Run | undefined) {
+    this.#open = open;
+  }
 
   start(order: TrialOrder): Run {
+    if ('past' in order) return this.#copyPast(order.past);
     const key = 'snapshot' in order ? 'snapshot' : JSON.stringify(order.config);
     const origin = this.#origins.get(key) ?? originOf(order);
     this.#origins.delete(key);
@@ -37,6 +46,14 @@ export class TrialOrigins {
     });
     run.keepsKeyframes = keepsPast;
     run.cluster.sim.trace.level = keepsPast ? 'all' : 'off';
+    return run;
+  }
+
+  #copyPast({ at, commands }: Pick<Position, 'at' | 'commands'>): Run {
+    const open = this.#open?.();
+    if (!open) throw new Refusal('NotReady', 'no cluster was started');
+    const run = open.withPastUntil({ ...open.moment(), commands }, at);
+    run.cluster.sim.trace.level = 'all';
     return run;
   }
 }

@@ -3,6 +3,8 @@
  * page draws on the map or over it, `beats` that its view draws, a `note`, or the `story`.
  */
 const RANKS = {
+  /** Before or After of a finished task, which hides the live cluster. */
+  result: 'note',
   /** A hop's scene, or one that the user opened. */
   scene: 'scene',
   /** A panel that hides the view, whose captions would describe something out of sight. */

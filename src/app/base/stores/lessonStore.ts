@@ -12,6 +12,14 @@ export function setLessonOpen(open: boolean): void {
   useLessonOpen.setState(open, true);
 }
 
+/** The element over the live cluster in which a finished task draws Before and After. */
+export const useResultPlace = create<HTMLElement | null>(() => null);
+
+/** Is the `ref` of that element. */
+export function setResultPlace(place: HTMLElement | null): void {
+  useResultPlace.setState(place, true);
+}
+
 /** Whether the page shows symptoms only, as in troubleshooting lessons, the exam and puzzles. */
 export const useCausesHidden = createPinnable<boolean>(() => false);
 

@@ -16,6 +16,7 @@ import { domName } from '../../base/stores/views.ts';
 import { InViewBar } from '../../base/stores/InViewBar.tsx';
 import { returnToMap, select, useView } from '../../base/stores/viewStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
+import { ResultPlace } from '../lessons/LessonSlot.tsx';
 import { ClusterNotes } from './ClusterNotes.tsx';
 import { MapView } from './MapView.tsx';
 import { PanelBody } from './PanelBody.tsx';
@@ -121,6 +122,7 @@ export function SmallMapArea({ machines }: { machines: ExpectedMachines }) {
           </Guard>
         </div>
       )}
+      <ResultPlace />
     </div>
   );
 }
@@ -150,6 +152,7 @@ export function MapArea({ machines }: { machines: ExpectedMachines }) {
         </Panel>
         {inspecting && <InspectorPanel />}
       </Group>
+      <ResultPlace />
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { Blank, late } from '../../base/kit/late.tsx';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { setResultPlace, useLessonOpen } from '../../base/stores/lessonStore.ts';
 
 /** The strip with the current task. */
 export const TaskStrip = late(
@@ -20,4 +20,9 @@ export function LessonSlot() {
       </div>
     )
   );
+}
+
+/** The place for a finished task's Before and After, which cover the element around it. */
+export function ResultPlace() {
+  return useLessonOpen() && <div className="movable result-place" ref={setResultPlace} />;
 }

@@ -59,6 +59,11 @@ let checking: Asking | undefined;
 /** Clusters are started and left one after the other. */
 let switching: Promise<void> = Promise.resolve();
 
+/** Returns the attempt whose task the strip shows. */
+export function currentAttempt(): Attempt | undefined {
+  return current;
+}
+
 function replaceAttempt(next: Attempt | undefined): void {
   checking?.stop();
   current?.end();

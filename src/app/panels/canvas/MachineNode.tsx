@@ -14,6 +14,7 @@ import { interiorOf } from '../../base/graph/stations.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { editNode, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { Agents } from './Agents.tsx';
@@ -102,7 +103,9 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   const present = node !== undefined && node.status !== 'Absent';
   const status = node?.isUnseen ? t('unseen') : present ? nodeStatus(node) : t('booting');
   const isLost = node?.powered === false || (present && !place.aside && node.status !== 'Ready');
-  const model = present && !place.aside ? nodeModel(node) : undefined;
+  // `kubectl get nodes` prints neither, and either can be the cause that a lesson asks for.
+  const withheld = useCausesHidden() && { labels: [], taints: [] };
+  const model = present && !place.aside ? { ...nodeModel(node), ...withheld } : undefined;
   const fittings = model &&
     (model.isCordoned || model.labels.length + model.taints.length + volumes.length > 0) && {
       node: model,

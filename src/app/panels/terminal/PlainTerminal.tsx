@@ -70,6 +70,7 @@ export function PlainTerminal({ session }: { session: TerminalSession }) {
     e.preventDefault();
     if (!isRunning && isOpen(line)) return setLine(`${line}\n`);
     setLine('');
+    session.setDraft('');
     session.enter(line);
   };
   const onKeyDown = (e: KeyboardEvent<HTMLTextAreaElement>): void => {
@@ -92,7 +93,10 @@ export function PlainTerminal({ session }: { session: TerminalSession }) {
           value={line}
           spellCheck={false}
           autoCapitalize="off"
-          onChange={(e) => setLine(e.target.value)}
+          onChange={({ target: { value } }) => {
+            setLine(value);
+            session.setDraft(value);
+          }}
           onKeyDown={onKeyDown}
         />
         {isRunning && <Button onClick={() => session.stop()}>{t('stop')}</Button>}

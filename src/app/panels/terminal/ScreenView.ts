@@ -166,6 +166,7 @@ export class ScreenView {
   }
 
   #draw(): void {
+    this.#session.setDraft(this.#editor.text);
     const { search } = this.#editor;
     if (this.#session.prompt === undefined) return this.#write('');
     const prompt = search === undefined ? this.#session.prompt : `(search)'${search}': `;

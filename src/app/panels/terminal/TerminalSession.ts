@@ -71,6 +71,7 @@ export class TerminalSession {
   #running: AbortController | undefined;
   #question: Question | undefined;
   #interrupted = false;
+  #hasDraft = false;
   /** Characters since the transcript was last trimmed. */
   #added = 0;
 
@@ -89,6 +90,16 @@ export class TerminalSession {
 
   get isRunning(): boolean {
     return this.#running !== undefined;
+  }
+
+  /** A command runs, a file is open, or a line is being typed. */
+  get isInUse(): boolean {
+    return this.prompt === undefined || this.#hasDraft;
+  }
+
+  /** Takes the line that is being typed in its view. */
+  setDraft(line: string): void {
+    this.#hasDraft = line !== '';
   }
 
   /** The line is for a shell on a node, and no command runs there. */

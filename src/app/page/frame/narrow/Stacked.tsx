@@ -19,6 +19,7 @@ import type { PanelId } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { domName } from '../../../base/stores/views.ts';
 import { frontPanel, select, setDockOpen, useView } from '../../../base/stores/viewStore.ts';
+import { ResultPlace } from '../../lessons/LessonSlot.tsx';
 import { Caption } from '../Caption.tsx';
 import { historyFormOf, HistoryForms } from '../HistoryForms.tsx';
 import { MapView } from '../MapView.tsx';
@@ -222,6 +223,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
             <MapView machines={machines} />
           </ControlPlaneFolded>
         </div>
+        <ResultPlace />
       </div>
       {(begun || view === 'traffic') && <Caption />}
       {view === 'application' && (

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Text } from '../../../../lessons/Lesson.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
@@ -11,7 +12,7 @@ import { usePlayback } from '../../../base/stores/playback.ts';
 import type { Entry } from '../catalogue.ts';
 import { DRAFT } from '../catalogue.ts';
 import { LessonText } from '../LessonText.tsx';
-import { fastForward, markHelped, revealCauses, solveTask } from '../player.ts';
+import { currentAttempt, fastForward, markHelped, revealCauses, solveTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { ChangeLink } from './ChangeLink.tsx';
 import { Conditions } from './Conditions.tsx';
@@ -21,6 +22,12 @@ import { Solution } from './Solution.tsx';
 import { TaskCode } from './TaskCode.tsx';
 
 const HandIn = late(async () => (await import('./HandIn.tsx')).HandIn);
+const ResultSwitch = late(
+  withTexts(
+    ['taskResult', 'beforeAfter'],
+    async () => (await import('../result/ResultSwitch.tsx')).ResultSwitch,
+  ),
+);
 
 interface Props {
   readonly entry: Entry;
@@ -56,6 +63,14 @@ function Note({ entry: { lesson }, status }: Props) {
   }
   if (phase === 'stuck') return <p className="task-warning">{t('stuck')}</p>;
   return !playing && <p className="task-paused dim">{t('paused')}</p>;
+}
+
+/** Before and After show the causes, so they wait while those of the next task are hidden. */
+function TaskResult({ status }: Pick<Props, 'status'>) {
+  const attempt = currentAttempt();
+  const isSolving = usePlayer((p) => p.solving);
+  if (useCausesHidden() || isSolving || !attempt) return null;
+  return <ResultSwitch key={status.index} attempt={attempt} status={status} />;
 }
 
 function RevealButton({ index }: { index: number }) {
@@ -150,6 +165,7 @@ export function TaskBody({ entry, status }: Props) {
         {!printed && hints > task.hints.length && <Solution lesson={lesson} status={status} />}
       </div>
       <div className="task-actions">
+        {done && !exam && <TaskResult status={status} />}
         {hint && !isHintMain && (
           <Button look="bare" data-id="lesson/hint" onClick={reveal}>
             {hint.label}

@@ -1,0 +1,42 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Attempt } from '../../../../lessons/Attempt.ts';
+import type { Side } from '../../../base/kit/BeforeAfter.tsx';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
+import { useSize } from '../../../base/kit/useSize.ts';
+import { director } from '../../../base/stores/Director.ts';
+import { useRunSentence } from '../../pictures/loadPicture.ts';
+import { RunPicture } from '../../pictures/RunPicture.tsx';
+import { useResult } from './useResult.ts';
+
+interface Props {
+  readonly attempt: Attempt;
+  readonly index: number;
+  readonly side: Side;
+}
+
+/** The picture of a finished task's start or end. The caption says what it shows. */
+export function ResultStills({ attempt, index, side }: Props) {
+  const { t } = useTranslation('taskResult');
+  const { result, error } = useResult(attempt, index);
+  const [room, setRoom] = useState<HTMLElement | null>(null);
+  const box = useSize(room);
+  const size = useMedia(NARROW) ? 'phone' : 'page';
+  const text = `${t(side)} ${useRunSentence(result?.[side])}`;
+  useEffect(() => {
+    return director.captions.claimNote('result', { text });
+  }, [text]);
+  if (error !== undefined)
+    return (
+      <p className="empty-state" role="alert">
+        {t('failed')} <code>{error}</code>
+      </p>
+    );
+  const other = result?.[side === 'after' ? 'before' : 'after'];
+  return (
+    <div ref={setRoom} data-side={side}>
+      {result ? <RunPicture facts={result[side]} {...{ other, box, size }} /> : <Loading />}
+    </div>
+  );
+}

@@ -1,0 +1,104 @@
+import { useEffect, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import type { Attempt, TaskStatus } from '../../../../lessons/Attempt.ts';
+import { fill } from '../../../../lessons/variables.ts';
+import type { Side } from '../../../base/kit/BeforeAfter.tsx';
+import { Segmented } from '../../../base/kit/choices.tsx';
+import { Guard } from '../../../base/kit/Guard.tsx';
+import { late } from '../../../base/kit/late.tsx';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { useEscape } from '../../../base/kit/useEscape.ts';
+import { navigate } from '../../../base/screen/navigate.ts';
+import { useResultPlace } from '../../../base/stores/lessonStore.ts';
+import { useHistoryVersion } from '../../../base/stores/terminalHistory.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useWork } from '../../../base/stores/workStore.ts';
+import { wantPicture } from '../../../panels/editor/besideApply.ts';
+import { giveRoom, lowerTerminal, whenTerminalIdle } from './giveRoom.ts';
+import { namedPicture, timeSubjectOf } from './resultPictures.ts';
+import '../../../base/kit/beforeAfter.css';
+import './result.css';
+
+const ResultStills = late(async () => (await import('./ResultStills.tsx')).ResultStills, Loading);
+
+const CHOICES = ['before', 'after', 'live'] as const;
+
+interface Props {
+  readonly attempt: Attempt;
+  readonly status: TaskStatus;
+}
+
+/** Arranges the page for the end of a task. Returns how to stop waiting for the terminal. */
+function arrangeEnd({ lesson }: Attempt, index: number, vars: TaskStatus['vars']) {
+  const task = lesson.tasks[index]!;
+  const isLast = index === lesson.tasks.length - 1;
+  // A task can end by itself while the page Lessons is open, which stays.
+  if (useView.getState().inPlace === 'lessons' || !(task.result ?? isLast)) return undefined;
+  const subject = timeSubjectOf(task);
+  if (subject !== undefined)
+    navigate({ view: 'application', show: 'time', subject: fill(subject, vars) });
+  wantPicture();
+  return whenTerminalIdle(task.result ? giveRoom : lowerTerminal);
+}
+
+/** Calls a function whenever the learner acts on the live cluster or goes to a part of it. Returns how to stop. */
+function followUse(onUse: () => void): () => void {
+  const stops = [
+    useHistoryVersion.subscribe(onUse),
+    useWork.subscribe((now, was) => now.clusters !== was.clusters && onUse()),
+    useView.subscribe(({ view, inPlace }, was) => {
+      if (view !== was.view || (inPlace && !was.inPlace)) onUse();
+    }),
+  ];
+  return () => stops.forEach((stop) => stop());
+}
+
+/** Switches between the stills of a finished task and the live cluster. A task that names its result opens After. */
+export function ResultSwitch({ attempt, status: { index, vars } }: Props) {
+  const { t } = useTranslation(['taskResult', 'beforeAfter']);
+  const place = useResultPlace();
+  const isTyping = useView((s) => s.job === 'type');
+  const [side, setSide] = useState<Side | undefined>(
+    namedPicture(attempt.lesson.tasks[index]!) && 'after',
+  );
+  const close = (): void => setSide(undefined);
+  useEffect(() => {
+    return arrangeEnd(attempt, index, vars);
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- a finished task's variables stay
+  }, [attempt, index]);
+  useEffect(() => {
+    return followUse(() => setSide(undefined));
+  }, []);
+  useEscape(place !== null && side && close, 'front');
+  const choose = (choice: (typeof CHOICES)[number]): void => {
+    if (choice === 'live') return close();
+    giveRoom();
+    setSide(choice);
+  };
+  // Embeds and presentations have no place for the stills.
+  if (!place && !isTyping) return null;
+  return (
+    <>
+      <Segmented
+        className="before-after-switch result-switch"
+        idPrefix="result"
+        label={t('beforeAfter:label')}
+        values={CHOICES}
+        value={(place && side) ?? 'live'}
+        textOf={(choice) => (choice === 'live' ? t('live') : t(`beforeAfter:${choice}`))}
+        onChoose={choose}
+      />
+      {place &&
+        side &&
+        createPortal(
+          <section className="task-result" aria-label={t('region')} data-id="region/result">
+            <Guard what="panel">
+              <ResultStills {...{ attempt, index, side }} />
+            </Guard>
+          </section>,
+          place,
+        )}
+    </>
+  );
+}

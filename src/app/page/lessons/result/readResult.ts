@@ -1,0 +1,92 @@
+import type { Transport } from '../../../../kubectl/client/Transport.ts';
+import type { Attempt, Mark, TaskRecord } from '../../../../lessons/Attempt.ts';
+import { runSteps } from '../../../../lessons/steps.ts';
+import { withTimeLimit } from '../../../../lessons/withTimeLimit.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
+import { readRunPicture } from '../../pictures/readRunPicture.ts';
+import type { ResultPicture } from './resultPictures.ts';
+import { namedPicture, taskPicture } from './resultPictures.ts';
+
+/** The pictures of a task's start and end. */
+export type Result = Readonly<Record<'before' | 'after', PictureFacts>>;
+
+/** The connection to a hidden cluster beside the lesson's. */
+interface Copy {
+  readonly order: SendOrder;
+  readonly hurried: Transport;
+}
+
+/** Reads pictures of a finished task from copies of the cluster's past, so that nothing is stored or rewound. */
+class ResultReader {
+  readonly #attempt: Attempt;
+  readonly #record: TaskRecord;
+  readonly #copy: Copy;
+  readonly #signal: AbortSignal;
+
+  constructor(attempt: Attempt, record: TaskRecord, copy: Copy, signal: AbortSignal) {
+    this.#attempt = attempt;
+    this.#record = record;
+    this.#copy = copy;
+    this.#signal = signal;
+  }
+
+  async read({ do: steps, ...picture }: ResultPicture, moment: Mark): Promise<PictureFacts> {
+    const { begun, vars } = this.#record;
+    const begin = () => readRunPicture(picture, this.#order, vars);
+    if (steps) {
+      await this.#goTo(moment);
+      const finish = await begin();
+      return finish({ output: await this.#run(steps) });
+    }
+    await this.#goTo(begun);
+    const finish = await begin();
+    // A scene is read from the task's trace, which a reload drops and a replay makes again.
+    if (moment !== begun) await this.#goTo(moment, 'scene' in picture ? begun.at : moment.at);
+    return finish({ output: '' });
+  }
+
+  readonly #order: SendOrder = async (order) => {
+    this.#signal.throwIfAborted();
+    return this.#copy.order(order);
+  };
+
+  async #goTo({ at, commands }: Mark, from = at): Promise<void> {
+    const past = { at: from, commands };
+    await this.#order({ ask: 'startTrial', variation: 0, keepsPast: true, past });
+    const { now } = await this.#order({ ask: 'scene', kinds: [] });
+    await this.#order({ ask: 'advance', us: Math.max(0, at - now) });
+  }
+
+  /** A step that fails at the task's start is often what the picture is about. */
+  async #run(steps: NonNullable<ResultPicture['do']>): Promise<string> {
+    const context = {
+      order: this.#order,
+      transport: this.#copy.hurried,
+      manifest: this.#attempt.manifest,
+      vars: this.#record.vars,
+    };
+    const tolerant = steps.map((step) => ({ ...step, mayFail: true }));
+    const { output } = await withTimeLimit('result.do', this.#signal, (signal) =>
+      runSteps(tolerant, { ...context, signal }),
+    );
+    return output;
+  }
+}
+
+/** Reads Before and After of a finished task. If its start has nothing for the named picture, Before is the task's own. */
+export async function readResult(
+  attempt: Attempt,
+  index: number,
+  copy: Copy,
+  signal: AbortSignal,
+): Promise<Result> {
+  const record = attempt.recordOf(index)!;
+  const reader = new ResultReader(attempt, record, copy, signal);
+  const own = taskPicture(attempt.lesson, index);
+  const picture = namedPicture(attempt.lesson.tasks[index]!) ?? own;
+  const after = await reader.read(picture, record.done!);
+  const before = await reader.read(picture, record.begun).catch(() => undefined);
+  const isEmpty = before?.facts === undefined || before.values['lastBeat'] === 'none';
+  return { after, before: before && !isEmpty ? before : await reader.read(own, record.begun) };
+}
