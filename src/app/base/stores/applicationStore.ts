@@ -74,6 +74,11 @@ export function setUnfolded(namespace: string, open: boolean): void {
   useApplication.setState((s) => ({ unfolded: { ...s.unfolded, [namespace]: open } }));
 }
 
+/** Replaces all choices of which Namespaces are open or folded. */
+export function resetUnfolded(unfolded: ApplicationState['unfolded'] = {}): void {
+  useApplication.setState({ unfolded });
+}
+
 /** Keeps the Namespaces of these keys open, and no longer those of `former`. */
 export function keepUnfolded(keys: readonly string[], former: readonly string[] = []): void {
   useApplication.setState((s) => ({

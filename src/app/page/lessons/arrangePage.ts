@@ -2,6 +2,7 @@ import type { Attempt, TaskStatus } from '../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import { fill } from '../../../lessons/variables.ts';
+import { resetUnfolded } from '../../base/stores/applicationStore.ts';
 import { panelNamed } from '../../base/stores/panels.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
 import {
@@ -20,6 +21,7 @@ import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
 import { isUsersChange, scripted } from '../../base/stores/workStore.ts';
 import { setWatching } from '../../base/stores/useEditorFolded.ts';
+import { wantPicture } from '../../panels/editor/besideApply.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
@@ -90,6 +92,12 @@ function screenOfTask(
   };
 }
 
+/** Gives the diagram to the Namespace that a task or an earlier one names. */
+export function unfoldSubject({ tasks }: Lesson, index: number): void {
+  const named = tasks.slice(0, index + 1).findLast((task) => task.namespace)?.namespace;
+  if (named) resetUnfolded({ default: false, [named]: true });
+}
+
 /** Returns the id of the file that a task or an earlier one has opened; 0 if it is closed. */
 function fileOf({ tasks }: Lesson, index: number): number {
   const name = tasks.slice(0, index + 1).findLast((t) => t.open)?.open;
@@ -123,11 +131,12 @@ export function chooseJob(lesson: Lesson, index: number): void {
   else setJob('build');
 }
 
-/** Opens the view, the file and the panel of a task and selects its object. A narrow page keeps its tab. */
+/** Opens the view, the file and the panel of a task and selects its object. A narrow page has the editor only for a task with a file. */
 export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { tasks } = attempt.lesson;
   const { open, line, select } = tasks[index]!;
   navigate(screenOfTask(attempt, { index, vars }));
+  unfoldSubject(attempt.lesson, index);
   if (open && isInFolder(open)) activateFileNamed(open);
   else if (open) {
     const text = await attempt.manifest(open);
@@ -136,7 +145,7 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (attempt.records.length === 1) dropBlankFile();
   if (line) activateFile(fileOf(attempt.lesson, index));
   if (line || (open && useView.getState().view === 'traffic')) showEditor();
-  if (window.matchMedia(NARROW).matches) return;
+  if (window.matchMedia(NARROW).matches) return (open ?? line) ? showEditor() : wantPicture();
   const panel = panelNamed(tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view)?.panel);
   if (panel) navigate({ panel });
   else if (tasks[index]!.view) setDockOpen(false);

@@ -12,14 +12,14 @@ import { setLessonWorkAside } from '../../panels/keep/setAside.ts';
 import { followLink } from '../../panels/keep/tab.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
-import { showSubview, useApplication } from '../../base/stores/applicationStore.ts';
+import { resetUnfolded, showSubview, useApplication } from '../../base/stores/applicationStore.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { LESSON_PROFILE, setLessonOpen } from '../../base/stores/lessonStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { setDockOpen, setJob, useView } from '../../base/stores/viewStore.ts';
-import { arrangePage, chooseJob, closeLessonFiles, visitAfter } from './arrangePage.ts';
+import { arrangePage, chooseJob, closeLessonFiles, unfoldSubject, visitAfter } from './arrangePage.ts';
 import type { Entry } from './catalogue.ts';
 import { addressWith, DRAFT, listCourseOf, parametersOf, taskKeys } from './catalogue.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
@@ -164,6 +164,7 @@ function putLessonAway(): void {
   const title = usePlayer.getState().entry?.lesson.title;
   setLessonWorkAside(LESSON_PROFILE, title && plainTitle(title));
   closeLessonFiles('all');
+  resetUnfolded();
 }
 
 /** Opens a lesson on a clean cluster, at its first task or at a later one. */
@@ -196,7 +197,9 @@ export function resumeLesson(): boolean {
     // The course names the next lesson.
     await fetchClicked(() => listCourseOf(entry.lesson.id));
     const { index } = show(attempt, await attempt.unchecked());
-    if (attempt === current) chooseJob(entry.lesson, index);
+    if (attempt !== current) return;
+    chooseJob(entry.lesson, index);
+    unfoldSubject(entry.lesson, index);
     void watch(attempt);
   });
   return true;

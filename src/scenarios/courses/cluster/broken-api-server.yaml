@@ -116,3 +116,7 @@ tasks:
     after:
       en: The kubelet replaced the container. With only one control plane node, the API was briefly unavailable. `kubeadm upgrade` regenerates the manifest, so add permanent flags to the `kubeadm-config` ConfigMap too.
       ko: kubelet이 컨테이너를 교체했고, 컨트롤 플레인 노드가 하나라서 그동안 API가 끊겼습니다. `kubeadm upgrade`는 이 파일을 새로 쓰므로, 계속 쓸 플래그는 ConfigMap `kubeadm-config`에도 적어야 합니다.
+    result:
+      view: terminal
+      do:
+        - run: kubectl create service nodeport web --tcp=80 --node-port=20080

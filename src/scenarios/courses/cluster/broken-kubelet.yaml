@@ -99,3 +99,6 @@ tasks:
     after:
       en: 'The kubelet tried to reach the API server on the wrong port. The approach was the same each time: run `systemctl status`, read the journal, fix the file that the error points to, and restart the service.'
       ko: kubelet이 API 서버의 엉뚱한 포트로 접속하고 있었습니다. 순서는 세 번 모두 같았습니다. `systemctl status`, 저널, 저널이 가리키는 파일, 그리고 재시작입니다.
+    result:
+      view: cluster
+      light: [worker-3]

@@ -116,3 +116,5 @@ tasks:
     after:
       en: The whole cluster reverted to the state in the snapshot, so the kubelet starts the `shop` Pods again and stops `later`. In production, stop the API servers first, restore every etcd member, and restart the other components, whose caches are newer than the snapshot.
       ko: 클러스터 전체가 스냅샷 시점으로 돌아갔습니다. kubelet은 `shop`의 Pod를 다시 시작하고 `later`를 중지합니다. 운영 환경에서는 API 서버를 먼저 중지하고 모든 멤버를 복원한 뒤, 스냅샷 이후의 캐시를 가진 다른 컴포넌트도 재시작합니다.
+    result:
+      view: application

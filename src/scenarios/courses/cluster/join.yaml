@@ -96,3 +96,6 @@ tasks:
     after:
       en: 'Each step cleans up something different: `drain` evicts the Pods, `reset` cleans the machine, and `delete` removes the Node object. Without the reset, the kubelet would register the Node again the next time it started.'
       ko: 단계마다 정리하는 곳이 다릅니다. `drain`은 Pod를, `reset`은 머신을, `delete`는 API를 정리합니다. reset을 하지 않으면 kubelet이 다음에 시작될 때 Node를 다시 등록합니다.
+    result:
+      view: cluster
+      focus: [Deployment/default/web]

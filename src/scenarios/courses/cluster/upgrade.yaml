@@ -173,3 +173,6 @@ tasks:
     after:
       en: '`web` moved to `worker-2` during the upgrade, and its Pods do not move back. Next, you would upgrade `worker-2` in the same way. Afterward, use `apt-mark hold` to pin the three packages again.'
       ko: 그동안 `web`은 `worker-2`에서 실행되었고, Pod가 저절로 돌아오지는 않습니다. 다음은 같은 방법으로 `worker-2`를 올릴 차례입니다. 끝나면 `apt-mark hold`로 세 패키지를 다시 고정합니다.
+    result:
+      view: cluster
+      light: [worker-1]

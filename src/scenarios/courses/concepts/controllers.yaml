@@ -122,3 +122,6 @@ tasks:
     after:
       en: A second ReplicaSet grew while the first one shrank, so some Pods were always ready. The old ReplicaSet is kept at zero replicas so that you can run `kubectl rollout undo`.
       ko: 새 ReplicaSet이 늘어나는 동안 이전 ReplicaSet이 줄어들어, 준비된 Pod가 항상 있었습니다. 이전 ReplicaSet은 `kubectl rollout undo`를 위해 빈 채로 남습니다.
+    result:
+      scene: rollout
+      select: Deployment/default/web

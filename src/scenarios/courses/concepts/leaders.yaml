@@ -86,3 +86,6 @@ tasks:
     after:
       en: A scheduler that comes back online does not take the Lease from its holder. It stays on standby until the Lease expires.
       ko: 돌아온 스케줄러는 현재 리더의 Lease를 빼앗지 않습니다. Lease가 만료될 때까지 대기합니다.
+    result:
+      view: cluster
+      light: [kube-scheduler]

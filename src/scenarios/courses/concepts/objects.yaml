@@ -87,3 +87,6 @@ tasks:
     after:
       en: Five Pods ran, two at a time, and all completed. A Job is complete when the requested number of Pods have succeeded.
       ko: Pod 5개가 한 번에 2개씩 실행되어 모두 완료되었습니다. 정해진 횟수만큼 성공하면 Job이 완료됩니다.
+    result:
+      show: time
+      subject: Job/default/report

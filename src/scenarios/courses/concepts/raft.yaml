@@ -144,3 +144,5 @@ tasks:
     after:
       en: With a majority, etcd elected a leader again. The members that were down received the entries that they had missed.
       ko: 과반수가 돌아오자 etcd가 다시 리더를 선출했습니다. 꺼져 있던 멤버는 놓친 엔트리를 받았습니다.
+    result:
+      view: controlplane

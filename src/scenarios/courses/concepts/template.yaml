@@ -105,6 +105,8 @@ tasks:
     after:
       en: '`sleep infinity` never exits, so the Pod stays Running. A container lives exactly as long as its main process.'
       ko: '`sleep infinity`는 종료되지 않으므로 Pod가 Running 상태를 유지합니다. 컨테이너는 메인 프로세스가 실행되는 동안에만 살아 있습니다.'
+    result:
+      view: application
 files:
   ubuntu-awake: |
     apiVersion: v1

@@ -93,6 +93,9 @@ tasks:
     after:
       en: The kubelet updates mounted files the next time it syncs the Pod. Environment variables and `subPath` mounts are not updated.
       ko: kubelet은 Pod를 다음에 동기화할 때 마운트된 파일을 갱신합니다. 환경 변수와 `subPath` 마운트는 갱신되지 않습니다.
+    result:
+      show: time
+      subject: Deployment/default/web
 files:
   web: |
     apiVersion: apps/v1

@@ -108,3 +108,6 @@ tasks:
     after:
       en: New containers read the new value. `rollout restart` only writes a timestamp into the template, which starts an ordinary rollout.
       ko: 새 컨테이너가 새 값을 읽었습니다. `rollout restart`는 템플릿에 시각을 적어 넣어 평범한 롤아웃을 일으킬 뿐입니다.
+    result:
+      show: time
+      subject: Deployment/default/web

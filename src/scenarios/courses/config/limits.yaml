@@ -13,6 +13,7 @@ tasks:
       en: Create a ResourceQuota `budget` that limits the CPU requests in `default` to 2 CPUs in total.
       ko: '`default`의 CPU request 합계를 2개로 제한하는 ResourceQuota `budget`을 만드세요.'
     exam: true
+    view: application
     panel: terminal
     question:
       text:
@@ -103,6 +104,9 @@ tasks:
     after:
       en: Admission control first gave each container the default request, `500m`, and then counted that request against the quota. See `kubectl describe quota`.
       ko: 어드미션이 먼저 컨테이너마다 기본 request `500m`을 채우고, 그 값을 쿼터에서 차감했습니다. `kubectl describe quota`로 확인해 보세요.
+    result:
+      view: application
+      focus: [Deployment/default/web]
 files:
   defaults: |
     apiVersion: v1

@@ -99,6 +99,9 @@ tasks:
     after:
       en: '`enforce` applies to Pods only. A Deployment that violates the level is accepted, but its ReplicaSet cannot create any Pods.'
       ko: '`enforce`는 Pod에만 적용됩니다. 수준을 위반한 Deployment도 저장은 되고, 그 ReplicaSet의 Pod 생성 요청이 거부됩니다.'
+    result:
+      view: application
+      focus: [Deployment/default/web]
 files:
   web: |
     apiVersion: apps/v1

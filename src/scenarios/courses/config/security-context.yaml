@@ -77,6 +77,9 @@ tasks:
     after:
       en: "`runAsUser` overrides the image's user. To confirm this, run `kubectl exec deploy/worker -- id`. A program that must write files now needs a volume for them."
       ko: '`runAsUser`는 이미지의 사용자보다 우선합니다. `kubectl exec deploy/worker -- id`로 확인해 보세요. 파일을 써야 하는 프로그램에는 이제 볼륨이 필요합니다.'
+    result:
+      view: application
+      focus: [Deployment/default/worker]
 files:
   worker: |
     apiVersion: apps/v1

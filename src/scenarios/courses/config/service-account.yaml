@@ -17,6 +17,7 @@ tasks:
       en: Create a ServiceAccount `monitor`, and run the Deployment `monitor` with that account.
       ko: ServiceAccount `monitor`를 만들고 Deployment `monitor`가 이 계정으로 실행되게 하세요.
     exam: true
+    view: application
     panel: terminal
     question:
       text:
@@ -98,3 +99,7 @@ tasks:
     after:
       en: The permission takes effect immediately, without a restart. **Application → Access** shows the subject, binding, role, and rule that allow `list pods`.
       ko: 권한은 재시작 없이 바로 적용됩니다. **애플리케이션 → 권한**에서 `list pods`를 허용하는 주체, 바인딩, 롤, 규칙을 볼 수 있습니다.
+    result:
+      show: access
+      subject: ServiceAccount/default/monitor
+      access: { verb: list, resource: pods }

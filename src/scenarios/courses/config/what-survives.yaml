@@ -113,6 +113,8 @@ tasks:
     after:
       en: Only the claim outlives the Pod. Its volume is local to one node, so the scheduler had to put the new Pod there.
       ko: Pod보다 오래 남는 것은 PVC뿐입니다. 이 볼륨은 한 노드에만 있으므로 스케줄러는 새 Pod도 그 노드에 배정했습니다.
+    result:
+      inside: Pod/default/app
 files:
   app: |
     apiVersion: apps/v1

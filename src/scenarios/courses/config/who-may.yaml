@@ -87,3 +87,5 @@ tasks:
     after:
       en: The API server returned 403 Forbidden. Authorization comes before admission and storage, so the deletion never reached etcd.
       ko: API 서버가 403 Forbidden으로 응답했습니다. 인가는 어드미션과 저장보다 먼저여서 삭제 요청은 etcd까지 가지 않았습니다.
+    result:
+      scene: gates

@@ -72,6 +72,9 @@ tasks:
     after:
       en: 'One change reached all three Pods, with no new image and no restart. A ConfigMap can also set environment variables, like `-e` in Docker. Check the new page: `kubectl exec client -- wget -qO- web`'
       ko: '한 곳만 고쳤는데 이미지 빌드도 재시작도 없이 Pod 3개가 모두 바뀌었습니다. ConfigMap으로는 `-e`처럼 환경 변수도 넣을 수 있습니다. 새 페이지를 확인해 보세요: `kubectl exec client -- wget -qO- web`'
+    result:
+      show: time
+      subject: Deployment/default/web
 files:
   page: |
     apiVersion: v1

@@ -93,6 +93,8 @@ tasks:
     after:
       en: The node is empty again. Nothing replaces a Pod that you created directly, not even when its node fails. The next lesson solves that.
       ko: 노드가 다시 비었습니다. 직접 만든 Pod는 삭제되거나 노드가 고장 나도 아무도 다시 만들어 주지 않습니다. 다음 수업에서 이 문제를 해결합니다.
+    result:
+      view: cluster
 files:
   pod: |
     apiVersion: v1

@@ -116,6 +116,9 @@ tasks:
     after:
       en: The new Pods have the same label, so the lines moved to them. Pods come and go, but clients keep using the Service's name.
       ko: 새 Pod에도 같은 레이블이 있으므로 선이 저절로 옮겨 갔습니다. Pod는 바뀌어도 접속하는 쪽은 Service의 이름을 그대로 쓰면 됩니다.
+    result:
+      view: application
+      focus: [Service/default/web]
 files:
   web: |
     apiVersion: apps/v1

@@ -50,3 +50,6 @@ tasks:
     after:
       en: The tag `1.277` does not exist. The API server does not check images, so only the kubelet noticed. It reported ErrImagePull, then ImagePullBackOff between retries. Deleting the Pods would only recreate them from the same template.
       ko: '`1.277`이라는 태그는 없습니다. API 서버는 이미지를 검사하지 않으므로 kubelet에서야 ErrImagePull이 나고, 재시도를 기다리는 동안 ImagePullBackOff가 됩니다. Pod를 지워도 같은 템플릿으로 다시 만들어질 뿐입니다.'
+    result:
+      show: image
+      subject: Deployment/default/web

@@ -51,3 +51,7 @@ tasks:
     after:
       en: CoreDNS was scaled to 0, so the Service `kube-dns` had no endpoints. Cluster DNS is an ordinary Deployment behind an ordinary Service. Connecting by IP address still worked because kube-proxy's rules do not depend on DNS.
       ko: CoreDNS의 레플리카가 0개여서 Service `kube-dns`에 엔드포인트가 없었습니다. 클러스터 DNS도 평범한 Deployment와 Service입니다. kube-proxy의 규칙은 이름을 쓰지 않으므로 IP 접속은 계속 되었습니다.
+    result:
+      scene: lookup
+      do:
+        - run: kubectl exec client -- curl -sS web

@@ -90,3 +90,6 @@ tasks:
     after:
       en: If a Pod is Pending and has no events, no scheduler has seen it. Nothing was lost. Once the scheduler acquired the Lease, it found the waiting Pods through the API.
       ko: 이벤트 없는 Pending은 스케줄러가 그 Pod를 본 적이 없다는 뜻입니다. 잃은 것은 없습니다. 스케줄러는 Lease를 얻은 뒤 기다리던 Pod를 API에서 찾아 배정했습니다.
+    result:
+      view: cluster
+      light: [kube-scheduler]

@@ -65,6 +65,9 @@ tasks:
     after:
       en: The cluster cannot distinguish a dead node from an unreachable one. A StatefulSet never runs two Pods with the same name, so it would have waited forever. Remove such a Pod only when you are sure that the machine is off.
       ko: 클러스터는 꺼진 노드와 통신만 끊긴 노드를 구별하지 못하고, StatefulSet은 같은 이름의 Pod를 둘 실행하지 않으므로 끝없이 기다립니다. 이런 Pod는 머신이 꺼진 것이 확실할 때만 강제로 지우세요.
+    result:
+      view: cluster
+      focus: [StatefulSet/default/queue]
 files:
   queue: |
     apiVersion: apps/v1

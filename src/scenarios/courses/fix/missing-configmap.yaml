@@ -40,6 +40,9 @@ tasks:
     after:
       en: '`MODE` referred to the key `mode` of the ConfigMap `settings`, which did not exist. That caused the CreateContainerConfigError. The kubelet keeps retrying, so creating the ConfigMap is enough.'
       ko: '`MODE`가 존재하지 않는 ConfigMap `settings`의 `mode` 키를 참조해서 CreateContainerConfigError가 났습니다. kubelet이 계속 재시도하므로 ConfigMap만 만들면 됩니다.'
+    result:
+      view: application
+      focus: [Deployment/default/web]
 files:
   web: |
     apiVersion: apps/v1

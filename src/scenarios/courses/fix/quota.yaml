@@ -59,3 +59,6 @@ tasks:
     after:
       en: A ResourceQuota allowed 2 Pods, so the API server rejected the others at admission. The request came from the ReplicaSet controller, which is why the error was in the ReplicaSet's events and not in your terminal.
       ko: ResourceQuota가 Pod를 2개까지만 허용해 API 서버가 어드미션에서 나머지를 거부했습니다. 요청한 쪽이 ReplicaSet 컨트롤러여서 오류도 터미널이 아닌 ReplicaSet의 이벤트에 남았습니다.
+    result:
+      view: application
+      focus: [Deployment/default/web]

@@ -43,3 +43,6 @@ tasks:
     after:
       en: The Service selected `app=website`, but the Pods had `app=web`. A selector that matches no Pods is valid, so there was no error. However, the EndpointSlice was empty. kube-proxy rejects connections to a Service without endpoints.
       ko: Service의 셀렉터는 `app=website`, Pod의 레이블은 `app=web`이었습니다. 문법상 문제가 없어 오류는 나지 않고 EndpointSlice만 비어 있었으며, 이런 Service로 가는 연결은 kube-proxy의 규칙이 거부합니다.
+    result:
+      view: application
+      focus: [Service/default/web]

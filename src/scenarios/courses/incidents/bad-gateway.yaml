@@ -78,3 +78,6 @@ tasks:
     after:
       en: '**What happened:** Release 2.4 of `catalog` listens on port 8080, but its Service forwards to 5678. Without a readiness probe, the new Pods counted as ready immediately, so the rollout removed all the working ones. **Prevention:** With a readiness probe on port 5678, the rollout would have stalled at its first Pod, and no customer would have noticed.'
       ko: '**원인:** `catalog` 2.4는 8080 포트에서 리슨하는데 Service는 5678로 보냅니다. readiness 프로브가 없어 새 Pod가 곧바로 준비된 것으로 처리되었고, 롤아웃이 정상 Pod를 모두 없앴습니다. **재발 방지:** 5678 포트에 readiness 프로브가 있었다면 롤아웃이 첫 Pod에서 더 나아가지 않아 고객은 아무것도 몰랐을 것입니다.'
+    result:
+      view: application
+      focus: [Service/bookshop/catalog]

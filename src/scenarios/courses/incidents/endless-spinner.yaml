@@ -81,6 +81,9 @@ tasks:
     after:
       en: '**What happened:** After an audit, the NetworkPolicy `audit-egress` let `web` call only DNS. `only-web` still allowed the call into `catalog`, but the request could no longer leave `web`. **Prevention:** List the calls that an application makes, and allow them before you deny all other traffic. Then test a page that depends on all those calls.'
       ko: '**원인:** 보안 점검 후 추가한 NetworkPolicy `audit-egress`가 `web`에 DNS 호출만 허용했습니다. `catalog`로 들어오는 호출은 `only-web`이 허용했지만, 그 호출이 `web`에서 나가지 못했습니다. **재발 방지:** 애플리케이션에 필요한 호출을 정리해 허용 규칙부터 적용한 뒤 나머지를 차단하고, 그 호출을 모두 거치는 페이지로 테스트하세요.'
+    result:
+      show: matrix
+      subject: bookshop
 files:
   audit: |
     apiVersion: networking.k8s.io/v1

@@ -76,3 +76,6 @@ tasks:
     after:
       en: '**What happened:** A developer’s address, `127.0.0.1`, ended up in the ConfigMap. nginx reads its configuration only at startup, so nothing failed until one Pod was replaced. Restarting `web` first would have broken both Pods. **Prevention:** Give each version of a ConfigMap a new name, as Kustomize does. A change then triggers a rollout, so you see the failure right away and can roll back.'
       ko: '**원인:** 개발용 주소 `127.0.0.1`이 ConfigMap에 들어갔습니다. nginx는 시작할 때만 설정을 읽으므로 Pod 하나가 교체되고 나서야 문제가 드러났습니다. 재시작부터 했다면 남은 Pod도 고장 났을 것입니다. **재발 방지:** Kustomize처럼 ConfigMap의 버전마다 새 이름을 붙이세요. 설정 변경이 곧 롤아웃이 되므로 문제가 바로 드러나고 롤백할 수도 있습니다.'
+    result:
+      view: application
+      focus: [ConfigMap/bookshop/settings]

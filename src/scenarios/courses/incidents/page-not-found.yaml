@@ -85,3 +85,6 @@ tasks:
     after:
       en: '**What happened:** Someone started the test Pod `preview` with the label `app=web`. The Service sent a third of the requests to that Pod, which runs plain nginx and has no `/books/` page. **Prevention:** Experiment in another Namespace, and let only the release pipeline create Pods in this one.'
       ko: '**원인:** 누군가 테스트용 Pod `preview`에 `app=web` 레이블을 붙여 실행했습니다. Service가 요청의 3분의 1을 이 Pod로 보냈는데, 기본 설정의 nginx에는 `/books/`가 없습니다. **재발 방지:** 실험은 다른 Namespace에서 하고, 운영 Namespace에는 배포 파이프라인만 Pod를 만들 수 있게 하세요.'
+    result:
+      view: application
+      focus: [Service/bookshop/web, Pod/bookshop/preview]

@@ -87,3 +87,7 @@ tasks:
     after:
       en: A headless Service has no virtual address and no kube-proxy rules. DNS returns the Pod addresses, and the client chooses one. Try `kubectl exec client -- nslookup peers`.
       ko: 헤드리스 Service에는 가상 주소도 규칙도 없습니다. DNS가 Pod의 IP를 돌려주고 클라이언트가 직접 고릅니다. `kubectl exec client -- nslookup peers`로 확인해 보세요.
+    result:
+      scene: lookup
+      do:
+        - run: kubectl exec client -- curl -sS peers

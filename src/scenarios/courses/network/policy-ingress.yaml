@@ -107,6 +107,9 @@ tasks:
     after:
       en: 'Policies are additive: they have no order and no deny rules. Replies on an allowed connection do not need a rule.'
       ko: 정책은 합쳐서 적용되며 순서도 거부 규칙도 없습니다. 허용된 연결의 응답은 별도 규칙 없이 통과합니다.
+    result:
+      show: matrix
+      subject: default
 files:
   deny: |
     apiVersion: networking.k8s.io/v1

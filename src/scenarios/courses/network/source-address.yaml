@@ -104,3 +104,6 @@ tasks:
     after:
       en: The load balancer distributes traffic across nodes, not Pods. With `Local`, the load is even only if the Pods are spread evenly.
       ko: 로드 밸런서는 Pod가 아닌 노드 단위로 분산합니다. `Local`에서는 Pod가 노드에 고르게 퍼져 있어야 부하도 고르게 나뉩니다.
+    result:
+      show: service
+      subject: Service/default/web

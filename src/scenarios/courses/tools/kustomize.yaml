@@ -19,6 +19,7 @@ tasks:
       ko: '`default`의 `web`은 `lesson/base` 폴더로 만든 것입니다. 편집기의 오버레이 `lesson/prod`를 `nginx:1.28` 레플리카 3개가 되도록 완성하고, `kubectl apply -k lesson/prod`로 적용하세요.'
     exam: true
     view: application
+    namespace: prod
     panel: terminal
     open: lesson/prod/kustomization.yaml
     hints:
@@ -102,6 +103,9 @@ tasks:
     after:
       en: 'The name of a generated ConfigMap ends with a hash of its content. New content produced a new name, which changed the Pod template and triggered a rollout. The old ConfigMap remains: `kubectl get configmaps -n prod`.'
       ko: 생성된 ConfigMap의 이름 끝에는 내용의 해시가 붙습니다. 내용이 바뀌자 이름과 Pod 템플릿이 함께 바뀌어 롤아웃이 시작되었습니다. 이전 ConfigMap은 남아 있습니다. `kubectl get configmaps -n prod`로 확인하세요.
+    result:
+      view: application
+      focus: [Deployment/prod/web]
 files:
   lesson/base/kustomization.yaml: |
     resources:

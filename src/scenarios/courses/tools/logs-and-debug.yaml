@@ -109,3 +109,6 @@ tasks:
     after:
       en: The program listens on port 5678, which no manifest mentioned. You found the port by inspecting the running Pod. Restarting the Pod with another image would have destroyed the state that you wanted to see.
       ko: 프로그램은 어느 매니페스트에도 없는 5678번 포트에서 리슨하고 있었습니다. 다른 이미지로 재시작하면 살펴보려던 상태가 사라지므로, 실행 중인 Pod에서 직접 확인한 것입니다.
+    result:
+      show: service
+      subject: Service/default/api

@@ -132,6 +132,9 @@ tasks:
     after:
       en: Scaling down took over 5 minutes. The autoscaler uses its highest recommendation from the last 300 seconds so that a brief drop in load does not remove Pods.
       ko: 줄어드는 데 5분 넘게 걸렸습니다. 부하가 잠깐 줄었다고 Pod를 없애지 않도록, 오토스케일러는 최근 300초의 권장 개수 중 가장 큰 값을 씁니다.
+    result:
+      show: time
+      subject: Deployment/default/web
 files:
   web: |
     apiVersion: apps/v1

@@ -98,6 +98,9 @@ tasks:
     after:
       en: The Service and its address never changed. If the canary had failed, you could have scaled it to 0.
       ko: Service의 주소는 한 번도 바뀌지 않았습니다. 카나리에 문제가 있었다면 0개로 줄이기만 하면 됩니다.
+    result:
+      view: application
+      focus: [Service/default/shop]
 files:
   shop: |
     apiVersion: v1

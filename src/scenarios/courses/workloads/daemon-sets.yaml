@@ -82,6 +82,9 @@ tasks:
     after:
       en: The template changed, so the other Pods were replaced too, one node at a time. kube-proxy also uses a toleration to run on every node.
       ko: 템플릿이 바뀌었으므로 다른 Pod도 한 노드씩 교체되었습니다. kube-proxy도 같은 방식으로 톨러레이션을 써서 모든 노드에서 실행됩니다.
+    result:
+      view: cluster
+      focus: [DaemonSet/default/logs]
 files:
   logs: |
     apiVersion: apps/v1

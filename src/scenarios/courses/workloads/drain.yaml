@@ -132,3 +132,6 @@ tasks:
     after:
       en: The scheduler places each Pod once and never rebalances. The node fills up again as new Pods are created.
       ko: 스케줄러는 Pod를 한 번 배정할 뿐 다시 분산하지 않습니다. 이 노드는 앞으로 생기는 Pod로 채워집니다.
+    result:
+      view: cluster
+      focus: [Deployment/default/web]

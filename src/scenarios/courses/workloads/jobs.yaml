@@ -93,6 +93,9 @@ tasks:
     after:
       en: At the start of the minute, the CronJob created a Job, and the Job created a Pod. By default, the last 3 successful Jobs are kept.
       ko: 매분 0초에 CronJob이 Job을 만들고 Job이 Pod를 만듭니다. 성공한 Job은 기본적으로 최근 3개까지 보관됩니다.
+    result:
+      show: time
+      subject: CronJob/default/tick
 files:
   import: |
     apiVersion: batch/v1

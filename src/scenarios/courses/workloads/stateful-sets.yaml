@@ -16,6 +16,7 @@ tasks:
     text:
       en: 'Delete the middle Pod of the StatefulSet: `kubectl delete pod db-1`'
       ko: 'StatefulSet의 가운데 Pod를 삭제하세요: `kubectl delete pod db-1`'
+    view: application
     panel: terminal
     let:
       uid:
@@ -92,3 +93,6 @@ tasks:
     after:
       en: '`db-2` was deleted first, then `db-1`. By default, their claims are kept, and the Pods get their data back when you scale up. See `kubectl get pvc`.'
       ko: '`db-2`, `db-1` 순서로 종료되었습니다. PVC는 기본적으로 남아 있어서 다시 늘리면 각 Pod가 자기 데이터를 되찾습니다. `kubectl get pvc`로 확인해 보세요.'
+    result:
+      show: time
+      subject: StatefulSet/default/db

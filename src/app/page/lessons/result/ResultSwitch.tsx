@@ -39,7 +39,7 @@ function arrangeEnd({ lesson }: Attempt, index: number, vars: TaskStatus['vars']
   if (subject !== undefined)
     navigate({ view: 'application', show: 'time', subject: fill(subject, vars) });
   wantPicture();
-  return whenTerminalIdle(task.result ? giveRoom : lowerTerminal);
+  return whenTerminalIdle((task.result ?? task.visit) ? giveRoom : lowerTerminal);
 }
 
 /** Calls a function whenever the learner acts on the live cluster or goes to a part of it. Returns how to stop. */

@@ -1,4 +1,5 @@
 import { parseKey } from '../../../../protocol/keys.ts';
+import { readApplication } from '../../application/readApplication.ts';
 import { beatsOf } from './beatsOf.ts';
 import { showOf } from './Show.ts';
 import { podOf } from '../sceneHops.ts';
@@ -12,7 +13,7 @@ export const entry = sceneEntry({
     const { select } = source.picture;
     const hop = select ? undefined : await findHop(source, (each) => podOf(each) !== '');
     const question = select
-      ? { key: parseKey(select).fullName }
+      ? { key: parseKey((await readApplication(source.order, select)).key).fullName }
       : hop && { key: podOf(hop), hopAt: hop.at };
     const answer = question && (await source.order({ ask: 'scheduling', ...question }));
     return answer?.first.nodes.length
