@@ -1,6 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Prng } from '../engine/sim/Prng.ts';
+import { expectResult } from '../testing/expectResult.ts';
 import type { Answer } from '../testing/lessonAnswers.ts';
 import { lessonAnswers } from '../testing/lessonAnswers.ts';
 import { LessonWorld } from '../testing/LessonWorld.ts';
@@ -108,6 +109,7 @@ async function tryTask(world: LessonWorld, first: Attempt, task: Task): Promise<
       named('the question'),
     )
     .toContain(solved.observed);
+  if (task.result ?? task === lesson.tasks.at(-1)) await expectResult(world, first, solved.index);
   const seconds = Math.min((world.now - begun) / 1e6 + WATCH_S.more, WATCH_S.most);
   const atEnd = world.snapshot(first);
   for (const [name, steps] of right) await expectAccepted(atStart(), task, [named(name), steps]);
@@ -166,7 +168,7 @@ async function playAtRandom(lesson: Lesson, random: Prng): Promise<void> {
 }
 
 describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, lesson, n) => {
-  it('is solved by its solution and its other right answers, and by no wrong one', async () => {
+  it('is solved by its solution and its other right answers, and by no wrong one, and ends on its subject', async () => {
     const world = new LessonWorld();
     let attempt = await world.open(lesson);
     for (const task of lesson.tasks) {

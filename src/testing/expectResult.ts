@@ -1,0 +1,48 @@
+import { expect } from 'vitest';
+import type { PictureFacts } from '../app/base/picture/PictureEntry.ts';
+import { readResult } from '../app/page/lessons/result/readResult.ts';
+import { timeSubjectOf } from '../app/page/lessons/result/resultPictures.ts';
+import type { Attempt } from '../lessons/Attempt.ts';
+import { parseKey } from '../protocol/keys.ts';
+import type { LessonWorld } from './LessonWorld.ts';
+
+/** Returns the keys of the objects that a picture's fields name. */
+function namedKeys({ picture }: PictureFacts): readonly string[] {
+  const named = 'scene' in picture ? [] : [picture.focus, picture.inside, picture.subject];
+  return [picture.select, ...named].flat().flatMap((key) => (key?.includes('/') ? key : []));
+}
+
+/** Returns what a picture is drawn from. Only the map draws the rows of the whole cluster. */
+function contentOf({ picture, facts, answers }: PictureFacts): string {
+  const isMap = 'view' in picture && picture.view === 'cluster';
+  return JSON.stringify(isMap ? answers : facts);
+}
+
+async function expectPodsOverTime(world: LessonWorld, key: string, name: string): Promise<void> {
+  let answer = await world.order({ ask: 'overTime', key });
+  while (answer.progress < 1) answer = await world.order({ ask: 'overTime', key });
+  expect.soft(answer.recording?.pods ?? [], `${name}: the Pods of ${key}`).not.toEqual([]);
+}
+
+/** Expects that Before and After of a task that was just solved can be read, differ, and hold their subject. */
+export async function expectResult(
+  world: LessonWorld,
+  attempt: Attempt,
+  index: number,
+): Promise<void> {
+  const task = attempt.lesson.tasks[index]!;
+  const name = `${attempt.lesson.id}.${task.id}, the result`;
+  const live = await world.order({ ask: 'scene', kinds: [] });
+  const { signal } = new AbortController();
+  const { before, after } = await readResult(attempt, index, world.hidden, signal);
+  expect.soft(await world.order({ ask: 'scene', kinds: [] }), `${name} rewinds`).toEqual(live);
+  expect.soft(after.facts, name).toBeDefined();
+  expect.soft(after.values['lastBeat'], name).not.toBe('none');
+  if (task.result) expect.soft(contentOf(after) === contentOf(before), name).toBe(false);
+  for (const key of namedKeys(after)) {
+    const isHeld = new RegExp(`["/]${parseKey(key).name}["-]`).test(contentOf(after));
+    expect.soft(isHeld, `${name} holds ${key}`).toBe(true);
+  }
+  const timed = timeSubjectOf(task);
+  if (timed !== undefined) await expectPodsOverTime(world, timed, name);
+}
