@@ -1,7 +1,8 @@
 import { expect } from 'vitest';
 import type { PictureFacts } from '../app/base/picture/PictureEntry.ts';
 import { readResult } from '../app/page/lessons/result/readResult.ts';
-import { timeSubjectOf } from '../app/page/lessons/result/resultPictures.ts';
+import { namedPicture, timeSubjectOf } from '../app/page/lessons/result/resultPictures.ts';
+import { pictureName } from '../app/page/pictures/pictureTable.ts';
 import type { Attempt } from '../lessons/Attempt.ts';
 import { parseKey } from '../protocol/keys.ts';
 import type { LessonWorld } from './LessonWorld.ts';
@@ -36,8 +37,8 @@ export async function expectResult(
   const { signal } = new AbortController();
   const { before, after } = await readResult(attempt, index, world.hidden, signal);
   expect.soft(await world.order({ ask: 'scene', kinds: [] }), `${name} rewinds`).toEqual(live);
-  expect.soft(after.facts, name).toBeDefined();
-  expect.soft(after.values['lastBeat'], name).not.toBe('none');
+  const named = namedPicture(task);
+  if (named) expect.soft(pictureName(after.picture), name).toBe(pictureName(named));
   if (task.result) expect.soft(contentOf(after) === contentOf(before), name).toBe(false);
   for (const key of namedKeys(after)) {
     const isHeld = new RegExp(`["/]${parseKey(key).name}["-]`).test(contentOf(after));

@@ -64,7 +64,6 @@ tasks:
           ko: 다른 페이지가 응답합니다.
     solution:
       - run: kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
-    open: service
     visit: ${{ ip }}
     after:
       en: The shop is open again, and you have finished First steps. Under **All lessons**, continue with **Core concepts** to see how the cluster does all this, or with **Break and fix** for more troubleshooting. Or paste your own Compose file into the editor in **My cluster**.

@@ -118,6 +118,8 @@ tasks:
     after:
       en: This is the new Pod. `notes` was lost with the old container, but `orders` is still on the disk, next to the file that Redis saved. Use a claim for any data that you need to keep.
       ko: '이전 Pod는 사라졌고, 지금 보이는 것이 새 Pod입니다. `notes`는 컨테이너와 함께 사라졌고 `orders`는 Redis가 저장한 파일과 함께 디스크에 남았습니다. 남겨야 할 데이터는 PVC에 저장하세요.'
+    result:
+      inside: Pod/default/db
 files:
   db: |
     apiVersion: v1

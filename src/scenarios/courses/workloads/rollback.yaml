@@ -89,5 +89,5 @@ tasks:
       en: A rollback copies the old template into the Deployment. The old ReplicaSet is reused under a new revision number, so its Pods were not touched.
       ko: 롤백은 이전 템플릿을 Deployment에 다시 복사하는 것입니다. 이전 ReplicaSet이 새 리비전 번호로 재사용되므로 남아 있던 Pod는 그대로입니다.
     result:
-      scene: rollout
-      select: Deployment/default/web
+      view: application
+      focus: [Deployment/default/web]

@@ -6,7 +6,7 @@ import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
 import { readRunPicture } from '../../pictures/readRunPicture.ts';
 import type { ResultPicture } from './resultPictures.ts';
-import { namedPicture, taskPicture } from './resultPictures.ts';
+import { resultPictures } from './resultPictures.ts';
 
 /** The pictures of a task's start and end. */
 export type Result = Readonly<Record<'before' | 'after', PictureFacts>>;
@@ -31,7 +31,16 @@ class ResultReader {
     this.#signal = signal;
   }
 
-  async read({ do: steps, ...picture }: ResultPicture, moment: Mark): Promise<PictureFacts> {
+  /** Reads the first picture that has something to show. Its object may not exist yet, or no longer. */
+  async readFirst(pictures: readonly ResultPicture[], moment: Mark): Promise<PictureFacts> {
+    for (const picture of pictures.slice(0, -1)) {
+      const read = await this.#read(picture, moment).catch(() => undefined);
+      if (read?.facts !== undefined && read.values['lastBeat'] !== 'none') return read;
+    }
+    return this.#read(pictures.at(-1)!, moment);
+  }
+
+  async #read({ do: steps, ...picture }: ResultPicture, moment: Mark): Promise<PictureFacts> {
     const { begun, vars } = this.#record;
     const begin = () => readRunPicture(picture, this.#order, vars);
     if (steps) {
@@ -74,7 +83,7 @@ class ResultReader {
   }
 }
 
-/** Reads Before and After of a finished task. If its start has nothing for the named picture, Before is the task's own. */
+/** Reads Before and After of a finished task. */
 export async function readResult(
   attempt: Attempt,
   index: number,
@@ -83,10 +92,7 @@ export async function readResult(
 ): Promise<Result> {
   const record = attempt.recordOf(index)!;
   const reader = new ResultReader(attempt, record, copy, signal);
-  const own = taskPicture(attempt.lesson, index);
-  const picture = namedPicture(attempt.lesson.tasks[index]!) ?? own;
-  const after = await reader.read(picture, record.done!);
-  const before = await reader.read(picture, record.begun).catch(() => undefined);
-  const isEmpty = before?.facts === undefined || before.values['lastBeat'] === 'none';
-  return { after, before: before && !isEmpty ? before : await reader.read(own, record.begun) };
+  const pictures = resultPictures(attempt.lesson, index);
+  const before = await reader.readFirst(pictures, record.begun);
+  return { before, after: await reader.readFirst(pictures, record.done!) };
 }

@@ -17,11 +17,20 @@ export function namedPicture(task: Task): ResultPicture | undefined {
   return timeSubjectOf(task) === undefined ? task.result : undefined;
 }
 
-/** Returns the picture of what the learner has looked at during a task. Views that need a request become the diagram. */
-export function taskPicture({ tasks }: Lesson, index: number): ResultPicture {
-  const named = tasks.slice(0, index + 1).findLast((task) => task.view ?? task.show ?? task.inside);
-  if (!named) return v.parse(VIEW, {});
-  const { view, show, subject, inside, namespace } = named;
-  if (inside ?? (show && show !== 'time')) return v.parse(VIEW, { show, subject, inside });
-  return v.parse(VIEW, { view: view === 'cluster' && !show ? view : 'application', namespace });
+/**
+ * Returns the pictures that can show a task, the best first: the one that it names, the part of the
+ * Application view that was open, and the map or the diagram. Traffic needs a request, so it has the diagram.
+ */
+export function resultPictures({ tasks }: Lesson, index: number): readonly ResultPicture[] {
+  const past = tasks.slice(0, index + 1);
+  const opened = past.findLast((task) => task.view ?? task.show ?? task.inside);
+  const { view = 'cluster', show, subject, inside } = opened ?? {};
+  const namespace = past.findLast((task) => task.namespace)?.namespace;
+  const isMap = view === 'cluster' && !(show ?? inside);
+  const hasPart = inside ?? (show && show !== 'time');
+  return [
+    namedPicture(tasks[index]!) ?? [],
+    hasPart ? v.parse(VIEW, { show, subject, inside }) : [],
+    v.parse(VIEW, { view: isMap ? 'cluster' : 'application', namespace }),
+  ].flat();
 }
