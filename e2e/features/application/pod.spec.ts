@@ -64,6 +64,7 @@ test('an opened Pod shows which file a restart and a deletion take', async ({ pa
   expect(axe.violations).toEqual([]);
   await strip.press('continue');
   await byId(page, 'inside/delete').click();
+  await byId(page, 'result/live').click();
   // In a lesson the new Pod opens by itself.
   await expect(byId(page, 'volume/data').getByTitle('c', { exact: true })).toBeVisible();
   await expect(byId(page, 'volume/cache')).toContainText('no files');
