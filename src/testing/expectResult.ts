@@ -19,6 +19,11 @@ function contentOf({ picture, facts, answers }: PictureFacts): string {
   return JSON.stringify(isMap ? answers : facts);
 }
 
+/** A Pod is also found by the beginning of its generated name. */
+function holds(picture: PictureFacts, key: string): boolean {
+  return new RegExp(String.raw`(["/ ]|\\n)${parseKey(key).name}["\\ -]`).test(contentOf(picture));
+}
+
 async function expectPodsOverTime(world: LessonWorld, key: string, name: string): Promise<void> {
   let answer = await world.order({ ask: 'overTime', key });
   while (answer.progress < 1) answer = await world.order({ ask: 'overTime', key });
@@ -40,10 +45,13 @@ export async function expectResult(
   const named = namedPicture(task);
   if (named) expect.soft(pictureName(after.picture), name).toBe(pictureName(named));
   if (task.result) expect.soft(contentOf(after) === contentOf(before), name).toBe(false);
-  for (const key of namedKeys(after)) {
-    const isHeld = new RegExp(`["/]${parseKey(key).name}["-]`).test(contentOf(after));
-    expect.soft(isHeld, `${name} holds ${key}`).toBe(true);
+  for (const key of named ? namedKeys(after) : []) {
+    expect.soft(holds(after, key), `${name} holds ${key}`).toBe(true);
   }
+  const effects = await world.order({ ask: 'effects', since: attempt.recordOf(index)!.begun.at });
+  const acted = effects?.subject ?? [];
+  const holdsAction = acted.some((key) => holds(after, key) || holds(before, key));
+  expect.soft(holdsAction || acted.length === 0, `${name} holds one of ${acted.join()}`).toBe(true);
   const timed = timeSubjectOf(task);
   if (timed !== undefined) await expectPodsOverTime(world, timed, name);
 }

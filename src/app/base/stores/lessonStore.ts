@@ -12,6 +12,14 @@ export function setLessonOpen(open: boolean): void {
   useLessonOpen.setState(open, true);
 }
 
+/** Whether a task needs no editor, so that a low window has its terminal beside the picture. */
+export const useTerminalBeside = create<boolean>(() => false);
+
+/** Lets the terminal take the editor's place, or returns it to the bottom. */
+export function setTerminalBeside(isBeside: boolean): void {
+  useTerminalBeside.setState(isBeside, true);
+}
+
 /** The element over the live cluster in which a finished task draws Before and After. */
 export const useResultPlace = create<HTMLElement | null>(() => null);
 

@@ -1,8 +1,10 @@
 import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { pxProperties } from '../../base/kit/pxProperties.ts';
 import { useTypeScale } from '../../base/kit/typeScale.ts';
+import { LAPTOP, useMedia } from '../../base/kit/useMedia.ts';
+import { useTerminalBeside } from '../../base/stores/lessonStore.ts';
 import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { EditorRail, EditorSide } from './EditorSide.tsx';
 import { DOCK_FOLDED, firstSizes, foldedWidth, rememberWidth } from './panelSizes.ts';
@@ -12,24 +14,64 @@ import type { RoomProps } from './RoomProps.ts';
 import { firstDockHeight, useDockHeight } from './useDockHeight.ts';
 import { useEditorFolded } from '../../base/stores/useEditorFolded.ts';
 
-/** The job Build: the task above editor and map, and the dock below the map. */
-export function BuildRoom({ machines, task, dock }: RoomProps) {
+/** The dock below the map. */
+function DockBelow({ dock }: Pick<RoomProps, 'dock'>) {
   const { t } = useTranslation('frame');
   const [dockHeight] = useState(() => firstDockHeight(firstSizes().dock));
   const panel = usePanelRef();
   const open = useView((s) => s.dockOpen);
+  const wasOpen = useRef(open);
   useEffect(() => {
+    // It appears with the right height, and cannot be resized before its group has measured it.
+    if (open === wasOpen.current) return;
+    wasOpen.current = open;
     if (open) panel.current?.expand();
     else panel.current?.collapse();
   }, [open, panel]);
   const scale = useTypeScale();
-  const folded = useEditorFolded();
   const remember = useDockHeight(panel);
+  return (
+    <>
+      <Separator aria-label={t('separator.dock')} />
+      <Panel
+        id="dock"
+        className="panel"
+        panelRef={panel}
+        defaultSize={dockHeight}
+        minSize={160 * scale}
+        maxSize="75%"
+        collapsible
+        collapsedSize={DOCK_FOLDED * scale}
+        groupResizeBehavior="preserve-pixel-size"
+        onResize={(s, _id, before) => {
+          // While the window grows, a folded dock is briefly higher than its tabs.
+          const isOpen = panel.current?.isCollapsed() === false;
+          if (before && Math.abs(before.inPixels - s.inPixels) >= 1)
+            remember(isOpen ? s.inPixels : DOCK_FOLDED);
+          if (isOpen !== useView.getState().dockOpen) setDockOpen(isOpen);
+        }}
+      >
+        <Place part={dock} />
+      </Panel>
+    </>
+  );
+}
+
+/** The job Build: the task above editor and map, and the dock below the map. A lesson's terminal can take the editor's place. */
+export function BuildRoom({ machines, task, dock }: RoomProps) {
+  const hasTerminal = useView((s) => s.dockOpen && s.tab === 'terminal');
+  const isBeside = [useTerminalBeside(), useMedia(LAPTOP), hasTerminal].every(Boolean);
+  const folded = useEditorFolded() || isBeside;
   return (
     <div className="room flex-column">
       <Place part={task} />
-      <div className="sides" style={folded ? pxProperties({ folded: foldedWidth() }) : {}}>
+      <div className="sides" style={folded && !isBeside ? pxProperties({ folded: foldedWidth() }) : {}}>
         {folded && <EditorRail />}
+        {isBeside && (
+          <div className="panel dock-beside">
+            <Place part={dock} />
+          </div>
+        )}
         <Group
           className="panels"
           orientation="horizontal"
@@ -42,27 +84,7 @@ export function BuildRoom({ machines, task, dock }: RoomProps) {
               <Panel id="upper" minSize={200}>
                 <MapArea machines={machines} />
               </Panel>
-              <Separator aria-label={t('separator.dock')} />
-              <Panel
-                id="dock"
-                className="panel"
-                panelRef={panel}
-                defaultSize={dockHeight}
-                minSize={160 * scale}
-                maxSize="75%"
-                collapsible
-                collapsedSize={DOCK_FOLDED * scale}
-                groupResizeBehavior="preserve-pixel-size"
-                onResize={(s, _id, before) => {
-                  // While the window grows, a folded dock is briefly higher than its tabs.
-                  const isOpen = panel.current?.isCollapsed() === false;
-                  if (before && Math.abs(before.inPixels - s.inPixels) >= 1)
-                    remember(isOpen ? s.inPixels : DOCK_FOLDED);
-                  if (isOpen !== useView.getState().dockOpen) setDockOpen(isOpen);
-                }}
-              >
-                <Place part={dock} />
-              </Panel>
+              {!isBeside && <DockBelow dock={dock} />}
             </Group>
           </Panel>
         </Group>

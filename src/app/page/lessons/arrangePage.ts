@@ -4,10 +4,11 @@ import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import { fill } from '../../../lessons/variables.ts';
 import { resetUnfolded } from '../../base/stores/applicationStore.ts';
 import { panelNamed } from '../../base/stores/panels.ts';
-import { NARROW } from '../../base/kit/useMedia.ts';
+import { LAPTOP, NARROW } from '../../base/kit/useMedia.ts';
 import {
   activateFile,
   activateFileNamed,
+  editorShown,
   openFile,
   setFiles,
   showEditor,
@@ -15,7 +16,7 @@ import {
 } from '../../base/stores/editorStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { setTaskLine } from '../../base/stores/taskLine.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { setTerminalBeside, useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
@@ -39,6 +40,8 @@ useEditor.subscribe((now, was) => {
     .map(({ id, text }) => ({ id, text, isUsers: isUsersChange() }));
   setLessonFiles([...usePlayer.getState().opened, ...added]);
 });
+
+editorShown.subscribe(() => setTerminalBeside(false));
 
 /** Removes the files of a lesson, or only the unchanged ones. Those with the user's text can be restored. */
 export function closeLessonFiles(which: 'all' | 'unchanged'): void {
@@ -127,6 +130,8 @@ export function chooseJob(lesson: Lesson, index: number): void {
   const inExam = lesson.tasks[index]!.open ? 'none' : 'large';
   const terminal = usePlayer.getState().exam ? inExam : terminalFor(lesson, index);
   setWatching(terminal === 'small' && !window.matchMedia(NARROW).matches);
+  const { open, line, select } = lesson.tasks[index]!;
+  setTerminalBeside((open ?? line ?? select) === undefined);
   if (terminal === 'large') beginTyping();
   else setJob('build');
 }
@@ -147,8 +152,10 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (line || (open && useView.getState().view === 'traffic')) showEditor();
   if (window.matchMedia(NARROW).matches) return (open ?? line) ? showEditor() : wantPicture();
   const panel = panelNamed(tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view)?.panel);
-  if (panel) navigate({ panel });
-  else if (tasks[index]!.view) setDockOpen(false);
+  // Editor, terminal and picture do not fit together, and the task can begin in the editor.
+  const yields = panel === 'terminal' && open && window.matchMedia(LAPTOP).matches;
+  if (panel && !yields) navigate({ panel });
+  else if (yields || tasks[index]!.view) setDockOpen(false);
   chooseJob(attempt.lesson, index);
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = attempt.records.length === 1 && useView.getState().selected !== '';

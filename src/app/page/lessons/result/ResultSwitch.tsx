@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { Attempt, TaskStatus } from '../../../../lessons/Attempt.ts';
@@ -70,7 +70,12 @@ export function ResultSwitch({ attempt, status: { index, vars } }: Props) {
   useEffect(() => {
     return followUse(() => setSide(undefined));
   }, []);
-  useEscape(place !== null && side && close, 'front');
+  const isShown = place !== null && side !== undefined;
+  useEscape(isShown && close, 'front');
+  useLayoutEffect(() => {
+    document.body.classList.toggle('shows-result', isShown);
+    return () => document.body.classList.remove('shows-result');
+  }, [isShown]);
   const choose = (choice: (typeof CHOICES)[number]): void => {
     if (choice === 'live') return close();
     giveRoom();

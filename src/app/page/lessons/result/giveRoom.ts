@@ -1,4 +1,5 @@
 import { NARROW } from '../../../base/kit/useMedia.ts';
+import { setTerminalBeside } from '../../../base/stores/lessonStore.ts';
 import { setWatching } from '../../../base/stores/useEditorFolded.ts';
 import { select, setDockOpen, setJob, useView } from '../../../base/stores/viewStore.ts';
 import { useTerminals } from '../../../panels/terminal/pageShell.ts';
@@ -10,16 +11,25 @@ const LOW = '(max-height: 800px)';
 export function lowerTerminal(): void {
   if (useView.getState().job !== 'type') return;
   setWatching(true);
+  setTerminalBeside(false);
   setJob('build');
 }
 
-/** Also takes the inspector's room, and where there is little that of the dock, unless it has the keys. */
+/** Returns whether the learner's next keys are meant for the terminal. It also has the focus after Do it for me. */
+function isTypedIn(): boolean {
+  const { shown } = useTerminals.getState();
+  const hasFocus = Boolean(document.activeElement?.closest('#panel-terminal'));
+  return shown.isInUse || (hasFocus && shown.entries.some(({ by }) => by === 'input'));
+}
+
+/** Also takes the inspector's room, and where there is little that of the dock, unless the learner types there. */
 export function giveRoom(): void {
   lowerTerminal();
   select('');
-  const isTight = window.matchMedia(`${LOW}, ${NARROW}`).matches;
-  const hasKeys = document.activeElement?.closest('#panel-terminal');
-  if (isTight && !hasKeys && !useTerminals.getState().shown.isInUse) setDockOpen(false);
+  if (!window.matchMedia(`${LOW}, ${NARROW}`).matches || isTypedIn()) return;
+  const hadFocus = document.activeElement?.closest('#panel-terminal');
+  setDockOpen(false);
+  if (hadFocus) document.querySelector<HTMLElement>('.task-actions > :last-child')?.focus();
 }
 
 /** Calls a function as soon as the terminal is not in use. Returns how to stop waiting. */

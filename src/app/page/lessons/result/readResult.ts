@@ -6,7 +6,7 @@ import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
 import { readRunPicture } from '../../pictures/readRunPicture.ts';
 import type { ResultPicture } from './resultPictures.ts';
-import { resultPictures } from './resultPictures.ts';
+import { namedPicture, resultPictures } from './resultPictures.ts';
 
 /** The pictures of a task's start and end. */
 export type Result = Readonly<Record<'before' | 'after', PictureFacts>>;
@@ -29,6 +29,14 @@ class ResultReader {
     this.#record = record;
     this.#copy = copy;
     this.#signal = signal;
+  }
+
+  /** Reads the keys of what the learner has acted on and changed. */
+  async readSubject(): Promise<readonly string[] | undefined> {
+    const { begun, done } = this.#record;
+    await this.#goTo(done!);
+    const effects = await this.#order({ ask: 'effects', since: begun.at });
+    return effects?.subject.length ? effects.subject : undefined;
   }
 
   /** Reads the first picture that has something to show. Its object may not exist yet, or no longer. */
@@ -92,7 +100,9 @@ export async function readResult(
 ): Promise<Result> {
   const record = attempt.recordOf(index)!;
   const reader = new ResultReader(attempt, record, copy, signal);
-  const pictures = resultPictures(attempt.lesson, index);
+  const isNamed = namedPicture(attempt.lesson.tasks[index]!) !== undefined;
+  const focus = isNamed ? undefined : await reader.readSubject();
+  const pictures = resultPictures(attempt.lesson, index, focus);
   const before = await reader.readFirst(pictures, record.begun);
   return { before, after: await reader.readFirst(pictures, record.done!) };
 }

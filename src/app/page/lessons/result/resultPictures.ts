@@ -21,7 +21,7 @@ export function namedPicture(task: Task): ResultPicture | undefined {
  * Returns the pictures that can show a task, the best first: the one that it names, the part of the
  * Application view that was open, and the map or the diagram. Traffic needs a request, so it has the diagram.
  */
-export function resultPictures({ tasks }: Lesson, index: number): readonly ResultPicture[] {
+export function resultPictures({ tasks }: Lesson, index: number, focus?: readonly string[]): readonly ResultPicture[] {
   const past = tasks.slice(0, index + 1);
   const opened = past.findLast((task) => task.view ?? task.show ?? task.inside);
   const { view = 'cluster', show, subject, inside } = opened ?? {};
@@ -31,6 +31,6 @@ export function resultPictures({ tasks }: Lesson, index: number): readonly Resul
   return [
     namedPicture(tasks[index]!) ?? [],
     hasPart ? v.parse(VIEW, { show, subject, inside }) : [],
-    v.parse(VIEW, { view: isMap ? 'cluster' : 'application', namespace }),
+    v.parse(VIEW, { view: isMap ? 'cluster' : 'application', namespace, focus }),
   ].flat();
 }
