@@ -46,6 +46,8 @@ function DockBelow({ dock }: Pick<RoomProps, 'dock'>) {
         onResize={(s, _id, before) => {
           // While the window grows, a folded dock is briefly higher than its tabs.
           const isOpen = panel.current?.isCollapsed() === false;
+          // After the terminal was beside the map, the group restores the height from before.
+          if (!before && isOpen !== open) return panel.current?.resize(open ? dockHeight : 0);
           if (before && Math.abs(before.inPixels - s.inPixels) >= 1)
             remember(isOpen ? s.inPixels : DOCK_FOLDED);
           if (isOpen !== useView.getState().dockOpen) setDockOpen(isOpen);
