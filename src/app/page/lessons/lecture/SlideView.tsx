@@ -14,7 +14,7 @@ import { LessonText } from '../LessonText.tsx';
 import type { DrawnSlide } from './Deck.ts';
 import { isRecorded, needsCluster } from './Deck.ts';
 import { isOnCard } from './evidence/isOnCard.ts';
-import { commandsOf, StepPicture } from './pictures/StepPicture.tsx';
+import { SlideError, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Cover } from './pictures/Cover.tsx';
 import { isUpright, pictureHeight, pictureWidth } from './slideSize.ts';
@@ -22,6 +22,7 @@ import { SlideText } from './SlideText.tsx';
 import { extraLines, isProse } from './textShape.ts';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
 import { SlideChoices } from '../../../base/screen/shownChoices.ts';
+import { commandsOf } from './slideFacts.ts';
 
 const ExperimentPicture = late(
   withTexts(['lessons'], async () => (await import('./ExperimentPicture.tsx')).ExperimentPicture),
@@ -40,6 +41,7 @@ interface Props {
 /** The factors by which the type of a text shrinks, until it fits. */
 const SHRINKING = [1, 0.92, 0.84, 0.76, 0.68, 0.6];
 const COMMANDS_MAX = 2;
+const NO_CARDS = [] as const;
 /** The type size of the text below a heading, px, and its line height. */
 const BODY = { wide: 26, upright: 17, line: 1.32 };
 
@@ -124,11 +126,11 @@ interface ViewProps extends DrawnSlide {
   readonly picture?: ReactNode;
 }
 
-function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
+function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: ViewProps) {
   const { t } = useTranslation('lecture');
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { language } = lecture;
-  const { step: written, chapter } = outline[shown.step]!;
+  const { step: written } = outline[shown.step]!;
   const slide = shown.slides[shown.slide]!;
   const { step = written } = slide;
   if (step.kind === 'title')
@@ -145,7 +147,7 @@ function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
         {picture ?? <ExperimentPicture key={step.id} step={step} files={lecture.files} />}
       </div>
     );
-  const { evidence: cards = [] } = slide;
+  const cards = (!hidesCards && slide.evidence) || NO_CARDS;
   const verbatim = slide.difference
     ? `${t('differs')} ${slide.difference}`
     : verbatimOf(step, slide, shown.slides.length === 1);
@@ -176,7 +178,7 @@ function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
       <StepPicture
         {...{ step, slide, language }}
         box={own}
-        chapter={lecture.chapters[chapter]!}
+        isUpright={isUpright(size)}
         moment={shown.view!}
       />
     );
@@ -184,12 +186,7 @@ function Parts({ lecture, outline, shown, size, away, picture }: ViewProps) {
   return (
     <div className={`slide flex-column fills ${below ? '' : 'tall'}`}>
       <div className="slide-picture" style={{ height }} ref={setBox}>
-        {slide.error !== undefined && (
-          <div className="slide-error" role="alert">
-            <b>{t('failed')}</b>
-            <pre>{slide.error}</pre>
-          </div>
-        )}
+        {slide.error !== undefined && <SlideError error={slide.error} />}
         {slide.error === undefined && (
           <Cover key={`${shown.step}.${shown.slide}`} copy={copied || undefined} box={box} />
         )}

@@ -3,7 +3,7 @@ import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import type { TraceRowView } from '../../../../protocol/rows.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
-import { readLosses, survivedBy } from '../../../base/picture/losses.ts';
+import { readLosses, survivedBy } from '../../../views/controlplane/members/losses.ts';
 
 /** What a measure reads: the cluster, the messages of its chapter and the requests of its step. */
 interface Sources {
@@ -29,7 +29,7 @@ export async function readMeasure(measure: Measure, sources: Sources): Promise<s
     const again = requests.filter((r) => r.setting.service.name === retries && r.dials.length > 1);
     return listed(again.map((r) => r.setting.mode));
   }
-  const { components } = await order({ ask: 'scene', kinds: [] });
+  const { components } = await order({ ask: 'inventory', kinds: [] });
   const up = components.filter((c) => c.binary === working && c.state !== 'down');
   return String(up.filter((c) => c.state !== 'standby').length);
 }
