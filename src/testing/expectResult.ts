@@ -38,10 +38,10 @@ export async function expectResult(
 ): Promise<void> {
   const task = attempt.lesson.tasks[index]!;
   const name = `${attempt.lesson.id}.${task.id}, the result`;
-  const live = await world.order({ ask: 'scene', kinds: [] });
+  const live = await world.order({ ask: 'inventory', kinds: [] });
   const { signal } = new AbortController();
   const { before, after } = await readResult(attempt, index, world.hidden, signal);
-  expect.soft(await world.order({ ask: 'scene', kinds: [] }), `${name} rewinds`).toEqual(live);
+  expect.soft(await world.order({ ask: 'inventory', kinds: [] }), `${name} rewinds`).toEqual(live);
   const named = namedPicture(task);
   if (named) expect.soft(pictureName(after.picture), name).toBe(pictureName(named));
   if (task.result) expect.soft(contentOf(after) === contentOf(before), name).toBe(false);

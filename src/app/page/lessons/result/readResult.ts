@@ -71,7 +71,7 @@ class ResultReader {
   async #goTo({ at, commands }: Mark, from = at): Promise<void> {
     const past = { at: from, commands };
     await this.#order({ ask: 'startTrial', variation: 0, keepsPast: true, past });
-    const { now } = await this.#order({ ask: 'scene', kinds: [] });
+    const { now } = await this.#order({ ask: 'inventory', kinds: [] });
     await this.#order({ ask: 'advance', us: Math.max(0, at - now) });
   }
 

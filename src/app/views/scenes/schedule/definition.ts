@@ -1,3 +1,4 @@
+import { readApplication } from '../../application/readApplication.ts';
 import { beatsOf } from './beatsOf.ts';
 import { showOf } from './Show.ts';
 import { readScene, sceneEntry } from '../sceneDefinition.ts';
@@ -7,7 +8,9 @@ import { schedule } from './entry.ts';
 export const entry = sceneEntry(schedule, {
   texts: ['schedule'],
   async read(source) {
-    const answer = await readScene(schedule, source);
+    const { order, picture } = source;
+    const select = picture.select && (await readApplication(order, picture.select)).key;
+    const answer = await readScene(schedule, { ...source, picture: { ...picture, select } });
     return answer && showOf(answer, { brief: false, withFixes: false });
   },
   beats: beatsOf,
