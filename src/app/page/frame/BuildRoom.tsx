@@ -67,7 +67,10 @@ export function BuildRoom({ machines, task, dock }: RoomProps) {
   return (
     <div className="room flex-column">
       <Place part={task} />
-      <div className="sides" style={folded && !isBeside ? pxProperties({ folded: foldedWidth() }) : {}}>
+      <div
+        className="sides"
+        style={folded && !isBeside ? pxProperties({ folded: foldedWidth() }) : {}}
+      >
         {folded && <EditorRail />}
         {isBeside && (
           <div className="panel dock-beside">

@@ -19,7 +19,13 @@ import { director } from '../../base/stores/Director.ts';
 import { LESSON_PROFILE, setLessonOpen, setTerminalBeside } from '../../base/stores/lessonStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { setDockOpen, setJob, useView } from '../../base/stores/viewStore.ts';
-import { arrangePage, chooseJob, closeLessonFiles, unfoldSubject, visitAfter } from './arrangePage.ts';
+import {
+  arrangePage,
+  chooseJob,
+  closeLessonFiles,
+  unfoldSubject,
+  visitAfter,
+} from './arrangePage.ts';
 import type { Entry } from './catalogue.ts';
 import { addressWith, DRAFT, listCourseOf, parametersOf, taskKeys } from './catalogue.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';

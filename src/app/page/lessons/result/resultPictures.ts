@@ -21,7 +21,11 @@ export function namedPicture(task: Task): ResultPicture | undefined {
  * Returns the pictures that can show a task, the best first: the one that it names, the part of the
  * Application view that was open, and the map or the diagram. Traffic needs a request, so it has the diagram.
  */
-export function resultPictures({ tasks }: Lesson, index: number, focus?: readonly string[]): readonly ResultPicture[] {
+export function resultPictures(
+  { tasks }: Lesson,
+  index: number,
+  focus?: readonly string[],
+): readonly ResultPicture[] {
   const past = tasks.slice(0, index + 1);
   const opened = past.findLast((task) => task.view ?? task.show ?? task.inside);
   const { view = 'cluster', show, subject, inside } = opened ?? {};
