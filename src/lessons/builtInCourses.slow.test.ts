@@ -168,7 +168,7 @@ async function playAtRandom(lesson: Lesson, random: Prng): Promise<void> {
 }
 
 describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, lesson, n) => {
-  it('is solved by its solution and its other right answers, and by no wrong one, and ends on its subject', async () => {
+  it('[WH3] is solved by its solution and its other right answers, and by no wrong one, and ends on its subject', async () => {
     const world = new LessonWorld();
     let attempt = await world.open(lesson);
     for (const task of lesson.tasks) {

@@ -21,7 +21,9 @@ function contentOf({ picture, facts, answers }: PictureFacts): string {
 
 /** A Pod is also found by the beginning of its generated name. */
 function holds(picture: PictureFacts, key: string): boolean {
-  return new RegExp(String.raw`(["/ ]|\\n)${parseKey(key).name}["\\ -]`).test(contentOf(picture));
+  const { name } = parseKey(key);
+  const words = contentOf(picture).split(/[^\w.-]+/);
+  return words.some((word) => `${word}-`.startsWith(`${name}-`));
 }
 
 async function expectPodsOverTime(world: LessonWorld, key: string, name: string): Promise<void> {
@@ -49,7 +51,8 @@ export async function expectResult(
     expect.soft(holds(after, key), `${name} holds ${key}`).toBe(true);
   }
   const effects = await world.order({ ask: 'effects', since: attempt.recordOf(index)!.begun.at });
-  const acted = effects?.subject ?? [];
+  // Steps show a consequence in place of the object, and work on a node has effects anywhere.
+  const acted = named?.do ? [] : (effects?.subject.filter((key) => !key.startsWith('Node/')) ?? []);
   const holdsAction = acted.some((key) => holds(after, key) || holds(before, key));
   expect.soft(holdsAction || acted.length === 0, `${name} holds one of ${acted.join()}`).toBe(true);
   const timed = timeSubjectOf(task);
