@@ -6,7 +6,7 @@ import { schedule } from './entry.ts';
 
 /** The scheduler's decision about the selected Pod, or else about the action's first. */
 export const entry = sceneEntry(schedule, {
-  texts: ['schedule'],
+  texts: ['schedule', 'ruleMarks'],
   async read(source) {
     const { order, picture } = source;
     const select = picture.select && (await readApplication(order, picture.select)).key;
