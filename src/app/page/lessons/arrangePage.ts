@@ -130,9 +130,14 @@ export function chooseJob(lesson: Lesson, index: number): void {
   const inExam = lesson.tasks[index]!.open ? 'none' : 'large';
   const terminal = usePlayer.getState().exam ? inExam : terminalFor(lesson, index);
   setWatching(terminal === 'small' && !window.matchMedia(NARROW).matches);
-  const { open, line, select } = lesson.tasks[index]!;
-  setTerminalBeside((open ?? line ?? select) === undefined);
-  if (terminal === 'large') beginTyping();
+  const { open, line } = lesson.tasks[index]!;
+  setTerminalBeside((open ?? line) === undefined);
+  // In a low window, the column beside a large terminal has no room for a diagram.
+  const hasDiagram = !usePlayer.getState().exam && taskView(lesson, index) === 'application';
+  if (terminal === 'large' && hasDiagram && window.matchMedia(LAPTOP).matches) {
+    setWatching(true);
+    navigate({ enlarged: false, panel: 'terminal' });
+  } else if (terminal === 'large') beginTyping();
   else setJob('build');
 }
 
@@ -152,12 +157,14 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (line || (open && useView.getState().view === 'traffic')) showEditor();
   if (window.matchMedia(NARROW).matches) return (open ?? line) ? showEditor() : wantPicture();
   const panel = panelNamed(tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view)?.panel);
-  // Editor, terminal and picture do not fit together, and the task can begin in the editor.
-  const yields = panel === 'terminal' && open && window.matchMedia(LAPTOP).matches;
+  // A low window has room for the picture and one tool: the editor, or else the terminal.
+  const isTight = panel === 'terminal' && window.matchMedia(LAPTOP).matches;
+  const yields = isTight && open;
   if (panel && !yields) navigate({ panel });
   else if (yields || tasks[index]!.view) setDockOpen(false);
   chooseJob(attempt.lesson, index);
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = attempt.records.length === 1 && useView.getState().selected !== '';
-  if (select && !hasChosen) selectWhenThere(fill(select, vars));
+  if (isTight && !open) navigate({ select: '' });
+  else if (select && !hasChosen) selectWhenThere(fill(select, vars));
 }

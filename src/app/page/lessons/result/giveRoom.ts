@@ -1,5 +1,5 @@
-import { NARROW } from '../../../base/kit/useMedia.ts';
-import { setTerminalBeside } from '../../../base/stores/lessonStore.ts';
+import { LAPTOP, NARROW } from '../../../base/kit/useMedia.ts';
+import { setTerminalBeside, useTerminalBeside } from '../../../base/stores/lessonStore.ts';
 import { setWatching } from '../../../base/stores/useEditorFolded.ts';
 import { select, setDockOpen, setJob, useView } from '../../../base/stores/viewStore.ts';
 import { useTerminals } from '../../../panels/terminal/pageShell.ts';
@@ -25,11 +25,13 @@ function isTypedIn(): boolean {
 /** Also takes the inspector's room, and where there is little that of the dock, unless the learner types there. */
 export function giveRoom(): void {
   lowerTerminal();
+  if (useTerminalBeside.getState() && window.matchMedia(LAPTOP).matches) setWatching(true);
+  setTerminalBeside(false);
   select('');
   if (!window.matchMedia(`${LOW}, ${NARROW}`).matches || isTypedIn()) return;
   const hadFocus = document.activeElement?.closest('#panel-terminal');
   setDockOpen(false);
-  if (hadFocus) document.querySelector<HTMLElement>('.task-actions > :last-child')?.focus();
+  if (hadFocus) document.querySelector<HTMLElement>('.result-switch :checked')?.focus();
 }
 
 /** Calls a function as soon as the terminal is not in use. Returns how to stop waiting. */
