@@ -20,7 +20,7 @@ interface Props {
 export function WholePanel({ box, wideFrom, isList, pins = [], children }: Props) {
   const [pinned] = useState(pins);
   return (
-    <div className="slide-lab flex-column" inert>
+    <div key={box.width} className="slide-lab flex-column" inert>
       <PictureFrame box={box} layouts={panelLayouts(wideFrom, isList ? 'list' : 'content')}>
         <Pinned pins={pinned}>{children}</Pinned>
       </PictureFrame>

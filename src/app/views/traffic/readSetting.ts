@@ -14,8 +14,10 @@ function partiesIn({ select = '', client = '' }: ViewFields) {
 
 /** Returns the screen of a tab of Traffic, with a picture's Service, its client and what it assumes. */
 export function openTraffic(tab: TrafficTab, picture: ViewFields): Partial<Screen> {
-  const { services = 0, backend } = picture;
-  return { view: 'traffic', tab, ...partiesIn(picture), services, ...(backend && { backend }) };
+  const { services = 0, backend, select } = picture;
+  // A picture of a node does not depend on the parties, so they stay.
+  const parties = !select?.startsWith('Node/') && partiesIn(picture);
+  return { view: 'traffic', tab, ...parties, services, ...(backend && { backend }) };
 }
 
 /** Returns the fields for the Service and the client that the view shows. */

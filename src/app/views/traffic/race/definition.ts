@@ -23,8 +23,9 @@ function values({ setting: { mode }, count }: SettingFacts, { backend }: ViewFie
 export const entry: PictureEntry<SettingFacts> = {
   texts: ['race', 'runScene'],
   open: (picture) => openTraffic('race', picture),
-  current: ({ target, services, backend }) => ({
+  current: ({ target, client, services, backend }) => ({
     select: target && `Service/${target}`,
+    client,
     services,
     backend: backend !== FIRST_SCREEN.backend && backend,
   }),
