@@ -12,12 +12,12 @@ export function setLessonOpen(open: boolean): void {
   useLessonOpen.setState(open, true);
 }
 
-/** Whether a task needs no editor, so that a low window has its terminal beside the picture. */
-export const useTerminalBeside = create<boolean>(() => false);
+/** Whether a task needs no editor, so that a phone folds it and a low window gives its place to the terminal. */
+export const useWithoutEditor = create<boolean>(() => false);
 
-/** Lets the terminal take the editor's place, or returns it to the bottom. */
-export function setTerminalBeside(isBeside: boolean): void {
-  useTerminalBeside.setState(isBeside, true);
+/** Gives away the editor's place, or takes it back. */
+export function setWithoutEditor(isWithout: boolean): void {
+  useWithoutEditor.setState(isWithout, true);
 }
 
 /** The element over the live cluster in which a finished task draws Before and After. */

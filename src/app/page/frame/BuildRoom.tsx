@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { pxProperties } from '../../base/kit/pxProperties.ts';
 import { useTypeScale } from '../../base/kit/typeScale.ts';
 import { LAPTOP, useMedia } from '../../base/kit/useMedia.ts';
-import { useTerminalBeside } from '../../base/stores/lessonStore.ts';
+import { useWithoutEditor } from '../../base/stores/lessonStore.ts';
 import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { EditorRail, EditorSide } from './EditorSide.tsx';
 import { DOCK_FOLDED, firstSizes, foldedWidth, rememberWidth } from './panelSizes.ts';
@@ -62,7 +62,7 @@ function DockBelow({ dock }: Pick<RoomProps, 'dock'>) {
 /** The job Build: the task above editor and map, and the dock below the map. A lesson's terminal can take the editor's place. */
 export function BuildRoom({ machines, task, dock }: RoomProps) {
   const hasTerminal = useView((s) => s.dockOpen && s.tab === 'terminal');
-  const isBeside = [useTerminalBeside(), useMedia(LAPTOP), hasTerminal].every(Boolean);
+  const isBeside = [useWithoutEditor(), useMedia(LAPTOP), hasTerminal].every(Boolean);
   const folded = useEditorFolded() || isBeside;
   return (
     <div className="room flex-column">

@@ -16,7 +16,7 @@ import {
 } from '../../base/stores/editorStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { setTaskLine } from '../../base/stores/taskLine.ts';
-import { setTerminalBeside, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { setWithoutEditor, useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
@@ -41,7 +41,7 @@ useEditor.subscribe((now, was) => {
   setLessonFiles([...usePlayer.getState().opened, ...added]);
 });
 
-editorShown.subscribe(() => setTerminalBeside(false));
+editorShown.subscribe(() => setWithoutEditor(false));
 
 /** Removes the files of a lesson, or only the unchanged ones. Those with the user's text can be restored. */
 export function closeLessonFiles(which: 'all' | 'unchanged'): void {
@@ -131,7 +131,7 @@ export function chooseJob(lesson: Lesson, index: number): void {
   const terminal = usePlayer.getState().exam ? inExam : terminalFor(lesson, index);
   setWatching(terminal === 'small' && !window.matchMedia(NARROW).matches);
   const { open, line } = lesson.tasks[index]!;
-  setTerminalBeside((open ?? line) === undefined);
+  setWithoutEditor((open ?? line) === undefined);
   // In a low window, the column beside a large terminal has no room for a diagram.
   const hasDiagram = !usePlayer.getState().exam && taskView(lesson, index) === 'application';
   if (terminal === 'large' && hasDiagram && window.matchMedia(LAPTOP).matches) {
@@ -145,6 +145,7 @@ export function chooseJob(lesson: Lesson, index: number): void {
 export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { tasks } = attempt.lesson;
   const { open, line, select } = tasks[index]!;
+  setWithoutEditor((open ?? line) === undefined);
   navigate(screenOfTask(attempt, { index, vars }));
   unfoldSubject(attempt.lesson, index);
   if (open && isInFolder(open)) activateFileNamed(open);

@@ -16,7 +16,7 @@ import { resetUnfolded, showSubview, useApplication } from '../../base/stores/ap
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { LESSON_PROFILE, setLessonOpen, setTerminalBeside } from '../../base/stores/lessonStore.ts';
+import { LESSON_PROFILE, setLessonOpen, setWithoutEditor } from '../../base/stores/lessonStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { setDockOpen, setJob, useView } from '../../base/stores/viewStore.ts';
 import {
@@ -215,7 +215,7 @@ function close(): void {
   replaceAttempt(undefined);
   endAttempt();
   setLessonOpen(false);
-  setTerminalBeside(false);
+  setWithoutEditor(false);
   setJob('build');
   // The subject of a subview exists only in the lesson's cluster.
   if (useApplication.getState().subject) showSubview('diagram');

@@ -54,8 +54,8 @@ tasks:
     solution:
       - run: kubectl logs web
     after:
-      en: 'The terminal below shows the same output as `docker logs`. You can type there too: `kubectl get pods` is like `docker ps`.'
-      ko: 아래 터미널에 `docker logs`와 같은 내용이 나왔습니다. 터미널에 직접 입력해도 됩니다. `docker ps`에 해당하는 명령은 `kubectl get pods`입니다.
+      en: 'The terminal shows the same output as `docker logs`. You can type there too: `kubectl get pods` is like `docker ps`.'
+      ko: 터미널에 `docker logs`와 같은 내용이 나왔습니다. 터미널에 직접 입력해도 됩니다. `docker ps`에 해당하는 명령은 `kubectl get pods`입니다.
 
   - id: delete
     text:

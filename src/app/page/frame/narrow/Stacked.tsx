@@ -14,7 +14,7 @@ import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { editorShown } from '../../../base/stores/editorStore.ts';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useLessonOpen, useWithoutEditor } from '../../../base/stores/lessonStore.ts';
 import type { PanelId } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { domName } from '../../../base/stores/views.ts';
@@ -155,7 +155,9 @@ function useEditing(): readonly [boolean, (editing: boolean) => void] {
  */
 function EditorFold({ editing, isCovered }: { editing: boolean; isCovered: boolean }) {
   const { t } = useTranslation('frame');
-  const [isOpen, setOpen] = useState(useLessonOpen.getState);
+  const [isOpen, setOpen] = useState(
+    () => useLessonOpen.getState() && !useWithoutEditor.getState(),
+  );
   if (editing && !isOpen) setOpen(true);
   useEffect(() => {
     return editorShown.subscribe((shown) => {

@@ -1,5 +1,5 @@
 import { LAPTOP, NARROW } from '../../../base/kit/useMedia.ts';
-import { setTerminalBeside, useTerminalBeside } from '../../../base/stores/lessonStore.ts';
+import { setWithoutEditor, useWithoutEditor } from '../../../base/stores/lessonStore.ts';
 import { setWatching } from '../../../base/stores/useEditorFolded.ts';
 import { select, setDockOpen, setJob, useView } from '../../../base/stores/viewStore.ts';
 import { useTerminals } from '../../../panels/terminal/pageShell.ts';
@@ -11,7 +11,7 @@ const LOW = '(max-height: 800px)';
 export function lowerTerminal(): void {
   if (useView.getState().job !== 'type') return;
   setWatching(true);
-  setTerminalBeside(false);
+  setWithoutEditor(false);
   setJob('build');
 }
 
@@ -25,8 +25,8 @@ function isTypedIn(): boolean {
 /** Also takes the inspector's room, and where there is little that of the dock, unless the learner types there. */
 export function giveRoom(): void {
   lowerTerminal();
-  if (useTerminalBeside.getState() && window.matchMedia(LAPTOP).matches) setWatching(true);
-  setTerminalBeside(false);
+  if (useWithoutEditor.getState() && window.matchMedia(LAPTOP).matches) setWatching(true);
+  setWithoutEditor(false);
   select('');
   if (!window.matchMedia(`${LOW}, ${NARROW}`).matches || isTypedIn()) return;
   const hadFocus = document.activeElement?.closest('#panel-terminal');
