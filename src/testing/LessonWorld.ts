@@ -63,9 +63,9 @@ export class LessonWorld implements LessonPort {
   }
 
   readonly order: SendOrder = async (order) => {
-    const value = this.#order<never>(order, {});
+    const value = this.#order(order, {});
     if (order.ask !== 'advance') this.#since = this.now;
-    return value;
+    return value as never;
   };
 
   readonly transport: Transport = {
@@ -80,11 +80,11 @@ export class LessonWorld implements LessonPort {
 
   /** The connection to a hidden cluster, from which the result of a task is read. */
   readonly hidden: Pick<LessonPort, 'order' | 'hurried'> = {
-    order: async (order) => this.#order<never>(order, HIDDEN),
+    order: async (order) => this.#order(order, HIDDEN) as never,
     hurried: {
       ...this.transport,
       request: async (request) => this.#call(request, HIDDEN),
-      now: () => Math.round(this.#order<number>({ ask: 'now' }, HIDDEN) * 1000),
+      now: () => Math.round(Number(this.#order({ ask: 'now' }, HIDDEN)) * 1000),
       sleep: async (us) => void this.#order({ ask: 'advance', us }, HIDDEN),
     },
   };
@@ -199,10 +199,10 @@ export class LessonWorld implements LessonPort {
     return this.#inbox.splice(0).find((m) => m.type === 'frame')!;
   }
 
-  #order<Value = never>(order: Order, to: Partial<typeof HIDDEN>): Value {
+  #order(order: Order, to: Partial<typeof HIDDEN>): unknown {
     const m = this.#send({ type: 'order', id: ++this.#id, order, ...to });
     if (m.type !== 'done') throw new Error('message' in m ? m.message : m.type);
-    return m.value as Value;
+    return m.value;
   }
 
   #call(request: Parameters<Transport['request']>[0], to: Partial<typeof HIDDEN>) {
