@@ -20,7 +20,7 @@ const t = (await i18next.createInstance().init({
 class User extends LessonWorld {
   constructor() {
     super();
-    this.boot({ cluster: 'default', seed: 1, pace: 1, steps: [] });
+    this.boot({ cluster: 'default', seed: 1 });
   }
 
   async does(line: string, seconds = 2): Promise<RuleFacts> {
