@@ -54,8 +54,8 @@ tasks:
     solution:
       - run: kubectl logs web
     after:
-      en: 'The terminal below shows the same output as `docker logs`. You can type there too: `kubectl get pods` is like `docker ps`.'
-      ko: 아래 터미널에 `docker logs`와 같은 내용이 나왔습니다. 터미널에 직접 입력해도 됩니다. `docker ps`에 해당하는 명령은 `kubectl get pods`입니다.
+      en: 'The terminal shows the same output as `docker logs`. You can type there too: `kubectl get pods` is like `docker ps`.'
+      ko: 터미널에 `docker logs`와 같은 내용이 나왔습니다. 터미널에 직접 입력해도 됩니다. `docker ps`에 해당하는 명령은 `kubectl get pods`입니다.
 
   - id: delete
     text:
@@ -93,6 +93,8 @@ tasks:
     after:
       en: The node is empty again. Nothing replaces a Pod that you created directly, not even when its node fails. The next lesson solves that.
       ko: 노드가 다시 비었습니다. 직접 만든 Pod는 삭제되거나 노드가 고장 나도 아무도 다시 만들어 주지 않습니다. 다음 수업에서 이 문제를 해결합니다.
+    result:
+      view: cluster
 files:
   pod: |
     apiVersion: v1
