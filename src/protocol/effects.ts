@@ -291,8 +291,8 @@ export interface Touched extends Named {
 }
 
 /**
- * Why an object is gone: the user has `deleted` it, a newer Pod has `replaced` it, its workload was
- * `scaled` down, or its `owner` was deleted.
+ * Why an object is gone: the user or a controller has `deleted` it, a newer Pod has `replaced` it, its
+ * workload was `scaled` down, or its `owner` was deleted.
  */
 export type DeletionCause = 'deleted' | 'replaced' | 'scaled' | 'owner' | 'evicted' | 'preempted';
 

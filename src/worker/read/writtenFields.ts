@@ -41,6 +41,13 @@ function itemsOf(list: unknown): Branch {
   return Object.fromEntries(items.map(({ name, ...item }) => [name, item]));
 }
 
+/** Returns the names in a list whose items have nothing else, such as `imagePullSecrets`. */
+function bareNames(list: unknown = []): readonly unknown[] | undefined {
+  const isBare = (item: unknown): item is Branch =>
+    isBranch(item) && Object.keys(item).join() === 'name';
+  return Array.isArray(list) && list.every(isBare) ? list.map(({ name }) => name) : undefined;
+}
+
 function nameOf([key = '', parent = '', list]: readonly string[]): string {
   if (list === 'env' && key === 'value') return parent;
   if (key.startsWith('kubectl.kubernetes.io/')) return key.split('/')[1]!;
@@ -66,6 +73,8 @@ export function writtenFields(
     if (a === b || fields.length >= most || BOOKKEEPING.test(path)) return;
     const isList = Array.isArray(a) || Array.isArray(b);
     if ([a, b].flat().some(isBranch)) {
+      const [had, has] = [bareNames(a), bareNames(b)];
+      if (had && has) return visit(had, has, path, keys);
       const [was = {}, is = {}] = [a, b].map((v) => (isList ? itemsOf(v) : isBranch(v) ? v : {}));
       for (const key of new Set([...Object.keys(is), ...Object.keys(was)])) {
         const inner = isList ? `${path}[${key}]` : path ? `${path}.${key}` : key;

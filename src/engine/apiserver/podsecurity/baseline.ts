@@ -149,9 +149,10 @@ const HOST_PORTS: Check = {
     const what = ports.length === 1 ? 'hostPort' : 'hostPorts';
     const detail = `${named('container', names)} ${use} ${what} ${ports.join(', ')}`;
     const own = fieldOf(spec, names[0], 'ports');
-    const all = own.value as NonNullable<Container['ports']>;
+    // The worker also checks refused Pods, whose containers may have the same name.
+    const all = (own.value as Container['ports']) ?? [];
     const index = all.findIndex((p) => p.hostPort);
-    const field = { ...own, path: `${own.path}[${index}].hostPort`, value: all[index]!.hostPort };
+    const field = { ...own, path: `${own.path}[${index}].hostPort`, value: all[index]?.hostPort };
     return { reason: 'hostPort', detail, field };
   },
 };

@@ -77,6 +77,19 @@ it('[WE1] reports what was created, written and deleted, and no rule for a plain
   expect(deleted.deleted.map(({ why }) => why)).toEqual(['deleted', 'owner']);
 });
 
+it('[WE1] calls a Pod scaled down only if the replicas have changed', async () => {
+  const user = new User();
+  await user.applies(deployment('web', 1));
+  await user.does('kubectl rollout pause deploy web', 1);
+  const { written } = await user.applies(
+    deployment('web', 1, 'imagePullSecrets: [{name: key}],'),
+    1,
+  );
+  expect(written[0]!.fields).toMatchObject([{ name: 'imagePullSecrets', after: 'key' }]);
+  const { deleted } = await user.does('kubectl rollout resume deploy web');
+  expect(deleted).toMatchObject([{ why: 'replaced' }]);
+});
+
 it('[WE1] never has the value of a Secret', async () => {
   const user = new User();
   await user.applies('{apiVersion: v1, kind: Secret, metadata: {name: db}, data: {word: b2xk}}', 1);
@@ -370,6 +383,16 @@ it('reports a Helm release in place of its Secrets', async () => {
   const { release } = await user.does('helm uninstall shop');
   expect(release).toMatchObject({ did: 'uninstall', revision: 3 });
   expect(release!.members.toSorted()).toEqual(members);
+});
+
+it('takes neither an existing Namespace for a refusal of Helm, nor its deletion for an uninstall', async () => {
+  const user = new User();
+  await user.type('helm create shop; kubectl create ns team');
+  const installed = await user.does('helm install shop ./shop -n team --create-namespace', 5);
+  expect(installed).toMatchObject({ release: { did: 'install' }, rulings: [] });
+  const { deleted, release } = await user.does('kubectl delete ns team --wait=false');
+  expect(deleted.map(({ key }) => key)).toContain('Deployment/team/shop');
+  expect(release).toBeUndefined();
 });
 
 it('[WE1] joins the requests that a drain or Helm sends after a wait', async () => {

@@ -82,9 +82,15 @@ export function effects(run: Run, question: EffectsQuestion): Effects | undefine
     ...targets.filter((key) => !refusals.some(({ subject }) => subject.key === key)),
     ...changed.map(({ workload }) => workload),
   ]).map((ruling) => ({ ...ruling, action: times.at(-1)! }));
-  // Tools delete what may not exist, and go on.
+  const release = changedRelease(objects, changes);
+  // Tools delete what may not exist, Helm creates a Namespace that may exist, and both go on.
   const isHarmless = (one: Ruling): boolean =>
-    one.rule === 'other' && one.required.code === 404 && changes.length > 0;
+    one.rule === 'other' &&
+    (one.required.code === 404
+      ? changes.length > 0
+      : one.required.reason === 'AlreadyExists' &&
+        release !== undefined &&
+        release.status !== 'failed');
   const isOutdated = ({ rule, subject }: Ruling): boolean =>
     blocked.some((one) => one.rule === rule && one.subject.workload === subject.workload);
   const rulings = [
@@ -93,7 +99,6 @@ export function effects(run: Run, question: EffectsQuestion): Effects | undefine
       (a, b) => rankOf(a) - rankOf(b),
     ),
   ].slice(0, LISTED_MAX);
-  const release = changedRelease(objects, changes);
   const facts = { at: times[0], targets, ...touched, rulings, ...(release && { release }) };
   return { ...facts, subject: subjectOf(facts), ...(isPending && { isPending }) };
 }

@@ -55,7 +55,8 @@ export function changedRelease(
   objects: Snapshot,
   changes: readonly ObjectChange[],
 ): Effects['release'] {
-  const records = changes.filter(({ key }) => isHelmRecord(key));
+  // The records also go when their Namespace is deleted, which is no command of Helm.
+  const records = changes.filter(({ key, isDirect }) => isDirect && isHelmRecord(key));
   const last = records.at(-1);
   if (!last) return undefined;
   const { namespace, name } = recordOf(last.latest);

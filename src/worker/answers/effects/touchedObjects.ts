@@ -1,9 +1,9 @@
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { DeletionCause, Effects, Touched } from '../../../protocol/effects.ts';
+import { writtenFields } from '../../read/writtenFields.ts';
 import { isHelmRecord } from './helmReleases.ts';
 import type { ObjectChange } from './ObjectChange.ts';
 import type { Snapshot } from './Snapshot.ts';
-import { writtenFields } from '../../read/writtenFields.ts';
 
 /** The most entries of a list in `Effects`. */
 export const LISTED_MAX = 200;
@@ -15,7 +15,7 @@ function touched({ key, workload, uid, isDirect }: ObjectChange): Touched {
 function causeOf(
   { present }: Snapshot,
   { latest, isDirect, key, workload }: ObjectChange,
-  written: Effects['written'],
+  { written, created }: Pick<Effects, 'written' | 'created'>,
 ): DeletionCause {
   const conditions = key.startsWith('Pod/') ? (latest as Pod).status?.conditions : [];
   const disruption = conditions?.find((c) => c.type === 'DisruptionTarget' && c.status === 'True');
@@ -24,7 +24,24 @@ function causeOf(
   const owner = workload === key ? undefined : present.get(workload);
   if (!owner || owner.metadata?.deletionTimestamp) return 'owner';
   const fields = written.find((one) => one.key === workload)?.fields ?? [];
-  return fields.some(({ path }) => path.startsWith('spec.template.')) ? 'replaced' : 'scaled';
+  if (fields.some(({ path }) => path.startsWith('spec.template.'))) return 'replaced';
+  if (fields.some(({ path }) => path === 'spec.replicas')) return 'scaled';
+  return created.some((one) => one.workload === workload) ? 'replaced' : 'deleted';
+}
+
+/** Stops at a full list, because one command may write thousands of nodes. */
+function writtenObjects(changes: readonly ObjectChange[]): Effects['written'] {
+  const written: Effects['written'][number][] = [];
+  for (const change of changes) {
+    const { before, latest, isGone, isDirect } = change;
+    if (written.length === LISTED_MAX) break;
+    if (!before || isGone) continue;
+    const fields = writtenFields(before, latest).filter(
+      ({ path }) => isDirect || path.startsWith('spec.'),
+    );
+    if (fields.length > 0) written.push({ ...touched(change), fields });
+  }
+  return written;
 }
 
 /** Sorts changes into what was created, deleted and written, with the user's own requests first. */
@@ -35,16 +52,7 @@ export function touchedObjects(
   const all = changes
     .filter(({ key }) => !isHelmRecord(key))
     .toSorted((a, b) => Number(b.isDirect) - Number(a.isDirect));
-  const written = all
-    .flatMap((change) => {
-      const { before, latest, isGone, isDirect } = change;
-      if (!before || isGone) return [];
-      const fields = writtenFields(before, latest).filter(
-        ({ path }) => isDirect || path.startsWith('spec.'),
-      );
-      return fields.length > 0 ? { ...touched(change), fields } : [];
-    })
-    .slice(0, LISTED_MAX);
+  const written = writtenObjects(all);
   const created = all.filter(({ before, isGone }) => !before && !isGone).slice(0, LISTED_MAX);
   const deleted = all.filter(({ before, isGone }) => before && isGone).slice(0, LISTED_MAX);
   return {
@@ -53,7 +61,7 @@ export function touchedObjects(
       const node = change.latest.spec?.nodeName;
       return {
         ...touched(change),
-        why: causeOf(objects, change, written),
+        why: causeOf(objects, change, { written, created }),
         node: node ? `Node/${node}` : '',
       };
     }),
