@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import i18next from 'i18next';
-import { afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { loadStoryTexts } from '../../../../testing/Viewer.ts';
 import { mirror, useCluster } from '../../../base/stores/clusterStore.ts';
+import { hideCauses } from '../../../base/stores/lessonStore.ts';
 import { setProblems } from '../../../base/stores/problemStore.ts';
 import { showClaim } from '../../../base/stores/sceneStore.ts';
 import { drawJourney } from '../../../views/application/request/requestStore.ts';
@@ -449,6 +450,20 @@ it('names the other users of a quota, and keeps them in the picture', async () =
     "Creating Deployment shop | 3 Pods of Deployment shop could not be created. ResourceQuota team allows 4 Pods, with 2 taken by Pod db and Pod client.
     Deployment shop 생성 | Deployment shop의 Pod 3개를 생성하지 못했습니다. ResourceQuota team은 Pod를 4개까지 허용하며, 그중 2개는 Pod db, Pod client가 쓰고 있습니다."
   `);
+});
+
+it('asks for all capabilities to be dropped, and names no rule or field while causes are hidden', async () => {
+  const teacher = Teacher.start();
+  await teacher.type('kubectl create configmap settings --from-literal=host=web', 1);
+  await teacher.type('kubectl label ns default pod-security.kubernetes.io/enforce=restricted', 1);
+  const context = '{ allowPrivilegeEscalation: false, capabilities: { drop: [NET_RAW] } }';
+  await teacher.apply(pod('tool', `image: nginx, securityContext: ${context}`), 1);
+  expect(await teacher.slide()).toContain('requires capabilities.drop: ALL.');
+  await teacher.type(`kubectl patch configmap settings -p '{"data":{"host":"typo"}}'`, 1);
+  expect(await teacher.slide()).toContain('changed from web to typo');
+  onTestFinished(() => hideCauses('puzzle', false));
+  hideCauses('puzzle', true);
+  expect(await teacher.slide()).not.toContain('typo');
 });
 
 it('names a Helm release, its revision and what changed', async () => {

@@ -43,9 +43,11 @@ function bound({ source, required, found }: RulingOf<'limitBound'>): string {
 
 function security({ required: { level }, found: { violations } }: RulingOf<'podSecurity'>): string {
   const { field, allowed, value } = violations[0]!;
-  const setting = `${field}: ${value ?? allowed[0]}`;
+  // Dropping only some capabilities is not forbidden, but too little.
+  const isLacking = value === undefined || field === 'capabilities.drop';
+  const setting = `${field}: ${isLacking ? allowed[0] : value}`;
   const others = violations.length - 1;
-  const rule = value === undefined ? 'requires' : 'forbids';
+  const rule = isLacking ? 'requires' : 'forbids';
   return [
     translate(`proposal:security.${rule}`, literals({ level, setting })),
     others > 0 ? translate('proposal:security.more', { count: others }) : '',

@@ -6,6 +6,7 @@ import type { LastAction } from '../../../../../protocol/lastAction.ts';
 import type { SendOrder } from '../../../../../protocol/orders.ts';
 import type { NotedScript } from '../../../../../protocol/Script.ts';
 import { keyOfRow } from '../../../../base/stores/keyOfRow.ts';
+import { useCausesHidden } from '../../../../base/stores/lessonStore.ts';
 import { kindNameOf, objectRef } from '../../../../base/story/objectKey.ts';
 import { writesSecret } from '../../../../panels/share/secrets.ts';
 
@@ -13,7 +14,7 @@ import { writesSecret } from '../../../../panels/share/secrets.ts';
 export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   /** It happened after the previous slide. */
   readonly isNew: boolean;
-  /** Undefined for a line that only reads. */
+  /** Absent for a line that only reads, and while the causes of faults are hidden. */
   readonly effects?: Effects;
   readonly changes: readonly ClusterCommand[];
   /** The keys of its objects, the most telling one first. */
@@ -94,7 +95,7 @@ export async function readAction(
     what,
     subject,
     isNew,
-    effects,
+    ...(!useCausesHidden.getState() && { effects }),
     changes: sent.map(({ command }) => command),
     keys: ranked(effects.targets),
     line: writesSecret(sent) ? '' : (lineAt(effects.at)?.text ?? ''),
