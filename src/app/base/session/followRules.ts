@@ -6,8 +6,11 @@ import { NO_RULES, type RuleFacts, setRuleFacts } from '../stores/ruleStore.ts';
 import { repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
 
-/** Time between two questions while the clock moves, ms. */
+/** The least time between two questions while the clock moves, ms. */
 const APART_MS = 500;
+
+/** A Pod that fits on none of thousands of nodes takes long to judge, and the engine must keep most of the time. */
+const restMs = (tookMs: number): number => Math.min(5000, Math.max(APART_MS, 5 * tookMs));
 
 async function askRules(): Promise<RuleFacts> {
   const [inForce, effects] = await Promise.all([
@@ -27,7 +30,7 @@ export function useFollowedRules(): void {
   useEffect(() => {
     if (!isWanted) return undefined;
     if (followers++ === 0)
-      stop = repeatAsking(askRules, setRuleFacts, { restMs: APART_MS, followsClock: true }).stop;
+      stop = repeatAsking(askRules, setRuleFacts, { restMs, followsClock: true }).stop;
     return () => {
       if (--followers > 0) return;
       stop?.();
