@@ -120,7 +120,10 @@ export function splitWorkerPlugin(shared: SharedCode): Plugin {
       const urlOf = (_: string, name: string): string =>
         `./${basename(Object.keys(chunks).find((file) => file.includes(`/${name}-`))!)}`;
       return {
-        code: code.replaceAll(/%(sharedFirst|runWorker|sharedSecond|questions|pictureReaders)%/g, urlOf),
+        code: code.replaceAll(
+          /%(sharedFirst|runWorker|sharedSecond|questions|pictureReaders)%/g,
+          urlOf,
+        ),
         map: null,
       };
     },
