@@ -11,8 +11,8 @@ export interface Cell {
   readonly text: string;
   /** The number of its workload's color; 0 for none. */
   readonly hue: number;
-  /** `asked` was not granted, `over` is an excess or a shortfall, and `usage` is a thin bar. */
-  readonly look: 'taken' | 'asked' | 'over' | 'free' | 'usage';
+  /** `asked` was not granted, `over` is an excess or a shortfall, and `usage` and `idle` form a thin bar. */
+  readonly look: 'taken' | 'asked' | 'over' | 'free' | 'usage' | 'idle';
 }
 
 /** The cells on both sides of a meter's wall. */

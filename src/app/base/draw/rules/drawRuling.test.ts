@@ -75,7 +75,7 @@ it('draws requests and usage on one scale', () => {
   const [requests, usage] = (body as Meter).rows;
   expect(usage!.before[0]!.width / requests!.before[0]!.width).toBeCloseTo(0.1);
   expect(widthOf(usage!.before)).toBeCloseTo(widthOf(requests!.before));
-  expect(body).toMatchObject({ flag: '4 CPU', total: '0.3 CPU', lack: '1 CPU short' });
+  expect(usage).toMatchObject({ before: [{}, { text: '0.3 CPU' }], lack: '1 short' });
 });
 
 it.each([

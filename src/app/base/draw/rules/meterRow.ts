@@ -13,7 +13,7 @@ export const CELLS_MAX = 8;
 /** The width of a cell that counts one object, em. */
 export const UNIT_WIDTH = 1.9;
 /** The width of a whole bar, and the bounds of its part before the wall, em. */
-const BAR = { whole: 18, least: 8, most: 13 };
+const BAR = { whole: 16, least: 8, most: 11 };
 /** A larger excess is not to scale; its amount is written below it. */
 const EXCESS_WIDTH_MAX = 8;
 const TEXT_MARGIN = 0.6;

@@ -1,6 +1,6 @@
 import type { Amount, Named, RulingOf, Shares } from '../../../../protocol/effects.ts';
 import { textWidth } from '../../kit/textWidth.ts';
-import type { Meter, Say } from './DrawnRule.ts';
+import type { Meter, MeterRow, Say } from './DrawnRule.ts';
 import type { Part } from './meterRow.ts';
 import {
   barScale,
@@ -133,6 +133,15 @@ export function budgetMeter(
   };
 }
 
+/** Returns a thin bar, with its amount in the longer of its two parts. */
+function usageRow(used: Amount, resource: string, wall: number, scale: number): MeterRow {
+  const texts = [withUnit(used, resource), used.text];
+  const isLong = used.value > wall / 2;
+  const own: Part = { amount: used.value, hue: 0, look: 'usage', texts: isLong ? texts : [] };
+  const rest: Part = { amount: Math.max(0, wall - used.value), hue: 0, look: 'idle', texts: isLong ? [] : texts };
+  return meterRow([own, rest], wall, scale);
+}
+
 /** Returns the meter of a node's requests and of its usage, which share one scale. */
 export function roomMeter(
   { required: { resource, asked }, subject }: RulingOf<'room'>,
@@ -143,17 +152,15 @@ export function roomMeter(
   const scale = barScale(wall, requested.total.value + asked.value);
   const own = partOf({ ...subject, key: subject.workload }, asked.value, 'asked', asked.text);
   const parts = [...partsOf(requested.users, true), own];
-  const usage: Part[] = used ? [{ amount: used.value, hue: 0, look: 'usage', texts: [] }] : [];
+  const lack = t('short', { amount: short.text });
   return {
     is: 'meter',
     flag: withUnit(allocatable, resource),
     allows: 'less',
     rows: [
-      { label: t('room.requested'), ...meterRow(parts, wall, scale) },
-      ...(used ? [{ label: t('room.used'), ...meterRow(usage, wall, scale) }] : []),
+      { label: t('room.requested'), ...meterRow(parts, wall, scale), ...(!used && { lack }) },
+      ...(used ? [{ label: t('room.used'), ...usageRow(used, resource, wall, scale), lack }] : []),
     ],
-    ...(used && { total: withUnit(used, resource) }),
-    lack: t('short', { amount: withUnit(short, resource) }),
   };
 }
 
@@ -166,14 +173,13 @@ export function memoryMeter({ required, found, subject }: RulingOf<'memoryLimit'
     ...partOf(subject, request.value, 'taken'),
     texts: [request.text],
   };
-  const usage: Part = { amount: wall, hue: 0, look: 'usage', texts: [] };
   return {
     is: 'meter',
     flag: t('atMost', { amount: required.limit.text }),
     allows: 'less',
     rows: [
       ...(requested ? [{ label: t('room.requested'), ...meterRow([requested], wall, scale) }] : []),
-      { label: t('room.used'), ...meterRow([usage], wall, scale), lack: 'OOMKilled' },
+      { label: t('room.used'), ...usageRow(required.limit, 'memory', wall, scale), lack: 'OOMKilled' },
     ],
   };
 }

@@ -42,8 +42,8 @@ const RISE = 11;
 const CONTACT = 28;
 /** A rule may hang this far below its anchor, past a note. */
 const DROP_MAX = 64;
-/** Costs in px of distance: a place next to the anchor instead of on its edge, and each covered wire. */
-const COST = { beside: 120, wire: 150 };
+/** Costs in px of distance: a place next to the anchor instead of on its edge, each covered wire, and each px above a frame's edge. */
+const COST = { beside: 120, wire: 150, rise: 12 };
 
 type Candidate = RuleSpot & { readonly cost: number };
 
@@ -89,11 +89,18 @@ function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
     edge === 'top'
       ? steps(anchor.x, area.x + area.w - home.w)
       : steps(anchor.x + CONTACT - home.w, anchor.x + anchor.w - CONTACT);
-  const ys = edge === 'inside' ? steps(anchor.y, anchor.y + anchor.h - OVERLAP) : [];
+  // A rule on a frame may rise until only its foot is on the edge.
+  const ys =
+    edge === 'top'
+      ? steps(anchor.y + RISE - home.h, home.y)
+      : edge === 'inside'
+        ? steps(anchor.y, anchor.y + anchor.h - OVERLAP)
+        : [];
+  const [across, along] = edge === 'inside' ? [4, 1] : [1, COST.rise];
   const onEdge = [home.x, ...xs].flatMap((x) =>
     [home.y, ...ys].map((y) => ({
       box: { ...home, x, y },
-      cost: Math.abs(x - home.x) * (edge === 'inside' ? 4 : 1) + Math.abs(y - home.y),
+      cost: Math.abs(x - home.x) * across + Math.abs(y - home.y) * along,
     })),
   );
   if (edge === 'top') return onEdge;

@@ -50,9 +50,10 @@ function podsOf(ruling: Ruling | undefined, effects: Effects | undefined): MapMa
   const add = (key: string, facts: PodFacts) => pods.set(key, { ...pods.get(key), ...facts });
   const created = effects?.created ?? [];
   const isNew = (key: string): boolean => created.some((one) => one.key === key);
+  const preemptor = ruling?.rule === 'priority' && ruling.subject.key;
   // The Pods of a new workload are all new, which is no news.
   for (const pod of created.filter(isOwnPod))
-    if (!isNew(pod.workload) || pod.key === ruling?.subject.key) add(pod.key, { isNew: true });
+    if (!isNew(pod.workload) || pod.key === preemptor) add(pod.key, { isNew: true });
   if (ruling?.rule === 'budget') add(ruling.subject.key, { isKept: true });
   if (ruling?.rule === 'priority') {
     const { victims, others } = ruling.found;

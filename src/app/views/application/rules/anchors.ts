@@ -13,8 +13,8 @@ type Anchor = Pick<AnchoredRule, 'anchor' | 'edge'>;
 const MARGIN = 12;
 /** The frame of a still picture is only as wide as its content, but has room for two tabs, px. */
 const TABS_WIDTH = 340;
-/** A still picture grows upward by this much for an outline, px. */
-const STILL_SPARE = 40;
+/** A still picture grows upward by up to this much for a rule, px. */
+const STILL_SPARE = 170;
 
 /** Returns the part of a frame's upper edge that is free for tabs. */
 function upperEdge({ sheet, top }: Placed, width: number, isPinned: boolean): Rect {
