@@ -138,7 +138,12 @@ function usageRow(used: Amount, resource: string, wall: number, scale: number): 
   const texts = [withUnit(used, resource), used.text];
   const isLong = used.value > wall / 2;
   const own: Part = { amount: used.value, hue: 0, look: 'usage', texts: isLong ? texts : [] };
-  const rest: Part = { amount: Math.max(0, wall - used.value), hue: 0, look: 'idle', texts: isLong ? [] : texts };
+  const rest: Part = {
+    amount: Math.max(0, wall - used.value),
+    hue: 0,
+    look: 'idle',
+    texts: isLong ? [] : texts,
+  };
   return meterRow([own, rest], wall, scale);
 }
 
@@ -179,7 +184,11 @@ export function memoryMeter({ required, found, subject }: RulingOf<'memoryLimit'
     allows: 'less',
     rows: [
       ...(requested ? [{ label: t('room.requested'), ...meterRow([requested], wall, scale) }] : []),
-      { label: t('room.used'), ...usageRow(required.limit, 'memory', wall, scale), lack: 'OOMKilled' },
+      {
+        label: t('room.used'),
+        ...usageRow(required.limit, 'memory', wall, scale),
+        lack: 'OOMKilled',
+      },
     ],
   };
 }

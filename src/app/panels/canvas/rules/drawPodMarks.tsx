@@ -9,8 +9,9 @@ import type { MapMarks, PodFacts } from './mapMarks.ts';
 import type { PodMarks } from './podMarks.ts';
 import './mapRules.css';
 
-/** What a tile needs for its chip, its mark and the name of its workload, and the size of a note's text, px. */
+/** What a tile needs for its chip, its mark and its workload's name or the start of it, and the size of a note's text, px. */
 const NAME_ROOM = 92;
+const STEM_ROOM = 68;
 const TEXT = 12;
 /** A slimmer outline has no room to say why, or for its letter as well. */
 const WORDED_FROM = 110;
@@ -26,9 +27,10 @@ function noteOf({ isNew, priority, isKept }: PodFacts, room: number, hasVersion:
   const forms = [
     [fresh, said],
     ['', said],
-    ['', short],
   ] as const;
-  const [tag, text] = forms.find((form) => widthOf(form) <= room - NAME_ROOM) ?? ['', ''];
+  // The least form may take a part of the name's room.
+  const least = ['', widthOf([short]) <= room - STEM_ROOM ? short : ''] as const;
+  const [tag, text] = forms.find((form) => widthOf(form) <= room - NAME_ROOM) ?? least;
   const spoken = [fresh, said].filter(Boolean).join(', ');
   if (spoken === '') return undefined;
   const content = (
