@@ -23,14 +23,13 @@ import { SubjectPods } from '../../panels/canvas/SubjectPods.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import type { RuleSpot } from '../../base/draw/rules/placeRules.ts';
-import { pin } from '../../base/kit/pinnable.ts';
 import { Pinned } from '../../base/picture/Pinned.tsx';
 import type { StillRules } from '../../base/picture/readRules.ts';
 import { ChangedFields } from '../../panels/canvas/rules/ChangedFields.tsx';
 import { drawPodMarks } from '../../panels/canvas/rules/drawPodMarks.tsx';
 import { type MapMarks, mapMarks } from '../../panels/canvas/rules/mapMarks.ts';
 import { MapRules } from '../../panels/canvas/rules/MapRules.tsx';
-import { usePodMarks } from '../../panels/canvas/rules/podMarks.ts';
+import { pinPodMarks } from '../../panels/canvas/rules/podMarks.ts';
 import './mapPicture.css';
 
 interface Props extends Emphasis, Size {
@@ -105,7 +104,7 @@ function FramedMap({ box, marks, ...props }: Props & { box: Size; marks: MapMark
     .filter((pod) => names.includes(`${pod.namespace}/${pod.workload}`))
     .map((pod) => keyOfRow('Pod', pod));
   const layout = useLayout(NO_MACHINES, 'card', useRoom(box, marks));
-  const pins = useMemo(() => [pin(usePodMarks, drawPodMarks(marks, t))], [marks, t]);
+  const pins = useMemo(() => [pinPodMarks(drawPodMarks(marks, t))], [marks, t]);
   const [spots, setSpots] = useState<readonly RuleSpot[]>([]);
   const map = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

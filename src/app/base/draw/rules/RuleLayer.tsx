@@ -86,7 +86,8 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
   const isShut = hasNoDock && spot?.isDocked;
   // Away from its edge, a rule has to name it.
   const isDocked = spot?.isDocked && !isShut;
-  const title = isDocked ? `${parseKey(rule.place).name} · ${rule.title}` : rule.title;
+  const title =
+    isDocked || spot?.isAway ? `${parseKey(rule.place).name} · ${rule.title}` : rule.title;
   return (
     <div
       className="rule-spot"
@@ -148,7 +149,14 @@ export function RuleLayer({ rules, ground, onPlaced, children, ...choice }: Prop
       const open = isOpen && rule.body ? openSizeOf(elements[i]!) : undefined;
       const hasTab = !open || (rule.brief !== undefined && !isCounted(laid));
       const tab = hasTab ? tabSize(rule) : undefined;
-      return { anchor, edge, open, tab, insists: rule.id === selected };
+      return {
+        anchor,
+        edge,
+        open,
+        tab,
+        insists: rule.id === selected,
+        stays: laid.widthMax !== undefined,
+      };
     });
     const more = counts.map(({ anchor }): RuleWish => ({ anchor, edge: 'top', tab: COUNT_SIZE }));
     // A count is at the end of its edge.

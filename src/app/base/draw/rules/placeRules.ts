@@ -13,12 +13,16 @@ export interface RuleWish {
   readonly open?: (Size & { readonly above: number }) | undefined;
   /** Without free room it covers the drawing, because the user has asked for it. */
   readonly insists?: boolean;
+  /** It is one of several that are compared, so it must not lie at another's place. */
+  readonly stays?: boolean;
 }
 
 export interface RuleSpot {
   readonly box: Rect;
   /** It points to an anchor on this side, so far from its corner. */
   readonly beak?: { readonly side: 'left' | 'right' | 'top'; readonly at: number };
+  /** It has found room only away from its anchor. */
+  readonly isAway?: boolean;
   /** It has found no free room, and lies below the drawing. */
   readonly isDocked?: boolean;
 }
@@ -42,6 +46,8 @@ const RISE = 11;
 const CONTACT = 28;
 /** A rule may hang this far below its anchor, past a note. */
 const DROP_MAX = 64;
+/** How far from its place a rule looks for any room. */
+const AWAY_MAX = 400;
 /** Costs in px of distance: a place next to the anchor instead of on its edge, each covered wire, and each px above a frame's edge. */
 const COST = { beside: 120, wire: 150, rise: 12 };
 
@@ -78,6 +84,17 @@ function below({ x, y, w, h }: Rect, { width, height }: Size): Candidate[] {
       box: rectAt(left, top, width, height),
       beak: { side: 'top', at: middle - left },
       cost: COST.beside / 2 + Math.abs(left - x) + top - y - h,
+    })),
+  );
+}
+
+function away(home: Rect): Candidate[] {
+  const offsets = steps(-AWAY_MAX / 2, AWAY_MAX / 2).map((offset) => 2 * offset);
+  return offsets.flatMap((dx) =>
+    offsets.map((dy) => ({
+      box: { ...home, x: home.x + dx, y: home.y + dy },
+      isAway: true,
+      cost: Math.abs(dx) + Math.abs(dy),
     })),
   );
 }
@@ -121,11 +138,15 @@ function keptIn(area: Rect, box: Rect): Rect {
   return { ...box, x, y: clamp(box.y, area.y, area.y + area.h - box.h) };
 }
 
-function freeSpot(wish: RuleWish, home: Rect, { area, taken }: Ground): RuleSpot | undefined {
-  const all = candidatesOf(wish, home, area).filter(({ box }) => contains(area, box));
+function freeSpot(
+  anchor: Rect,
+  tried: readonly Candidate[],
+  { area, taken }: Ground,
+): RuleSpot | undefined {
+  const all = tried.filter(({ box }) => contains(area, box));
   if (all.length === 0) return undefined;
   const reach = boundsOf(all.map(({ box }) => box));
-  const near = taken.filter((box) => overlaps(box, reach, 2) && !contains(box, wish.anchor));
+  const near = taken.filter((box) => overlaps(box, reach, 2) && !contains(box, anchor));
   let best: Candidate | undefined;
   for (const one of all.toSorted((a, b) => a.cost - b.cost)) {
     if (best && one.cost >= best.cost) break;
@@ -133,7 +154,7 @@ function freeSpot(wish: RuleWish, home: Rect, { area, taken }: Ground): RuleSpot
     const cost = one.cost + covered.length * COST.wire;
     if (covered.every(isWire) && cost < (best?.cost ?? Infinity)) best = { ...one, cost };
   }
-  return best && { box: best.box, ...(best.beak && { beak: best.beak }) };
+  return best;
 }
 
 /** Returns the tabs' boxes. Those of one edge stand side by side, and continue in a further row. */
@@ -164,18 +185,18 @@ export function placeRules(
   const opened: Rect[] = [];
   let dock = { ...ground.dock, next: ground.dock.y };
   return wishes.map((wish, i) => {
-    const { open, edge, insists } = wish;
+    const { anchor, open, edge, insists, stays } = wish;
     const tab = tabs[i];
     if (!open) return tab && { box: tab };
     const wished = homeOf(wish, open, open.above);
     const x = tab && edge === 'top' ? tab.x + tab.w - open.width : wished.x;
     const home = { ...wished, x, y: Math.max(wished.y, area.y) };
     const others = tabs.flatMap((box, n) => (n !== i && box) || []);
-    const free = freeSpot(wish, home, {
-      ...ground,
-      taken: [...ground.taken, ...others, ...opened],
-    });
-    const spot = free ?? (insists ? { box: keptIn(area, home) } : undefined);
+    const rest = { ...ground, taken: [...ground.taken, ...others, ...opened] };
+    const spot =
+      freeSpot(anchor, candidatesOf(wish, home, area), rest) ??
+      (insists ? { box: keptIn(area, home) } : undefined) ??
+      (stays ? undefined : freeSpot(anchor, away(home), rest));
     if (spot) {
       opened.push(spot.box);
       return spot;

@@ -66,6 +66,7 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
   const pods = useCluster((s) => s.pods);
   const marks = usePodMarks();
   useLayoutEffect(() => {
+    // oxlint-disable-next-line react/set-state-in-effect -- it measures what is drawn
     if (probe) setMeasured(measure(probe, layout));
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- Pods and their marks move the tiles
   }, [probe, layout, pods, marks]);

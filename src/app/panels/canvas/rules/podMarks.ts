@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { ArrangedPod, PodSlot } from '../../../base/graph/arrangePods.ts';
-import { createPinnable } from '../../../base/kit/pinnable.ts';
+import { createPinnable, pin } from '../../../base/kit/pinnable.ts';
 
 /** What a Pod's tile says besides its name. */
 interface Note {
@@ -24,6 +24,9 @@ export const usePodMarks = createPinnable<PodMarks>(() => ({
   notes: new Map(),
   outlines: new Map(),
 }));
+
+/** Returns the pin that marks the Pods of a still map. */
+export const pinPodMarks = (marks: PodMarks) => pin(usePodMarks, marks);
 
 /** Marks the Pods of the live map. Returns how to remove the marks. */
 export function markPods(marks: PodMarks): () => void {

@@ -19,6 +19,11 @@ const STILL_SPARE = 170;
 /** Returns the part of a frame's upper edge that is free for tabs. */
 function upperEdge({ sheet, top }: Placed, width: number, isPinned: boolean): Rect {
   const name = sheet.things[0]!.box;
+  // Below the browser, a frame has its name at the right, and the browser's wire at the left.
+  if (name.x > sheet.left + 3 * MARGIN) {
+    const left = (sheet.door?.[0] ?? sheet.left) + MARGIN;
+    return rectAt(left, top + FRAME_TOP, name.x - MARGIN - left, 0);
+  }
   const x = name.x + name.w + MARGIN;
   const content = Math.max(x + TABS_WIDTH, ...sheet.things.map(({ box }) => box.x + box.w));
   const right = Math.min(width - MARGIN, isPinned ? content : Infinity);
