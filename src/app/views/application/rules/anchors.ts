@@ -20,7 +20,7 @@ const STILL_SPARE = 170;
 function upperEdge({ sheet, top }: Placed, width: number, isPinned: boolean): Rect {
   const name = sheet.things[0]!.box;
   // Below the browser, a frame has its name at the right, and the browser's wire at the left.
-  if (name.x > sheet.left + 3 * MARGIN) {
+  if (sheet.setting.stacked) {
     const left = (sheet.door?.[0] ?? sheet.left) + MARGIN;
     return rectAt(left, top + FRAME_TOP, name.x - MARGIN - left, 0);
   }
