@@ -70,6 +70,7 @@ export interface PictureEntry<Facts, Fields = ViewFields, Before = undefined> {
   /** Returns the screen on which the live page shows it, and so its URL. */
   open(picture: Fields): Partial<Screen>;
   /** Returns its fields while the live page shows it. `now` is the moment that they are for, µs. */
+  // oxlint-disable-next-line typescript/no-generated-empty-object-type -- each definition has fields
   current?(screen: Screen, now: number): WrittenFields<Fields>;
   /** Its drawing marks what differs from `other`, so a slide reads the previous one too. */
   readonly marksChanges?: boolean;

@@ -8,22 +8,19 @@ import { Reach } from './Reach.tsx';
 import { RunMatrix } from './RunMatrix.tsx';
 import './slideMatrix.css';
 
+const pinsOf = ({ picture, facts: { application, namespace } }: DrawingProps<MatrixFacts>) => [
+  pinFields(useApplication, { facts: application }),
+  pinFields(useReach, { namespace, cell: picture.cell }),
+];
+
 /** Connectivity as a picture, with the explanation of its cell. */
 export function MatrixPanel(props: DrawingProps<MatrixFacts>) {
-  const {
-    picture: { cell },
-    facts: { application, namespace, matrix },
-    box,
-  } = props;
-  if (matrix.rows.length === 0) return <RunMatrix {...props} />;
-  const pins = [
-    pinFields(useApplication, { facts: application }),
-    pinFields(useReach, { namespace, cell }),
-  ];
+  const { picture, facts, box } = props;
+  if (facts.matrix.rows.length === 0) return <RunMatrix {...props} />;
   // Beside a command's output, there is room only for the cell's explanation.
   const cellWidth = box.width < 2 * box.height ? 520 : 860;
   return (
-    <WholePanel {...{ box, pins }} wideFrom={cell ? cellWidth : 720}>
+    <WholePanel box={box} pins={pinsOf(props)} wideFrom={picture.cell ? cellWidth : 720}>
       <Reach />
     </WholePanel>
   );

@@ -15,15 +15,19 @@ export interface TimeFacts {
   readonly view?: TimeView;
 }
 
-/** Over time as a picture. It has a layout for slides, so it is scaled only if it does not fit. */
-export function StillTime({ picture, facts, box }: DrawingProps<TimeFacts>) {
+function pinsOf({ picture, facts }: DrawingProps<TimeFacts>) {
   const { row = '', lane = '', closeup = '', since = 0, table = false } = picture;
-  const pins = [
+  return [
     pinFields(useApplication, { facts: facts.application }),
     pin(useTimeSettings, { row, lane, closeup, since, table }),
   ];
+}
+
+/** Over time as a picture. It has a layout for slides, so it is scaled only if it does not fit. */
+export function StillTime(props: DrawingProps<TimeFacts>) {
+  const { picture, facts, box } = props;
   return (
-    <WholePanel {...{ box, pins }} wideFrom={box.width} isList={table}>
+    <WholePanel box={box} pins={pinsOf(props)} wideFrom={box.width} isList={picture.table === true}>
       <KeptTimeView value={facts.view}>
         <OverTime subject={facts.key} />
       </KeptTimeView>

@@ -6,9 +6,11 @@ import { LoadTab } from './LoadTab.tsx';
 import type { LoadFacts } from './RunLoad.tsx';
 import '../services/serviceSlider.css';
 
+const pinsOf = ({ parties, setting }: LoadFacts) => [pinFields(useTraffic, { parties, setting })];
+
 /** The tab Load as a picture. */
-export function LoadPanel({ picture, facts: { parties, setting }, box }: DrawingProps<LoadFacts>) {
-  const pins = [pinFields(useTraffic, { parties, setting })];
+export function LoadPanel({ picture, facts, box }: DrawingProps<LoadFacts>) {
+  const pins = pinsOf(facts);
   return (
     <WholePanel {...{ box, pins }} wideFrom={picture.choices?.figures ? 620 : 900}>
       <LoadTab />
