@@ -11,8 +11,10 @@ const pinsOf = ({ parties, setting }: LoadFacts) => [pinFields(useTraffic, { par
 /** The tab Load as a picture. */
 export function LoadPanel({ picture, facts, box }: DrawingProps<LoadFacts>) {
   const pins = pinsOf(facts);
+  // The chart takes the height that is left, so it need not shrink.
+  const hasFigures = picture.choices?.figures === true;
   return (
-    <WholePanel {...{ box, pins }} wideFrom={picture.choices?.figures ? 620 : 900}>
+    <WholePanel {...{ box, pins }} wideFrom={hasFigures ? 620 : box.width} isList={!hasFigures}>
       <LoadTab />
     </WholePanel>
   );
