@@ -5,7 +5,7 @@ import { director } from '../stores/Director.ts';
 import { handedIn } from './handedIn.ts';
 
 /** Returns the function that opens the scene of a decision, if there is one that can be replayed. */
-export function showHow({ rule, subject, action }: Ruling): (() => void) | undefined {
+export function showHow({ rule, subject, outcome, action }: Ruling): (() => void) | undefined {
   const { past, large } = readCluster();
   if (!past || large) return undefined;
   if (subject.attempt === 'schedule') {
@@ -14,6 +14,8 @@ export function showHow({ rule, subject, action }: Ruling): (() => void) | undef
   }
   if (subject.attempt === 'run' || subject.attempt === 'request' || rule === 'selector')
     return undefined;
-  return () =>
-    director.scenes.open(() => handedIn().recallScene('gates', action ? { at: action } : {}));
+  // The scene is that of the newest action's first refusal, or else of its first request.
+  const isFound = action > 0 && (outcome === 'refused' || subject.key === subject.workload);
+  if (!isFound) return undefined;
+  return () => director.scenes.open(() => handedIn().recallScene('gates', {}));
 }
