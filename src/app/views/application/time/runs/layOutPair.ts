@@ -39,9 +39,8 @@ const DETAILS: Readonly<Record<Medium, readonly Detail[]>> = {
   phone: [],
   laptop: [
     ...WITH_ALL_ROWS,
-    // What each Pod does explains the result, so the type gives way before the Pods are folded.
-    { notes: 1, lanes: 'shown', type: 13 },
-    { notes: 1, lanes: 'shown', type: 12 },
+    // What each Pod does explains the result, so spacing and type give way before the Pods are folded.
+    ...[14, 13, 12].map((type): Detail => ({ notes: 1, lanes: 'shown', type })),
     { notes: 1, lanes: 'shown', folds: 'others' },
     { notes: 1, lanes: 'shown', folds: 'all' },
     { notes: 1, lanes: 'shown', folds: 'all', type: 12 },

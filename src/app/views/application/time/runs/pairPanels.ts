@@ -20,7 +20,7 @@ export interface Detail {
   readonly folds?: 'others' | 'all';
   /** The most rows of Pods, if not all fit. Each revision keeps one even so. */
   readonly pods?: number;
-  /** A type size below the usual smallest one, px. The rows are then as close as they can be. */
+  /** A fixed type size, px. The rows are then as close as they can be. */
   readonly type?: number;
 }
 
