@@ -1,9 +1,11 @@
 import type { ProfileRow } from '../../../protocol/profiles.ts';
+import type { StillRules } from '../../base/picture/readRules.ts';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
 import type { ListedObject } from '../objects/readNamespaces.ts';
 
 /** What the views that are drawn from a cluster's rows need besides them. */
 export interface ClusterFacts extends ViewFacts {
+  readonly rules: StillRules;
   readonly profiles: readonly ProfileRow[];
   /** What the namespaces contain besides Pods. */
   readonly listed: readonly ListedObject[];

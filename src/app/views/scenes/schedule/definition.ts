@@ -5,7 +5,7 @@ import { schedule } from './entry.ts';
 
 /** The scheduler's decision about the selected Pod, or else about the action's first. */
 export const entry = sceneEntry(schedule, {
-  texts: ['schedule'],
+  texts: ['schedule', 'ruleMarks'],
   async read(source) {
     const answer = await readScene(schedule, source);
     return answer && showOf(answer, { brief: false, withFixes: false });

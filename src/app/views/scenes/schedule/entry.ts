@@ -9,7 +9,7 @@ import { sceneSource } from '../SceneEntry.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 
-const code = withTexts(['schedule'], () => import('./scheduleScene.tsx'));
+const code = withTexts(['schedule', 'ruleMarks'], () => import('./scheduleScene.tsx'));
 
 /** The hops from a decision to the kubelet, which the Pod's flight shows. */
 const FLIGHT = new Set(['work.Decided', 'request.binding', 'watch.kubelet']);

@@ -10,6 +10,8 @@ const WIDTH = 1030;
 const AXIS = 112;
 const COMPUTER = rectAt(9, 18, 146, 124);
 const REGISTRY = rectAt(246, 2, 146, 146);
+/** The image's name is below the registry, because the band has no head. */
+const NAME = { y: 162, width: 180 };
 const CLUSTER_X = 538;
 const CACHE_X = CLUSTER_X + 202;
 const WATER = { x: CACHE_X + 80, w: 199 };
@@ -73,7 +75,8 @@ function addCluster(plan: Plan, { nodes, footnotes }: Content, t: Say): number {
   plan.label(t('cache.heading'), [CACHE_X, top + 15], { size: 18 });
   plan.label(t('pods'), [WATER.x + WATER.w / 2, top + 15], { size: 18 });
   let y = top + HEADINGS_H;
-  for (const group of nodes) y += addNode(plan, group, y, t) + 3;
+  // The words around a badge are higher than a row.
+  for (const group of nodes) y += addNode(plan, group, y, t) + (group.request?.badge ? 12 : 3);
   for (const node of plan.nodes) addRequest(plan, node);
   for (const text of footnotes)
     y += plan.remark({ text, tone: 'ink-2' }, [(CLUSTER_X + WIDTH) / 2, y], { max: 400 });
@@ -116,14 +119,15 @@ function addComputer(plan: Plan, { computer }: Content, bottom: number, t: Say):
 /** Lays the picture out as a band without its head, remarks and legend, so that two fit above each other. */
 export function lowPlan(content: Content, t: Say): Plan {
   const plan = new Plan();
-  const { title, host, crate, badge } = content.registry;
+  const { title, host, name, crate, badge } = content.registry;
   const [x] = middleOf(REGISTRY);
   plan.places.registry = REGISTRY;
   plan.label(title, [x, 21], { size: 18, max: REGISTRY.w - 10 });
   plan.label(fitName(host, SMALL, REGISTRY.w - 10), [x, 44], { ...QUIET, max: REGISTRY.w - 10 });
   plan.crate(crate, crateAt(x));
+  plan.label(fitName(name, 20, NAME.width), [x, NAME.y], { size: 18, max: NAME.width });
   if (badge) plan.badges.push({ name: badge, at: [REGISTRY.x + REGISTRY.w, AXIS] });
-  const bottom = Math.max(addCluster(plan, content, t), COMPUTER.y + COMPUTER.h + 14);
+  const bottom = Math.max(addCluster(plan, content, t), NAME.y + 14);
   plan.size = { width: WIDTH, height: addComputer(plan, content, bottom, t) };
   return plan;
 }
