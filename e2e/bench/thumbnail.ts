@@ -7,11 +7,13 @@ import { fourDeployments } from './shared.ts';
 async function longestBlock(): Promise<number> {
   const count = (): number => document.querySelectorAll('img[src^="data:image/"]').length;
   const before = count();
-  let [longest, last] = [0, performance.now()];
+  const start = performance.now();
+  let [longest, last] = [0, start];
   document.querySelector<HTMLElement>('[data-id="button/add-slide"]')!.click();
   while (count() === before) {
     await new Promise((resolve) => setTimeout(resolve));
     const now = performance.now();
+    if (now - start > 60_000) throw new Error('the slide got no thumbnail');
     [longest, last] = [Math.max(longest, now - last), now];
   }
   return longest;

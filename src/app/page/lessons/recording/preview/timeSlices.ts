@@ -1,7 +1,7 @@
 import { pageClock } from '../../../../base/kit/pageClock.ts';
 
 /** The longest time that long work keeps the main thread before input gets a turn, ms. */
-const SLICE_MS = 12;
+const SLICE_MS = 40;
 
 /** Resolves in a later task, so that input and a frame can come first. */
 export function nextTask(): Promise<void> {
