@@ -2,11 +2,13 @@ import type { Attempt, TaskStatus } from '../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import { fill } from '../../../lessons/variables.ts';
+import { resetUnfolded } from '../../base/stores/applicationStore.ts';
 import { panelNamed } from '../../base/stores/panels.ts';
-import { NARROW } from '../../base/kit/useMedia.ts';
+import { LAPTOP, NARROW } from '../../base/kit/useMedia.ts';
 import {
   activateFile,
   activateFileNamed,
+  editorShown,
   openFile,
   setFiles,
   showEditor,
@@ -14,12 +16,13 @@ import {
 } from '../../base/stores/editorStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { setTaskLine } from '../../base/stores/taskLine.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { setWithoutEditor, useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
 import { isUsersChange, scripted } from '../../base/stores/workStore.ts';
 import { setWatching } from '../../base/stores/useEditorFolded.ts';
+import { wantPicture } from '../../panels/editor/besideApply.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
@@ -37,6 +40,8 @@ useEditor.subscribe((now, was) => {
     .map(({ id, text }) => ({ id, text, isUsers: isUsersChange() }));
   setLessonFiles([...usePlayer.getState().opened, ...added]);
 });
+
+editorShown.subscribe(() => setWithoutEditor(false));
 
 /** Removes the files of a lesson, or only the unchanged ones. Those with the user's text can be restored. */
 export function closeLessonFiles(which: 'all' | 'unchanged'): void {
@@ -90,6 +95,12 @@ function screenOfTask(
   };
 }
 
+/** Gives the diagram to the Namespace that a task or an earlier one names. */
+export function unfoldSubject({ tasks }: Lesson, index: number): void {
+  const named = tasks.slice(0, index + 1).findLast((task) => task.namespace)?.namespace;
+  if (named) resetUnfolded({ default: false, [named]: true });
+}
+
 /** Returns the id of the file that a task or an earlier one has opened; 0 if it is closed. */
 function fileOf({ tasks }: Lesson, index: number): number {
   const name = tasks.slice(0, index + 1).findLast((t) => t.open)?.open;
@@ -119,15 +130,24 @@ export function chooseJob(lesson: Lesson, index: number): void {
   const inExam = lesson.tasks[index]!.open ? 'none' : 'large';
   const terminal = usePlayer.getState().exam ? inExam : terminalFor(lesson, index);
   setWatching(terminal === 'small' && !window.matchMedia(NARROW).matches);
-  if (terminal === 'large') beginTyping();
+  const { open, line } = lesson.tasks[index]!;
+  setWithoutEditor((open ?? line) === undefined);
+  // In a low window, the column beside a large terminal has no room for a diagram.
+  const hasDiagram = !usePlayer.getState().exam && taskView(lesson, index) === 'application';
+  if (terminal === 'large' && hasDiagram && window.matchMedia(LAPTOP).matches) {
+    setWatching(true);
+    navigate({ enlarged: false, panel: 'terminal' });
+  } else if (terminal === 'large') beginTyping();
   else setJob('build');
 }
 
-/** Opens the view, the file and the panel of a task and selects its object. A narrow page keeps its tab. */
+/** Opens the view, the file and the panel of a task and selects its object. A narrow page has the editor only for a task with a file. */
 export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { tasks } = attempt.lesson;
   const { open, line, select } = tasks[index]!;
+  setWithoutEditor((open ?? line) === undefined);
   navigate(screenOfTask(attempt, { index, vars }));
+  unfoldSubject(attempt.lesson, index);
   if (open && isInFolder(open)) activateFileNamed(open);
   else if (open) {
     const text = await attempt.manifest(open);
@@ -136,12 +156,16 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (attempt.records.length === 1) dropBlankFile();
   if (line) activateFile(fileOf(attempt.lesson, index));
   if (line || (open && useView.getState().view === 'traffic')) showEditor();
-  if (window.matchMedia(NARROW).matches) return;
+  if (window.matchMedia(NARROW).matches) return (open ?? line) ? showEditor() : wantPicture();
   const panel = panelNamed(tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view)?.panel);
-  if (panel) navigate({ panel });
-  else if (tasks[index]!.view) setDockOpen(false);
+  // A low window has room for the picture and one tool: the editor, or else the terminal.
+  const isTight = panel === 'terminal' && window.matchMedia(LAPTOP).matches;
+  const yields = isTight && open;
+  if (panel && !yields) navigate({ panel });
+  else if (yields || tasks[index]!.view) setDockOpen(false);
   chooseJob(attempt.lesson, index);
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = attempt.records.length === 1 && useView.getState().selected !== '';
-  if (select && !hasChosen) selectWhenThere(fill(select, vars));
+  if (isTight && !open) navigate({ select: '' });
+  else if (select && !hasChosen) selectWhenThere(fill(select, vars));
 }

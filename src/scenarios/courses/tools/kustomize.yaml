@@ -60,11 +60,15 @@ tasks:
       en: The base is plain YAML without placeholders, and the overlay lists changes to it. A later fix to the base reaches each environment the next time you apply its overlay.
       ko: 베이스는 빈칸이 없는 평범한 YAML이고, 오버레이에는 바꿀 내용만 있습니다. 나중에 베이스를 고치면 각 환경에 다음번 적용 때 반영됩니다.
 
+    result:
+      view: application
+      focus: [Deployment/prod/web]
   - id: generator
     text:
       en: The base generates the ConfigMap `settings` with `MODE=test`. Change the overlay `lesson/prod` so that the Pods in `prod` get `MODE=live`, and apply it.
       ko: 베이스는 `MODE=test`가 든 ConfigMap `settings`를 생성합니다. `prod`의 Pod가 `MODE=live`를 받도록 오버레이 `lesson/prod`를 고쳐 적용하세요.
     exam: true
+    namespace: prod
     open: lesson/prod/kustomization.yaml
     hints:
       - en: 'See the generator in `lesson/base/kustomization.yaml`. To override its values, add a generator with the same name and `behavior: merge` to the overlay.'
@@ -102,6 +106,9 @@ tasks:
     after:
       en: 'The name of a generated ConfigMap ends with a hash of its content. New content produced a new name, which changed the Pod template and triggered a rollout. The old ConfigMap remains: `kubectl get configmaps -n prod`.'
       ko: 생성된 ConfigMap의 이름 끝에는 내용의 해시가 붙습니다. 내용이 바뀌자 이름과 Pod 템플릿이 함께 바뀌어 롤아웃이 시작되었습니다. 이전 ConfigMap은 남아 있습니다. `kubectl get configmaps -n prod`로 확인하세요.
+    result:
+      view: application
+      focus: [Deployment/prod/web]
 files:
   lesson/base/kustomization.yaml: |
     resources:

@@ -14,11 +14,12 @@ import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { editorShown } from '../../../base/stores/editorStore.ts';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useLessonOpen, useWithoutEditor } from '../../../base/stores/lessonStore.ts';
 import type { PanelId } from '../../../base/stores/panels.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { domName } from '../../../base/stores/views.ts';
 import { frontPanel, select, setDockOpen, useView } from '../../../base/stores/viewStore.ts';
+import { ResultPlace } from '../../lessons/LessonSlot.tsx';
 import { Caption } from '../Caption.tsx';
 import { historyFormOf, HistoryForms } from '../HistoryForms.tsx';
 import { MapView } from '../MapView.tsx';
@@ -154,7 +155,9 @@ function useEditing(): readonly [boolean, (editing: boolean) => void] {
  */
 function EditorFold({ editing, isCovered }: { editing: boolean; isCovered: boolean }) {
   const { t } = useTranslation('frame');
-  const [isOpen, setOpen] = useState(useLessonOpen.getState);
+  const [isOpen, setOpen] = useState(
+    () => useLessonOpen.getState() && !useWithoutEditor.getState(),
+  );
   if (editing && !isOpen) setOpen(true);
   useEffect(() => {
     return editorShown.subscribe((shown) => {
@@ -222,6 +225,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
             <MapView machines={machines} />
           </ControlPlaneFolded>
         </div>
+        <ResultPlace />
       </div>
       {(begun || view === 'traffic') && <Caption />}
       {view === 'application' && (
