@@ -45,18 +45,11 @@ function repairContents(svg: SVGSVGElement): void {
   );
 }
 
-interface Options {
-  /** Style properties that are not copied. */
-  readonly ignored?: readonly RegExp[];
-  /** Is awaited between the elements. Only for an element that nothing changes meanwhile. */
-  readonly giveWay?: () => Promise<void> | undefined;
-}
-
-/** Draws an element without its controls. Returns undefined if it has left the page meanwhile. */
+/** Draws an element without its controls and the `ignored` style properties. Returns undefined if it has left the page meanwhile. */
 export async function drawPicture(
   element: HTMLElement,
   scale: number,
-  { ignored, giveWay }: Options = {},
+  ignored?: readonly RegExp[],
 ) {
   const own = element.querySelector<HTMLElement>('[data-in-picture]')?.dataset['inPicture'] ?? '';
   const cssText = await fontsInUse(element.textContent + own);
@@ -79,10 +72,7 @@ export async function drawPicture(
     ),
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),
     onCreateForeignObjectSvg: repairContents,
-    onCloneEachNode: (copy) => {
-      withoutControls(copy);
-      return giveWay?.();
-    },
+    onCloneEachNode: withoutControls,
     onCloneNode: (copy) => {
       copyMarkColours(style, copy as HTMLElement);
       keepChoices(copy as HTMLElement);

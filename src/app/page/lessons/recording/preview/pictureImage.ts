@@ -1,7 +1,7 @@
+import { pageClock } from '../../../../base/kit/pageClock.ts';
 import { drawPicture } from '../../../../base/kit/picture/savePicture.ts';
 import { SLIDE } from '../../lecture/Deck.ts';
 import { inkBounds } from './inkBounds.ts';
-import { nextTask, timeSlices } from './timeSlices.ts';
 import './slidePreview.css';
 
 /** Copying styles is most of the work. These repeat a physical property, or change nothing in a slide's image. */
@@ -12,6 +12,11 @@ const IGNORED = [
   /^(font-synthesis|text-emphasis|contain-intrinsic|-webkit-mask-box|-webkit-tap|-webkit-user)/,
   /^(cursor|pointer-events|touch-action|user-select|will-change|perspective|orphans|widows)/,
 ];
+
+/** Resolves in a later task, so that input and a frame can come first. */
+function nextTask(): Promise<void> {
+  return new Promise((resolve) => void pageClock.after(0, resolve));
+}
 
 /** Without its margins, a picture shrinks beside a command's output no more than on the real slide. */
 function cropped(whole: HTMLCanvasElement): HTMLCanvasElement {
@@ -43,7 +48,7 @@ export async function pictureImage(photo: Element, scale: number): Promise<strin
     for (const animation of room.getAnimations({ subtree: true }))
       if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
     await nextTask();
-    const whole = await drawPicture(picture, scale, { ignored: IGNORED, giveWay: timeSlices() });
+    const whole = await drawPicture(picture, scale, IGNORED);
     await nextTask();
     const canvas = whole && cropped(whole);
     await nextTask();
