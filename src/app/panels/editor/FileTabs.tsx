@@ -86,6 +86,7 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
         look="bare"
         icon={Plus}
         label={t('templates')}
+        className={tabs.length <= 2 ? 'has-word' : undefined}
         data-id="button/templates"
         onClick={() => onDialog('gallery')}
       >
@@ -96,6 +97,7 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
           look="bare"
           icon={FileDiff}
           label={t('preview')}
+          className={tabs.length === 1 ? 'has-word' : undefined}
           data-id="button/preview"
           onClick={() => onDialog('preview')}
         >
@@ -107,6 +109,7 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
           look="bare"
           icon={Folder}
           aria-haspopup="dialog"
+          className="has-word"
           data-id="button/files"
           onClick={() => setFileListOpen(true)}
         >
