@@ -29,5 +29,5 @@ test('a quota opens in place of its callout, moves no card, and shows how it ref
 
   await tab.press('Enter');
   await rule.getByRole('button', { name: 'Why?' }).press('Enter');
-  await expect(page.locator('[data-scene="gates"]')).toBeVisible();
+  await expect(page.locator('.scene-cover[data-scene="gates"]')).toBeVisible();
 });
