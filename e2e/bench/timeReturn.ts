@@ -10,11 +10,12 @@ const TARGET = '<= 200';
 /** Runs in the page: clicks an element, or else presses Page Down. Returns the ms until a text's picture was painted. */
 async function timePicture([clicked, complete, text]: readonly [string, string, string]) {
   await new Promise((resolve) => requestIdleCallback(resolve, { timeout: 1000 }));
+  const isDrawn = () => document.querySelector(complete)?.textContent.includes(text);
   const start = performance.now();
   if (clicked) document.querySelector<HTMLElement>(clicked)!.click();
   else window.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
   do await new Promise(requestAnimationFrame);
-  while (!document.querySelector(complete)?.textContent.includes(text));
+  while (!isDrawn());
   // A task that is queued during a frame runs after that frame's paint.
   await new Promise((resolve) => setTimeout(resolve));
   return performance.now() - start;

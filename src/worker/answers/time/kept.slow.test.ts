@@ -84,7 +84,8 @@ describe('[WT8] returning', () => {
       recording: { from, zero, until, actions, pods },
       ...rest
     }: typeof picture) => ({
-      ...{ ...rest, from, zero, until, actions },
+      ...rest,
+      axis: { from, zero, until, actions },
       pods: pods.map((pod) => (pod.createdAt < from ? pod.uid : pod)),
     });
     expect(drawn(picture)).toEqual(drawn(fresh(run)));
