@@ -28,7 +28,7 @@ export interface ViewFacts {
   /** The hop that the map draws, and the command line that has caused it. */
   readonly hop?: Hop | undefined;
   readonly command?: string | undefined;
-  /** The audience is asked to predict the result. */
+  /** The audience has been asked a question, and has not seen its answer yet. */
   readonly isAsked?: boolean;
   /** The step is about its file, and not about what the file leads to. */
   readonly isAboutFile?: boolean;

@@ -16,7 +16,7 @@ const MAP_BESIDE_FILE = 720;
 
 function MapWithFile({ picture, facts, box, remarks }: DrawingProps<ClusterFacts>) {
   const { show, light, lines, focus, parts = PROGRAMS } = picture;
-  const { file, hop, command, isBefore, isAboutFile, isAsked = false } = facts;
+  const { file, hop, command, isBefore = false, isAboutFile, isAsked = false } = facts;
   const isWide = box.width > MAP_BESIDE_FILE;
   // An upright slide has room for the whole file, or for its highlighted lines and what they led to.
   const showsResult = !isAboutFile && !isBefore && !hop && fitsExcerpt(lines);
@@ -34,7 +34,7 @@ function MapWithFile({ picture, facts, box, remarks }: DrawingProps<ClusterFacts
         <MapPicture
           {...{ parts, light, focus, hop, command }}
           remarks={file === undefined ? remarks : new Map()}
-          hidesRoles={isAsked}
+          hidesRoles={isAsked && isBefore}
           rules={facts.rules}
           width={showsFile && isWide ? MAP_BESIDE_FILE : box.width}
           height={box.height - (isExcerpt ? EXCERPT.height : 0)}

@@ -4,7 +4,8 @@ import type { Size } from '../../base/kit/geometry.ts';
 
 /** The card's padding, px. */
 const PADDING = { x: 54, y: 42 };
-const TYPE_MAX = 30;
+/** An output that is too long for the least size scrolls, px. */
+const TYPE = { least: 12, most: 30 };
 /** The characters at which lines may wrap. */
 const COLUMNS = [Infinity, 112, 96, 80, 64, 48];
 const LINE_HEIGHT = 1.4;
@@ -26,10 +27,10 @@ export function TerminalCard({
     height:
       LINE_HEIGHT * lines.reduce((sum, { length }) => sum + (Math.ceil(length / most) || 1), 0),
     smallestText: 1,
-    scaleMax: TYPE_MAX,
+    scaleMax: TYPE.most,
   }));
   const room = { width: box.width - PADDING.x, height: box.height - PADDING.y };
-  const fontSize = Math.floor(useFit(room, layouts).scale);
+  const fontSize = Math.max(TYPE.least, Math.floor(useFit(room, layouts).scale));
   return (
     <Card
       as="pre"

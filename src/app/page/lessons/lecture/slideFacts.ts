@@ -59,7 +59,7 @@ export async function readSlide(
       requests: [],
       ...slide,
       command: step.kind !== 'do' && commands.length === 1 ? commands[0] : undefined,
-      isAsked: isBefore && step.kind === 'question',
+      isAsked: step.kind === 'question' && slide.answer === undefined,
       isAboutFile: step.kind === 'file',
     },
     output: isBefore ? commands.map((line) => `$ ${line}`).join('\n') : (slide.output ?? ''),

@@ -19,6 +19,8 @@ import {
   PICTURE_EXAMPLES,
 } from '../../../../../testing/pictureExamples.ts';
 import { sweep } from '../../../../../testing/sweep.ts';
+import { PLACES } from '../../../../base/draw/fitPicture.ts';
+import { PicturePlace } from '../../../../base/draw/useFit.ts';
 import { startI18n } from '../../../../base/i18n/startI18n.ts';
 import type { Picture, PictureFacts } from '../../../../base/picture/PictureEntry.ts';
 import type { SceneFacts } from '../../../../base/picture/SceneFacts.ts';
@@ -27,6 +29,8 @@ import { navigate } from '../../../../base/screen/navigate.ts';
 import { decodeScreen, encodeScreen } from '../../../../base/screen/screenCodec.ts';
 import { FIRST_SCREEN, shownFields } from '../../../../base/screen/screenFields.ts';
 import { mirror, readCluster } from '../../../../base/stores/clusterStore.ts';
+import type { ClusterFacts } from '../../../../views/cluster/ClusterFacts.ts';
+import { TerminalCard } from '../../../../views/terminal/TerminalCard.tsx';
 import { driver } from '../../../../views/traffic/view/actions.ts';
 import { loadPicture } from '../../../pictures/loadPicture.ts';
 import { pictureName } from '../../../pictures/pictureTable.ts';
@@ -182,6 +186,32 @@ describe.each(sweep(PICTURE_EXAMPLES, SAMPLE))(
     });
   },
 );
+
+it('draws no rule on a recorded question until it is answered', { timeout: 60_000 }, async () => {
+  const example = {
+    picture: { view: 'cluster' },
+    shows: 'zeta',
+    do: [{ run: 'kubectl create namespace team --as=jane', mayFail: true }],
+  };
+  const asked = await rehearse(example);
+  const { chapter, step } = lectureOf(example);
+  const question = { ...step, kind: 'question', options: [] } as unknown as PicturedStep;
+  const effectsOn = async (slide: Slide) => {
+    const page = { cluster: readCluster(), order: world.order };
+    await readSlide(slide, { step: question, parts: chapter.parts }, page);
+    return ((factsOf(slide) as PictureFacts).facts as ClusterFacts).rules.effects;
+  };
+  expect(await effectsOn({ ...asked, step: question })).toBeUndefined();
+  expect(await effectsOn({ ...asked, step: question, answer: 'no' })).toBeDefined();
+});
+
+it('keeps a long output legible on a slide', () => {
+  const props = { output: 'line\n'.repeat(400), lit: [], box: BOX };
+  const card = createElement(TerminalCard, props);
+  expect(render(createElement(PicturePlace, { value: PLACES.slide }, card))).toContain(
+    'font-size:12px',
+  );
+});
 
 describe('the Service of Traffic', { timeout: 60_000 }, () => {
   const example = { picture: { view: 'load', select: 'Service/default/zeta' }, shows: 'zeta' };
