@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom';
 import { create } from 'zustand';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
@@ -269,7 +270,9 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   const text =
     name && (Object.hasOwn(lecture.files, name) ? lecture.files[name] : await templateText(name));
   const slide = shown.slides[shown.slide]!;
-  const screen = await screenOfStep(slide.step ?? outline[shown.step]!.step, slide.vars);
+  const { step = outline[shown.step]!.step } = slide;
+  const screen = await fetchClicked(() => screenOfStep(step, slide.vars));
+  if (!screen) return;
   if (open !== useOpenLecture.getState() || useLectureMode.getState() !== 'script') return;
   // The user may have left the lecture while its slide was being prepared.
   if (walk !== current?.walk) return;

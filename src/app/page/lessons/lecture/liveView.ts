@@ -25,8 +25,8 @@ export async function screenOfStep(step: LectureStep, vars: Variables): Promise<
 }
 
 /** Draws a slide's request in the live page. Call it after the seek, which removes requests. */
-export function showRequestOf({ journey }: Slide): void {
-  if (journey) drawJourney(journey, journey.stops.length - 1);
+export function showRequestOf({ journey, isBefore }: Slide): void {
+  if (journey && !isBefore) drawJourney(journey, journey.stops.length - 1);
 }
 
 /** Returns a function that gives the user back what the page shows now. */
