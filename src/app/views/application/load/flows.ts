@@ -2,6 +2,7 @@ import type { Application } from '../../../../protocol/application.ts';
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import type { Leg, LoadAnswer } from '../../../../protocol/load.ts';
 import { GONE } from '../../../../protocol/load.ts';
+import { groupedBy } from '../../../base/kit/groupedBy.ts';
 
 /** Fewer calls in ten seconds are single requests, and a load ends after this silence, µs. */
 const CALLS_MIN = 5;
@@ -34,13 +35,7 @@ export interface Flow {
 }
 
 function grouped(legs: readonly Leg[], field: 'from' | 'via' | 'to'): [string, Leg[]][] {
-  const groups = new Map<string, Leg[]>();
-  for (const leg of legs) {
-    const group = groups.get(leg[field]);
-    if (group) group.push(leg);
-    else groups.set(leg[field], [leg]);
-  }
-  return [...groups].sort(([a], [b]) => (a < b ? -1 : 1));
+  return [...groupedBy(legs, (leg) => leg[field])].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 function sum(legs: readonly Leg[], field: 'calls' | 'failed' | 'waiting'): number {

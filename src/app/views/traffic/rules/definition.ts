@@ -31,15 +31,17 @@ export const entry: PictureEntry<RulesFacts> = {
   async read(source) {
     const { picture, keep } = source;
     const { kind, fullName } = parseKey(picture.select ?? '');
-    const { setting } = await readSetting(source);
-    const node = nodeIn(picture) || setting.node.name;
+    // A node has rules even if the cluster has no Service to call.
+    const setting = kind === 'Node' ? undefined : (await readSetting(source)).setting;
+    const node = nodeIn(picture) || (setting?.node.name ?? '');
     const rules = await keep({ ask: 'rules', node });
     const groups = await keep({ ask: 'rulesExplained', node });
     if (!rules || !groups) throw new Error(`there is no node ${node}`);
     await keep({ ask: 'rows' });
     if (picture.choices?.tab === 'connections') await keep({ ask: 'connections', node });
     // A virtual server has only the Service's address, and no comment with its name.
-    const name = MODE_TRAITS[setting.mode].hasVirtualServers ? setting.service.address : fullName;
+    const name =
+      setting && MODE_TRAITS[setting.mode].hasVirtualServers ? setting.service.address : fullName;
     const search = picture.choices?.search ?? (kind === 'Service' ? name : '');
     return {
       node,

@@ -16,9 +16,10 @@ const STOPS = [10_000, 20_000, SERVICES_MAX];
 const START_ROOM = 0.3;
 
 function hasOnlyBuiltIn({ large, objects }: ClusterView): boolean {
-  const services = Object.values(objects).filter(({ kind }) => kind === 'Service');
-  return (
-    !large && services.every(({ namespace, name }) => isSystem(namespace) || name === 'kubernetes')
+  if (large) return false;
+  return Object.values(objects).every(
+    ({ kind, namespace, name }) =>
+      kind !== 'Service' || isSystem(namespace) || name === 'kubernetes',
   );
 }
 
