@@ -13,12 +13,16 @@ export interface RuleWish {
   readonly open?: (Size & { readonly above: number }) | undefined;
   /** Without free room it covers the drawing, because the user has asked for it. */
   readonly insists?: boolean;
+  /** It is one of several that are compared, so it must not lie at another's place. */
+  readonly stays?: boolean;
 }
 
 export interface RuleSpot {
   readonly box: Rect;
   /** It points to an anchor on this side, so far from its corner. */
   readonly beak?: { readonly side: 'left' | 'right' | 'top'; readonly at: number };
+  /** It has found room only away from its anchor. */
+  readonly isAway?: boolean;
   /** It has found no free room, and lies below the drawing. */
   readonly isDocked?: boolean;
 }
@@ -42,8 +46,10 @@ const RISE = 11;
 const CONTACT = 28;
 /** A rule may hang this far below its anchor, past a note. */
 const DROP_MAX = 64;
-/** Costs in px of distance: a place next to the anchor instead of on its edge, and each covered wire. */
-const COST = { beside: 120, wire: 150 };
+/** How far from its place a rule looks for any room. */
+const AWAY_MAX = 400;
+/** Costs in px of distance: a place next to the anchor instead of on its edge, each covered wire, and each px above a frame's edge. */
+const COST = { beside: 120, wire: 150, rise: 12 };
 
 type Candidate = RuleSpot & { readonly cost: number };
 
@@ -82,6 +88,17 @@ function below({ x, y, w, h }: Rect, { width, height }: Size): Candidate[] {
   );
 }
 
+function away(home: Rect): Candidate[] {
+  const offsets = steps(-AWAY_MAX / 2, AWAY_MAX / 2).map((offset) => 2 * offset);
+  return offsets.flatMap((dx) =>
+    offsets.map((dy) => ({
+      box: { ...home, x: home.x + dx, y: home.y + dy },
+      isAway: true,
+      cost: Math.abs(dx) + Math.abs(dy),
+    })),
+  );
+}
+
 function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
   const { anchor, edge } = wish;
   const size = { width: home.w, height: home.h };
@@ -89,11 +106,18 @@ function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
     edge === 'top'
       ? steps(anchor.x, area.x + area.w - home.w)
       : steps(anchor.x + CONTACT - home.w, anchor.x + anchor.w - CONTACT);
-  const ys = edge === 'inside' ? steps(anchor.y, anchor.y + anchor.h - OVERLAP) : [];
+  // A rule on a frame may rise until only its foot is on the edge.
+  const ys =
+    edge === 'top'
+      ? steps(anchor.y + RISE - home.h, home.y)
+      : edge === 'inside'
+        ? steps(anchor.y, anchor.y + anchor.h - OVERLAP)
+        : [];
+  const [across, along] = edge === 'inside' ? [4, 1] : [1, COST.rise];
   const onEdge = [home.x, ...xs].flatMap((x) =>
     [home.y, ...ys].map((y) => ({
       box: { ...home, x, y },
-      cost: Math.abs(x - home.x) * (edge === 'inside' ? 4 : 1) + Math.abs(y - home.y),
+      cost: Math.abs(x - home.x) * across + Math.abs(y - home.y) * along,
     })),
   );
   if (edge === 'top') return onEdge;
@@ -114,11 +138,15 @@ function keptIn(area: Rect, box: Rect): Rect {
   return { ...box, x, y: clamp(box.y, area.y, area.y + area.h - box.h) };
 }
 
-function freeSpot(wish: RuleWish, home: Rect, { area, taken }: Ground): RuleSpot | undefined {
-  const all = candidatesOf(wish, home, area).filter(({ box }) => contains(area, box));
+function freeSpot(
+  anchor: Rect,
+  tried: readonly Candidate[],
+  { area, taken }: Ground,
+): RuleSpot | undefined {
+  const all = tried.filter(({ box }) => contains(area, box));
   if (all.length === 0) return undefined;
   const reach = boundsOf(all.map(({ box }) => box));
-  const near = taken.filter((box) => overlaps(box, reach, 2) && !contains(box, wish.anchor));
+  const near = taken.filter((box) => overlaps(box, reach, 2) && !contains(box, anchor));
   let best: Candidate | undefined;
   for (const one of all.toSorted((a, b) => a.cost - b.cost)) {
     if (best && one.cost >= best.cost) break;
@@ -126,7 +154,7 @@ function freeSpot(wish: RuleWish, home: Rect, { area, taken }: Ground): RuleSpot
     const cost = one.cost + covered.length * COST.wire;
     if (covered.every(isWire) && cost < (best?.cost ?? Infinity)) best = { ...one, cost };
   }
-  return best && { box: best.box, ...(best.beak && { beak: best.beak }) };
+  return best;
 }
 
 /** Returns the tabs' boxes. Those of one edge stand side by side, and continue in a further row. */
@@ -157,18 +185,18 @@ export function placeRules(
   const opened: Rect[] = [];
   let dock = { ...ground.dock, next: ground.dock.y };
   return wishes.map((wish, i) => {
-    const { open, edge, insists } = wish;
+    const { anchor, open, edge, insists, stays } = wish;
     const tab = tabs[i];
     if (!open) return tab && { box: tab };
     const wished = homeOf(wish, open, open.above);
     const x = tab && edge === 'top' ? tab.x + tab.w - open.width : wished.x;
     const home = { ...wished, x, y: Math.max(wished.y, area.y) };
     const others = tabs.flatMap((box, n) => (n !== i && box) || []);
-    const free = freeSpot(wish, home, {
-      ...ground,
-      taken: [...ground.taken, ...others, ...opened],
-    });
-    const spot = free ?? (insists ? { box: keptIn(area, home) } : undefined);
+    const rest = { ...ground, taken: [...ground.taken, ...others, ...opened] };
+    const spot =
+      freeSpot(anchor, candidatesOf(wish, home, area), rest) ??
+      (insists ? { box: keptIn(area, home) } : undefined) ??
+      (stays ? undefined : freeSpot(anchor, away(home), rest));
     if (spot) {
       opened.push(spot.box);
       return spot;
