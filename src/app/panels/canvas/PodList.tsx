@@ -84,8 +84,11 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
   const deleted = usePodMarks((s) => s.outlines.get(node));
   // A Pod that is still terminating has its own tile.
   const outlines = useMemo(
-    () => deleted?.filter(({ uid }) => !all.some((p) => p.uid === uid)) ?? [],
-    [deleted, all],
+    () =>
+      (deleted ?? [])
+        .filter((p) => namespace === '' || p.namespace === namespace)
+        .filter(({ uid }) => !all.some((p) => p.uid === uid)),
+    [deleted, all, namespace],
   );
   const { slots, more, folded, waves, margin } = useMemo(() => {
     const arrange = (top: number, edge: number) => {
@@ -106,7 +109,8 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
     // Pods cover the waves before they lose their names.
     return submerged.slots.some(({ size }) => size === 'chip') ? arrange(0, 1) : submerged;
   }, [pods, outlines, water, selected, lost, system, namespace, isSubject]);
-  const gone = useGone(slots);
+  // A Pod that keeps its slot as an outline does not fade out beside it.
+  const gone = useGone(slots).filter(({ uid }) => !slots.some((slot) => slot.uid === uid));
   const single = slots.length + gone.length === 1 && folded === 0;
   const moored = volume && isRoomy({ slots, more }) && userOf(volume, pods)?.uid;
   const ordered = slots.toSorted((a, b) => +(a.uid === moored) - +(b.uid === moored));
