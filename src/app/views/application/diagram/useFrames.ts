@@ -153,7 +153,7 @@ export function useFrames(
   found: readonly string[],
 ): Frames {
   const live = useLiveChanges(facts);
-  const { before, subject } = live;
+  const { before, subject, changes } = live;
   const [kept, refit] = useKept({ width, height }, live.at);
   const holding = useApplication((s) => s.holding);
   const setting = useSetting(facts, live, kept, holding || pointed !== undefined);
@@ -171,9 +171,12 @@ export function useFrames(
       ? usual
       : usual * (alone ? GROWTH.alone : GROWTH.page);
   const layout = useMemo(() => {
-    const all = namespacesAmong(facts, before ? [before, facts] : [facts], framed);
-    const isEmptyFrame = (ns: AppNamespace) =>
-      framed.includes(ns.name) && !facts.namespaces.includes(ns);
+    const isEmptyFrame = (ns: AppNamespace) => !facts.namespaces.includes(ns);
+    // An empty Namespace is drawn only for its rules, or for the outlines of what it had.
+    const marked = new Set([...framed, ...[...changes.objects.keys()].map(namespaceInKey)]);
+    const all = namespacesAmong(facts, before ? [before, facts] : [facts], framed).filter(
+      (ns) => !isEmptyFrame(ns) || marked.has(ns.name),
+    );
     const drawing = (names: ReadonlySet<string>) => (room: Size) =>
       stack(all.map((ns) => sheetsIn(room).of(ns, names.has(ns.name) || isEmptyFrame(ns), slots)));
     const room = { width, height };
@@ -187,6 +190,7 @@ export function useFrames(
   }, [
     facts,
     before,
+    changes,
     subject,
     width,
     height,
