@@ -64,7 +64,7 @@ it('draws no tab for a plain Deployment, and opens one rule at a time on its fra
   const scaled = await user.does('kubectl scale deploy web --replicas=5', 15);
   const [quota] = await user.sees(scaled);
   expect(quota).toMatchObject({ isOpen: true, problem: { id: 'quota-exceeded' } });
-  expect(quota!.rule.spoken).toBe('ResourceQuota, at most 4 Pods, 4 exist, 3 refused');
+  expect(quota!.rule.spoken).toBe('ResourceQuota, at most 4 Pods, 4 in use, 3 refused');
   expect(cellsOf(quota!.rule)).toEqual([
     [
       ['taken W', 'taken D', 'taken C', 'taken W'],
