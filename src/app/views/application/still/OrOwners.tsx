@@ -13,12 +13,17 @@ import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { panelLayouts } from '../../../base/picture/panelLayouts.ts';
 import { ObjectsBox } from '../../objects/ObjectsBox.tsx';
 
+interface Props extends PropsWithChildren<ViewProps> {
+  /** A Namespace has a rule, which is drawn even without any object. */
+  readonly isRuled: boolean;
+}
+
 /** Draws the diagram that it is given, unless that is empty or its subject is an owner that it has no card for. */
-export function OrOwners({ step, slide, box, children }: PropsWithChildren<ViewProps>) {
+export function OrOwners({ step, slide, box, isRuled, children }: Props) {
   const cluster = useCluster();
   const problems = useProblems();
   const isEmpty = useApplication((s) => ownNamespaces(s.facts!).length === 0);
-  if (isEmpty && !step.namespace)
+  if (isEmpty && !isRuled && !step.namespace)
     return (
       <PictureFrame box={box} layouts={panelLayouts(720)}>
         <NothingApplied />

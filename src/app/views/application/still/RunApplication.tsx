@@ -28,12 +28,13 @@ export function RunApplication(props: DrawingProps<ApplicationFacts>) {
     };
   }, [picture, facts, other, side, isAlone, isBefore]);
   const state = stills.states[shown]!;
+  const isRuled = Boolean(stills.ruleRoom?.framed.length);
   const box = size === 'phone' ? { ...props.box, height: PHONE_HEIGHT } : props.box;
   return (
     <>
       <div className="slide-lab flex-column" style={box} inert>
         <PinnedApplication facts={facts} state={state} stop={picture.stop}>
-          <OrOwners step={picture} slide={facts} box={box}>
+          <OrOwners step={picture} slide={facts} box={box} isRuled={isRuled}>
             <StillDiagram {...{ stills, shown, hasRequest }} journey={facts.journey} />
           </OrOwners>
         </PinnedApplication>

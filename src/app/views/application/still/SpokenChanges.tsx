@@ -6,9 +6,7 @@ import { useWording } from '../diagram/useWording.ts';
 /** The marks of a still diagram, for screen readers. */
 export function SpokenChanges({ changes }: { readonly changes: Changes }) {
   const { t } = useWording(false);
-  // The run Before lacks what is new in the other.
-  const own = [...changes.objects].filter(([, { is }]) => !is || changes.side !== 'was');
-  const sentences = own.map(
+  const sentences = [...changes.objects].map(
     ([key, change]) => `${kindAndName(key)}: ${spokenChanges(change, { t, changes })}.`,
   );
   return sentences.length > 0 && <p className="sr">{sentences.join(' ')}</p>;

@@ -55,12 +55,13 @@ function changesOf({ states, of }: Compared): Changes[] {
   if (!before || !after) return [NO_CHANGES];
   const written = writtenBetween(before, after);
   const objects = changesBetween(before.application, after.application, { of, written });
-  return of === 'moments'
-    ? [NO_CHANGES, { objects, side: 'both' }]
-    : [
-        { objects, side: 'was' },
-        { objects, side: 'now' },
-      ];
+  if (of === 'moments') return [NO_CHANGES, { objects, side: 'both' }];
+  // The run Before lacks what is new in the other, even if it draws that as missing.
+  const shared = new Map([...objects].filter(([, { is }]) => !is));
+  return [
+    { objects: shared, side: 'was' },
+    { objects, side: 'now' },
+  ];
 }
 
 /** Returns the problems that a picture points out. */

@@ -48,9 +48,8 @@ function sharedStart({ was, now }: FieldChange): string {
   let length = 0;
   while (length < was.length && was[length] === now[length]) length++;
   // The rest of a value must not be empty, which would read as "none".
-  return (
-    /^.*[:/= ]/.exec(was.slice(0, Math.min(length, was.length - 1, now.length - 1)))?.[0] ?? ''
-  );
+  const end = Math.max(0, Math.min(length, was.length - 1, now.length - 1));
+  return /^.*[:/= ]/.exec(was.slice(0, end))?.[0] ?? '';
 }
 
 /** Returns `replicas 1 → 5` in one line if that fits a width, and otherwise in its shortest form. */

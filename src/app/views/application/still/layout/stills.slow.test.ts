@@ -202,6 +202,24 @@ describe('marks', () => {
     ]);
   });
 
+  it('do not call an object new in the run that only names it', () => {
+    const whole = app(['web']);
+    const lacking = edited(whole, () => ({ shelf: [] }));
+    const layout = layOut({ states: pair(lacking, whole), of: 'runs' });
+    expect(thingsOf(layout, 0).map(({ id }) => id)).toContain('Secret/shop/keys');
+    expect([marksOf(layout, 0), marksOf(layout, 1)]).toEqual([[], ['Secret keys: new']]);
+  });
+
+  it('show all of a value that was removed', () => {
+    const layout = moments(app(['web']), app(['web']), [[WEB, 'spec.env.A', 'a=b', '']]);
+    expect(marksOf(layout, 1)).toEqual(['Deployment web: a=b>']);
+  });
+
+  it('outline the last objects of a Namespace', () => {
+    const layout = moments(app(['web']), { namespaces: [], calls: [] });
+    expect(marksOf(layout, 1)).toContain('Deployment web: deleted');
+  });
+
   it('show that Pods have become ready', () => {
     const unready = shop([{ ...workload('web'), ready: 0 }], []);
     expect(marksOf(moments(unready, app(['web'])), 1)).toEqual(['Deployment web: 0>2']);
@@ -251,6 +269,23 @@ describe('when space is short', () => {
       { key: 'Deployment/shop/db' },
     ]);
     expect(layout.omitted[0]).toEqual(expect.arrayContaining(['web', 'api', 'cart', 'mail']));
+  });
+
+  it('a Namespace that has only a rule keeps its frame', () => {
+    const place = 'Namespace/default';
+    const rule = {
+      rule: 'podSecurity',
+      source: '',
+      place,
+      mode: 'enforce',
+      level: 'baseline',
+    } as const;
+    const rules = { standing: [rule], blocking: [] };
+    const application = { namespaces: [], calls: [] };
+    const layout = layOut({ states: [{ application, problems: [], rules }], of: 'moments' });
+    expect(layout.states[0]!.map(({ sheet }) => [sheet.ns.name, sheet.form])).toEqual([
+      ['default', 'full'],
+    ]);
   });
 
   it('nothing is dropped while all fits', () => {
