@@ -59,10 +59,10 @@ tasks:
     after:
       en: The base is plain YAML without placeholders, and the overlay lists changes to it. A later fix to the base reaches each environment the next time you apply its overlay.
       ko: 베이스는 빈칸이 없는 평범한 YAML이고, 오버레이에는 바꿀 내용만 있습니다. 나중에 베이스를 고치면 각 환경에 다음번 적용 때 반영됩니다.
-
     result:
       view: application
       focus: [Deployment/prod/web]
+
   - id: generator
     text:
       en: The base generates the ConfigMap `settings` with `MODE=test`. Change the overlay `lesson/prod` so that the Pods in `prod` get `MODE=live`, and apply it.

@@ -10,6 +10,8 @@ import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { navigate } from '../../../base/screen/navigate.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { useResultPlace } from '../../../base/stores/lessonStore.ts';
 import { useHistoryVersion } from '../../../base/stores/terminalHistory.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
@@ -29,12 +31,16 @@ interface Props {
   readonly status: TaskStatus;
 }
 
+/** A task that ends while the learner looks through the history leaves the page as it is, and so does one in an embed. */
+const keepsPage = (): boolean => readCluster().past?.inPast === true || handedIn().isBlock;
+
 /** Arranges the page for the end of a task. Returns how to stop waiting for the terminal. */
 function arrangeEnd({ lesson }: Attempt, index: number, vars: TaskStatus['vars']) {
   const task = lesson.tasks[index]!;
   const isLast = index === lesson.tasks.length - 1;
   // A task can end by itself while the page Lessons is open, which stays.
   if (useView.getState().inPlace === 'lessons' || !(task.result ?? isLast)) return undefined;
+  if (keepsPage()) return undefined;
   const subject = timeSubjectOf(task);
   if (subject !== undefined)
     navigate({ view: 'application', show: 'time', subject: fill(subject, vars) });
@@ -59,8 +65,8 @@ export function ResultSwitch({ attempt, status: { index, vars } }: Props) {
   const { t } = useTranslation(['taskResult', 'beforeAfter']);
   const place = useResultPlace();
   const isTyping = useView((s) => s.job === 'type');
-  const [side, setSide] = useState<Side | undefined>(
-    namedPicture(attempt.lesson.tasks[index]!) && 'after',
+  const [side, setSide] = useState<Side | undefined>(() =>
+    namedPicture(attempt.lesson.tasks[index]!) && !keepsPage() ? 'after' : undefined,
   );
   const close = (): void => setSide(undefined);
   useEffect(() => {
