@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../../../engine/api/meta/ObjectMeta.ts';
-import type { Scene } from '../../../../../lessons/checks.ts';
+import type { Inventory } from '../../../../../lessons/checks.ts';
 import type { ImageEntry } from '../../../../../protocol/imageAnswers.ts';
 import type { FieldEdit } from '../../../../../protocol/problems.ts';
 
@@ -30,7 +30,7 @@ export interface Edit {
   /** Apply would be rejected, because only a new object can take the change. */
   readonly isImmutable: boolean;
   readonly snapshot: Uint8Array;
-  readonly scene: Scene;
+  readonly scene: Inventory;
   /** The images that the user has described. */
   readonly described: readonly ImageEntry[];
 }

@@ -3,7 +3,7 @@ import { stringify } from 'yaml';
 import type { Pod } from '../../../../../engine/api/core/pod/fields.ts';
 import { templateOf } from '../../../../../engine/api/helpers/podTemplate.ts';
 import type { KubeObject } from '../../../../../engine/api/meta/ObjectMeta.ts';
-import type { Scene } from '../../../../../lessons/checks.ts';
+import type { Inventory } from '../../../../../lessons/checks.ts';
 
 /** The kinds that a comparison reads, in an order in which they can be created. */
 export const READ_KINDS = [
@@ -51,7 +51,7 @@ export function imagesOf(objects: readonly KubeObject[]): readonly string[] {
 }
 
 /** Returns the Pods of a workload, or the Pod itself. */
-export function podsOf({ objects }: Scene, key: string): readonly Pod[] {
+export function podsOf({ objects }: Inventory, key: string): readonly Pod[] {
   const family = new Set(objects.filter((object) => storedKey(object) === key));
   for (const owner of family)
     for (const object of objects)

@@ -5,7 +5,7 @@ import { isDockerCall } from '../../../../../engine/api/DockerCall.ts';
 import type { KubeObject } from '../../../../../engine/api/meta/ObjectMeta.ts';
 import { descriptionOf } from '../../../../../engine/api/nodes/NodeDescription.ts';
 import { PROXY_MODES } from '../../../../../engine/api/ProxyMode.ts';
-import type { Scene } from '../../../../../lessons/checks.ts';
+import type { Inventory } from '../../../../../lessons/checks.ts';
 import { isSystemNamespace } from '../../../../../protocol/isSystemNamespace.ts';
 import type { SendOrder } from '../../../../../protocol/orders.ts';
 import type { NotedScript } from '../../../../../protocol/Script.ts';
@@ -33,7 +33,7 @@ const ON_DEMAND = new Set(['ConfigMap', 'Secret', 'PersistentVolumeClaim']);
 const IMAGE_COMMAND =
   /\b(?:docker (?:image |buildx )?(?:build|tag|push|login)|docker run .*registry|minikube image (?:load|build)|kind load)\b/;
 
-function nodesOf({ objects }: Scene): Omit<Origin['start'], 'steps'> {
+function nodesOf({ objects }: Inventory): Omit<Origin['start'], 'steps'> {
   const all = objects.filter(({ kind }) => kind === 'Node') as Node[];
   const workers = all.filter(
     ({ metadata }) => metadata?.labels?.['node-role.kubernetes.io/control-plane'] === undefined,
