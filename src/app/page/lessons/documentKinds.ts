@@ -1,6 +1,7 @@
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
 import { readProgress } from '../../../lessons/Progress.ts';
-import { contentOf, NOTES_KEY } from '../../base/documents/kinds.ts';
+import { documentsOf } from '../../base/documents/documents.ts';
+import { contentOf, NOTES_KEY, RECORDING_FILE } from '../../base/documents/kinds.ts';
 import type {
   CourseKeys,
   DocumentKinds,
@@ -12,7 +13,7 @@ import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { noteOwnFiles } from '../../base/stores/workStore.ts';
 import { moveProgress, withCourseKeys } from './courseProgress.ts';
 import { addProgress, progressDocument, trashProgress } from './progress.ts';
-import { setStripOpen } from './recording/stripOpen.ts';
+import { setStripOpen, useStripOpen } from './recording/stripOpen.ts';
 
 const loadCatalogue = () => fetchLate(() => import('./catalogue.ts'));
 
@@ -75,7 +76,15 @@ function followLecture(from: string, to: string): void {
 
 function moveLecture(from: string, to: string): () => void {
   followLecture(from, to);
-  return () => followLecture(to, from);
+  // A lecture from a link has no recording, so it would leave the strip empty.
+  const closesStrip =
+    useStripOpen.getState() &&
+    !documentsOf('lecture').some((lecture) => contentOf(lecture, RECORDING_FILE));
+  if (closesStrip) setStripOpen(false);
+  return () => {
+    followLecture(to, from);
+    if (closesStrip) setStripOpen(true);
+  };
 }
 
 function putProgressBack(document: SavedDocument, courses: CourseKeys = new Map()): Restored {

@@ -16,13 +16,6 @@ async function loadPlayer() {
   return player && read && 'value' in read ? { player, recording, entry: read.value } : undefined;
 }
 
-/** Opens the recorded lecture at a slide, or its handout. */
-export async function presentRecording(from: number | 'handout'): Promise<void> {
-  const loaded = await loadPlayer();
-  if (from === 'handout') loaded?.player.printLecture(loaded.entry);
-  else loaded?.player.openLecture(loaded.entry, { step: from, slide: 0 });
-}
-
 function reopenTerminalAfterLecture(): void {
   const { panel, enlarged } = currentScreen();
   if (panel !== 'terminal') return;
@@ -31,6 +24,15 @@ function reopenTerminalAfterLecture(): void {
     stop();
     navigate({ panel, enlarged });
   });
+}
+
+/** Opens the recorded lecture at a slide, or its handout. */
+export async function presentRecording(from: number | 'handout'): Promise<void> {
+  const loaded = await loadPlayer();
+  if (!loaded) return;
+  reopenTerminalAfterLecture();
+  if (from === 'handout') loaded.player.printLecture(loaded.entry);
+  else loaded.player.openLecture(loaded.entry, { step: from, slide: 0 });
 }
 
 /** Opens a slide's moment and view for a retake. The teacher's cluster waits in its own profile. */

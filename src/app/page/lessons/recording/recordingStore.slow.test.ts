@@ -127,6 +127,23 @@ it('shows a finished lecture that replaces the one in the strip', async () => {
   expect((await openTab()).recording.title).toBe('Week 2');
 });
 
+it('hides the strip while a lecture without a recording has replaced the one in it', async () => {
+  const tab = await openTab();
+  const { DOCUMENT_ACTIONS } = await import('../documentKinds.ts');
+  const { setStripOpen, useStripOpen } = await import('./stripOpen.ts');
+  const { lectureDocument } = await import('../../../base/documents/kinds.ts');
+  const { lectureSource } = await import('./lectureSource.ts');
+  const { useCopies } = await import('../../../base/documents/copyStore.ts');
+  setStripOpen(true);
+  const source = lectureSource({ ...tab.recording, title: 'From a link' });
+  const linked = lectureDocument({ key: tab.recording.id, name: 'From a link' }, source);
+  tab.replaceOriginal(tab.importDocument(linked), DOCUMENT_ACTIONS);
+  expect(useStripOpen.getState()).toBe(false);
+  useCopies.getState().replacement!.undo();
+  expect(useStripOpen.getState()).toBe(true);
+  expect(tab.useRecording.getState().recording?.title).toBe('Week 2');
+});
+
 it('holds an edit while storage is full, and asks before the page is left', async () => {
   const tab = await openTab();
   const makeRoom = browser.fill();
