@@ -30,7 +30,7 @@ export interface Edit {
   /** Apply would be rejected, because only a new object can take the change. */
   readonly isImmutable: boolean;
   readonly snapshot: Uint8Array;
-  readonly scene: Inventory;
+  readonly inventory: Inventory;
   /** The images that the user has described. */
   readonly described: readonly ImageEntry[];
 }

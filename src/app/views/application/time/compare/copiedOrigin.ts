@@ -17,20 +17,20 @@ const namingText = (objects: readonly KubeObject[]): string =>
   );
 
 /** Returns the steps that remove the file's workloads, and its changed objects, from a copy of the cluster. */
-export function copiedOrigin({ applied, changes, scene }: Edit): Origin {
+export function copiedOrigin({ applied, changes, inventory }: Edit): Origin {
   const removed = [...applied].flatMap(([key, object]) => {
     const { kind = '' } = object;
     const hasPast = templateOf(object) !== undefined || kind === 'HorizontalPodAutoscaler';
     const isChanged = changes.some((change) => change.object === key);
     return hasPast || (isChanged && !CONTAINING.has(kind)) ? object : [];
   });
-  const pods = removed.flatMap((object) => podsOf(scene, storedKey(object)));
+  const pods = removed.flatMap((object) => podsOf(inventory, storedKey(object)));
   const remove = 'kubectl delete --ignore-not-found -f setup/removed.yaml --cascade=foreground';
   const steps: WrittenStep[] = [
     { stopLoad: true },
     // The user may have tried the very failure that is to be compared.
-    ...(scene.off.length > 0
-      ? [{ fault: { kind: 'start' as const, target: scene.off.join(' ') } }, { wait: '30s' }]
+    ...(inventory.off.length > 0
+      ? [{ fault: { kind: 'start' as const, target: inventory.off.join(' ') } }, { wait: '30s' }]
       : []),
     { run: `${remove} --wait=false` },
     { wait: '2s' },

@@ -63,7 +63,12 @@ function changesBetween(applied: Version, edited: Version): readonly Change[] {
   );
 }
 
-async function readVersions(file: EditedFile, shown: string, order: SendOrder, scene: Inventory) {
+async function readVersions(
+  file: EditedFile,
+  shown: string,
+  order: SendOrder,
+  inventory: Inventory,
+) {
   const written = writtenObjects(file.text, file.namespace);
   const keys = [...new Set([...written.keys(), ...file.appliedKeys])];
   const stored = await order({ ask: 'currentObjects', keys: [...keys, shown] });
@@ -74,7 +79,7 @@ async function readVersions(file: EditedFile, shown: string, order: SendOrder, s
     if (live)
       applied.set(
         key,
-        info ? asInCluster(info, withoutAutoscaling(live, scene)) : manifestOf(live),
+        info ? asInCluster(info, withoutAutoscaling(live, inventory)) : manifestOf(live),
       );
   }
   const changes = changesBetween(applied, edited);
@@ -107,8 +112,8 @@ export async function readEdit(
   if (2 * file.text.length > FILE_MAX) return { refused: 'largeFile' };
   try {
     const snapshot = await order({ ask: 'snapshot' });
-    const scene = await order({ ask: 'inventory', kinds: READ_KINDS });
-    const pods = scene.objects.filter(({ kind }) => kind === 'Pod').length;
+    const inventory = await order({ ask: 'inventory', kinds: READ_KINDS });
+    const pods = inventory.objects.filter(({ kind }) => kind === 'Pod').length;
     const wanted = [...writtenObjects(file.text, file.namespace).values()]
       .filter(({ info }) => templateOf(info.object))
       .reduce((sum, { info }) => sum + replicasOf(info.object), 0);
@@ -117,10 +122,10 @@ export async function readEdit(
     // The copies recreate the objects, so an immutable field can change.
     const mistake = rejections.find(({ message }) => !isImmutable(message));
     if (mistake) return { refused: 'rejected', line: mistake.line, message: mistake.message };
-    const { subject, ...versions } = await readVersions(file, shown, order, scene);
+    const { subject, ...versions } = await readVersions(file, shown, order, inventory);
     if (versions.changes.length === 0) return { refused: 'unchanged' };
     if (!subject) return { refused: 'noWorkload' };
-    const images = imagesOf([...scene.objects, ...versions.edited.values()]);
+    const images = imagesOf([...inventory.objects, ...versions.edited.values()]);
     const described = (await order({ ask: 'imageEntries', images })).filter(
       (each) => each.description,
     );
@@ -130,7 +135,7 @@ export async function readEdit(
       subject,
       isImmutable: rejections.length > 0,
       snapshot,
-      scene,
+      inventory,
       described,
     };
   } catch (error) {

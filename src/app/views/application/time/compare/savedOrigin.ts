@@ -68,8 +68,8 @@ function isUsersOwn(object: KubeObject): boolean {
 }
 
 /** Returns the user's objects that the file does not have. */
-function otherObjects({ scene, applied, edited }: Edit): readonly KubeObject[] {
-  const others = scene.objects
+function otherObjects({ inventory, applied, edited }: Edit): readonly KubeObject[] {
+  const others = inventory.objects
     .filter(
       (each) => isUsersOwn(each) && (each.kind === 'Namespace' || !applied.has(storedKey(each))),
     )
@@ -165,7 +165,7 @@ function writersOf({ applied }: Edit, commands: readonly RecordedCommand[]) {
  * Both have the applied version, so the files behind that are required.
  */
 export async function savedOrigin(edit: Edit, scripts: readonly NotedScript[], order: SendOrder) {
-  const { scene, applied, edited, described } = edit;
+  const { inventory, applied, edited, described } = edit;
   const others = otherObjects(edit);
   const objects = [...applied.values(), ...edited.values(), ...others];
   const images = imagesOf(objects);
@@ -181,9 +181,9 @@ export async function savedOrigin(edit: Edit, scripts: readonly NotedScript[], o
   const mode = PROXY_MODES.find(
     (each) =>
       each !== 'iptables' &&
-      scene.components.some(({ binary, detail }) => binary === 'kube-proxy' && detail === each),
+      inventory.components.some(({ binary, detail }) => binary === 'kube-proxy' && detail === each),
   );
-  const hasMetrics = scene.objects.some(
+  const hasMetrics = inventory.objects.some(
     (each) => storedKey(each) === 'Deployment/kube-system/metrics-server',
   );
   const settings = [
@@ -209,8 +209,8 @@ export async function savedOrigin(edit: Edit, scripts: readonly NotedScript[], o
     (image) => !isTyped(image),
   );
   return {
-    origin: { start: { ...nodesOf(scene), steps }, files } satisfies Origin,
-    bare: { start: { ...nodesOf(scene), steps: [...settings, ...descriptions] }, files: {} },
+    origin: { start: { ...nodesOf(inventory), steps }, files } satisfies Origin,
+    bare: { start: { ...nodesOf(inventory), steps: [...settings, ...descriptions] }, files: {} },
     history: { ...historyOf([...(others.length > 0 ? sent : writers), builds]), required },
     missing: [...new Set([...unbuilt, ...builds.withheld])],
     hasSecrets:

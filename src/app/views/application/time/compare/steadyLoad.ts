@@ -14,11 +14,14 @@ const REQUESTS = 1200;
 const OTHER_PROTOCOLS = new Set([443, 1433, 3306, 5432, 5672, 6379, 8443, 9092, 11_211, 27_017]);
 
 /** Returns the port of each Service that selects the subject's Pods in a version, headless ones last. */
-function portsIn(version: Version, { subject, scene, applied }: Edit): ReadonlyMap<string, number> {
+function portsIn(
+  version: Version,
+  { subject, inventory, applied }: Edit,
+): ReadonlyMap<string, number> {
   const labels = templateOf(version.get(subject)!)?.metadata?.labels ?? {};
   const all = [
     ...version.values(),
-    ...scene.objects.filter((each) => !applied.has(storedKey(each))),
+    ...inventory.objects.filter((each) => !applied.has(storedKey(each))),
   ];
   const services = all.filter(
     ({ kind, metadata }) =>
@@ -60,8 +63,8 @@ function clientPod(namespace: string): object {
 }
 
 /** Returns whether a namespace could reject the client, or count it against the workload. */
-function isRestricted(namespace: string, { scene, edited }: Edit): boolean {
-  return [...scene.objects, ...edited.values()].some(({ kind, metadata }) =>
+function isRestricted(namespace: string, { inventory, edited }: Edit): boolean {
+  return [...inventory.objects, ...edited.values()].some(({ kind, metadata }) =>
     kind === 'Namespace'
       ? metadata?.name === namespace && metadata.labels?.['pod-security.kubernetes.io/enforce']
       : (kind === 'ResourceQuota' || kind === 'LimitRange') && metadata?.namespace === namespace,

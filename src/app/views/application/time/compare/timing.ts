@@ -88,7 +88,7 @@ function lengthOf(workload: KubeObject, edit: Edit, action: CompareAction): numb
   const { start, stop, eviction, failure } = timesOf(workload, edit);
   const { kind } = workload;
   const pods =
-    kind === 'DaemonSet' ? podsOf(edit.scene, edit.subject).length : replicasOf(workload);
+    kind === 'DaemonSet' ? podsOf(edit.inventory, edit.subject).length : replicasOf(workload);
   const isOrdered = kind === 'StatefulSet';
   const waves = valueAt(workload, ['spec', 'strategy']) ? pods : Math.min(pods, WAVES_MAX);
   const lengths = {
@@ -103,11 +103,11 @@ function lengthOf(workload: KubeObject, edit: Edit, action: CompareAction): numb
 
 /** Returns the most seconds to wait for a version's Pods, the wait after that, and the length of the run. */
 export function timingOf(edit: Edit, action: CompareAction) {
-  const { subject, applied, edited, changes, scene } = edit;
+  const { subject, applied, edited, changes, inventory } = edit;
   const workloads = [applied.get(subject)!, edited.get(subject)!];
   const longest = (of: (workload: KubeObject) => number, least: number): number =>
     Math.ceil(Math.min(SECONDS.most, Math.max(least, ...workloads.map(of))));
-  const pods = podsOf(scene, subject).filter(({ metadata }) => !metadata?.deletionTimestamp);
+  const pods = podsOf(inventory, subject).filter(({ metadata }) => !metadata?.deletionTimestamp);
   const hasSlowEffect = changes.some(
     ({ object, path }) =>
       object.startsWith('HorizontalPodAutoscaler/') ||

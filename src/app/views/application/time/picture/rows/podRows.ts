@@ -2,6 +2,7 @@
 import type { TimePod, TimeRecording } from '../../../../../../protocol/overTime.ts';
 import { rolledBackAt } from '../../../../../../protocol/rolledBackAt.ts';
 import { podNameEnd } from '../../../../../../protocol/podName.ts';
+import { groupedBy } from '../../../../../base/kit/groupedBy.ts';
 import type { TimeInput } from '../TimePictureProps.ts';
 import { kindInKey, nameInKey, podText, say } from '../words.ts';
 import { endOfPod, isJobPod, lifeMoments, lifeStretches } from './life.ts';
@@ -11,15 +12,9 @@ import type { Row } from './Row.ts';
 const limitsOf = ({ isCompared }: TimeInput) =>
   isCompared ? { rows: 4, kept: 2 } : { rows: 8, kept: 3 };
 
-function groupBy(pods: readonly TimePod[], groupOf: (pod: TimePod) => string): TimePod[][] {
-  const groups = new Map<string, TimePod[]>();
-  for (const pod of pods) {
-    const key = groupOf(pod);
-    if (groups.has(key)) groups.get(key)!.push(pod);
-    else groups.set(key, [pod]);
-  }
-  return [...groups.values()];
-}
+const groupBy = (pods: readonly TimePod[], groupOf: (pod: TimePod) => string): TimePod[][] => [
+  ...groupedBy(pods, groupOf).values(),
+];
 
 const isOnNode = (recording: TimeRecording): boolean => kindInKey(recording.subject) === 'Node';
 const isElsewhere = (recording: TimeRecording, pod: TimePod): boolean =>
