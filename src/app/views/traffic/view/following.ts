@@ -1,3 +1,4 @@
+import type { Parties } from '../../../../protocol/parties.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
 import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import type { Asking } from '../../../base/session/repeatAsking.ts';
@@ -24,6 +25,8 @@ import { isRevisiting } from '../../../base/screen/navigate.ts';
 const READ_MS = 400;
 
 interface Reading {
+  /** The Service and the client that the view would show without these requests. */
+  readonly parties?: Parties;
   /** The root of the newest command that sent packets. */
   readonly root: number;
   readonly wanted?: WantedRequest;
@@ -117,10 +120,11 @@ class Following {
       return { root, wanted, requests: await session.order({ ask: 'wholeRequests', ...wanted }) };
     const isDrawn = useTrafficTab.getState().tab === 'path';
     const isForeign = isDrawn && root > (readCluster().epoch === this.#epoch ? driver.lastRoot : 0);
-    return { root, requests: isForeign ? await requestsOf(root) : [] };
+    if (!isForeign) return { root, requests: [] };
+    return { root, requests: await requestsOf(root), parties: await driver.parties() };
   }
 
-  #takeRequests({ root, wanted, requests }: Reading): void {
+  #takeRequests({ root, wanted, requests, parties }: Reading): void {
     const { epoch } = readCluster();
     const isPast = !this.#picture || epoch !== this.#epoch;
     if (epoch !== this.#epoch) this.#forget();
@@ -132,7 +136,8 @@ class Following {
     } else if (isPast && isBesideNamedService(requests.at(-1))) {
       driver.lastRoot = root;
     } else if (requests.length > 0) {
-      this.#draw(requests.filter((r) => this.#drawn.get(r.id) !== progressOf(r)));
+      const changed = requests.filter((r) => this.#drawn.get(r.id) !== progressOf(r));
+      this.#draw(changed, isPast ? parties : undefined);
       this.#drawn = new Map(requests.map((r) => [r.id, progressOf(r)]));
     }
     this.#picture?.refresh();
@@ -159,15 +164,17 @@ class Following {
     rest();
   }
 
-  #draw(requests: readonly WholeRequest[]): void {
+  /** A request between the `shown` parties leaves the choice, and with it the URL, as it is. */
+  #draw(requests: readonly WholeRequest[], shown?: Parties): void {
     const last = requests.at(-1);
     if (!last) return;
     this.#drewRequests = true;
     const { client, outcome } = last;
-    driver.choice = {
+    const choice = {
       service: serviceOf(last) ?? driver.choice.service,
       client: client.at === 'outside' ? OUTSIDE_CLIENT : `${client.namespace}/${client.name}`,
     };
+    if (choice.service !== shown?.service || choice.client !== shown.client) driver.choice = choice;
     drawLaterPacket(false);
     const mayReachLeg = outcome === 'pending' && !last.crossing && !failedLeg(last);
     if (player.hasLegs && !mayReachLeg && !hasPicture(last, useTrafficTab.getState().leg))
