@@ -170,7 +170,7 @@ const IN_VIEWS = new Set(['lookup', 'request', 'network', 'rollout']);
 
 const WITH_SCREENS = SUBJECTS.filter((name) => !IN_VIEWS.has(name));
 
-for (const subject of sweep(WITH_SCREENS, ['schedule', 'application', 'traffic'])) {
+for (const subject of sweep(WITH_SCREENS, ['schedule', 'traffic'])) {
   test(`the screens of ${subject} survive Back, a slide, a link and a reload`, async () => {
     test.slow();
     const seen = new Set<string>();

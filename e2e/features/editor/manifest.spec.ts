@@ -28,7 +28,7 @@ for (const [width, height, textHeight] of [
   [1366, 768, 300],
   [390, 844, 90],
 ] as const) {
-  test(`an error of Apply all appears once, at its line, in a window of ${width} px`, async ({
+  test(`an error of Apply all appears once, at its line, in a window of ${width} px${width < 900 ? ' @release' : ''}`, async ({
     page,
     editor,
   }) => {
