@@ -423,7 +423,7 @@ it('is about the Pod that preempts, and not about the replacement of its victim'
   await teacher.type('kubectl scale deploy batch --replicas=4', 1);
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
     "Scaling Deployment batch to 4 replicas | 2 Pods of Deployment batch cannot be scheduled. Node worker-3 comes closest, but lacks 1.1 of the requested cpu=3.
-    Deployment batch의 레플리카를 4개로 조정 | Deployment batch의 Pod 2개를 배치할 노드가 없습니다. 여유가 가장 많은 Node worker-3에도 요청한 cpu=3 중 1.1이 부족합니다."
+    Deployment batch의 레플리카를 4개로 조정 | Deployment batch의 Pod 2개를 배정할 노드가 없습니다. 여유가 가장 많은 Node worker-3에도 요청한 cpu=3 중 1.1이 부족합니다."
   `);
 });
 
@@ -574,9 +574,9 @@ it('is about the LimitRange, the selector or the taint that has decided', async 
     Creating Pod app | LimitRange sizes filled in limits.memory=512Mi, requests.memory=64Mi for Pod app. Pod app requests memory=64Mi and is limited to memory=512Mi.
     Pod app 생성 | LimitRange sizes가 Pod app에 기본값 limits.memory=512Mi, requests.memory=64Mi를 넣었습니다. Pod app의 리소스 요청은 memory=64Mi, 한도는 memory=512Mi입니다.
     Creating Pod fast | The scheduler placed Pod fast on Node worker-2, matching disk=ssd. Pod fast requests memory=64Mi and is limited to memory=64Mi.
-    Pod fast 생성 | 스케줄러가 Pod fast를 disk=ssd 조건에 맞는 Node worker-2에 배치했습니다. Pod fast의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다.
+    Pod fast 생성 | 스케줄러가 Pod fast를 disk=ssd 조건에 맞는 Node worker-2에 배정했습니다. Pod fast의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다.
     Creating Pod lost | Pod lost cannot be scheduled. No worker node matches disk=tape.
-    Pod lost 생성 | Pod lost를 배치할 노드가 없습니다. disk=tape 조건에 맞는 워커 노드가 없습니다.
+    Pod lost 생성 | Pod lost를 배정할 노드가 없습니다. disk=tape 조건에 맞는 워커 노드가 없습니다.
     Creating Pod plain | Pod plain does not tolerate the taint gpu:NoSchedule of Node worker-1. Pod plain requests memory=64Mi and is limited to memory=64Mi.
     Pod plain 생성 | Pod plain에는 Node worker-1의 테인트 gpu:NoSchedule에 맞는 톨러레이션이 없습니다. Pod plain의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다."
   `);
