@@ -137,7 +137,7 @@ class Following {
       driver.lastRoot = root;
     } else if (requests.length > 0) {
       const changed = requests.filter((r) => this.#drawn.get(r.id) !== progressOf(r));
-      this.#draw(changed, isPast ? parties : undefined);
+      this.#draw(changed, parties);
       this.#drawn = new Map(requests.map((r) => [r.id, progressOf(r)]));
     }
     this.#picture?.refresh();
