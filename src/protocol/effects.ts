@@ -37,7 +37,7 @@ export interface Shares {
 
 /** What a rule was applied to. A controller's refused Pods have no names, so `key` is then their workload's. */
 export interface Ruled extends Named {
-  /** The number of objects that it stands for. For a controller's refused Pods, those that are missing, not the attempts. */
+  /** The number of objects that it represents. For a controller's refused Pods, those that are missing, not the attempts. */
   readonly count: number;
   /** What was asked for. Only a refused `create` is drawn as an outline; otherwise the object exists. */
   readonly attempt: 'create' | 'update' | 'delete' | 'evict' | 'schedule' | 'run' | 'request';

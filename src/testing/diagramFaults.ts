@@ -148,7 +148,7 @@ export function diagramFaults(sheet: Sheet): string[] {
   return [...collisions(sheet), ...cut, ...crossings(sheet), ...absent(sheet), ...repeated(sheet)];
 }
 
-/** Returns the objects that two states draw in different places. An outline stands for its object, and a Pod for its slot. */
+/** Returns the objects that two states draw in different places. An outline counts as its object, and a Pod as its slot. */
 export function movedBoxes(states: readonly (readonly Placed[])[]): string[] {
   const [before, after] = states.map((frames) => {
     const things = frames.flatMap(({ sheet, top }) =>

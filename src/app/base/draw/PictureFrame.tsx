@@ -27,7 +27,7 @@ interface Props<L extends FramedLayout> {
   readonly box?: Size | undefined;
   /** From the fullest to the most compact. */
   readonly layouts: readonly L[] | ((box: Size) => readonly L[]);
-  /** Content that has shrunk is fitted anew when this changes. */
+  /** Content that has shrunk is fitted again when this changes. */
   readonly about?: string;
   readonly className?: string;
   readonly children: ReactNode | ((fit: Fit<L>) => ReactNode);

@@ -123,7 +123,7 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
   );
 }
 
-/** Returns the tab that stands for an open rule which has found no room. */
+/** Returns the tab that replaces an open rule which has found no room. */
 function shutSpot({ rule, anchor, holder = anchor }: LaidRule): RuleSpot {
   const { width, height } = tabSize(rule);
   const { x, y, w, h } = holder;

@@ -141,7 +141,7 @@ interface Frames extends Scaled {
   readonly subject: readonly string[];
   /** A new layout would be larger. */
   readonly canGrow: boolean;
-  /** Lays the diagram out anew. */
+  /** Lays the diagram out again. */
   readonly refit: () => void;
 }
 
