@@ -398,15 +398,18 @@ describe('two runs', () => {
       expect(rows.filter(({ row }) => !row.lane && row.pods.length > 0).length).toBeLessThan(5);
   });
 
-  it('keep their Pods apart in a low window, with smaller type', () => {
-    const rowCounts = ({ panels }: TimeLayout) => panels.map(({ rows }) => rows.length);
-    const [roomy, low] = [700, 500].map((height) =>
-      layOutPair(pairOf(FIX, { size: { width: 885, height } })),
-    );
-    expect(rowCounts(low!)).toEqual(rowCounts(roomy!));
-    expect(low!.height).toBeLessThanOrEqual(500);
-    expect([roomy!.type >= 14, low!.type < 14]).toEqual([true, true]);
-    expect(faultsOf(low!, 12)).toEqual([]);
+  it('keep their Pods apart in a low window, with less spacing and then smaller type', () => {
+    const rowCounts = ({ panels }: TimeLayout) => panels.map(({ rows }) => rows.length).join();
+    const layOutIn = (height: number) => layOutPair(pairOf(FIX, { size: { width: 885, height } }));
+    const apart = rowCounts(layOutIn(700));
+    const types = [];
+    for (let height = 500; rowCounts(layOutIn(height)) === apart && height > 300; height -= 10) {
+      const low = layOutIn(height);
+      expect(low.height).toBeLessThanOrEqual(height);
+      expect(faultsOf(low, 12)).toEqual([]);
+      types.push(low.type);
+    }
+    expect([types[0], types.at(-1)]).toEqual([14, 12]);
   });
 
   it('fit a low slide by leaving out the Pods that say the least', () => {
