@@ -22,5 +22,7 @@ export function useMedia(query: string): boolean {
       return () => list.removeEventListener('change', changed);
     },
     () => window.matchMedia(query).matches,
+    // Markup that is rendered to a string has no window.
+    () => false,
   );
 }
