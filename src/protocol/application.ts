@@ -195,7 +195,7 @@ export interface Application {
   readonly calls: readonly AppCall[];
 }
 
-/** The fields of an object that somebody can write, named like those of an action's effects. */
+/** The user-writable fields of an object, with the same names as in an action's effects. */
 export interface ObjectFields {
   readonly key: string;
   readonly fields: readonly {

@@ -18,7 +18,7 @@ function isBranch(value: unknown): value is Branch {
   return typeof value === 'object' && value !== null;
 }
 
-/** Returns the parts of an object that somebody can write, with a node's taints as text. */
+/** Returns the user-writable fields of an object. A node's taints are formatted as text. */
 function writable({ metadata, ...rest }: Stored): Branch {
   const { apiVersion: _, kind, status: __, ...fields } = rest as Branch;
   const { labels, annotations } = metadata ?? {};

@@ -79,7 +79,7 @@ function PairView({ field, rows, more }: Pair) {
   );
 }
 
-/** The content of an open rule. It has only inline elements, because it lies in a button. */
+/** The content of an expanded rule. It uses only inline elements, because it is rendered inside a button. */
 export function RuleBody({ body }: { body: NonNullable<DrawnRule['body']> }) {
   if (body.is === 'meter') return <MeterView {...body} />;
   if (body.is === 'pair') return <PairView {...body} />;
