@@ -45,14 +45,15 @@ const SLACK = 0.01;
 /**
  * Returns the first layout that is legible in a box; `layouts` go from the fullest to the most compact.
  * If there is none, the one with the largest text is shown, and scrolls downward where it can.
- * The box's height may be infinite.
+ * The box's height may be infinite. Layouts that are costly can come from a generator.
  */
 export function fitPicture<L extends Layout>(
   box: Size,
   { leastText, scrolls }: Place,
-  layouts: readonly L[],
+  layouts: Iterable<L>,
 ): Fit<L> {
-  const fits = layouts.map((layout) => {
+  const cramped = [];
+  for (const layout of layouts) {
     const { width, height, smallestText, scaleMax = Infinity } = layout;
     const across = box.width / width;
     const whole = Math.min(across, box.height / height, scaleMax);
@@ -61,11 +62,9 @@ export function fitPicture<L extends Layout>(
     const overflows = height * scale > box.height + SLACK;
     const lack = Math.max(0, leastText - smallestText * scale - SLACK);
     const room = { width: box.width / scale, height: Math.max(height, box.height / scale) };
-    return { fit: { layout, scale, room, overflows, isCramped: overflows || lack > 0 }, lack };
-  });
-  const heightOf = ({ room, scale }: Fit): number => room.height * scale;
-  return (
-    fits.find(({ fit }) => !fit.isCramped) ??
-    fits.toSorted((a, b) => a.lack - b.lack || heightOf(a.fit) - heightOf(b.fit))[0]!
-  ).fit;
+    const fit = { layout, scale, room, overflows, isCramped: overflows || lack > 0 };
+    if (!fit.isCramped) return fit;
+    cramped.push({ fit, lack, height: room.height * scale });
+  }
+  return cramped.sort((a, b) => a.lack - b.lack || a.height - b.height)[0]!.fit;
 }

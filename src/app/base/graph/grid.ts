@@ -14,8 +14,10 @@ export interface Demand {
   readonly tiles: boolean;
   /** Control-plane cards need a row for Pods. */
   readonly guests: boolean;
-  /** The narrow form has no band for the control plane. */
+  /** There is no band for the control plane. */
   readonly folded: boolean;
+  /** It has the narrow form at any width, with slim tanks side by side. */
+  readonly abreast: boolean;
   readonly details: boolean;
   readonly width: number;
   readonly height: number;
@@ -52,6 +54,7 @@ export const NARROW_BELOW = 560;
 /** Least widths of a card: with stations side by side, and with stations as stops of one line. */
 export const CARD_LEAST = 164;
 const NARROW_LEAST = 118;
+const ABREAST = { card: 140, height: 290 };
 const CARD_ROOMY = 259;
 export const NARROW_MASTER_H = 120;
 export const TILE = { w: 148, h: 128 } as const;
@@ -66,6 +69,8 @@ const TRAYS_FROM_H = 300;
 /** The least height of the first row with the control plane, where more rows follow. */
 const FIRST_ROW_H = 335;
 const NARROW_H = 378;
+/** The height that the wide form saves without the control plane. */
+export const FOLDED_H = 110;
 /** The part of those two heights that is left for packed workers. */
 const PACKED_H = { wide: 154, narrow: 159 };
 /** Of two arrangements with the same print, the one that splits no zone wins. */
@@ -97,7 +102,8 @@ function columnsOf(rows: WorkerRows): number {
 function leastWidth(d: Demand, narrow: boolean, rows: WorkerRows): number {
   const across = narrow ? NARROW_ACROSS : TIGHT;
   const masters = widthOf(across, d.masters, narrow || d.masters > 3 ? NARROW_LEAST : CARD_LEAST);
-  const card = d.packing ? PACKINGS[d.packing].w[0] : d.tiles ? TILE.w : CARD_LEAST;
+  const tank = d.abreast ? ABREAST.card : CARD_LEAST;
+  const card = d.packing ? PACKINGS[d.packing].w[0] : d.tiles ? TILE.w : tank;
   const risers = d.packing || rows.length > 1 ? RISERS_W : 0;
   return Math.max(masters, widthOf(across, columnsOf(rows), card) + risers);
 }
@@ -113,8 +119,8 @@ function extraHeight(d: Demand, narrow: boolean, rows: WorkerRows): number {
 function leastHeightOf(d: Demand, narrow: boolean, rows: WorkerRows): number {
   const first = rows.length > 1 || d.tiles || d.packing ? FIRST_ROW_H : HEIGHTS[0];
   const { above, master, pad } = NARROW_DOWN;
-  const upright = NARROW_H - (d.folded ? above + master + pad : 0);
-  return (narrow ? upright : first) + extraHeight(d, narrow, rows);
+  const upright = (d.abreast ? ABREAST.height : NARROW_H) - (d.folded ? above + master + pad : 0);
+  return (narrow ? upright : first - (d.folded ? FOLDED_H : 0)) + extraHeight(d, narrow, rows);
 }
 
 function zoomWith(d: Demand, narrow: boolean, rows: WorkerRows): number {
@@ -179,7 +185,7 @@ function trayFootIn(height: number, d: Demand, narrow: boolean): number {
  * the panel only where the machines do not fit with the least gaps.
  */
 export function gridFor(d: Demand): Grid {
-  const narrow = d.width < NARROW_BELOW;
+  const narrow = d.abreast || d.width < NARROW_BELOW;
   const rows = rowsFor(d, narrow);
   const columns = columnsOf(rows);
   const least = leastWidth(d, narrow, rows);
@@ -189,7 +195,8 @@ export function gridFor(d: Demand): Grid {
   const height = Math.max(leastHeight, Math.round(d.height / zoom));
   const across = narrow ? NARROW_ACROSS : acrossIn(width, least, Math.max(columns, d.masters));
   const plainHeight = height - extraHeight(d, narrow, rows);
-  const down = narrow ? NARROW_DOWN : downIn(plainHeight);
+  const narrowDown = d.abreast ? { ...NARROW_DOWN, aboveWorkers: 12 } : NARROW_DOWN;
+  const down = narrow ? narrowDown : downIn(plainHeight);
   const trayFoot = trayFootIn(plainHeight, d, narrow);
   return {
     narrow,

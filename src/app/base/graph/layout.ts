@@ -67,6 +67,8 @@ export interface Room {
   readonly folded?: boolean;
   /** Many workers are not packed as tiles or bars. */
   readonly fullTanks?: boolean;
+  /** A still picture that is short of room has slim tanks without a gutter, or packs few workers as tiles. */
+  readonly form?: 'abreast' | 'tiles';
   /** Only what the API shows is drawn. With `allPods` the requests of all Pods are known. */
   readonly apiOnly?: { readonly allPods: boolean } | undefined;
 }
@@ -166,7 +168,7 @@ function placeWorkers(g: Grid, level: Level, top: number): Place[] {
   return g.rows.flatMap((workers, row) => {
     // Several rows keep their columns.
     const sizes = workers.map((m) => (tiles || hasRows ? 0 : (m.cpuCells ?? 0)));
-    const widths = tankWidths(sizes, w, compact ? CARD_LEAST : FULL_PRINT_LEAST_W);
+    const widths = tankWidths(sizes, w, compact ? Math.min(w, CARD_LEAST) : FULL_PRINT_LEAST_W);
     let shift = 0;
     return workers.map((m, i) => {
       const x = xOf(i) + shift;
@@ -271,9 +273,12 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     machines.filter((m) => !m.controlPlane),
   ];
   const tiles = level !== 'card';
-  const packing = tiles
-    ? undefined
-    : packingFor(ws.length, room.width < NARROW_BELOW, room.fullTanks);
+  const abreast = room.form === 'abreast';
+  const packing =
+    tiles || abreast
+      ? undefined
+      : (packingFor(ws.length, room.width < NARROW_BELOW, room.fullTanks) ??
+        (room.form && 'tiles'));
   const g = gridFor({
     ...room,
     masters: ms.length,
@@ -282,6 +287,7 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     tiles,
     guests,
     folded,
+    abreast,
     details,
   });
   const { across, down } = g;

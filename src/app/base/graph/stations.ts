@@ -118,7 +118,7 @@ function worker(p: Place, { details, apiOnly }: Layout): Interior {
   const portH = p.brief ? 20 : size(20, 24, 26);
   const [kubeletW, proxyW] = p.compact ? [56, 76] : [66, 92];
   const free = p.w - kubeletW - proxyW - 4;
-  const portsX = Math.min(free / 2, free - PENCIL_W);
+  const portsX = free < PENCIL_W ? free / 2 : Math.min(free / 2, free - PENCIL_W);
   return {
     head,
     ...parts,

@@ -1,20 +1,14 @@
-import { use, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { use, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { NO_RULES } from '../../base/stores/ruleStore.ts';
 import { NARROW_BELOW } from '../../base/graph/grid.ts';
-import { FITTING_H } from '../../base/graph/MachineInput.ts';
 import type { Size } from '../../base/kit/geometry.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import { translate } from '../../base/kit/translate.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
-import { localVolumes } from '../../panels/canvas/localDisks.ts';
-import { machineInputs } from '../../panels/canvas/machineInputs.ts';
-import { isAlwaysShown } from '../../panels/canvas/shownPods.ts';
 import { StillMap } from '../../panels/canvas/StillMap.tsx';
-import { ControlPlaneFolded, useLayout } from '../../panels/canvas/useLayout.ts';
 import { AddOns, HopLine, PartName } from './mapNotes.tsx';
 import type { Emphasis } from './markLit.ts';
 import { markLit } from './markLit.ts';
@@ -30,6 +24,8 @@ import { drawPodMarks } from '../../panels/canvas/rules/drawPodMarks.tsx';
 import { type MapMarks, mapMarks } from '../../panels/canvas/rules/mapMarks.ts';
 import { MapRules } from '../../panels/canvas/rules/MapRules.tsx';
 import { pinPodMarks } from '../../panels/canvas/rules/podMarks.ts';
+import { fitMap } from './fitMap.ts';
+import { useMapDemand } from './useMapDemand.ts';
 import './mapPicture.css';
 
 interface Props extends Emphasis, Size {
@@ -43,49 +39,9 @@ interface Props extends Emphasis, Size {
   readonly rules: StillRules;
 }
 
-/** The heights at which the map is laid out before it is enlarged, and the part of its control plane. */
-const HEIGHT = { least: 323, most: 410, withShelf: 470, controlPlane: 110 };
-const LABELS = { smallestText: 13, labelsGrow: true };
-const UPRIGHT_WIDTH = 366;
-/** The height that the map needs for each further row in a tank, of which the tanks get only a part. */
-const ROW_H = 1.9 * FITTING_H;
-/** The rows that a tank has at the least height. */
-const ROWS_LEAST = 2;
 const REMARKS_H = { line: 52, each: 26 };
-/** The rows that an open rule takes in a tank, and the height of the line of changed fields, in the size of its text. */
-const RULE_ROWS = 2;
+/** The height of the line of changed fields, in the size of its text. */
 const CHANGES_H = 1.9;
-const NO_MACHINES = { controlPlanes: [{ name: 'cp-1' }], workers: [] };
-
-/** Returns the rows of Pods, taints and disks in the fullest worker. */
-function rowsInTanks(cluster: ClusterView, { ruling, deleted }: MapMarks): number {
-  const { nodes, podsOn, pods } = cluster;
-  const machines = machineInputs(Object.values(nodes), NO_MACHINES, localVolumes(cluster));
-  const rows = machines
-    .filter((machine) => !machine.controlPlane)
-    .map(({ name, fittings }) => {
-      const gone = deleted.filter(({ node, uid }) => node === `Node/${name}` && !pods.get(uid));
-      const own = podsOn[name]?.filter((uid) => isAlwaysShown(pods.get(uid)!)) ?? [];
-      const shown = own.length + gone.length + (ruling ? RULE_ROWS : 0);
-      return Math.max(1, shown) + (fittings ? fittings.lids + Math.min(3, 3 * fittings.disks) : 0);
-    });
-  return Math.max(ROWS_LEAST, ...rows);
-}
-
-/** Returns the smallest room with the box's shape in which the tanks show what they hold. */
-function useRoom({ width, height }: Size, marks: MapMarks): Size {
-  const { details, selected } = useView();
-  const hasShelf = useCluster((s) => selected in s.objects) || details;
-  const extra =
-    (rowsInTanks(useCluster(), marks) - ROWS_LEAST) * ROW_H -
-    (use(ControlPlaneFolded) ? HEIGHT.controlPlane : 0);
-  const needed = hasShelf
-    ? HEIGHT.withShelf
-    : Math.min(HEIGHT.most, HEIGHT.least + Math.max(0, extra));
-  const zoom =
-    width < NARROW_BELOW ? width / UPRIGHT_WIDTH : Math.min(width / NARROW_BELOW, height / needed);
-  return { width: Math.round(width / zoom), height: Math.round(height / zoom) };
-}
 
 /** Returns which Pods keep their tiles in a crowded node: those in focus, and those that have marks. */
 function subjectPods(focus: Props['focus'], { ruling, pods }: MapMarks) {
@@ -103,27 +59,44 @@ function FramedMap({ box, marks, ...props }: Props & { box: Size; marks: MapMark
   const inFocus = [...useCluster((s) => s.pods).values()]
     .filter((pod) => names.includes(`${pod.namespace}/${pod.workload}`))
     .map((pod) => keyOfRow('Pod', pod));
-  const layout = useLayout(NO_MACHINES, 'card', useRoom(box, marks));
+  const place = use(PicturePlace);
+  const isSubject = subjectPods(focus, marks);
+  const demand = useMapDemand({ light, hop, marks, isSubject, hasRemarks: props.remarks.size > 0 });
+  const about = JSON.stringify([demand, box, place]);
+  // Rules are measured once they are drawn. The map then leaves room for those that have docked.
+  const [docked, setDocked] = useState({ about, marks, height: 0 });
+  const dock = docked.about === about && docked.marks === marks ? docked.height : 0;
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- `about` has the rest
+  const fitted = useMemo(() => fitMap({ ...demand, dock }, box, place), [about, dock]);
+  const { map: layout, omitted } = fitted;
+  const onPlaced = useCallback(
+    (spots: readonly RuleSpot[]) => {
+      const height = Math.max(...spots.map(({ box: { y, h } }) => y + h - layout.height));
+      if (height > dock) setDocked({ about, marks, height: Math.ceil(height) });
+    },
+    [about, marks, dock, layout],
+  );
   const pins = useMemo(() => [pinPodMarks(drawPodMarks(marks, t))], [marks, t]);
-  const [spots, setSpots] = useState<readonly RuleSpot[]>([]);
   const map = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     markLit(map.current!, { parts, hop, light: [...light, ...inFocus] }, layout);
   });
   const { ruling } = marks;
-  const ends = ruling ? spots.map((spot) => spot.box.y + spot.box.h) : [];
-  const size = { width: layout.width, height: Math.max(layout.height, ...ends) };
+  const isAbreast = layout.narrow && !layout.packing && layout.rows.length > 0;
   return (
-    <div aria-hidden={hidesRoles} ref={map}>
-      <PictureFrame box={box} layouts={[{ ...size, ...LABELS }]}>
+    <div aria-hidden={hidesRoles} ref={map} data-abreast={isAbreast || undefined}>
+      <PictureFrame box={box} layouts={[fitted]}>
         <Pinned pins={pins}>
-          <SubjectPods value={subjectPods(focus, marks)}>
+          <SubjectPods value={isSubject}>
             <StillMap layout={layout} hop={hop}>
               <AddOns l={layout} named={[...parts, ...light]} />
-              {ruling && <MapRules {...{ ruling, layout }} onPlaced={setSpots} />}
+              {ruling && <MapRules {...{ ruling, layout, onPlaced }} />}
             </StillMap>
           </SubjectPods>
         </Pinned>
+        {omitted > 0 && (
+          <p className="map-omitted">{translate('runPicture:nodesNotShown', { count: omitted })}</p>
+        )}
       </PictureFrame>
     </div>
   );
@@ -141,9 +114,6 @@ export function MapPicture(props: Props) {
   const below = isNarrow ? lines * REMARKS_H.each : Math.sign(lines) * REMARKS_H.line;
   const changeLines = isNarrow ? marks.fields.length : Math.sign(marks.fields.length);
   const above = Math.ceil(changeLines * CHANGES_H * leastText);
-  // The rule and what it counted need the room, unless the slide points at a program.
-  const givesWay = marks.ruling !== undefined && light.every((name) => name.includes('/'));
-  const isFolded = use(ControlPlaneFolded) || (givesWay && remarks.size === 0);
   return (
     <figure
       className="slide-map"
@@ -153,9 +123,7 @@ export function MapPicture(props: Props) {
       style={{ width }}
     >
       <ChangedFields marks={marks} style={{ height: above, fontSize: leastText }} />
-      <ControlPlaneFolded value={isFolded}>
-        <FramedMap {...props} marks={marks} box={{ width, height: props.height - above - below }} />
-      </ControlPlaneFolded>
+      <FramedMap {...props} marks={marks} box={{ width, height: props.height - above - below }} />
       {below > 0 && (
         <ul className="part-remarks" style={{ height: below }}>
           {hop ? (

@@ -27,14 +27,15 @@ export function AddOns({ l, named }: { l: Layout; named: readonly string[] }) {
         named.includes(id) && pods.some((p) => p.node === name && p.name.startsWith(addOn.pods)),
     );
     const cni = !controlPlane && named.includes('cni') && stationOf(l, `${name}/cni`);
+    const isStacked = l.narrow && (controlPlane || l.packing !== undefined);
     const upright = controlPlane
       ? { left: x + w - 4, top: y - 14 }
       : { left: x + BEFORE_NAME + textWidth(name, NAME_SIZE), top: y + 3, translate: '0' };
     return (
       <div key={name} className="add-ons">
         <p
-          className={l.narrow && !controlPlane ? 'beside-name' : undefined}
-          style={l.narrow ? upright : { left: x + w - 4, top: y + (controlPlane ? 3 : 14) }}
+          className={isStacked && !controlPlane ? 'beside-name' : undefined}
+          style={isStacked ? upright : { left: x + w - 4, top: y + (controlPlane ? 3 : 14) }}
         >
           {own.map(([id, addOn]) => (
             <b key={id} data-of={id}>

@@ -14,7 +14,8 @@ import { sourceOf } from '../../../../worker/simulated/sourceOf.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
 import { podVersion } from '../../../base/stores/podVersion.ts';
 import { isStuck } from './isStuck.ts';
-import { layOutRollout } from './picture/layout.ts';
+import { fitPicture, PLACES } from '../../../base/draw/fitPicture.ts';
+import { layOutRollout, rolloutForms } from './picture/layout.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
 
 const workload = (kind: string, name: string, spec: string): string => `---
@@ -198,8 +199,11 @@ const BOXES = [
 /** Checks that each Pod has one card inside its set, and that exactly the endpoints have a wire. */
 function expectDrawn(rollout: Rollout): void {
   for (const box of BOXES) {
-    const { sets, wires, chart, width } = layOutRollout(rollout, box);
-    const frames = [chart, ...sets.map(({ rect }) => rect)];
+    const place = box === BOXES[0] ? PLACES.slide : PLACES.page;
+    const fit = fitPicture(box, place, rolloutForms(rollout, box, place));
+    expect(fit.scale * fit.layout.smallestText).toBeGreaterThanOrEqual(place.leastText);
+    const { sets, wires, chart, width } = layOutRollout(rollout, fit);
+    const frames = [chart!, ...sets.map(({ rect }) => rect)];
     expect(
       frames.filter((a) => a.x + a.w > width || frames.some((b) => a !== b && overlaps(a, b))),
     ).toEqual([]);

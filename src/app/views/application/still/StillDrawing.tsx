@@ -2,7 +2,8 @@ import { Globe } from 'lucide-react';
 import { use, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { OnCramped, PicturePlace } from '../../../base/draw/useFit.ts';
+import { useRetries } from '../../../base/draw/useRetries.ts';
 import { boundsOf, type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
@@ -29,6 +30,8 @@ const CALLOUT_MARGIN = 10;
 const SPARE_WIDTH = 240;
 /** A drawing is enlarged up to this multiple of the legible scale. */
 const GROWTH_MAX = 1.45;
+/** The size of rules and callouts is known only once they are drawn. These margins are tried until they fit. */
+const MARGINS = [1, 1.12, 1.25, 1.45];
 
 interface Props {
   readonly stills: Stills;
@@ -150,9 +153,18 @@ export function StillDrawing({ stills, shown }: Props) {
   const { width, height } = useSize(element);
   const place = use(PicturePlace);
   const wording = useWording(stills.states.some(({ facts }) => hasGatewayApi(facts)));
+  const host = use(OnCramped);
+  const maySummarize = !host;
+  const around = useMemo(
+    () => ({ box: { width, height }, place, wording, maySummarize }),
+    [width, height, place, wording, maySummarize],
+  );
+  const [tries, retry] = useRetries([stills, around], place.scrolls ? 0 : MARGINS.length - 1);
   const layout = useMemo(
-    () => width * height > 0 && layOutStills(stills, { box: { width, height }, place, wording }),
-    [stills, width, height, place, wording],
+    () =>
+      around.box.width * around.box.height > 0 &&
+      layOutStills(stills, { ...around, margin: MARGINS[tries]! }),
+    [stills, around, tries],
   );
   const omitted = layout
     ? [...layout.omitted[shown]!, ...(layout.lacksDetails ? [t('notShown.details')] : [])]
@@ -165,7 +177,9 @@ export function StillDrawing({ stills, shown }: Props) {
       data-stacked={(layout && layout.states[0]![0]?.sheet.setting.stacked) || undefined}
       ref={setElement}
     >
-      {layout && <State {...{ stills, shown, layout }} />}
+      <OnCramped value={retry ?? host}>
+        {layout && <State key={tries} {...{ stills, shown, layout }} />}
+      </OnCramped>
       {omitted.length > 0 && (
         <p className="dg-omitted cut" style={{ fontSize: place.leastText, lineHeight: NOTE_LINE }}>
           {t('notShown', { names: omitted.join(', ') })}

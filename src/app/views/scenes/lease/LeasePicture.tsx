@@ -1,4 +1,4 @@
-import type { CSSProperties } from 'react';
+import { type CSSProperties, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Takeover, WaitingPod } from '../../../../protocol/failover.ts';
@@ -14,6 +14,7 @@ import {
   Box,
   Chip,
   Disc,
+  LeastType,
   Line,
   Sign,
   Text,
@@ -109,6 +110,7 @@ function Process({
     .filter(Boolean)
     .join(' ');
   const [, middle] = middleOf(card);
+  const type = Math.max(22, use(LeastType));
   return (
     <>
       <Line
@@ -123,7 +125,11 @@ function Process({
             <Sign name={says === 'look' ? 'm-read' : 'm-write'} at={[0, 0]} size={26} />
           </Travel>
           {!isRoomy && said !== '' && (
-            <Box rect={rectAround([0, 47], 12, 26)} round={0} fill="canvas" />
+            <Box
+              rect={rectAround([0, 47], textWidth(said, type) + 4, 26)}
+              round={0}
+              fill="canvas"
+            />
           )}
           <Text
             at={isRoomy ? [22, 35] : [0, 47]}

@@ -2,29 +2,32 @@ import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import type { LectureStep } from '../../../../../lessons/lecture/Lecture.ts';
 import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
+import { OnCramped } from '../../../../base/draw/useFit.ts';
+import { useRetries } from '../../../../base/draw/useRetries.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import type { Evidence } from './Evidence.ts';
 import { EvidenceCard } from './EvidenceCard.tsx';
-import { giveWay, isBetterApart, layOutEvidence } from './layOutEvidence.ts';
+import { briefCards, giveWay, isBetterApart, layOutEvidence } from './layOutEvidence.ts';
 
 /**
  * `least` is the smallest box in which a picture can be laid out; in less room it is scaled down.
  * `wanted` is the size below which it gets harder to read.
  */
 const NEEDS = {
-  diagram: { least: { width: 720, height: 340 }, wanted: { width: 760, height: 440 } },
-  map: { least: { width: 720, height: 496 }, wanted: { width: 860, height: 496 } },
+  diagram: { least: { width: 720, height: 0 }, wanted: { width: 760, height: 440 } },
+  map: { least: { width: 560, height: 0 }, wanted: { width: 860, height: 452 } },
   framed: { least: { width: 720, height: 0 }, wanted: { width: 1184, height: 452 } },
   other: { least: { width: 1184, height: 452 }, wanted: { width: 1184, height: 452 } },
   upright: { least: { width: 0, height: 440 }, wanted: { width: 1, height: 520 } },
 };
+/** The cards of a cramped picture become brief, and then change sides. If that fails too, the picture has to say less. */
+const TRIES = { brief: 1, moved: 2, last: 3 };
 /** From this width on, pictures have the layout of a wide slide, px. */
 const UPRIGHT_WIDTH_MAX = 540;
 
 function needsOf(step: LectureStep) {
   if (!('view' in step) || step.inside || step.view === 'objects') return NEEDS.framed;
-  if (step.show && step.show !== 'workers')
-    return step.show === 'time' ? NEEDS.other : NEEDS.framed;
+  if (step.show && step.show !== 'workers') return NEEDS.framed;
   if (step.file) return NEEDS.other;
   if (step.view === 'application' || step.view === 'service' || step.stop) return NEEDS.diagram;
   return step.view === 'cluster' ? NEEDS.map : NEEDS.other;
@@ -48,17 +51,20 @@ export function PictureWithEvidence({
   children,
 }: Props) {
   const { least, wanted } = isUpright ? NEEDS.upright : needsOf(step);
+  const [tries, retry] = useRetries([cards, width, height], cards.length > 0 ? TRIES.last : 0);
   const { inner, own, layout } = useMemo(() => {
     const box = { width, height };
-    const shown = giveWay(cards, box, wanted, isUpright);
+    const shown = tries >= TRIES.brief ? briefCards(cards) : giveWay(cards, box, wanted, isUpright);
     const apart = !isUpright && isBetterApart(shown, box, wanted) ? 1 : 0;
     const rest = shown.slice(apart);
+    const best = layOutEvidence(rest, box, wanted, isUpright);
     return {
       inner: shown.slice(0, apart),
       own: rest,
-      layout: layOutEvidence(rest, box, wanted, isUpright),
+      layout:
+        tries === TRIES.moved ? layOutEvidence(rest, box, wanted, isUpright, best.place) : best,
     };
-  }, [cards, width, height, wanted, isUpright]);
+  }, [cards, width, height, wanted, isUpright, tries]);
   const { picture, fontSize, columns } = layout;
   const scale = Math.min(1, picture.width / least.width, picture.height / least.height);
   // No picture is designed for a box that is wider than a slide's.
@@ -77,7 +83,9 @@ export function PictureWithEvidence({
         </div>
       ) : (
         <PictureFrame box={picture} layouts={[{ ...size, smallestText: 20 }]}>
-          <div className="evidence-picture">{children(size)}</div>
+          <div key={tries} className="evidence-picture">
+            <OnCramped value={retry}>{children(size)}</OnCramped>
+          </div>
         </PictureFrame>
       )}
       <div

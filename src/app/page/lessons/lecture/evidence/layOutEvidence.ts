@@ -82,6 +82,7 @@ export function layOutEvidence(
   box: Size,
   wanted: Size,
   isUpright: boolean,
+  avoided?: EvidenceLayout['place'],
 ): EvidenceLayout {
   const gap = isUpright ? 8 : 16;
   const shares = isUpright || cards.length === 0 ? [1] : [1, ...SHARES.beside];
@@ -97,7 +98,8 @@ export function layOutEvidence(
           : { width: box.width - width - gap, height: box.height };
       const scale = scaleOf(picture, wanted);
       const scrolls = needed > height;
-      const score = scrolls ? height / needed - 1 : legibility * scale * WRAPPING ** wrapped;
+      const merit = place === avoided ? 0 : legibility * scale * WRAPPING ** wrapped;
+      const score = scrolls ? height / needed - 1 : merit;
       const layout: EvidenceLayout = {
         place,
         fontSize,
@@ -122,6 +124,10 @@ export function isBetterApart(cards: readonly Evidence[], box: Size, wanted: Siz
   return together.scrolls || scaleOf(inner.picture, wanted) > scaleOf(together.picture, wanted);
 }
 
+/** Returns the cards with the brief form of each output. */
+export const briefCards = (cards: readonly Evidence[]): readonly Evidence[] =>
+  cards.map((card) => ({ ...card, rows: card.brief ?? card.rows }));
+
 /** Returns the cards, with only the brief form of an output if space is short. */
 export function giveWay(
   cards: readonly Evidence[],
@@ -132,5 +138,5 @@ export function giveWay(
   const { picture, fontSize, scrolls } = layOutEvidence(cards, box, wanted, isUpright);
   const isLegible = fontSize >= PLACES[isUpright ? 'uprightSlide' : 'slide'].leastText;
   if (isLegible && !scrolls && scaleOf(picture, wanted) >= SHORT_BELOW) return cards;
-  return cards.map((card) => ({ ...card, rows: card.brief ?? card.rows }));
+  return briefCards(cards);
 }

@@ -5,7 +5,6 @@ const WAITING = [
   '.picture-frame-parent:empty',
   '.picture-frame-content:empty',
   '.dg:empty',
-  '.rollout-picture:empty',
   '.sched-large:empty',
 ].join();
 

@@ -5,6 +5,7 @@ import type { Rect } from '../../../../base/kit/geometry.ts';
 import { clamp, middleOf, rectAt } from '../../../../base/kit/geometry.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { COUNTS } from '../counts.ts';
+import { TYPE } from './layout.ts';
 import { VERSION_LOOKS } from './SetShape.tsx';
 import { limitTexts } from './words.ts';
 
@@ -16,8 +17,6 @@ const NOW_WIDTH = 46;
 const ROW_LEAST = 15;
 /** A narrower block has no text, and a thinner outline. */
 const BLOCK_NARROW = 22;
-/** The size of the chart's smallest labels. */
-export const TYPE = 13;
 
 const LOOKS = {
   old: { ...VERSION_LOOKS.old, tone: undefined, mark: 'ready' },

@@ -5,8 +5,8 @@ import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
 import { PicturePlace } from '../../../../base/draw/useFit.ts';
 import { rectAt } from '../../../../base/kit/geometry.ts';
 import { countsText } from '../counts.ts';
-import { CHART, WIDE_FROM } from './layout.ts';
-import { LimitsChart, TYPE } from './LimitsChart.tsx';
+import { CHART, TYPE, WIDE_FROM } from './layout.ts';
+import { LimitsChart } from './LimitsChart.tsx';
 import './picture.css';
 
 /** Only the chart of a rollout, fitted to its positioned parent. `leastRows` gives two charts one scale. */
@@ -19,10 +19,13 @@ export function RolloutChart({
 }) {
   const { t } = useTranslation('rollout');
   const scaleMax = Math.max(1.1, use(PicturePlace).leastText / TYPE);
-  const layout = { width: 0, height: CHART.least, smallestText: TYPE, scaleMax };
+  const layout = { width: 0, smallestText: TYPE, scaleMax };
+  const layouts = [CHART.least, CHART.low].map(
+    (height) => ({ ...layout, height, fills: 'room', labelsGrow: true }) as const,
+  );
   return (
     <div className="rollout-picture" data-id="rollout">
-      <PictureFrame layouts={[{ ...layout, fills: 'room', labelsGrow: true }]}>
+      <PictureFrame layouts={layouts}>
         {({ room: { width, height: most } }) => {
           const height = Math.min(most, CHART.most);
           return (

@@ -1,18 +1,18 @@
-import { use, useState } from 'react';
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../../../protocol/rollout.ts';
+import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
 import { PicturePlace } from '../../../../base/draw/useFit.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
-import { LeastType, Line, Text } from '../../../../base/draw/shapes.tsx';
+import { Line, Text } from '../../../../base/draw/shapes.tsx';
 import { ServiceShape } from '../../../../base/draw/thingShapes.tsx';
 import { Button } from '../../../../base/kit/Button.tsx';
-import { lineThrough, rectAt, rectStyle } from '../../../../base/kit/geometry.ts';
+import { lineThrough, rectStyle } from '../../../../base/kit/geometry.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
-import { useSize } from '../../../../base/kit/useSize.ts';
 import { nameInKey, namespaceInKey } from '../../diagram/layout/keys.ts';
 import { countsText } from '../counts.ts';
 import type { RolloutLayout } from './layout.ts';
-import { layOutRollout, MARGIN, SET_GAP } from './layout.ts';
+import { layOutRollout, MARGIN, rolloutForms, SET_GAP } from './layout.ts';
 import { LimitsChart } from './LimitsChart.tsx';
 import { SetShape } from './SetShape.tsx';
 import { limitTexts, nowTexts, serviceText, setTitle, stateOf, statusText } from './words.ts';
@@ -26,8 +26,6 @@ interface Props {
 type PartProps = Props & { readonly layout: RolloutLayout };
 
 const STATE_TONES = { running: 'api', paused: 'wait', stuck: 'fail', done: 'ok' };
-/** The lines have room for type up to this size. */
-const LEAST_TYPE_MAX = 15;
 /** Screen readers get this many of the last changes. */
 const CHANGES_READ = 40;
 
@@ -76,47 +74,39 @@ function Heading({ rollout, stuck, layout }: PartProps) {
 function Drawing(props: PartProps) {
   const { t } = useTranslation('rollout');
   const { rollout, layout } = props;
-  const { leastText } = use(PicturePlace);
-  const { width, height, scale, upright, sets, wires } = layout;
+  const { width, height, upright, sets, wires, chart } = layout;
   const { service } = rollout;
   const newest = sets.length > 1 && !upright ? sets.find(({ set }) => set.isNew)?.rect : undefined;
   return (
-    <svg
-      width={width * scale}
-      height={height * scale}
-      viewBox={`0 0 ${width} ${height}`}
-      aria-hidden="true"
-    >
-      <LeastType value={Math.min(leastText / scale, LEAST_TYPE_MAX)}>
-        <Heading {...props} />
-        {sets.map((placed) => (
-          <SetShape key={placed.set.key} {...{ placed, rollout, upright }} />
-        ))}
-        {newest && (
-          <Line
-            path={`M${newest.x - SET_GAP / 2 - 3} ${newest.y + newest.h / 2 - 6}l6 6l-6 6`}
-            tone="ink-2"
+    <svg width={width} height={height} aria-hidden="true">
+      <Heading {...props} />
+      {sets.map((placed) => (
+        <SetShape key={placed.set.key} {...{ placed, rollout, upright }} />
+      ))}
+      {newest && (
+        <Line
+          path={`M${newest.x - SET_GAP / 2 - 3} ${newest.y + newest.h / 2 - 6}l6 6l-6 6`}
+          tone="ink-2"
+        />
+      )}
+      {wires.map((points) => (
+        <Line
+          key={points.join()}
+          path={`${lineThrough(points, 8)}m-5 -6l5 6l5 -6`}
+          tone="data"
+          width={2.5}
+        />
+      ))}
+      {service && (
+        <g className={service.endpoints.length > 0 ? undefined : 'rollout-outage'}>
+          <ServiceShape
+            service={{ name: service.name, detail: serviceText(rollout, t) }}
+            rect={layout.service}
+            size={15}
           />
-        )}
-        {wires.map((points) => (
-          <Line
-            key={points.join()}
-            path={`${lineThrough(points, 8)}m-5 -6l5 6l5 -6`}
-            tone="data"
-            width={2.5}
-          />
-        ))}
-        {service && (
-          <g className={service.endpoints.length > 0 ? undefined : 'rollout-outage'}>
-            <ServiceShape
-              service={{ name: service.name, detail: serviceText(rollout, t) }}
-              rect={layout.service}
-              size={15}
-            />
-          </g>
-        )}
-        <LimitsChart {...{ rollout, upright }} rect={layout.chart} />
-      </LeastType>
+        </g>
+      )}
+      {chart && <LimitsChart {...{ rollout, upright }} rect={chart} />}
     </svg>
   );
 }
@@ -172,7 +162,7 @@ function Facts({ rollout, stuck, layout }: PartProps) {
 /** A button over each ReplicaSet and each single Pod. */
 function Targets({
   rollout,
-  layout: { sets, scale },
+  layout: { sets },
   onSelect,
 }: PartProps & { onSelect: (key: string) => void }) {
   const targets = sets.flatMap(({ set, rect, cards }) => [
@@ -184,12 +174,12 @@ function Targets({
         rect: card.rect,
       })),
   ]);
-  return targets.map(({ key, rect: { x, y, w, h } }) => (
+  return targets.map(({ key, rect }) => (
     <Button
       key={key}
       look="plain"
       className="rollout-target"
-      style={rectStyle(rectAt(x * scale, y * scale, w * scale, h * scale))}
+      style={rectStyle(rect)}
       label={key.replace(/\/.*\//, ' ')}
       data-id={key}
       data-no-picture
@@ -203,18 +193,21 @@ export function RolloutPicture({
   onSelect,
   ...props
 }: Props & { readonly onSelect?: (key: string) => void }) {
-  const [element, setElement] = useState<HTMLElement | null>(null);
-  const box = useSize(element);
-  const layout = box.width > 0 && box.height > 0 && layOutRollout(props.rollout, box);
+  const place = use(PicturePlace);
   return (
-    <div className="rollout-picture" data-id="rollout" ref={setElement}>
-      {layout && (
-        <div>
-          <Drawing {...props} layout={layout} />
-          <Facts {...props} layout={layout} />
-          {onSelect && <Targets {...props} {...{ layout, onSelect }} />}
-        </div>
-      )}
+    <div className="rollout-picture" data-id="rollout">
+      <PictureFrame layouts={(box) => rolloutForms(props.rollout, box, place)}>
+        {(fit) => {
+          const layout = layOutRollout(props.rollout, fit);
+          return (
+            <div className="rollout-drawing">
+              <Drawing {...props} layout={layout} />
+              <Facts {...props} layout={layout} />
+              {onSelect && <Targets {...props} {...{ layout, onSelect }} />}
+            </div>
+          );
+        }}
+      </PictureFrame>
     </div>
   );
 }

@@ -1,4 +1,6 @@
 import type { Rollout, RolloutPod, RolloutSet } from '../../../../../protocol/rollout.ts';
+import type { Fit, Place } from '../../../../base/draw/fitPicture.ts';
+import type { FramedLayout } from '../../../../base/draw/PictureFrame.tsx';
 import type { Point, Rect, Size } from '../../../../base/kit/geometry.ts';
 import { clamp, rectAt } from '../../../../base/kit/geometry.ts';
 
@@ -14,15 +16,21 @@ export interface PlacedSet {
   readonly cards: readonly (PodGroup & { readonly rect: Rect })[];
 }
 
-/** The parts of the picture in its own units, of which one is `scale` px. */
+/** The least room of an arrangement. */
+export interface RolloutForm extends FramedLayout {
+  readonly upright: boolean;
+  /** The least height of its chart, or 0 without one. */
+  readonly chart: number;
+}
+
+/** The parts of the picture in its own units. */
 export interface RolloutLayout extends Size {
-  readonly scale: number;
   readonly upright: boolean;
   readonly service: Rect;
   readonly sets: readonly PlacedSet[];
   /** From the Service to each card of ready endpoints. */
   readonly wires: readonly (readonly Point[])[];
-  readonly chart: Rect;
+  readonly chart: Rect | undefined;
 }
 
 /** The margin of the picture, and the padding of a ReplicaSet. */
@@ -39,13 +47,15 @@ const TITLE_HEIGHT = 44;
 /** The room for the wires: below the Service, or left of stacked ReplicaSets. */
 const WIRE_ROOM = 18;
 /** The height of the chart. */
-export const CHART = { least: 176, most: 310 };
+export const CHART = { low: 132, least: 176, most: 310 };
 /** Boxes from this width on have the ReplicaSets side by side, px. */
 export const WIDE_FROM = 600;
 /** The width in units above which the picture grows instead of spreading out. */
 const USUAL_WIDTH = { wide: 860, upright: 400 };
-/** At this scale the smallest type has 12 px. */
-const SCALE_LEAST = 12 / 13;
+/** The size of the smallest labels. */
+export const TYPE = 13;
+/** The lines have room for type up to this size. */
+const LABELS = { smallestText: 15, labelsGrow: true, fills: 'room' } as const;
 
 /** Which Pods share a card, from the most detailed form to the most compact. */
 const FORMS: readonly ((pod: RolloutPod) => boolean)[] = [
@@ -101,38 +111,52 @@ function wireTo(card: Rect, set: Rect, service: Rect, upright: boolean): readonl
   return [...start, [trunk, bus], [end, bus], [end, card.y - 2]];
 }
 
-/** Lays out a rollout in a box. Pods are grouped before the type gets smaller. */
-export function layOutRollout(rollout: Rollout, box: Size): RolloutLayout {
-  const { sets, service: hasService } = rollout;
-  const upright = box.width < WIDE_FROM && box.width < box.height * 1.25;
-  const endpoints = new Set(rollout.service?.endpoints);
+/** Returns the groups of Pods in each form, and the room that they need above the chart. */
+function measure({ sets, service }: Rollout, upright: boolean) {
+  const endpoints = new Set(service?.endpoints);
   const forms = FORMS.map((shares) => sets.map((set) => groupsOf(set, endpoints, shares)));
-  const left = MARGIN + (upright && hasService ? WIRE_ROOM : 0);
+  const left = MARGIN + (upright && service ? WIRE_ROOM : 0);
   const widthOf = (form: (typeof forms)[number], card = CARD.least): number => {
     const widths = form.map((groups) => setWidth(groups, card));
     return (
       left + MARGIN + (upright ? Math.max(0, ...widths) : sum(widths) + SET_GAP * (sets.length - 1))
     );
   };
-
   const serviceTop = upright ? TITLE_HEIGHT : MARGIN;
-  const tightTop = hasService
+  const tightTop = service
     ? serviceTop + SERVICE.height + (upright ? GAP : WIRE_ROOM)
     : TITLE_HEIGHT + GAP;
   const setsHeight = (upright ? sets.length : 1) * (SET.height + GAP) + MARGIN;
-  const leastHeight = tightTop + setsHeight + CHART.least + MARGIN;
-  const scale = Math.min(
-    Math.max(SCALE_LEAST, box.width / USUAL_WIDTH[upright ? 'upright' : 'wide']),
-    box.width / widthOf(forms.at(-1)!),
-    box.height / leastHeight,
-  );
-  const width = box.width / scale;
-  // A box with height to spare gives some of it to the wires.
+  return { forms, left, widthOf, serviceTop, tightTop, setsHeight };
+}
+
+/** Returns the arrangements for a box. Where nobody can scroll, the chart gives way to the Pods. */
+export function rolloutForms(rollout: Rollout, box: Size, place: Place): RolloutForm[] {
+  const upright = box.width < WIDE_FROM && box.width < box.height * 1.25;
+  const { forms, widthOf, tightTop, setsHeight } = measure(rollout, upright);
+  const usual = box.width / USUAL_WIDTH[upright ? 'upright' : 'wide'];
+  const scaleMax = Math.max(usual, place.leastText / TYPE);
+  return [CHART.least, ...(place.scrolls ? [] : [CHART.low, 0])].map((chart) => ({
+    ...LABELS,
+    width: widthOf(forms.at(-1)!),
+    height: tightTop + setsHeight + chart + MARGIN,
+    scaleMax,
+    upright,
+    chart,
+  }));
+}
+
+/** Lays out a rollout in its room. Pods are grouped before the type gets smaller. */
+export function layOutRollout(rollout: Rollout, { room, layout }: Fit<RolloutForm>): RolloutLayout {
+  const { sets, service: hasService } = rollout;
+  const [{ width }, { upright }] = [room, layout];
+  const { forms, left, widthOf, serviceTop, tightTop, setsHeight } = measure(rollout, upright);
+  // A room with height to spare gives some of it to the wires.
   const air =
-    upright || !hasService ? 0 : Math.min(WIRE_ROOM * 1.5, (box.height / scale - leastHeight) / 4);
+    upright || !hasService ? 0 : Math.min(WIRE_ROOM * 1.5, (room.height - layout.height) / 4);
   const top = tightTop + air;
   const chartTop = top + setsHeight + air / 4;
-  const height = Math.min(box.height / scale, chartTop + CHART.most);
+  const height = Math.min(room.height, chartTop + (layout.chart && CHART.most));
 
   const form = forms.find((one) => widthOf(one) <= width) ?? forms.at(-1)!;
   let card = CARD.most;
@@ -156,6 +180,7 @@ export function layOutRollout(rollout: Rollout, box: Size): RolloutLayout {
   const wires = placed.flatMap(({ rect, cards }) =>
     cards.filter((one) => one.isEndpoint).map((one) => wireTo(one.rect, rect, service, upright)),
   );
-  const chart = rectAt(MARGIN, chartTop, width - 2 * MARGIN, height - chartTop - MARGIN);
-  return { width, height, scale, upright, service, sets: placed, wires, chart };
+  const below = rectAt(MARGIN, chartTop, width - 2 * MARGIN, height - chartTop - MARGIN);
+  const chart = layout.chart > 0 ? below : undefined;
+  return { width, height, upright, service, sets: placed, wires, chart };
 }

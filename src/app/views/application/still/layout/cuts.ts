@@ -18,6 +18,9 @@ export interface Cut {
   readonly lacksDetails?: boolean;
 }
 
+/** The numbers of workloads that a summary tries. */
+const WORKLOAD_COUNTS = [16, 12, 9, 6, 4, 3, 2, 1];
+
 /** Returns the keys that are connected to some others in any state. */
 function connectedInAll(
   states: readonly Application[],
@@ -114,6 +117,28 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
   const least = all.map((state) => withoutShelf(narrowedApplication(state, core), subject));
   yield { states: least };
   yield { states: least, brevity: { small: new Set(), tiled: new Set(subject) } };
+}
+
+/** Yields ever fewer workloads of a cut that is illegible. Those of the subject and those that fail go last. */
+export function* summariesOf({ subject }: Stills, { states }: Cut): Generator<Cut> {
+  const workloads = states.flatMap(workloadsOf);
+  const all = new Set(workloads.map(({ key }) => key));
+  const brevity = { small: new Set<string>(), tiled: new Set(subject) };
+  const bare = states.map((state) => withoutShelf(state, subject));
+  yield { states: bare, brevity };
+  const ranked = new Set([
+    ...subject.flatMap((key) => [...connectedInAll(states, [key], 'near')]),
+    ...workloads
+      .filter(({ pods }) => pods.some((pod) => pod.class === 'failed'))
+      .map(({ key }) => key),
+    ...all,
+  ]);
+  const keys = [...ranked].filter((key) => all.has(key));
+  const others = subject.filter((key) => !all.has(key) && !key.startsWith('Pod/')).slice(0, 1);
+  for (const count of WORKLOAD_COUNTS.filter((some) => some < keys.length)) {
+    const kept = connectedInAll(bare, [...others, ...keys.slice(0, count)], 'near');
+    yield { states: bare.map((state) => narrowedApplication(state, kept)), brevity };
+  }
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */

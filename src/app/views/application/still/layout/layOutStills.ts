@@ -4,7 +4,7 @@ import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Placed } from '../../diagram/layout/places.ts';
 import type { Wording } from '../../diagram/useWording.ts';
 import { openCount } from '../../rules/diagramRules.ts';
-import { type Cut, cutsOf, droppedNames } from './cuts.ts';
+import { type Cut, cutsOf, droppedNames, summariesOf } from './cuts.ts';
 import { type Extent, extentOf } from './extentOf.ts';
 import { StateDrawer } from './StateDrawer.ts';
 import type { Stills } from './Stills.ts';
@@ -53,6 +53,8 @@ interface Candidate {
   readonly worth: number;
   /** It is legible, and has no small cards. */
   readonly suffices: boolean;
+  /** It is legible in a place where nobody can scroll, which counts for more than its form. */
+  readonly isReadable: boolean;
 }
 
 /** Returns the scale of a drawing with its callouts beside or below it, and the area that they then have. */
@@ -82,18 +84,20 @@ class Attempt {
   readonly #cut: Cut;
   readonly #drawer: StateDrawer;
   readonly #legible: number;
+  readonly #scrolls: boolean;
   readonly #omitted: StillLayout['omitted'];
   readonly #box: Size;
   #states: StillLayout['states'] | undefined;
   best!: Candidate;
 
-  constructor(stills: Stills, cut: Cut, { box, place, wording }: Surroundings) {
+  constructor(stills: Stills, cut: Cut, { box, place, wording, margin = 1 }: Surroundings) {
     const { states, lacksDetails } = cut;
     const stacked = box.width < STACKED_BELOW && box.height > box.width / 1.5;
     this.#stills = stills;
     this.#cut = cut;
     this.#drawer = new StateDrawer(stills, cut, { ...wording, stacked });
-    this.#legible = place.leastText / SMALLEST_TEXT;
+    this.#legible = (margin * place.leastText) / SMALLEST_TEXT;
+    this.#scrolls = place.scrolls;
     this.#omitted = states.map((state, i) => droppedNames(stills.states[i]!.facts, state));
     const hasNote = lacksDetails === true || this.#omitted.some((names) => names.length > 0);
     this.#box = { ...box, height: box.height - (hasNote ? NOTE_LINE * place.leastText : 0) };
@@ -106,6 +110,12 @@ class Attempt {
   /** Returns whether all states are legible, with their wires. */
   suffices(): boolean {
     return this.best.suffices && this.#judge(this.best.room, this.#drawn()).suffices;
+  }
+
+  /** Returns whether it is worth dropping more than another does. */
+  isBetterThan({ best }: Attempt): boolean {
+    const { isReadable, worth } = this.best;
+    return isReadable === best.isReadable ? worth > GAIN_MIN * best.worth : isReadable;
   }
 
   #drawn(): readonly (readonly Placed[])[] {
@@ -126,7 +136,8 @@ class Attempt {
     const form = formOf(states.flat());
     const isIllegible = form !== 'small' && share < ILLEGIBLE_BELOW;
     const worth = Math.min(LARGE_ENOUGH, share) * WORTH[isIllegible ? 'small' : form];
-    return { room, worth, suffices: share >= 1 && form !== 'small' };
+    const suffices = share >= 1 && form !== 'small';
+    return { room, worth, suffices, isReadable: share >= 1 && !this.#scrolls };
   }
 
   /** Tries the rooms of some widths, and keeps the best. */
@@ -149,27 +160,41 @@ class Attempt {
 }
 
 const byMerit = (a: Candidate, b: Candidate): number =>
-  Number(b.suffices) - Number(a.suffices) || b.worth - a.worth;
+  Number(b.suffices) - Number(a.suffices) ||
+  Number(b.isReadable) - Number(a.isReadable) ||
+  b.worth - a.worth;
 
 /** Where a still diagram is drawn. */
 interface Surroundings {
   readonly box: Size;
   readonly place: Place;
   readonly wording: Wording;
+  /** The factor by which it must be more than legible, because its callouts are larger than usual. */
+  readonly margin?: number;
+  /** Its host cannot give it more room, so it may leave out a part of its subject. */
+  readonly maySummarize?: boolean;
 }
 
 /** Lays all states out alike, and drops what is unrelated to their subject until the text is legible. */
 export function layOutStills(stills: Stills, around: Surroundings): StillLayout {
   let chosen: Attempt | undefined;
-  let last = '';
+  let [last, least] = ['', { states: [] } as Cut];
   for (const cut of cutsOf(stills)) {
+    least = cut;
     // A step may find nothing to drop.
     const content = cut.brevity ? '' : JSON.stringify(cut.states);
     if (content !== '' && content === last) continue;
     last = content || last;
     const attempt = new Attempt(stills, cut, around);
     if (attempt.suffices()) return attempt.layout();
-    if (!chosen || attempt.best.worth > GAIN_MIN * chosen.best.worth) chosen = attempt;
+    if (!chosen || attempt.isBetterThan(chosen)) chosen = attempt;
   }
-  return chosen!.searchAll().layout();
+  chosen = chosen!.searchAll();
+  if (!around.maySummarize || around.place.scrolls) return chosen.layout();
+  for (const cut of summariesOf(stills, least)) {
+    if (chosen.best.isReadable) break;
+    const attempt = new Attempt(stills, cut, around);
+    if (attempt.isBetterThan(chosen)) chosen = attempt;
+  }
+  return chosen.layout();
 }

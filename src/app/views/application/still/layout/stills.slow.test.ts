@@ -320,3 +320,16 @@ describe('when space is short', () => {
     },
   );
 });
+
+it.each(sweep(upTo(40), upTo(4)))('makes random application %i legible on a slide', (seed) => {
+  const compared = { states: [{ application: randomApplication(seed), problems: [] }] };
+  const stills = stillsOf(stepOf({}), { ...compared, of: 'moments' }, '');
+  const around = { ...BOXES.slide, wording: wordingIn('en'), maySummarize: true };
+  const { bounds, box, states, omitted } = layOutStills(stills, around);
+  const scale = Math.min(box.width / bounds.w, box.height / bounds.h);
+  expect(scale * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
+  const drawn = thingsOf({ states }, 0).map(({ id }) => id);
+  const own = stills.states[0]!.facts.namespaces.filter(({ system }) => !system);
+  for (const { key, name } of own.flatMap(({ workloads }) => workloads))
+    expect(drawn.includes(key) || omitted[0]!.some((one) => one.endsWith(name)), key).toBe(true);
+});

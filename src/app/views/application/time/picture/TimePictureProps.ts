@@ -28,6 +28,8 @@ export interface TimeInput {
   readonly isCompared?: boolean;
   /** The uids of the Pods that keep their rows. If given, the others fold however few they are. */
   readonly unfolded?: readonly string[];
+  /** The Pods that fold share one row, whatever their workloads and revisions. */
+  readonly isMerged?: boolean;
 }
 
 /** The props of `TimePicture`. */

@@ -157,13 +157,27 @@ describe.each(NAMES)('%s', (name) => {
     }
   });
 
-  it('fills the width of a slide, even if it has to shrink', () => {
-    const { width, scale } = layOut({
-      ...inputs[name],
-      medium: 'slide',
-      size: { width: 1300, height: 400 },
-    });
-    expect(width * scale).toBeCloseTo(1300, -1);
+  it.each([
+    [1184, 400],
+    [720, 400],
+    [1184, 260],
+  ])('says less on a slide of %i × %i, and keeps its type and its Pods', (width, height) => {
+    const input = { ...inputs[name], medium: 'slide', size: { width, height } } as const;
+    const layout = layOut({ ...input, choice: { closeUp: 'closed' } });
+    expect(layout.scale).toBe(1);
+    expect(layout.height).toBeLessThanOrEqual(height);
+    expect(faultsOf(layout, 20)).toEqual([]);
+    expect(new Set(layout.panels[0]!.rows.flatMap(({ row }) => row.pods))).toEqual(
+      new Set(input.recording.pods),
+    );
+    expect(layout.numbered.map(({ kind }) => kind)).toEqual(
+      expect.arrayContaining(input.explanation.ranking.slice(0, 1)),
+    );
+  });
+
+  it('keeps the type of its close-up on a slide', () => {
+    const size = { width: 1184, height: 400 };
+    expect(layOut({ ...inputs[name], medium: 'slide', size }).scale).toBe(1);
   });
 
   it('counts every failed request', () => {
@@ -416,7 +430,8 @@ describe('two runs', () => {
     const { height, scale, panels } = layOutPair(
       pairOf(FIX, { medium: 'slide', size: { width: 1184, height: 370 } }),
     );
-    expect(Math.floor(height * scale)).toBeLessThanOrEqual(370);
+    expect(scale).toBe(1);
+    expect(height).toBeLessThanOrEqual(370);
     for (const { notes, axis } of panels) expect(notes[0]!.target).not.toBe(axis);
   });
 

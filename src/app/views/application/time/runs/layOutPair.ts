@@ -6,22 +6,16 @@ import { drawAxis } from '../picture/layout/axis.ts';
 import type { Label } from '../picture/layout/Ink.ts';
 import { Ink, labelAt, lowered } from '../picture/layout/Ink.ts';
 import type { TimeLayout } from '../picture/layout/layOut.ts';
-import {
-  atFittingScale,
-  ceilingAt,
-  EDGE,
-  scaleFor,
-  unplacedNumbers,
-} from '../picture/layout/layOut.ts';
+import { ceilingAt, EDGE, fitOnSlide, unplacedNumbers } from '../picture/layout/layOut.ts';
 import type { PlacedPanel } from '../picture/layout/layOutPanel.ts';
 import { layOutPanel } from '../picture/layout/layOutPanel.ts';
 import { estimateHeight, measure } from '../picture/layout/measure.ts';
 import type { Measures, Plot } from '../picture/layout/Plot.ts';
 import { lettering, xOf } from '../picture/layout/Plot.ts';
+import type { Detail } from '../picture/rows/briefPanel.ts';
 import type { Panel } from '../picture/rows/panels.ts';
 import type { TimeInput } from '../picture/TimePictureProps.ts';
 import { actionText, say } from '../picture/words.ts';
-import type { Detail } from './pairPanels.ts';
 import { pairPanels } from './pairPanels.ts';
 
 /** Before and After. At least one of them has something to draw. */
@@ -49,14 +43,16 @@ const DETAILS: Readonly<Record<Medium, readonly Detail[]>> = {
     ...WITH_ALL_ROWS,
     { notes: 1, lanes: 'shown', pods: 3 },
     { notes: 1, lanes: 'shown', pods: 2 },
+    { notes: 1, lanes: 'shown', pods: 1 },
+    { notes: 1, lanes: 'none', pods: 1 },
+    { notes: 1, lanes: 'none', folds: 'together' },
+    { notes: 0, lanes: 'none', pods: 1 },
+    { notes: 0, lanes: 'none', folds: 'together' },
   ],
 };
 
 /** For a picture that scrolls anyway. */
 const SCROLLED: Detail = { notes: 1, lanes: 'cited' };
-
-/** A slide shrinks this far before it loses more. */
-const SLIDE_SCALE_GOOD = 0.9;
 
 /** The height of an axis, as a multiple of the type size. */
 const AXIS_HEIGHT = 2.2;
@@ -105,19 +101,16 @@ function toggleOf(panels: readonly PlacedPanel[], run: number): Label {
   return free ?? labelAt(say('closeUp'), [margin, panels.at(-1)!.axis.y], letters);
 }
 
-function layOutAt(
-  inputs: Pair,
-  contents: readonly Panel[],
-  scale: number,
-  type?: number,
-): TimeLayout {
+function layOutWith(inputs: Pair, detail: Detail): TimeLayout {
+  const { type } = detail;
+  const contents = pairPanels(inputs, detail);
   const main = mainRun(inputs);
   const { size, medium, explanation } = inputs[main]!;
-  const heading = HEAD_HEIGHT[medium] / scale;
+  const heading = HEAD_HEIGHT[medium];
   // A run that is still empty gets as much room as the other, so that little moves when it arrives.
   const expected = contents.map((panel, run) => (inputs[run] ? panel : contents[main]!));
   // Without any height, the type and the spacing are the smallest.
-  const room = { width: size.width / scale, height: type ? 0 : size.height };
+  const room = { width: size.width, height: type ? 0 : size.height };
   const measures = measure(expected, { medium, size: room }, type);
   const [upper = 0, lower = 0] = expected.map((panel) => estimateHeight(panel, measures));
   const hasOneAxis =
@@ -148,7 +141,7 @@ function layOutAt(
   return {
     ...measures,
     height,
-    scale: scaleFor(measures, size.height / height),
+    scale: 1,
     panels,
     backdrop: new Ink(),
     hasCloseUp: false,
@@ -161,17 +154,11 @@ function layOutAt(
 /** Lays out two runs with as much detail as fits. Below the first panel is room for the second run's heading. */
 export function layOutPair(inputs: Pair): TimeLayout {
   const { size, medium } = inputs[mainRun(inputs)]!;
-  const layOutWith = (detail: Detail): TimeLayout => {
-    const contents = pairPanels(inputs, detail);
-    return atFittingScale((scale) => layOutAt(inputs, contents, scale, detail.type));
-  };
-  const fits = ({ height, scale, unplaced }: TimeLayout): boolean =>
-    Math.floor(height * scale) <= size.height && unplaced.length === 0;
-  for (const detail of DETAILS[medium]) {
-    const layout = layOutWith(detail);
-    if (fits(layout) && (layout.scale >= SLIDE_SCALE_GOOD || detail === DETAILS[medium].at(-1)))
-      return layout;
+  function* layouts() {
+    for (const detail of DETAILS[medium]) yield layOutWith(inputs, detail);
   }
-  // An audience cannot scroll.
-  return layOutWith(medium === 'slide' ? { notes: 1, lanes: 'shown', pods: 1 } : SCROLLED);
+  if (medium === 'slide') return fitOnSlide(size, layouts());
+  for (const layout of layouts())
+    if (Math.floor(layout.height) <= size.height && layout.unplaced.length === 0) return layout;
+  return layOutWith(inputs, SCROLLED);
 }

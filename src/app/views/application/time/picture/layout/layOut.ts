@@ -1,5 +1,9 @@
 import type { TimeNote } from '../../../../../../protocol/timeNotes.ts';
-import { clamp, rectAt } from '../../../../../base/kit/geometry.ts';
+import { fitPicture, PLACES } from '../../../../../base/draw/fitPicture.ts';
+import type { Size } from '../../../../../base/kit/geometry.ts';
+import { rectAt } from '../../../../../base/kit/geometry.ts';
+import type { Detail } from '../rows/briefPanel.ts';
+import { briefPanel, rankedNotes } from '../rows/briefPanel.ts';
 import type { Panel } from '../rows/panels.ts';
 import { panelsOf } from '../rows/panels.ts';
 import type { TimeInput } from '../TimePictureProps.ts';
@@ -15,7 +19,7 @@ import { lettering, xOf } from './Plot.ts';
 /** The whole picture in pixels. */
 export interface TimeLayout extends Measures {
   readonly height: number;
-  /** Below 1 for a slide whose rows do not fit, because an audience cannot scroll. */
+  /** Below 1 for a slide that does not fit even in its briefest form, because an audience cannot scroll. */
   readonly scale: number;
   readonly panels: readonly PlacedPanel[];
   /** The sheet of the close-up, behind everything else. */
@@ -31,14 +35,23 @@ export interface TimeLayout extends Measures {
 
 /** The width of the edge around a panel, px. */
 export const EDGE = 6;
-const SLIDE_SCALE_MIN = 0.7;
+/** The height of a note that is listed below the picture, as a multiple of the type size. */
+const LISTED_HEIGHT = 2.5;
+
+/** What a slide shows of one run, from the fullest to the briefest. */
+const SLIDE_DETAILS: readonly Detail[] = [
+  { notes: Infinity, lanes: 'shown' },
+  { notes: 2, lanes: 'shown' },
+  { notes: 1, lanes: 'shown' },
+  { notes: 2, lanes: 'shown', folds: 'others' },
+  { notes: 1, lanes: 'shown', folds: 'others' },
+  { notes: 1, lanes: 'shown', folds: 'all' },
+  { notes: 1, lanes: 'shown', folds: 'together' },
+  { notes: 1, lanes: 'none', folds: 'together' },
+];
 
 /** Returns the room above a panel that starts at `y`. */
 export const ceilingAt = (y: number, { width }: Measures) => rectAt(-20, 0, width + 20, y);
-
-/** Returns the scale of a picture of which only a share fits its room. */
-export const scaleFor = ({ medium }: Measures, share: number): number =>
-  medium === 'slide' ? clamp(share, SLIDE_SCALE_MIN, 1) : 1;
 
 /** Shades the close-up's span in the overview, and widens it into the sheet that starts at `sheet`. */
 function drawFunnel(
@@ -93,9 +106,12 @@ function partTitles(closeUp: Panel, { pods, services }: TimeInput['recording']):
   return [say('closeUp.share', counts), say('closeUp.share.short', counts), part];
 }
 
-function layOutPanels(input: TimeInput): TimeLayout {
+function layOutPanels(
+  input: TimeInput,
+  contents: readonly Panel[],
+  numbered: readonly TimeNote[],
+): TimeLayout {
   const { size, medium, explanation } = input;
-  const contents = panelsOf(input);
   const measures = measure(contents, input);
   const { type, width, margin } = measures;
   const overview = contents.find((panel) => !panel.isCloseUp);
@@ -105,13 +121,12 @@ function layOutPanels(input: TimeInput): TimeLayout {
     0,
   );
   // The notes outside of a lone close-up are listed below the picture.
-  const listed = explanation.notes.length - contents.flatMap(({ notes }) => notes).length;
-  const room = size.height - listed * type * 2.5;
+  const listed = numbered.length - contents.flatMap(({ notes }) => notes).length;
+  const room = size.height - listed * type * LISTED_HEIGHT;
   // If the reader has to scroll anyway, shortening the notes gains nothing.
   const floor = medium !== 'slide' && tightest > size.height * 1.15 ? Infinity : room - EDGE;
   const spreads = medium !== 'phone' && floor < Infinity;
   const plotOf = ({ from, until, isCloseUp }: Panel) => ({ ...measures, from, until, isCloseUp });
-  const numbered = explanation.notes;
   const said = new Set<string>();
   const backdrop = new Ink();
   const panels: PlacedPanel[] = [];
@@ -158,26 +173,50 @@ function layOutPanels(input: TimeInput): TimeLayout {
     panels.push(placed);
     height = placed.bottom + 2 * EDGE;
   }
-  const scale = scaleFor(measures, room / height);
   const notes = { numbered, unplaced: unplacedNumbers(numbered, panels) };
-  return { ...measures, height, scale, panels, backdrop, hasCloseUp: !!closeUp, toggle, ...notes };
+  const parts = { panels, backdrop, hasCloseUp: !!closeUp, toggle };
+  return { ...measures, height, scale: 1, ...parts, ...notes };
 }
 
-/** Lays out a slide that shrinks wider, so that it still fills its width. More labels may fit then, and add height. */
-export function atFittingScale(layOutAt: (scale: number) => TimeLayout): TimeLayout {
-  let layout = layOutAt(1);
-  let scale = 1;
-  for (let round = 0; round < 2 && layout.scale < scale; round++) {
-    scale = layout.scale;
-    layout = layOutAt(scale);
+/** Returns the first layout that a slide has room for, with the notes that are listed below it. */
+export function fitOnSlide(size: Size, layouts: Iterable<TimeLayout>): TimeLayout {
+  function* framed() {
+    for (const drawn of layouts) {
+      const height = drawn.height + drawn.unplaced.length * drawn.type * LISTED_HEIGHT;
+      // A larger screen has larger type, which must not shrink either.
+      yield { drawn, width: 0, height, smallestText: PLACES.slide.leastText, scaleMax: 1 };
+    }
   }
-  return { ...layout, scale: Math.min(scale, layout.scale) };
+  const { layout, scale } = fitPicture(size, PLACES.slide, framed());
+  return { ...layout.drawn, scale };
+}
+
+/** Yields ever briefer layouts. A close-up keeps its rows, and loses only notes with their lanes. */
+function* layoutsOf(input: TimeInput): Generator<TimeLayout, undefined> {
+  const { explanation } = input;
+  const contents = panelsOf(input);
+  yield layOutPanels(input, contents, explanation.notes);
+  const [first] = contents;
+  if (first!.isCloseUp) {
+    const own = rankedNotes(explanation).filter((note) => first!.notes.includes(note));
+    for (let count = own.length; count >= Math.min(1, own.length); count--) {
+      const notes = explanation.notes.filter((note) => own.slice(0, count).includes(note));
+      yield layOutPanels(
+        input,
+        panelsOf({ ...input, explanation: { ...explanation, notes } }),
+        notes,
+      );
+    }
+    return;
+  }
+  for (const detail of SLIDE_DETAILS) {
+    const panel = briefPanel(input, detail);
+    yield layOutPanels(input, [panel], panel.notes);
+  }
 }
 
 /** Lays out the picture. It needs no DOM, and the same input and language give the same result. */
 export function layOut(input: TimeInput): TimeLayout {
-  const { width, height } = input.size;
-  return atFittingScale((scale) =>
-    layOutPanels({ ...input, size: { width: width / scale, height } }),
-  );
+  const layouts = layoutsOf(input);
+  return input.medium === 'slide' ? fitOnSlide(input.size, layouts) : layouts.next().value!;
 }

@@ -100,10 +100,11 @@ function foldedRow(recording: TimeRecording, pods: readonly TimePod[]): Row {
     return steps.map((step) => (sum += step[column]));
   };
   const first = pods[0]!;
+  const role = isOnNode(recording) ? nameInKey(first.workload) : ageOf(recording, first);
   return {
     id: `folded ${first.uid}`,
     names: [say('pods', { count: pods.length })],
-    role: isOnNode(recording) ? nameInKey(first.workload) : ageOf(recording, first),
+    role: pods.every((pod) => revisionOf(pod) === revisionOf(first)) ? role : '',
     pods,
     requests: pods.map(({ requests }) => requests),
     ribbon: pods.flatMap(({ rules }) => rules),
@@ -149,7 +150,8 @@ function fold(input: TimeInput): Row[] {
     ...(input.unfolded ??
       [...new Set([...distinct, ...cited])].filter(Boolean).slice(0, limitsOf(input).kept)),
   ];
-  const groupOf = (pod: TimePod) => `${revisionOf(pod)} ${isElsewhere(recording, pod)}`;
+  const groupOf = (pod: TimePod) =>
+    `${input.isMerged || revisionOf(pod)} ${isElsewhere(recording, pod)}`;
   const groups = groupBy(
     pods.filter(({ uid }) => !kept.includes(uid)),
     groupOf,
