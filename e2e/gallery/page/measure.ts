@@ -25,8 +25,8 @@ const FRAMES = [
   ['[data-id="region/cluster"]', '.react-flow__viewport *'],
 ] as const;
 
-/** These scroll and wrap their text by themselves. */
-const NO_LABELS = 'textarea, option, title, style, .monaco-editor, .xterm';
+/** These scroll and wrap their text by themselves. The letter in a kind's icon is a part of that icon. */
+const NO_LABELS = 'textarea, option, title, style, .monaco-editor, .xterm, .kind-icon';
 
 /** One line of a text. */
 interface Label {

@@ -125,7 +125,12 @@ const chapter = v.strictObject({
   title: text,
   start: v.optional(v.pipe(v.omit(start, ['pace']), checkNodes()), {}),
   recorded: v.optional(
-    v.strictObject({ engine: scalar, strictFrom: v.optional(whole(0, Number.MAX_SAFE_INTEGER)) }),
+    v.strictObject({
+      engine: scalar,
+      strictFrom: v.optional(whole(0, Number.MAX_SAFE_INTEGER)),
+      /** The colors that workloads had on the teacher's page, by `namespace/name`. */
+      hues: v.optional(v.record(v.string(), whole(1, 6))),
+    }),
   ),
   parts: v.optional(list(part), [...PROGRAMS]),
   steps: between(step, 1, LECTURE_LIMITS.steps),

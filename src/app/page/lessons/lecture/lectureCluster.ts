@@ -54,8 +54,9 @@ export async function showMoment(
   setLessonWorkAside(LECTURE_PROFILE, title);
   title = plainTitle(lectureSections(lecture)[entry.section]!.title);
   // Workloads keep their colors within a chapter, or within the lecture if its runs take turns.
-  const scope = lecture.order ? lecture : lecture.chapters[entry.chapter]!;
-  clearForProfile(LECTURE_PROFILE, rememberHome, () => switchHues(scope));
+  const chapters = lecture.order ? lecture.chapters : [lecture.chapters[entry.chapter]!];
+  const scope = lecture.order ? lecture : chapters[0]!;
+  clearForProfile(LECTURE_PROFILE, rememberHome, () => switchHues(scope, chapters));
   const at = moment ?? end.at;
   return reach({ ask: 'showHidden', hidden, profile: LECTURE_PROFILE, end, at }, signal);
 }

@@ -43,7 +43,7 @@ export function measureCrop(slide: Element): Crop {
     DOMRect,
     DOMRect,
   ];
-  const parts = [...root.querySelectorAll(':not(.sr, .sr *, defs *)')]
+  const parts = [...root.querySelectorAll(':not(.sr, .sr *, defs *, .kind-icon text)')]
     .map((part) => ({ part, box: part.getBoundingClientRect() }))
     .filter(({ part, box }) => box.width > 1 && box.top < limit.bottom && isPainted(part));
   const rects = (parts.length > 0 ? parts : [{ box: limit }]).map(({ box }) => {

@@ -16,3 +16,8 @@ it("keeps a chapter's colors through a preview of the next one, and the visitor'
   takeHuesBack();
   expect(hues('web')).toEqual([3]);
 });
+
+it('gives a recorded chapter the colors of the page that it was recorded on', () => {
+  switchHues({}, [{ recorded: { engine: 'any', hues: { 'default/db': 1, 'default/web': 5 } } }]);
+  expect(hues('web', 'db')).toEqual([5, 1]);
+});

@@ -7,6 +7,7 @@ import type { Finding } from '../../../../protocol/problems.ts';
 import type { RunInput } from '../../../../protocol/RunInput.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
 import { originOf } from '../../../../scenarios/originOf.ts';
+import { savedHues } from '../../../base/stores/workloads.ts';
 import { proposeEvidence } from './evidence/proposeEvidence.ts';
 import type { MomentSlide, RecordedAction, RecordedRun, Recording, Take } from './Recording.ts';
 import { endOf, hasMoment, runOf } from './Recording.ts';
@@ -99,6 +100,15 @@ function scriptsOf(actions: readonly RecordedAction[], { commands }: RunInput): 
   });
 }
 
+/** Returns the colors of the open cluster's workloads. The page also knows other names, which must not be shared. */
+async function huesOf(former: RecordedRun | undefined, order: SendOrder) {
+  const { pods } = await order({ ask: 'rows' });
+  const keys = new Set(pods.map(({ namespace, workload }) => `${namespace}/${workload}`));
+  const present = savedHues().shown.filter(([key]) => keys.has(key));
+  const hues = { ...(former?.recorded?.['hues'] as object), ...Object.fromEntries(present) };
+  return Object.keys(hues).length > 0 && { hues };
+}
+
 /** Records the run that leads to a position. It continues a run whose last slide lies on the way. */
 async function recordRun(
   recording: Recording,
@@ -132,10 +142,15 @@ async function recordRun(
   const continues = continued && open.every((one) => one.at > continued.at || isKept(one));
   const { scenario, nodes } = originOf(config);
   const { strictFrom, seed } = config;
+  const colors = await huesOf(passed && runOf(recording, passed), order);
   return {
     id: continues ? continued.run : Math.max(0, ...recording.runs.map(({ id }) => id)) + 1,
     start: { cluster: scenario, seed, ...(nodes && { nodes }) },
-    recorded: { engine: isExact ? revision : 'mixed', ...(strictFrom && { strictFrom }) },
+    recorded: {
+      engine: isExact ? revision : 'mixed',
+      ...(strictFrom && { strictFrom }),
+      ...colors,
+    },
     actions: [...settled, ...added].sort((a, b) => a.commands[0]! - b.commands[0]!),
   };
 }
