@@ -69,7 +69,8 @@ export interface AppSocket {
 
 export interface AppPod extends Pick<PodRow, 'node' | 'status' | 'class' | 'restarts'>, Named {
   readonly sockets: readonly AppSocket[];
-  /** Its IP, which replaces its node in a picture that is about addresses. */
+  readonly ip?: string | undefined;
+  /** Its IP, which replaces its node if it was called by that, and in a picture that is about addresses. */
   readonly address?: string | undefined;
   /** `app=api`: the labels that a Service selects, which replace its node in a picture of that Service. */
   readonly labels?: readonly string[];

@@ -268,7 +268,7 @@ export interface RulesQuestion {
 /** The result of `rulesInForce`. */
 export interface RulesInForce {
   readonly standing: readonly StandingRule[];
-  /** The refusals that still keep a Pod from being created, scheduled, run or evicted, with the present values. */
+  /** The refusals that still keep a Pod from being created, scheduled, run or evicted. */
   readonly blocking: readonly Ruling[];
 }
 

@@ -17,6 +17,8 @@ export type ViewFields = InferOutput<ObjectSchema<typeof drawing, undefined>> &
 export interface ViewFacts {
   /** The moment of the cluster, µs. */
   readonly at: number;
+  /** The moment of the previous step's last slide, µs. */
+  readonly previousAt?: number;
   /** The step's actions have not run yet. */
   readonly isBefore?: boolean;
   /** The uids of the Pods that the step has created. */

@@ -1,3 +1,4 @@
+import type { Effects } from '../../../protocol/effects.ts';
 import { NO_RULES, type RuleFacts } from '../stores/ruleStore.ts';
 import type { PictureSource } from './PictureEntry.ts';
 
@@ -7,20 +8,23 @@ export interface StillRules extends RuleFacts {
   readonly isFresh: boolean;
 }
 
-type Source = Pick<PictureSource, 'order' | 'action' | 'beganAt' | 'now' | 'output'>;
+type Source = Pick<PictureSource, 'order' | 'action' | 'beganAt' | 'now'>;
+
+/** The rule of an earlier action stays open, with its victims, but an earlier picture has marked its changes. */
+function withoutChanges({ release: _, deleted, ...effects }: Effects): Effects {
+  const victims = deleted.filter(({ why }) => why === 'preempted');
+  return { ...effects, created: [], written: [], deleted: victims };
+}
 
 /** Reads a picture's rules, with the effects of its action or else of the last one. An open question has none. */
-export async function readRules(source: Source): Promise<StillRules> {
-  const { order, action, beganAt, now, output } = source;
+export async function readRules({ order, action, beganAt, now }: Source): Promise<StillRules> {
   if (action.isAsked) return { ...NO_RULES, isFresh: false };
   const inForce = await order({ ask: 'rulesInForce' });
   const last = await order({ ask: 'effects' });
-  // A slide does not know when its action began, but it has the output of its commands.
-  if (!last || beganAt === now || last.at < beganAt)
-    return {
-      ...inForce,
-      effects: last,
-      isFresh: beganAt === now && output !== '' && !action.isBefore,
-    };
-  return { ...inForce, effects: await order({ ask: 'effects', since: beganAt }), isFresh: true };
+  const since = action.previousAt ?? beganAt;
+  if (!last || last.at < since || since === now)
+    return { ...inForce, effects: last && withoutChanges(last), isFresh: false };
+  // A recorded slide may follow many actions, and is about the last one.
+  const effects = action.previousAt === undefined ? await order({ ask: 'effects', since }) : last;
+  return { ...inForce, effects, isFresh: true };
 }

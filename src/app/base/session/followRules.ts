@@ -3,7 +3,7 @@ import { useIsPinned } from '../kit/pinnable.ts';
 import { useCausesHidden } from '../stores/lessonStore.ts';
 import { can } from '../stores/realStore.ts';
 import { NO_RULES, type RuleFacts, setRuleFacts } from '../stores/ruleStore.ts';
-import { repeatAsking } from './repeatAsking.ts';
+import { type Asking, repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
 
 /** The least time between two questions while the clock moves, ms. */
@@ -20,21 +20,34 @@ async function askRules(): Promise<RuleFacts> {
   return { ...inForce, effects };
 }
 
+/** Keeps `useRuleFacts` current, and empty while causes are hidden. Returns how to stop. */
+export function followRules(): () => void {
+  let asking: Asking | undefined;
+  const follow = (isHidden: boolean): void => {
+    asking?.stop();
+    setRuleFacts(NO_RULES);
+    if (!isHidden) asking = repeatAsking(askRules, setRuleFacts, { restMs, followsClock: true });
+  };
+  follow(useCausesHidden.getState());
+  const unsubscribe = useCausesHidden.subscribe(follow);
+  return () => {
+    unsubscribe();
+    follow(true);
+  };
+}
+
 let followers = 0;
 let stop: (() => void) | undefined;
 
-/** Keeps `useRuleFacts` current while a live picture is shown and may reveal causes. */
+/** Follows the rules while a live picture is shown. */
 export function useFollowedRules(): void {
   const isPinned = useIsPinned();
-  const isWanted = !useCausesHidden() && !isPinned && can('seeInside');
+  const isWanted = !isPinned && can('seeInside');
   useEffect(() => {
     if (!isWanted) return undefined;
-    if (followers++ === 0)
-      stop = repeatAsking(askRules, setRuleFacts, { restMs, followsClock: true }).stop;
+    if (followers++ === 0) stop = followRules();
     return () => {
-      if (--followers > 0) return;
-      stop?.();
-      setRuleFacts(NO_RULES);
+      if (--followers === 0) stop?.();
     };
   }, [isWanted]);
 }

@@ -28,9 +28,15 @@ function isRoomy({ slots }: Arrangement): boolean {
   return slots.length > 0 && slots.every(({ size }) => size !== 'half' && size !== 'chip');
 }
 
+/** Arranges Pods and the outlines of deleted ones. Outlines give way before a Pod is only counted. */
+function withOutlines(pods: readonly PodRow[], outlines: readonly ArrangedPod[], tank: Tank) {
+  const all = arrangePods([...pods, ...outlines], tank);
+  return all.more > 0 ? arrangePods(pods, tank) : all;
+}
+
 /** Arranges all Pods, or folds the healthy system Pods where they would crowd the user's. */
 function withSystemPods(pods: readonly PodRow[], outlines: readonly ArrangedPod[], tank: Tank) {
-  const all = arrangePods([...pods, ...outlines], tank);
+  const all = withOutlines(pods, outlines, tank);
   const own = pods.filter((p) => isAlwaysShown(p) || p.uid === tank.selected);
   if (isRoomy(all) || own.length === pods.length) return { ...all, folded: 0 };
   const kept = [...own, ...outlines];
@@ -38,7 +44,7 @@ function withSystemPods(pods: readonly PodRow[], outlines: readonly ArrangedPod[
   const fits = kept.length === 0 || isRoomy(rest);
   return fits
     ? { ...rest, folded: pods.length - own.length }
-    : { ...arrangePods(kept, tank), folded: 0 };
+    : { ...withOutlines(own, outlines, tank), folded: 0 };
 }
 
 /** Arranges only a slide's own Pods, if all together would lose their names. */
@@ -48,7 +54,7 @@ function withOthersFolded(
   tank: Tank,
   isOwn: (pod: PodRow) => boolean,
 ) {
-  const all = arrangePods([...pods, ...outlines], tank);
+  const all = withOutlines(pods, outlines, tank);
   const own = pods.filter(isOwn);
   const rest = arrangePods([...own, ...outlines], { ...tank, h: tank.h - FOLDED_PX });
   const helps = all.slots.some(({ size }) => size === 'chip') && rest.more === 0;
@@ -98,7 +104,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
       const folds = !system && namespace === '';
       const arranged = folds
         ? withSystemPods(pods, outlines, tank)
-        : { ...arrangePods([...pods, ...outlines], tank), folded: 0 };
+        : { ...withOutlines(pods, outlines, tank), folded: 0 };
       return { ...arranged, waves: top, margin: edge };
     };
     if (isSubject) return arrange(0, 1);

@@ -134,9 +134,12 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const shows = useShows();
   const hidden = useCausesHidden();
   const inLesson = useLessonOpen();
-  const content = useApplication(({ facts, subject }) => {
+  const content = useApplication(({ facts, subject, action }) => {
     if (!facts) return 'unknown';
-    return subject === '' && !isRuled && ownNamespaces(facts).length === 0 ? 'nothing' : 'some';
+    // What the last action has deleted keeps its outline.
+    const before = hidden || !action?.effects.deleted[0] ? facts : (action.before ?? facts);
+    const isEmpty = [facts, before].every((state) => ownNamespaces(state).length === 0);
+    return subject === '' && !isRuled && isEmpty ? 'nothing' : 'some';
   });
   const isTab = ['diagram', 'time', 'matrix', 'access'].includes(shows);
   const tabs: Tab[] = ['diagram'];

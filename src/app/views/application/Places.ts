@@ -20,6 +20,8 @@ export interface Places {
    * box of what contains it: a small card, or a folded Namespace.
    */
   box(key: string): Rect | undefined;
+  /** Returns whether an open frame leaves an object out. */
+  omits(key: string): boolean;
   /** Returns the box of a listener or a rule, if it is drawn. */
   row(key: string): Rect | undefined;
   /**

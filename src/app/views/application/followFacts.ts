@@ -3,6 +3,7 @@ import type { Answers } from '../../../protocol/questions.ts';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
+import { reportFailure, wasLeft } from '../../base/stores/failureStore.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { setFacts, useApplication } from '../../base/stores/applicationStore.ts';
@@ -57,6 +58,15 @@ function openNamespaces(): readonly string[] {
   return [...new Set([...opened, ...keys.flatMap((key) => namespaceInKey(key) || [])])].sort();
 }
 
+/** The diagram can do without its marks, so their failure must not take its facts along. */
+function askEffects(): Promise<Effects | undefined> {
+  return session.order({ ask: 'effects', onlyWrites: true }).catch((error: unknown) => {
+    if (wasLeft(error)) throw error;
+    reportFailure(error);
+    return undefined;
+  });
+}
+
 /** Keeps `useApplication.facts` current. Returns how to stop. */
 export function followFacts(): () => void {
   /** The version of the facts that the page has. It holds within its epoch. */
@@ -68,7 +78,7 @@ export function followFacts(): () => void {
       const version = known.epoch === readCluster().epoch ? known.version : 0;
       return Promise.all([
         session.order({ ask: 'application', open, known: version }),
-        can('change') ? session.order({ ask: 'effects', onlyWrites: true }) : undefined,
+        can('change') ? askEffects() : undefined,
       ]);
     },
     ([answer, effects]) => {

@@ -53,8 +53,7 @@ tasks:
       en: '`500` means 500 CPUs; half a CPU is `500m`. The scheduler compares requests with what each node can still allocate. Actual usage does not matter.'
       ko: '`500`은 CPU 500개이고, 0.5개는 `500m`입니다. 스케줄러는 request를 노드의 남은 할당 가능량과 비교할 뿐 실제 사용량은 보지 않습니다.'
     result:
-      scene: schedule
-      select: Pod/default/web
+      view: cluster
 files:
   web: |
     apiVersion: apps/v1

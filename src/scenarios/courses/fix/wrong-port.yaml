@@ -49,5 +49,7 @@ tasks:
       en: The Service forwarded to `targetPort` 8080, but the process listened on port 80, so the Pod reset the connection. Declaring a `containerPort` would not help, because that does not open a port.
       ko: Service는 `targetPort` 8080으로 전달했지만 프로세스는 80에서 리슨하고 있어 Pod가 리셋으로 응답했습니다. `containerPort`를 선언해도 포트가 열리지는 않습니다.
     result:
-      show: service
-      subject: Service/default/web
+      view: application
+      stop: 99
+      do:
+        - run: kubectl exec client -- curl -sS web

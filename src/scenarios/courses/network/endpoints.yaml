@@ -90,4 +90,5 @@ tasks:
       ko: 레이블이 없어진 Pod는 Service뿐 아니라 ReplicaSet에서도 빠졌고, ReplicaSet은 대신할 Pod를 만들었습니다. 둘 다 레이블로 Pod를 찾기 때문입니다.
     result:
       view: application
+      select: Service/default/web
       focus: [Service/default/web, 'Pod/default/${{ pod }}']

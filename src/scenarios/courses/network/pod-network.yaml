@@ -117,6 +117,7 @@ tasks:
       en: A Pod's IP address is released when the Pod is deleted. Clients need a stable address, which a Service provides.
       ko: IP는 Pod 하나에 속하고 Pod와 함께 사라집니다. 그래서 바뀌지 않는 주소인 Service가 필요합니다.
     result:
-      scene: network
+      view: application
+      stop: 99
       do:
-        - run: kubectl exec client -- curl -s $(kubectl get pods -l app=web -o jsonpath='{.items[0].status.podIP}')
+        - run: kubectl exec client -- curl -s -m 2 ${{ ip }}

@@ -96,4 +96,4 @@ tasks:
       en: The scheduler preempted only one lower-priority Pod, because that was enough. That Pod's replacement is now Pending, since priority does not add capacity. See `kubectl get events --field-selector reason=Preempted`.
       ko: 스케줄러는 우선순위가 낮은 Pod를 꼭 필요한 만큼, 즉 1개만 삭제했습니다. 우선순위가 자리를 늘려 주지는 않으므로 그 대체 Pod가 Pending입니다. `kubectl get events --field-selector reason=Preempted`로 확인하세요.
     result:
-      scene: schedule
+      view: cluster

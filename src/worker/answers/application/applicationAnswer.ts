@@ -3,6 +3,7 @@ import type { AppCall, Application } from '../../../protocol/application.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Source } from '../../read/Internals.ts';
 import { applicationOf } from './applicationOf.ts';
+import { calledAddresses } from './calledAddresses.ts';
 import { callFacts } from './callFacts.ts';
 
 /** The parameters of the question `application`. */
@@ -59,9 +60,12 @@ export function applicationAnswer(source: Source, q: ApplicationQuestion): Appli
   const index = ClusterIndex.of(source);
   const { internals } = source;
   const last = computed.get(source);
+  const called = calledAddresses(internals?.calls);
   const objects = updated(
     last?.objects,
-    [index.version, source.gaps?.version, internals?.socketsVersion(), ...open].join(' '),
+    [index.version, source.gaps?.version, internals?.socketsVersion(), ...open, ...called].join(
+      ' ',
+    ),
     () => applicationOf(index, open),
     (value) => value.namespaces,
   );

@@ -8,6 +8,7 @@ import type { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { objectRow } from '../../rows/objectRow.ts';
 import { podState } from '../../rows/podRow.ts';
+import { calledAddresses } from './calledAddresses.ts';
 import { gatesIn } from './gatesIn.ts';
 import { gaugeOf } from './gaugeOf.ts';
 import { podVersions } from './podVersions.ts';
@@ -25,10 +26,12 @@ function claimsOf({ object, namespace }: Workload, { metadata, spec }: Pod): rea
 }
 
 function podsOf(index: ClusterIndex, workload: Workload): readonly AppPod[] {
+  const called = calledAddresses(index.internals?.calls);
   const versions = podVersions(index, workload);
   return workload.pods.map((stored: Stored, i) => {
     const pod = stored as Pod;
     const state = podState(pod);
+    const ip = pod.status?.podIP;
     const isUnready = pod.status?.conditions?.some(
       (c) => c.type === 'Ready' && c.status !== 'True',
     );
@@ -36,6 +39,8 @@ function podsOf(index: ClusterIndex, workload: Workload): readonly AppPod[] {
     return {
       ...named(stored),
       node: pod.spec?.nodeName ?? '',
+      ...(ip && { ip }),
+      ...(ip && called.includes(ip) && { address: ip }),
       status: state.status,
       class: isCutOff ? 'waiting' : state.class,
       restarts: (pod.status?.containerStatuses ?? []).reduce(

@@ -1,3 +1,4 @@
+import type { Lease } from '../../../engine/api/coordination/lease/fields.ts';
 import type { Node } from '../../../engine/api/core/node/fields.ts';
 import { prefixEnd, prefixOf } from '../../../engine/apiserver/storage.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
@@ -8,6 +9,7 @@ import { objectKey } from '../../read/StoredObjects.ts';
 import { workloadOf } from '../../read/workloadOf.ts';
 import { objectIn, storedObjects } from '../../simulated/EtcdSource.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
+import { timeOf } from '../diagnosis/times.ts';
 
 /** Bounds the work for one list in a large cluster. */
 const LISTED_MAX = 5000;
@@ -28,6 +30,27 @@ export class Snapshot {
 
   at(revision: number): Snapshot {
     return new Snapshot(this.cluster, revision, this.present);
+  }
+
+  /** Returns the objects as they were when one of them was last written. */
+  atWriteOf(resource: string, name: string): Snapshot {
+    const { store } = newestMember(this.cluster);
+    const [kv] = store.range(prefixOf(resource, '') + name, undefined, 1, 0).kvs;
+    return this.at(kv?.modRevision ?? 0);
+  }
+
+  /** Returns the objects just after a time. etcd's history has no times, but a Lease is renewed at least every 2 s. */
+  after(time: number): Snapshot {
+    const { history } = newestMember(this.cluster).state;
+    let revision = 0;
+    for (let i = history.end - 1; i >= history.first; i--) {
+      const change = history.at(i)!;
+      const { renewTime } = (objectIn(change.kv) as Lease | undefined)?.spec ?? {};
+      if (renewTime === undefined) continue;
+      if (timeOf(renewTime) <= time) break;
+      ({ revision } = change);
+    }
+    return this.at(revision);
   }
 
   /** `name` is `default/web` or `worker-1`. */

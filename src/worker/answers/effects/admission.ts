@@ -6,6 +6,7 @@ import { withDefaults } from '../../../engine/apiserver/admission/limitRanger.ts
 import type { Ruled, Ruling, RulingOf } from '../../../protocol/effects.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
+import { fullNameOf } from '../../read/StoredObjects.ts';
 import { refusalOf } from '../diagnosis/refusal.ts';
 import type { WorkloadSubject } from '../diagnosis/WorkloadSubject.ts';
 import { limitObjection, rangesIn } from './limitRanges.ts';
@@ -72,13 +73,16 @@ export function refusalOfPods(objects: Snapshot, w: WorkloadSubject): Ruling | u
   const message = refusalOf(w);
   if (message === '') return undefined;
   const subject = { key: w.key, workload: w.key, count: w.lacking, attempt: 'create' } as const;
-  // The controller may wait for minutes before it tries again, so the rules are applied as they are now.
-  const pod = podFrom(templateOf(w.makers[0]!) ?? {}, w.namespace);
+  const pod = podFrom(templateOf(w.makers[0]!) ?? {}, w.namespace) as Stored;
   const isAboutPod =
     OWN_MESSAGES.test(message) && !/requested: \S*(?:claims|storage)=/.test(message);
   if (!isAboutPod) return otherRefusal(subject, { code: 403, reason: 'FailedCreate' }, message);
-  const [objection] = objections(objects, pod as Stored);
-  if (!objection) return undefined;
-  const { words: _, ...facts } = objection;
-  return { ...facts, subject, ...refusalIn(subject) };
+  const [event] = w.evidence.events(w.makers[0]!, 'FailedCreate');
+  const then = event ? objects.atWriteOf('events', fullNameOf(event)) : objects;
+  const ruling = refusalOfObject(then, pod, subject, message);
+  // The controller may wait for minutes before it tries again, and the rule may have room by now.
+  const isStanding = objections(objects, pod).some(
+    ({ rule, source }) => rule === ruling?.rule && source === ruling.source,
+  );
+  return isStanding ? ruling : undefined;
 }

@@ -285,6 +285,33 @@ it('[WE2] puts a preemption before the replacement that has no room', async () =
   expect((await user.rules()).blocking).toMatchObject([{ rule: 'room' }]);
 });
 
+it('[WE2] keeps the values of the last attempt for Pods that are refused or Pending', async () => {
+  const user = new User();
+  const blocking = async () => (await user.rules()).blocking;
+  await user.does('kubectl create quota team --hard=pods=2', 1);
+  // By then the ReplicaSet waits for 20 s between its attempts.
+  await user.applies(deployment('web', 3), 25);
+  const refused = await blocking();
+  expect(refused).toMatchObject([{ rule: 'quota', required: { hard: { value: 2 } } }]);
+  await user.does(`kubectl patch quota team -p '{"spec":{"hard":{"pods":"1"}}}'`, 1);
+  await user.does('kubectl label ns default pod-security.kubernetes.io/enforce=restricted', 1);
+  expect(await blocking()).toEqual(refused);
+  await user.does('kubectl label ns default pod-security.kubernetes.io/enforce-', 1);
+  await user.does('kubectl delete quota/team deploy/web', 5);
+
+  await user.does('kubectl label node worker-1 disk=hdd; kubectl cordon worker-2 worker-3', 1);
+  const pending = [pod('fast', 'nodeSelector: {disk: ssd},'), pod('huge', '', cpu('5'))];
+  await user.type(`echo '${pending.join('\n---\n')}' | kubectl apply -f -`);
+  await user.advance(5);
+  // Neither change can help, so the scheduler does not try again.
+  await user.type('kubectl label node worker-1 disk=tape --overwrite');
+  await user.applies(pod('small', '', cpu('1')), 5);
+  const [selector, room] = (await blocking()).filter(({ rule }) => rule !== 'taint');
+  expect(selector).toMatchObject({ found: { nodes: [{ labels: ['disk=hdd'] }, {}, {}] } });
+  if (room?.rule !== 'room') throw new Error('no room');
+  expect(room.found.nodes[0]!.requested.total.value).toBeLessThan(1);
+});
+
 it('[WE3] has the Pods that a budget has counted when it refused a drain', async () => {
   const user = new User();
   await user.applies(deployment('web', 2, 'nodeName: worker-1,'));

@@ -1,15 +1,18 @@
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
-import type { PodInfo } from '../../../engine/scheduler/framework/PodInfo.ts';
+import { isTerminalPhase } from '../../../engine/kubelet/podSpec.ts';
+import type { Decision } from '../../../engine/scheduler/Decision.ts';
+import { PodInfo } from '../../../engine/scheduler/framework/PodInfo.ts';
 import type { Scheduler } from '../../../engine/scheduler/Scheduler.ts';
 import { shortResource } from '../../../engine/scheduler/why/Findings.ts';
 import { amountOf, roomOf } from '../../../engine/scheduler/why/rooms.ts';
 import type { Amount, Ruled, Ruling, RulingOf } from '../../../protocol/effects.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import { fullNameOf } from '../../read/StoredObjects.ts';
 import { schedulerOf } from '../../simulated/schedulerOf.ts';
 import { podsUsage } from '../load/usageAnswers.ts';
 import { otherRefusal } from './admission.ts';
-import { computedAmount, sharesOf } from './amounts.ts';
+import { CELLS_MAX, computedAmount, sharesOf } from './amounts.ts';
 import { candidatesOf, NODES_MAX, selectorRuling, taintRuling } from './placement.ts';
 import type { Snapshot } from './Snapshot.ts';
 
@@ -18,34 +21,57 @@ interface Shortage {
   readonly pod: PodInfo;
   readonly resource: string;
   readonly nodes: readonly string[];
+  /** The time of the decision, µs. */
+  readonly at: number;
+}
+
+/** The scheduler counts millicores. */
+const unitOf = (resource: string): number => (resource === 'cpu' ? 1000 : 1);
+
+/** A decision never changes, and judging it walks all nodes. */
+const judged = new WeakMap<Decision, readonly Ruling[]>();
+
+/** Returns a function that lists the Pods which the filters counted on a node when they refused a Pod. */
+function countedPods(objects: Snapshot, scheduler: Scheduler, { pod, at }: Shortage) {
+  const stored = (objects.cluster.machines.length > CELLS_MAX ? [] : objects.list('pods')) as Pod[];
+  return (node: string): readonly PodInfo[] => {
+    const bound = scheduler.cache.node(node)?.pods ?? [];
+    // The filters count the Pods for which room is being made.
+    const wasAhead = ({ key, uid, priority }: PodInfo): boolean =>
+      uid !== pod.uid &&
+      priority >= pod.priority &&
+      scheduler.attempts(key).some((one) => one.at <= at && one.preemption?.nominated === node);
+    const wasBound = ({ key }: PodInfo): boolean => (scheduler.decision(key)?.at ?? 0) <= at;
+    const gone = stored
+      .filter(({ spec, status }) => spec?.nodeName === node && !isTerminalPhase(status?.phase))
+      .filter(({ metadata }) => !bound.some(({ uid }) => uid === metadata?.uid));
+    return [
+      ...gone.map((one) => new PodInfo(one)),
+      ...bound.filter((one) => wasBound(one) || wasAhead(one)),
+      ...scheduler.nominator.podsFor(node).filter(wasAhead),
+    ];
+  };
 }
 
 function roomRuling(
   objects: Snapshot,
   scheduler: Scheduler,
-  { pod, resource, nodes }: Shortage,
+  shortage: Shortage,
   subject: Ruled,
 ): RulingOf<'room'> | undefined {
-  const unit = resource === 'cpu' ? 1000 : 1;
+  const { pod, resource, nodes } = shortage;
+  const podsOn = countedPods(objects, scheduler, shortage);
+  const unit = unitOf(resource);
   const amount = (value: number): Amount => computedAmount(value / unit, resource);
   const share = (one: PodInfo): number =>
     resource === 'pods' ? 1 : amountOf(one.requests, resource);
   const tight = nodes
     .flatMap((name) => scheduler.cache.node(name) ?? [])
     .map((node) => {
-      // The filters count the Pods for which room is being made.
-      const ahead = scheduler.nominator
-        .podsFor(node.name)
-        .filter((one) => one.priority >= pod.priority && one.uid !== pod.uid);
-      const { has, taken: bound, asks } = roomOf(pod, node, resource);
-      const taken = ahead.reduce((sum, one) => sum + share(one), bound);
-      return {
-        name: node.name,
-        pods: [...node.pods, ...ahead],
-        has,
-        taken,
-        short: taken + asks - has,
-      };
+      const pods = podsOn(node.name);
+      const { has, asks } = roomOf(pod, node, resource);
+      const taken = pods.reduce((sum, one) => sum + share(one), 0);
+      return { name: node.name, pods, has, taken, short: taken + asks - has };
     })
     .filter(({ short }) => short > 0)
     .sort((a, b) => a.short - b.short)
@@ -56,13 +82,12 @@ function roomRuling(
       ...objects.named(one.pod as Stored),
       value: share(one) / unit,
     }));
-    const used = podsUsage(objects.cluster, name, resource);
     return {
       node: `Node/${name}`,
       allocatable: amount(has),
       requested: sharesOf(users, taken / unit, resource),
       short: amount(short),
-      used: used === undefined ? undefined : amount(used),
+      used: undefined,
     };
   });
   return {
@@ -77,26 +102,11 @@ function roomRuling(
   };
 }
 
-/**
- * Returns the rules by which the scheduler has refused the first of a workload's Pods that fit nowhere.
- * The one that came nearest to a node is first. A Pod for which others are being preempted is not refused.
- */
-export function unschedulableRulings(objects: Snapshot, pods: readonly Pod[]): readonly Ruling[] {
-  const scheduler = schedulerOf(objects.cluster);
-  const waiting = pods.filter((pod) => {
-    if (pod.spec?.nodeName || pod.status?.nominatedNodeName) return false;
-    const decision = scheduler?.decision(fullNameOf(pod));
-    return decision?.outcome === 'unschedulable' && !decision.preemption;
-  });
-  const [pod] = waiting;
-  const info = pod && scheduler?.info(fullNameOf(pod));
-  if (!scheduler || !info) return [];
-  const { refused, message } = scheduler.decision(info.key)!;
-  const subject = {
-    ...objects.named(pod as Stored),
-    count: waiting.length,
-    attempt: 'schedule',
-  } as const;
+/** Returns the rules of a decision, with the one that came nearest to a node first. `objects` are those of its moment. */
+function rulingsOf(objects: Snapshot, scheduler: Scheduler, info: PodInfo): readonly Ruling[] {
+  const { pod } = info;
+  const { refused, message, at } = scheduler.decision(info.key)!;
+  const subject = { ...objects.named(pod as Stored), count: 1, attempt: 'schedule' } as const;
   const placing = {
     pod,
     subject,
@@ -110,7 +120,7 @@ export function unschedulableRulings(objects: Snapshot, pods: readonly Pod[]): r
   const by = (plugin: string) => verdicts.filter((verdict) => verdict.plugin === plugin);
   const full = by('NodeResourcesFit');
   const resource = full[0] && shortResource(full[0].reasons[0] ?? '');
-  const shortage = resource && { pod: info, resource, nodes: full.map(({ node }) => node) };
+  const shortage = resource && { pod: info, resource, at, nodes: full.map(({ node }) => node) };
   const room = shortage ? roomRuling(objects, scheduler, shortage, subject) : undefined;
   const selector = by('NodeAffinity').length > 0 ? selectorRuling(placing) : undefined;
   const taint = by('TaintToleration').length > 0 ? taintRuling(placing) : undefined;
@@ -125,6 +135,38 @@ export function unschedulableRulings(objects: Snapshot, pods: readonly Pod[]): r
   const isNearer = ({ plugin }: (typeof verdicts)[number]): boolean =>
     plugin !== 'NodeUnschedulable' && !drawn.includes(plugin);
   if (verdicts.some(isNearer) || (isMet && !shortage && !taint)) return [other, ...known];
-  // A shortage that has ended since the last attempt blocks nothing.
-  return known.length > 0 || shortage ? known : [other];
+  return known.length > 0 ? known : [other];
+}
+
+/** Adds what the nodes' Pods use now, which the scheduler does not look at. */
+function withUsage({ cluster }: Snapshot, ruling: Ruling): Ruling {
+  if (ruling.rule !== 'room') return ruling;
+  const { resource } = ruling.required;
+  const nodes = ruling.found.nodes.map((one) => {
+    const used = podsUsage(cluster, parseKey(one.node).name, resource);
+    if (used === undefined) return one;
+    return { ...one, used: computedAmount(used / unitOf(resource), resource) };
+  });
+  return { ...ruling, found: { nodes } };
+}
+
+/**
+ * Returns the rules by which the scheduler has last refused the first of a workload's Pods that fit nowhere.
+ * A Pod for which others are being preempted is not refused.
+ */
+export function unschedulableRulings(objects: Snapshot, pods: readonly Pod[]): readonly Ruling[] {
+  const scheduler = schedulerOf(objects.cluster);
+  const waiting = pods.filter((pod) => {
+    if (pod.spec?.nodeName || pod.status?.nominatedNodeName) return false;
+    const decision = scheduler?.decision(fullNameOf(pod));
+    return decision?.outcome === 'unschedulable' && !decision.preemption;
+  });
+  const info = waiting[0] && scheduler?.info(fullNameOf(waiting[0]));
+  if (!scheduler || !info) return [];
+  const decision = scheduler.decision(info.key)!;
+  const rulings = judged.get(decision) ?? rulingsOf(objects.after(decision.at), scheduler, info);
+  judged.set(decision, rulings);
+  return rulings.map((one) =>
+    withUsage(objects, { ...one, subject: { ...one.subject, count: waiting.length } }),
+  );
 }

@@ -5,6 +5,7 @@ import { Button } from '../../kit/Button.tsx';
 import type { Rect } from '../../kit/geometry.ts';
 import { groupedBy } from '../../kit/groupedBy.ts';
 import { useEscape } from '../../kit/useEscape.ts';
+import type { DrawnRule } from './DrawnRule.ts';
 import { Outline } from './Outline.tsx';
 import { type Ground, placeRules, type RuleSpot, type RuleWish } from './placeRules.ts';
 import { RuleMark } from './RuleMark.tsx';
@@ -23,6 +24,9 @@ export interface LaidRule extends AnchoredRule {
   readonly showHow?: (() => void) | undefined;
 }
 
+/** An open rule at its spot. */
+export type OpenRule = RuleSpot & Pick<DrawnRule, 'id' | 'place'>;
+
 interface Props {
   readonly rules: readonly LaidRule[];
   readonly ground: Ground;
@@ -31,7 +35,8 @@ interface Props {
   readonly onSelect: (id: string) => void;
   /** Nothing can be drawn below the picture, so a rule without free room is a tab. */
   readonly hasNoDock?: boolean;
-  readonly onPlaced?: ((spots: readonly RuleSpot[]) => void) | undefined;
+  /** Gets all spots, and that of the first open rule. */
+  readonly onPlaced?: ((spots: readonly RuleSpot[], open?: OpenRule) => void) | undefined;
   readonly children?: ReactNode;
 }
 
@@ -45,6 +50,9 @@ type Spots = ReadonlyMap<string, RuleSpot | undefined>;
 
 /** A slimmer pair has only its values. */
 const LABELLED_FROM = 175;
+
+/** What the verdict's icon and the bold type add to a tab. */
+const ICON_ROOM = 30;
 
 const keyOf = ({ rule }: AnchoredRule): string => `${rule.id} ${rule.place}`;
 
@@ -124,8 +132,14 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
 }
 
 /** Returns the tab that replaces an open rule which has found no room. */
-function shutSpot({ rule, anchor, holder = anchor }: LaidRule): RuleSpot {
-  const { width, height } = tabSize(rule);
+function shutSpot({ rule, anchor, holder = anchor }: LaidRule, ground: Ground): RuleSpot {
+  const { width, height } = tabSize({ ...rule, brief: undefined });
+  const open = { width: width + ICON_ROOM, height, above: 0 };
+  const [free] = placeRules(
+    [{ anchor: holder, edge: 'inside', tab: undefined, open, stays: true }],
+    ground,
+  );
+  if (!free!.isDocked) return { ...free!, isDocked: true };
   const { x, y, w, h } = holder;
   const box: Rect = { x: x + (w - width) / 2, y: y + h - height / 2, w: width, h: height };
   return { box, isDocked: true };
@@ -161,11 +175,17 @@ export function RuleLayer({ rules, ground, onPlaced, children, ...choice }: Prop
     const more = counts.map(({ anchor }): RuleWish => ({ anchor, edge: 'top', tab: COUNT_SIZE }));
     // A count is at the end of its edge.
     const placed = placeRules([...more, ...wishes], ground).map((spot, i) =>
-      spot?.isDocked && hasNoDock ? shutSpot(drawn[i - more.length]!) : spot,
+      spot?.isDocked && hasNoDock ? shutSpot(drawn[i - more.length]!, ground) : spot,
     );
     const keys = [...counts.map(({ place }) => place), ...drawn.map(keyOf)];
     setSpots(new Map(keys.map((key, i) => [key, placed[i]])));
-    onPlaced?.(placed.flatMap((spot) => spot ?? []));
+    const first = wishes.findIndex(({ open }) => open);
+    const { id, place } = drawn[first]?.rule ?? {};
+    const open = id && place ? { ...placed[more.length + first]!, id, place } : undefined;
+    onPlaced?.(
+      placed.flatMap((spot) => spot ?? []),
+      open,
+    );
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the lists follow from these
   }, [rules, ground, selected, unfolded, hasNoDock, onPlaced]);
   return (

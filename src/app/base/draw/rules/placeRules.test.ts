@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { overlaps, rectAt } from '../../kit/geometry.ts';
-import { placeRules, type RuleWish } from './placeRules.ts';
+import { placeRules, type RuleSpot, type RuleWish } from './placeRules.ts';
 import { countedTabs } from './tabs.ts';
 
 const EDGE = rectAt(150, 50, 640, 0);
@@ -24,10 +24,24 @@ it('opens a rule on its edge, in free room, and moves no other tab', () => {
 
 it('docks a rule without free room, unless the user has selected it', () => {
   const full = ground(rectAt(0, 70, 800, 330));
-  expect(placeRules([OPEN], full)).toEqual([{ box: rectAt(20, 410, 200, 130), isDocked: true }]);
+  expect(placeRules([OPEN], full)).toMatchObject([
+    { box: rectAt(20, 410, 200, 130), isDocked: true },
+  ]);
   expect(placeRules([{ ...OPEN, insists: true }], full)).toEqual([
     { box: rectAt(590, 9, 200, 130) },
   ]);
+});
+
+it.each([
+  ['a full frame', [rectAt(0, 70, 800, 330)]],
+  ['a frame that its name fills', [rectAt(0, 70, 800, 330), rectAt(100, 38, 700, 24)]],
+])('asks for the room above %s with which a rule is at its edge', (_, taken) => {
+  const headroom = placeRules([OPEN], ground(...taken))[0]!.headroom!;
+  const area = rectAt(0, EDGE.y - headroom, 800, 600);
+  const [{ box, ...rest }] = placeRules([OPEN], { ...ground(...taken), area }) as [RuleSpot];
+  expect(rest).not.toHaveProperty('headroom');
+  expect(box.y).toBe(area.y);
+  expect(Math.abs(box.y + box.h - EDGE.y)).toBeLessThan(20);
 });
 
 it('shows two tabs of a frame, or as many as fit, and counts the others', () => {

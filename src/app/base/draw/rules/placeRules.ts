@@ -25,6 +25,8 @@ export interface RuleSpot {
   readonly isAway?: boolean;
   /** It has found no free room, and lies below the drawing. */
   readonly isDocked?: boolean;
+  /** It would lie on its frame's edge if there were this much room above the edge. */
+  readonly headroom?: number;
 }
 
 /** The drawing that rules are laid over. */
@@ -104,12 +106,12 @@ function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
   const size = { width: home.w, height: home.h };
   const xs =
     edge === 'top'
-      ? steps(anchor.x, area.x + area.w - home.w)
+      ? [...steps(anchor.x, area.x + area.w - home.w), keptIn(area, home).x]
       : steps(anchor.x + CONTACT - home.w, anchor.x + anchor.w - CONTACT);
-  // A rule on a frame may rise until only its foot is on the edge.
+  // A rule on a frame may rise until only its foot is on the edge, or else it stands on the tabs.
   const ys =
     edge === 'top'
-      ? steps(anchor.y + RISE - home.h, home.y)
+      ? [anchor.y - RISE - GAP / 2 - home.h, ...steps(anchor.y + RISE - home.h, home.y)]
       : edge === 'inside'
         ? steps(anchor.y, anchor.y + anchor.h - OVERLAP)
         : [];
@@ -157,6 +159,17 @@ function freeSpot(
   return best;
 }
 
+/** Returns the room that a rule needs above its frame's edge, if all that is above the frame makes way. */
+function headroomOf(wish: RuleWish, home: Rect, ground: Ground): Pick<RuleSpot, 'headroom'> {
+  if (wish.edge !== 'top') return {};
+  const { anchor } = wish;
+  const more = home.h + 2 * RISE;
+  const area = { ...ground.area, y: ground.area.y - more, h: ground.area.h + 2 * more };
+  const taken = ground.taken.filter(({ y, h }) => y + h > anchor.y - RISE);
+  const spot = freeSpot(anchor, candidatesOf(wish, home, area), { ...ground, area, taken });
+  return spot ? { headroom: Math.ceil(anchor.y - spot.box.y) } : {};
+}
+
 /** Returns the tabs' boxes. Those of one edge stand side by side, and continue in a further row. */
 function placeTabs(wishes: readonly RuleWish[], { area }: Ground): (Rect | undefined)[] {
   const boxes: (Rect | undefined)[] = [];
@@ -193,18 +206,20 @@ export function placeRules(
     const home = { ...wished, x, y: Math.max(wished.y, area.y) };
     const others = tabs.flatMap((box, n) => (n !== i && box) || []);
     const rest = { ...ground, taken: [...ground.taken, ...others, ...opened] };
+    const near = freeSpot(anchor, candidatesOf(wish, home, area), rest);
+    const wanted = near ? {} : headroomOf(wish, { ...wished, x }, rest);
     const spot =
-      freeSpot(anchor, candidatesOf(wish, home, area), rest) ??
+      near ??
       (insists ? { box: keptIn(area, home) } : undefined) ??
       (stays ? undefined : freeSpot(anchor, away(home), rest));
     if (spot) {
       opened.push(spot.box);
-      return spot;
+      return insists ? spot : { ...spot, ...wanted };
     }
     if (dock.x > ground.dock.x && dock.x + open.width > area.x + area.w)
       dock = { x: ground.dock.x, y: dock.next, next: dock.next };
     const box = rectAt(dock.x, dock.y, open.width, open.height);
     dock = { x: box.x + box.w + GAP, y: box.y, next: Math.max(dock.next, box.y + box.h + GAP) };
-    return { box, isDocked: true };
+    return { box, isDocked: true, ...wanted };
   });
 }

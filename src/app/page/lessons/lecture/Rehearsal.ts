@@ -168,6 +168,7 @@ export class Rehearsal {
     const [difference] = this.#failures.splice(0);
     const opening = {
       at: this.#shownAt,
+      previousAt: this.#shownAt,
       vars: this.#vars,
       text: step.text,
       ...(step !== written && { step }),

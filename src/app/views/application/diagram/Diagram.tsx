@@ -1,8 +1,9 @@
 import { memo, type MouseEvent, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
-import type { Rect } from '../../../base/kit/geometry.ts';
+import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
+import { reveal } from '../../../base/kit/reveal.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
@@ -10,6 +11,7 @@ import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { useLiveRules } from '../rules/useLiveRules.ts';
+import { useOpenRule } from '../rules/useOpenRule.ts';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
 import { SelectionInView, useBesideInspector } from './besideInspector.ts';
 import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
@@ -108,7 +110,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const [wasFull, setWasFull] = useState(false);
   // Small cards could hide the selected thing.
   const staysFull = isNarrowed && wasFull;
-  const { frames, room, subject, ...fitting } = useFrames(
+  const { frames, room, subject, makeWay, ...fitting } = useFrames(
     facts,
     { ...panel, staysFull },
     hovered?.id,
@@ -116,6 +118,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   );
   const places = useMemo(() => placesOf(frames), [frames]);
   const rules = useLiveRules();
+  const [rule, onOpened] = useOpenRule(rules, makeWay);
   const [bottom, onPlaced] = useBottom(places.height);
   const isEnlarged = useDiagram((s) => s.opened !== '');
   const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');
@@ -161,10 +164,18 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
       </div>
       <Layers frames={frames} places={places} />
       <RulesAndCallouts
-        {...{ frames, places, onPlaced }}
+        {...{ frames, places, onPlaced, onOpened }}
         facts={rules}
         height={scrolls ? 0 : room.height}
       />
+      {scrolls && !panel.alone && rule && (
+        <span
+          key={`${rule.id} ${rule.box.y}`}
+          ref={reveal}
+          className="dg-subject"
+          style={rectStyle(rule.box)}
+        />
+      )}
       {isNarrowed && root && <SelectionInView root={root} />}
     </div>
   );
@@ -172,7 +183,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const height = Math.max(bottom, room.height);
   return (
     <FittedView
-      {...{ width: places.width, height, panel, isNarrowed }}
+      {...{ width: places.width, height, panel, isNarrowed, rule }}
       {...fitting}
       subject={subjectIn(frames, subject)}
     >

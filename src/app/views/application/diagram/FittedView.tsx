@@ -6,7 +6,7 @@ import { CameraView } from '../../../panels/canvas/CameraView.tsx';
 import { type Camera, useCamera } from '../../../panels/canvas/useCamera.ts';
 import { Reveal } from '../Reveal.ts';
 import { LEGIBLE } from './layout/scales.ts';
-import type { Subject } from './subjectIn.ts';
+import { type Subject, withRule } from './subjectIn.ts';
 import type { Panel } from './useFrames.ts';
 
 interface Props extends Size {
@@ -14,6 +14,8 @@ interface Props extends Size {
   /** The inspector has taken a part of the panel. */
   readonly isNarrowed: boolean;
   readonly subject: Subject | undefined;
+  /** The open rule, which is always in view. */
+  readonly rule: Subject | undefined;
   readonly canGrow: boolean;
   readonly refit: () => void;
   readonly children: ReactNode;
@@ -46,7 +48,8 @@ function SubjectInView({ subject: { id, box }, camera }: { subject: Subject; cam
 
 /** Shows a drawing of a size through the camera of the map. */
 export function FittedView({ width, height, panel, isNarrowed, children, ...layout }: Props) {
-  const { subject, canGrow, refit } = layout;
+  const { rule, canGrow, refit } = layout;
+  const subject = withRule(layout.subject && startOf(layout.subject, panel), rule, panel.height);
   const picture = useMemo(() => ({ width, height }), [width, height]);
   const zoom = Math.min(panel.width / width, panel.height / height);
   // A drawing that is too high to stay legible is dragged, except in a presentation or a wide block.
@@ -73,7 +76,7 @@ export function FittedView({ width, height, panel, isNarrowed, children, ...layo
         <CameraView camera={camera}>
           <ViewportPortal>
             <Reveal value={reveal}>{children}</Reveal>
-            {subject && <SubjectInView subject={startOf(subject, panel)} camera={camera} />}
+            {subject && <SubjectInView subject={subject} camera={camera} />}
           </ViewportPortal>
         </CameraView>
       </div>

@@ -8,6 +8,13 @@ export interface Subject {
   readonly box: Rect;
 }
 
+/** Returns a subject with its open rule, or only the rule if both are higher than the room. */
+export function withRule(subject: Subject | undefined, rule: Subject | undefined, height: number) {
+  if (!rule) return subject;
+  const both = boundsOf([rule.box, subject?.box ?? rule.box]);
+  return { id: `${rule.id} ${subject?.id}`, box: both.h > height ? rule.box : both };
+}
+
 /** Returns where some objects are, or their outlines; undefined if none of them is drawn. */
 export function subjectIn(frames: readonly Placed[], keys: readonly string[]): Subject | undefined {
   const wanted = new Set(keys);

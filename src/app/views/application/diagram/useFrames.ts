@@ -88,10 +88,10 @@ function hides({ frames, room }: Scaled, subject: readonly string[]): boolean {
 
 /** Returns the part of a setting that is the same in every room. */
 function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: boolean) {
-  const wording = useWording(hasGatewayApi(facts));
-  const { calls } = facts;
   const { before, changes } = live;
-  const { reserved, cells } = kept;
+  const wording = useWording([facts, before ?? facts].some(hasGatewayApi));
+  const { calls } = facts;
+  const { reserved, cells, headroom } = kept;
   const lagging = useHeld(calls, isHeld);
   const findings = useProblems();
   const hidden = useCausesHidden();
@@ -112,6 +112,7 @@ function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: b
       changes,
       reserved,
       cells,
+      headroom,
       ruleRoom,
       settled: unitedCalls(before?.calls ?? [], lagging),
       reached: reached && new Set(reached),
@@ -127,6 +128,7 @@ function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: b
       changes,
       reserved,
       cells,
+      headroom,
       before,
       lagging,
       reached,
@@ -143,6 +145,8 @@ interface Frames extends Scaled {
   readonly canGrow: boolean;
   /** Lays the diagram out again. */
   readonly refit: () => void;
+  /** Keeps room above the edge of a frame. */
+  readonly makeWay: (namespace: string, headroom: number) => void;
 }
 
 /** Lays the application out. Nothing changes its column while the pointer is on a thing (`pointed` is its id) or while a request is drawn. */
@@ -154,7 +158,7 @@ export function useFrames(
 ): Frames {
   const live = useLiveChanges(facts);
   const { before, subject, changes } = live;
-  const [kept, refit] = useKept({ width, height }, live.at);
+  const { kept, refit, makeWay } = useKept({ width, height }, live.at);
   const holding = useApplication((s) => s.holding);
   const setting = useSetting(facts, live, kept, holding || pointed !== undefined);
   const slots = useSlots(facts, live, holding || pointed?.startsWith('Pod/') === true);
@@ -204,5 +208,5 @@ export function useFrames(
     framed,
   ]);
   useKeeping(kept, layout);
-  return { ...layout, subject, refit };
+  return { ...layout, subject, refit, makeWay };
 }

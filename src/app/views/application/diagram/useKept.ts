@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useReducer, useState } from 'react';
+import { useCallback, useEffect, useMemo, useReducer, useState } from 'react';
 import type { Size } from '../../../base/kit/geometry.ts';
 import type { GridPlace } from './layout/Drawing.ts';
 import { Reserved } from './layout/Reserved.ts';
@@ -10,15 +10,22 @@ export interface Kept {
   /** The cells and the scale from before the last action. */
   readonly cells: ReadonlyMap<string, GridPlace> | undefined;
   readonly scale: number;
+  /** The room that open rules have needed above the edges of frames, by Namespace. */
+  readonly headroom: ReadonlyMap<string, number>;
   /** Holds the layout that is shown. */
   readonly shown: Map<'layout', Scaled>;
 }
 
-/** Returns what is kept through the action that began `at`, and a function that forgets it. A new size does that too. */
-export function useKept({ width, height }: Size, at: number): readonly [Kept, () => void] {
+/** Returns what is kept through the action that began `at`. `refit` forgets it, and so does a new size. */
+export function useKept({ width, height }: Size, at: number) {
   const [refits, refit] = useReducer((n: number) => n + 1, 0);
   const id = [width, height, refits].join();
-  const fresh = () => ({ id, reserved: new Reserved(), shown: new Map<'layout', Scaled>() });
+  const fresh = () => ({
+    id,
+    reserved: new Reserved(),
+    shown: new Map<'layout', Scaled>(),
+    headroom: new Map<string, number>(),
+  });
   const [memory, setMemory] = useState(fresh);
   if (memory.id !== id) setMemory(fresh());
   const kept = useMemo((): Kept => {
@@ -26,7 +33,13 @@ export function useKept({ width, height }: Size, at: number): readonly [Kept, ()
     const cells = last && new Map(last.frames.flatMap(({ sheet }) => [...sheet.cells]));
     return { ...memory, cells, scale: last?.scale ?? Infinity };
   }, [memory, at]);
-  return [kept, refit];
+  const makeWay = useCallback((namespace: string, px: number) => {
+    setMemory((old) => {
+      const suffices = px <= (old.headroom.get(namespace) ?? 0);
+      return suffices ? old : { ...old, headroom: new Map(old.headroom).set(namespace, px) };
+    });
+  }, []);
+  return { kept, refit, makeWay };
 }
 
 /** Records the layout that the next action keeps. */

@@ -1,9 +1,10 @@
-import type { AppNamespace } from '../../../../protocol/application.ts';
+import type { Application, AppNamespace } from '../../../../protocol/application.ts';
 import type { AppHttpRoute } from '../../../../protocol/gateways.ts';
 import type { GatewayPart, Setting } from '../diagram/layout/Drawing.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import type { Sheet } from '../diagram/layout/Sheet.ts';
 import { span, widthOf } from '../diagram/layout/text.ts';
+import { paddedGateways } from '../diagram/layout/united.ts';
 import { Band } from './Band.ts';
 import { drawClasses } from './classes.ts';
 import { gatewaySymptoms } from './symptoms.ts';
@@ -43,10 +44,19 @@ export function gatewayPicture(
   const { reached, stacked, width } = setting;
   const all = reached ? gatewaySymptoms(ns.gatewayApi!, reached) : ns.gatewayApi!;
   const routes = shownRoutes(all.routes, setting);
+  const apiIn = ({ namespaces }: Application) =>
+    namespaces.find(({ name }) => name === ns.name)?.gatewayApi ?? [];
+  const own = { ...all, routes };
+  // Routes that are left out would seem to be deleted.
+  const versions =
+    reached || routes.length < all.routes.length
+      ? [own]
+      : [...setting.earlier.flatMap(apiIn), own, ...setting.later.flatMap(apiIn)];
+  const { api, vacant } = paddedGateways(own, versions);
   const x = left + (stacked ? 18 : 36);
   const isBeside = !stacked && width >= BESIDE_FROM;
   const w = isBeside
-    ? Math.max(WIDTH.least, Math.min(wantedWidth(routes), width - x - GUTTER - WIDTH.services))
+    ? Math.max(WIDTH.least, Math.min(wantedWidth(api.routes), width - x - GUTTER - WIDTH.services))
     : Math.min(WIDTH.most, width - x - 28);
   const used = new Set(ns.workloads.flatMap((workload) => workload.uses.map((use) => use.object)));
   const secrets = new Set(
@@ -60,11 +70,11 @@ export function gatewayPicture(
     shelf: ns.shelf.filter(({ key }) => !secrets.has(key)),
     backends: services,
     beside: isBeside ? x + w + GUTTER : 0,
-    draw: (sheet) =>
-      new Band(sheet, { x, w, isBeside, secrets, services, shelf: ns.shelf }).draw(
-        { ...all, routes },
-        all.routes.length - routes.length,
-      ),
+    draw(sheet) {
+      for (const key of vacant) sheet.vacant.add(key);
+      const band = new Band(sheet, { x, w, isBeside, secrets, services, shelf: ns.shelf });
+      return band.draw(api, all.routes.length - routes.length);
+    },
     finish: (sheet) => drawClasses(sheet, all.gateways),
   };
 }

@@ -144,6 +144,7 @@ describe('a load from the browser', () => {
         [0, 100],
         [50, 100],
       ],
+      omits: () => false,
     } as unknown as Places;
     const strands = strandsOf(w.flows(), places, w.facts());
     expect(strands.map((s) => s.failing)).toEqual(strands.map(() => 1));

@@ -128,7 +128,11 @@ class Weaver {
   strands(flow: Flow, side: 'callers' | 'pods'): readonly Strand[] {
     const { via } = flow;
     const isOut = side === 'pods';
-    const lanes = lanesOf(flow[side], (key) =>
+    // Without one of its ends, a ribbon would lead to the name of the frame.
+    const drawn = flow[side].filter(
+      ({ key }) => ![key, via].some((end) => this.#places.omits(end)),
+    );
+    const lanes = lanesOf(drawn, (key) =>
       isOut ? wayOf(this.#places, via, key) : wayOf(this.#places, key || BROWSER, via),
     );
     const height = (l: Lane): number => l.points.at(isOut ? -1 : 0)![1];

@@ -7,7 +7,7 @@ import { gateKey, type Places } from '../Places.ts';
 import type { Wish } from './placeCallouts.ts';
 
 /** What callouts need of a drawing. */
-export type Drawn = Omit<Places, 'way'>;
+export type Drawn = Omit<Places, 'way' | 'omits'>;
 
 /** What a problem's callout points at. */
 export interface Target extends Pick<Wish, 'anchors' | 'neighbors'> {

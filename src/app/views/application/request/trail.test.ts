@@ -23,6 +23,7 @@ const PLACES: Places = {
   taken: [],
   box: (key) => BOXES[key],
   row: () => undefined,
+  omits: () => false,
   way: (from, to) => WAYS[`${from} ${to}`],
 };
 

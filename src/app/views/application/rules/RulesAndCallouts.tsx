@@ -4,7 +4,7 @@ import type { Ruling } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Outline } from '../../../base/draw/rules/Outline.tsx';
 import type { RuleSpot } from '../../../base/draw/rules/placeRules.ts';
-import { type LaidRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
+import { type LaidRule, type OpenRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
 import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { showHow } from '../../../base/session/showHow.ts';
@@ -78,10 +78,19 @@ interface Props extends Omit<ComponentProps<typeof Callouts>, 'places' | 'replac
   readonly frames: readonly Placed[];
   readonly places: Places;
   readonly facts: RuleFacts;
+  /** Gets the open rule whenever the rules have been placed. */
+  readonly onOpened?: (rule: OpenRule | undefined) => void;
 }
 
 /** Draws the rules over the diagram, and the callouts of the problems that the open rule does not show. */
-export function RulesAndCallouts({ frames, places, facts, onPlaced, ...callouts }: Props) {
+export function RulesAndCallouts({
+  frames,
+  places,
+  facts,
+  onPlaced,
+  onOpened,
+  ...callouts
+}: Props) {
   const { t } = useTranslation('ruleMarks');
   const problems = useProblems();
   const isPinned = useIsPinned();
@@ -128,6 +137,13 @@ export function RulesAndCallouts({ frames, places, facts, onPlaced, ...callouts 
     (own: readonly Rect[]) => boxes && onPlaced?.([...boxes, ...own]),
     [boxes, onPlaced],
   );
+  const take = useCallback(
+    (all: readonly RuleSpot[], open?: OpenRule) => {
+      setSpots(all);
+      onOpened?.(open);
+    },
+    [onOpened],
+  );
   const replaced = rules.find(({ isOpen }) => isOpen)?.problem;
   return (
     <>
@@ -135,7 +151,7 @@ export function RulesAndCallouts({ frames, places, facts, onPlaced, ...callouts 
         <RuleLayer
           {...{ rules, ground, selected }}
           onSelect={(id) => choose({ id, action, current })}
-          onPlaced={setSpots}
+          onPlaced={take}
         >
           <Refusals {...{ facts, places, anchors }} />
         </RuleLayer>

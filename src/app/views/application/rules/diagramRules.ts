@@ -1,9 +1,10 @@
-import type { RuleName, Ruling, StandingRule } from '../../../../protocol/effects.ts';
+import type { RuleName, Ruling, StandingRule, WrittenField } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { DrawnRule, Say } from '../../../base/draw/rules/DrawnRule.ts';
 import { drawRuling } from '../../../base/draw/rules/drawRuling.ts';
-import { drawStanding } from '../../../base/draw/rules/drawStanding.ts';
+import { drawStanding, ruleId } from '../../../base/draw/rules/drawStanding.ts';
+import { shortName } from '../../../base/kit/shortName.ts';
 import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
 import type { RuleRoom } from '../diagram/layout/Drawing.ts';
 
@@ -15,6 +16,9 @@ const ON_MAP: ReadonlySet<RuleName> = new Set([
   'room',
   'memoryLimit',
 ]);
+
+/** The most letters of a changed value. */
+const VALUE_MAX = 16;
 
 /** A rule of the diagram, with its decision and with the problem that it has caused. */
 export interface DiagramRule {
@@ -61,11 +65,31 @@ export function withoutRulings(facts: RuleFacts, isOmitted: (one: Ruling) => boo
   };
 }
 
+/** Returns the rule that the last action has edited, with its first changed field. */
+function editedRule({ standing, effects }: RuleFacts) {
+  const edited = standing.flatMap((rule) => {
+    const { fields = [] } = effects?.written.find(({ key }) => key === rule.source) ?? {};
+    const part = rule.rule === 'podSecurity' ? 'pod-security.' : 'spec.';
+    const field = fields.find(({ path }) => path.includes(part));
+    return field && rule.rule !== 'helm' ? { rule, field } : [];
+  });
+  return edited.at(0);
+}
+
+/** Returns a rule with the mark of its changed field. */
+function withEdit(rule: DrawnRule, { name, before = '', after = '' }: WrittenField, t: Say) {
+  const field = name.replace(/^hard\.|.*\//, '');
+  const title = `${rule.title.split(' · ')[0]} · ${field}`;
+  const said = t('say.changed', { was: before || t('none'), now: after || t('none') });
+  const change = { was: shortName(before, VALUE_MAX), now: shortName(after, VALUE_MAX) };
+  return { ...rule, title, brief: title, change, spoken: `${rule.spoken}, ${field} ${said}` };
+}
+
 /** Returns what must be in view with the rule that opens by itself: its place, its subject and all that it counted. */
 export function ruleSubjectOf(facts: RuleFacts): readonly string[] {
   const [ruling] = rulingsOf(facts);
   const members = facts.effects?.release?.members ?? [];
-  if (!ruling) return members;
+  if (!ruling) return [editedRule(facts)?.rule.place ?? [], members].flat();
   const users = ruling.rule === 'quota' ? ruling.found.users.map(({ workload }) => workload) : [];
   return [ruling.place, ruling.subject.workload, ...users, ...members];
 }
@@ -102,7 +126,8 @@ export function isCausedBy({ id, at, object }: Finding, ruling: Ruling): boolean
 /** Returns the number of boxes that need free room: the open rule, and the callouts that it does not replace. */
 export function openCount(facts: RuleFacts, problems: readonly Finding[]): number {
   const [ruling] = rulingsOf(facts);
-  return ruling ? 1 + problems.filter((one) => !isCausedBy(one, ruling)).length : problems.length;
+  if (!ruling) return problems.length + Number(editedRule(facts) !== undefined);
+  return 1 + problems.filter((one) => !isCausedBy(one, ruling)).length;
 }
 
 type Release = Extract<StandingRule, { rule: 'helm' }>;
@@ -125,7 +150,7 @@ function releaseTabs(release: Release, { effects }: RuleFacts, choice: Choice, t
 
 /**
  * Returns the diagram's rules. One of them is open: the selected one, or else the last action's, or else
- * that of the first problem.
+ * that of the first problem, or else one that was just edited.
  */
 export function diagramRules(
   facts: RuleFacts,
@@ -161,6 +186,12 @@ export function diagramRules(
   });
   const all = first && !standing.some(({ id }) => id === first.rule.id) ? [...tabs, first] : tabs;
   const chosen = all.find(({ rule }) => rule.id === choice.selected && rule.body);
-  const open = (chosen ?? first)?.rule.id;
-  return all.map((one) => ({ ...one, isOpen: one.rule.id === open }));
+  const { rule: edited, field } = editedRule(facts) ?? {};
+  const editedId = edited && ruleId(edited.rule, edited.source, edited.place);
+  const open = (chosen ?? first)?.rule.id ?? editedId;
+  return all.map((one) => ({
+    ...one,
+    rule: field && one.rule.id === editedId ? withEdit(one.rule, field, t) : one.rule,
+    isOpen: one.rule.id === open,
+  }));
 }

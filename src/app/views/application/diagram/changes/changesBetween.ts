@@ -4,7 +4,7 @@ import type {
   AppWorkload,
 } from '../../../../../protocol/application.ts';
 import type { Effects, WrittenField } from '../../../../../protocol/effects.ts';
-import type { Existence } from '../../../../base/draw/change.ts';
+import type { Existence, ValueChange } from '../../../../base/draw/change.ts';
 import type { FieldChange, ObjectChange } from '../layout/Changes.ts';
 
 /** What is known about two states besides their facts. */
@@ -92,6 +92,20 @@ function whyGone(
   return now.wanted < was.wanted ? 'scaled' : 'deleted';
 }
 
+/** Marks the address of each Pod that is gone although it was called, and that of its replacement. */
+function markAddresses(was: AppWorkload, now: AppWorkload, changes: Map<string, ObjectChange>) {
+  const onlyIn = (own: AppWorkload, other: AppWorkload) =>
+    own.pods.filter(({ uid }) => !other.pods.some((pod) => pod.uid === uid));
+  const mark = (key: string, address: ValueChange): void => {
+    const change = changes.get(key);
+    if (change) changes.set(key, { ...change, address: { ...change.address, ...address } });
+  };
+  const called = onlyIn(was, now).filter(({ address }) => address);
+  for (const { key, address } of called) mark(key, { was: address });
+  for (const { key, ip } of called.length > 0 ? onlyIn(now, was) : [])
+    if (ip) mark(key, { now: ip });
+}
+
 /**
  * Returns how the objects of a state differ from those of an earlier one. A new workload is marked once, and not
  * its Pods. Nothing is marked where the earlier state had nothing to compare with.
@@ -126,5 +140,9 @@ export function changesBetween(
   }
   for (const [key, was] of isMoment ? before : [])
     if (!after.has(key)) changes.set(key, { is: whyGone(was, states, comparison), fields: [] });
+  for (const [key, { workload }] of isMoment ? after : []) {
+    const former = before.get(key)?.workload;
+    if (former && workload) markAddresses(former, workload, changes);
+  }
   return changes;
 }

@@ -14,6 +14,8 @@ export interface ObjectChange {
   readonly fields: readonly FieldChange[];
   /** The number of a workload's ready Pods. */
   readonly ready?: ValueChange | undefined;
+  /** The IP that a deleted Pod was called by, or that of its replacement. */
+  readonly address?: ValueChange | undefined;
 }
 
 /** The changed objects by key. */

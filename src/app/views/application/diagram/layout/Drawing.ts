@@ -202,6 +202,8 @@ export interface Setting {
   readonly cells?: ReadonlyMap<string, GridPlace> | undefined;
   readonly changes: Changes;
   readonly ruleRoom?: RuleRoom | undefined;
+  /** The room that open rules need above the edges of frames, by Namespace. */
+  readonly headroom?: ReadonlyMap<string, number>;
   readonly brevity?: Brevity | undefined;
   /** Only its size is wanted, so the wires between things are left out, which take most of the time. */
   readonly isSketch?: boolean;

@@ -34,6 +34,8 @@ export interface Frame extends Pick<Sheet, 'ns' | 'setting' | 'versions' | 'unit
   readonly entrances?: Column;
 }
 
+const NO_GATEWAYS = { gateways: [], routes: [], grants: [] };
+
 /** Returns one state of a Namespace as it is shown, with the keys of the Services that its routes name. */
 function shownOf(facts: AppNamespace, setting: Setting, left: number) {
   const gateways = facts.gatewayApi && setting.gatewayPicture?.(facts, setting, left);
@@ -73,6 +75,8 @@ function presentIn({ ns, gateways, routed }: Shown, setting: Setting): ReadonlyS
   );
   return new Set([
     ...[...ns.entrances, ...ns.services, ...ns.workloads].map(({ key }) => key),
+    // In another state, a controller's Pod may be a workload of its own.
+    ...ns.workloads.flatMap(({ pods }) => pods.map(({ key }) => key)),
     ...(setting.reached ? [] : routed),
     ...(gateways?.backends.filter((key) => namespaceInKey(key) !== ns.name) ?? []),
     ...calls,
@@ -84,8 +88,10 @@ export function frameOf(facts: AppNamespace, setting: Setting): Frame {
   const { left } = new Sheet(facts, setting, 'full');
   const shownIn = ({ namespaces }: Application): Shown[] =>
     namespaces.filter(({ name }) => name === facts.name).map((ns) => shownOf(ns, setting, left));
-  const shown = shownOf(facts, setting, left);
-  const all = [...setting.earlier.flatMap(shownIn), shown, ...setting.later.flatMap(shownIn)];
+  const [earlier, later] = [setting.earlier.flatMap(shownIn), setting.later.flatMap(shownIn)];
+  const hasBand = [...earlier, ...later].some((state) => state.gateways);
+  const shown = shownOf(hasBand ? { gatewayApi: NO_GATEWAYS, ...facts } : facts, setting, left);
+  const all = [...earlier, shown, ...later];
   const versions = all.map(({ ns }) => ns);
   const united = unitedNamespace(versions);
   const gateways = gatewaysAmong(shown, all);

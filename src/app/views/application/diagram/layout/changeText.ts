@@ -77,7 +77,7 @@ export function fieldSpans(written: FieldChange, width: number, setting: Setting
 
 /** Returns what a screen reader says about a changed object. */
 export function spokenChanges(
-  { is, fields, ready }: ObjectChange,
+  { is, fields, ready, address }: ObjectChange,
   setting: Pick<Setting, 't' | 'changes'>,
 ): string {
   const { t } = setting;
@@ -86,6 +86,7 @@ export function spokenChanges(
   return [
     is && say({ is }),
     ...fields.map((field) => `${field.name} ${say(ownSide(field, setting))}`),
+    address && `IP ${say(address)}`,
     ready && `${t('say.readyPods')} ${say(ownSide(ready, setting))}`,
   ]
     .filter(Boolean)

@@ -12,7 +12,7 @@ import { drawLinks } from './links.ts';
 import { asMeant, looseCalls } from './looseEnds.ts';
 import { markChanges } from './marks.ts';
 import { indentOf } from './pills.ts';
-import { Sheet, SMALL_H, type Column } from './Sheet.ts';
+import { FRAME_TOP, Sheet, SMALL_H, type Column } from './Sheet.ts';
 import { TILES_MAX } from './Slots.ts';
 import { BESIDE_NAME, drawSmall } from './smallFrame.ts';
 import { shownCalls } from './spoken.ts';
@@ -32,6 +32,9 @@ const STAND_IN = 136;
 const ENTRANCE_GUTTER = 44;
 /** The height of a GatewayClass above a frame. */
 const CLASS_H = 32;
+/** The room above a frame with rules for an outline, and the room above an open rule. */
+const OUTLINE_ROOM = 28;
+const RULE_MARGIN = 6;
 /** Below this width there is one column. */
 export const SINGLE_BELOW = 470;
 /** What a full column needs beside the name of a lone Pod, of a card and of a pill. */
@@ -203,12 +206,19 @@ function single(frame: Frame, ranking: Ranking, isWhole: boolean): Sheet {
   return isTooHigh ? full(frame, { ...plan, isFlat: true }) : sheet;
 }
 
+/** Returns the room above a frame for its open rule, and for the outline of what that refuses. A still picture grows instead. */
+function roomForRules({ ns, setting }: Frame): number {
+  const { isSlide, ruleRoom, headroom } = setting;
+  const least = !isSlide && ruleRoom?.framed.includes(ns.name) ? OUTLINE_ROOM : 0;
+  return Math.max(least, (headroom?.get(ns.name) ?? 0) - FRAME_TOP + RULE_MARGIN);
+}
+
 /** Returns the drawing that keeps the most room for tiles within the height. A still knows all its Pods, and keeps none. */
 function fitted(frame: Frame, grid: Grid, isWhole: boolean): Sheet {
   for (let kept = frame.setting.isSlide ? 1 : TILES_MAX; ; kept--) {
     const sheet = full(frame, { ...grid, kept, isSingle: false, isWhole });
-    if (sheet.height + (frame.gateways ? CLASS_H : 0) <= frame.setting.height || kept === 1)
-      return sheet;
+    const above = Math.max(frame.gateways ? CLASS_H : 0, roomForRules(frame));
+    if (sheet.height + above <= frame.setting.height || kept === 1) return sheet;
   }
 }
 
@@ -357,17 +367,13 @@ function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
   return sheet ? { sheet, isOpened: true } : whole(small(frame));
 }
 
-/** The room above a frame for the outline of an object that its rules refuse. A still picture grows instead. */
-const OUTLINE_ROOM = 28;
-
 /** Draws an open Namespace in the largest form that its room allows. */
 export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
   const frame = frameOf(facts, setting);
   const { sheet, isOpened } = arrange(frame);
   drawName(sheet, isOpened);
   frame.gateways?.finish(sheet);
-  const hasRules = !setting.isSlide && setting.ruleRoom?.framed.includes(facts.name);
-  sheet.above = sheet.held('above', Math.max(sheet.above, hasRules ? OUTLINE_ROOM : 0));
+  sheet.above = sheet.held('above', Math.max(sheet.above, roomForRules(frame)));
   markChanges(sheet);
   drawLinks(sheet);
   return sheet;

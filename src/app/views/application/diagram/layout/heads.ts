@@ -6,6 +6,8 @@ import { span, widthOf, wrap } from './text.ts';
 
 const NAME_H = 24;
 const PADDING = 40;
+/** What a name leaves to a rule on the same edge, if it can. */
+const RULE_W = 200;
 /** What the chevron, the mark and the paddings take of a folded row. */
 const BESIDE_ROW = 90;
 
@@ -29,7 +31,8 @@ export function drawName(sheet: Sheet, isOpened: boolean): void {
     [name, more],
     [span(ns.name, 'strong')],
   ];
-  const text = wrap([choices.find((spans) => widthOf(...spans) <= room) ?? choices[2]!], room);
+  const free = room - (setting.ruleRoom?.framed.includes(ns.name) && !isOpened ? RULE_W : 0);
+  const text = wrap([choices.find((spans) => widthOf(...spans) <= free) ?? choices[2]!], room);
   const [w, h] = [text.w + PADDING, Math.max(NAME_H, text.h + 2)];
   const x = stacked ? setting.width - 12 - w : sheet.left + 16;
   const box = { x, y: Math.max(0, FRAME_TOP - h / 2), w, h };

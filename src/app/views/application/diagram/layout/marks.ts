@@ -20,7 +20,10 @@ const keysIn = (id: string): string[] => id.split(/[>#]/);
 function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: number): Span[] {
   const { setting } = sheet;
   if (is) return [existenceSpan(is, setting)];
-  const [first, ...rest] = fields.filter((field) => !sheet.marked.has(field));
+  // A value that was replaced says more than those that were filled in because of it.
+  const [first, ...rest] = fields
+    .filter((field) => !sheet.marked.has(field))
+    .sort((a, b) => Number(a.was === '') - Number(b.was === ''));
   const more = span(rest.length > 0 ? ` +${rest.length}` : '', 'dim');
   if (first) return [...fieldSpans(first, width - PADDING, setting), more];
   return ready ? [span(`${setting.t('pod.ready')} `, 'plain'), valueSpan(ready, setting)] : [];
@@ -61,7 +64,10 @@ function outlineOf(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   const width = box.w - PADDING;
   const lines =
     kind === 'Pod'
-      ? [[span(within ? shortPodName(name, nameInKey(within)) : name, 'code')]]
+      ? [
+          [span(within ? shortPodName(name, nameInKey(within)) : name, 'code')],
+          ...(change.address ? [[valueSpan(change.address, sheet.setting)]] : []),
+        ]
       : [[span(name, 'label')], [span(kindName(kind), 'dim')]];
   const whole = wrap(lines, width);
   const text = whole.h <= box.h ? whole : wrap(lines.slice(0, 1), width);
@@ -88,6 +94,8 @@ export function markChanges(sheet: Sheet): void {
   things.splice(0, things.length, ...shown);
   removeWhere(sheet.wires, isVacant);
   removeWhere(sheet.signs, isVacant);
+  removeWhere(sheet.routed, ({ from }) => isVacant({ id: from }));
+  removeWhere(sheet.entries, ({ key }) => vacant.has(key));
   for (const key of vacant)
     for (const ports of [sheet.ins, sheet.outs, sheet.tops]) ports.delete(key);
 }

@@ -206,6 +206,12 @@ export function placesOf(frames: readonly Placed[]): Places {
       const frame = frameOf(key);
       return frame && boxIn(frame, key);
     },
+    omits(key) {
+      const sheet = frameOf(key)?.sheet;
+      if (!sheet || sheet.form === 'folded') return false;
+      const keys = [objectOfRow(key), ownerIn(sheet, key)];
+      return !keys.some((own) => sheet.boxes.has(own) || sheet.things.some((t) => t.key === own));
+    },
     row: (key) => (frameOf(key)?.sheet.boxes.has(key) ? boxIn(frameOf(key)!, key) : undefined),
     way,
     taken: frames.flatMap(({ sheet, top }) =>

@@ -4,6 +4,7 @@ import type { Rect } from '../../../../base/kit/geometry.ts';
 import { podMark } from '../../../../base/graph/podMark.ts';
 import { shortName } from '../../../../base/kit/shortName.ts';
 import { refusedKey } from '../../Places.ts';
+import { valueSpan } from './changeText.ts';
 import type { Thing } from './Drawing.ts';
 import { nameInKey } from './keys.ts';
 import { type Sheet, toneOf } from './Sheet.ts';
@@ -69,10 +70,14 @@ function nameLine(pod: AppPod, w: AppWorkload, width: number): Span[] {
   return widthOf(kind, rest) <= width ? [kind, rest] : [name];
 }
 
+const changedAddress = ({ setting }: Sheet, key: string) =>
+  setting.changes.objects.get(key)?.address;
+
 /** Returns the height of a tile's first row, and the gap below the tile. */
 export function tileOf(sheet: Sheet, w: AppWorkload): typeof TILE {
   if (!sheet.isFlat || w.kind === 'Pod' || w.kind === 'StatefulSet') return TILE;
-  return w.pods.some(({ labels }) => labels?.length) ? TILE : FLAT_TILE;
+  const hasLine = ({ key, labels }: AppPod) => labels?.length ?? changedAddress(sheet, key);
+  return w.pods.some(hasLine) ? TILE : FLAT_TILE;
 }
 
 /** Returns the text of a flat tile, which has no node: one line if that fits, else two dense ones. */
@@ -98,14 +103,23 @@ function labelSpan({ labels = [] }: AppPod, width: number): Span | undefined {
   return texts.map((text) => span(text, 'version')).find((one) => widthOf(one) <= width);
 }
 
+/** Returns the mark of a replacement's address, with the old one if both fit. */
+function addressSpan(sheet: Sheet, { key }: AppPod, width: number): Span | undefined {
+  const address = changedAddress(sheet, key);
+  if (!address?.now) return undefined;
+  const both = valueSpan(address, sheet.setting);
+  return widthOf(both) <= width ? both : valueSpan({ now: address.now }, sheet.setting);
+}
+
 /** Returns a tile's text. A long text takes the place of the chip. */
 function tileText(sheet: Sheet, pod: AppPod, w: AppWorkload, width: number) {
   // The longest status would take two lines.
   const reason = podReason(pod, sheet.setting).replace(/CreateContainer(?=Config)/, '…');
   const inner = width - PADDING - (pod.sockets.length > 0 ? SOCKET_W : 0);
-  const labels = reason || pod.address ? undefined : labelSpan(pod, inner);
+  const labels = pod.address ? undefined : labelSpan(pod, inner);
+  const marked = reason ? undefined : (addressSpan(sheet, pod, inner) ?? labels);
   const state = [
-    labels ??
+    marked ??
       span(
         reason || pod.address || pod.node,
         reason || pod.address ? 'plain' : 'dim',
@@ -220,7 +234,7 @@ interface Room extends Rect {
 function drawSlot(sheet: Sheet, w: AppWorkload, box: Rect, i: number): void {
   const { t } = sheet.setting;
   const isMissing = COUNTED.has(w.kind) && w.pods.length < w.wanted;
-  if (isRefused(sheet, w)) return;
+  if (isRefused(sheet, w) || w.kind === 'Pod') return;
   const isEmpty = i === 0 && w.pods.length === 0 && !isMissing;
   if (!isMissing && !isEmpty) return;
   const says = isEmpty ? t(w.kind === 'CronJob' ? 'noRun' : 'noPods') : '';
@@ -254,7 +268,7 @@ function drawProbeCrosses(sheet: Sheet, { key }: AppPod, box: Rect): void {
 function drawMarks(
   sheet: Sheet,
   w: AppWorkload,
-  { pods, count }: { readonly pods: readonly (AppPod | undefined)[]; readonly count: number },
+  { pods, tiled }: Readonly<Record<'pods' | 'tiled', readonly (AppPod | undefined)[]>>,
   room: Room,
 ) {
   const across = Math.floor(room.w / MARK_PITCH);
@@ -267,8 +281,16 @@ function drawMarks(
     h: MARK,
   });
   const more = { ...boxAt(shown), w: MARK + MARK_PITCH };
-  if (shown < pods.length) {
-    const text = wrap([[span(`+${count - shown}`, 'strong')]], more.w);
+  // A gap counts only as the slot of a missing Pod, and not as that of a deleted one.
+  const drawn = [...tiled, ...pods.slice(0, shown)];
+  const existing = w.pods.length - drawn.filter(Boolean).length;
+  const isCounted = COUNTED.has(w.kind) && !isRefused(sheet, w);
+  const count = Math.max(
+    existing,
+    isCounted && w.pods.length < w.wanted ? w.wanted - drawn.length : 0,
+  );
+  if (shown < pods.length && count > 0) {
+    const text = wrap([[span(`+${count}`, 'strong')]], more.w);
     sheet.put({ id: `${w.key}#more`, shape: 'note', box: more, text, column: -1, within: w.key });
   }
   const seats = pods.flatMap((pod, i): Seat[] => {
@@ -323,7 +345,7 @@ export function drawPods(sheet: Sheet, w: AppWorkload, room: Room): { seats: Sea
   const rest = drawMarks(
     sheet,
     w,
-    { pods: marks, count: all - tiles.length },
+    { pods: marks, tiled: tiles },
     { ...room, y: room.y + used, h: room.h - used - forRefused },
   );
   for (const { pod, box } of [...seats, ...rest.seats]) {

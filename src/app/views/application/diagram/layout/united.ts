@@ -5,6 +5,7 @@ import type {
   AppService,
   AppWorkload,
 } from '../../../../../protocol/application.ts';
+import type { AppGatewayApi } from '../../../../../protocol/gateways.ts';
 import { isSystemNamespace } from '../../../../../protocol/isSystemNamespace.ts';
 import { isOpenToOutside } from './units.ts';
 
@@ -43,6 +44,32 @@ export function unitedNamespace(versions: readonly AppNamespace[]): AppNamespace
     workloads: merged([...a.workloads, ...b.workloads], keyOf, bothWorkloads),
     shelf: merged([...a.shelf, ...b.shelf], keyOf, newer),
   }));
+}
+
+/** Returns a state's Gateways, routes and grants, and those that only other states have, which keep their places. */
+export function paddedGateways(own: AppGatewayApi, versions: readonly AppGatewayApi[]) {
+  const vacant: string[] = [];
+  const pad = <T extends { readonly key: string }>(
+    listOf: (api: AppGatewayApi) => readonly T[],
+    bare: (other: T) => T = (other) => other,
+  ): T[] =>
+    merged(versions.flatMap(listOf), keyOf, newer).map((one) => {
+      const present = listOf(own).find(({ key }) => key === one.key);
+      if (!present) vacant.push(one.key);
+      return present ?? bare(one);
+    });
+  const api = {
+    gateways: pad(
+      ({ gateways }) => gateways,
+      (g) => ({ ...g, proxy: [], listeners: g.listeners.map((l) => ({ ...l, secrets: [] })) }),
+    ),
+    routes: pad(
+      ({ routes }) => routes,
+      (route) => ({ ...route, parents: [] }),
+    ),
+    grants: pad(({ grants }) => grants),
+  };
+  return { api, vacant };
 }
 
 /** Returns the calls of all states. */
