@@ -88,6 +88,12 @@ it('draws no tab for a plain Deployment, and opens one rule at a time on its fra
     false,
     false,
   ]);
+
+  const raise = `kubectl patch quota team -p '{"spec":{"hard":{"pods":"6"}}}'`;
+  expect((await user.sees(await user.does(raise)))[0]).toMatchObject({
+    isOpen: true,
+    rule: { title: 'ResourceQuota · pods', change: { was: '4', now: '6' } },
+  });
 });
 
 it('marks on the map what a selector, a priority and a budget have compared', async () => {

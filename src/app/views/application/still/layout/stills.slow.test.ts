@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Application, AppNamespace } from '../../../../../protocol/application.ts';
 import { diagramFaults, movedBoxes, wordingIn } from '../../../../../testing/diagramFaults.ts';
 import { randomApplication } from '../../../../../testing/randomApplication.ts';
+import { withRandomGateways } from '../../../../../testing/randomGateways.ts';
 import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
 import { sweep } from '../../../../../testing/sweep.ts';
 import { PLACES } from '../../../../base/draw/fitPicture.ts';
@@ -218,6 +219,44 @@ describe('marks', () => {
   it('outline the last objects of a Namespace', () => {
     const layout = moments(app(['web']), { namespaces: [], calls: [] });
     expect(marksOf(layout, 1)).toContain('Deployment web: deleted');
+  });
+
+  it('outline a deleted Gateway and route in their places, without a wire', () => {
+    const before = withRandomGateways(randomApplication(1, [2]), 1);
+    const { gateways, routes } = before.namespaces[0]!.gatewayApi!;
+    const [{ gatewayApi: _, ...rest }, ...others] = before.namespaces as [AppNamespace];
+    const layout = moments(before, { ...before, namespaces: [rest, ...others] });
+    for (const { key } of [...gateways, ...routes]) {
+      const [was, now] = [0, 1].map((i) => thingsOf(layout, i).find(({ id }) => id === key)!);
+      expect(now).toMatchObject({ shape: 'gone', box: { x: was!.box.x, w: was!.box.w } });
+    }
+    expect(thingsOf(layout, 1).filter(({ shape }) => shape === 'row')).toEqual([]);
+    expect(layout.states[1]![0]!.sheet).toMatchObject({ routed: [], entries: [] });
+  });
+
+  it('show the address of a replacement only if the old one was called', () => {
+    const withPod = (end: string, more: object) => {
+      const web = workload('web', [end]);
+      return shop([{ ...web, pods: withFirst(web.pods, () => more) }], []);
+    };
+    const after = withPod('b', { ip: '10.0.0.2' });
+    expect(marksOf(moments(withPod('a', { address: '10.0.0.1' }), after), 1)).toEqual([
+      'Pod web-a: 10.0.0.1>',
+      'Pod web-a: replaced',
+      'Pod web-b: >10.0.0.2',
+      'Pod web-b: new',
+    ]);
+    expect(marksOf(moments(withPod('a', { ip: '10.0.0.1' }), after), 1)).toHaveLength(2);
+  });
+
+  it('leave a Pod in its card until it has left its controller', () => {
+    const lone = { ...workload('web', ['a']), ...named('Pod', 'web-a'), kind: 'Pod' };
+    const after = edited(app(['web', ['b', 'c']]), (ns) => ({
+      workloads: [...ns.workloads, lone],
+    }));
+    const layout = moments(app(['web']), after);
+    const tiles = (i: number) => thingsOf(layout, i).filter(({ id }) => id.startsWith(lone.key));
+    expect([tiles(0), tiles(1)]).toMatchObject([[{ within: WEB }], [{ within: undefined }]]);
   });
 
   it('show that Pods have become ready', () => {
