@@ -95,7 +95,12 @@ function FramedMap({ box, marks, ...props }: Props & { box: Size; marks: MapMark
           </SubjectPods>
         </Pinned>
         {omitted > 0 && (
-          <p className="map-omitted">{translate('runPicture:nodesNotShown', { count: omitted })}</p>
+          <p
+            className="map-omitted"
+            style={{ top: layout.narrow ? fitted.height : layout.dataY + 9 }}
+          >
+            {translate('runPicture:nodesNotShown', { count: omitted })}
+          </p>
         )}
       </PictureFrame>
     </div>

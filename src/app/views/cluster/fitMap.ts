@@ -64,7 +64,6 @@ function* layoutsOf(demand: MapDemand, box: Size, place: Place): Generator<Fitte
     const kept = new Set(ranked.slice(0, count));
     const shown = machines.filter(({ name, controlPlane }) => controlPlane || kept.has(name));
     const omitted = ranked.length - count;
-    const below = dock + (omitted > 0 ? HEIGHT.note : 0);
     for (const folded of foldings(demand, usualRoom(demand, box, false), most)) {
       const usual = roomAt(usualRoom(demand, box, folded));
       const isWide = box.width >= NARROW_BELOW;
@@ -75,6 +74,9 @@ function* layoutsOf(demand: MapDemand, box: Size, place: Place): Generator<Fitte
         { ...most, ...(isWide && most.width >= NARROW_BELOW && { form: 'tiles' }) },
       ];
       for (const room of rooms) {
+        // A wide map has the note on its Pod network.
+        const isNarrow = room.form === 'abreast' || room.width < NARROW_BELOW;
+        const below = dock + (omitted > 0 && isNarrow ? HEIGHT.note : 0);
         const size = { width: Math.floor(room.width), height: Math.floor(room.height - below) };
         const map = layout(shown, 'card', { ...room, ...size, details, guests, folded });
         yield { map, omitted, width: map.width, height: map.height + below, ...LABELS };

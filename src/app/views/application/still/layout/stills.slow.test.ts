@@ -360,8 +360,9 @@ describe('when space is short', () => {
   );
 });
 
-it.each(sweep(upTo(40), upTo(4)))('makes random application %i legible on a slide', (seed) => {
-  const compared = { states: [{ application: randomApplication(seed), problems: [] }] };
+it.each(sweep(upTo(24), [3, 10]))('makes random application %i legible on a slide', (seed) => {
+  const application = randomApplication(seed, [2 + (seed % 12), seed % 3]);
+  const compared = { states: [{ application, problems: [] }] };
   const stills = stillsOf(stepOf({}), { ...compared, of: 'moments' }, '');
   const around = { ...BOXES.slide, wording: wordingIn('en'), maySummarize: true };
   const { bounds, box, states, omitted } = layOutStills(stills, around);

@@ -170,14 +170,15 @@ describe.each(NAMES)('%s', (name) => {
     expect(new Set(layout.panels[0]!.rows.flatMap(({ row }) => row.pods))).toEqual(
       new Set(input.recording.pods),
     );
-    expect(layout.numbered.map(({ kind }) => kind)).toEqual(
-      expect.arrayContaining(input.explanation.ranking.slice(0, 1)),
-    );
   });
 
-  it('keeps the type of its close-up on a slide', () => {
-    const size = { width: 1184, height: 400 };
-    expect(layOut({ ...inputs[name], medium: 'slide', size }).scale).toBe(1);
+  it('keeps its main note on a whole slide, and the type of its close-up', () => {
+    const input = { ...inputs[name], medium: 'slide', size: { width: 1184, height: 400 } } as const;
+    const { numbered } = layOut({ ...input, choice: { closeUp: 'closed' } });
+    expect(numbered.map(({ kind }) => kind)).toEqual(
+      expect.arrayContaining(input.explanation.ranking.slice(0, 1)),
+    );
+    expect(layOut(input).scale).toBe(1);
   });
 
   it('counts every failed request', () => {

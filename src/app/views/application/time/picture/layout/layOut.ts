@@ -48,6 +48,8 @@ const SLIDE_DETAILS: readonly Detail[] = [
   { notes: 1, lanes: 'shown', folds: 'all' },
   { notes: 1, lanes: 'shown', folds: 'together' },
   { notes: 1, lanes: 'none', folds: 'together' },
+  { notes: 0, lanes: 'none' },
+  { notes: 0, lanes: 'none', folds: 'together' },
 ];
 
 /** Returns the room above a panel that starts at `y`. */
