@@ -176,7 +176,7 @@ test('large-rollout', async ({ page }) => {
 test('large-zone', async ({ page }) => {
   const shot = await largeSeries(page, 'large-zone', 'lang=ko&theme=dark');
   await shot('open');
-  await page.locator('.experiment summary').nth(2).click();
+  await page.locator('.failure-experiment summary').nth(2).click();
   await page.locator('[data-id="zone/zone-b"] button').click();
   await shot('powered-off', '5s');
   for (const seconds of [65, 125]) await shot(`after-${seconds}s`, '60s');

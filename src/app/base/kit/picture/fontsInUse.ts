@@ -1,3 +1,5 @@
+import { dataUrlOf, fetchKept, ownSheets } from './pageFiles.ts';
+
 /** Returns the first and last code points of a `unicode-range`. */
 function rangesOf(text: string): readonly (readonly [number, number])[] {
   return (text || 'U+0-10FFFF').split(',').map((range) => {
@@ -17,28 +19,12 @@ function faceRules(rules: CSSRuleList): readonly CSSFontFaceRule[] {
   });
 }
 
-/** Returns undefined if a font cannot be fetched. Offline, an expired copy in the HTTP cache will do. */
-async function fetchFont(url: URL): Promise<Blob | undefined> {
-  try {
-    const response = await fetch(url, { cache: 'force-cache' });
-    return response.ok ? await response.blob() : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
 /** Returns a rule with its font's data. Without that it is left out, and a system font is used. */
 async function withData({ cssText, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
   const [source, address] = /url\("?([^")]+)"?\)/.exec(cssText) ?? [];
   if (!source || !address) return cssText;
-  const file = await fetchFont(new URL(address, parentStyleSheet?.href ?? document.baseURI));
-  if (!file) return '';
-  const reader = new FileReader();
-  await new Promise((resolve) => {
-    reader.addEventListener('loadend', resolve);
-    reader.readAsDataURL(file);
-  });
-  return cssText.replace(source, `url("${reader.result as string}")`);
+  const file = await fetchKept(new URL(address, parentStyleSheet?.href ?? document.baseURI));
+  return file ? cssText.replace(source, `url("${await dataUrlOf(file)}")`) : '';
 }
 
 /** Returns CSS that holds the loaded fonts with a letter of a text. A picture of SVG can load no file. */
@@ -48,9 +34,7 @@ export async function fontsInUse(text: string): Promise<string> {
   const codes = [...new Set(` ${text}`)].map((letter) => letter.codePointAt(0)!);
   const loaded = [...document.fonts].filter((face) => face.status === 'loaded');
   const keys = new Set(loaded.map((face) => faceKey(face.family, face.unicodeRange)));
-  // The stylesheet of a browser's extension cannot be read.
-  const sheets = [...document.styleSheets].filter((s) => s.href?.startsWith(window.origin) ?? true);
-  const rules = sheets
+  const rules = ownSheets()
     .flatMap((sheet) => faceRules(sheet.cssRules))
     .filter(({ style }) => {
       const range = style.getPropertyValue('unicode-range');

@@ -45,12 +45,8 @@ function repairContents(svg: SVGSVGElement): void {
   );
 }
 
-/** Draws an element without its controls and the `ignored` style properties. Returns undefined if it has left the page meanwhile. */
-export async function drawPicture(
-  element: HTMLElement,
-  scale: number,
-  ignored?: readonly RegExp[],
-) {
+/** Draws an element without its controls. Returns undefined if it has left the page meanwhile. */
+async function drawPicture(element: HTMLElement) {
   const own = element.querySelector<HTMLElement>('[data-in-picture]')?.dataset['inPicture'] ?? '';
   const cssText = await fontsInUse(element.textContent + own);
   if (!element.isConnected) return undefined;
@@ -58,7 +54,7 @@ export async function drawPicture(
   // An element that scrolls is saved whole.
   const scrolls = style.overflowY === 'auto';
   return domToCanvas(element, {
-    scale,
+    scale: SCALE,
     width: element.offsetWidth,
     height: scrolls ? element.scrollHeight : element.offsetHeight,
     backgroundColor: backgroundOf(element),
@@ -68,7 +64,7 @@ export async function drawPicture(
     features: { restoreScrollPosition: !scrolls, copyScrollbar: false },
     // Each element would repeat all variables, whose values its styles have already.
     includeStyleProperties: [...style].filter(
-      (property) => !property.startsWith('--') && !ignored?.some((one) => one.test(property)),
+      (property) => !property.startsWith('--'),
     ),
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),
     onCreateForeignObjectSvg: repairContents,
@@ -82,7 +78,7 @@ export async function drawPicture(
 
 /** Saves an element as the file `kubarium-NAME.png`, at twice its size before any scaling. */
 export async function savePicture(element: HTMLElement, name: string): Promise<void> {
-  const canvas = await drawPicture(element, SCALE);
+  const canvas = await drawPicture(element);
   const picture = canvas && (await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve)));
   if (picture) download(`kubarium-${name}.png`, picture);
 }

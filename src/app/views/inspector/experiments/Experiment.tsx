@@ -36,7 +36,7 @@ export function Experiment({ id, action, act, shows, children }: Props) {
   return (
     <details
       name="experiment"
-      className="experiment"
+      className="failure-experiment"
       open={open}
       onToggle={(e) => e.currentTarget.open && setOpened(id)}
     >
