@@ -22,6 +22,7 @@ import { Runs } from './Runs.tsx';
 import { useAfterInView } from './useAfterInView.ts';
 import { useExperiment } from './useExperiment.ts';
 import './experiment.css';
+import './experimentForms.css';
 
 const ARRANGEMENTS = { wide: Beside, phone: WithTray, embed: WithStrip, slide: WithStrip };
 

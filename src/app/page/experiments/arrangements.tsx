@@ -4,6 +4,7 @@ import type { ComponentProps, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fill, variablesIn } from '../../../lessons/variables.ts';
 import { Button } from '../../base/kit/Button.tsx';
+import { WholeNames } from '../../base/kit/RichText.tsx';
 import { NamedControl } from './ControlButtons.tsx';
 import { ControlPanel, FoldedControls } from './ControlPanel.tsx';
 import { formatChoices, openingChoices } from './linkedChoices.ts';
@@ -44,7 +45,7 @@ function Commands({ setup }: { setup: Setup }) {
     commands.length > COMMANDS_MAX ? [...commands.slice(0, COMMANDS_MAX - 1), '…'] : commands;
   return listed.map((command, index) => (
     <code key={index} title={commands.join('\n')}>
-      {command}
+      <WholeNames text={command} />
     </code>
   ));
 }

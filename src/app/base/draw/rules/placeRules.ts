@@ -48,8 +48,8 @@ const CONTACT = 28;
 const DROP_MAX = 64;
 /** How far from its place a rule looks for any room. */
 const AWAY_MAX = 400;
-/** Costs in px of distance: a place next to the anchor instead of on its edge, each covered wire, and each px above a frame's edge. */
-const COST = { beside: 120, wire: 150, rise: 12 };
+/** Costs in px of distance: a place next to the anchor instead of on its edge, each covered wire, each px above a frame's edge, and a beak in a note. */
+const COST = { beside: 120, wire: 150, rise: 12, beak: 24 };
 
 type Candidate = RuleSpot & { readonly cost: number };
 
@@ -138,6 +138,13 @@ function keptIn(area: Rect, box: Rect): Rect {
   return { ...box, x, y: clamp(box.y, area.y, area.y + area.h - box.h) };
 }
 
+/** Returns whether the beak of a rule below its anchor reaches into something. */
+function pokes({ box, beak }: Candidate, taken: readonly Rect[]): boolean {
+  if (beak?.side !== 'top') return false;
+  const tip = rectAt(box.x + beak.at - GAP / 2, box.y - GAP, GAP, GAP);
+  return taken.some((other) => !isWire(other) && overlaps(other, tip));
+}
+
 function freeSpot(
   anchor: Rect,
   tried: readonly Candidate[],
@@ -151,7 +158,7 @@ function freeSpot(
   for (const one of all.toSorted((a, b) => a.cost - b.cost)) {
     if (best && one.cost >= best.cost) break;
     const covered = near.filter((box) => overlaps(box, one.box, 2));
-    const cost = one.cost + covered.length * COST.wire;
+    const cost = one.cost + covered.length * COST.wire + (pokes(one, near) ? COST.beak : 0);
     if (covered.every(isWire) && cost < (best?.cost ?? Infinity)) best = { ...one, cost };
   }
   return best;

@@ -63,9 +63,7 @@ async function drawPicture(element: HTMLElement) {
     font: cssText !== '' && { cssText },
     features: { restoreScrollPosition: !scrolls, copyScrollbar: false },
     // Each element would repeat all variables, whose values its styles have already.
-    includeStyleProperties: [...style].filter(
-      (property) => !property.startsWith('--'),
-    ),
+    includeStyleProperties: [...style].filter((property) => !property.startsWith('--')),
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),
     onCreateForeignObjectSvg: repairContents,
     onCloneEachNode: withoutControls,

@@ -12,7 +12,7 @@ import { LoserTags } from './LoserTags.tsx';
 import { useRequest } from './requestStore.ts';
 import { isGood } from './results.ts';
 import type { Leg } from './trail.ts';
-import { legsOf, looseEnd, stopOutline, symptomWay } from './trail.ts';
+import { crossPlace, legsOf, looseEnd, stopOutline, symptomWay } from './trail.ts';
 import { useEnding } from './useEnding.ts';
 import { isGone, workloadOf } from './workloadOf.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
@@ -165,7 +165,8 @@ function Trail({ journey, places }: Drawn) {
   );
   const dead = passed.find((p) => p.stop.last);
   const loose = dead?.stop.code.startsWith('caller.') ? dead.stop : undefined;
-  const cross = loose ? undefined : (dead?.leg.dot ?? dead?.leg.points)?.at(-1);
+  const cross =
+    dead && !loose ? crossPlace(dead.leg, legs[journey.stops.findLastIndex(isAnswer)]) : undefined;
   const numbered = passed.filter(({ stop, i, leg }) =>
     stop.last ? leg.box && (loose ?? leg.points.length > 0) : i !== current,
   );

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
 import type { Places } from '../Places.ts';
-import { legsOf, looseEnd, symptomWay } from './trail.ts';
+import { crossPlace, legsOf, looseEnd, symptomWay } from './trail.ts';
 
 const BOXES: Readonly<Record<string, Rect>> = {
   browser: { x: 0, y: 20, w: 0, h: 0 },
@@ -66,4 +66,11 @@ it('hangs an unknown name on the side of its caller that is free', () => {
   expect(looseEnd(caller, 'webb', PLACES).points.join(' ')).toBe('200,180 200,171');
   const { points } = looseEnd(caller, 'webb', { ...PLACES, taken: [above] });
   expect(points.join(' ')).toBe('200,220 200,229');
+});
+
+it('keeps the cross of a failure clear of the answer’s dot', () => {
+  const box = BOXES['service']!;
+  const failed = { points: [[87, 20]] satisfies Point[], box };
+  expect(crossPlace(failed, { points: [[18, 20]] })).toEqual([87, 20]);
+  expect(crossPlace(failed, { points: [[78, 20]] })![1]).toBe(box.y);
 });

@@ -1,7 +1,7 @@
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
-import { clamp, lineThrough, middleOf, sharedArea } from '../../../base/kit/geometry.ts';
+import { clamp, distance, lineThrough, middleOf, sharedArea } from '../../../base/kit/geometry.ts';
 import { lengthOf, partOf, upToNearest } from '../../../base/kit/polyline.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { Places } from '../Places.ts';
@@ -143,6 +143,12 @@ export function legsOf(
   for (const [i, stop] of journey.stops.entries())
     walk.to(stop, placed.slice(i + 1).filter((at) => at === stop.at).length);
   return walk.legs;
+}
+
+/** Returns the place of the cross at a failed stop. On a short wire, the answer's dot would cover it. */
+export function crossPlace({ points, dot, box }: Leg, answer: Leg | undefined): Point | undefined {
+  const [end, back] = [(dot ?? points).at(-1), answer?.points.at(-1)];
+  return box && end && back && distance(end, back) < NUMBER_PX + HALO ? [box.x + HALO, box.y] : end;
 }
 
 /** Returns the way from a client to what it called, and its middle. It does not depend on the cause of a failure. */

@@ -29,10 +29,11 @@ export function placeOf({ callers }: ServiceAccess, id: CallerId): (typeof PLACE
   return id === 'client' ? 'cluster' : 'nodes';
 }
 
-/** Shortens a host name, but never an IP address or a port. */
-function fitAddress({ host, port }: AccessCaller, width: number): string {
-  const room =
-    Math.floor(width / textWidth('0', 16, 'mono')) - addressOf({ host: '', port }).length;
+/** Shortens a host name, but never an IP address or a port. The port of an Ingress is on its door too, so it gives way first. */
+function fitAddress({ host, port }: AccessCaller, id: CallerId, width: number): string {
+  const letters = Math.floor(width / textWidth('0', 16, 'mono'));
+  const room = letters - addressOf({ host: '', port }).length;
+  if (id === 'entrance' && host.length > room) return shortName(host, letters);
   return addressOf({ host: /^[\d.]+$/.test(host) ? host : shortName(host, room), port });
 }
 
@@ -111,7 +112,7 @@ export function Caller({ access, id, rect }: Props) {
         {name}
       </Text>
       <Label at={[x, y]} align="start" font={caller ? 'mono' : 'sans'} max={rect.w - 18} whole>
-        {caller ? fitAddress(caller, rect.w - 18) : lack}
+        {caller ? fitAddress(caller, id, rect.w - 18) : lack}
       </Label>
       <Appear key={presses} when={presses > 0}>
         {caller ? (

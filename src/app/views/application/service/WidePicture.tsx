@@ -21,7 +21,7 @@ export const WIDE: Size = { width: 1020, height: 640 };
 export function croppedSize({ callers, backends, podCount }: ServiceAccess): Size {
   if (callers.forward) return WIDE;
   const hasOneRow = !callers.entrance && (backends[0]?.count ?? 0) === podCount;
-  return { ...WIDE, height: hasOneRow ? 450 : 566 };
+  return { ...WIDE, height: hasOneRow ? 450 : 576 };
 }
 
 /** For each place: the middle of its caller, its caller's wire, its inner wall, and half of that wall's door. */

@@ -13,6 +13,7 @@ import { arrivals } from './Flights.tsx';
 import { Candidate, NodeFacts } from './Candidate.tsx';
 import type { NodeGroup, NodeResult } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
+import type { Measures } from './Requested.tsx';
 import { scoresHeight } from './ScoreRows.tsx';
 import type { ShowProps } from './Show.ts';
 import { isFiltering, needsBody, pictureAt } from './Show.ts';
@@ -146,9 +147,10 @@ export function Grouped({
   head,
   width,
   em,
+  compared,
   isColumn = false,
   ...p
-}: ShowProps & { head: ReactNode; width: number; em: number; isColumn?: boolean }) {
+}: ShowProps & Omit<Measures, 'widthOf'> & { head: ReactNode; width: number; isColumn?: boolean }) {
   const { t } = useTranslation('schedule');
   const { nodes, ranked, winner, pod } = pictureAt(p);
   const cards = carded(p, isColumn ? Infinity : width / em);
@@ -185,7 +187,7 @@ export function Grouped({
                 key={node.name}
                 {...p}
                 node={node}
-                measures={{ em, widthOf }}
+                measures={{ em, widthOf, compared }}
                 style={{ flexBasis: CARD_EM.most * em, ...variables({ order }) }}
               >
                 {p.step === 'bind' && node === winner && (

@@ -1,6 +1,7 @@
 import { TRAY_EM, variables } from './Board.ts';
 import { FactsTable } from './FactsTable.tsx';
 import { Grouped } from './Grouped.tsx';
+import type { Measures } from './Requested.tsx';
 import type { ShowProps } from './Show.ts';
 import { pictureAt } from './Show.ts';
 import './schedule.css';
@@ -11,7 +12,7 @@ import './nodeCards.css';
 /** In a narrower box, three cards do not fit side by side, em. */
 const ROW_FROM = 39;
 
-interface Props extends ShowProps {
+interface Props extends ShowProps, Pick<Measures, 'compared'> {
   readonly width: number;
   /** The size of the type, px. */
   readonly em: number;

@@ -4,6 +4,7 @@ import { CELL, sharesOf } from '../../../base/draw/nodeModel.ts';
 import { RequestCells } from '../../../base/draw/RequestCells.tsx';
 import { fitCells } from '../../../base/graph/cellWidths.ts';
 import { drawnPod } from './podName.ts';
+import type { NodeResult } from './Picture.ts';
 import type { NodeProps } from './Show.ts';
 import { pictureAt } from './Show.ts';
 
@@ -17,6 +18,8 @@ const FULL_FROM_W = 150;
 export interface Measures {
   readonly em: number;
   readonly widthOf: (node: string) => number;
+  /** The nodes of another run, whose cells have the same width. */
+  readonly compared?: readonly NodeResult[] | undefined;
 }
 
 const rowOf = ({ pod, ...requests }: CpuAndMemory & { pod: ShownPod }) => ({
@@ -25,12 +28,13 @@ const rowOf = ({ pod, ...requests }: CpuAndMemory & { pod: ShownPod }) => ({
 });
 
 /** A node's cells as they were at the decision, with the new Pod dashed. They are equally wide on all nodes. */
-export function Requested({ measures: { em, widthOf }, ...p }: NodeProps & { measures: Measures }) {
+export function Requested({ measures, ...p }: NodeProps & { measures: Measures }) {
+  const { em, widthOf, compared = [] } = measures;
   const { facts } = p.node;
   if (!facts) return null;
   const picture = pictureAt(p);
   const zoom = em > MAP_EM ? em / CELLS_EM : 1;
-  const all = picture.ranked.flatMap((n) =>
+  const all = [...picture.ranked, ...compared].flatMap((n) =>
     n.facts ? { ...n.facts.allocatable, width: widthOf(n.name) / zoom } : [],
   );
   const form = all.every(({ width }) => width >= FULL_FROM_W) ? 'full' : 'slim';

@@ -7,7 +7,9 @@ const CLASS = /(?<=\.)[A-Za-z_-][\w-]*/g;
 function mayMatch(selectors: string, classes: ReadonlySet<string>): boolean {
   const plain = selectors.replace(BRACKETED, '');
   if (plain !== selectors) return mayMatch(plain, classes);
-  return plain.split(',').some((one) => one.match(CLASS)?.every((name) => classes.has(name)) ?? true);
+  return plain
+    .split(',')
+    .some((one) => one.match(CLASS)?.every((name) => classes.has(name)) ?? true);
 }
 
 /**

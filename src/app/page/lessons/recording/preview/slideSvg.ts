@@ -37,7 +37,9 @@ export async function slideSvg(photo: Element): Promise<Blob> {
   body.append(style, document.querySelector('.sprite')?.cloneNode(true) ?? '', photo);
   const html = document.documentElement.cloneNode();
   html.appendChild(body);
-  const classes = new Set([...body.querySelectorAll('[class]')].flatMap((part) => [...part.classList]));
+  const classes = new Set(
+    [...body.querySelectorAll('[class]')].flatMap((part) => [...part.classList]),
+  );
   const own = imageStyles(sources.join('\n'), classes, (query) => matchMedia(query).matches);
   style.textContent = own + fonts + ONLY_PICTURE;
   const xml = new XMLSerializer().serializeToString(html).replace(UNWRITABLE, '');
