@@ -16,7 +16,8 @@ export interface Demand {
   readonly guests: boolean;
   /** There is no band for the control plane. */
   readonly folded: boolean;
-  /** It has the narrow form at any width, with slim tanks side by side. */
+  readonly narrow: boolean;
+  /** The narrow form has slim tanks side by side. */
   readonly abreast: boolean;
   readonly details: boolean;
   readonly width: number;
@@ -185,7 +186,7 @@ function trayFootIn(height: number, d: Demand, narrow: boolean): number {
  * the panel only where the machines do not fit with the least gaps.
  */
 export function gridFor(d: Demand): Grid {
-  const narrow = d.abreast || d.width < NARROW_BELOW;
+  const { narrow } = d;
   const rows = rowsFor(d, narrow);
   const columns = columnsOf(rows);
   const least = leastWidth(d, narrow, rows);
@@ -197,7 +198,7 @@ export function gridFor(d: Demand): Grid {
   const plainHeight = height - extraHeight(d, narrow, rows);
   const narrowDown = d.abreast ? { ...NARROW_DOWN, aboveWorkers: 12 } : NARROW_DOWN;
   const down = narrow ? narrowDown : downIn(plainHeight);
-  const trayFoot = trayFootIn(plainHeight, d, narrow);
+  const trayFoot = trayFootIn(plainHeight + (d.folded ? FOLDED_H : 0), d, narrow);
   return {
     narrow,
     columns,

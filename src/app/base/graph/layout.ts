@@ -67,8 +67,8 @@ export interface Room {
   readonly folded?: boolean;
   /** Many workers are not packed as tiles or bars. */
   readonly fullTanks?: boolean;
-  /** A still picture that is short of room has slim tanks without a gutter, or packs few workers as tiles. */
-  readonly form?: 'abreast' | 'tiles';
+  /** A still picture chooses its form at any width: the wide one, slim tanks without a gutter, or tiles. */
+  readonly form?: 'wide' | 'abreast' | 'tiles';
   /** Only what the API shows is drawn. With `allPods` the requests of all Pods are known. */
   readonly apiOnly?: { readonly allPods: boolean } | undefined;
 }
@@ -274,11 +274,9 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
   ];
   const tiles = level !== 'card';
   const abreast = room.form === 'abreast';
-  const packing =
-    tiles || abreast
-      ? undefined
-      : (packingFor(ws.length, room.width < NARROW_BELOW, room.fullTanks) ??
-        (room.form && 'tiles'));
+  const narrow = room.form ? abreast : room.width < NARROW_BELOW;
+  const usual = tiles || abreast ? undefined : packingFor(ws.length, narrow, room.fullTanks);
+  const packing = usual ?? (room.form === 'tiles' ? room.form : undefined);
   const g = gridFor({
     ...room,
     masters: ms.length,
@@ -287,6 +285,7 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     tiles,
     guests,
     folded,
+    narrow,
     abreast,
     details,
   });
@@ -305,7 +304,7 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
   const last = workers.at(-1);
   const lower = band(lowerY, last ? last.y + last.h + belowWorkers(g) - lowerY : 0);
   const dataY = lower.y + lower.h + (last ? down.toData : 20);
-  const kubectl = clientOn(g, apiY, 46, 34);
+  const kubectl = clientOn(g, apiY, abreast && ms.length === 1 ? 8 : 46, 34);
   return {
     level,
     details,

@@ -36,6 +36,7 @@ const UPRIGHT_WIDTH = 366;
 const ROW_H = 1.9 * FITTING_H;
 /** The rows that a tank has at the least height. */
 const ROWS_LEAST = 2;
+const TIGHT_FORMS = ['wide', 'abreast', 'tiles'] as const;
 /** The numbers of workers that are tried if not all fit. */
 const WORKER_COUNTS = [48, 28, 12, 8, 6, 5, 4, 3, 2, 1];
 
@@ -66,16 +67,14 @@ function* layoutsOf(demand: MapDemand, box: Size, place: Place): Generator<Fitte
     const omitted = ranked.length - count;
     for (const folded of foldings(demand, usualRoom(demand, box, false), most)) {
       const usual = roomAt(usualRoom(demand, box, folded));
-      const isWide = box.width >= NARROW_BELOW;
       const rooms: Room[] = [
         ...(usual.width < most.width ? [usual] : []),
-        ...(most.width >= NARROW_BELOW ? [most] : []),
-        ...(isWide ? [{ ...most, form: 'abreast' } as const] : []),
-        { ...most, ...(isWide && most.width >= NARROW_BELOW && { form: 'tiles' }) },
+        ...(box.width < NARROW_BELOW ? [] : TIGHT_FORMS).map((form) => ({ ...most, form })),
+        most,
       ];
       for (const room of rooms) {
         // A wide map has the note on its Pod network.
-        const isNarrow = room.form === 'abreast' || room.width < NARROW_BELOW;
+        const isNarrow = room.form ? room.form === 'abreast' : room.width < NARROW_BELOW;
         const below = dock + (omitted > 0 && isNarrow ? HEIGHT.note : 0);
         const size = { width: Math.floor(room.width), height: Math.floor(room.height - below) };
         const map = layout(shown, 'card', { ...room, ...size, details, guests, folded });
