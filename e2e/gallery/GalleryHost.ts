@@ -7,7 +7,7 @@ import { VIEWS } from '../../src/app/base/stores/views.ts';
 import { StaticHost } from '../fixtures/StaticHost.ts';
 import type { Listed, Opened, PictureFault, Place } from './Gallery.ts';
 import type { PictureExample } from '../../src/testing/pictureExamples.ts';
-import { type Visit, visitPlaces } from './visitPlaces.ts';
+import { type Visit, visitPlaces, visitSlides } from './visitPlaces.ts';
 
 const BUILD = fileURLToPath(new URL('../../dist/gallery/', import.meta.url));
 
@@ -114,6 +114,11 @@ export class GalleryHost {
   /** Yields the places of an example in a page that the caller closes. */
   visits(page: Page, example: PictureExample, only?: RegExp): AsyncGenerator<Visit> {
     return visitPlaces(page, this.#address, example, only);
+  }
+
+  /** Yields the slides of a built-in lecture in a page that the caller closes. */
+  slides(page: Page, lecture: string) {
+    return visitSlides(page, this.#address, lecture);
   }
 
   async #load(query: string): Promise<Page> {

@@ -78,4 +78,12 @@ for (const [index, example] of PICTURE_EXAMPLES.entries()) {
   });
 }
 
+for (const lecture of ['core-concepts', 'running-apps'])
+  test(`places of the slides of ${lecture}`, async () => {
+    const page = await host.newPage();
+    for await (const { id, faults } of host.slides(page, lecture))
+      misplaced.push(...faults.map((fault) => `${lecture} ${id} | ${fault}`));
+    await page.close();
+  });
+
 test('places of all pictures have no fault', () => expect(misplaced).toEqual([]));

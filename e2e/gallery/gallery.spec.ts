@@ -151,7 +151,10 @@ for (const [index, [subject, variant, scenario, ...allScreens]] of SAMPLE.entrie
 }
 
 /** The pictures of the sample that go through every place. `npm run gallery` takes all. */
-const PLACED = sweep([/^image/, /^service-subject/, /^race/], [/^image/]);
+const PLACED = sweep(
+  [/^image/, /^service-subject/, /^race/, /^cluster-select-focus/, /^time/],
+  [/^image/],
+);
 
 test('a picture has its subject in view and legible labels in every place', async () => {
   const examples = PICTURE_EXAMPLES.filter((one) => PLACED.some((name) => name.test(nameOf(one))));

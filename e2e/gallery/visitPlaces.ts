@@ -6,6 +6,7 @@ import {
   exampleLecture,
   type PictureExample,
 } from '../../src/testing/pictureExamples.ts';
+import type { PictureFault } from './Gallery.ts';
 
 const SIZES = {
   laptop: { width: 1366, height: 641 },
@@ -39,6 +40,7 @@ const ONLY_STILL = /^(objects|profiles|terminal|requests|picks|members)$/;
 const SLIDE = '[data-step^="example-0."][aria-busy=false]';
 const DRAWN = '.experiment[aria-busy=false]';
 
+const lineOf = ({ kind, where, detail }: PictureFault): string => `${kind} | ${where} | ${detail}`;
 const packed = (text: string): string => `1.${deflateRawSync(text).toString('base64url')}`;
 
 /** Returns a lecture that shows an example on a slide, and then as an experiment. */
@@ -76,7 +78,7 @@ export async function* visitPlaces(
         selector,
         leastText,
       ] as const);
-      const lines = faults.map(({ kind, where, detail }) => `${kind} | ${where} | ${detail}`);
+      const lines = faults.map(lineOf);
       const isShown = [texts.join(''), texts.join(' ')].some((text) =>
         text.includes(example.shows),
       );
@@ -123,5 +125,23 @@ export async function* visitPlaces(
     await page.goto(`${address}?lang=en&${query}&${experiment}`);
     await page.locator(DRAWN).waitFor();
     yield* visit(...places);
+  }
+}
+
+/** Goes through a built-in lecture, and yields each slide's id and the faults of its picture. */
+export async function* visitSlides(page: Page, address: string, lecture: string) {
+  await page.setViewportSize(SIZES.slide);
+  await page.goto(`${address}?lang=en&lecture=${lecture}`);
+  for (let id = ''; ;) {
+    const next = page.locator(`[data-step][data-id=lecture]:not([data-step="${id}"])`);
+    id = (await next.and(page.locator('[aria-busy=false]')).getAttribute('data-step'))!;
+    if (id.startsWith('recap.')) return;
+    // A title has no picture, and so no faults.
+    const { faults } = await page.evaluate((given) => window.gallery.inspect(...given), [
+      '.slide-picture, .experiment-picture',
+      PLACES.slide.leastText,
+    ] as const);
+    yield { id, faults: faults.map(lineOf) };
+    await page.keyboard.press('PageDown');
   }
 }
