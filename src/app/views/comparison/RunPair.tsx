@@ -75,7 +75,7 @@ export function RunPair({ heads, medium, direction, children }: Props) {
           onChoose={(side) => choose(Number(side === 'after'))}
         />
       )}
-      <OnCramped value={heads.length > 1 && !hasSwitch ? onCramped : undefined}>
+      <OnCramped value={heads.length > 1 && crampedIn !== room ? onCramped : undefined}>
         {heads.map(
           ({ error }, index) =>
             (enlarged ?? index) === index && (

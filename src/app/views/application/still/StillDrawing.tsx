@@ -159,7 +159,7 @@ export function StillDrawing({ stills, shown }: Props) {
     () => ({ box: { width, height }, place, wording, maySummarize }),
     [width, height, place, wording, maySummarize],
   );
-  const [tries, retry] = useRetries([stills, around], place.scrolls ? 0 : MARGINS.length - 1);
+  const [tries, retry] = useRetries([stills, around], host && place.scrolls ? 0 : MARGINS.length - 1);
   const layout = useMemo(
     () =>
       around.box.width * around.box.height > 0 &&

@@ -25,6 +25,10 @@ const BESIDE_ROOM = 70;
 const WORKLOADS_MAX = 20;
 /** How much of its scale a form is worth, given that it says less. */
 const WORTH = { full: 1, flat: 0.88, small: 0.6 };
+/** A legible drawing is vague if small cards hide what its subject is about. */
+const CLARITY = { illegible: 0, vague: 1, clear: 2 } as const;
+/** A subject with more workloads is shown better by small cards than by some of its full ones. */
+const FULL_CARDS_MAX = 3;
 /** Below this share of the legible scale, what full cards say more cannot be read. */
 const ILLEGIBLE_BELOW = 0.6;
 /** A drawing gains nothing by growing beyond this multiple of the legible scale. */
@@ -53,8 +57,8 @@ interface Candidate {
   readonly worth: number;
   /** It is legible, and has no small cards. */
   readonly suffices: boolean;
-  /** It is legible in a place where nobody can scroll, which counts for more than its form. */
-  readonly isReadable: boolean;
+  /** Where no more room can be had, being legible counts for more than its form. */
+  readonly clarity: (typeof CLARITY)[keyof typeof CLARITY];
 }
 
 /** Returns the scale of a drawing with its callouts beside or below it, and the area that they then have. */
@@ -78,26 +82,33 @@ function formOf(frames: readonly Placed[]): keyof typeof WORTH {
 const calloutsOf = ({ states }: Stills): number =>
   Math.min(2, Math.max(...states.map(({ findings, rules }) => openCount(rules, findings))));
 
+function needsFullCards(stills: Stills): boolean {
+  const { subject, states } = stills;
+  const own = workloadsOf(states.at(-1)!.facts).filter(({ key }) => subject.includes(key));
+  return subject.length > 0 && (own.length <= FULL_CARDS_MAX || calloutsOf(stills) > 0);
+}
+
 /** One step of dropping, with its layouts. */
 class Attempt {
   readonly #stills: Stills;
   readonly #cut: Cut;
   readonly #drawer: StateDrawer;
   readonly #legible: number;
-  readonly #scrolls: boolean;
+  readonly #maySummarize: boolean;
   readonly #omitted: StillLayout['omitted'];
   readonly #box: Size;
   #states: StillLayout['states'] | undefined;
   best!: Candidate;
 
-  constructor(stills: Stills, cut: Cut, { box, place, wording, margin = 1 }: Surroundings) {
+  constructor(stills: Stills, cut: Cut, around: Surroundings) {
+    const { box, place, wording, margin = 1, maySummarize = false } = around;
     const { states, lacksDetails } = cut;
     const stacked = box.width < STACKED_BELOW && box.height > box.width / 1.5;
     this.#stills = stills;
     this.#cut = cut;
     this.#drawer = new StateDrawer(stills, cut, { ...wording, stacked });
     this.#legible = (margin * place.leastText) / SMALLEST_TEXT;
-    this.#scrolls = place.scrolls;
+    this.#maySummarize = maySummarize;
     this.#omitted = states.map((state, i) => droppedNames(stills.states[i]!.facts, state));
     const hasNote = lacksDetails === true || this.#omitted.some((names) => names.length > 0);
     this.#box = { ...box, height: box.height - (hasNote ? NOTE_LINE * place.leastText : 0) };
@@ -114,8 +125,8 @@ class Attempt {
 
   /** Returns whether it is worth dropping more than another does. */
   isBetterThan({ best }: Attempt): boolean {
-    const { isReadable, worth } = this.best;
-    return isReadable === best.isReadable ? worth > GAIN_MIN * best.worth : isReadable;
+    const { clarity, worth } = this.best;
+    return (clarity - best.clarity || worth - GAIN_MIN * best.worth) > 0;
   }
 
   #drawn(): readonly (readonly Placed[])[] {
@@ -137,7 +148,9 @@ class Attempt {
     const isIllegible = form !== 'small' && share < ILLEGIBLE_BELOW;
     const worth = Math.min(LARGE_ENOUGH, share) * WORTH[isIllegible ? 'small' : form];
     const suffices = share >= 1 && form !== 'small';
-    return { room, worth, suffices, isReadable: share >= 1 && !this.#scrolls };
+    const legible = suffices || !needsFullCards(this.#stills) ? CLARITY.clear : CLARITY.vague;
+    const clarity = share >= 1 && this.#maySummarize ? legible : CLARITY.illegible;
+    return { room, worth, suffices, clarity };
   }
 
   /** Tries the rooms of some widths, and keeps the best. */
@@ -161,7 +174,7 @@ class Attempt {
 
 const byMerit = (a: Candidate, b: Candidate): number =>
   Number(b.suffices) - Number(a.suffices) ||
-  Number(b.isReadable) - Number(a.isReadable) ||
+  b.clarity - a.clarity ||
   b.worth - a.worth;
 
 /** Where a still diagram is drawn. */
@@ -190,9 +203,9 @@ export function layOutStills(stills: Stills, around: Surroundings): StillLayout 
     if (!chosen || attempt.isBetterThan(chosen)) chosen = attempt;
   }
   chosen = chosen!.searchAll();
-  if (!around.maySummarize || around.place.scrolls) return chosen.layout();
+  if (!around.maySummarize) return chosen.layout();
   for (const cut of summariesOf(stills, least)) {
-    if (chosen.best.isReadable) break;
+    if (chosen.best.clarity === CLARITY.clear) break;
     const attempt = new Attempt(stills, cut, around);
     if (attempt.isBetterThan(chosen)) chosen = attempt;
   }

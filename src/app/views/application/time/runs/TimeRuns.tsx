@@ -12,7 +12,7 @@ import { useRunNames } from '../../../comparison/useRunNames.ts';
 import { NoteList } from '../NoteList.tsx';
 import type { PlacedPanel } from '../picture/layout/layOutPanel.ts';
 import { TimeCanvas } from '../picture/TimeCanvas.tsx';
-import { say } from '../picture/words.ts';
+import { nameInKey, say } from '../picture/words.ts';
 import { RunsTable } from './RunsTable.tsx';
 import type { TimeRunsProps } from './TimeRunsProps.ts';
 import { usePlayed } from './usePlayed.ts';
@@ -35,14 +35,16 @@ function useNotesReport({ onNotes }: TimeRunsProps, notes: readonly TimeNote[]):
   }, [fields]);
 }
 
-/** Says so if a run has no room for all its Pods. */
+/** Says so if a run has no room for all its Pods. A phone's rows may have no room for their workload's name. */
 function omissionText(
   panel: PlacedPanel | undefined,
   recording: TimeRecording | undefined,
 ): string {
   const shown = new Set(panel?.rows.flatMap(({ row }) => row.pods)).size;
   const pods = recording?.pods.length ?? 0;
-  return panel && shown < pods ? say('pods.shown', { shown, pods }) : '';
+  if (panel && shown < pods) return say('pods.shown', { shown, pods });
+  const isNameless = panel?.rows.some(({ row }) => row.names.at(-1) === say('role.new'));
+  return isNameless && recording ? nameInKey(recording.subject) : '';
 }
 
 /** Over time for one run, or for two runs over one axis, with their headings. It reads no cluster. */
