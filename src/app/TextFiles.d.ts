@@ -61,7 +61,7 @@ interface TextFiles {
   problems: typeof import('./views/application/problems/problems.en.json');
   profiles: typeof import('./panels/profiles/profiles.en.json');
   race: typeof import('./views/traffic/race/race.en.json');
-  reach: typeof import('./views/application/reach/reach.en.json');
+  reach: typeof import('./views/application/matrix/reach.en.json');
   real: typeof import('./page/real/real.en.json');
   reasons: typeof import('./base/kit/reasons.en.json');
   request: typeof import('./views/application/request/request.en.json');

@@ -1,4 +1,4 @@
-/** The scenes, by the names that lecture files use. `app/views/scenes/registry.ts` has their entries. */
+/** The scenes, by the names that lecture files use. Each has a folder in `app/views/scenes`. */
 export const SCENE_NAMES = [
   'election',
   'lease',

@@ -1,6 +1,6 @@
 /**
  * What the Application view can show in place of its diagram. Links, lessons and slides name one with
- * `show`, and what it is about with `subject`. `app/views/application/subviews.ts` has their components.
+ * `show`, and what it is about with `subject`. Each has a folder in `app/views/application`.
  */
 export const SUBVIEW_NAMES = ['time', 'matrix', 'access', 'pod', 'image', 'service'] as const;
 

@@ -13,7 +13,7 @@ import { openTab, select, showView } from '../../../src/app/base/stores/viewStor
 import { applyActive } from '../../../src/app/panels/editor/applying.ts';
 import { showApplicationTab, showSubview } from '../../../src/app/base/stores/applicationStore.ts';
 import { loadExamples } from '../../../src/app/views/scenes/Examples.ts';
-import { SCENES } from '../../../src/app/views/scenes/registry.ts';
+import { SCENE_NAMES } from '../../../src/protocol/sceneNames.ts';
 import { slowDeployment } from '../../../src/app/views/scenes/rollout/slowDeployment.ts';
 import type { Press } from '../../../src/app/views/scenes/ExampleRun.ts';
 import { ExampleRun } from '../../../src/app/views/scenes/ExampleRun.ts';
@@ -239,14 +239,14 @@ async function sceneExhibits(name: SceneName, named: Named): Promise<[string, Ex
   });
 }
 
-/** Loads the examples of a scene of the registry, or of a view. */
+/** Loads the examples of a scene, or of a view. */
 export async function loadExhibits(
   subject: string,
   named: Named,
 ): Promise<Record<string, Exhibit>> {
   if (subject === 'service') return serviceExhibits(named);
   if (subject === 'time') return timeExhibits(named);
-  if (subject in SCENES)
+  if (SCENE_NAMES.some((name) => name === subject))
     return Object.fromEntries(await sceneExhibits(subject as SceneName, named));
   const examples = Object.entries(VIEW_EXAMPLES[subject as ViewId](named));
   return Object.fromEntries(examples.map(([name, open]) => [name, { scenario: 'default', open }]));

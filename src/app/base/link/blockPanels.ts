@@ -20,7 +20,7 @@ export const BLOCK_PANELS = [
 export const EXPERIMENT_FIGURES = { probe: 'readiness', rollout: 'rollout', room: 'room' } as const;
 
 export type ExperimentFigure = keyof typeof EXPERIMENT_FIGURES;
-export type EmbeddedScene = keyof typeof EMBEDDED_SCENES;
+type EmbeddedScene = keyof typeof EMBEDDED_SCENES;
 export type SceneFigureName = 'election' | EmbeddedScene;
 type FigureName = ExperimentFigure | SceneFigureName;
 

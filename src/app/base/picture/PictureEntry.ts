@@ -88,8 +88,8 @@ export interface PictureEntry<Facts, Fields = ViewFields, Before = undefined> {
   sentence(facts: Facts, picture: Fields): string;
   /** Loads the component. Its controls are hidden, and its text is the picture's text alternative. */
   drawing(): Promise<ComponentType<DrawingProps<Facts, Fields>>>;
-  /** Loads the page's whole panel, which replaces the drawing on a slide of its own and wherever `choices` are given. */
-  panel?(): Promise<ComponentType<DrawingProps<Facts, Fields>>>;
+  /** Loads the same picture with its controls, for a subview of the Application view. */
+  readonly live?: () => Promise<ComponentType<{ readonly subject: string }>>;
 }
 
 /** All that is needed to draw a picture after its cluster is gone. */

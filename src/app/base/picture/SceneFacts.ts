@@ -13,10 +13,12 @@ export interface SceneFacts<Facts> {
   readonly output: string;
 }
 
-/** The input of the drawing of one beat. */
-export interface BeatProps<Facts> extends Pick<
-  DrawingProps<Facts>,
-  'facts' | 'other' | 'box' | 'size'
-> {
+/** The input of a scene's drawing, which animates once when `beat`, an index, changes. */
+export interface SceneProps<Facts> {
+  readonly facts: Facts;
   readonly beat: number;
 }
+
+/** The input of the drawing of one beat in a run. */
+export type BeatProps<Facts> = SceneProps<Facts> &
+  Pick<DrawingProps<Facts>, 'other' | 'box' | 'size'>;

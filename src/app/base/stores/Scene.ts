@@ -24,7 +24,7 @@ export interface Beat {
 }
 
 /** A scene's drawing animates once when `beat`, an index, changes. */
-export interface SceneProps {
+interface BeatIndex {
   readonly beat: number;
 }
 
@@ -36,9 +36,9 @@ export interface Scene {
   /** How a lecture finds it again: by the time of its hop, µs, and by the key of its subject. */
   readonly origin?: { readonly at?: number | undefined; readonly select?: string | undefined };
   /** Drawn on the map, in the diagram's pixels. Without it, `Large` covers the map. */
-  readonly OnMap?: ComponentType<SceneProps & { readonly l: Layout }>;
+  readonly OnMap?: ComponentType<BeatIndex & { readonly l: Layout }>;
   /** Fills its box, and is used in a presentation. Without it, a presentation shows the map. */
-  readonly Large?: ComponentType<SceneProps>;
+  readonly Large?: ComponentType<BeatIndex>;
   /** Keeps the last beat open while it returns true, until the user's next action. */
   readonly staysWhile?: (cluster: ClusterView) => boolean;
   /** Called when the user closes the scene with Escape, before it closes. */

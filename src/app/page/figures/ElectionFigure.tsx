@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
-import { loadElection } from '../../views/scenes/election/entry.ts';
+import { electionAt } from '../../views/scenes/election/entry.ts';
 import { automation } from '../../base/session/automation.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -30,7 +30,7 @@ async function loseLeader(n: number): Promise<Round> {
   const machine = await leaderOf('etcd');
   await automation.fault({ kind: 'stop', target: machine, how: 'power' });
   const now = await automation.advance('5s');
-  const scene = await loadElection(Math.round(now * 1000));
+  const scene = await electionAt(Math.round(now * 1000)).load();
   if (!scene) throw new Error(`no election after the loss of ${machine}`);
   return { n, lost: machine, scene };
 }

@@ -12,7 +12,7 @@ import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { probeSource } from '../../views/scenes/probe/entry.ts';
-import { SCENES } from '../../views/scenes/registry.ts';
+import { SCENE_ENTRIES } from './sceneCues.ts';
 import type { SceneSource } from '../../views/scenes/SceneEntry.ts';
 
 /** Returns whether a Pod (`default/web`) has an owner that exists. */
@@ -73,9 +73,7 @@ export function HowLink({ hop }: { readonly hop: Hop | undefined }) {
   const source =
     isStory &&
     hop &&
-    Object.values(SCENES)
-      .map(({ explain }) => explain?.(hop, hops, hasOwner))
-      .find(Boolean);
+    SCENE_ENTRIES.map(({ explain }) => explain?.(hop, hops, hasOwner)).find(Boolean);
   if (source) return <Link key={hop.row} source={source} name="showHow" />;
   return event && (isAtEnd || !hop) && <ProbeLink event={event} />;
 }

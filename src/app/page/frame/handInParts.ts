@@ -24,7 +24,7 @@ export function handInParts(isBlock: boolean): void {
     ),
     loadChangedCells: withTexts(
       ['reach'],
-      async () => (await import('../../views/application/reach/ChangedCells.tsx')).ChangedCells,
+      async () => (await import('../../views/application/matrix/ChangedCells.tsx')).ChangedCells,
     ),
     loadOpenFiles: async () => (await import('../lessons/openFiles.ts')).openFiles,
     loadOpenShared: () => import('../../panels/share/openShared.ts'),

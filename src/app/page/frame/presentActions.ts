@@ -1,7 +1,7 @@
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { byMode } from '../../../engine/api/ProxyMode.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
-import { loadEven } from '../../views/scenes/even/entry.ts';
+import { evenSource } from '../../views/scenes/even/evenSource.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -48,5 +48,5 @@ export const PRESENT_ACTIONS = {
   first: () => jump('first'),
   last: () => jump('last'),
   play: () => (usePlayback.getState().playing ? director.pause() : director.play()),
-  even: () => !director.captions.skipsStory && director.scenes.open(loadEven),
+  even: () => !director.captions.skipsStory && director.scenes.open(() => evenSource.load()),
 } as const;

@@ -72,7 +72,7 @@ function plainRemarks(picture: Picture): Remarks {
 /** Draws any picture from its facts, with the page's own components, which see only those facts. */
 export function RunPicture({ facts: run, other, slide, box, size, ...playing }: Props) {
   const { picture, facts, answers, isBefore } = run;
-  const found = useLoadedPicture(picture, !!slide);
+  const found = useLoadedPicture(picture);
   const { cluster, remarks = plainRemarks(picture) } = slide ?? {};
   const pins = useMemo(() => pinsOf(run, cluster), [run, cluster]);
   // Components remember and animate changes of one cluster, so each run gets new ones.
@@ -81,9 +81,8 @@ export function RunPicture({ facts: run, other, slide, box, size, ...playing }: 
   const name = pictureName(picture);
   const compared = other && pictureName(other.picture) === name ? other.facts : undefined;
   const style = { width: box.width, height: size === 'phone' ? undefined : box.height };
-  const className = found?.isPanel ? 'panel-picture' : 'run-picture';
   return (
-    <figure className={className} data-picture={name} data-size={size} style={style}>
+    <figure className="run-picture" data-picture={name} data-size={size} style={style}>
       {found && box.width > 0 ? (
         <Guard key={shown.key} what="panel">
           {(!slide || facts === undefined) && (

@@ -6,26 +6,20 @@ import { fetchLate, reportMissingPart, useRetries } from '../../base/kit/fetchLa
 import type { Picture, PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { loadEntry, pictureName } from './pictureTable.ts';
 
-async function download(picture: Picture, language: string, isAlone: boolean) {
+async function download(picture: Picture, language: string) {
   const entry = await loadEntry(picture);
-  const panel = isAlone || picture.choices ? entry.panel?.() : undefined;
-  const [Drawing] = await Promise.all([panel ?? entry.drawing(), loadTexts(language, entry.texts)]);
-  return { entry, Drawing, isPanel: panel !== undefined };
+  const [Drawing] = await Promise.all([entry.drawing(), loadTexts(language, entry.texts)]);
+  return { entry, Drawing };
 }
 
 const loaded = new Map<string, Awaited<ReturnType<typeof download>>>();
 
-const keyOf = (picture: Picture, language: string, isAlone: boolean): string =>
-  [pictureName(picture), language, isAlone || !!picture.choices].join();
+const keyOf = (picture: Picture, language: string): string => `${pictureName(picture)} ${language}`;
 
-/** Loads a picture's code and texts. `isAlone` means that it has a slide to itself. */
-export async function loadPicture(
-  picture: Picture,
-  language: string,
-  isAlone = false,
-): Promise<void> {
-  const found = await fetchLate(() => download(picture, language, isAlone));
-  loaded.set(keyOf(picture, language, isAlone), found);
+/** Loads a picture's code and texts. */
+export async function loadPicture(picture: Picture, language: string): Promise<void> {
+  const found = await fetchLate(() => download(picture, language));
+  loaded.set(keyOf(picture, language), found);
 }
 
 /** Fetches a picture's code and texts while its run is computed. A failure is left to its first use. */
@@ -35,15 +29,15 @@ export function preloadPicture(picture: Picture): void {
 }
 
 /** Returns a picture's entry and component, once they and their texts are loaded. */
-export function useLoadedPicture(picture: Picture | undefined, isAlone = false) {
+export function useLoadedPicture(picture: Picture | undefined) {
   const { language } = useTranslation('faults').i18n;
   const retries = useRetries();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
-  const found = picture && loaded.get(keyOf(picture, language, isAlone));
+  const found = picture && loaded.get(keyOf(picture, language));
   useEffect(() => {
-    if (picture && !found) loadPicture(picture, language, isAlone).then(redraw, reportMissingPart);
+    if (picture && !found) loadPicture(picture, language).then(redraw, reportMissingPart);
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a retry repeats the download
-  }, [picture, found, language, isAlone, retries]);
+  }, [picture, found, language, retries]);
   return found;
 }
 

@@ -1,44 +1,39 @@
 import type { Picture, PictureEntry } from '../../base/picture/PictureEntry.ts';
+import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { Variables } from '../../../lessons/variables.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
 
-/** How the pictures of two runs share a wide room. */
-type Arrangement = 'beside' | 'stacked';
+type Load = () => Promise<{ readonly entry: unknown }>;
 
-type Row = readonly [Arrangement, () => Promise<{ readonly entry: unknown }>];
-
-/** Every picture but the scenes, which are named after their folders. Each is a download of its own. */
-const PICTURES: Readonly<Record<string, Row>> = {
-  'view:application': ['stacked', () => import('../../views/application/still/definition.ts')],
-  'view:service': ['stacked', () => import('../../views/application/still/definition.ts')],
-  'show:time': ['stacked', () => import('../../views/application/time/definition.ts')],
-  'show:pod': ['beside', () => import('../../views/application/pod/definition.ts')],
-  'show:service': ['stacked', () => import('../../views/application/service/definition.ts')],
-  'show:image': ['stacked', () => import('../../views/application/image/definition.ts')],
-  'show:matrix': ['beside', () => import('../../views/application/reach/definition.ts')],
-  'show:access': ['beside', () => import('../../views/application/access/definition.ts')],
-  'view:cluster': ['beside', () => import('../../views/cluster/definition.ts')],
-  'view:objects': ['stacked', () => import('../../views/cluster/definition.ts')],
-  'view:profiles': ['stacked', () => import('../../views/cluster/definition.ts')],
-  'view:terminal': ['stacked', () => import('../../views/terminal/definition.ts')],
-  'view:path': ['beside', () => import('../../views/traffic/path/definition.ts')],
-  'view:rules': ['beside', () => import('../../views/traffic/rules/definition.ts')],
-  'view:race': ['stacked', () => import('../../views/traffic/race/definition.ts')],
-  'view:load': ['beside', () => import('../../views/traffic/load/definition.ts')],
-  'view:requests': ['stacked', () => import('../../views/traffic/requests/definition.ts')],
-  'view:picks': ['stacked', () => import('../../views/traffic/requests/definition.ts')],
-  'view:controlplane': ['beside', () => import('../../views/controlplane/definition.ts')],
-  'view:members': ['stacked', () => import('../../views/controlplane/members/definition.ts')],
+/** The definitions of the views. Those of subviews and scenes are in the folders that have their names. */
+const VIEWS: Readonly<Record<ViewFields['view'], Load>> = {
+  application: () => import('../../views/application/still/definition.ts'),
+  service: () => import('../../views/application/still/definition.ts'),
+  cluster: () => import('../../views/cluster/definition.ts'),
+  objects: () => import('../../views/cluster/definition.ts'),
+  profiles: () => import('../../views/cluster/definition.ts'),
+  terminal: () => import('../../views/terminal/definition.ts'),
+  path: () => import('../../views/traffic/path/definition.ts'),
+  rules: () => import('../../views/traffic/rules/definition.ts'),
+  race: () => import('../../views/traffic/race/definition.ts'),
+  load: () => import('../../views/traffic/load/definition.ts'),
+  requests: () => import('../../views/traffic/requests/definition.ts'),
+  picks: () => import('../../views/traffic/requests/definition.ts'),
+  controlplane: () => import('../../views/controlplane/definition.ts'),
+  members: () => import('../../views/controlplane/members/definition.ts'),
 };
 
-const SCENES = import.meta.glob<{ entry: unknown }>('../../views/scenes/*/definition.ts');
-const STACKED_SCENES = new Set(['schedule', 'rollout']);
+const FOLDERS = import.meta.glob<{ entry: unknown }>(
+  '../../views/{application,scenes}/*/definition.ts',
+);
 
-function rowOf(picture: Picture): Row {
-  if (!('scene' in picture)) return PICTURES[pictureName(picture)]!;
-  const load = SCENES[`../../views/scenes/${picture.scene}/definition.ts`]!;
-  return [STACKED_SCENES.has(picture.scene) ? 'stacked' : 'beside', load];
+function loaderOf(picture: Picture): Load {
+  const [field, name] = pictureName(picture).split(':');
+  if (field === 'view') return VIEWS[name as ViewFields['view']];
+  return FOLDERS[
+    `../../views/${field === 'show' ? 'application' : 'scenes'}/${name}/definition.ts`
+  ]!;
 }
 
 /** These need more height than width, so on a slide each run has its heading at the side. */
@@ -50,7 +45,11 @@ const TALL_BANDS = new Set([
   'scene:schedule',
 ]);
 
-/** Returns the name of a picture's row: `view:objects`, `show:image` or `scene:write`. */
+/** These are wide, so two runs are placed one above the other. */
+const BANDS =
+  /^(view:(objects|profiles|terminal|race|requests|picks|members)|show:time|scene:rollout)$/;
+
+/** Returns the name of a picture: `view:objects`, `show:image` or `scene:write`. */
 export function pictureName(picture: Picture): string {
   if ('scene' in picture) return `scene:${picture.scene}`;
   const { view, show, inside } = picture;
@@ -60,11 +59,11 @@ export function pictureName(picture: Picture): string {
 }
 
 /** Returns how two runs of a picture are best placed in a wide room. */
-export function arrangementOf(picture: Picture): Arrangement {
+export function arrangementOf(picture: Picture): 'beside' | 'stacked' {
   const name = pictureName(picture);
   // Namespaces are drawn below each other, so a diagram that expands one is tall.
   if (name === 'view:application' && 'namespace' in picture && picture.namespace) return 'beside';
-  return rowOf(picture)[0];
+  return TALL_BANDS.has(name) || BANDS.test(name) ? 'stacked' : 'beside';
 }
 
 /** Returns whether two stacked runs on a slide have no height to spare for their headings. */
@@ -89,7 +88,7 @@ export function loadedEntry(picture: Picture): AnyEntry | undefined {
 /** Loads the definition of a picture. */
 export async function loadEntry(picture: Picture): Promise<AnyEntry> {
   const name = pictureName(picture);
-  const { entry } = await rowOf(picture)[1]();
+  const { entry } = await loaderOf(picture)();
   entries.set(name, entry as AnyEntry);
   return entry as AnyEntry;
 }

@@ -26,8 +26,11 @@ import { useOpenedRollout } from './rollout/rolloutStore.ts';
 import { useFollowedRules } from '../../base/session/followRules.ts';
 import { useRuleRoom } from './rules/useLiveRules.ts';
 import { Strip, StripButton } from './strip/Strip.tsx';
-import { SUBVIEWS } from './subviews.ts';
-import type { SubviewName } from '../../../protocol/subviews.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { late } from '../../base/kit/late.tsx';
+import { Loading } from '../../base/kit/Loading.tsx';
+import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
+import { SUBVIEW_NAMES, type SubviewName } from '../../../protocol/subviews.ts';
 import { openTimeTab } from './time/openTimeTab.ts';
 import './application.css';
 
@@ -39,6 +42,19 @@ const SCROLLS_BELOW = 700;
 const TIERS_FROM = 880;
 /** Below this height the strip is one mark, px. */
 const STRIP_FROM = 690;
+
+const DEFINITIONS = import.meta.glob<PictureEntry<unknown>>('./*/definition.ts', {
+  import: 'entry',
+});
+
+async function loadSubview(name: SubviewName) {
+  const entry = await DEFINITIONS[`./${name}/definition.ts`]!();
+  return withTexts(entry.texts, entry.live!)();
+}
+
+const SUBVIEWS = new Map(
+  SUBVIEW_NAMES.map((name) => [name, late(() => loadSubview(name), Loading)]),
+);
 
 /** The other subviews would reveal causes. */
 const WITHOUT_CAUSES: ReadonlySet<string> = new Set<SubviewName>(['access', 'pod']);
@@ -72,6 +88,7 @@ function Tabs({ tabs }: { tabs: readonly Tab[] }) {
 
 function AccessRegion() {
   const { t } = useTranslation('application');
+  const Access = SUBVIEWS.get('access')!;
   return (
     <section
       className="application-access surface grow"
@@ -79,7 +96,7 @@ function AccessRegion() {
       aria-label={t('tab.access')}
       data-id="region/access"
     >
-      <SUBVIEWS.access subject="" />
+      <Access subject="" />
     </section>
   );
 }
@@ -93,7 +110,7 @@ function Body({
   const shows = useShows();
   const subject = useApplication((s) => s.subject);
   if (shows !== 'diagram') {
-    const Subview = SUBVIEWS[shows];
+    const Subview = SUBVIEWS.get(shows)!;
     return <Subview subject={subject} />;
   }
   return (

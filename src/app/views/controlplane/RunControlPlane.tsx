@@ -2,6 +2,10 @@ import { useEffect, useEffectEvent } from 'react';
 import type { ControlPlaneView } from '../../../protocol/controlPlane.ts';
 import type { MemberState } from '../../../protocol/failover.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
+import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
+import { Leases } from './Leases.tsx';
+import { MemberCard } from './MemberCard.tsx';
+import { WhoLed } from './WhoLed.tsx';
 import { Quorum } from './Quorum.tsx';
 import { MemberRing, MemberRingLinks } from '../scenes/election/MemberRing.tsx';
 import { ringLayout, TOP_OF_THREE } from '../scenes/election/ringLayout.ts';
@@ -20,29 +24,75 @@ export interface ControlPlaneFacts extends ControlPlaneState {
   readonly before: ControlPlaneState;
 }
 
-const RING = { width: 420, height: 260 };
+const TYPE = { smallestText: 13, labelsGrow: true, scaleMax: 1.7, fills: 'room' } as const;
+
+/** The members as a ring, beside the majority or above it. */
+const RINGS = [
+  { ...TYPE, width: 340, height: 270, parts: 'ring' },
+  { ...TYPE, width: 370, height: 136, parts: 'low ring' },
+] as const;
+
+/** Returns the layouts with a card for each member, with and without the Leases. */
+function cardLayouts(count: number) {
+  const [width, height] = [Math.max(720, 190 * count), 186 + 20 * Math.max(3, count)];
+  return [
+    { ...TYPE, width, height: height + 68, parts: 'cards and leases' },
+    { ...TYPE, width, height, parts: 'cards' },
+  ] as const;
+}
+
+function Ring({ view, members }: ControlPlaneState) {
+  return (
+    <div className="ring">
+      <PictureFrame
+        layouts={[{ width: 0, height: 0, smallestText: 21, scaleMax: 0.62, fills: 'room' }]}
+      >
+        {({ room }) => {
+          const first = members.length === 3 ? TOP_OF_THREE : 0;
+          const layout = ringLayout(members.length, room, { first, around: 'nothing' });
+          return (
+            <svg {...room} aria-hidden="true">
+              <MemberRingLinks {...{ members, layout }} />
+              <MemberRing {...{ members, layout }} quorum={view.quorum} />
+            </svg>
+          );
+        }}
+      </PictureFrame>
+    </div>
+  );
+}
 
 /** How long playing shows the members as they were before the action. */
 const BEFORE_MS = 2000;
 
-/** The members with their connections, and the seats that a majority needs. */
-export function RunControlPlane({ facts, plays = 0, onPlayEnd }: DrawingProps<ControlPlaneFacts>) {
+/** The members, and the seats that a majority needs. A slide with room for it has the panel's cards. */
+export function RunControlPlane(props: DrawingProps<ControlPlaneFacts>) {
+  const { facts, isAlone, box, plays = 0, onPlayEnd } = props;
   const end = useEffectEvent(() => onPlayEnd?.());
   useEffect(() => {
     return plays > 0 ? pageClock.after(BEFORE_MS, () => end()) : undefined;
   }, [plays]);
   const { view, members } = plays > 0 ? facts.before : facts;
-  const layout = ringLayout(members.length, RING, {
-    first: members.length === 3 ? TOP_OF_THREE : 0,
-    around: 'nothing',
-  });
   return (
-    <div className="cplane run-cplane">
-      <svg viewBox={`0 0 ${RING.width} ${RING.height}`} aria-hidden="true">
-        <MemberRingLinks {...{ members, layout }} />
-        <MemberRing {...{ members, layout }} quorum={view.quorum} />
-      </svg>
-      <Quorum view={view} />
-    </div>
+    <PictureFrame box={box} layouts={[...(isAlone ? cardLayouts(members.length) : []), ...RINGS]}>
+      {({ layout: { parts } }) => (
+        <div className="cplane run-cplane" data-parts={parts}>
+          {parts === 'cards and leases' && <Leases view={view} />}
+          {parts.includes('cards') ? (
+            <>
+              <ul className="members">
+                {view.members.map((member) => (
+                  <MemberCard key={member.key} {...{ member, view }} />
+                ))}
+              </ul>
+              <WhoLed view={view} />
+            </>
+          ) : (
+            <Ring {...{ view, members }} />
+          )}
+          <Quorum view={view} />
+        </div>
+      )}
+    </PictureFrame>
   );
 }

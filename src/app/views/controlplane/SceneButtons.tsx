@@ -2,10 +2,10 @@ import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView } from '../../../protocol/controlPlane.ts';
 import { Button } from '../../base/kit/Button.tsx';
-import { loadElection } from '../scenes/election/entry.ts';
+import { electionAt } from '../scenes/election/entry.ts';
 import { evenFor } from '../scenes/even/evenFor.ts';
-import { loadEven } from '../scenes/even/entry.ts';
-import { loadLease } from '../scenes/lease/entry.ts';
+import { evenSource } from '../scenes/even/evenSource.ts';
+import { takeoverAt } from '../scenes/lease/entry.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { lastElection, lastTakeover } from './reigns.ts';
@@ -18,20 +18,18 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
   const taken = lastTakeover(view, since);
   const even = evenFor(view.voters);
   const scenes = [
-    ...(elected === undefined
-      ? []
-      : [{ id: 'election' as const, load: () => loadElection(elected) }]),
-    ...(taken === undefined ? [] : [{ id: 'lease' as const, load: () => loadLease(taken) }]),
-    { id: 'even' as const, load: loadEven },
+    ...(elected === undefined ? [] : [{ id: 'election' as const, source: electionAt(elected) }]),
+    ...(taken === undefined ? [] : [{ id: 'lease' as const, source: takeoverAt(taken) }]),
+    { id: 'even' as const, source: evenSource },
   ];
   return (
     <div className="scenes flex-wrap" data-no-picture>
-      {scenes.map(({ id, load }) => (
+      {scenes.map(({ id, source }) => (
         <Button
           key={id}
           icon={Play}
           data-id={`button/scene-${id}`}
-          onClick={() => director.scenes.open(load)}
+          onClick={() => director.scenes.open(() => source.load())}
         >
           {t(`scene.${id}`, { odd: even - 1, even })}
         </Button>

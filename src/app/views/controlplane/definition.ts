@@ -23,15 +23,11 @@ export const entry: PictureEntry<ControlPlaneFacts, ViewFields, ControlPlaneStat
   texts: ['controlplane'],
   ...shownAt({ panel: 'controlplane' }),
   begin: readState,
-  async read({ keep, before }) {
-    const [state] = await Promise.all([
-      readState({ order: keep as SendOrder }),
-      keep({ ask: 'rows' }),
-    ]);
+  async read({ order, keep, before }) {
+    const [state] = await Promise.all([readState({ order }), keep({ ask: 'rows' })]);
     return { ...state, before: before ?? state };
   },
   values,
   sentence: (facts) => translate(`controlplane:quorum.${quorumState(facts.view)}`, values(facts)),
   drawing: async () => (await import('./RunControlPlane.tsx')).RunControlPlane,
-  panel: async () => (await import('./LabPanel.tsx')).LabPanel,
 };

@@ -1,8 +1,8 @@
+import type { SceneName } from '../../../protocol/sceneNames.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { session } from '../../base/session/session.ts';
 import type { Scene, SceneCue } from '../../base/stores/Scene.ts';
-import type { RequestLeg } from '../../base/stores/trafficTab.ts';
 import type { ViewId } from '../../base/stores/views.ts';
 import type { Hop, Story } from '../../base/story/Hop.ts';
 
@@ -44,14 +44,10 @@ export interface PathChoice {
   readonly tally?: number | undefined;
 }
 
-/** How the page finds a scene. Entries are in the first download, so they import their drawings late. */
+/** How the page finds a scene. An `entry.ts` is in the first download, so it has nothing else. */
 export interface SceneEntry<Facts = unknown> {
-  /** Downloads its drawing and texts. A lecture calls this ahead of time. */
-  readonly code: () => Promise<unknown>;
   /** The view that has the scene's subject. A lecture opens it when it goes live. */
   readonly view?: ViewId;
-  /** Its leg in the view Traffic, if that is not Service. */
-  readonly leg?: RequestLeg;
   /** Opens the scene at a hop, at Story pace. With a `view`, only while that view is shown. */
   readonly cue?: (hop: Hop, story: Story) => (SceneSource<Facts> & SceneCue) | undefined;
   /** Offers the scene under Why. `hasOwner` is asked about a deleted Pod. */
@@ -62,6 +58,22 @@ export interface SceneEntry<Facts = unknown> {
   ) => SceneSource<Facts> | undefined;
   /** Names the scene of an action. If that has no facts, the first hop with a cue or an explanation decides. */
   readonly find?: (happened: Happened) => SceneSource<Facts> | undefined;
+}
+
+/** What a scene's `definition.ts` has besides its picture. */
+export interface SceneDefinition extends SceneEntry {
+  /** Loads its drawing and texts, and returns the function that turns facts into a `Scene`. */
+  readonly code: (name: SceneName) => Promise<unknown>;
+}
+
+const DEFINITIONS = import.meta.glob<SceneDefinition>('./*/definition.ts', { import: 'entry' });
+
+/** Loads the definition in a scene's folder. */
+export const loadDefinition = (name: SceneName) => DEFINITIONS[`./${name}/definition.ts`]!();
+
+/** Returns the function that downloads all that a scene needs. A lecture calls it ahead of time. */
+export function codeOf<Facts>(name: SceneName) {
+  return async () => (await loadDefinition(name)).code(name) as Promise<(facts: Facts) => Scene>;
 }
 
 /** Returns a source that fetches the code while the worker reads the facts. */
@@ -75,4 +87,21 @@ export function sceneSource<Facts>(
     return facts && { origin, ...sceneOf(facts) };
   };
   return { code, read, load };
+}
+
+/** Returns the entry of a scene that opens at the first of some hops, and covers those within `spanUs` of it. */
+export function spanEntry<Facts>(
+  isPart: (hop: Hop) => boolean,
+  spanUs: number,
+  sourceAt: (at: number) => SceneSource<Facts>,
+): SceneEntry<Facts> {
+  const follows = (first: Hop, later: Hop): boolean =>
+    isPart(first) && isPart(later) && later.at - first.at <= spanUs;
+  return {
+    cue: (hop, { hops }) =>
+      hops.find((first) => follows(first, hop))?.n === hop.n
+        ? { ...sourceAt(hop.at), covers: (later) => follows(hop, later) }
+        : undefined,
+    find: ({ at }) => (at === undefined ? undefined : sourceAt(at)),
+  };
 }

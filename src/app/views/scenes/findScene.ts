@@ -1,8 +1,7 @@
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import type { Scene } from '../../base/stores/Scene.ts';
-import { SCENES } from './registry.ts';
 import type { Happened, SceneEntry, SceneSource } from './SceneEntry.ts';
-import { pageOrder } from './SceneEntry.ts';
+import { loadDefinition, pageOrder } from './SceneEntry.ts';
 
 /** Returns where a scene's facts are looked for: what its entry names, and then the hop that suits best. */
 export function sourcesOf<Facts>(
@@ -31,7 +30,7 @@ export async function findScene(
   happened: Happened,
   order = pageOrder,
 ): Promise<Scene | undefined> {
-  for (const source of sourcesOf(SCENES[name], happened)) {
+  for (const source of sourcesOf(await loadDefinition(name), happened)) {
     const scene = await source.load(order);
     if (scene) return scene;
   }

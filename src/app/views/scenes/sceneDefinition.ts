@@ -1,32 +1,41 @@
-import type { ComponentType } from 'react';
+import { createElement, type FunctionComponent } from 'react';
 import { literals } from '../../../protocol/markup.ts';
 import type { TextNamespace } from '../../base/kit/translate.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { beatNames, uniqueBeatNames } from '../../base/stores/beatNames.ts';
 import type { Beat, Scene } from '../../base/stores/Scene.ts';
+import type { RequestLeg } from '../../base/stores/trafficTab.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
 import type {
   PictureEntry,
   PictureFacts,
   PictureSource,
   SceneFields,
 } from '../../base/picture/PictureEntry.ts';
-import type { BeatProps, SceneFacts } from '../../base/picture/SceneFacts.ts';
+import type { BeatProps, SceneFacts, SceneProps } from '../../base/picture/SceneFacts.ts';
 import { readStories } from '../../base/picture/readAction.ts';
 import { sourcesOf } from './findScene.ts';
-import type { SceneEntry } from './SceneEntry.ts';
+import type { SceneDefinition, SceneEntry } from './SceneEntry.ts';
 
-interface SceneReader<Facts> extends Partial<
-  Pick<PictureEntry<Facts, SceneFields>, 'open' | 'current'>
-> {
+interface SceneReader<Facts>
+  extends SceneEntry, Partial<Pick<PictureEntry<Facts, SceneFields>, 'open' | 'current'>> {
   readonly texts: readonly TextNamespace[];
-  /** Resolves to undefined if nothing has happened that the scene shows. */
-  readonly read: (source: PictureSource<SceneFields>) => Promise<Facts | undefined>;
+  /** Its leg in the view Traffic, if that is not Service. */
+  readonly leg?: RequestLeg;
+  /** Replaces `readScene` in a run. Resolves to undefined if nothing has happened that the scene shows. */
+  readonly read?: (source: PictureSource<SceneFields>) => Promise<Facts | undefined>;
   readonly beats: (facts: Facts) => readonly Beat[];
   /** The beats that show the result best, if the last does not. The first that a run has is used. */
   readonly results?: readonly string[];
   readonly values?: (facts: Facts) => PictureFacts['values'];
-  readonly drawing: () => Promise<ComponentType<BeatProps<Facts>>>;
 }
+
+type Loader<Props> = () => Promise<FunctionComponent<Props>>;
+
+/** A drawing fills its box in every place. One that is only a run's compact layout leaves the page to `code`. */
+type Drawn<Facts> =
+  | { readonly drawing: Loader<SceneProps<Facts>>; readonly code?: undefined }
+  | { readonly drawing: Loader<BeatProps<Facts>>; readonly code: () => Promise<unknown> };
 
 /** Reads the facts of an action's scene, which is found as in the page and on slides. */
 export async function readScene<Facts>(
@@ -48,18 +57,24 @@ export async function readScene<Facts>(
   return undefined;
 }
 
-/** Loads the drawing of a scene that fills any box. */
-export async function largeOf<Facts>(sceneOf: (facts: Facts) => Scene) {
-  return (await import('./sceneDrawings.tsx')).drawingOfScene(sceneOf);
-}
-
-/** Returns the entry of a scene. A control can change which beats there are, so missing ones are skipped. */
-export function sceneEntry<Facts>(
-  { view = 'cluster', leg = 'service' }: SceneEntry,
-  reader: SceneReader<Facts>,
-): PictureEntry<SceneFacts<Facts>, SceneFields> {
+/** Returns the definition of a scene. A control can change which beats there are, so missing ones are skipped. */
+export function defineScene<Facts>(
+  reader: SceneReader<Facts> & Drawn<Facts>,
+): SceneDefinition & PictureEntry<SceneFacts<Facts>, SceneFields> {
+  const { view = 'cluster', leg = 'service' } = reader;
+  const read = reader.read ?? ((source) => readScene(reader as SceneEntry<Facts>, source));
   return {
+    ...reader,
     texts: ['runScene', ...reader.texts],
+    async code(name) {
+      if (reader.code) return reader.code();
+      const Drawing = await withTexts(reader.texts, reader.drawing)();
+      return (facts: Facts): Scene => ({
+        kind: view === 'traffic' ? 'path' : name,
+        beats: reader.beats(facts),
+        Large: ({ beat }) => createElement(Drawing, { facts, beat }),
+      });
+    },
     open(picture) {
       const { scene, select: about = '', services = 0 } = picture;
       // The other views draw their scenes themselves.
@@ -78,7 +93,7 @@ export function sceneEntry<Facts>(
     },
     async read(source) {
       const { picture, output } = source;
-      const found = await reader.read(source);
+      const found = await read(source);
       const beats = found ? reader.beats(found) : [];
       const chosen = beatNames(beats).flatMap((name, i) =>
         picture.beats?.includes(name) ? i : [],
@@ -104,7 +119,7 @@ export function sceneEntry<Facts>(
         import('./sceneDrawings.tsx'),
         reader.drawing(),
       ]);
-      return withBeats(Drawing);
+      return withBeats<Facts>(Drawing);
     },
   };
 }

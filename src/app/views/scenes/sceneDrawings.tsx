@@ -1,11 +1,11 @@
 import type { ComponentType } from 'react';
-import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { IsCopied } from '../../base/stores/motion.ts';
-import type { Beat, Scene } from '../../base/stores/Scene.ts';
+import type { Beat } from '../../base/stores/Scene.ts';
 import type { DrawingProps, SceneFields } from '../../base/picture/PictureEntry.ts';
 import type { BeatProps, SceneFacts } from '../../base/picture/SceneFacts.ts';
 
@@ -68,13 +68,5 @@ export function withBeats<Facts>(Drawing: ComponentType<BeatProps<Facts>>) {
         <output data-id="scene/beat">{caption}</output>
       </div>
     );
-  };
-}
-
-/** Returns a drawing that shows a scene as a presentation does. */
-export function drawingOfScene<Facts>(sceneOf: (facts: Facts) => Scene) {
-  return function LargeScene({ facts, beat }: BeatProps<Facts>) {
-    const { Large } = useMemo(() => sceneOf(facts), [facts]);
-    return Large && <Large beat={beat} />;
   };
 }

@@ -23,9 +23,10 @@ import { reconcileBeats } from './reconcile/reconcileBeats.ts';
 import type { SketchBeat } from './stage/SketchBeat.ts';
 import WRITE from './write/write.en.json' with { type: 'json' };
 import { writeBeats } from './write/writeBeats.ts';
-import { SCENES } from './registry.ts';
+import type { SceneEntry } from './SceneEntry.ts';
 import { ExampleRun } from './ExampleRun.ts';
 
+const ENTRIES = import.meta.glob<SceneEntry>('./*/entry.ts', { import: 'entry', eager: true });
 const world = new LessonWorld();
 
 vi.mock('../../base/session/session.ts', () => ({
@@ -78,7 +79,9 @@ async function act(text: string, seconds = 0.01) {
 
 /** Returns the question of the last hop that offers a scene, without asking it. */
 function offered(name: SceneName, hops: readonly Hop[], among = hops) {
-  const source = among.map((hop) => SCENES[name].explain!(hop, hops, () => true)).findLast(Boolean);
+  const source = among
+    .map((hop) => ENTRIES[`./${name}/entry.ts`]!.explain!(hop, hops, () => true))
+    .findLast(Boolean);
   const order = vi.spyOn(session, 'order').mockResolvedValue(undefined as never);
   void source?.load();
   const question: unknown = order.mock.lastCall?.[0];

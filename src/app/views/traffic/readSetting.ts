@@ -27,13 +27,11 @@ export function currentParties(screen: Screen) {
   return { select: name && `Service/${name}`, client };
 }
 
-/** Reads the rules and backends that a request to the selected Service would meet, and the number of Services. */
+/** Reads the rules and backends that a request to the selected Service would meet, if there is one, and the number of Services. */
 export async function readSetting({ order, picture }: PictureSource) {
   const { target: service, client } = partiesIn(picture);
   const parties = await order({ ask: 'parties', service, client });
   const setting = await order({ ask: 'restingPath', of: questionOf(parties) });
-  if (!setting)
-    throw new Error(`the view ${picture.view} needs a Service and a node with kube-proxy`);
   return { parties, setting, count: await readServiceCount(order, picture.services) };
 }
 

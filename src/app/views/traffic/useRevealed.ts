@@ -8,7 +8,8 @@ import { useEffect, useRef } from 'react';
 export function useRevealed(): RefObject<HTMLDivElement | null> {
   const content = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const box = content.current!.closest('details')!.parentElement!;
+    const box = content.current!.closest('details')?.parentElement;
+    if (!box) return;
     const below = content.current!.getBoundingClientRect().top - box.getBoundingClientRect().top;
     const zoom = box.getBoundingClientRect().height / box.offsetHeight;
     box.scrollBy({ top: below / zoom - box.clientHeight / 3 });

@@ -1,15 +1,16 @@
-import type { ComponentProps } from 'react';
-import { createElement } from 'react';
-import { LATE_FIGURES } from '../../figures/lateFigures.ts';
+import { type ComponentProps, useMemo } from 'react';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { late } from '../../../base/kit/late.tsx';
 import { figureOf, isExperimentFigure } from '../../../base/link/blockPanels.ts';
+import { loadFigure } from '../../figures/loadFigure.ts';
 import { Block } from './Block.tsx';
 
 /** What `embed=` names: a small figure, or panels. */
 export function BlockOrFigure(props: ComponentProps<typeof Block>) {
-  const name = figureOf(props.embed);
-  return name && !isExperimentFigure(name) ? (
-    createElement(LATE_FIGURES[name])
-  ) : (
-    <Block {...props} />
-  );
+  const Shown = useMemo(() => {
+    const name = figureOf(props.embed);
+    if (!name || isExperimentFigure(name)) return Block;
+    return late(withTexts(['figures'], () => loadFigure(name)));
+  }, [props.embed]);
+  return <Shown {...props} />;
 }

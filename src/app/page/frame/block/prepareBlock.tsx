@@ -3,7 +3,7 @@ import { Play } from 'lucide-react';
 import type { Root } from 'react-dom/client';
 import { translate } from '../../../base/kit/translate.ts';
 import type { Setup } from '../../../views/scenes/Examples.ts';
-import { loadSetup } from '../../figures/setups.ts';
+import { loadSetup } from '../../figures/loadFigure.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { DownloadConsent } from '../../../base/download/DownloadConsent.tsx';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';

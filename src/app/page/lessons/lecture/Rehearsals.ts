@@ -3,7 +3,7 @@ import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { loadShell, runsCommands } from '../../../../lessons/runCommand.ts';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
-import { SCENES } from '../../../views/scenes/registry.ts';
+import { codeOf } from '../../../views/scenes/SceneEntry.ts';
 import { loadShellFor } from '../loadShellFor.ts';
 import type { RehearsedStep } from './ChapterRun.ts';
 import { ChapterRun } from './ChapterRun.ts';
@@ -105,9 +105,7 @@ export class Rehearsals {
       ...manifestsIn({ start, steps })
         .filter((name) => !Object.hasOwn(this.lecture.files, name))
         .map((name) => fetchLate(() => templateText(name))),
-      ...steps
-        .filter((step) => step.kind === 'scene')
-        .map(({ scene }) => fetchLate(SCENES[scene].code)),
+      ...steps.filter((step) => step.kind === 'scene').map(({ scene }) => fetchLate(codeOf(scene))),
     ]);
     // The step that needs the code reports a failed download.
     code.catch(() => undefined);

@@ -18,8 +18,7 @@ interface Showing extends Pick<Deck, 'outline'> {
 
 /** Loads the drawing of a step. A failure is left to its first use. */
 export async function loadDrawing(step: LectureStep | undefined): Promise<void> {
-  if (step && 'view' in step)
-    await loadPicture(step, i18next.language, true).catch(() => undefined);
+  if (step && 'view' in step) await loadPicture(step, i18next.language).catch(() => undefined);
 }
 
 async function readAt({ rehearsals, signal }: Showing, entry: OutlineEntry, at: number) {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { LECTURE_STEP } from '../../../../lessons/lecture/Lecture.ts';
 import { captionHop, litHop, usePlayback } from '../../../base/stores/playback.ts';
-import { SCENES } from '../../../views/scenes/registry.ts';
+import { loadDefinition } from '../../../views/scenes/SceneEntry.ts';
 import { currentPicture } from '../lecture/currentPicture.ts';
 import { HOP_NAMES } from '../lecture/hopNames.ts';
 import { sceneSlides } from '../lecture/sceneSlides.ts';
@@ -31,7 +31,7 @@ export async function isSceneLost({ picture, at }: Pick<MomentSlide, 'picture' |
   const read = v.safeParse(LECTURE_STEP, { ...picture, id: 'new', text: 'new' });
   const step = read.success ? read.output : undefined;
   // The Traffic view's scenes come from recorded requests, and not from a story.
-  if (step?.kind !== 'scene' || SCENES[step.scene].view === 'traffic') return false;
+  if (step?.kind !== 'scene' || (await loadDefinition(step.scene)).view === 'traffic') return false;
   const { story } = usePlayback.getState();
   return sceneSlides(step, { at, vars: {} }, { stories: story ? [story] : [], requests: [] }).then(
     () => false,

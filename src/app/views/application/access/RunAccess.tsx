@@ -87,6 +87,8 @@ function Permissions({ form, scopes }: AccessFacts) {
 
 /** Who may make a request, or what one subject may do and why. */
 export function RunAccess({ picture: { subject }, facts, box, size }: DrawingProps<AccessFacts>) {
+  const { t } = useTranslation('access');
+  const grants = [...facts.grants, ...facts.components];
   const content = subject ? (
     <div className="permissions">
       <Chains subject={subject} scopes={facts.scopes} />
@@ -94,11 +96,19 @@ export function RunAccess({ picture: { subject }, facts, box, size }: DrawingPro
     </div>
   ) : (
     <div className="access">
-      <GrantTable grants={facts.grants} asked={accessOf(facts.form).asked} />
+      <h3>
+        {t('title')} <code>{facts.request}</code>
+      </h3>
+      <GrantTable grants={grants} asked={accessOf(facts.form).asked} />
+      {grants.length === 0 && <p>{t('none')}</p>}
     </div>
   );
   return (
-    <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">
+    <PictureFrame
+      box={box}
+      layouts={fluidLayouts(size, facts.components.length > 0 ? 'list' : 'content')}
+      className="slide-lab"
+    >
       {content}
     </PictureFrame>
   );

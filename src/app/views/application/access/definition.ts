@@ -3,6 +3,7 @@ import { literals } from '../../../../protocol/markup.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { subjectKey } from '../../../panels/access/grants.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
+import { load } from '../../../panels/access/panel.ts';
 import { type AccessFacts, readAccess } from './readAccess.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
 
@@ -23,12 +24,9 @@ export const entry: PictureEntry<AccessFacts> = {
   }),
   sentence(facts, { subject }) {
     const {
-      form,
+      request,
       grants: [grant],
     } = facts;
-    const request = [form.verb, form.resource, form.name, form.namespace && `-n ${form.namespace}`]
-      .filter(Boolean)
-      .join(' ');
     if (!subject)
       return translate('runPicture:access.subjects', {
         ...literals({ request }),
@@ -42,5 +40,5 @@ export const entry: PictureEntry<AccessFacts> = {
     return translate(grant ? 'runPicture:access.granted' : 'runPicture:access.denied', values);
   },
   drawing: async () => (await import('./RunAccess.tsx')).RunAccess,
-  panel: async () => (await import('./AccessPanel.tsx')).AccessPanel,
+  live: load,
 };

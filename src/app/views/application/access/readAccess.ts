@@ -22,13 +22,15 @@ function identitiesOf(subject: string): readonly string[] {
   ];
 }
 
+const whoCan = (order: SendOrder, form: AccessForm) =>
+  order({ ask: 'whoCan', access: accessOf(form).access });
+
 async function readGrants(
   order: SendOrder,
   form: AccessForm,
   subject: string | undefined,
 ): Promise<readonly Grant[]> {
-  const grants = await order({ ask: 'whoCan', access: accessOf(form).access });
-  return grants.filter((grant) =>
+  return (await whoCan(order, form)).filter((grant) =>
     subject ? identitiesOf(subject).includes(subjectKey(grant.subject)) : !isComponent(grant),
   );
 }
@@ -56,14 +58,16 @@ async function readScopes(order: SendOrder, form: AccessForm, subject: string) {
 }
 
 /** Reads who may make the picture's request, or with a `subject`, what that subject may do. */
-export async function readAccess({ order, keep, picture: { access, subject } }: PictureSource) {
+export async function readAccess({ order, picture: { access, subject, choices } }: PictureSource) {
   const written = access ?? useAccessForm.getInitialState();
   const form =
     accessOf(written).kind?.namespaced === false ? { ...written, namespace: '' } : written;
-  await keep({ ask: 'rows' });
+  const { verb, resource, name, namespace } = form;
   return {
     form,
-    grants: await readGrants(keep as SendOrder, form, subject),
+    request: [verb, resource, name, namespace && `-n ${namespace}`].filter(Boolean).join(' '),
+    grants: await readGrants(order, form, subject),
+    components: choices?.components ? (await whoCan(order, form)).filter(isComponent) : [],
     scopes: subject ? await readScopes(order, form, subject) : [],
   };
 }

@@ -4,6 +4,7 @@ import { causeOf, placedPods } from './causeOf.ts';
 import { originCaption } from './sentences.ts';
 import { absentSentence } from '../../../base/picture/absentSentence.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { readApplication } from '../readApplication.ts';
 import { translateIn } from '../../../base/picture/translateIn.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
@@ -28,4 +29,8 @@ export const entry: PictureEntry<ImageOrigin | undefined> = {
   sentence: (origin, { subject }) =>
     origin ? originCaption(origin, translateIn('origin')) : absentSentence(subject),
   drawing: async () => (await import('./RunImage.tsx')).RunImage,
+  live: withTexts(
+    ['describe', 'inspector'],
+    async () => (await import('./OriginView.tsx')).OriginView,
+  ),
 };

@@ -65,4 +65,5 @@ export const entry: PictureEntry<PodInside | undefined, ViewFields, Earlier> = {
     return keys.map((key) => translate(`pod:${key}`, literals(params))).join(' ');
   },
   drawing: async () => (await import('./RunPod.tsx')).RunPod,
+  live: async () => (await import('./PodInside.tsx')).PodInside,
 };

@@ -38,4 +38,5 @@ export const entry: PictureEntry<ServiceAccess | undefined> = {
   sentence: (access, { subject }) =>
     access ? captionOf(access, undefined, translateIn('serviceAccess')) : absentSentence(subject),
   drawing: async () => (await import('./RunService.tsx')).RunService,
+  live: async () => (await import('./ServiceInside.tsx')).ServiceInside,
 };

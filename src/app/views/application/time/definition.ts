@@ -40,4 +40,5 @@ export const entry: PictureEntry<TimeFacts> = {
   sentence: ({ view }) =>
     view?.explanation?.caption?.[i18next.language === 'ko' ? 'ko' : 'en'] ?? '',
   drawing: async () => (await import('./StillTime.tsx')).StillTime,
+  live: async () => (await import('./OverTime.tsx')).OverTime,
 };

@@ -1,12 +1,19 @@
+import type { Election } from '../../../../protocol/failover.ts';
 import { electionBeats } from './electionBeats.ts';
 import { electionWords } from './electionWords.ts';
-import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
-import { election } from './entry.ts';
+import { entry as hops } from './entry.ts';
+import { defineScene } from '../sceneDefinition.ts';
 
 /** The election in etcd that the action causes. */
-export const entry = sceneEntry(election, {
+export const entry = defineScene({
+  ...hops,
   texts: ['election'],
-  read: (source) => readScene(election, source),
-  beats: (facts) => electionBeats(facts).map((beat) => electionWords(facts, beat)),
-  drawing: async () => largeOf((await import('./electionScene.tsx')).electionScene),
+  beats: (facts: Election) => electionBeats(facts).map((beat) => electionWords(facts, beat)),
+  drawing: async () => (await import('./ElectionScene.tsx')).ElectionScene,
 });
+
+declare global {
+  interface TextFiles {
+    election: typeof import('./election.en.json');
+  }
+}

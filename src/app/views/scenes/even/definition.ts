@@ -1,11 +1,17 @@
 import { evenBeats } from './evenBeats.ts';
-import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
-import { even } from './entry.ts';
+import { evenSource } from './evenSource.ts';
+import { defineScene } from '../sceneDefinition.ts';
 
 /** An odd and an even number of etcd members that lose the same machines. */
-export const entry = sceneEntry(even, {
+export const entry = defineScene({
   texts: ['even'],
-  read: (source) => readScene(even, source),
+  find: () => evenSource,
   beats: evenBeats,
-  drawing: async () => largeOf((await import('./evenScene.tsx')).evenScene),
+  drawing: async () => (await import('./EvenScene.tsx')).EvenScene,
 });
+
+declare global {
+  interface TextFiles {
+    even: typeof import('./even.en.json');
+  }
+}

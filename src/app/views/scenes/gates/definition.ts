@@ -1,13 +1,20 @@
+import type { Passage } from '../../../../protocol/scenes.ts';
 import { gatesBeats } from './gatesBeats.ts';
 import { sketchWords } from '../stage/SketchBeat.ts';
-import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
-import { gates } from './entry.ts';
+import { entry as hops } from './entry.ts';
+import { defineScene } from '../sceneDefinition.ts';
 
 /** The action's request in the API server. */
-export const entry = sceneEntry(gates, {
+export const entry = defineScene({
+  ...hops,
   texts: ['sketch', 'gates'],
-  read: (source) => readScene(gates, source),
-  beats: (facts) => sketchWords('gates', gatesBeats(facts)),
+  beats: (facts: Passage) => sketchWords('gates', gatesBeats(facts)),
   values: ({ code }) => ({ code }),
-  drawing: async () => largeOf((await import('./gatesScene.tsx')).gatesScene),
+  drawing: async () => (await import('./GatesScene.tsx')).GatesScene,
 });
+
+declare global {
+  interface TextFiles {
+    gates: typeof import('./gates.en.json');
+  }
+}

@@ -1,23 +1,13 @@
-import { withTexts } from '../../../base/i18n/withTexts.ts';
-import { meetsGates } from '../sceneHops.ts';
+import type { Passage } from '../../../../protocol/scenes.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
-import { sceneSource } from '../SceneEntry.ts';
+import { codeOf, sceneSource } from '../SceneEntry.ts';
 
-const code = withTexts(
-  ['sketch', 'gates'],
-  async () => (await import('./gatesScene.tsx')).gatesScene,
-);
+/** The hops in which the API server checks or rejects a request. */
+const CHECKS = /^(?:checked|refused\.(?!unconfirmed))/;
 
-export const gates = {
-  code,
-  explain: (hop) =>
-    meetsGates(hop)
-      ? sceneSource(code, (order) => order({ ask: 'passage', row: hop.row }), { at: hop.at })
+export const entry: SceneEntry<Passage> = {
+  explain: ({ code, row, at }) =>
+    CHECKS.test(code)
+      ? sceneSource(codeOf('gates'), (order) => order({ ask: 'passage', row }), { at })
       : undefined,
-} satisfies SceneEntry;
-
-declare global {
-  interface TextFiles {
-    gates: typeof import('./gates.en.json');
-  }
-}
+};

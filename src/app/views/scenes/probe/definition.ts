@@ -1,12 +1,19 @@
+import type { Probing } from '../../../../protocol/scenes.ts';
 import { probeBeats } from './probeBeats.ts';
 import { sketchWords } from '../stage/SketchBeat.ts';
-import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
-import { probe } from './entry.ts';
+import { entry as hops } from './entry.ts';
+import { defineScene } from '../sceneDefinition.ts';
 
 /** The newest failures of a probe. */
-export const entry = sceneEntry(probe, {
+export const entry = defineScene({
+  ...hops,
   texts: ['sketch', 'probe'],
-  read: (source) => readScene(probe, source),
-  beats: (facts) => sketchWords('probe', probeBeats(facts)),
-  drawing: async () => largeOf((await import('./probeScene.tsx')).probeScene),
+  beats: (facts: Probing) => sketchWords('probe', probeBeats(facts)),
+  drawing: async () => (await import('./ProbeScene.tsx')).ProbeScene,
 });
+
+declare global {
+  interface TextFiles {
+    probe: typeof import('./probe.en.json');
+  }
+}

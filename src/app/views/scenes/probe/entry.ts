@@ -1,14 +1,8 @@
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import { fullName, objectRef } from '../../../base/story/objectKey.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
-import { sceneSource } from '../SceneEntry.ts';
+import { codeOf, sceneSource } from '../SceneEntry.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
-
-const code = withTexts(
-  ['sketch', 'probe'],
-  async () => (await import('./probeScene.tsx')).probeScene,
-);
 
 /** Returns the hop that reports the failed probe behind a hop: itself, or one before a stop or restart. */
 function failureBehind(hop: Hop, hops: readonly Hop[]): Hop | undefined {
@@ -24,14 +18,13 @@ function failureBehind(hop: Hop, hops: readonly Hop[]): Hop | undefined {
 export function probeSource(question: { event?: string; at?: number } = {}) {
   // An Event's name is that of its Pod with a suffix.
   const select = question.event?.replace(/^(.*)\.\w*$/, 'Pod/$1');
-  return sceneSource(code, (order) => order({ ask: 'probing', ...question }), {
+  return sceneSource(codeOf('probe'), (order) => order({ ask: 'probing', ...question }), {
     at: question.at,
     select,
   });
 }
 
-export const probe = {
-  code,
+export const entry: SceneEntry = {
   explain(hop, hops) {
     const failure = failureBehind(hop, hops);
     const event = failure && fullName(objectRef(String(failure.params['event'])));
@@ -43,10 +36,4 @@ export const probe = {
       ...(select && { event: `${parseKey(select).fullName}.` }),
       ...(at !== undefined && { at }),
     }),
-} satisfies SceneEntry;
-
-declare global {
-  interface TextFiles {
-    probe: typeof import('./probe.en.json');
-  }
-}
+};

@@ -1,12 +1,19 @@
+import type { Reconciliation } from '../../../../protocol/scenes.ts';
 import { reconcileBeats } from './reconcileBeats.ts';
 import { sketchWords } from '../stage/SketchBeat.ts';
-import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
-import { reconcile } from './entry.ts';
+import { entry as hops } from './entry.ts';
+import { defineScene } from '../sceneDefinition.ts';
 
 /** The controller that creates or replaces Pods after the action. */
-export const entry = sceneEntry(reconcile, {
+export const entry = defineScene({
+  ...hops,
   texts: ['sketch', 'reconcile'],
-  read: (source) => readScene(reconcile, source),
-  beats: (facts) => sketchWords('reconcile', reconcileBeats(facts)),
-  drawing: async () => largeOf((await import('./reconcileScene.tsx')).reconcileScene),
+  beats: (facts: Reconciliation) => sketchWords('reconcile', reconcileBeats(facts)),
+  drawing: async () => (await import('./ReconcileScene.tsx')).ReconcileScene,
 });
+
+declare global {
+  interface TextFiles {
+    reconcile: typeof import('./reconcile.en.json');
+  }
+}

@@ -1,14 +1,17 @@
 import { readRequest } from './readRequest.ts';
 import { NO_TALLY, tallied } from '../../traffic/path/tally.ts';
 import { readRequests, requestValues } from '../../../base/picture/readAction.ts';
-import { sceneEntry } from '../sceneDefinition.ts';
-import { SCENES } from '../registry.ts';
+import { defineScene } from '../sceneDefinition.ts';
+import { codeOf, sceneSource } from '../SceneEntry.ts';
 import { currentLeg } from './currentLeg.ts';
 
-/** The path of the action's first request that a Pod failed, or else of its last one. All are counted. */
-export const entry = sceneEntry(SCENES.request, {
+/** The path of the action's first request that a Pod failed, or else of its last one. A run counts all. */
+export const entry = defineScene({
+  view: 'traffic',
   texts: ['path'],
   current: currentLeg,
+  find: ({ requests, path }) =>
+    sceneSource(codeOf('request'), (order) => readRequest(order, requests, path)),
   async read(source) {
     const { services, later, tally = Infinity } = source.picture;
     const requests = (await readRequests(source)).slice(-tally);
@@ -16,7 +19,6 @@ export const entry = sceneEntry(SCENES.request, {
     return (
       shown && {
         ...shown,
-        setting: shown.request.setting,
         tally: requests.reduce(tallied, NO_TALLY),
         values: requestValues(requests),
       }

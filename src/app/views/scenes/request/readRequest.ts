@@ -34,7 +34,8 @@ export async function readRequest(
   const beats = viewBeats(request, later, count).filter(
     ({ name }) => asInView || name !== 'path:step.rest',
   );
-  return { request, tally: counted.reduce(tallied, NO_TALLY), count, later, beats };
+  const { setting } = request;
+  return { request, setting, tally: counted.reduce(tallied, NO_TALLY), count, later, beats };
 }
 
 /** Reads the newest command's last request that has a leg. Packets before `firstRow` do not count. */

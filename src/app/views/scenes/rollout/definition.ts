@@ -2,11 +2,15 @@ import { COUNTS } from '../../application/rollout/counts.ts';
 import { rolloutBeat } from '../../application/rollout/rolloutBeat.ts';
 import { untilColumn } from '../../application/rollout/untilColumn.ts';
 import { readRollout } from './readRollout.ts';
-import { sceneEntry } from '../sceneDefinition.ts';
-import { SCENES } from '../registry.ts';
+import { defineScene } from '../sceneDefinition.ts';
+import { codeOf, sceneSource } from '../SceneEntry.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
 
 /** The rollout that the action begins, with a beat for each change. */
-export const entry = sceneEntry(SCENES.rollout, {
+export const entry = defineScene({
+  view: 'application',
+  find: ({ select }) => sceneSource(codeOf('rollout'), (order) => readRollout(order, select)),
+  code: withTexts(['rollout'], async () => (await import('./rolloutScene.tsx')).rolloutScene),
   texts: ['rollout'],
   open: ({ select = '' }) => ({ rollout: select }),
   current: ({ rollout }) => ({ beat: 'last', select: rollout }),

@@ -1,16 +1,18 @@
 import { readApplication } from '../../application/readApplication.ts';
 import { beatsOf } from './beatsOf.ts';
 import { showOf } from './Show.ts';
-import { readScene, sceneEntry } from '../sceneDefinition.ts';
-import { schedule } from './entry.ts';
+import { defineScene, readScene } from '../sceneDefinition.ts';
+import { entry as hops, loadCode } from './entry.ts';
 
 /** The scheduler's decision about the selected Pod, or else about the action's first. */
-export const entry = sceneEntry(schedule, {
+export const entry = defineScene({
+  ...hops,
+  code: loadCode,
   texts: ['schedule', 'ruleMarks'],
   async read(source) {
     const { order, picture } = source;
     const select = picture.select && (await readApplication(order, picture.select)).key;
-    const answer = await readScene(schedule, { ...source, picture: { ...picture, select } });
+    const answer = await readScene(hops, { ...source, picture: { ...picture, select } });
     return answer && showOf(answer, { brief: false, withFixes: false });
   },
   beats: beatsOf,
@@ -22,3 +24,9 @@ export const entry = sceneEntry(schedule, {
   }),
   drawing: async () => (await import('./RunSchedule.tsx')).RunSchedule,
 });
+
+declare global {
+  interface TextFiles {
+    schedule: typeof import('./schedule.en.json');
+  }
+}

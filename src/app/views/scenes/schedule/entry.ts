@@ -3,19 +3,35 @@ import { BATCH_US } from '../../../../protocol/scheduling.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import type { Hop, Story } from '../../../base/story/Hop.ts';
-import { isRefusal, podOf } from '../sceneHops.ts';
+import { fullName, objectRef } from '../../../base/story/objectKey.ts';
+import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
 import { sceneSource } from '../SceneEntry.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 
-const code = withTexts(['schedule', 'ruleMarks'], () => import('./scheduleScene.tsx'));
+/** The scene can also play on the map, and offers fixes there. */
+export const loadCode = withTexts(['schedule', 'ruleMarks'], () => import('./scheduleScene.tsx'));
 
 /** The hops from a decision to the kubelet, which the Pod's flight shows. */
 const FLIGHT = new Set(['work.Decided', 'request.binding', 'watch.kubelet']);
 
 /** Further workloads of a story get their nodes without a scene. */
 const SCENES_MAX = 5;
+
+/** Returns whether a hop reports that a Pod fits on no node. */
+function isRefusal({ code, params }: Hop): boolean {
+  return code === 'event' && params['reason'] === 'FailedScheduling';
+}
+
+/** Returns the key of the user's Pod that a hop places or refuses, or ''. */
+function podOf(hop: Hop): string {
+  if (hop.code !== 'work.Decided' && !isRefusal(hop)) return '';
+  // An event's name is that of its object with a suffix.
+  const event = String(hop.params['event']).replace(/\.\w+$/, '');
+  const pod = objectRef(isRefusal(hop) ? event : `pods/${hop.object}`);
+  return isSystem(pod.namespace) ? '' : fullName(pod);
+}
 
 function isFlight({ code, params }: Hop): boolean {
   return FLIGHT.has(code) || (code === 'storeAgain' && params['kind'] === 'Pod');
@@ -29,7 +45,7 @@ function repeats(refusal: Hop, later: Hop): boolean {
 /** With `brief`, the scene has only its Pods' flight. */
 function sourceOf(question: SchedulingQuestion, brief = false) {
   return sceneSource(
-    async () => (await code()).scheduleScene.bind(undefined, question, brief),
+    async () => (await loadCode()).scheduleScene.bind(undefined, question, brief),
     async (order) => {
       const answer = await order({ ask: 'scheduling', ...question });
       return answer?.first.nodes.length ? answer : undefined;
@@ -58,8 +74,7 @@ const cue = (hop: Hop, story: Story) => {
   };
 };
 
-export const schedule = {
-  code,
+export const entry = {
   view: 'cluster',
   cue,
   find: ({ select, at }) =>
@@ -67,9 +82,3 @@ export const schedule = {
       ? sourceOf({ key: parseKey(select).fullName, ...(at !== undefined && { hopAt: at }) })
       : undefined,
 } satisfies SceneEntry;
-
-declare global {
-  interface TextFiles {
-    schedule: typeof import('./schedule.en.json');
-  }
-}

@@ -1,11 +1,10 @@
-import type { ComponentType } from 'react';
+import { type ComponentType, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import type { Translate, TextNamespace } from '../../../base/kit/translate.ts';
 import { computedKey } from '../../../base/kit/translate.ts';
-import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
+import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import type { SketchBeat } from './SketchBeat.ts';
-import { sketchWords } from './SketchBeat.ts';
 import { Stage } from './Stage.tsx';
 
 /** What the picture of a sketch gets. */
@@ -19,13 +18,12 @@ export interface SketchProps<Facts, B> {
 interface Sketch<Kind extends TextNamespace, Facts, B> {
   /** Also the namespace of its texts. */
   readonly kind: Kind;
-  readonly facts: Facts;
-  readonly beats: readonly B[];
+  readonly beatsOf: (facts: Facts) => readonly B[];
   readonly Picture: ComponentType<SketchProps<Facts, B>>;
   /** The lower edge of the upright picture. */
-  readonly bottom: number;
+  readonly bottom: (facts: Facts) => number;
   /** Returns the table for screen readers: its head, then its rows. */
-  readonly table: (beat: B, t: Translate<Kind>) => readonly (readonly string[])[];
+  readonly table: (beat: B, t: Translate<Kind>, facts: Facts) => readonly (readonly string[])[];
 }
 
 /** The upper edge of both arrangements, and the box of the wide one. */
@@ -34,30 +32,31 @@ const WIDE = rectAt(40, TOP, 1200, 526);
 /** The pictures have room for their small labels up to this size. */
 const LABELS = { smallestText: 22.2, labelsGrow: true };
 
-/** Returns a scene whose beats are SVG pictures of a fixed size, scaled to their box. */
+const layoutOf = ({ w, h }: Rect) => ({ width: w, height: h, ...LABELS });
+
+/** Returns the drawing of a scene whose beats are SVG pictures of a fixed size, scaled to their box. */
 export function sketchScene<Kind extends TextNamespace, Facts, B extends SketchBeat>(
   sketch: Sketch<Kind, Facts, B>,
-): Scene {
-  const { kind, facts, beats, Picture, bottom, table } = sketch;
+) {
+  const { kind, beatsOf, Picture, bottom, table } = sketch;
   const namespace: string = kind;
-  const boxes = { wide: WIDE, upright: rectAt(0, TOP, 600, bottom - TOP) };
-  const layoutOf = ({ w, h }: Rect) => ({ width: w, height: h, ...LABELS });
-  const layouts = { wide: layoutOf(boxes.wide), upright: layoutOf(boxes.upright) };
-  function Large({ beat }: SceneProps) {
+  return function SketchScene({ facts, beat }: SceneProps<Facts>) {
     const { t } = useTranslation([kind, 'sketch']);
+    const shown = useMemo(() => beatsOf(facts), [facts])[beat]!;
     const label = t(computedKey(`${namespace}:label`));
+    const boxes = { wide: WIDE, upright: rectAt(0, TOP, 600, bottom(facts) - TOP) };
+    const layouts = { wide: layoutOf(boxes.wide), upright: layoutOf(boxes.upright) };
     return (
-      <Stage {...{ label, layouts }} facts={table(beats[beat]!, t)}>
+      <Stage {...{ label, layouts }} facts={table(shown, t, facts)}>
         {({ upright }) => {
           const { x, y, w, h } = boxes[upright ? 'upright' : 'wide'];
           return (
             <svg key={beat} className="sketch" width={w} height={h} viewBox={`${x} ${y} ${w} ${h}`}>
-              <Picture facts={facts} beat={beats[beat]!} upright={upright} />
+              <Picture facts={facts} beat={shown} upright={upright} />
             </svg>
           );
         }}
       </Stage>
     );
-  }
-  return { kind, beats: sketchWords(kind, beats), Large };
+  };
 }

@@ -1,12 +1,19 @@
+import type { Replication } from '../../../../protocol/scenes.ts';
 import { writeBeats } from './writeBeats.ts';
 import { sketchWords } from '../stage/SketchBeat.ts';
-import { largeOf, readScene, sceneEntry } from '../sceneDefinition.ts';
-import { write } from './entry.ts';
+import { entry as hops } from './entry.ts';
+import { defineScene } from '../sceneDefinition.ts';
 
 /** The action's write to etcd. */
-export const entry = sceneEntry(write, {
+export const entry = defineScene({
+  ...hops,
   texts: ['sketch', 'write'],
-  read: (source) => readScene(write, source),
-  beats: (facts) => sketchWords('write', writeBeats(facts)),
-  drawing: async () => largeOf((await import('./writeScene.tsx')).writeScene),
+  beats: (facts: Replication) => sketchWords('write', writeBeats(facts)),
+  drawing: async () => (await import('./WriteScene.tsx')).WriteScene,
 });
+
+declare global {
+  interface TextFiles {
+    write: typeof import('./write.en.json');
+  }
+}

@@ -1,23 +1,13 @@
-import { withTexts } from '../../../base/i18n/withTexts.ts';
-import { isWrite } from '../sceneHops.ts';
+import type { Replication } from '../../../../protocol/scenes.ts';
 import type { SceneEntry } from '../SceneEntry.ts';
-import { sceneSource } from '../SceneEntry.ts';
+import { codeOf, sceneSource } from '../SceneEntry.ts';
 
-const code = withTexts(
-  ['sketch', 'write'],
-  async () => (await import('./writeScene.tsx')).writeScene,
-);
+/** The hops of a write to etcd. */
+const WRITES = /^(?:store$|raft\.|refused\.unconfirmed)/;
 
-export const write = {
-  code,
-  explain: (hop) =>
-    isWrite(hop)
-      ? sceneSource(code, (order) => order({ ask: 'replication', row: hop.row }), { at: hop.at })
+export const entry: SceneEntry<Replication> = {
+  explain: ({ code, row, at }) =>
+    WRITES.test(code)
+      ? sceneSource(codeOf('write'), (order) => order({ ask: 'replication', row }), { at })
       : undefined,
-} satisfies SceneEntry;
-
-declare global {
-  interface TextFiles {
-    write: typeof import('./write.en.json');
-  }
-}
+};

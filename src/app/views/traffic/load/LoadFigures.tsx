@@ -36,13 +36,13 @@ function LoadTable({ periods }: Pick<LoadCourse, 'periods'>) {
 
 interface Props {
   readonly course: LoadCourse;
-  /** `default/web` */
-  readonly service: string;
+  /** The key of the Service. */
+  readonly subject: string;
 }
 
-function Unfolded({ course: { periods, client, load }, service }: Props) {
+/** The response times and results of a load as tables. */
+export function Figures({ course: { periods, client, load }, subject }: Props) {
   const { t } = useTranslation('load');
-  const subject = `Service/${service}`;
   return (
     <div ref={useRevealed()} className="traffic-figures">
       <LoadTable periods={periods} />
@@ -71,7 +71,7 @@ export function LoadFigures(props: Props) {
       )}
       <details open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
         <summary>{t('details')}</summary>
-        {open && <Unfolded {...props} />}
+        {open && <Figures {...props} />}
       </details>
     </>
   );

@@ -1,39 +1,33 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { LoadCourse, LoadPeriod } from '../../../../protocol/load.ts';
+import type { LoadCourse } from '../../../../protocol/load.ts';
 import { Select } from '../../../base/kit/choices.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Card } from '../../../base/kit/Card.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { shortName } from '../../../base/kit/shortName.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { IPVS_SCHEDULERS } from '../../../../engine/api/ProxyMode.ts';
 import { useRowsOf } from '../../../base/stores/wanted.ts';
-import { LoadResults, LoadStatus } from '../../../panels/load/LoadResults.tsx';
+import { LoadResults } from '../../../panels/load/LoadResults.tsx';
 import { useServices } from '../services/useServices.ts';
 import { useCaption } from '../useCaption.ts';
 import { ModeToggle } from '../view/ModeToggle.tsx';
 import { useTraffic } from '../view/trafficStore.ts';
-import { OpenConnections } from './BreakMenu.tsx';
 import { addExample, switchMode } from './loadActions.ts';
 import { LoadChart } from './LoadChart.tsx';
 import { LoadControls } from './LoadControls.tsx';
 import { LoadFigures } from './LoadFigures.tsx';
 import { forgetError, useLoadTab } from './loadStore.ts';
 import { lastByMode, partsOf } from './readings.ts';
-import { RulesInForce } from './RulesInForce.tsx';
+import { LoadFooter } from './LoadFooter.tsx';
 import { useLoadCourse } from './useLoadCourse.ts';
 import { useLoadNote, useSteady } from './useLoadNote.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import '../../../base/kit/fields.css';
 import './loadTab.css';
-
-/** Number of Pods whose share is listed. */
-const SHARES_MAX = 5;
 
 const stepSecond = (): void => void session.order({ ask: 'advance', us: 1e6 }).catch(reportFailure);
 
@@ -80,25 +74,6 @@ function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
   );
 }
 
-function Shares({ period: { answered, calls } }: { period: LoadPeriod }) {
-  const { t } = useTranslation('load');
-  const more = answered.length - SHARES_MAX;
-  if (answered.length === 0) return null;
-  return (
-    <>
-      {t('answeredBy')}
-      <ul className="prose flex-wrap" aria-label={t('answeredBy')}>
-        {answered.slice(0, SHARES_MAX).map(([pod, n]) => (
-          <li key={pod} title={pod}>
-            {shortName(pod, 14)} <b>{Math.round((100 * n) / calls)}%</b>
-          </li>
-        ))}
-        {more > 0 && <li>{t('andMore', { n: formatNumber(more) })}</li>}
-      </ul>
-    </>
-  );
-}
-
 /** The tab Load: a Pod's load on a Service, with its response times in each mode. It fills its box. */
 export function LoadTab() {
   const { t } = useTranslation('load');
@@ -116,7 +91,7 @@ export function LoadTab() {
     return forgetError;
   }, [epoch]);
   const note = useSteady(useLoadNote(parties, course));
-  useCaption('load', useIsPinned() ? undefined : note, stepSecond);
+  useCaption('load', note, stepSecond);
   const { periods = [], load, generator = '' } = course ?? {};
   const isBrowser = runs && load?.pod === '';
   const last = isBrowser ? undefined : periods.at(-1);
@@ -154,18 +129,9 @@ export function LoadTab() {
               )}
             </div>
           )}
-          {last && target && course && (
-            <>
-              <OpenConnections service={target} node={course.node} />
-              <div className="load-footer prose flex-wrap">
-                <LoadStatus load={load} />
-                <Shares period={last} />
-                <RulesInForce />
-              </div>
-            </>
-          )}
+          {last && target && course && <LoadFooter {...{ target, course }} />}
         </div>
-        {last && course && <LoadFigures course={course} service={service} />}
+        {last && course && <LoadFigures course={course} subject={`Service/${service}`} />}
       </Card>
     </section>
   );

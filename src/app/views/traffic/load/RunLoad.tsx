@@ -1,26 +1,43 @@
 import { useTranslation } from 'react-i18next';
-import type { LoadPeriod } from '../../../../protocol/load.ts';
+import type { LoadCourse } from '../../../../protocol/load.ts';
+import type { Target } from '../../../../protocol/parties.ts';
 import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { LoadChart } from './LoadChart.tsx';
+import { Figures } from './LoadFigures.tsx';
+import { LoadFooter } from './LoadFooter.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import type { SettingFacts } from '../readSetting.ts';
+import { Unpictured } from '../../../base/picture/Unpictured.tsx';
+import { LoadResults } from '../../../panels/load/LoadResults.tsx';
 import '../runTraffic.css';
 
-/** The periods of a load that have requests, and the cluster's number of Services. */
-export interface LoadFacts extends Omit<SettingFacts, 'count'> {
-  readonly periods: readonly LoadPeriod[];
+/** The load on a Service, if there is one, and the cluster's number of Services. */
+export interface LoadFacts {
+  readonly target?: Target;
+  readonly course?: LoadCourse;
   readonly services: number;
 }
 
-/** The chart of response times. Two runs have the same scale. */
-export function RunLoad({ facts, other, box, size }: DrawingProps<LoadFacts>) {
+/** The chart of response times, or its figures. Two runs have the same scale. */
+export function RunLoad({ picture, facts, other, isAlone, box, size }: DrawingProps<LoadFacts>) {
   const { t } = useTranslation('runScene');
-  if (facts.periods.length === 0) return <p className="run-scene-absent">{t('nothing')}</p>;
+  const { target, course, services } = facts;
+  if (!target || !course) return <Unpictured sentence={t('noService')} />;
+  const { periods, load } = course;
+  const hasChart = periods.some(({ points }) => points.length > 0);
+  if (!hasChart && !load) return <Unpictured sentence={t('nothing')} />;
+  const hasFigures = picture.choices?.figures === true;
   return (
     <PictureFrame box={box} layouts={fluidLayouts(size, 'list')}>
-      <div className="run-scene run-scene-stage" data-resting="">
-        <LoadChart {...facts} compared={other?.periods} runs={false} />
+      <div className="run-load flex-column">
+        {!hasChart && load && <LoadResults load={load} />}
+        {hasChart && hasFigures && <Figures course={course} subject="" />}
+        {hasChart && !hasFigures && (
+          <>
+            <LoadChart {...{ periods, services }} compared={other?.course?.periods} runs={false} />
+            {isAlone && <LoadFooter {...{ target, course }} />}
+          </>
+        )}
       </div>
     </PictureFrame>
   );

@@ -3,10 +3,10 @@ import { modeOf } from './readings.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { currentParties, openTraffic, readSetting } from '../readSetting.ts';
 import type { LoadFacts } from './RunLoad.tsx';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { PROGRAMMING } from './programmed.ts';
 
-function values({ periods }: LoadFacts) {
+function values({ course }: LoadFacts) {
+  const periods = course?.periods.filter(({ points }) => points.length > 0) ?? [];
   const last = periods.at(-1);
   const failed = periods
     .flatMap(({ points }) => points)
@@ -19,31 +19,27 @@ function values({ periods }: LoadFacts) {
 
 /** The response times of a Pod's load on a Service. */
 export const entry: PictureEntry<LoadFacts> = {
-  texts: ['load', 'trafficView', 'runScene'],
+  texts: ['load', 'loadResults', 'trafficView', 'runScene'],
   open: (picture) => openTraffic('load', picture),
   current: (screen) => ({ ...currentParties(screen), client: screen.client }),
   async read(source) {
-    const { keep } = source;
-    const { parties, setting, count } = await readSetting(source);
-    const key = `${setting.service.namespace}/${setting.service.name}`;
-    const { periods, node } = await keep({ ask: 'loadCourse', key });
+    const { order, keep } = source;
+    const { parties, count } = await readSetting(source);
+    const { target } = parties;
+    if (!target) return { services: count.own };
+    const course = await order({ ask: 'loadCourse', key: `${target.namespace}/${target.name}` });
     await Promise.all([
       keep({ ask: 'rows' }),
-      keep({ ask: 'connections', node }),
+      keep({ ask: 'connections', node: course.node }),
       keep(PROGRAMMING),
     ]);
-    const drawn = periods.filter(({ points }) => points.length > 0);
-    return { parties, setting, periods: drawn, services: count.own };
+    return { target, course, services: count.own };
   },
   values,
-  sentence: (facts) =>
-    translate(
-      facts.periods.at(-1)?.times ? 'runScene:latency' : 'runScene:noResponse',
-      values(facts),
-    ),
+  sentence(facts) {
+    if (!facts.target) return translate('runScene:noService');
+    const all = values(facts);
+    return translate(all.mode ? 'runScene:latency' : 'runScene:noResponse', all);
+  },
   drawing: async () => (await import('./RunLoad.tsx')).RunLoad,
-  panel: withTexts(
-    ['path', 'race', 'loadResults', 'finder'],
-    async () => (await import('./LoadPanel.tsx')).LoadPanel,
-  ),
 };

@@ -3,8 +3,6 @@ import type { LoadCourse } from '../../../../protocol/load.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useKeptAnswer } from '../../../base/session/keptAnswers.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 
 /** The rest between two readings while the clock runs, ms. */
 const REST_MS = 600;
@@ -13,14 +11,11 @@ const REST_MS = 600;
 export function useLoadCourse(key: string): LoadCourse | undefined {
   const [read, setRead] = useState<{ readonly key: string; readonly course: LoadCourse }>();
   const runs = useCluster((s) => s.load);
-  const kept = useKeptAnswer({ ask: 'loadCourse', key });
-  const isPinned = useIsPinned();
   useEffect(() => {
-    if (isPinned) return undefined;
     const ask = () => session.order({ ask: 'loadCourse', key });
     const options = { restMs: REST_MS, followsClock: true };
     return repeatAsking(ask, (course) => setRead({ key, course }), options).stop;
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a load can begin or end while the clock is paused
   }, [key, runs]);
-  return read?.key === key ? read.course : kept;
+  return read?.key === key ? read.course : undefined;
 }

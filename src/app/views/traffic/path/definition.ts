@@ -5,15 +5,18 @@ import { currentParties, openTraffic, readSetting } from '../readSetting.ts';
 
 /** The rules that lead from a client to a Service's Pods. */
 export const entry: PictureEntry<SettingFacts> = {
-  texts: ['path'],
+  texts: ['path', 'runScene'],
   open: (picture) => openTraffic('path', picture),
   current: (screen) => ({ ...currentParties(screen), services: screen.services }),
   read: readSetting,
-  values: ({ setting: { mode, backends } }) => ({
-    mode,
-    endpoints: backends.filter((pod) => pod.eligible).length,
+  values: ({ setting }) => ({
+    ...(setting && { mode: setting.mode }),
+    endpoints: setting?.backends.filter((pod) => pod.eligible).length ?? 0,
   }),
-  sentence: ({ setting: { node, mode, service } }) =>
-    translate('path:resting', { node: node.name, mode, service: service.name }),
+  sentence({ setting }) {
+    if (!setting) return translate('runScene:noService');
+    const { node, mode, service } = setting;
+    return translate('path:resting', { node: node.name, mode, service: service.name });
+  },
   drawing: async () => (await import('./RestingPath.tsx')).RestingPath,
 };

@@ -1,8 +1,8 @@
 import { Send } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import { useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import { PROXY_MODES, type ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
@@ -34,10 +34,12 @@ interface Props {
   /** The view Traffic shows it, with the verdict as its caption and with the sources. */
   readonly inView?: boolean;
   readonly faults?: Faults | undefined;
+  /** An experiment shows only the rows, with its cluster's mode marked. */
+  readonly run?: { readonly mode: ProxyMode | undefined; readonly onEnd: (() => void) | undefined };
 }
 
 /** Runs one request in each mode of kube-proxy on one clock, for any number of Services. */
-export function Race({ inView = false, faults }: Props) {
+export function Race({ inView = false, faults, run }: Props) {
   const { t } = useTranslation('race');
   const root = useRef<HTMLDivElement>(null);
   const [details, setDetails] = useState(false);
@@ -50,29 +52,47 @@ export function Race({ inView = false, faults }: Props) {
   const times = all.map((r) => (faults?.byMode[r.mode] ? 0 : r.total));
   const lastUs = Math.min(axisUs, Math.max(...times));
   const { running, start, finish } = useRaceClock(root, lastUs);
+  const end = useEffectEvent(() => run?.onEnd?.());
+  useEffect(() => {
+    if (!running) end();
+  }, [running]);
   const verdict = useVerdict(all, services, running, faults);
   const leadsOn = !running && !faults && !handedIn().isBlock;
   useCaption('race', inView ? verdict : undefined, start, leadsOn ? TO_LOAD : undefined);
   return (
-    <div ref={root} className="surface race fills" data-id="race" data-failing={faults?.service}>
+    <div
+      ref={root}
+      className={run ? 'race run-race' : 'surface race fills'}
+      data-id="race"
+      data-failing={faults?.service}
+    >
       <div className="race-board" style={{ ...ROWS, '--own': ownUs / axisUs } as CSSProperties}>
-        <div className="race-drive">
-          <ServiceSlider onMove={finish} />
-          <Button look="primary" size="large" icon={Send} data-id="button/race" onClick={start}>
-            {t('go')}
-          </Button>
-        </div>
+        {!run && (
+          <div className="race-drive">
+            <ServiceSlider onMove={finish} />
+            <Button look="primary" size="large" icon={Send} data-id="button/race" onClick={start}>
+              {t('go')}
+            </Button>
+          </div>
+        )}
         {all.map((runner) => (
-          <RaceRow key={runner.mode} grown={services > own} {...{ runner, axisUs, faults }} />
+          <RaceRow
+            key={runner.mode}
+            grown={!run && services > own}
+            isChosen={runner.mode === run?.mode}
+            {...{ runner, axisUs, faults }}
+          />
         ))}
-        <div className="race-scale" aria-hidden="true">
-          <p className="race-axis">
-            <span>0</span>
-            <b>{t('own', { count: own, shown: formatNumber(own), us: ownUs.toFixed(0) })}</b>
-            <span>{axisUs} µs</span>
-          </p>
-          <small>{t('quantity')}</small>
-        </div>
+        {!run && (
+          <div className="race-scale" aria-hidden="true">
+            <p className="race-axis">
+              <span>0</span>
+              <b>{t('own', { count: own, shown: formatNumber(own), us: ownUs.toFixed(0) })}</b>
+              <span>{axisUs} µs</span>
+            </p>
+            <small>{t('quantity')}</small>
+          </div>
+        )}
         <ResultTable all={all} faults={faults} />
       </div>
       {inView && (

@@ -23,9 +23,10 @@ interface Props {
   /** More Services are assumed than the cluster has. */
   readonly grown: boolean;
   readonly faults: Faults | undefined;
+  readonly isChosen: boolean;
 }
 
-function Bar({ runner, axisUs, grown }: Omit<Props, 'faults'>) {
+function Bar({ runner, axisUs, grown }: Omit<Props, 'faults' | 'isChosen'>) {
   const { t } = useTranslation('race');
   const { mode, total, rules } = runner;
   const isThin = MODE_TRAITS[mode].relays;
@@ -58,7 +59,7 @@ function Bar({ runner, axisUs, grown }: Omit<Props, 'faults'>) {
 }
 
 /** Renders one mode: its name, its mechanism, its bar and its time. */
-export function RaceRow({ faults, ...bar }: Props) {
+export function RaceRow({ faults, isChosen, ...bar }: Props) {
   const { t } = useTranslation('race');
   const { mode, basis, total, compared } = bar.runner;
   const shownUs = Math.min(total, BREAK_AT * bar.axisUs);
@@ -69,6 +70,7 @@ export function RaceRow({ faults, ...bar }: Props) {
       style={{ '--mode': MODE_LOOKS[mode].colour } as CSSProperties}
       data-id={`race/${mode}`}
       data-us={fault ? undefined : shownUs}
+      data-chosen={isChosen || undefined}
       aria-hidden="true"
     >
       <p className="race-name flex-row">

@@ -1,53 +1,55 @@
-import { useEffect, useEffectEvent, useRef } from 'react';
-import { IsCopied } from '../../../base/stores/motion.ts';
-import { useFit } from '../../../base/draw/useFit.ts';
-import { RaceRow } from './RaceRow.tsx';
-import { ResultTable } from './ResultTable.tsx';
-import { axisEnd, runners } from './runners.ts';
-import { useRaceClock } from './useRaceClock.ts';
+import { use, useLayoutEffect } from 'react';
+import { type FramedLayout, PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import { Card } from '../../../base/kit/Card.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import { Pinned } from '../../../base/picture/Pinned.tsx';
+import { IsCopied } from '../../../base/stores/motion.ts';
+import { setServices, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import type { SettingFacts } from '../readSetting.ts';
-import { useBackEnd } from '../../../base/stores/raceStore.ts';
-import './raceRow.css';
+import { Race } from './Race.tsx';
 import '../runTraffic.css';
 
-/** The size that the rows need, em. In a narrow box, each takes several lines. */
-const ROWS = { width: 60, height: 10.2, smallestText: 1, scaleMax: 20 };
-const NARROW_ROWS = { width: 24, height: 20, smallestText: 1, scaleMax: 14 };
+/** The whole race adapts to any box by itself. */
+const WHOLE: readonly FramedLayout[] = [
+  { width: 0, height: 0, smallestText: 20, scaleMax: 1, labelsGrow: true, fills: 'list' },
+];
 
-function Rows({
-  facts: { setting, count },
-  box,
-  plays = 0,
-  onPlayEnd,
-}: DrawingProps<SettingFacts>) {
-  const root = useRef<HTMLDivElement>(null);
-  const backEnd = useBackEnd();
-  const all = runners(count.services, backEnd);
-  const axisUs = axisEnd(backEnd);
-  const { running } = useRaceClock(root, axisUs);
-  const end = useEffectEvent(() => onPlayEnd?.());
-  useEffect(() => {
-    if (plays > 0 && !running) end();
-  }, [plays, running]);
-  const { scale } = useFit(box, [ROWS, NARROW_ROWS]);
-  return (
-    <div style={{ fontSize: Math.floor(scale) }} ref={root} className="run-race" data-id="race">
-      {all.map((runner) => (
-        <div key={runner.mode} data-chosen={runner.mode === setting.mode || undefined}>
-          <RaceRow {...{ runner, axisUs }} grown={false} faults={undefined} />
-        </div>
-      ))}
-      <ResultTable all={all} faults={undefined} />
-    </div>
-  );
-}
+/** The sizes of the rows alone. In a narrow box, each takes several lines. */
+const ROWS: readonly FramedLayout[] = [
+  { width: 840, height: 143, smallestText: 14, scaleMax: 20 / 14, fills: 'room' },
+  { width: 336, height: 280, smallestText: 14, scaleMax: 1, fills: 'room' },
+];
 
-/** All modes on the same axis in every run, with the cluster's own marked. The action starts the race. */
+/** During a lecture, the slider can be moved. */
+const UNPINNED = [[useTrafficTab.getState, useTrafficTab] as const];
+
+/** The race with a number of Services. A run has only the rows, and its action starts them. */
 export function RunRace(props: DrawingProps<SettingFacts>) {
+  const { picture, facts, isAlone, box, plays = 0, onPlayEnd } = props;
+  const { services } = picture;
+  const hasSlider = !use(IsCopied) && isAlone;
+  useLayoutEffect(() => {
+    if (!hasSlider) return undefined;
+    const own = useTrafficTab.getState().services;
+    setServices(services);
+    return () => setServices(own);
+  }, [services, hasSlider]);
   return (
-    <IsCopied value={!props.plays}>
-      <Rows key={props.plays} {...props} />
-    </IsCopied>
+    <PictureFrame box={box} layouts={isAlone ? WHOLE : ROWS}>
+      {isAlone ? (
+        <Card className="slide-card grow slide-race">
+          <Pinned pins={hasSlider ? UNPINNED : []}>
+            <Race key={services} />
+          </Pinned>
+        </Card>
+      ) : (
+        <IsCopied value={plays === 0}>
+          <Race
+            key={plays}
+            run={{ mode: facts.setting?.mode, onEnd: plays > 0 ? onPlayEnd : undefined }}
+          />
+        </IsCopied>
+      )}
+    </PictureFrame>
   );
 }

@@ -1,13 +1,15 @@
 import { runners } from './runners.ts';
 import { translate } from '../../../base/kit/translate.ts';
-import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
+import type { PictureEntry, PictureFacts } from '../../../base/picture/PictureEntry.ts';
 import type { SettingFacts } from '../readSetting.ts';
 import { openTraffic, readSetting } from '../readSetting.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { FIRST_SCREEN } from '../../../base/screen/screenFields.ts';
 
-function values({ setting: { mode }, count }: SettingFacts, { backend }: ViewFields) {
+function values({ setting, count }: SettingFacts, { backend }: ViewFields): PictureFacts['values'] {
+  // The modes can be compared without a Service, but then none of them is the cluster's.
+  if (!setting) return {};
+  const { mode } = setting;
   const all = runners(count.services, backend ?? FIRST_SCREEN.backend);
   const { total, rules } = all.find((runner) => runner.mode === mode)!;
   const ratio = total / Math.min(...all.map((runner) => runner.total));
@@ -21,7 +23,7 @@ function values({ setting: { mode }, count }: SettingFacts, { backend }: ViewFie
 
 /** A new connection in each mode of kube-proxy. The values are those of the cluster's mode. */
 export const entry: PictureEntry<SettingFacts> = {
-  texts: ['race', 'runScene'],
+  texts: ['race', 'trafficView', 'runScene'],
   open: (picture) => openTraffic('race', picture),
   current: ({ target, client, services, backend }) => ({
     select: target && `Service/${target}`,
@@ -29,9 +31,12 @@ export const entry: PictureEntry<SettingFacts> = {
     services,
     backend: backend !== FIRST_SCREEN.backend && backend,
   }),
-  read: readSetting,
+  async read(source) {
+    await source.keep({ ask: 'rows' });
+    return readSetting(source);
+  },
   values,
-  sentence: (facts, picture) => translate('runScene:latency', values(facts, picture)),
+  sentence: (facts, picture) =>
+    translate(facts.setting ? 'runScene:latency' : 'runScene:noService', values(facts, picture)),
   drawing: async () => (await import('./RunRace.tsx')).RunRace,
-  panel: withTexts(['trafficView'], async () => (await import('./RaceCard.tsx')).RaceCard),
 };

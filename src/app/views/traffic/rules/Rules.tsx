@@ -4,6 +4,7 @@ import type { ExplainedGroup } from '../../../../protocol/networkAnswers.ts';
 import type { PathRule, RequestPath } from '../../../../protocol/requestPath.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -47,7 +48,10 @@ function useRules(node: string, second: number) {
   return { rules, groups };
 }
 
-function Shown({ node: drawn, request, rule, onClose }: RulesProps) {
+/** Renders one tab of a node's kernel. A picture has a heading in place of the tools. */
+export function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
+  const { t } = useTranslation('kernel');
+  const isPinned = useIsPinned();
   const machines = useCluster((s) => s.machines);
   const ownNode = useTrafficTab((s) => s.node);
   const [ownView, chooseView] = useChoice<RulesView>(rule);
@@ -72,18 +76,26 @@ function Shown({ node: drawn, request, rule, onClose }: RulesProps) {
   const text = isTable ? table?.text : rules?.tables.map((x) => x.text).join('\n');
   return (
     <>
-      <RuleTools
-        {...{ node, view, search, onClose }}
-        onNode={chooseNode}
-        onView={chooseView}
-        onSearch={setSearch}
-        text={view === 'syncs' ? '' : (text ?? '')}
-      />
+      {isPinned ? (
+        <p className="rule-tools">
+          <b translate="no">{node}</b> · {t(`view.${view}`)} <code>{search}</code>
+        </p>
+      ) : (
+        <RuleTools
+          {...{ node, view, search, onClose }}
+          onNode={chooseNode}
+          onView={chooseView}
+          onSearch={setSearch}
+          text={view === 'syncs' ? '' : (text ?? '')}
+        />
+      )}
       <div
         className="rule-body fills"
-        id={`panel-rules-${view}`}
-        role="tabpanel"
-        aria-labelledby={`tab-rules-${view}`}
+        {...(!isPinned && {
+          id: `panel-rules-${view}`,
+          role: 'tabpanel',
+          'aria-labelledby': `tab-rules-${view}`,
+        })}
         tabIndex={0}
       >
         {!rules && <Loading />}
@@ -109,7 +121,7 @@ export function Rules(props: RulesProps) {
       aria-label={t('name')}
       data-id="region/rules"
     >
-      {hidden ? <HiddenNote about="panel" /> : <Shown {...props} />}
+      {hidden ? <HiddenNote about="panel" /> : <KernelOf {...props} />}
     </section>
   );
 }

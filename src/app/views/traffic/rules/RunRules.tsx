@@ -1,25 +1,33 @@
-import type { ExplainedGroup, RulesAnswer } from '../../../../protocol/networkAnswers.ts';
-import { NodeRules } from './NodeRules.tsx';
+import { useMemo } from 'react';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import './rules.css';
+import { SlideChoices } from '../../../base/screen/shownChoices.ts';
+import { KernelOf } from './Rules.tsx';
 import '../runTraffic.css';
 
-/** A node's rules, and the lines that are shown. */
+/** A node's mode, and the number of its lines that have the text `search`. */
 export interface RulesFacts {
   readonly node: string;
-  readonly rules: RulesAnswer;
+  readonly mode: string;
   readonly search: string;
-  readonly groups: readonly ExplainedGroup[];
+  readonly lines: number;
 }
 
-/** The rules as a list that scrolls. */
-export function RunRules({ facts }: DrawingProps<RulesFacts>) {
+/** A tab of the drawer Rules as a list that scrolls. A run is about the rules, and not about one request. */
+export function RunRules({ picture, facts, isAlone, box, size }: DrawingProps<RulesFacts>) {
+  const { node, search } = facts;
+  const choices = useMemo(
+    () => ({ ...(!isAlone && { tab: 'rules' as const }), ...picture.choices, search }),
+    [picture, search, isAlone],
+  );
   return (
-    <div className="run-scene run-scene-stage" data-resting="">
-      <b translate="no">{facts.node}</b>
-      <section className="run-rules rule-body fills" aria-label={facts.node}>
-        <NodeRules {...facts} search="" chosen={undefined} />
+    <PictureFrame box={box} layouts={fluidLayouts(size, 'list')}>
+      <section className="node-rules flex-column" aria-label={node}>
+        <SlideChoices value={choices}>
+          <KernelOf node={node} />
+        </SlideChoices>
       </section>
-    </div>
+    </PictureFrame>
   );
 }

@@ -8,12 +8,6 @@ import type { RulesFacts } from './RunRules.tsx';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { useTraffic } from '../view/trafficStore.ts';
 
-const values = ({ node, rules, groups }: RulesFacts) => ({
-  node,
-  mode: rules.mode,
-  lines: lineCount(groups),
-});
-
 function nodeIn({ select = '', choices }: ViewFields): string {
   const { kind, name } = parseKey(select);
   return choices?.node ?? (kind === 'Node' ? name : '');
@@ -31,9 +25,9 @@ export const entry: PictureEntry<RulesFacts> = {
   async read(source) {
     const { picture, keep } = source;
     const { kind, fullName } = parseKey(picture.select ?? '');
+    const { setting, parties } = await readSetting(source);
     // A node has rules even if the cluster has no Service to call.
-    const setting = kind === 'Node' ? undefined : (await readSetting(source)).setting;
-    const node = nodeIn(picture) || (setting?.node.name ?? '');
+    const node = nodeIn(picture) || (setting?.node.name ?? parties.entry?.name ?? '');
     const rules = await keep({ ask: 'rules', node });
     const groups = await keep({ ask: 'rulesExplained', node });
     if (!rules || !groups) throw new Error(`there is no node ${node}`);
@@ -43,15 +37,10 @@ export const entry: PictureEntry<RulesFacts> = {
     const name =
       setting && MODE_TRAITS[setting.mode].hasVirtualServers ? setting.service.address : fullName;
     const search = picture.choices?.search ?? (kind === 'Service' ? name : '');
-    return {
-      node,
-      rules,
-      search,
-      groups: search ? filterGroups(groups, search, Infinity) : groups,
-    };
+    const lines = lineCount(search ? filterGroups(groups, search, Infinity) : groups);
+    return { node, mode: rules.mode, lines, search };
   },
-  values,
-  sentence: (facts) => translate('runScene:rules', values(facts)),
+  values: ({ node, mode, lines }) => ({ node, mode, lines }),
+  sentence: (facts) => translate('runScene:rules', { ...facts }),
   drawing: async () => (await import('./RunRules.tsx')).RunRules,
-  panel: async () => (await import('./RulesPanel.tsx')).RulesPanel,
 };

@@ -101,7 +101,7 @@ async function drawSlide(example: PictureExample, slide: Slide): Promise<string>
   const moment = { cluster: readCluster() };
   await readSlide(slide, { step, parts: chapter.parts }, { ...moment, order: world.order });
   expect(factsOf(slide)).not.toBeInstanceOf(Error);
-  await loadPicture(step, 'en', true);
+  await loadPicture(step, 'en');
   const props = { step, slide, moment, language: 'en', box: BOX, isUpright: false };
   return render(createElement(StepPicture, props));
 }
@@ -204,6 +204,21 @@ it('draws no rule on a recorded question until it is answered', { timeout: 60_00
   expect(await effectsOn({ ...asked, step: question })).toBeUndefined();
   expect(await effectsOn({ ...asked, step: question, answer: 'no' })).toBeDefined();
 });
+
+it.each([
+  ['race', 'nftables'],
+  ['load', 'no Service to call'],
+  ['path', 'no Service to call'],
+  ['rules', 'KUBE-SERVICES'],
+])(
+  'draws the view %s of a cluster without any Service to call',
+  async (view, shows) => {
+    const steps = [{ run: 'kubectl delete service kube-dns -n kube-system' }, { wait: '2s' }];
+    const example = { picture: { view }, shows, cluster: 'small', do: steps };
+    expect(await drawSlide(example, await rehearse(example))).toContain(shows);
+  },
+  60_000,
+);
 
 it('keeps a long output legible on a slide', () => {
   const props = { output: 'line\n'.repeat(400), lit: [], box: BOX };

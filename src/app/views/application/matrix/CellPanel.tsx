@@ -58,7 +58,7 @@ interface Props {
   readonly namespace: string;
   readonly from: ReachParty;
   readonly to: ReachParty;
-  readonly onClose: () => void;
+  readonly onClose?: () => void;
 }
 
 /** Explains a cell: how far its connections get, and which lines decide that. */
@@ -89,7 +89,7 @@ export function CellPanel({ namespace, from, to, onClose }: Props) {
           <PartyName party={to} />
           {cases.length === 1 && to.ports.length > 0 && <code>{portsText(t, to.ports)}</code>}
         </h2>
-        <CloseButton onClick={onClose} />
+        {onClose && <CloseButton onClick={onClose} />}
       </header>
       {cases.length > 1 && (
         <fieldset className="reach-cases flex-wrap" aria-label={t('case.choose')}>

@@ -29,7 +29,8 @@ function Empty({ namespace }: { namespace: string }) {
   );
 }
 
-function Legend({ matrix: { cells, omitted } }: { matrix: ReachMatrix }) {
+/** Explains the marks of the cells. */
+export function Legend({ matrix: { cells, omitted } }: { matrix: ReachMatrix }) {
   const { t } = useTranslation('reach');
   const hasPartly = cells.some((row) => row.some((cell) => cell.passage === 'partly'));
   const passages = ['open', 'allowed', 'dropped', 'partly'] as const;

@@ -1,3 +1,5 @@
+import { type ComponentType, createElement } from 'react';
+import { withTexts } from '../../base/i18n/withTexts.ts';
 import { EMBEDDED_SCENES } from '../../../protocol/sceneNames.ts';
 import type { SceneFigureName } from '../../base/link/blockPanels.ts';
 import { isEmbeddedScene } from '../../base/link/blockPanels.ts';
@@ -9,4 +11,15 @@ export async function loadSetup(name: SceneFigureName): Promise<Setup> {
   return isEmbeddedScene(name)
     ? loadExamples(EMBEDDED_SCENES[name])
     : { scenario: 'default', steps: prepared() };
+}
+
+/** Loads the component of a figure. */
+export async function loadFigure(embed: SceneFigureName): Promise<ComponentType> {
+  if (!isEmbeddedScene(embed)) return (await import('./ElectionFigure.tsx')).ElectionFigure;
+  const name = EMBEDDED_SCENES[embed];
+  const [{ SceneFigure }, { variants }] = await Promise.all([
+    withTexts([name], () => import('./SceneFigure.tsx'))(),
+    loadExamples(name),
+  ]);
+  return () => createElement(SceneFigure, { name, variants });
 }

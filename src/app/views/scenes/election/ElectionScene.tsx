@@ -1,12 +1,13 @@
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Election } from '../../../../protocol/failover.ts';
-import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
+import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import { Stage } from '../stage/Stage.tsx';
 import type { ElectionBeat } from './electionBeats.ts';
 import { electionBeats, statesOf } from './electionBeats.ts';
 import { ElectionPicture } from './ElectionPicture.tsx';
-import { electionWords, tenths } from './electionWords.ts';
+import { tenths } from './electionWords.ts';
 
 function useFacts(election: Election, { members, timers, ballots }: ElectionBeat): string[][] {
   const { t } = useTranslation('election');
@@ -30,17 +31,13 @@ function useFacts(election: Election, { members, timers, ballots }: ElectionBeat
   ];
 }
 
-/** Returns the scene of an election. */
-export function electionScene(election: Election): Scene {
-  const beats = electionBeats(election);
-  function Large({ beat }: SceneProps) {
-    const { t } = useTranslation('election');
-    const shown = beats[beat]!;
-    return (
-      <Stage label={t('label')} facts={useFacts(election, shown)}>
-        {(room) => <ElectionPicture key={beat} election={election} beat={shown} room={room} />}
-      </Stage>
-    );
-  }
-  return { kind: 'election', beats: beats.map((b) => electionWords(election, b)), Large };
+/** Draws an election. */
+export function ElectionScene({ facts: election, beat }: SceneProps<Election>) {
+  const { t } = useTranslation('election');
+  const shown = useMemo(() => electionBeats(election), [election])[beat]!;
+  return (
+    <Stage label={t('label')} facts={useFacts(election, shown)}>
+      {(room) => <ElectionPicture key={beat} election={election} beat={shown} room={room} />}
+    </Stage>
+  );
 }

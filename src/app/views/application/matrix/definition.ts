@@ -3,7 +3,7 @@ import { cellAt } from './cellAt.ts';
 import { captionText, partyName } from './wording.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { translateIn } from '../../../base/picture/translateIn.ts';
-import type { MatrixFacts } from './MatrixFacts.ts';
+import type { MatrixFacts } from './RunMatrix.tsx';
 import { shownAt } from '../../../base/picture/shownAt.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { likelyNamespace } from './likelyNamespace.ts';
@@ -43,7 +43,7 @@ export const entry: PictureEntry<MatrixFacts> = {
       cell && cellAt(matrix, cell) ? await keep({ ask: 'reachCases', namespace, ...cell }) : [];
     for (const { lines } of cases.flatMap(({ egress, ingress }) => [egress, ingress]))
       if (lines) await keep({ ask: 'object', key: lines.policy });
-    return { application, namespace, matrix, cases };
+    return { namespace, matrix, cases };
   },
   values: ({ matrix }, { cell }) => ({
     ...summarize(matrix),
@@ -60,5 +60,5 @@ export const entry: PictureEntry<MatrixFacts> = {
     return t('runPicture:dropped', { dropped, all: dropped + passing });
   },
   drawing: async () => (await import('./RunMatrix.tsx')).RunMatrix,
-  panel: async () => (await import('./MatrixPanel.tsx')).MatrixPanel,
+  live: async () => (await import('./Reach.tsx')).Reach,
 };

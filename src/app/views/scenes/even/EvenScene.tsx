@@ -5,12 +5,12 @@ import type { Point } from '../../../base/kit/geometry.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
 import { Appear, At, Box, Line, Panel, Sign, Text } from '../../../base/draw/shapes.tsx';
 import { TOP_OF_THREE } from '../election/ringLayout.ts';
-import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
+import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import { MemberRing, MemberRingLinks } from '../election/MemberRing.tsx';
 import { ringLayout } from '../election/ringLayout.ts';
 import type { Room } from '../stage/room.ts';
 import { Stage } from '../stage/Stage.tsx';
-import { evenBeats, upIn } from './evenBeats.ts';
+import { upIn } from './evenBeats.ts';
 
 /** The heights of a row of the table and of its head, and the space of a card's heading. */
 const ROW = 40;
@@ -136,31 +136,26 @@ function ClusterCard({ run, lost, room }: Props) {
   );
 }
 
-/** Returns the scene in which two clusters lose the same machines. */
-export function evenScene(runs: readonly LossRun[]): Scene {
-  function Large({ beat }: SceneProps) {
-    const { t } = useTranslation('even');
-    const head = (['cluster', 'up', 'majority', 'write'] as const).map((name) =>
-      t(`facts.${name}`),
-    );
-    const rows = runs.map((run) => {
-      const step = run.steps[beat]!;
-      const write = t(step.committed ? 'committed' : 'refused');
-      return [titleOf(run, t), String(upIn(step)), String(run.quorum), write];
-    });
-    return (
-      <Stage label={t('label')} facts={[head, ...rows]}>
-        {(room) => (
-          <svg width={room.width} height={room.height}>
-            {runs.map((run, n) => (
-              <At key={run.quorum} at={[1 + n * (room.width / 2 + 5), 0]}>
-                <ClusterCard run={run} lost={beat} room={room} />
-              </At>
-            ))}
-          </svg>
-        )}
-      </Stage>
-    );
-  }
-  return { kind: 'even', beats: evenBeats(runs), Large };
+/** Draws two clusters that lose the same machines. */
+export function EvenScene({ facts: runs, beat }: SceneProps<readonly LossRun[]>) {
+  const { t } = useTranslation('even');
+  const head = (['cluster', 'up', 'majority', 'write'] as const).map((name) => t(`facts.${name}`));
+  const rows = runs.map((run) => {
+    const step = run.steps[beat]!;
+    const write = t(step.committed ? 'committed' : 'refused');
+    return [titleOf(run, t), String(upIn(step)), String(run.quorum), write];
+  });
+  return (
+    <Stage label={t('label')} facts={[head, ...rows]}>
+      {(room) => (
+        <svg width={room.width} height={room.height}>
+          {runs.map((run, n) => (
+            <At key={run.quorum} at={[1 + n * (room.width / 2 + 5), 0]}>
+              <ClusterCard run={run} lost={beat} room={room} />
+            </At>
+          ))}
+        </svg>
+      )}
+    </Stage>
+  );
 }

@@ -1,0 +1,43 @@
+import { useTranslation } from 'react-i18next';
+import type { ReachCase, ReachMatrix } from '../../../../protocol/reach.ts';
+import { CellPanel } from './CellPanel.tsx';
+import { Matrix } from './Matrix.tsx';
+import { Legend } from './Reach.tsx';
+import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import { Unpictured } from '../../../base/picture/Unpictured.tsx';
+import './runMatrix.css';
+
+/** A namespace's connections, and the cases of the picture's `cell`. */
+export interface MatrixFacts {
+  readonly namespace: string;
+  readonly matrix: ReachMatrix;
+  readonly cases: readonly ReachCase[];
+}
+
+/** Who may talk. Cells that differ in the other run stand out, and a slide explains its cell or the marks. */
+export function RunMatrix(props: DrawingProps<MatrixFacts>) {
+  const { t } = useTranslation('reach');
+  const { picture, facts, other = facts, box, size } = props;
+  const { matrix, namespace } = facts;
+  if (matrix.rows.length === 0) return <Unpictured sentence={t('empty', { namespace })} />;
+  const explains = props.isAlone || picture.choices !== undefined;
+  const from = matrix.rows.find(({ key }) => key === picture.cell?.from);
+  const to = matrix.columns.find(({ key }) => key === picture.cell?.to);
+  return (
+    <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">
+      <div className="run-matrix">
+        <div className="reach-main flex-column grow">
+          <Matrix {...{ matrix, namespace }} chosen={picture.cell} compared={other.matrix} />
+          {explains && !(from && to) && <Legend matrix={matrix} />}
+        </div>
+        {explains && from && to && (
+          <div inert>
+            <CellPanel {...{ namespace, from, to }} />
+          </div>
+        )}
+      </div>
+    </PictureFrame>
+  );
+}
