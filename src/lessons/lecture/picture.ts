@@ -4,7 +4,7 @@ import { list, scalar, text, words } from '../fields.ts';
 import { between, whole } from './ranges.ts';
 import { SUBVIEW_NAMES } from '../../protocol/subviews.ts';
 import { CLOSE_UP_FORM, POD_LANES } from '../../protocol/timeSettings.ts';
-import { RULES_TABS } from '../../protocol/viewChoices.ts';
+import { RULES_TABS } from '../../protocol/rulesTabs.ts';
 
 // The fields that choose a step's picture, as `docs/writing-lectures.md` describes them.
 
@@ -54,21 +54,32 @@ const objectKey = v.pipe(words, v.regex(/^.+\/.+$/, 'expected Pod/default/web, N
 const select = v.optional(objectKey);
 
 const port = whole(1, 65_535);
+
+/** The choices inside a view that a URL does not have, but a slide keeps. */
 const choices = v.partial(
   v.strictObject({
+    /** The figures of Load or Race are expanded. Only those of Load fit on a slide. */
     figures: v.boolean(),
+    /** The key of the small card that the diagram shows at full size. */
     card: objectKey,
+    /** The station of the Network leg whose readout is open. */
     station: words,
+    /** Access lists the cluster's components too. */
     components: v.boolean(),
+    /** The index of the case that a cell of Connectivity explains. */
     case: whole(0, 999),
+    /** The callers that an opened Service shows on a narrow screen, and its running port-forwards. */
     way: v.picklist(['service', 'entrance', 'forward']),
     forwards: list(v.strictObject({ pod: words, localPort: port, podPort: port })),
+    /** The node, tab, filter and connection of Rules. */
     node: words,
     tab: v.picklist(RULES_TABS),
     search: v.string(),
     connection: words,
   }),
 );
+
+export type ViewChoices = v.InferOutput<typeof choices>;
 
 /** The fields of a step that draws a view. */
 export const drawing = {

@@ -80,14 +80,14 @@ export interface PictureEntry<Facts, Fields = ViewFields, Before = undefined> {
   end?(
     source: Pick<PictureSource<Fields, Before>, 'picture' | 'order' | 'before'>,
   ): Promise<Partial<ViewFacts>>;
-  /** Returns plain data that does not depend on the language. */
+  /** Returns plain data that does not depend on the language. Without any, the sentence replaces the drawing. */
   read(source: PictureSource<Fields, Before>): Promise<Facts>;
   /** Returns the named results that an experiment's measure and conditions can cite. */
   values?(facts: Facts, picture: Fields): PictureFacts['values'];
   /** Says what the picture shows, in the page's language and with markup. */
   sentence(facts: Facts, picture: Fields): string;
   /** Loads the component. Its controls are hidden, and its text is the picture's text alternative. */
-  drawing(): Promise<ComponentType<DrawingProps<Facts, Fields>>>;
+  drawing(): Promise<ComponentType<DrawingProps<Exclude<Facts, undefined>, Fields>>>;
   /** Loads the same picture with its controls, for a subview of the Application view. */
   readonly live?: () => Promise<ComponentType<{ readonly subject: string }>>;
 }

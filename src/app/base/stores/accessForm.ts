@@ -1,10 +1,10 @@
-import { createPinnable } from '../kit/pinnable.ts';
+import { create } from 'zustand';
 
 /** An action that RBAC may allow. */
 export type AccessForm = Readonly<Record<'verb' | 'resource' | 'namespace' | 'name', string>>;
 
 /** The action that the Access tab asks about. */
-export const useAccessForm = createPinnable<AccessForm>(() => ({
+export const useAccessForm = create<AccessForm>(() => ({
   verb: 'list',
   resource: 'pods',
   namespace: 'default',

@@ -1,5 +1,5 @@
 import type { ReachPair } from '../../../protocol/reach.ts';
-import { createPinnable } from '../kit/pinnable.ts';
+import { create } from 'zustand';
 
 export type CellKeys = Pick<ReachPair, 'from' | 'to'>;
 
@@ -9,7 +9,7 @@ interface ReachState {
 }
 
 /** The user's choices. They outlast a visit to the diagram, where a tried request is drawn. */
-export const useReach = createPinnable<ReachState>(() => ({ namespace: '', cell: undefined }));
+export const useReach = create<ReachState>(() => ({ namespace: '', cell: undefined }));
 
 /** Shows the matrix of a Namespace, with a cell opened or none. */
 export function showMatrix(namespace: string, cell?: CellKeys): void {

@@ -16,6 +16,7 @@ import { useTime } from '../../base/stores/timeStore.ts';
 import { useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { Pinned } from '../../base/picture/Pinned.tsx';
+import { Unpictured } from '../../base/picture/Unpictured.tsx';
 import { useLoadedPicture } from './loadPicture.ts';
 import type { DrawingProps, Picture, PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { pictureName } from './pictureTable.ts';
@@ -93,12 +94,16 @@ export function RunPicture({ facts: run, other, slide, box, size, ...playing }: 
           <KeptAnswers value={answers}>
             <Pinned pins={pins}>
               <SlideChoices value={picture.choices}>
-                <found.Drawing
-                  {...{ picture, facts, remarks, isBefore, box, size }}
-                  {...playing}
-                  other={compared}
-                  isAlone={!!slide}
-                />
+                {facts === undefined ? (
+                  <Unpictured sentence={found.entry.sentence(facts, picture)} />
+                ) : (
+                  <found.Drawing
+                    {...{ picture, facts, remarks, isBefore, box, size }}
+                    {...playing}
+                    other={compared}
+                    isAlone={!!slide}
+                  />
+                )}
               </SlideChoices>
             </Pinned>
           </KeptAnswers>

@@ -35,5 +35,5 @@ export async function readSetting({ order, picture }: PictureSource) {
   return { parties, setting, count: await readServiceCount(order, picture.services) };
 }
 
-/** What the views `path` and `race` draw. */
+/** What the view `race` draws. */
 export type SettingFacts = Awaited<ReturnType<typeof readSetting>>;

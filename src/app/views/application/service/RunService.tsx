@@ -3,7 +3,6 @@ import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { ServicePicture, WIDE_FROM } from './ServicePicture.tsx';
 import { lowLayout, LowPicture } from './WidePicture.tsx';
 import { captionOf } from './wording.ts';
-import { absentSentence } from '../../../base/picture/absentSentence.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import { useKeptAnswer } from '../../../base/session/keptAnswers.ts';
@@ -19,10 +18,9 @@ export function RunService({
   box,
   size,
   isAlone,
-}: DrawingProps<ServiceAccess | undefined>) {
+}: DrawingProps<ServiceAccess>) {
   const { t } = useTranslation('serviceAccess');
   const found = useKeptAnswer({ ask: 'followedProblems' });
-  if (!access) return <Unpictured sentence={absentSentence(picture.subject)} />;
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
   const isNarrow = size === 'phone' || (isAlone && box.width < WIDE_FROM);

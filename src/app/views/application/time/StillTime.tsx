@@ -1,8 +1,11 @@
+import { useState } from 'react';
 import type { Application } from '../../../../protocol/application.ts';
 import type { TimeView } from '../../../../protocol/timeAnswer.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { WholePanel } from '../../../base/picture/WholePanel.tsx';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import { panelLayouts } from '../../../base/picture/panelLayouts.ts';
+import { Pinned } from '../../../base/picture/Pinned.tsx';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useTimeSettings } from '../../../base/stores/timeSettings.ts';
 import { OverTime } from './OverTime.tsx';
@@ -26,11 +29,18 @@ function pinsOf({ picture, facts }: DrawingProps<TimeFacts>) {
 /** Over time as a picture. It has a layout for slides, so it is scaled only if it does not fit. */
 export function StillTime(props: DrawingProps<TimeFacts>) {
   const { picture, facts, box } = props;
+  const [pins] = useState(() => pinsOf(props));
+  // Its buttons are turned off, because they would change the cluster.
   return (
-    <WholePanel box={box} pins={pinsOf(props)} wideFrom={box.width} isList={picture.table === true}>
-      <KeptTimeView value={facts.view}>
-        <OverTime subject={facts.key} />
-      </KeptTimeView>
-    </WholePanel>
+    <div key={box.width} className="slide-lab flex-column" inert>
+      <PictureFrame box={box} layouts={panelLayouts(box.width, picture.table ? 'list' : 'content')}>
+        <Pinned pins={pins}>
+          {' '}
+          <KeptTimeView value={facts.view}>
+            <OverTime subject={facts.key} />
+          </KeptTimeView>
+        </Pinned>
+      </PictureFrame>
+    </div>
   );
 }

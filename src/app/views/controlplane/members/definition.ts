@@ -17,5 +17,5 @@ export const entry: PictureEntry<readonly LossRun[]> = {
   read: async ({ action }) => action.losses!,
   values,
   sentence: (runs) => translate('runScene:members', values(runs)),
-  drawing: async () => (await import('./RunMembers.tsx')).RunMembers,
+  drawing: async () => (await import('./MemberRows.tsx')).MemberRows,
 };

@@ -29,7 +29,7 @@ import { litFields } from './litFields.ts';
 import { mapBoard } from './mapBoard.ts';
 import { OnBoard } from './OnBoard.tsx';
 import { groupsOf, shortfall } from './Picture.ts';
-import { schedule as entry } from './entry.ts';
+import { entry } from './entry.ts';
 import type { Show, Step } from './Show.ts';
 import { showOf } from './Show.ts';
 

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { Room } from './room.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { type FramedLayout, PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import { Table } from '../../../base/kit/Table.tsx';
 import './stage.css';
 
 /** The least space that each arrangement needs. */
@@ -39,27 +40,16 @@ export function Stage({ label, facts: [head = [], ...rows], layouts = USUAL, chi
         )}
       </PictureFrame>
       <div className="sr">
-        <table data-id="scene/facts">
-          <thead>
-            <tr>
-              {head.map((name) => (
-                <th key={name} scope="col">
-                  {name}
-                </th>
+        <Table data-id="scene/facts" columns={head}>
+          {rows.map(([name, ...cells]) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              {cells.map((cell, i) => (
+                <td key={head[i + 1]}>{cell}</td>
               ))}
             </tr>
-          </thead>
-          <tbody>
-            {rows.map(([name, ...cells]) => (
-              <tr key={name}>
-                <th scope="row">{name}</th>
-                {cells.map((cell, i) => (
-                  <td key={head[i + 1]}>{cell}</td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
+          ))}
+        </Table>
       </div>
     </fieldset>
   );

@@ -11,10 +11,10 @@ import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import { LoadResults } from '../../../panels/load/LoadResults.tsx';
 import '../runTraffic.css';
 
-/** The load on a Service, if there is one, and the cluster's number of Services. */
+/** The load on a Service, and the cluster's number of Services. */
 export interface LoadFacts {
-  readonly target?: Target;
-  readonly course?: LoadCourse;
+  readonly target: Target;
+  readonly course: LoadCourse;
   readonly services: number;
 }
 
@@ -22,7 +22,6 @@ export interface LoadFacts {
 export function RunLoad({ picture, facts, other, isAlone, box, size }: DrawingProps<LoadFacts>) {
   const { t } = useTranslation('runScene');
   const { target, course, services } = facts;
-  if (!target || !course) return <Unpictured sentence={t('noService')} />;
   const { periods, load } = course;
   const hasChart = periods.some(({ points }) => points.length > 0);
   if (!hasChart && !load) return <Unpictured sentence={t('nothing')} />;
@@ -34,7 +33,7 @@ export function RunLoad({ picture, facts, other, isAlone, box, size }: DrawingPr
         {hasChart && hasFigures && <Figures course={course} subject="" />}
         {hasChart && !hasFigures && (
           <>
-            <LoadChart {...{ periods, services }} compared={other?.course?.periods} runs={false} />
+            <LoadChart {...{ periods, services }} compared={other?.course.periods} runs={false} />
             {isAlone && <LoadFooter {...{ target, course }} />}
           </>
         )}

@@ -5,8 +5,8 @@ import { currentParties, openTraffic, readSetting } from '../readSetting.ts';
 import type { LoadFacts } from './RunLoad.tsx';
 import { PROGRAMMING } from './programmed.ts';
 
-function values({ course }: LoadFacts) {
-  const periods = course?.periods.filter(({ points }) => points.length > 0) ?? [];
+function values(facts: LoadFacts | undefined) {
+  const periods = facts?.course.periods.filter(({ points }) => points.length > 0) ?? [];
   const last = periods.at(-1);
   const failed = periods
     .flatMap(({ points }) => points)
@@ -18,7 +18,7 @@ function values({ course }: LoadFacts) {
 }
 
 /** The response times of a Pod's load on a Service. */
-export const entry: PictureEntry<LoadFacts> = {
+export const entry: PictureEntry<LoadFacts | undefined> = {
   texts: ['load', 'loadResults', 'trafficView', 'runScene'],
   open: (picture) => openTraffic('load', picture),
   current: (screen) => ({ ...currentParties(screen), client: screen.client }),
@@ -26,7 +26,7 @@ export const entry: PictureEntry<LoadFacts> = {
     const { order, keep } = source;
     const { parties, count } = await readSetting(source);
     const { target } = parties;
-    if (!target) return { services: count.own };
+    if (!target) return undefined;
     const course = await order({ ask: 'loadCourse', key: `${target.namespace}/${target.name}` });
     await Promise.all([
       keep({ ask: 'rows' }),
@@ -37,7 +37,7 @@ export const entry: PictureEntry<LoadFacts> = {
   },
   values,
   sentence(facts) {
-    if (!facts.target) return translate('runScene:noService');
+    if (!facts) return translate('runScene:noService');
     const all = values(facts);
     return translate(all.mode ? 'runScene:latency' : 'runScene:noResponse', all);
   },

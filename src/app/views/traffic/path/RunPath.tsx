@@ -13,3 +13,12 @@ export function RunPath({ facts, beat, box }: SceneProps<PathProps> & { readonly
   const rests = use(IsCopied) && box && request && stepsOf(request, later)[beat]?.kind === 'reply';
   return <PathPicture {...facts} beat={rests ? Infinity : beat} size="slide" />;
 }
+
+/** The path to a Service before any request. */
+export function RestingPath({ facts }: { readonly facts: PathProps }) {
+  return (
+    <div className="run-scene run-scene-stage" data-resting="">
+      <RunPath facts={facts} beat={0} />
+    </div>
+  );
+}

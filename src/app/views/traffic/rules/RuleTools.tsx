@@ -7,7 +7,7 @@ import { Finder } from '../../../base/session/Finder.tsx';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { offeredModes, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
-import { RULES_TABS } from '../../../../protocol/viewChoices.ts';
+import { RULES_TABS } from '../../../../protocol/rulesTabs.ts';
 
 /** What the region shows of a node. */
 export type RulesView = (typeof RULES_TABS)[number];

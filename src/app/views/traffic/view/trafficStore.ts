@@ -7,7 +7,7 @@ import { NO_TALLY, tallied } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
 import type { Kept } from './keptTimes.ts';
 import { keeping, keptFor, NOTHING_KEPT } from './keptTimes.ts';
-import { createPinnable } from '../../../base/kit/pinnable.ts';
+import { create } from 'zustand';
 
 /** What the view draws. */
 interface TrafficState {
@@ -36,7 +36,7 @@ interface TrafficState {
 
 const IDLE = { busy: 0, nextMode: undefined, nextCase: undefined, nextPodNetwork: undefined };
 
-export const useTraffic = createPinnable<TrafficState>(() => ({
+export const useTraffic = create<TrafficState>(() => ({
   parties: undefined,
   setting: undefined,
   whole: undefined,
