@@ -1,6 +1,6 @@
 import { Card } from '../../base/kit/Card.tsx';
 import { useFit } from '../../base/draw/useFit.ts';
-import type { Size } from '../../base/kit/geometry.ts';
+import type { DrawingProps } from '../../base/picture/PictureEntry.ts';
 
 /** The card's padding, px. */
 const PADDING = { x: 54, y: 42 };
@@ -12,14 +12,10 @@ const LINE_HEIGHT = 1.4;
 
 /** Commands and what they printed, as large as they fit. */
 export function TerminalCard({
-  output,
-  lit,
+  facts: output,
+  picture: { lines: lit },
   box,
-}: {
-  output: string;
-  box: Size;
-  lit: readonly number[];
-}) {
+}: Pick<DrawingProps<string, { lines: readonly number[] }>, 'facts' | 'picture' | 'box'>) {
   const lines = output.split('\n');
   const longest = Math.max(1, ...lines.map((line) => line.length));
   const layouts = COLUMNS.map((most) => ({

@@ -19,5 +19,5 @@ export const entry: PictureEntry<string> = {
     const line = lastLineOf(output);
     return translate(line ? 'runPicture:printed' : 'runPicture:silent', literals({ line }));
   },
-  drawing: async () => (await import('./RunTerminal.tsx')).RunTerminal,
+  drawing: async () => (await import('./TerminalCard.tsx')).TerminalCard,
 };

@@ -96,7 +96,7 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
               onFocus={() => p.onFocus(keys)}
             >
               <PassageIcon passage={cell.passage} />
-              <span className="reach-word">{cellText(t, cell)}</span>
+              <span>{cellText(t, cell)}</span>
             </Button>
           </td>
         );

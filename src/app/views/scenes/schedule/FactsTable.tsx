@@ -1,11 +1,14 @@
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
+import { Table } from '../../../base/kit/Table.tsx';
 import { BEST } from './Board.ts';
 import type { NodeResult, Picture } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
 import { podName } from './podName.ts';
 import type { Score } from './scores.ts';
+
+const COLUMNS = ['node', 'verdict', 'score', 'parts'] as const;
 
 /** Returns one row for each node; for many nodes, the best ones and one row for each group of the others. */
 function rowsOf(picture: Picture): readonly (readonly NodeResult[])[] {
@@ -44,29 +47,18 @@ export function FactsTable({ picture }: { picture: Picture }) {
     );
   return (
     <div className="sr">
-      <table>
-        <thead>
-          <tr>
-            {(['node', 'verdict', 'score', 'parts'] as const).map((column) => (
-              <th key={column} scope="col">
-                {t(`column.${column}`)}
-              </th>
-            ))}
+      <Table columns={COLUMNS.map((column) => t(`column.${column}`))}>
+        {rowsOf(picture).map(([node, ...others]) => (
+          <tr key={node!.name}>
+            <th scope="row">
+              {others.length > 0 ? t('nodes', { count: others.length + 1 }) : node!.name}
+            </th>
+            <td>{verdictOf(node!)}</td>
+            <td>{others.length === 0 && node!.score?.total}</td>
+            <td>{others.length === 0 && node!.score && partsOf(node!.score)}</td>
           </tr>
-        </thead>
-        <tbody>
-          {rowsOf(picture).map(([node, ...others]) => (
-            <tr key={node!.name}>
-              <th scope="row">
-                {others.length > 0 ? t('nodes', { count: others.length + 1 }) : node!.name}
-              </th>
-              <td>{verdictOf(node!)}</td>
-              <td>{others.length === 0 && node!.score?.total}</td>
-              <td>{others.length === 0 && node!.score && partsOf(node!.score)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </div>
   );
 }

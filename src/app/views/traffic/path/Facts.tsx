@@ -1,9 +1,11 @@
 import { useTranslation } from 'react-i18next';
+import { Table } from '../../../base/kit/Table.tsx';
 import type { Drawing } from './drawing.ts';
 import { fixedOrder } from './layout.ts';
 
 /** Rows of the table; a large cluster's Service has thousands of endpoints. */
 const ROWS_MAX = 50;
+const COLUMNS = ['backend', 'node', 'address', 'served'] as const;
 
 /** What screen readers get after the picture: the hops, and the backends with their counts. */
 export function Facts({ d, captions }: { d: Drawing; captions: readonly string[] }) {
@@ -23,27 +25,20 @@ export function Facts({ d, captions }: { d: Drawing; captions: readonly string[]
           ))}
         </ol>
       )}
-      <table aria-label={t('backends')} data-id="path/backends">
-        <thead>
-          <tr>
-            {(['backend', 'node', 'address', 'served'] as const).map((key) => (
-              <th key={key} scope="col">
-                {t(key)}
-              </th>
-            ))}
+      <Table
+        aria-label={t('backends')}
+        data-id="path/backends"
+        columns={COLUMNS.map((key) => t(key))}
+      >
+        {rows.map(({ name, node, address }) => (
+          <tr key={address}>
+            <th scope="row">{name}</th>
+            <td translate="no">{node.name}</td>
+            <td>{address}</td>
+            <td>{counts[address] ?? 0}</td>
           </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ name, node, address }) => (
-            <tr key={address}>
-              <th scope="row">{name}</th>
-              <td translate="no">{node.name}</td>
-              <td>{address}</td>
-              <td>{counts[address] ?? 0}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </div>
   );
 }

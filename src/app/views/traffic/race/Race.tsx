@@ -57,7 +57,7 @@ export function Race({ inView = false, faults, run }: Props) {
     if (!running) end();
   }, [running]);
   const verdict = useVerdict(all, services, running, faults);
-  const leadsOn = !running && !faults && !handedIn().isBlock;
+  const leadsOn = inView && !running && !faults && !handedIn().isBlock;
   useCaption('race', inView ? verdict : undefined, start, leadsOn ? TO_LOAD : undefined);
   return (
     <div
