@@ -5,6 +5,7 @@ import { expectResult } from '../testing/expectResult.ts';
 import type { Answer } from '../testing/lessonAnswers.ts';
 import { lessonAnswers } from '../testing/lessonAnswers.ts';
 import { LessonWorld } from '../testing/LessonWorld.ts';
+import { sweep } from '../testing/sweep.ts';
 import type { Attempt, TaskStatus } from './Attempt.ts';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
 import { listedConditions } from './conditions.ts';
@@ -17,6 +18,12 @@ const LESSONS = BUILT_IN_COURSES.flatMap((c) => c.lessons);
 
 /** With `LESSON_ORDERS=20`, every lesson is played in 20 random orders; otherwise each course's first in one. */
 const ORDERS = process.env['LESSON_ORDERS'];
+
+/** Every lesson is solved. These are also given their other right answers and their wrong ones. */
+const WITH_ALL_ANSWERS = sweep(
+  LESSONS,
+  LESSONS.filter((_, n) => n % 4 === 0),
+);
 
 /** A file that gets the unmet conditions of each task, at its start and after each wrong answer. */
 const REPORT = process.env['LESSON_REPORT'];
@@ -110,6 +117,7 @@ async function tryTask(world: LessonWorld, first: Attempt, task: Task): Promise<
     )
     .toContain(solved.observed);
   if (task.result ?? task === lesson.tasks.at(-1)) await expectResult(world, first, solved.index);
+  if (!WITH_ALL_ANSWERS.includes(lesson)) return first;
   const seconds = Math.min((world.now - begun) / 1e6 + WATCH_S.more, WATCH_S.most);
   const atEnd = world.snapshot(first);
   for (const [name, steps] of right) await expectAccepted(atStart(), task, [named(name), steps]);

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { sweep } from '../../../src/testing/sweep.ts';
 import { expect } from '@playwright/test';
 import { axeFor } from '../../fixtures/axeFor.ts';
 import { expectCaptionAfter } from '../../fixtures/expectCaptionAfter.ts';
@@ -201,7 +202,7 @@ test('each case plays on a paused clock, and is gone after a reload and leaving'
   const objects = () => kubectl(page, 'get svc,deploy,netpol -o yaml');
   const before = await objects();
   const menu = page.getByRole('combobox', { name: 'Case' });
-  for (const [id, hop] of Object.entries(CASES)) {
+  for (const [id, hop] of sweep(Object.entries(CASES), Object.entries(CASES).slice(0, 3))) {
     await menu.selectOption(id);
     await expect(hops(page)).toContainText(hop);
   }

@@ -10,6 +10,7 @@ import type { Lesson } from '../../../lessons/Lesson.ts';
 import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import { readLesson } from '../../../lessons/readLesson.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { sweep } from '../../../testing/sweep.ts';
 import {
   activateFileNamed,
   activeFile,
@@ -74,7 +75,11 @@ describe('after Do it for me', () => {
   const withFiles = LESSONS.filter(({ tasks }) =>
     tasks.some(({ open, solution }) => open ?? solution.some(({ apply }) => apply)),
   );
-  it.each([...withFiles, released])('the editor agrees with the cluster in $id', async (lesson) => {
+  const lessons = sweep(
+    withFiles,
+    withFiles.filter((_, n) => n % 4 === 0),
+  );
+  it.each([...lessons, released])('the editor agrees with the cluster in $id', async (lesson) => {
     const attempt = await begin(lesson);
     for (const [index, { solution }] of lesson.tasks.entries()) {
       await openTask(attempt, index);

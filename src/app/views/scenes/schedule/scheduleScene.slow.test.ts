@@ -11,6 +11,7 @@ import { translate } from '../../../base/kit/translate.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
 import type { SchedulingAnswer } from '../../../../protocol/scheduling.ts';
 import { pass } from '../../../../testing/failover.ts';
+import { sweep } from '../../../../testing/sweep.ts';
 import {
   podWith,
   SchedulingLab,
@@ -154,9 +155,10 @@ function randomLab(r: Prng, seed: number): SchedulingLab {
 }
 
 describe('the scheduling scene', () => {
-  it('[SY4] draws the table and the pick of the scheduler, for random Pods on 200 random clusters', () => {
+  it('[SY4] draws the table and the pick of the scheduler, for random Pods on random clusters', () => {
+    const clusters = sweep(200, 60);
     const seen: string[] = [];
-    for (let seed = 1; seed <= 200; seed++) {
+    for (let seed = 1; seed <= clusters; seed++) {
       const r = new Prng(seed);
       const lab = randomLab(r, seed);
       for (let i = 0; i < 3; i++) {
@@ -178,7 +180,7 @@ describe('the scheduling scene', () => {
         pass(lab.run, 0.1);
       }
     }
-    expect(seen.filter((outcome) => outcome in STATED).length).toBeGreaterThan(400);
+    expect(seen.filter((outcome) => outcome in STATED).length).toBeGreaterThan(2 * clusters);
     expect([...new Set(seen)].sort()).toEqual(['0 left', '1 left', ...Object.keys(STATED)].sort());
   }, 240_000);
 
