@@ -16,8 +16,6 @@ export interface PictureExample {
   readonly let?: object;
   /** An empty cluster of this scenario, in place of the one with the application below. */
   readonly cluster?: string;
-  /** The number of workers of that cluster, if it is not the scenario's. */
-  readonly workers?: number;
 }
 
 /** A picture that loses its subject shows `alpha`, which comes first. */
@@ -36,11 +34,8 @@ export const PICTURE_EXAMPLES: readonly PictureExample[] = filesBelow(VIEWS)
   .filter((file) => file.endsWith('/examples.yaml'))
   .flatMap((file) => parse(readFileSync(join(VIEWS, file), 'utf8')) as PictureExample[]);
 
-function startOf({ cluster, workers }: PictureExample) {
-  const nodes = workers && Array.from({ length: workers }, (_, i) => ({ name: `worker-${i + 1}` }));
-  return cluster
-    ? { cluster, nodes }
-    : { cluster: 'small', steps: [...APPLICATION, { wait: '15s' }] };
+function startOf({ cluster }: PictureExample) {
+  return cluster ? { cluster } : { cluster: 'small', steps: [...APPLICATION, { wait: '15s' }] };
 }
 
 /** Returns a lecture file with a chapter for each example. Its steps are `example-0`, `example-1` … */

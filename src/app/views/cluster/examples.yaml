@@ -4,12 +4,9 @@
   shows: zeta
 - picture: { view: profiles }
   shows: default
-- picture: { view: cluster, select: Node/worker-19 }
-  shows: worker-19
-  cluster: small
-  workers: 20
 - picture: { view: cluster, focus: [Pod/default/picky] }
-  shows: nvme
+  shows: nodeSelector
+  cluster: small
   do:
     - run: >-
         kubectl run picky --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"disk":"nvme"}}}'

@@ -19,7 +19,7 @@ export interface Cut {
 }
 
 /** The numbers of workloads that a summary tries. */
-const WORKLOAD_COUNTS = [16, 12, 9, 6, 4, 3, 2, 1];
+const WORKLOAD_COUNTS = [16, 10, 6, 4, 2, 1];
 
 /** Returns the keys that are connected to some others in any state. */
 function connectedInAll(
@@ -37,6 +37,8 @@ function connectedInAll(
   }
   return found;
 }
+
+const isFailed = (pod: AppWorkload['pods'][number]): boolean => pod.class === 'failed';
 
 const PART = /^(?:ConfigMap|Secret|PersistentVolumeClaim|NetworkPolicy)\//;
 
@@ -119,26 +121,34 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
   yield { states: least, brevity: { small: new Set(), tiled: new Set(subject) } };
 }
 
-/** Yields ever fewer workloads of a cut that is illegible. Those of the subject and those that fail go last. */
-export function* summariesOf({ subject }: Stills, { states }: Cut): Generator<Cut> {
+/**
+ * Yields ever fewer workloads of a cut that is illegible, as cards and as names. Those of the subject
+ * and those that fail go last. With `prefersCards`, one card is better than many names.
+ */
+export function* summariesOf({ subject }: Stills, cut: Cut, prefersCards: boolean): Generator<Cut> {
+  const states = cut.states.map((state) => withoutShelf(state, subject));
   const workloads = states.flatMap(workloadsOf);
   const all = new Set(workloads.map(({ key }) => key));
-  const brevity = { small: new Set<string>(), tiled: new Set(subject) };
-  const bare = states.map((state) => withoutShelf(state, subject));
-  yield { states: bare, brevity };
   const ranked = new Set([
     ...subject.flatMap((key) => [...connectedInAll(states, [key], 'near')]),
-    ...workloads
-      .filter(({ pods }) => pods.some((pod) => pod.class === 'failed'))
-      .map(({ key }) => key),
+    ...workloads.filter(({ pods }) => pods.some(isFailed)).map(({ key }) => key),
     ...all,
   ]);
   const keys = [...ranked].filter((key) => all.has(key));
   const others = subject.filter((key) => !all.has(key) && !key.startsWith('Pod/')).slice(0, 1);
-  for (const count of WORKLOAD_COUNTS.filter((some) => some < keys.length)) {
-    const kept = connectedInAll(bare, [...others, ...keys.slice(0, count)], 'near');
-    yield { states: bare.map((state) => narrowedApplication(state, kept)), brevity };
-  }
+  const narrowed = (kept: ReadonlySet<string>) => states.map((s) => narrowedApplication(s, kept));
+  const asCards = (count: number): Cut => ({
+    states: narrowed(connectedInAll(states, [...others, ...keys.slice(0, count)], 'near')),
+    brevity: { small: new Set(), tiled: new Set(subject) },
+  });
+  const asNames = (count: number): Cut => {
+    const small = new Set(keys.slice(0, count));
+    return { states: narrowed(small).map((s) => withoutPods(s, small)), brevity: { small } };
+  };
+  const counts = [keys.length, ...WORKLOAD_COUNTS].filter((n) => n > 0 && n <= keys.length);
+  const tried = [...new Set(counts)].filter((count) => count <= WORKLOAD_COUNTS[0]!);
+  for (const forms of prefersCards ? [[asCards], [asNames]] : [[asCards, asNames]])
+    for (const count of tried) for (const form of forms) yield form(count);
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */

@@ -123,6 +123,13 @@ class Attempt {
     return this.best.suffices && this.#judge(this.best.room, this.#drawn()).suffices;
   }
 
+  /** Judges a legible sketch again with its wires and all states, which can take more room. */
+  verify(): this {
+    if (this.best.clarity > CLARITY.illegible)
+      this.best = this.#judge(this.best.room, this.#drawn());
+    return this;
+  }
+
   /** Returns whether it is worth dropping more than another does. */
   isBetterThan({ best }: Attempt): boolean {
     const { clarity, worth } = this.best;
@@ -173,9 +180,7 @@ class Attempt {
 }
 
 const byMerit = (a: Candidate, b: Candidate): number =>
-  Number(b.suffices) - Number(a.suffices) ||
-  b.clarity - a.clarity ||
-  b.worth - a.worth;
+  Number(b.suffices) - Number(a.suffices) || b.clarity - a.clarity || b.worth - a.worth;
 
 /** Where a still diagram is drawn. */
 interface Surroundings {
@@ -204,9 +209,10 @@ export function layOutStills(stills: Stills, around: Surroundings): StillLayout 
   }
   chosen = chosen!.searchAll();
   if (!around.maySummarize) return chosen.layout();
-  for (const cut of summariesOf(stills, least)) {
+  chosen.verify();
+  for (const cut of summariesOf(stills, least, needsFullCards(stills))) {
     if (chosen.best.clarity === CLARITY.clear) break;
-    const attempt = new Attempt(stills, cut, around);
+    const attempt = new Attempt(stills, cut, around).verify();
     if (attempt.isBetterThan(chosen)) chosen = attempt;
   }
   return chosen.layout();

@@ -70,7 +70,7 @@ function namedByAge(row: Row): Row {
   return isAge ? { ...row, names: [rowTitle(row), role], role: '' } : row;
 }
 
-/** Returns an overview with so much detail. `other` is the run that it is compared with. */
+/** Returns an overview with so much detail. The briefest has nothing but its Pods. `other` is the run that it is compared with. */
 export function briefPanel(input: TimeInput, detail: Detail, other?: TimeInput): Panel {
   const ranked = input.isCompared
     ? tellingNotes(input.explanation, other?.explanation)
@@ -96,6 +96,8 @@ export function briefPanel(input: TimeInput, detail: Detail, other?: TimeInput):
   const panel = detail.folds
     ? overviewPanel({ ...input, explanation, unfolded, isMerged }, undefined, isBrief)
     : whole;
-  const rows = withTellingPods(panel, detail.pods).filter((row) => hasLanes || !isPodLane(row));
+  const isKept = (row: Row): boolean =>
+    hasLanes || (!isPodLane(row) && (notes.length > 0 || !isMerged || row.pods.length > 0));
+  const rows = withTellingPods(panel, detail.pods).filter(isKept);
   return { ...panel, rows: input.medium === 'phone' ? rows.map(namedByAge) : rows };
 }
