@@ -21,6 +21,7 @@ import { usePodMarks } from './rules/podMarks.ts';
 import { SubjectPods } from './SubjectPods.ts';
 
 const FOLDED_PX = 22;
+const TWO_ROWS_PX = 50;
 const MARGINS_FROM_W = 130;
 
 /** Returns whether every Pod has a row of its own. */
@@ -87,6 +88,9 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
       guestsOnly ? isGuest(p) : details || isAlwaysShown(p) || p.uid === selected;
     return all.filter((p) => isShown(p) && (namespace === '' || p.namespace === namespace));
   }, [all, guestsOnly, details, selected, namespace]);
+  const ruleRoom = usePodMarks((s) =>
+    Math.max(0, Math.min(s.ruleRoom ?? 0, water.h - TWO_ROWS_PX)),
+  );
   const deleted = usePodMarks((s) => s.outlines.get(node));
   // A Pod that is still terminating has its own tile.
   const outlines = useMemo(
@@ -98,7 +102,8 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
   );
   const { slots, more, folded, waves, margin } = useMemo(() => {
     const arrange = (top: number, edge: number) => {
-      const tank = { w: water.w - 2 * edge, h: water.h - top - 2 * edge, selected, lost, isSystem };
+      const h = water.h - top - 2 * edge - ruleRoom;
+      const tank = { w: water.w - 2 * edge, h, selected, lost, isSystem };
       if (isSubject)
         return { ...withOthersFolded(pods, outlines, tank, isSubject), waves: top, margin: edge };
       const folds = !system && namespace === '';
@@ -114,7 +119,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
     );
     // Pods cover the waves before they lose their names.
     return submerged.slots.some(({ size }) => size === 'chip') ? arrange(0, 1) : submerged;
-  }, [pods, outlines, water, selected, lost, system, namespace, isSubject]);
+  }, [pods, outlines, water, selected, lost, system, namespace, isSubject, ruleRoom]);
   // A Pod that keeps its slot as an outline does not fade out beside it.
   const gone = useGone(slots).filter(({ uid }) => !slots.some((slot) => slot.uid === uid));
   const single = slots.length + gone.length === 1 && folded === 0;
@@ -125,7 +130,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
       className={moored ? 'pods moored' : single ? 'pods single' : 'pods'}
       style={{
         ...rectStyle(water),
-        padding: `${waves + margin}px ${margin}px ${moored ? 0 : margin}px`,
+        padding: `${waves + margin}px ${margin}px ${moored ? 0 : margin + ruleRoom}px`,
       }}
       aria-label={t('podsOf', { node })}
     >

@@ -42,6 +42,8 @@ interface Props extends Emphasis, Size {
 const REMARKS_H = { line: 52, each: 26 };
 /** The height of the line of changed fields, in the size of its text. */
 const CHANGES_H = 1.9;
+/** The part of a tank's water that a rule covers. */
+const RULE_H = 56;
 
 /** Returns which Pods keep their tiles in a crowded node: those in focus, and those that have marks. */
 function subjectPods(focus: Props['focus'], { ruling, pods }: MapMarks) {
@@ -76,7 +78,10 @@ function FramedMap({ box, marks, ...props }: Props & { box: Size; marks: MapMark
     },
     [about, marks, dock, layout],
   );
-  const pins = useMemo(() => [pinPodMarks(drawPodMarks(marks, t))], [marks, t]);
+  const pins = useMemo(() => {
+    const isInTanks = marks.ruling?.rule === 'taint' || marks.ruling?.rule === 'nodeSelector';
+    return [pinPodMarks({ ...drawPodMarks(marks, t), ruleRoom: isInTanks ? RULE_H : 0 })];
+  }, [marks, t]);
   const map = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     markLit(map.current!, { parts, hop, light: [...light, ...inFocus] }, layout);

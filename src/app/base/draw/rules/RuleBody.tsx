@@ -52,11 +52,24 @@ function MeterView({ flag, allows, rows, total, lack }: Meter) {
   );
 }
 
+/** Lets a long taint wrap before its effect, and not within it. */
+function breakable(text: string) {
+  const end = text.lastIndexOf(':No') + 1;
+  if (end === 0) return text;
+  return (
+    <>
+      {text.slice(0, end)}
+      <wbr />
+      {text.slice(end)}
+    </>
+  );
+}
+
 function Value({ value, isRule, differsFrom = value.length, was }: PairRow) {
   if (was !== undefined) return <ChangeMark was={was} now={value} />;
   return (
     <span className={isRule ? 'rule-demand' : 'rule-fact'} translate="no">
-      {value.slice(0, differsFrom)}
+      {breakable(value.slice(0, differsFrom))}
       {differsFrom < value.length && <u>{value.slice(differsFrom)}</u>}
     </span>
   );

@@ -18,6 +18,8 @@ export interface PodMarks {
     string,
     readonly (ArrangedPod & { readonly draw: (slot: PodSlot) => ReactNode })[]
   >;
+  /** The height that a still map keeps free of Pods in each tank, for its rule. */
+  readonly ruleRoom?: number;
 }
 
 export const usePodMarks = createPinnable<PodMarks>(() => ({
