@@ -122,10 +122,10 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
 }
 
 /**
- * Yields ever fewer workloads of a cut that is illegible, as cards and as names. Those of the subject
- * and those that fail go last. With `prefersCards`, one card is better than many names.
+ * Yields ever fewer workloads of a cut that is illegible. Those of the subject and those that fail
+ * go last. If not even one card fits, only names remain.
  */
-export function* summariesOf({ subject }: Stills, cut: Cut, prefersCards: boolean): Generator<Cut> {
+export function* summariesOf({ subject }: Stills, cut: Cut): Generator<Cut> {
   const states = cut.states.map((state) => withoutShelf(state, subject));
   const workloads = states.flatMap(workloadsOf);
   const all = new Set(workloads.map(({ key }) => key));
@@ -147,8 +147,7 @@ export function* summariesOf({ subject }: Stills, cut: Cut, prefersCards: boolea
   };
   const counts = [keys.length, ...WORKLOAD_COUNTS].filter((n) => n > 0 && n <= keys.length);
   const tried = [...new Set(counts)].filter((count) => count <= WORKLOAD_COUNTS[0]!);
-  for (const forms of prefersCards ? [[asCards], [asNames]] : [[asCards, asNames]])
-    for (const count of tried) for (const form of forms) yield form(count);
+  for (const form of [asCards, asNames]) for (const count of tried) yield form(count);
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */

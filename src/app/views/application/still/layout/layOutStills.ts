@@ -210,7 +210,7 @@ export function layOutStills(stills: Stills, around: Surroundings): StillLayout 
   chosen = chosen!.searchAll();
   if (!around.maySummarize) return chosen.layout();
   chosen.verify();
-  for (const cut of summariesOf(stills, least, needsFullCards(stills))) {
+  for (const cut of summariesOf(stills, least)) {
     if (chosen.best.clarity === CLARITY.clear) break;
     const attempt = new Attempt(stills, cut, around).verify();
     if (attempt.isBetterThan(chosen)) chosen = attempt;

@@ -368,7 +368,7 @@ it.each(sweep(upTo(24), [3, 10]))('makes random application %i legible on a slid
   const { bounds, box, states, omitted } = layOutStills(stills, around);
   const scale = Math.min(box.width / bounds.w, box.height / bounds.h);
   expect(scale * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
-  const drawn = thingsOf({ states }, 0).map(({ id }) => id);
+  const drawn = thingsOf({ states }, 0).map(({ id }) => id.replace('#standIn', ''));
   const own = stills.states[0]!.facts.namespaces.filter(({ system }) => !system);
   for (const { key, name } of own.flatMap(({ workloads }) => workloads))
     expect(drawn.includes(key) || omitted[0]!.some((one) => one.endsWith(name)), key).toBe(true);

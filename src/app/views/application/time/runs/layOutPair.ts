@@ -1,4 +1,5 @@
 // Lays out two runs above each other, over one axis on which their actions are at the same place.
+import { PLACES } from '../../../../base/draw/fitPicture.ts';
 import { boundsOf, overlaps, rectAt } from '../../../../base/kit/geometry.ts';
 import type { Medium } from '../../../comparison/RunHead.ts';
 import { HEAD_HEIGHT } from '../../../comparison/RunHead.ts';
@@ -155,7 +156,10 @@ function layOutWith(inputs: Pair, detail: Detail): TimeLayout {
 export function layOutPair(inputs: Pair): TimeLayout {
   const { size, medium } = inputs[mainRun(inputs)]!;
   function* layouts() {
-    for (const detail of DETAILS[medium]) yield layOutWith(inputs, detail);
+    for (const detail of DETAILS[medium]) {
+      yield layOutWith(inputs, detail);
+      if (medium === 'slide') yield layOutWith(inputs, { ...detail, type: PLACES.slide.leastText });
+    }
   }
   if (medium === 'slide') return fitOnSlide(size, layouts());
   for (const layout of layouts())

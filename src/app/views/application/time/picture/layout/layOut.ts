@@ -112,9 +112,11 @@ function layOutPanels(
   input: TimeInput,
   contents: readonly Panel[],
   numbered: readonly TimeNote[],
+  isTight = false,
 ): TimeLayout {
   const { size, medium, explanation } = input;
-  const measures = measure(contents, input);
+  // Without any height, the type and the spacing are the smallest.
+  const measures = measure(contents, isTight ? { medium, size: { ...size, height: 0 } } : input);
   const { type, width, margin } = measures;
   const overview = contents.find((panel) => !panel.isCloseUp);
   const closeUp = contents.find((panel) => panel.isCloseUp);
@@ -214,6 +216,7 @@ function* layoutsOf(input: TimeInput): Generator<TimeLayout, undefined> {
   for (const detail of SLIDE_DETAILS) {
     const panel = briefPanel(input, detail);
     yield layOutPanels(input, [panel], panel.notes);
+    yield layOutPanels(input, [panel], panel.notes, true);
   }
 }
 
