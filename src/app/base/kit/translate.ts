@@ -36,10 +36,26 @@ export interface Translate<Name extends TextNamespace = never> {
   (key: TextKeys[Name] | TextKey, values?: Values): string;
 }
 
+/** The language of `translate`, if it is not the page's. */
+let lng: string | undefined;
+
+/** Returns the language in which `translate` answers. */
+export const wordingLanguage = (): string => lng ?? i18next.language;
+
+/** Runs a function whose texts are in another language, which must be loaded. */
+export function inLanguage<Result>(language: string, word: () => Result): Result {
+  lng = language;
+  try {
+    return word();
+  } finally {
+    lng = undefined;
+  }
+}
+
 /** Translates outside of components, which use `useTranslation`. */
 export const translate = ((key: string, values?: Record<string, unknown>) =>
   // oxlint-disable-next-line no-restricted-properties -- this is the checked replacement
-  i18next.t(key, values)) as Translate;
+  i18next.t(key, lng ? { ...values, lng } : values)) as Translate;
 
 /** Returns whether a loaded text has this key, which includes the namespace. */
 export function hasText(key: string): key is TextKey {

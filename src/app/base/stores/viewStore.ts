@@ -18,6 +18,8 @@ interface View {
   /** Counters, addresses, system Pods and the clock are shown. */
   readonly details: boolean;
   readonly view: ViewId;
+  /** Counts the clicks on the tabs of the views, which tell a choice from a view that opened by itself. */
+  readonly viewClicks: number;
   /** The open section of the Lessons page: a course's id, `exam`, `lectures` …; '' for the experiments. */
   readonly section: string;
   readonly hidden: Readonly<Partial<Record<MessageKind, boolean>>>;
@@ -45,6 +47,7 @@ export const useView = createPinnable<View>(() => ({
   pace: 'story',
   details: false,
   view: 'cluster',
+  viewClicks: 0,
   section: '',
   hidden: {},
   tab: 'timeline',
@@ -62,6 +65,11 @@ export const useView = createPinnable<View>(() => ({
 /** Shows a view of the map. */
 export function showView(view: ViewId): void {
   useView.setState({ view, inPlace: undefined });
+}
+
+/** Shows the view whose tab was clicked. */
+export function chooseView(view: ViewId): void {
+  useView.setState((v) => ({ view, inPlace: undefined, viewClicks: v.viewClicks + 1 }));
 }
 
 /** Chooses a section of the Lessons page, without opening that page. */

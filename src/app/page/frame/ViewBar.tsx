@@ -6,7 +6,7 @@ import { setEndSlot, setStartSlot } from '../../base/stores/viewBarSlots.ts';
 import { LateProblemCount } from '../../views/application/problems/lateProblems.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { domName, VIEWS } from '../../base/stores/views.ts';
-import { showView, useView } from '../../base/stores/viewStore.ts';
+import { chooseView, useView } from '../../base/stores/viewStore.ts';
 import { DetailsSwitch } from './DetailsSwitch.tsx';
 import { OldNote } from './OldNote.tsx';
 import { SaveViewButton } from './SaveViewButton.tsx';
@@ -39,7 +39,7 @@ export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen }: Props) {
         current={view}
         open={!isFolded}
         onChoose={(id) => {
-          showView(id);
+          chooseView(id);
           onChosen?.();
         }}
         label={(id) => t(`tab.${id}`)}

@@ -2,6 +2,7 @@ import { translate } from '../../base/kit/translate.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
+import { narrowedRules } from '../../base/picture/narrowedRules.ts';
 import { readRules } from '../../base/picture/readRules.ts';
 import type { ClusterFacts } from './ClusterFacts.ts';
 import { readNamespaces } from '../objects/readNamespaces.ts';
@@ -42,7 +43,8 @@ export const entry: PictureEntry<ClusterFacts, ViewFields, KnownPods | undefined
       markedPods: action.gonePods?.map(({ uid }) => uid) ?? [],
       gonePods: [],
     };
-    return { ...action, ...coming, profiles, listed, counts, rules: await readRules(source) };
+    const rules = narrowedRules(await readRules(source), picture, new Set());
+    return { ...action, ...coming, profiles, listed, counts, rules };
   },
   values: ({ counts }) => counts,
   sentence({ counts: { pods, ready, unscheduled } }) {

@@ -56,7 +56,13 @@ const moment = v.object({
   bareThumbnail: image,
 });
 
-const proposal = v.object({ title: v.string(), text: v.string(), command: v.string() });
+const proposal = v.object({
+  title: v.string(),
+  text: v.string(),
+  command: v.string(),
+  /** The title and the text as a lecture has them, by language. */
+  translations: v.optional(v.record(v.string(), v.string())),
+});
 
 const slide = v.variant('kind', [
   v.object({

@@ -11,17 +11,17 @@ import { releaseMoments } from './holdMoment.ts';
 import type { NewSlide } from './operations.ts';
 import { newestId, withNewSlide, withRetake, withRun } from './operations.ts';
 import { problemText } from './problemText.ts';
-import { proposeText } from './proposeText.ts';
+import type { ViewChoice } from './proposal/choosePicture.ts';
+import { proposeSlide } from './proposeSlide.ts';
 import type { MomentSlide, Take } from './Recording.ts';
-import { hasMoment } from './Recording.ts';
 import { attachThumbnails, changeRecording, currentRecording } from './recordingStore.ts';
-import { recordSlide, slideBefore } from './recordSlide.ts';
+import { recordSlide, slidesBefore } from './recordSlide.ts';
 import { isSceneLost, slidePicture } from './slidePicture.ts';
 import { setStripOpen } from './stripOpen.ts';
 import { drawThumbnails, photographMoment } from './thumbnail.ts';
 import { showNotice, useRecording } from './useRecording.ts';
 import { differencesFromPage } from './differencesFromPage.ts';
-import { keysInFocus, withSubject } from './withSubject.ts';
+import { keysInFocus } from './withSubject.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { isCurrentLoaded, loadCurrentPicture } from '../lecture/currentPicture.ts';
 
@@ -46,11 +46,20 @@ function viewBehindScene(): MomentSlide['picture'] {
   return { kind: 'tour', ...(view === 'application' && { view }) };
 }
 
-/** Returns the times of a slide and of the earlier ones in its run. */
-function momentsUntil(last: MomentSlide | undefined): readonly number[] {
-  return currentRecording()
-    .slides.filter(hasMoment)
-    .flatMap(({ run, at }) => (run === last?.run && at <= last.at ? at : []));
+/** What the page showed at the previous press. */
+let lastPress:
+  | { readonly picture: MomentSlide['picture']; readonly viewClicks: number }
+  | undefined;
+
+/** Notes a press, and returns what tells the teacher's choices since the previous one from what merely stayed. */
+function choiceOf(picture: MomentSlide['picture']): ViewChoice {
+  const { viewClicks } = useView.getState();
+  const choice = {
+    before: lastPress?.picture,
+    isClicked: viewClicks > (lastPress?.viewClicks ?? 0),
+  };
+  lastPress = { picture, viewClicks };
+  return choice;
 }
 
 /** Reads the page at once, because it may have changed when this press has its turn. */
@@ -65,17 +74,25 @@ async function capture({ isQuestion, retaken }: Target) {
   const view = losesScene ? viewBehindScene() : onPage;
   const lost = losesScene ? (['question'] as const) : differencesFromPage(view);
   const sources = { order: session.order.bind(session), scripts: notedScripts(), retaken };
-  const previous = slideBefore(currentRecording(), at, sources);
-  const proposal = proposeText({ at, picture: view }, previous, sources);
-  const pointing = previous.then((before) =>
-    withSubject(view, { at, others: momentsUntil(before) }, sources.order),
+  const choice = choiceOf(onPage);
+  // A retake asks for the current view, and a better picture could answer a question.
+  const proposal = proposeSlide(
+    { at, picture: view },
+    slidesBefore(currentRecording(), at, sources),
+    { ...sources, choice: retaken || isQuestion ? undefined : choice },
   );
+  const pointing = proposal.then(({ picture }) => picture);
   const photos = photographMoment(at, pointing);
   photographing = Promise.all([photographing, photos]).then(() => undefined);
-  const focusing = pointing.then((picture) => keysInFocus(picture, sources.order));
-  const [picture, texts, inFocus] = await Promise.all([pointing, proposal, focusing]);
-  const differences = picture['view'] && picture['focus'] ? (['focus', ...lost] as const) : lost;
-  return { shown: { at, picture, ...texts }, differences, photos, problems, inFocus } as const;
+  const { isReplaced, ...shown } = await proposal;
+  const { picture } = shown;
+  const inFocus = await keysInFocus(picture, sources.order);
+  const isFocused = picture['view'] && picture['focus'];
+  const differences = [
+    ...(isFocused ? (['focus'] as const) : []),
+    ...(isReplaced ? (['replaced'] as const) : lost),
+  ];
+  return { shown: { at, ...shown }, differences, photos, problems, inFocus } as const;
 }
 
 function newSlide({ moment, proposed }: Take, { isQuestion }: Target): NewSlide {

@@ -76,7 +76,12 @@ function optionFields({ options, answer }: Extract<RecordedSlide, { kind: 'quest
 function contentFields(slide: RecordedSlide): object {
   const { kind } = slide;
   const text = slideText(slide);
-  if (kind === 'moment') return { ...slide.picture, text, ...optional('command', slide.command) };
+  if (kind === 'moment') {
+    const { proposed, picture, command } = slide;
+    // A translation of the proposal would not say what the teacher has written.
+    const translations = proposed && slideText(proposed) === text && proposed.translations;
+    return { ...picture, text: translations || text, ...optional('command', command) };
+  }
   if (kind === 'experiment')
     return { kind, experiment: slide.experiment, values: slide.values, text };
   if (kind === 'title')

@@ -1,24 +1,17 @@
-import i18next from 'i18next';
-import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
-import type { Journey } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literals, parseMarkup } from '../../../../protocol/markup.ts';
-import type { SendOrder } from '../../../../protocol/orders.ts';
-import { loadTexts } from '../../../base/i18n/loadTexts.ts';
 import { translate } from '../../../base/kit/translate.ts';
-import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { captionHop, usePlayback } from '../../../base/stores/playback.ts';
-import { useRestingCaption } from '../../../base/stores/restingCaption.ts';
-import { useScene } from '../../../base/stores/sceneStore.ts';
-import { hopSentence } from '../../../base/stores/useSay.ts';
-import { useRequest } from '../../../views/application/request/requestStore.ts';
+import { describeAccess } from './proposal/accessQuestion.ts';
+import type { Choice } from './proposal/choosePicture.ts';
 import { describeDecisive, describeResult } from './proposal/describeAction.ts';
-import type { Details } from './proposal/describeObjects.ts';
 import { describeObjects } from './proposal/describeObjects.ts';
 import { describeAutoscaling } from './proposal/describeRelations.ts';
+import { describeRollout } from './proposal/describeRollout.ts';
 import { nameAction, nameObjects } from './proposal/nameAction.ts';
-import type { Action, ActionSources } from './proposal/readAction.ts';
-import { readAction } from './proposal/readAction.ts';
+import type { Action } from './proposal/readAction.ts';
+import type { Captions } from './proposal/readCaptions.ts';
+import type { Details } from './proposal/readDetails.ts';
+import { workloadIn } from './proposal/readDetails.ts';
 import type { MomentSlide } from './Recording.ts';
 
 type Moment = Pick<MomentSlide, 'picture' | 'at'>;
@@ -50,57 +43,19 @@ function splitCaption(caption: string): Texts {
   return { title, text: withoutBold(caption).slice(title.length).trim() };
 }
 
-/** Returns the index of the stop at which a request was blocked, or else at which it was routed. */
-function decisiveStop({ stops }: Journey): number | undefined {
-  return [
-    stops.findIndex(({ last }) => last),
-    stops.findIndex(({ code }) => /^(ingress|route|service)\./.test(code)),
-  ].find((index) => index >= 0);
-}
-
-/** Returns what the page says right now. */
-function readCaptions({ stop, hop }: Moment['picture']) {
-  const { owner, scene, beat: current, note } = useScene.getState();
-  const { journey } = useRequest.getState();
-  const finished = owner === 'request' && journey?.stops.length === stop ? journey : undefined;
-  const beat = scene?.beats[(finished && decisiveStop(finished)) ?? current];
-  const caption = beat ? translate(beat.caption, literals(beat.params)) : (note?.text ?? '');
-  const isLoading = owner === 'time' && beat?.result === 'progress';
-  // A summary says the same about every application.
-  const claimed = owner === 'summary' || isLoading || beat?.caption === 'load:idle' ? '' : caption;
-  // These appear by themselves, and stay while the teacher does other things.
-  const isBackground = owner === 'load' || owner === 'rollout';
-  const playback = usePlayback.getState();
-  // Only a hop at which the teacher has paused is the subject. Any other is merely the latest.
-  const isChosen = hop && hop !== 'failure' && !playback.playing;
-  const drawn = isChosen ? captionHop(playback) : undefined;
-  return {
-    opened: isBackground ? '' : claimed,
-    background: isBackground ? claimed : '',
-    isProblem: owner === 'problem',
-    resting: useRestingCaption.getState(),
-    hop: drawn ? hopSentence(drawn, playback.grouped) : '',
-    url: finished && finished.host + finished.path,
-  };
-}
-
-async function readDetails(order: SendOrder): Promise<Details> {
-  const [{ facts }, { objects }, { standing }] = await Promise.all([
-    order({ ask: 'application', open: [], known: 0 }),
-    order({ ask: 'inventory', kinds: readCluster().large ? [] : ['Pod'] }),
-    order({ ask: 'rulesInForce' }),
-  ]);
-  const keyOf = ({ metadata }: Pod): string => `Pod/${metadata?.namespace}/${metadata?.name}`;
-  const pods = new Map((objects as readonly Pod[]).map((pod) => [keyOf(pod), pod]));
-  return { application: facts ?? { namespaces: [], calls: [] }, standing, pods };
-}
-
-interface Situation {
+/** All that the texts of a slide depend on. */
+export interface Situation extends Pick<Choice, 'access' | 'rollout'> {
   readonly picture: Moment['picture'];
   readonly previous: Moment | undefined;
-  readonly captions: ReturnType<typeof readCaptions>;
+  readonly captions: Captions;
   readonly action: Action | undefined;
   readonly details: Details;
+}
+
+/** Returns the texts for a picture of an action's permissions or of its rollout. */
+function aboutChosen({ action, access, rollout, details }: Situation): Texts | undefined {
+  const text = access ? describeAccess(access) : rollout && describeRollout(rollout, details);
+  return action && text ? { title: nameAction(action), text } : undefined;
 }
 
 /** Returns the texts for a picture that has a subject of its own. */
@@ -136,8 +91,11 @@ function aboutSelection({
   const actionOn = (key: string) =>
     action?.isNew && action.keys.includes(key) && !action.rejection && nameAction(action);
   if (typeof inside === 'string') {
+    const workload = workloadIn(details.application, inside)?.key ?? inside;
     const title =
-      actionOn(inside) || translate('proposal:subject.inside', { name: parseKey(inside).name });
+      actionOn(inside) ||
+      actionOn(workload) ||
+      translate('proposal:subject.inside', { name: parseKey(inside).name });
     return { title, text: captions.resting || describeObjects([inside], details) };
   }
   if (view !== 'application' || typeof select !== 'string' || stop) return undefined;
@@ -151,7 +109,7 @@ function aboutSelection({
 }
 
 /** Returns a title that the audience can see even if the teacher never edits it. */
-function nameView({ view }: Moment['picture']): string {
+export function nameView({ view }: Moment['picture']): string {
   return translate(
     view === 'application' ? 'recording:view.application' : 'recording:view.cluster',
   );
@@ -161,7 +119,7 @@ function aboutAction({ picture, captions, action, details }: Situation): Texts {
   const { opened, background, hop, isProblem } = captions;
   const decisive = action ? describeDecisive(action) : '';
   // A problem's caption stays while the teacher goes on, and does not say what a command did.
-  if (opened && !(isProblem && action?.isNew && decisive)) return splitCaption(opened);
+  if (opened && !(isProblem && action?.isNew)) return splitCaption(opened);
   const title = (action && nameAction(action)) || nameView(picture);
   if (decisive) return { title, text: decisive };
   const drawn = picture['kind'] === 'scene' ? background : hop;
@@ -173,25 +131,11 @@ function aboutAction({ picture, captions, action, details }: Situation): Texts {
  * Returns the texts for a new slide: about what the teacher has opened, or else about the last action
  * and its result. The page's caption would not do, because it has often moved on to a side effect.
  */
-export async function proposeText(
-  { picture, at }: Moment,
-  previousSlide: Promise<Moment | undefined>,
-  sources: ActionSources,
-): Promise<Texts> {
-  const captions = readCaptions(picture);
-  try {
-    const previous = await previousSlide;
-    const [action, details] = await Promise.all([
-      readAction({ since: previous?.at ?? 0, at }, sources),
-      readDetails(sources.order),
-      loadTexts(i18next.language, ['proposal', 'undone', 'application']),
-    ]);
-    const situation = { picture, previous, captions, action, details };
-    const { title, text } =
-      aboutPicture(situation) ?? aboutSelection(situation) ?? aboutAction(situation);
-    return { title: withoutBold(title), text: withoutBold(text) };
-  } catch {
-    // A failed download must not cost the teacher the slide.
-    return { title: nameView(picture), text: '' };
-  }
+export function proposeText(situation: Situation): Texts {
+  const { title, text } =
+    aboutChosen(situation) ??
+    aboutPicture(situation) ??
+    aboutSelection(situation) ??
+    aboutAction(situation);
+  return { title: withoutBold(title), text: withoutBold(text) };
 }

@@ -60,16 +60,16 @@ function slidesOnTimeline(recording: Recording, input: RunInput): readonly Momen
   return moments.filter(({ run, at }) => at <= (shared.get(run)?.at ?? -1));
 }
 
-/** Returns the slide that comes last before a time on the open cluster's timeline. */
-export async function slideBefore(
+/** Returns the slides before a time on the open cluster's timeline, the earliest first. */
+export async function slidesBefore(
   recording: Recording,
   at: number,
   { order, retaken }: Sources,
-): Promise<MomentSlide | undefined> {
+): Promise<readonly MomentSlide[]> {
   const slides = recording.slides.filter(
     (one) => hasMoment(one) && one.at < at && one.id !== retaken,
   );
-  return slidesOnTimeline({ ...recording, slides }, await order({ ask: 'input' })).at(-1);
+  return slidesOnTimeline({ ...recording, slides }, await order({ ask: 'input' }));
 }
 
 /** The open cluster at the moment of a new slide. */
@@ -158,7 +158,11 @@ function lastChange(
 /** Records a moment of the open cluster for a slide, with all that has led to it. */
 export async function recordSlide(
   recording: Recording,
-  { at, picture, title, text }: Pick<MomentSlide, 'at' | 'picture' | 'title' | 'text'>,
+  {
+    at,
+    picture,
+    ...texts
+  }: Pick<MomentSlide, 'at' | 'picture'> & Omit<Take['proposed'], 'command'>,
   sources: Sources,
 ): Promise<Refusal | (Take & { readonly remark: Remark | undefined })> {
   const { order, retaken, problems = [], inFocus = new Set<string>() } = sources;
@@ -179,7 +183,7 @@ export async function recordSlide(
   return {
     run,
     moment: { run: run.id, at, history: historyOf(input, at), picture, evidence },
-    proposed: { title, text, command: lastChange(run.actions, position, after) },
+    proposed: { ...texts, command: lastChange(run.actions, position, after) },
     remark: (Object.keys(remarks) as Remark[]).find((remark) => remarks[remark]),
   };
 }

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { Document } from 'yaml';
 import { parseDocument, visit } from 'yaml';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
+import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
 import { lectureSections } from '../../../../lessons/lecture/outline.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import { parseInstants } from '../../../../lessons/lecture/timed/instants.ts';
@@ -26,10 +27,15 @@ const common = {
   notes: v.optional(v.string(), ''),
 };
 
+const translations = v.record(v.string(), v.string());
 const timed = { ...common, do: v.optional(v.array(ACTION), []), at: v.string() };
 
 const STEP = v.variant('kind', [
-  v.looseObject({ kind: v.picklist(['tour', 'scene']), ...timed }),
+  v.looseObject({
+    kind: v.picklist(['tour', 'scene']),
+    ...timed,
+    text: v.union([v.string(), translations]),
+  }),
   v.looseObject({
     kind: v.literal('question'),
     ...timed,
@@ -73,8 +79,13 @@ function momentOf(fields: Readonly<Record<string, unknown>>, run: number) {
   return { run, at: timeOf(String(at)), history: '', command, picture, evidence };
 }
 
-function slideOf(step: v.InferOutput<typeof STEP>, run: number, files: Files): object {
-  const { id, text: whole, notes, ...rest } = step;
+function slideOf(
+  step: v.InferOutput<typeof STEP>,
+  run: number,
+  { files, language }: Lecture,
+): object {
+  const { id, text: written, notes, ...rest } = step;
+  const whole = typeof written === 'string' ? written : (written[language] ?? '');
   const [, title = '', text = whole] = /^\*\*(\S|\S.*?\S)\*\*(?: (?=\S)|$)([^]*)/.exec(whole) ?? [];
   const texts = { id, title, text, notes };
   switch (rest.kind) {
@@ -93,8 +104,11 @@ function slideOf(step: v.InferOutput<typeof STEP>, run: number, files: Files): o
         explanation: after,
       };
     }
-    default:
-      return { ...texts, ...momentOf(rest, run), kind: 'moment' };
+    default: {
+      const moment = momentOf(rest, run);
+      const proposed = { title, text, command: moment.command ?? '', translations: written };
+      return { ...texts, ...moment, kind: 'moment', ...(written !== whole && { proposed }) };
+    }
   }
 }
 
@@ -121,7 +135,7 @@ export function recoverRecording({ lecture, source }: LectureEntry): Recording |
   });
   const written = new Map(
     chapters.flatMap(({ steps }, i) =>
-      steps.map((step) => [step.id, slideOf(step, i + 1, files)] as const),
+      steps.map((step) => [step.id, slideOf(step, i + 1, lecture)] as const),
     ),
   );
   const slides = lectureSections(lecture).flatMap(({ title: chapter, steps }) =>

@@ -1,20 +1,23 @@
-import type { Application } from '../../../../protocol/application.ts';
+import type { Application, AppWorkload } from '../../../../protocol/application.ts';
 import type { Effects } from '../../../../protocol/effects.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import {
   connectedKeys,
   focusedApplication,
 } from '../../../views/application/still/focusedApplication.ts';
-import { namespaceInKey } from '../../../views/application/diagram/layout/keys.ts';
+import { namespaceInKey, namespaceKey } from '../../../views/application/diagram/layout/keys.ts';
 import { useRequest } from '../../../views/application/request/requestStore.ts';
 import { useLoad } from '../../../views/application/load/loadStore.ts';
 
 type Picture = Readonly<Record<string, unknown>>;
 
-/** The moments of the run's other slides and of the new one, µs. */
-interface Moments {
+/** What a slide's subject is taken from. */
+interface Basis {
+  /** The moments of the run's other slides and of the new one, µs. */
   readonly others: readonly number[];
   readonly at: number;
+  /** Further keys that the action is about, such as the node of a drain or a Service that was looked up. */
+  readonly named?: readonly string[];
 }
 
 /** So many workloads are large enough side by side, and are often there to be compared. */
@@ -23,20 +26,33 @@ const FEW_WORKLOADS = 2;
 const DETAIL =
   /^(?:ConfigMap|Secret|PersistentVolumeClaim|HorizontalPodAutoscaler|ReplicaSet|CronJob|StatefulSet)\//;
 
-/** Returns what the latest actions have done that no slide separates, and when those began. */
-async function readTouched({ others, at }: Moments, order: SendOrder) {
+/**
+ * Returns what the last action has done, with what was created for it since the previous slide, and when
+ * that began. Earlier updates and deletions usually clear away the previous subject.
+ */
+async function readTouched({ others, at, named = [] }: Basis, order: SendOrder) {
   const last = await order({ ask: 'effects', until: at });
   const since = Math.max(0, ...others.filter((other) => other <= (last?.at ?? 0)));
-  const [all, { commands }] = await Promise.all([
+  const [all, { commands }, rules] = await Promise.all([
     order({ ask: 'effects', since, until: at }),
     order({ ask: 'input' }),
+    order({ ask: 'rulesInForce' }),
   ]);
-  const { at: from = at, targets = [] } = all ?? {};
-  const subject = [last, all].flatMap((effects) => effects?.subject ?? []);
+  const from = all?.at ?? at;
+  const created = all?.created.flatMap(({ key, isDirect }) => (isDirect ? key : [])) ?? [];
+  const latest = [...new Set([...named, ...(last?.targets ?? [])])];
+  const targets = [...new Set([...latest, ...created])];
+  const governed = rules.standing
+    .filter(({ source }) => latest.includes(source))
+    .flatMap((one) => [
+      one.place,
+      ...(one.rule === 'quota' ? one.users.map(({ workload }) => workload) : []),
+    ]);
+  const subject = [...named, ...(last?.subject ?? []), ...governed, ...created];
   const hasLoad = commands.some(
     (one) => one.at >= from && one.at <= at && one.command.do === 'load',
   );
-  return { targets, subject, last, from, hasLoad };
+  return { latest, targets, subject, last, from, hasLoad, rules };
 }
 
 type Touched = Awaited<ReturnType<typeof readTouched>>;
@@ -67,8 +83,7 @@ function stopKeys({ stop }: Picture): readonly string[] {
 }
 
 /** Points a diagram at the Service or CronJob that the teacher has just worked on, as selecting it would. */
-function withLight(picture: Picture, { targets, last }: Touched): Picture {
-  const latest = last?.targets ?? [];
+function withLight(picture: Picture, { targets, latest }: Touched): Picture {
   const [subject = ''] = latest;
   // A CronJob's picture has no room for anything else.
   const isSubject = subject.startsWith('CronJob/')
@@ -86,27 +101,22 @@ function withoutSideEffect(picture: Picture, last: Effects | undefined): Picture
   return isRuled && (hop === 'failure' || hop === 'event') ? still : picture;
 }
 
-/** Points a picture at some nodes, and at the PodDisruptionBudget that blocks a drain. */
-async function withNodes(
-  picture: Picture,
-  nodes: readonly string[],
-  last: Effects | undefined,
-  order: SendOrder,
-) {
-  const { blocking } = await order({ ask: 'rulesInForce' });
-  const blocked = [...(last?.rulings ?? []), ...blocking].filter(
-    (one) => one.rule === 'budget' && nodes.includes(one.found.node),
+/** Points a picture at some nodes, and at the workloads that have left them or that a budget keeps there. */
+function withNodes(picture: Picture, nodes: readonly string[], { last, rules }: Touched): Picture {
+  const blocked = [...(last?.rulings ?? []), ...rules.blocking].flatMap((one) =>
+    one.rule === 'budget' && nodes.includes(one.found.node) ? one.place : [],
   );
-  if (!picture['view'])
-    return {
-      ...(blocked[0] && { select: blocked[0].source }),
-      ...picture,
-      light: nodes,
-    };
-  // Anything else that happens to a node can affect every workload.
-  return blocked.length > 0
-    ? { ...picture, focus: [...new Set(blocked.map(({ place }) => place))] }
-    : picture;
+  const moved = [...(last?.deleted ?? []), ...(last?.created ?? [])].map(
+    ({ workload }) => workload,
+  );
+  const focus = [...new Set([...blocked, ...(picture['view'] ? [] : moved)])];
+  // The map needs a focus to leave out what blocks other workloads.
+  if (!picture['view'] && focus.length === 0 && rules.blocking.length > 0) focus.push(...nodes);
+  return {
+    ...picture,
+    ...(!picture['view'] && { light: nodes }),
+    ...(focus.length > 0 && { focus }),
+  };
 }
 
 /** Returns the keys of the objects that a picture's `focus` keeps, or none if it leaves nothing out. */
@@ -119,7 +129,7 @@ export async function keysInFocus(
   const keys = [...focus, ...selectedKeys(picture), ...stopKeys(picture)];
   const open = [...new Set(keys.map(namespaceInKey))].filter(Boolean);
   const { facts } = await order({ ask: 'application', open, known: 0 });
-  return facts ? connectedKeys(facts, keys) : new Set();
+  return new Set([...focus, ...(facts ? connectedKeys(facts, keys) : [])]);
 }
 
 /**
@@ -128,17 +138,17 @@ export async function keysInFocus(
  */
 export async function withSubject(
   picture: Picture,
-  moments: Moments,
+  basis: Basis,
   order: SendOrder,
 ): Promise<Picture> {
   const { kind, view, show, inside, focus } = picture;
   const isMap = kind === 'tour' && !view && !picture['system'];
   const isDiagram = view === 'application' && !show && !inside && !focus;
   if (!isMap && !isDiagram) return picture;
-  const touched = await readTouched(moments, order);
+  const touched = await readTouched(basis, order);
   const still = withoutSideEffect(picture, touched.last);
-  const nodes = touched.targets.filter((key) => key.startsWith('Node/'));
-  if (nodes.length > 0) return withNodes(still, nodes, touched.last, order);
+  const nodes = touched.latest.filter((key) => key.startsWith('Node/'));
+  if (nodes.length > 0) return withNodes(still, nodes, touched);
   const lit = isDiagram && !touched.hasLoad ? withLight(still, touched) : still;
   return withFocus(lit, touched, order);
 }
@@ -156,13 +166,32 @@ async function withFocus(picture: Picture, touched: Touched, order: SendOrder): 
     ...(touched.hasLoad ? useLoad.getState().flows.map(({ via }) => via) : []),
   ];
   const keys = fewest(all, [...named, ...callEnds(all, named, touched.from)]);
+  const { standing, blocking } = touched.rules;
+  if (keys.length === 0) {
+    const places = [...standing, ...(touched.last?.rulings ?? [])].map(({ place }) => place);
+    const framed = touched.latest.filter((key) =>
+      places.includes(namespaceKey(namespaceInKey(key))),
+    );
+    const hasOthers = all.namespaces.some(
+      ({ system, workloads }) => !system && workloads.length > 0,
+    );
+    return isDiagram && hasOthers && framed.length > 0 ? { ...picture, focus: framed } : picture;
+  }
   const { facts, omitted } = focusedApplication(all, keys);
   const workloads = facts.namespaces.flatMap((one) => one.workloads);
   const aimedAt = [...selectedKeys(picture), ...touched.targets];
   const isAboutDetail =
     isDiagram && workloads.length > 0 && aimedAt.some((key) => DETAIL.test(key));
-  const isCrowded = isAboutDetail || omitted.length + workloads.length > FEW_WORKLOADS;
-  if (omitted.length === 0 || !isCrowded) return picture;
+  const distracts = ({ key, ready, wanted, ingress, egress }: AppWorkload): boolean =>
+    ready < wanted ||
+    Boolean(ingress ?? egress) ||
+    [...standing, ...blocking].some(({ place }) => place === key);
+  const isCrowded =
+    isAboutDetail || omitted.some(distracts) || omitted.length + workloads.length > FEW_WORKLOADS;
+  const hasOtherRules = standing.some(({ place }) =>
+    facts.namespaces.every(({ name }) => name !== namespaceInKey(place)),
+  );
+  if (!hasOtherRules && (omitted.length === 0 || !isCrowded)) return picture;
   if (namespace && facts.namespaces.every(({ name }) => name !== namespace)) return picture;
   const subjects = isDiagram ? keys : workloads.map(({ key }) => key);
   return subjects.length > 0 ? { ...picture, focus: subjects } : picture;

@@ -22,7 +22,8 @@ function identitiesOf(subject: string): readonly string[] {
   ];
 }
 
-async function readGrants(
+/** Reads what allows a request: to one subject, or to all but the cluster's own components. */
+export async function readGrants(
   order: SendOrder,
   form: AccessForm,
   subject: string | undefined,

@@ -19,7 +19,7 @@ export function RunApplication(props: DrawingProps<ApplicationFacts>) {
   const { picture, facts, other, side, isAlone, isBefore, size } = props;
   const worded = useWorded();
   const { stills, shown, hasRequest } = useMemo(() => {
-    const { states, of } = comparedStates(facts, other, { side, isAlone });
+    const { states, of } = comparedStates(facts, other, { side, isAlone, picture });
     const compared = { states, of, isWithheld: isBefore };
     return {
       stills: stillsOf(picture, compared, shownNamespace(picture, facts)),

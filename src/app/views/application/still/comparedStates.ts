@@ -1,4 +1,5 @@
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import { NO_RULES } from '../../../base/stores/ruleStore.ts';
 import type { Comparison } from '../diagram/changes/changesBetween.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
@@ -17,17 +18,24 @@ function isOtherExample(own: ApplicationFacts, other: ApplicationFacts): boolean
   return added > 0 && gone > 0 && kept < added + gone;
 }
 
+/** The previous slide's request, problems and rules would bring its subject onto a slide that has its own. */
+function withoutSubject(facts: ApplicationFacts): ApplicationFacts {
+  return { ...facts, journey: undefined, problems: [], rules: { ...NO_RULES, isFresh: false } };
+}
+
 /** Returns a picture's facts and those that it is compared with, in order. */
 export function comparedStates(
   own: ApplicationFacts,
   other: ApplicationFacts | undefined,
-  { side, isAlone }: Pick<DrawingProps<unknown>, 'side' | 'isAlone'>,
+  { side, isAlone, picture }: Pick<DrawingProps<unknown>, 'side' | 'isAlone' | 'picture'>,
 ): { states: readonly ApplicationFacts[]; of: Comparison['of'] } {
   if (!other || partOf(own) !== partOf(other) || (isAlone && isOtherExample(own, other)))
     return { states: [own], of: 'moments' };
   const isFirst = side === undefined ? !isAlone && own.at < other.at : side === 0;
   return {
-    states: isFirst ? [own, other] : [other, own],
+    states: isFirst
+      ? [own, other]
+      : [isAlone && picture.focus ? withoutSubject(other) : other, own],
     of: side === undefined ? 'moments' : 'runs',
   };
 }

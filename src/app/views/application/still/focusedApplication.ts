@@ -1,6 +1,7 @@
 import type { Application, AppNamespace, AppWorkload } from '../../../../protocol/application.ts';
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
+import { namespaceInKey } from '../diagram/layout/keys.ts';
 
 /** Returns the keys of what is drawn as a part of a workload, or attached to it. */
 function partsOf({ pods, uses, gauge, ingress, egress }: AppWorkload): string[] {
@@ -86,7 +87,7 @@ export function connectedKeys(
 /** Returns an application with only the objects of some keys. */
 export function narrowedApplication(all: Application, kept: ReadonlySet<string>): Application {
   const isKept = ({ key }: { readonly key: string }): boolean => kept.has(key);
-  const names = new Set([...kept].map((key) => parseKey(key).namespace));
+  const names = new Set([...kept].map(namespaceInKey));
   const narrow = ({ gatewayApi, ...namespace }: AppNamespace): AppNamespace => {
     const gateways = gatewayApi?.gateways.filter(isKept) ?? [];
     const routes = gatewayApi?.routes.filter(isKept) ?? [];

@@ -2,6 +2,7 @@ import type { Application, ObjectFields } from '../../../../protocol/application
 import type { WrittenField } from '../../../../protocol/effects.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
+import { narrowedRules } from '../../../base/picture/narrowedRules.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { NO_RULES, type RuleFacts } from '../../../base/stores/ruleStore.ts';
 import { changesBetween, type Comparison } from '../diagram/changes/changesBetween.ts';
@@ -64,18 +65,24 @@ function changesOf({ states, of }: Compared): Changes[] {
   ];
 }
 
+/** Returns the keys of what a picture's `focus` keeps; none without one. */
+function keptKeys(step: ViewFields, { application, journey }: DiagramFacts): ReadonlySet<string> {
+  return connectedKeys(application, step.focus ? neededKeys(step, journey) : []);
+}
+
 /** Returns the problems that a picture points out. */
 function shownProblems(step: ViewFields, state: DiagramFacts): Finding[] {
-  const kept = connectedKeys(state.application, step.focus ? neededKeys(step, state.journey) : []);
+  const kept = new Set([...keptKeys(step, state), ...(step.focus ?? [])]);
   const found = step.view === 'service' ? [] : state.problems;
   return found.filter((problem) => !isHidden(problem, step.hide) && !isOmitted(problem, kept));
 }
 
 /** Returns the rules that a picture draws: no path without its request, and none in place of a hidden callout. */
-function shownRules(step: ViewFields, { rules = NO_RULES, problems, journey }: DiagramFacts) {
+function shownRules(step: ViewFields, state: DiagramFacts) {
+  const { rules = NO_RULES, problems, journey } = state;
   const hidden = problems.filter((problem) => isHidden(problem, step.hide));
   return withoutRulings(
-    step.view === 'service' ? NO_RULES : rules,
+    step.view === 'service' ? NO_RULES : narrowedRules(rules, step, keptKeys(step, state)),
     (one) =>
       (one.rule === 'path' && !journey) || hidden.some((problem) => isCausedBy(problem, one)),
   );

@@ -13,6 +13,9 @@ const CHRONOLOGICAL = /\s(?:logs|events?|rollout status|-w|--watch)(?:\s|$)/;
 // oxlint-disable-next-line no-control-regex -- programs in containers print colors
 const COLORS = /\u001B\[[\d;]*[A-Za-z]/g;
 
+/** Returns whether a line is the simulator's own advice, which the real command does not print. */
+export const isAdvice = (line: string): boolean => /^(?:note|hint): /.test(line);
+
 const cut = (text: string): string =>
   text.length > LINE_MAX ? `${text.slice(0, LINE_MAX)}…` : text;
 
@@ -60,7 +63,7 @@ function endsWithNewest(source: Source): boolean {
 
 /** Returns the numbers of the lines that are shown unless the step chooses others. */
 export function usualLines(source: Source, lines: readonly Row[]): readonly number[] {
-  const numbers = lines.flatMap(({ text }, i) => (text === '' ? [] : i + 1));
+  const numbers = lines.flatMap(({ text }, i) => (text === '' || isAdvice(text) ? [] : i + 1));
   const isLast = endsWithNewest(source);
   const take = (count: number) => (isLast ? numbers.slice(-count) : numbers.slice(0, count));
   const { short, long, longFrom } = USUAL_LINES;
@@ -103,7 +106,7 @@ export function outputRows(source: Source, choice: Choice): readonly Row[] {
     if (shown.has(i)) {
       const cells = line.cells?.filter((_, n) => columns.includes(lines[line.table!]!.cells![n]!));
       rows.push(cells?.length ? { ...line, cells } : line);
-    } else if (line.text !== '' && rows.at(-1)!.kind !== 'gap')
+    } else if (line.text !== '' && !isAdvice(line.text) && rows.at(-1)!.kind !== 'gap')
       rows.push({ kind: 'gap', text: '…' });
   }
   return rows;
@@ -121,7 +124,7 @@ export function briefRows(
   const usual = usualLines(source, lines);
   const ranked = [
     ...numbersOf(({ kind }) => kind === 'error').reverse(),
-    ...numbersOf(({ text }) => names.some((name) => text.includes(name))),
+    ...numbersOf(({ text }) => !isAdvice(text) && names.some((name) => text.includes(name))),
     ...(endsWithNewest(source) ? usual.toReversed() : usual),
   ];
   // A command that retries prints the same line again.

@@ -1,6 +1,9 @@
+import { LINES_MAX } from '../../../../../lessons/lecture/evidence.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
 import { calloutName, isOmitted } from '../../../../views/application/still/hiddenCallouts.ts';
+import { changedLines } from '../../lecture/evidence/changedLines.ts';
 import type { Source } from '../../lecture/evidence/Evidence.ts';
+import { isAdvice } from '../../lecture/evidence/outputRows.ts';
 import type { RecordedAction } from '../Recording.ts';
 import { referenceTo, sourcesUntil } from './recordedEvidence.ts';
 import type { SlideEvidence } from './SlideEvidence.ts';
@@ -17,7 +20,20 @@ function isThePoint({ script, output, hasFailed }: Source): boolean {
   // A command can fail after it has printed a credential, so only a plain refusal is safe.
   if (CONFIDENTIAL.test(script.text) && !script.text.includes('can-i'))
     return /^Error from server.*$/.test(output.trim());
-  return hasFailed || !output.split('\n').every((line) => CONFIRMATION.test(line));
+  return (
+    hasFailed || !output.split('\n').every((line) => CONFIRMATION.test(line) || isAdvice(line))
+  );
+}
+
+/** The fields that decide how a Job runs. No picture draws them. */
+const UNDRAWN =
+  /^\s*(?:backoffLimit|parallelism|completions|activeDeadlineSeconds|concurrencyPolicy):/;
+
+function undrawnLines(source: Source, all: readonly Source[]): number[] {
+  const numbers = changedLines(source, all).flatMap(({ text }, i) =>
+    UNDRAWN.test(text) ? i + 1 : [],
+  );
+  return numbers.slice(0, LINES_MAX);
 }
 
 interface Moment {
@@ -49,7 +65,8 @@ export function proposeEvidence({
   const sources = sourcesUntil(actions, at);
   const action = actions[sources.length - 1];
   const last = sources.at(-1);
-  const isShown = last && last.at! > after && !action!.writesSecret && isThePoint(last);
+  const isNew = last && last.at! > after && !action!.writesSecret;
+  const lines = isNew ? undrawnLines(last, sources) : [];
   const named = new Map(problems.map((problem) => [calloutName(problem), problem]));
   const callouts = [...named].map(([name, problem]) => ({
     name,
@@ -57,7 +74,10 @@ export function proposeEvidence({
     ...(isOmitted(problem, inFocus) && { isOmitted: true }),
   }));
   return {
-    fields: isShown ? { output: referenceTo(last, sources) } : {},
+    fields: {
+      ...(isNew && isThePoint(last) && { output: referenceTo(last, sources) }),
+      ...(isNew && lines.length > 0 && { yaml: { ...referenceTo(last, sources), lines } }),
+    },
     callouts: hasCallouts(picture) ? callouts : [],
   };
 }

@@ -3,12 +3,13 @@ import { parseKey } from '../../../../../protocol/keys.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import { describePods, describeRelease, describeWritten } from './describeChanges.ts';
-import type { Details } from './describeObjects.ts';
 import { describeObjects, stateOf } from './describeObjects.ts';
+import { describePlacement } from './describePlacement.ts';
 import { describeAutoscaling, describeNewUses } from './describeRelations.ts';
 import { describeRuling, describeStanding } from './describeRuling.ts';
 import { titleField } from './nameAction.ts';
 import type { Action } from './readAction.ts';
+import type { Details } from './readDetails.ts';
 
 function describeRejection({ code, message }: NonNullable<Action['rejection']>): string {
   const user = /User "([^"]+)" cannot/.exec(message)?.[1];
@@ -31,7 +32,10 @@ export function describeDecisive({ effects, rejection }: Action): string {
 }
 
 /** Returns the keys of the Services whose names a command in a Pod has looked up. */
-function lookedUp({ changes, keys: [pod = ''] }: Action, { application }: Details): string[] {
+export function lookedUp(
+  { changes, keys: [pod = ''] }: Action,
+  { application }: Details,
+): string[] {
   const { query } = changes.find((command) => command.do === 'request') ?? {};
   const [program = '', ...words] = [query?.['command'] ?? []].flat();
   if (!['nslookup', 'dig', 'host'].includes(program)) return [];
@@ -61,7 +65,8 @@ export function describeResult(action: Action, details: Details): string {
     ...rules,
     ...uses,
     isTold ? '' : describeWritten(effects),
-    describePods(effects),
+    describePods(effects, details),
+    ...keys.map((key) => describePlacement(key, details)),
   ];
   const services = what === 'exec' ? lookedUp(action, details) : [];
   return describeObjects(services.length > 0 ? services : keys, details, news);

@@ -3,6 +3,8 @@ import { parseKey } from '../../../../../protocol/keys.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
+import type { Details } from './readDetails.ts';
+import { workloadIn } from './readDetails.ts';
 
 /** A longer value would fill the slide. */
 const VALUE_MAX = 40;
@@ -48,7 +50,7 @@ export function describeRelease(effects: Effects): string {
 }
 
 /** Says which Pods were evicted, which has replaced a deleted one, or which a StatefulSet has got. */
-export function describePods({ created, deleted }: Effects): string {
+export function describePods({ created, deleted }: Effects, { application }: Details): string {
   const evicted = deleted.filter(({ why }) => why === 'evicted');
   if (evicted.length > 0) return translate('proposal:pods.evicted', { count: evicted.length });
   const made = created.filter(({ key, isDirect }) => !isDirect && key.startsWith('Pod/'));
@@ -67,8 +69,10 @@ export function describePods({ created, deleted }: Effects): string {
     .filter((pod) => pod.workload === workload)
     .map(({ key }) => parseKey(key).name);
   if (names.length < 2 || deleted.length > 0) return '';
-  return translate('proposal:pods.numbered', {
+  const hasClaims = workloadIn(application, workload)?.pods.some(({ claims }) => claims.length > 0);
+  return translate(hasClaims ? 'proposal:pods.claimed' : 'proposal:pods.numbered', {
     workload: nameObjects([workload]),
+    count: names.length,
     first: names[0],
     last: names.at(-1),
   });

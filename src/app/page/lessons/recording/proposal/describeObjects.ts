@@ -1,24 +1,17 @@
-import i18next from 'i18next';
 import type { Pod } from '../../../../../engine/api/core/pod/fields.ts';
-import type { Application } from '../../../../../protocol/application.ts';
-import type { StandingRule } from '../../../../../protocol/effects.ts';
 import { hasLabels } from '../../../../../engine/api/helpers/labelSelector.ts';
 import { josa } from '../../../../../protocol/josa.ts';
+import type { Finding } from '../../../../../protocol/problems.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
-import { translate } from '../../../../base/kit/translate.ts';
+import { translate, wordingLanguage } from '../../../../base/kit/translate.ts';
 import { readCluster } from '../../../../base/stores/clusterStore.ts';
-import { isAbout, useProblems } from '../../../../base/stores/problemStore.ts';
 import { batchSentence } from '../../../../views/application/statusSentence.ts';
+import { describeContainers } from './describeContainers.ts';
+import { describeJob } from './describeJob.ts';
 import { describeRelations } from './describeRelations.ts';
 import { nameObjects } from './nameAction.ts';
-
-/** What the page's rows do not tell about a cluster. */
-export interface Details {
-  readonly application: Application;
-  readonly standing: readonly StandingRule[];
-  /** By key. */
-  readonly pods: ReadonlyMap<string, Pod>;
-}
+import type { Details } from './readDetails.ts';
+import { problemOf } from './readDetails.ts';
 
 const REPLICATED = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet'];
 /** More would not fit on a slide. */
@@ -97,6 +90,11 @@ function resources({ metadata, spec }: Pod): string {
   });
 }
 
+/** Returns the sentence of a problem. */
+export function describeProblem({ says }: Finding): string {
+  return josa(says[wordingLanguage() === 'ko' ? 'ko' : 'en']);
+}
+
 /** Says what matters most about some objects: a termination, a problem, `news`, their relations or their state; or ''. */
 export function describeObjects(
   keys: readonly string[],
@@ -105,12 +103,13 @@ export function describeObjects(
 ): string {
   const ending = keys.length === 1 && termination(keys[0]!, details);
   if (ending) return ending;
-  const says = useProblems
-    .getState()
-    .find((problem) => keys.some((key) => isAbout(problem, key) || problem.other === key))?.says;
-  if (says) return i18next.language === 'ko' ? josa(says.ko) : says.en;
+  const job = keys.map((key) => describeJob(key, details)).find(Boolean);
+  if (job) return job;
+  const problem = problemOf(keys, details);
+  if (problem) return describeProblem(problem);
   const sentences = [
     ...news,
+    ...keys.map((key) => describeContainers(key, details)),
     ...keys.flatMap((key) => describeRelations(key, details.application)),
     ...keys.flatMap((key) => details.pods.get(key) ?? []).map(resources),
     ...keys.map(stateOf),

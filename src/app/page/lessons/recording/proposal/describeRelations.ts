@@ -1,4 +1,9 @@
-import type { Application, AppService, AppWorkload } from '../../../../../protocol/application.ts';
+import type {
+  Application,
+  AppService,
+  AppShelfItem,
+  AppWorkload,
+} from '../../../../../protocol/application.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
@@ -51,6 +56,17 @@ function headless({ key, type, endpoints }: AppService): string[] {
   return [translate('proposal:headless', { service: nameObjects([key]), count })];
 }
 
+function nodePorts({ key, type, ports: [first] }: AppService): string[] {
+  if (type !== 'NodePort' || !first) return [];
+  return [translate('proposal:nodePort', { service: nameObjects([key]), port: first.nodePort })];
+}
+
+function claimState({ key, kind, phase, size }: AppShelfItem): string[] {
+  if (kind !== 'PersistentVolumeClaim' || !phase) return [];
+  const values = { claim: nameObjects([key]), phase, size };
+  return [translate(phase === 'Bound' ? 'proposal:claim.bound' : 'proposal:claim.unbound', values)];
+}
+
 /** Describes the autoscaler with the highest load, if any has a load. */
 export function describeAutoscaling({ namespaces }: Application): string | undefined {
   const loaded = namespaces
@@ -77,7 +93,10 @@ export function describeRelations(key: string, { namespaces, calls }: Applicatio
     ...isolation(workloads, key),
     ...namespaces
       .flatMap(({ services }) => services.filter((one) => one.key === key))
-      .flatMap(headless),
+      .flatMap((one) => [...headless(one), ...nodePorts(one)]),
+    ...namespaces
+      .flatMap(({ shelf }) => shelf.filter((one) => one.key === key))
+      .flatMap(claimState),
     ...(routes ?? []).map(({ host, path, service }) =>
       translate('proposal:route', {
         ...literals({ url: host + path || '/' }),

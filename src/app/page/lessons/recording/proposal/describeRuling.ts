@@ -4,6 +4,9 @@ import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
 
+/** More of a LimitRange's values would not fit on a slide. */
+const LIMITS_MAX = 4;
+
 /** Names an object, or some Pods by their workload. */
 function nameSubject({ key, workload, count, attempt }: Ruled): string {
   if (key.startsWith('Pod/') ? count === 1 : key === workload && attempt !== 'create')
@@ -56,6 +59,13 @@ function security({ required: { level }, found: { violations } }: RulingOf<'podS
     .trim();
 }
 
+function budget({ source, required, found }: RulingOf<'budget'>): string {
+  const values = { rule: nameObjects([source]), count: required.ready };
+  return found.ready < required.ready
+    ? translate('proposal:budget.short', { ...values, ready: found.ready })
+    : translate('proposal:budget.refuses', { ...values, left: Math.max(0, found.ready - 1) });
+}
+
 function priority({ subject, place, required, found: { victims } }: RulingOf<'priority'>): string {
   return translate('proposal:preempted', {
     pod: nameObjects([subject.key]),
@@ -89,6 +99,13 @@ function taint({ subject, required: { nodes } }: RulingOf<'taint'>): string {
   });
 }
 
+/** Words the scheduler's message, if it names a rule about where other Pods are. */
+function schedulerReason(message: string): string {
+  if (message.includes('anti-affinity')) return translate('proposal:unplaced.antiAffinity');
+  if (message.includes('pod affinity')) return translate('proposal:unplaced.affinity');
+  return message.includes('topology spread') ? translate('proposal:unplaced.spread') : '';
+}
+
 /** Returns what a rule requires and has found; '' if the problem or the response says it better. */
 function reasonOf(ruling: Ruling): string {
   const rule = nameObjects([ruling.source]);
@@ -105,11 +122,7 @@ function reasonOf(ruling: Ruling): string {
     case 'podSecurity':
       return security(ruling);
     case 'budget':
-      return translate('proposal:budget', {
-        rule,
-        count: ruling.required.ready,
-        ready: ruling.found.ready,
-      });
+      return budget(ruling);
     case 'priority':
       return priority(ruling);
     case 'nodeSelector':
@@ -140,6 +153,8 @@ function reasonOf(ruling: Ruling): string {
         ...literals({ labels: ruling.required.labels.join(', ') }),
       });
     }
+    case 'other':
+      return ruling.subject.attempt === 'schedule' ? schedulerReason(ruling.found.message) : '';
     default:
       return '';
   }
@@ -171,8 +186,20 @@ export function describeRuling(ruling: Ruling, isDirect: boolean): string {
 /** Says what a rule allows; '' if it is too much for one sentence. */
 export function describeStanding(standing: StandingRule): string {
   const rule = nameObjects([standing.source]);
-  if (standing.rule === 'budget')
-    return translate('proposal:budget', { rule, count: standing.required, ready: standing.ready });
+  if (standing.rule === 'budget') {
+    const { required, ready } = standing;
+    const spare =
+      ready > required
+        ? translate('proposal:budget.spare', { count: ready - required })
+        : translate('proposal:budget.noSpare');
+    return `${translate('proposal:budget', { rule, count: required, ready })} ${spare}`;
+  }
+  if (standing.rule === 'limitRange') {
+    const values = standing.limits
+      .slice(0, LIMITS_MAX)
+      .map(({ is, resource, amount }) => `${is}.${resource}=${amount.text}`);
+    return translate('proposal:range.standing', { rule, values: values.join(', ') });
+  }
   if (standing.rule === 'podSecurity') {
     const values = { level: standing.level, name: parseKey(standing.place).name };
     return translate(`proposal:security.${standing.mode}`, values);

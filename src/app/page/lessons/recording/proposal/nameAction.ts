@@ -31,10 +31,14 @@ export function titleField({ effects }: Action): WrittenField | undefined {
   return !second && !other && TITLE_FIELDS.test(field?.path ?? '') ? field : undefined;
 }
 
+/** Returns whether a command is the request of `kubectl rollout undo`. */
+export function isRollback(command: ClusterCommand): boolean {
+  const body = command.do === 'request' && command.body;
+  return Array.isArray(body) && JSON.stringify(body).includes('"path":"/spec/template"');
+}
+
 /** Names an update by what it has written. */
 function nameUpdate(action: Action, requests: readonly Request[], objects: string) {
-  const isRollback = ({ body }: Request): boolean =>
-    Array.isArray(body) && JSON.stringify(body).includes('"path":"/spec/template"');
   if (requests.every(isRollback)) return translate('proposal:action.rollBack', { objects });
   const written = action.effects?.written.filter(({ isDirect }) => isDirect) ?? [];
   const { name, after } = titleField(action) ?? {};

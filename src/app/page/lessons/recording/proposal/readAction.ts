@@ -1,5 +1,5 @@
 import type { ClusterCommand } from '../../../../../engine/api/ClusterCommand.ts';
-import type { Effects } from '../../../../../protocol/effects.ts';
+import type { Effects, RuleName, Ruling } from '../../../../../protocol/effects.ts';
 import type { Exchange } from '../../../../../protocol/Exchange.ts';
 import { isChange } from '../../../../../protocol/isChange.ts';
 import type { LastAction } from '../../../../../protocol/lastAction.ts';
@@ -17,6 +17,10 @@ export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   /** Absent for a line that only reads, and while the causes of faults are hidden. */
   readonly effects?: Effects;
   readonly changes: readonly ClusterCommand[];
+  /** The last request of a line that only reads. */
+  readonly read?: ClusterCommand | undefined;
+  /** The rules that have decided something only because an earlier subject has left them behind. */
+  readonly leftovers: readonly RuleName[];
   /** The keys of its objects, the most telling one first. */
   readonly keys: readonly string[];
   /** The line that was typed for it, if that may be shown; or ''. */
@@ -56,9 +60,35 @@ function rejectionOf({ rulings: [first] }: Effects): Action['rejection'] {
   return { code: first.code, message: first.rule === 'other' ? first.found.message : '' };
 }
 
+/** A node that was cordoned before is no target of its drain. */
+function drainedNodes(line = ''): string[] {
+  const [, name] = /\sdrain\s+(?:nodes?\/)?([a-z\d][\w.-]*)/.exec(line) ?? [];
+  return name ? [`Node/${name}`] : [];
+}
+
 function readKeys({ command }: Exchange): string[] {
   const read = objectRef(command.do === 'request' ? command.path : '');
   return read.name ? [keyOfRow(kindNameOf(read.resource), read)] : [];
+}
+
+/** A taint, a default or a warning touches every later Pod, but is the subject only soon after it was set. */
+function isLeftover(ruling: Ruling, recent: readonly string[]): boolean {
+  if (ruling.outcome === 'refused') return false;
+  if (ruling.rule === 'taint') {
+    const tainted = ruling.required.nodes.filter(({ taint }) => taint);
+    return (
+      ruling.found.tolerations.length === 0 && !tainted.some(({ node }) => recent.includes(node))
+    );
+  }
+  const isSetting = ruling.rule === 'limitDefault' || ruling.rule === 'podSecurity';
+  return isSetting && !recent.includes(ruling.source) && !recent.includes(ruling.place);
+}
+
+/** The times of a new slide, of the one before it, and of the one before that, µs. */
+export interface SlideTimes {
+  readonly at: number;
+  readonly since: number;
+  readonly earlier: number;
 }
 
 /**
@@ -66,11 +96,12 @@ function readKeys({ command }: Exchange): string[] {
  * unless the slide at `since` already came after that change. Times are µs.
  */
 export async function readAction(
-  { since, at }: { readonly since: number; readonly at: number },
+  { at, since, earlier }: SlideTimes,
   { order, scripts }: ActionSources,
 ): Promise<Action | undefined> {
-  const [effects, input] = await Promise.all([
+  const [last, recent, input] = await Promise.all([
     order({ ask: 'effects', until: at }),
+    order({ ask: 'effects', since: earlier, until: at }),
     order({ ask: 'input' }),
   ]);
   const commands = input.commands.filter((command) => command.at <= at);
@@ -78,18 +109,37 @@ export async function readAction(
   const lines = scripts.filter((one) => one.is === 'line' && (one.until || one === scripts.at(-1)));
   const lineAt = (time = 0) =>
     lines.findLast(({ from, until = at }) => from <= time && time <= until);
-  const isNew = effects !== undefined && effects.at > since;
+  const isNew = last !== undefined && last.at > since;
   const typed = lineAt(commands.at(-1)?.at);
   if (!isNew && typed && typed.from > since) {
     const range = { from: commands.length - 1, to: commands.length };
     // Reading the response would boot a second cluster of a preset's size.
     const [read] = input.config.preset ? [] : (await order({ ask: 'exchanges', ...range })).all;
     const result = { keys: read ? readKeys(read) : [], rejection: read && readError(read) };
-    return { what: 'read', subject: '', isNew: true, changes: [], line: typed.text, ...result };
+    const nothing = { subject: '', changes: [], leftovers: [] };
+    return {
+      what: 'read',
+      isNew: true,
+      line: typed.text,
+      read: read?.command,
+      ...nothing,
+      ...result,
+    };
   }
-  if (!effects) return undefined;
+  if (!last) return undefined;
   const { what = 'other', subject = '' } =
-    (await order({ ask: 'actionBefore', at: effects.at })) ?? {};
+    (await order({ ask: 'actionBefore', at: last.at })) ?? {};
+  // At a high pace, the attempts of one `kubectl drain` are too far apart to count as one action.
+  const drain =
+    what === 'eviction'
+      ? lines.findLast(
+          ({ from, until = at, text }) =>
+            from <= last.at && last.at <= until && /\sdrain\s/.test(text),
+        )
+      : undefined;
+  const whole = (drain && (await order({ ask: 'effects', since: drain.from, until: at }))) ?? last;
+  const stale = whole.rulings.filter((one) => isLeftover(one, recent?.targets ?? []));
+  const effects = { ...whole, rulings: whole.rulings.filter((one) => !stale.includes(one)) };
   const sent = commands.filter((one) => one.at >= effects.at && isChange(one.command));
   return {
     what,
@@ -97,7 +147,8 @@ export async function readAction(
     isNew,
     ...(!useCausesHidden.getState() && { effects }),
     changes: sent.map(({ command }) => command),
-    keys: ranked(effects.targets),
+    keys: ranked([...drainedNodes(drain?.text), ...effects.targets]),
+    leftovers: [...new Set(stale.map(({ rule }) => rule))],
     line: writesSecret(sent) ? '' : (lineAt(effects.at)?.text ?? ''),
     rejection: rejectionOf(effects),
   };

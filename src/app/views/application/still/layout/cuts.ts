@@ -72,14 +72,17 @@ function withoutShelf(state: Application, subject: readonly string[]): Applicati
 }
 
 /** Returns the states without system Namespaces that are not meant, and with only what the picture focuses on. */
-function widest({ states, subject, focus, namespace }: Stills): Application[] {
+function widest({ states, subject, focus, namespace, ruleRoom }: Stills): Application[] {
   const named = new Set([namespace, ...[...subject, ...focus].map(namespaceInKey)]);
   const all = states.map(({ facts }) => ({
     ...facts,
     namespaces: facts.namespaces.filter(({ name, system }) => !system || named.has(name)),
   }));
   const kept = connectedInAll(all, focus, 'all');
-  return kept.size > 0 ? all.map((state) => narrowedApplication(state, kept)) : all;
+  if (kept.size > 0) return all.map((state) => narrowedApplication(state, kept));
+  // A rule, or an object that it has refused, needs only the frame of its Namespace.
+  const isOnFrame = focus.some((key) => ruleRoom?.framed.includes(namespaceInKey(key)));
+  return isOnFrame ? all.map((state) => narrowedApplication(state, new Set(focus))) : all;
 }
 
 /** Yields ever less of the states, alike for all of them. The subject always stays. */
@@ -128,7 +131,16 @@ export function droppedNames(whole: Application, cut: Application): string[] {
   const shown = new Set(cut.namespaces.map(({ name }) => name));
   const meant = whole.namespaces.filter(({ name, system }) => !system || shown.has(name));
   const keptNames = new Set(workloadsOf(cut).map(({ name }) => name));
-  const dropped = objectsOf(meant).filter(({ key }) => !kept.has(key));
+  // The name of a workload covers its claims and its configuration.
+  const implied = new Set(
+    workloadsOf(whole)
+      .filter(({ key }) => !kept.has(key))
+      .flatMap(({ pods, uses }) => [
+        ...pods.flatMap(({ claims }) => claims),
+        ...uses.map(({ object }) => object),
+      ]),
+  );
+  const dropped = objectsOf(meant).filter(({ key }) => !kept.has(key) && !implied.has(key));
   // A name alone would seem to mean the card that is drawn.
   const nameOf = ({ key, name }: (typeof dropped)[number]): string =>
     !keptNames.has(name)

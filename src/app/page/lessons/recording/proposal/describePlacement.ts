@@ -1,0 +1,36 @@
+import type { Pod } from '../../../../../engine/api/core/pod/fields.ts';
+import { literal } from '../../../../../protocol/markup.ts';
+import { groupedBy } from '../../../../base/kit/groupedBy.ts';
+import { translate } from '../../../../base/kit/translate.ts';
+import { nameObjects } from './nameAction.ts';
+import type { Details } from './readDetails.ts';
+import { podOf, workloadIn } from './readDetails.ts';
+
+/** More nodes or zones would not fit on a slide. */
+const DOMAINS_MAX = 6;
+
+/** Returns how a Pod asks to be placed, if the scheduler's rulings do not cover that. */
+export function placementOf({ spec }: Pod) {
+  const { podAntiAffinity, podAffinity, nodeAffinity } = spec?.affinity ?? {};
+  if (spec?.topologySpreadConstraints?.length) return 'spread';
+  if (podAntiAffinity) return 'apart';
+  if (podAffinity) return 'together';
+  return nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ? 'preferred' : undefined;
+}
+
+/** Says where the Pods of a workload with affinity or a spread constraint are; or ''. */
+export function describePlacement(key: string, details: Details): string {
+  const pod = podOf(key, details);
+  const placement = pod && placementOf(pod);
+  if (!placement) return '';
+  const { topologyKey = '', maxSkew: skew } = pod.spec?.topologySpreadConstraints?.[0] ?? {};
+  const domains = (workloadIn(details.application, key)?.pods ?? [])
+    .filter((one) => one.node && one.class !== 'leaving')
+    .map(({ node }) => details.nodes.get(`Node/${node}`)?.metadata?.labels?.[topologyKey] ?? node);
+  const counts = [...groupedBy(domains.sort(), (name) => name)].map(
+    ([name, { length }]) => `\`${literal(name)}\` (${length})`,
+  );
+  if (counts.length === 0 || counts.length > DOMAINS_MAX) return '';
+  const values = { workload: nameObjects([key]), skew, counts: counts.join(', ') };
+  return translate(`proposal:placement.${placement}`, values);
+}

@@ -1,0 +1,73 @@
+import { afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { DIAGRAM, loadProposalTexts, MAP, Teacher } from '../../../../../testing/Teacher.ts';
+import { showClaim } from '../../../../base/stores/sceneStore.ts';
+
+vi.mock('../../../../base/session/session.ts', () => ({ session: {} }));
+vi.setConfig({ testTimeout: 120_000 });
+
+beforeAll(loadProposalTexts);
+afterEach(() => showClaim());
+
+it('is about the rule that routes a request, and the policy that blocks it', async () => {
+  const teacher = Teacher.start();
+  await teacher.apply(await teacher.world.template('ingress'), 90);
+  expect(await teacher.slide()).toMatchInlineSnapshot(`
+    "Creating Ingress shop and 11 other objects | Requests for shop.example.com/ go to Service front. Requests for shop.example.com/cart go to Service cart.
+    Ingress shop 외 오브젝트 11개 생성 | shop.example.com/ 요청은 Service front에 전달됩니다. shop.example.com/cart 요청은 Service cart에 전달됩니다."
+  `);
+  expect(await teacher.slide(await teacher.visit('shop.example.com'))).toMatchInlineSnapshot(`
+    "Sending a request to shop.example.com/ | The Ingress shop has a rule for shop.example.com/. The rule routes to port 80 of the Service front.
+    shop.example.com/에 요청 보내기 | Ingress shop에 shop.example.com/ 규칙이 있습니다. 이 규칙은 Service front의 80 포트를 가리킵니다."
+  `);
+  showClaim();
+  await teacher.apply(
+    'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: deny }\nspec: { podSelector: {} }',
+    2,
+  );
+  expect(await teacher.slide()).toMatchInlineSnapshot(`
+    "Creating NetworkPolicy deny | Traffic to Deployment front and Deployment cart is dropped unless a NetworkPolicy allows it.
+    NetworkPolicy deny 생성 | Deployment front, Deployment cart에 들어오는 트래픽은 NetworkPolicy가 허용해야만 통과합니다."
+  `);
+  expect(await teacher.slide(await teacher.visit('shop.example.com'))).toMatchInlineSnapshot(`
+    "Sending a request to shop.example.com/ | A NetworkPolicy drops the request. No rule in deny allows traffic from ingress-nginx-controller on port 80.
+    shop.example.com/에 요청 보내기 | NetworkPolicy가 요청을 버립니다. deny에 ingress-nginx-controller의 80 포트 접속을 허용하는 규칙이 없습니다."
+  `);
+  expect(await teacher.slide({ ...DIAGRAM, show: 'matrix' })).toMatchInlineSnapshot(`
+    "Which Pods can connect to each other? |
+    어떤 Pod끼리 통신할 수 있을까요? |"
+  `);
+});
+
+it('takes the caption of what the teacher has opened', async () => {
+  const teacher = Teacher.start();
+  expect(await teacher.slide(MAP)).toBe('The cluster and its nodes |\n클러스터와 노드 |');
+  showClaim({ owner: 'problem', beat: 0, note: { text: '**`web` has no Pods.** Fix **this**.' } });
+  expect(await teacher.slide()).toContain('web has no Pods. | Fix this.');
+});
+
+it('agrees with its title while a change or a view is unfinished', async () => {
+  const teacher = Teacher.start();
+  await teacher.type(
+    'kubectl create deploy web --image=nginx; kubectl scale deploy web --replicas=3',
+  );
+  const beat = {
+    name: 'overTime:name',
+    caption: 'overTime:caption',
+    params: {},
+    ms: 0,
+    result: 'progress',
+  } as const;
+  showClaim({ owner: 'time', scene: { kind: 'time', beats: [beat] }, beat: 0 });
+  expect(await teacher.slide()).toContain('Creating Deployment web | Deployment web has 3 of 3');
+  showClaim();
+  await teacher.type('kubectl scale deploy web --replicas=1', 0);
+  expect(await teacher.slide()).toContain('still has 3 ready Pods, and the desired number is 1.');
+  await teacher.type('kubectl create cm settings --from-literal=A=b', 1);
+  await teacher.type('kubectl set env deploy/web --from=cm/settings');
+  expect(await teacher.slide()).toContain('gets environment variables from ConfigMap settings.');
+  const path = '/apis/apps/v1/namespaces/default/deployments/web';
+  await teacher.click({ do: 'request', method: 'DELETE', path }, 0.0001);
+  expect(await teacher.slide()).toContain(
+    'Deleting Deployment web | The API server has not responded yet.',
+  );
+});
