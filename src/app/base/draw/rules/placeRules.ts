@@ -25,6 +25,8 @@ export interface RuleSpot {
   readonly isAway?: boolean;
   /** It has found no free room, and lies below the drawing. */
   readonly isDocked?: boolean;
+  /** It would lie on its frame's edge if there were this much room above the edge. */
+  readonly headroom?: number;
 }
 
 /** The drawing that rules are laid over. */
@@ -48,8 +50,8 @@ const CONTACT = 28;
 const DROP_MAX = 64;
 /** How far from its place a rule looks for any room. */
 const AWAY_MAX = 400;
-/** Costs in px of distance: a place next to the anchor instead of on its edge, each covered wire, and each px above a frame's edge. */
-const COST = { beside: 120, wire: 150, rise: 12 };
+/** Costs in px of distance: a place next to the anchor instead of on its edge, each covered wire, each px above a frame's edge, and a beak in a note. */
+const COST = { beside: 120, wire: 150, rise: 12, beak: 24 };
 
 type Candidate = RuleSpot & { readonly cost: number };
 
@@ -104,12 +106,12 @@ function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
   const size = { width: home.w, height: home.h };
   const xs =
     edge === 'top'
-      ? steps(anchor.x, area.x + area.w - home.w)
+      ? [...steps(anchor.x, area.x + area.w - home.w), keptIn(area, home).x]
       : steps(anchor.x + CONTACT - home.w, anchor.x + anchor.w - CONTACT);
-  // A rule on a frame may rise until only its foot is on the edge.
+  // A rule on a frame may rise until only its foot is on the edge, or else it stands on the tabs.
   const ys =
     edge === 'top'
-      ? steps(anchor.y + RISE - home.h, home.y)
+      ? [anchor.y - RISE - GAP / 2 - home.h, ...steps(anchor.y + RISE - home.h, home.y)]
       : edge === 'inside'
         ? steps(anchor.y, anchor.y + anchor.h - OVERLAP)
         : [];
@@ -138,6 +140,13 @@ function keptIn(area: Rect, box: Rect): Rect {
   return { ...box, x, y: clamp(box.y, area.y, area.y + area.h - box.h) };
 }
 
+/** Returns whether the beak of a rule below its anchor reaches into something. */
+function pokes({ box, beak }: Candidate, taken: readonly Rect[]): boolean {
+  if (beak?.side !== 'top') return false;
+  const tip = rectAt(box.x + beak.at - GAP / 2, box.y - GAP, GAP, GAP);
+  return taken.some((other) => !isWire(other) && overlaps(other, tip));
+}
+
 function freeSpot(
   anchor: Rect,
   tried: readonly Candidate[],
@@ -151,10 +160,21 @@ function freeSpot(
   for (const one of all.toSorted((a, b) => a.cost - b.cost)) {
     if (best && one.cost >= best.cost) break;
     const covered = near.filter((box) => overlaps(box, one.box, 2));
-    const cost = one.cost + covered.length * COST.wire;
+    const cost = one.cost + covered.length * COST.wire + (pokes(one, near) ? COST.beak : 0);
     if (covered.every(isWire) && cost < (best?.cost ?? Infinity)) best = { ...one, cost };
   }
   return best;
+}
+
+/** Returns the room that a rule needs above its frame's edge, if all that is above the frame makes way. */
+function headroomOf(wish: RuleWish, home: Rect, ground: Ground): Pick<RuleSpot, 'headroom'> {
+  if (wish.edge !== 'top') return {};
+  const { anchor } = wish;
+  const more = home.h + 2 * RISE;
+  const area = { ...ground.area, y: ground.area.y - more, h: ground.area.h + 2 * more };
+  const taken = ground.taken.filter(({ y, h }) => y + h > anchor.y - RISE);
+  const spot = freeSpot(anchor, candidatesOf(wish, home, area), { ...ground, area, taken });
+  return spot ? { headroom: Math.ceil(anchor.y - spot.box.y) } : {};
 }
 
 /** Returns the tabs' boxes. Those of one edge stand side by side, and continue in a further row. */
@@ -193,18 +213,20 @@ export function placeRules(
     const home = { ...wished, x, y: Math.max(wished.y, area.y) };
     const others = tabs.flatMap((box, n) => (n !== i && box) || []);
     const rest = { ...ground, taken: [...ground.taken, ...others, ...opened] };
+    const near = freeSpot(anchor, candidatesOf(wish, home, area), rest);
+    const wanted = near ? {} : headroomOf(wish, { ...wished, x }, rest);
     const spot =
-      freeSpot(anchor, candidatesOf(wish, home, area), rest) ??
+      near ??
       (insists ? { box: keptIn(area, home) } : undefined) ??
       (stays ? undefined : freeSpot(anchor, away(home), rest));
     if (spot) {
       opened.push(spot.box);
-      return spot;
+      return insists ? spot : { ...spot, ...wanted };
     }
     if (dock.x > ground.dock.x && dock.x + open.width > area.x + area.w)
       dock = { x: ground.dock.x, y: dock.next, next: dock.next };
     const box = rectAt(dock.x, dock.y, open.width, open.height);
     dock = { x: box.x + box.w + GAP, y: box.y, next: Math.max(dock.next, box.y + box.h + GAP) };
-    return { box, isDocked: true };
+    return { box, isDocked: true, ...wanted };
   });
 }
