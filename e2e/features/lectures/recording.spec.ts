@@ -64,8 +64,8 @@ test('a lecture that was recorded and revised shows the same states in a new pro
   await page.getByRole('tab', { name: 'Terminal' }).click();
   await terminal.enter(
     'kubectl create deployment web --image=nginx:1.27 --replicas=3 --dry-run=client -o yaml > web.yaml',
-    'kubectl apply -f web.yaml',
     'kubectl create secret generic token --from-literal=key=1',
+    'kubectl apply -f web.yaml',
     'kubectl get pod missing',
   );
   await expect(terminal.region).toContainText('NotFound');
@@ -77,6 +77,8 @@ test('a lecture that was recorded and revised shows the same states in a new pro
     'kubectl rollout status deploy/web',
   );
   await expect(terminal.region).toContainText('Waiting for deployment');
+  // Unless the teacher chooses the map, the slide gets the picture of the rollout.
+  await page.locator('#tab-cluster').click();
   slides.push(await addSlide(page, 2, '1s'));
   await page.evaluate(() => window.kubarium.play(10));
   await expect(terminal.region).toContainText('successfully rolled out');

@@ -85,6 +85,8 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
   );
   await run('kubectl delete deployment web --as=student');
   await expect(page.locator('.flag.fail')).toHaveText('403');
+  // Unless the teacher chooses the map, the slide gets the picture of the user's permissions.
+  await page.locator('#tab-cluster').click();
   await addSlide(1);
 
   await openPlace(page, 'traffic');

@@ -16,8 +16,8 @@ vi.mock('../../../base/documents/loadDocuments.ts', () => ({
 vi.mock('../../../base/session/session.ts', () => ({ session: { now: 0, order: vi.fn() } }));
 vi.mock('../../../base/session/scriptJournal.ts', () => ({ notedScripts: vi.fn() }));
 vi.mock('../../../base/stores/timeStore.ts', () => ({ readTime: () => ({ now: 0 }) }));
-vi.mock('../../../base/stores/viewStore.ts', () => ({ useView: {} }));
-vi.mock('./proposeText.ts', () => ({ proposeText: vi.fn() }));
+vi.mock('../../../base/stores/viewStore.ts', () => ({ useView: { getState: () => ({}) } }));
+vi.mock('./proposeSlide.ts', () => ({ proposeSlide: () => Promise.resolve({ picture: {} }) }));
 vi.mock('../lecture/currentPicture.ts', () => ({
   isCurrentLoaded: () => true,
   loadCurrentPicture: vi.fn(),
@@ -27,7 +27,7 @@ vi.mock('./slidePicture.ts', () => ({
   slidePicture: () => ({}),
 }));
 vi.mock('./differencesFromPage.ts', () => ({ differencesFromPage: () => [] }));
-vi.mock('./withSubject.ts', () => ({ keysInFocus: vi.fn(), withSubject: () => ({}) }));
+vi.mock('./withSubject.ts', () => ({ keysInFocus: vi.fn() }));
 vi.mock('./thumbnail.ts', () => ({ drawThumbnails: vi.fn(), photographMoment: vi.fn() }));
 vi.mock('./holdMoment.ts', () => ({ releaseMoments: vi.fn() }));
 vi.mock('./recordingStore.ts', () => ({
@@ -41,7 +41,7 @@ vi.mock('./useRecording.ts', () => ({
 }));
 vi.mock('./recordSlide.ts', () => ({
   recordSlide: vi.fn(() => ({ moment: {} })),
-  slideBefore: () => Promise.resolve(),
+  slidesBefore: () => Promise.resolve([]),
 }));
 vi.mock('./stripOpen.ts', () => ({ setStripOpen: vi.fn() }));
 

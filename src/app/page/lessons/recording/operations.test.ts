@@ -172,3 +172,19 @@ it('pastes a copy after another slide', () => {
   const { slides } = withCopy(FOUR, 'slide-1', 'slide-3');
   expect(slides[3]).toMatchObject({ id: 'slide-5', title: 'title 1', chapter: undefined });
 });
+
+it('has a proposed text in both languages, also after its file is read, until the teacher edits it', () => {
+  const { moment, proposed: plain } = take(1, 1);
+  const translations = { en: '**title 1** text 1', ko: '**제목 1** 본문 1' };
+  const slide = {
+    kind: 'moment',
+    ...moment,
+    ...plain,
+    proposed: { ...plain, translations },
+  } as const;
+  const recording = withNewSlide(withRun(EMPTY, take(1, 1)), slide);
+  const textOf = (one: Recording) => lectureOf(one).chapters[0]!.steps[0]!.text;
+  expect(textOf(recording)).toEqual(translations);
+  expect(textOf(fromFile(recording)!)).toEqual(translations);
+  expect(textOf(withChange(recording, 'slide-1', { text: 'Mine' }))).toBe('**title 1** Mine');
+});

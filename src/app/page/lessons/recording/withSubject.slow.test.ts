@@ -106,7 +106,15 @@ it('points at a new Service, at configuration, and at the budget that blocks a d
   );
   await cordon('worker-1');
   expect(await teacher.addSlide(DIAGRAM)).toEqual(focused);
-  expect(await teacher.addSlide(MAP)).toMatchObject({ select: 'PodDisruptionBudget/default/two' });
+  expect(await teacher.addSlide(MAP)).toEqual({
+    ...MAP,
+    light: ['Node/worker-1'],
+    focus: focused.focus,
+  });
   await cordon('worker-2');
-  expect(await teacher.addSlide(MAP)).toEqual({ ...MAP, light: ['Node/worker-2'] });
+  expect(await teacher.addSlide(MAP)).toEqual({
+    ...MAP,
+    light: ['Node/worker-2'],
+    focus: ['Node/worker-2'],
+  });
 });

@@ -153,6 +153,22 @@ export async function withSubject(
   return withFocus(lit, touched, order);
 }
 
+/** Points a diagram at what has no card: a rule of a Namespace, an object that it has refused, or a deleted workload. */
+function withUndrawn(
+  picture: Picture,
+  { latest, last, rules }: Touched,
+  all: Application,
+): Picture {
+  const places = [...rules.standing, ...(last?.rulings ?? [])].map(({ place }) => place);
+  const focus = latest.filter(
+    (key) =>
+      places.includes(namespaceKey(namespaceInKey(key))) ||
+      last?.deleted.some(({ workload }) => workload === key),
+  );
+  const hasOthers = all.namespaces.some(({ system, workloads }) => !system && workloads.length > 0);
+  return hasOthers && focus.length > 0 ? { ...picture, focus } : picture;
+}
+
 /** Adds the `focus` that leaves out the workloads that the teacher has not touched. */
 async function withFocus(picture: Picture, touched: Touched, order: SendOrder): Promise<Picture> {
   const { view, namespace } = picture;
@@ -167,16 +183,7 @@ async function withFocus(picture: Picture, touched: Touched, order: SendOrder): 
   ];
   const keys = fewest(all, [...named, ...callEnds(all, named, touched.from)]);
   const { standing, blocking } = touched.rules;
-  if (keys.length === 0) {
-    const places = [...standing, ...(touched.last?.rulings ?? [])].map(({ place }) => place);
-    const framed = touched.latest.filter((key) =>
-      places.includes(namespaceKey(namespaceInKey(key))),
-    );
-    const hasOthers = all.namespaces.some(
-      ({ system, workloads }) => !system && workloads.length > 0,
-    );
-    return isDiagram && hasOthers && framed.length > 0 ? { ...picture, focus: framed } : picture;
-  }
+  if (keys.length === 0) return isDiagram ? withUndrawn(picture, touched, all) : picture;
   const { facts, omitted } = focusedApplication(all, keys);
   const workloads = facts.namespaces.flatMap((one) => one.workloads);
   const aimedAt = [...selectedKeys(picture), ...touched.targets];

@@ -109,7 +109,7 @@ export function stillsOf(step: ViewFields, compared: Compared, namespace: string
   return {
     states: stills,
     subject: step.whole ? [] : [...new Set(subject)],
-    focus: step.focus ? named : [],
+    focus: step.focus ? [...new Set(named)] : [],
     namespace,
     ruleRoom: ruleRoomOf(...stills.map(({ rules }) => rules)),
     opened: step.choices?.card ?? '',

@@ -36,6 +36,14 @@ describe('output', () => {
     ]);
   });
 
+  it("leaves out the simulator's advice", () => {
+    const output = 'pod/web created\nnote: pulling nginx:typo will fail';
+    expect(texts(outputRows(source('line', 'kubectl run web', output), {}))).toEqual([
+      '$ kubectl run web',
+      'pod/web created',
+    ]);
+  });
+
   it('continues a wide table below itself', () => {
     const lines = texts(alignTables(outputRows(WIDE, {}), 50));
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(50);

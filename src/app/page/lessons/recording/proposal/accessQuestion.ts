@@ -1,4 +1,5 @@
 import type { ClusterCommand } from '../../../../../engine/api/ClusterCommand.ts';
+import { parseKey } from '../../../../../protocol/keys.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import type { SendOrder } from '../../../../../protocol/orders.ts';
 import { translate } from '../../../../base/kit/translate.ts';
@@ -103,6 +104,13 @@ async function granted({ keys }: Action, order: SendOrder): Promise<Question | u
   return { subject: subjectKey(binding.subjects![0]!), access: { ...access, namespace } };
 }
 
+/** A new ServiceAccount is shown with what it may do, which is usually nothing. */
+function newAccount({ keys: [key = '', other], what }: Action): Question | undefined {
+  if (what !== 'POST' || other || !key.startsWith('ServiceAccount/')) return undefined;
+  const { namespace } = parseKey(key);
+  return { subject: key, access: { verb: 'list', resource: 'pods', namespace, name: '' } };
+}
+
 /** Returns the permission that an action is about, if it is about one. */
 export async function readAccessAnswer(
   action: Action,
@@ -112,12 +120,11 @@ export async function readAccessAnswer(
   const hasWorkload = keys.some((key) =>
     /^(?:Deployment|StatefulSet|DaemonSet|Job|CronJob)\//.test(key),
   );
-  const question =
-    refused(action) ??
-    (rejection
-      ? undefined
-      : (impersonated(read ?? changes.at(-1)) ??
-        (hasWorkload ? undefined : await granted(action, order))));
+  const question = rejection
+    ? refused(action)
+    : (impersonated(read ?? changes.at(-1)) ??
+      newAccount(action) ??
+      (hasWorkload ? undefined : await granted(action, order)));
   if (!question) return undefined;
   const [grant] = await readGrants(order, question.access, question.subject);
   // The refused request may have been for an API group that the message's resource does not tell.

@@ -2,10 +2,15 @@ import type { Ruling } from '../../../../../protocol/effects.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
-import { describePods, describeRelease, describeWritten } from './describeChanges.ts';
+import {
+  describeNamespace,
+  describePods,
+  describeRelease,
+  describeWritten,
+} from './describeChanges.ts';
 import { describeObjects, stateOf } from './describeObjects.ts';
 import { describePlacement } from './describePlacement.ts';
-import { describeAutoscaling, describeNewUses } from './describeRelations.ts';
+import { describeAutoscaling, describeNewUses, describeRecords } from './describeRelations.ts';
 import { describeRuling, describeStanding } from './describeRuling.ts';
 import { titleField } from './nameAction.ts';
 import type { Action } from './readAction.ts';
@@ -50,6 +55,11 @@ export function lookedUp(
   );
 }
 
+function isCordon(action: Action): boolean {
+  const { name, after } = titleField(action) ?? {};
+  return name === 'unschedulable' && after === 'true' && action.effects?.deleted.length === 0;
+}
+
 /** Returns the text for any other action: what it has changed, and the state of its objects. */
 export function describeResult(action: Action, details: Details): string {
   const { what, keys, effects } = action;
@@ -67,7 +77,16 @@ export function describeResult(action: Action, details: Details): string {
     isTold ? '' : describeWritten(effects),
     describePods(effects, details),
     ...keys.map((key) => describePlacement(key, details)),
+    isCordon(action) ? translate('proposal:cordoned') : '',
+    describeNamespace(effects),
   ];
   const services = what === 'exec' ? lookedUp(action, details) : [];
-  return describeObjects(services.length > 0 ? services : keys, details, news);
+  if (services.length > 0)
+    return describeObjects(services, details, describeRecords(services, details.application));
+  // The workload of a deleted Pod tells more than the Pod's absence.
+  const owners = keys.map((key) => {
+    const { workload = key } = effects.deleted.find((one) => one.key === key) ?? {};
+    return details.pods.has(key) ? key : workload;
+  });
+  return describeObjects(owners, details, news);
 }

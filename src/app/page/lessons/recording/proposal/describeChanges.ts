@@ -49,10 +49,20 @@ export function describeRelease(effects: Effects): string {
   return sentences.filter(Boolean).join(' ') || translate('proposal:helm.unchanged');
 }
 
-/** Says which Pods were evicted, which has replaced a deleted one, or which a StatefulSet has got. */
+/** Names the Namespace of a new object, unless it is the usual one. */
+export function describeNamespace({ created }: Effects): string {
+  const { key = '' } = created.find((one) => one.isDirect && parseKey(one.key).namespace) ?? {};
+  const { namespace } = parseKey(key);
+  if (!namespace || namespace === 'default') return '';
+  return translate('proposal:inNamespace', { object: nameObjects([key]), namespace });
+}
+
+/** Says which Pods were evicted or deleted with their owner, which has replaced a deleted one, or which a StatefulSet has got. */
 export function describePods({ created, deleted }: Effects, { application }: Details): string {
   const evicted = deleted.filter(({ why }) => why === 'evicted');
   if (evicted.length > 0) return translate('proposal:pods.evicted', { count: evicted.length });
+  const owned = deleted.filter(({ key, why }) => why === 'owner' && key.startsWith('Pod/'));
+  if (owned.length > 0) return translate('proposal:pods.owned', { count: owned.length });
   const made = created.filter(({ key, isDirect }) => !isDirect && key.startsWith('Pod/'));
   const gone = deleted.filter(({ key, isDirect }) => isDirect && key.startsWith('Pod/'));
   const successors = made.filter(({ workload }) => workload === gone[0]?.workload);

@@ -107,8 +107,13 @@ export function describeObjects(
   if (job) return job;
   const problem = problemOf(keys, details);
   if (problem) return describeProblem(problem);
+  const behind = details.application.namespaces
+    .flatMap(({ services }) => services)
+    .flatMap(({ key, workloads }) => (keys.includes(key) ? workloads : []));
+  const cause = problemOf(behind, details);
   const sentences = [
     ...news,
+    cause?.id === 'readiness-fails' ? describeProblem(cause) : '',
     ...keys.map((key) => describeContainers(key, details)),
     ...keys.flatMap((key) => describeRelations(key, details.application)),
     ...keys.flatMap((key) => details.pods.get(key) ?? []).map(resources),

@@ -26,17 +26,28 @@ function usage({ key, uses }: AppWorkload, object: string): string[] {
   return [translate(`proposal:uses.${how}`, { ...names, ...literals({ path }) })];
 }
 
-/** Describes where workloads get their variables, if an action has set any from a ConfigMap or Secret. */
+/** Describes how workloads get their configuration or storage, if an action has set that. */
 export function describeNewUses({ keys, changes }: Action, { namespaces }: Application): string[] {
   const sent = JSON.stringify(changes);
-  if (!/"(?:configMap|secret)(?:Key)?Ref"/.test(sent)) return [];
+  const ways = [
+    ...(/"(?:configMap|secret)(?:Key)?Ref"/.test(sent) ? ['env'] : []),
+    ...(sent.includes('"volumes"') ? ['files', 'disk'] : []),
+  ];
   const sentences = namespaces
     .flatMap(({ workloads }) => workloads)
     .filter(({ key }) => keys.includes(key))
     .flatMap((one) =>
-      one.uses.flatMap(({ object, how }) => (how === 'env' ? usage(one, object) : [])),
+      one.uses.flatMap(({ object, how }) => (ways.includes(how) ? usage(one, object) : [])),
     );
   return [...new Set(sentences)];
+}
+
+/** Describes what the names of some Services resolve to, unless they have no cluster IP. */
+export function describeRecords(keys: readonly string[], { namespaces }: Application): string[] {
+  return namespaces
+    .flatMap(({ services }) => services)
+    .filter(({ key, type }) => keys.includes(key) && type !== 'Headless' && type !== 'ExternalName')
+    .map(({ key }) => translate('proposal:record', { service: nameObjects([key]) }));
 }
 
 function isolation(workloads: readonly AppWorkload[], policy: string): string[] {

@@ -37,6 +37,8 @@ const CONTAINER_PROBLEMS: ReadonlySet<ProblemId> = new Set([
 ]);
 /** The map draws the Pods of these kinds, and nothing else. */
 const WITH_PODS = /^(?:Pod|Deployment|ReplicaSet|StatefulSet|Job)\//;
+const IN_DIAGRAM =
+  /^(?:Pod|Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob|Service|Ingress|Gateway|HTTPRoute|NetworkPolicy|ConfigMap|Secret|PersistentVolumeClaim|HorizontalPodAutoscaler|PodDisruptionBudget|ResourceQuota|LimitRange|Namespace)\//;
 const HTTP_CLIENT = /(?:^|[\s/])(?:curl|wget)\s/;
 
 function isAboutNodes({ keys, effects, what }: Action, details: Details): boolean {
@@ -119,7 +121,7 @@ export async function suitablePicture(
   const inside = openedPod(action, details);
   if (inside) return { picture: { ...DIAGRAM, inside }, alsoOn: ['diagram'] };
   const { keys, effects, what } = action;
-  if (keys.length === 0 || what === 'read') return undefined;
+  if (what === 'read' || !keys.some((key) => IN_DIAGRAM.test(key))) return undefined;
   const hasOnlyPods = keys.every((key) => WITH_PODS.test(key)) && !effects?.rulings.length;
   return { picture: DIAGRAM, alsoOn: hasOnlyPods ? ['map', 'diagram'] : ['diagram'] };
 }

@@ -3,6 +3,10 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import { sweep } from '../../../../../testing/sweep.ts';
 import { DIAGRAM, loadProposalTexts, MAP, Teacher } from '../../../../../testing/Teacher.ts';
+import type { ViewFields } from '../../../../base/picture/ViewProps.ts';
+import { comparedStates } from '../../../../views/application/still/comparedStates.ts';
+import { entry } from '../../../../views/application/still/definition.ts';
+import { stillsOf } from '../../../../views/application/still/stillsOf.ts';
 
 vi.mock('../../../../base/session/session.ts', () => ({ session: {} }));
 vi.setConfig({ testTimeout: 240_000 });
@@ -44,6 +48,44 @@ it('proposes a picture and a caption of each subject, in a cluster that grows th
   );
   for (const rest of sweep([SUBJECTS.slice(FIRST)], []))
     await expect(await teach(teacher, rest, MAP)).toMatchFileSnapshot('wholeClass.rest.txt');
+});
+
+it('draws nothing of the previous slide or of another Namespace on a slide that has its own subject', async () => {
+  const teacher = Teacher.start();
+  const { order } = teacher.world;
+  const readFacts = async (fields: object) => {
+    const { now } = teacher.world;
+    const picture = { view: 'application', light: [], ...fields } as unknown as ViewFields;
+    const ended = await entry.end!({ picture, order, before: undefined });
+    const action = { at: now, requests: [], ...ended };
+    const times = { now, beganAt: now, firstRow: 0, output: '', before: undefined };
+    return {
+      picture,
+      facts: await entry.read({ picture, order, keep: order, action, ...times } as never),
+    };
+  };
+  await teacher.type('kubectl create ns team; kubectl create quota small --hard=pods=1 -n team', 2);
+  await teacher.type(
+    'kubectl create deploy api --image=nginx --replicas=2 -n team; kubectl expose deploy api --port=80 -n team; kubectl run client --image=busybox -- sleep 9999',
+  );
+  await teacher.type('kubectl exec client -- wget -qO- api.team', 1);
+  const earlier = await readFacts(
+    (await teacher.add(MAP, { before: MAP, isClicked: false })).picture,
+  );
+  expect(earlier.facts.journey).toBeDefined();
+  expect(earlier.facts.rules.blocking).toHaveLength(1);
+
+  await teacher.type('kubectl create job pi --image=busybox -- true');
+  const { picture, facts } = await readFacts((await teacher.add(DIAGRAM)).picture);
+  for (const other of [undefined, earlier.facts]) {
+    const compared = comparedStates(facts, other, { picture, isAlone: true });
+    const { subject, focus, ruleRoom } = stillsOf(picture, compared, '');
+    expect([subject, focus, ruleRoom?.framed]).toEqual([
+      ['Job/default/pi'],
+      ['Job/default/pi'],
+      [],
+    ]);
+  }
 });
 
 it('keeps a view that the teacher has chosen, if it shows the subject', async () => {
