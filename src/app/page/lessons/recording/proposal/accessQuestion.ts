@@ -7,7 +7,7 @@ import type { AccessForm } from '../../../../base/stores/accessForm.ts';
 import { objectRef } from '../../../../base/story/objectKey.ts';
 import type { Grant } from '../../../../panels/access/grants.ts';
 import { subjectKey } from '../../../../panels/access/grants.ts';
-import { readGrants } from '../../../../views/application/access/readAccess.ts';
+import { readGrants, requestText } from '../../../../views/application/access/readAccess.ts';
 import { nameObjects } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 
@@ -133,8 +133,7 @@ export async function readAccessAnswer(
 
 /** Says whether a subject has a permission, and why. */
 export function describeAccess({ subject, access, grant }: AccessAnswer): string {
-  const { verb, resource, name, namespace } = access;
-  const request = [verb, resource, name, namespace && `-n ${namespace}`].filter(Boolean).join(' ');
+  const request = requestText(access);
   const values = { subject: nameObjects([subject]), ...literals({ request }) };
   if (!grant) return translate('proposal:access.denied', values);
   const [binding, role] = [grant.binding, grant.role].map((key) => nameObjects([key]));
