@@ -18,7 +18,7 @@ import { usePods } from './usePods.ts';
 import { wavesIn } from './Water.tsx';
 import { MapButton } from './MapButton.tsx';
 import { usePodMarks } from './rules/podMarks.ts';
-import { SubjectPods } from './SubjectPods.ts';
+import { FoldsOtherPods, SubjectPods } from './SubjectPods.ts';
 
 const FOLDED_PX = 22;
 const MARGINS_FROM_W = 130;
@@ -52,12 +52,12 @@ function withOthersFolded(
   pods: readonly PodRow[],
   outlines: readonly ArrangedPod[],
   tank: Tank,
-  isOwn: (pod: PodRow) => boolean,
+  { isOwn, always }: { readonly isOwn: (pod: PodRow) => boolean; readonly always: boolean },
 ) {
   const all = withOutlines(pods, outlines, tank);
   const own = pods.filter(isOwn);
   const rest = arrangePods([...own, ...outlines], { ...tank, h: tank.h - FOLDED_PX });
-  const helps = all.slots.some(({ size }) => size === 'chip') && rest.more === 0;
+  const helps = always || (all.slots.some(({ size }) => size === 'chip') && rest.more === 0);
   return helps && own.length < pods.length
     ? { ...rest, folded: pods.length - own.length }
     : { ...all, folded: 0 };
@@ -82,6 +82,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
   const system = useView((s) => s.system);
   const namespace = useView((s) => s.namespace);
   const isSubject = use(SubjectPods);
+  const always = use(FoldsOtherPods);
   const pods = useMemo(() => {
     const isShown = (p: PodRow): boolean =>
       guestsOnly ? isGuest(p) : details || isAlwaysShown(p) || p.uid === selected;
@@ -100,7 +101,11 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
     const arrange = (top: number, edge: number) => {
       const tank = { w: water.w - 2 * edge, h: water.h - top - 2 * edge, selected, lost, isSystem };
       if (isSubject)
-        return { ...withOthersFolded(pods, outlines, tank, isSubject), waves: top, margin: edge };
+        return {
+          ...withOthersFolded(pods, outlines, tank, { isOwn: isSubject, always }),
+          waves: top,
+          margin: edge,
+        };
       const folds = !system && namespace === '';
       const arranged = folds
         ? withSystemPods(pods, outlines, tank)
@@ -114,7 +119,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
     );
     // Pods cover the waves before they lose their names.
     return submerged.slots.some(({ size }) => size === 'chip') ? arrange(0, 1) : submerged;
-  }, [pods, outlines, water, selected, lost, system, namespace, isSubject]);
+  }, [pods, outlines, water, selected, lost, system, namespace, isSubject, always]);
   // A Pod that keeps its slot as an outline does not fade out beside it.
   const gone = useGone(slots).filter(({ uid }) => !slots.some((slot) => slot.uid === uid));
   const single = slots.length + gone.length === 1 && folded === 0;

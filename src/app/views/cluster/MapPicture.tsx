@@ -18,6 +18,7 @@ import { ControlPlaneFolded, useLayout } from '../../panels/canvas/useLayout.ts'
 import { AddOns, HopLine, PartName } from './mapNotes.tsx';
 import type { Emphasis } from './markLit.ts';
 import { markLit } from './markLit.ts';
+import { isInFocus } from './FocusedMap.tsx';
 import type { Remarks } from '../../base/picture/Remarks.ts';
 import { SubjectPods } from '../../panels/canvas/SubjectPods.ts';
 import { parseKey } from '../../../protocol/keys.ts';
@@ -90,9 +91,8 @@ function useRoom({ width, height }: Size, marks: MapMarks): Size {
 /** Returns which Pods keep their tiles in a crowded node: those in focus, and those that have marks. */
 function subjectPods(focus: Props['focus'], { ruling, pods }: MapMarks) {
   const workloads = [...(focus ?? []), ...(ruling ? [ruling.subject.workload] : [])];
-  const names = workloads.map((key) => parseKey(key).fullName);
   const isSubject = (pod: PodRow): boolean =>
-    names.includes(`${pod.namespace}/${pod.workload}`) || pods.has(keyOfRow('Pod', pod));
+    isInFocus(pod, workloads) || pods.has(keyOfRow('Pod', pod));
   return (focus ?? ruling) ? isSubject : undefined;
 }
 

@@ -1,6 +1,7 @@
 import { PROGRAMS } from '../../../lessons/lecture/picture.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { ControlPlaneFolded } from '../../panels/canvas/useLayout.ts';
+import { FocusedMap } from './FocusedMap.tsx';
 import { MapPicture } from './MapPicture.tsx';
 import { ObjectTree } from '../objects/ObjectTree.tsx';
 import { ProfileTree } from '../objects/ProfileTree.tsx';
@@ -50,6 +51,9 @@ export function RunCluster(props: DrawingProps<ClusterFacts>) {
   const { view, light } = picture;
   const cluster = useCluster();
   const room = size === 'phone' ? { ...box, height: PHONE_HEIGHT } : box;
+  // What happens to a node can move the Pods of any workload.
+  const isOfWorkloads =
+    picture.show === 'workers' && !picture.focus?.some((key) => key.startsWith('Node/'));
   const isInert =
     view === 'cluster' && slide.file === undefined && !slide.hop && remarks.size === 0;
   return (
@@ -57,7 +61,11 @@ export function RunCluster(props: DrawingProps<ClusterFacts>) {
       <div className="run-room" style={room} inert={isInert}>
         {view === 'objects' && <ObjectTree {...{ cluster, light, remarks, slide }} box={room} />}
         {view === 'profiles' && <ProfileTree {...{ ...slide, cluster, remarks }} box={room} />}
-        {view === 'cluster' && <MapWithFile {...props} box={room} />}
+        {view === 'cluster' && (
+          <FocusedMap focus={isOfWorkloads ? picture.focus : undefined}>
+            <MapWithFile {...props} box={room} />
+          </FocusedMap>
+        )}
       </div>
       {isInert && <SpokenPods />}
     </>

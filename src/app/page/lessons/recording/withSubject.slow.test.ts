@@ -97,7 +97,10 @@ it('points at a new Service, at configuration, and at the budget that blocks a d
     `{apiVersion: v1, kind: Pod, metadata: {name: two, labels: {a: b}}, spec: {nodeName: worker-1, containers: [${container}]}}`,
   );
   const focused = { ...DIAGRAM, focus: ['Pod/default/two'] };
-  expect(await teacher.addSlide(DIAGRAM)).toEqual(focused);
+  expect(await teacher.addSlide(DIAGRAM)).toEqual({
+    ...DIAGRAM,
+    focus: [...focused.focus, 'ConfigMap/default/env'],
+  });
 
   const cordon = (name: string) =>
     apply(`{apiVersion: v1, kind: Node, metadata: {name: ${name}}, spec: {unschedulable: true}}`);
@@ -109,7 +112,7 @@ it('points at a new Service, at configuration, and at the budget that blocks a d
   expect(await teacher.addSlide(MAP)).toEqual({
     ...MAP,
     light: ['Node/worker-1'],
-    focus: focused.focus,
+    focus: ['Node/worker-1'],
   });
   await cordon('worker-2');
   expect(await teacher.addSlide(MAP)).toEqual({

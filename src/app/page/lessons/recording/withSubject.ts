@@ -1,6 +1,7 @@
 import type { Application, AppWorkload } from '../../../../protocol/application.ts';
-import type { Effects } from '../../../../protocol/effects.ts';
+import type { Effects, Ruling } from '../../../../protocol/effects.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
+import { isSystem } from '../../../base/stores/isSystem.ts';
 import {
   connectedKeys,
   focusedApplication,
@@ -103,20 +104,23 @@ function withoutSideEffect(picture: Picture, last: Effects | undefined): Picture
 
 /** Points a picture at some nodes, and at the workloads that have left them or that a budget keeps there. */
 function withNodes(picture: Picture, nodes: readonly string[], { last, rules }: Touched): Picture {
-  const blocked = [...(last?.rulings ?? []), ...rules.blocking].flatMap((one) =>
-    one.rule === 'budget' && nodes.includes(one.found.node) ? one.place : [],
-  );
-  const moved = [...(last?.deleted ?? []), ...(last?.created ?? [])].map(
-    ({ workload }) => workload,
-  );
-  const focus = [...new Set([...blocked, ...(picture['view'] ? [] : moved)])];
-  // The map needs a focus to leave out what blocks other workloads.
-  if (!picture['view'] && focus.length === 0 && rules.blocking.length > 0) focus.push(...nodes);
-  return {
-    ...picture,
-    ...(!picture['view'] && { light: nodes }),
-    ...(focus.length > 0 && { focus }),
-  };
+  const kept = (rulings: readonly Ruling[] = []): string[] =>
+    rulings.flatMap((one) =>
+      one.rule === 'budget' && nodes.includes(one.found.node) ? one.place : [],
+    );
+  if (picture['view']) {
+    const focus = [...new Set([...kept(last?.rulings), ...kept(rules.blocking)])];
+    // Anything else that happens to a node can affect every workload.
+    return focus.length > 0 ? { ...picture, focus } : picture;
+  }
+  const moved = [...(last?.deleted ?? []), ...(last?.created ?? [])]
+    .map(({ workload }) => workload)
+    .filter((key) => !key.startsWith('Node/') && !isSystem(namespaceInKey(key)));
+  const blocked = kept(last?.rulings);
+  const focus = [...new Set(blocked.length > 0 ? blocked : moved)];
+  // A focus also leaves out what blocks other workloads.
+  if (focus.length === 0 && rules.blocking.length > 0) focus.push(...nodes);
+  return { ...picture, light: nodes, ...(focus.length > 0 && { focus }) };
 }
 
 /** Returns the keys of the objects that a picture's `focus` keeps, or none if it leaves nothing out. */
@@ -200,6 +204,11 @@ async function withFocus(picture: Picture, touched: Touched, order: SendOrder): 
   );
   if (!hasOtherRules && (omitted.length === 0 || !isCrowded)) return picture;
   if (namespace && facts.namespaces.every(({ name }) => name !== namespace)) return picture;
-  const subjects = isDiagram ? keys : workloads.map(({ key }) => key);
+  // A slide that is short of room drops the configuration that it does not name.
+  const used = workloads.flatMap(({ uses }) => uses.map(({ object }) => object));
+  const configuration = named.filter((key) => used.includes(key) && !key.startsWith('Persistent'));
+  const subjects = isDiagram
+    ? [...new Set([...keys, ...configuration])]
+    : workloads.map(({ key }) => key);
   return subjects.length > 0 ? { ...picture, focus: subjects } : picture;
 }

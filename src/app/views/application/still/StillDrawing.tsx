@@ -29,6 +29,8 @@ const CALLOUT_MARGIN = 10;
 const SPARE_WIDTH = 240;
 /** A drawing is enlarged up to this multiple of the legible scale. */
 const GROWTH_MAX = 1.45;
+/** So many of the objects that are left out are named. */
+const NAMES_MAX = 5;
 
 interface Props {
   readonly stills: Stills;
@@ -143,6 +145,13 @@ function State({ stills, shown, layout }: StateProps) {
   );
 }
 
+/** Counts the names that would make the line too long to read. */
+function shortened(names: readonly string[]): readonly string[] {
+  return names.length > NAMES_MAX + 1
+    ? [...names.slice(0, NAMES_MAX), `+${names.length - NAMES_MAX}`]
+    : names;
+}
+
 /** One of the states that share a layout, as large as its room allows. It says what it leaves out. */
 export function StillDrawing({ stills, shown }: Props) {
   const { t } = useTranslation('diagram');
@@ -155,7 +164,10 @@ export function StillDrawing({ stills, shown }: Props) {
     [stills, width, height, place, wording],
   );
   const omitted = layout
-    ? [...layout.omitted[shown]!, ...(layout.lacksDetails ? [t('notShown.details')] : [])]
+    ? [
+        ...shortened(layout.omitted[shown]!),
+        ...(layout.lacksDetails ? [t('notShown.details')] : []),
+      ]
     : [];
   return (
     <div

@@ -1,21 +1,29 @@
 import { LINES_MAX } from '../../../../../lessons/lecture/evidence.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
 import { calloutName, isOmitted } from '../../../../views/application/still/hiddenCallouts.ts';
-import { changedLines } from '../../lecture/evidence/changedLines.ts';
+import { changedLines, writtenObjects } from '../../lecture/evidence/changedLines.ts';
 import type { Source } from '../../lecture/evidence/Evidence.ts';
 import { isAdvice } from '../../lecture/evidence/outputRows.ts';
+import { tellingLines } from '../../lecture/evidence/yamlRows.ts';
 import type { RecordedAction } from '../Recording.ts';
 import { referenceTo, sourcesUntil } from './recordedEvidence.ts';
 import type { SlideEvidence } from './SlideEvidence.ts';
 
 /** A line with which kubectl only confirms a change, or reports its progress. The picture shows that better. */
 const CONFIRMATION =
-  /^(?:[a-z][\w.-]*(?:\/\S+| "[^"]+") [a-z(][\w ()-]*|(?:Warning:|Waiting for|evicting pod) .*|)$/;
+  /^(?:[a-z][\w.-]*(?:\/\S+| "[^"]+") [a-z(][\w ()-]*|(?:Warning:|Flag --\S+|Waiting for|evicting pod) .*|)$/;
 /** A command that may print a credential. It is never put on a slide unasked. */
 const CONFIDENTIAL = /\bsecrets?\b|\btoken\b|--raw\b/i;
 
-function isThePoint({ script, output, hasFailed }: Source): boolean {
+function isThePoint({ script, output, hasFailed }: Source, picture: Moment['picture']): boolean {
   if (!script || output.trim() === '') return false;
+  // The nodes need the whole slide, and show what a drain reports.
+  if (
+    picture['show'] === 'workers' &&
+    /\sdrain\s/.test(script.text) &&
+    !/cannot delete/.test(output)
+  )
+    return false;
   if (script.is !== 'line') return hasFailed;
   // A command can fail after it has printed a credential, so only a plain refusal is safe.
   if (CONFIDENTIAL.test(script.text) && !script.text.includes('can-i'))
@@ -29,10 +37,16 @@ function isThePoint({ script, output, hasFailed }: Source): boolean {
 const UNDRAWN =
   /^\s*(?:backoffLimit|parallelism|completions|activeDeadlineSeconds|concurrencyPolicy):/;
 
+/** Objects that no picture draws with their settings. */
+const UNDRAWN_KIND =
+  /^(?:LimitRange|Role|ClusterRole|StorageClass|PersistentVolume|PriorityClass|CustomResourceDefinition) /;
+
 function undrawnLines(source: Source, all: readonly Source[]): number[] {
-  const numbers = changedLines(source, all).flatMap(({ text }, i) =>
-    UNDRAWN.test(text) ? i + 1 : [],
-  );
+  const lines = changedLines(source, all);
+  const objects = writtenObjects(source);
+  if (objects.length > 0 && objects.every((one) => UNDRAWN_KIND.test(one)))
+    return [...tellingLines(lines)];
+  const numbers = lines.flatMap(({ text }, i) => (UNDRAWN.test(text) ? i + 1 : []));
   return numbers.slice(0, LINES_MAX);
 }
 
@@ -66,7 +80,7 @@ export function proposeEvidence({
   const action = actions[sources.length - 1];
   const last = sources.at(-1);
   const isNew = last && last.at! > after && !action!.writesSecret;
-  const lines = isNew ? undrawnLines(last, sources) : [];
+  const lines = isNew && !picture['show'] ? undrawnLines(last, sources) : [];
   const named = new Map(problems.map((problem) => [calloutName(problem), problem]));
   const callouts = [...named].map(([name, problem]) => ({
     name,
@@ -75,7 +89,7 @@ export function proposeEvidence({
   }));
   return {
     fields: {
-      ...(isNew && isThePoint(last) && { output: referenceTo(last, sources) }),
+      ...(isNew && isThePoint(last, picture) && { output: referenceTo(last, sources) }),
       ...(isNew && lines.length > 0 && { yaml: { ...referenceTo(last, sources), lines } }),
     },
     callouts: hasCallouts(picture) ? callouts : [],

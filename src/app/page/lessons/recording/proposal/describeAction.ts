@@ -1,5 +1,4 @@
 import type { Ruling } from '../../../../../protocol/effects.ts';
-import { parseKey } from '../../../../../protocol/keys.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import {
@@ -15,6 +14,7 @@ import { describeRuling, describeStanding } from './describeRuling.ts';
 import { titleField } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
+import { lookedUp } from './relatedKeys.ts';
 
 function describeRejection({ code, message }: NonNullable<Action['rejection']>): string {
   const user = /User "([^"]+)" cannot/.exec(message)?.[1];
@@ -34,25 +34,6 @@ export function describeDecisive({ effects, rejection }: Action): string {
   const refusal = first?.outcome === 'refused' || first?.rule === 'path' ? sentenceOf(first) : '';
   if (refusal || rejection) return refusal || describeRejection(rejection!);
   return effects ? describeRelease(effects) : '';
-}
-
-/** Returns the keys of the Services whose names a command in a Pod has looked up. */
-export function lookedUp(
-  { changes, keys: [pod = ''] }: Action,
-  { application }: Details,
-): string[] {
-  const { query } = changes.find((command) => command.do === 'request') ?? {};
-  const [program = '', ...words] = [query?.['command'] ?? []].flat();
-  if (!['nslookup', 'dig', 'host'].includes(program)) return [];
-  const hosts = words.map((word) => word.split('.'));
-  const own = parseKey(pod).namespace;
-  return application.namespaces.flatMap(({ name: namespace, services }) =>
-    services
-      .filter(({ name }) =>
-        hosts.some(([first, second = own]) => first === name && second === namespace),
-      )
-      .map(({ key }) => key),
-  );
 }
 
 function isCordon(action: Action): boolean {

@@ -7,6 +7,8 @@ import type { Stills } from './Stills.ts';
 const MARGIN = { x: 24, y: 14 };
 /** The room above a workload for the bar of its rollout. */
 const BAR_HEIGHT = 30;
+/** The room beside the name of an empty frame for the tab of its rule. */
+const TAB_WIDTH = 280;
 /** The browser at the left of a drawing, and above it. */
 const BROWSER_SIZE = { beside: 60, above: { width: 92, height: 26 } };
 
@@ -44,16 +46,17 @@ export function browserOf(frames: readonly Placed[], { hasBrowser }: Stills): Re
 /** Returns what must be in view of the frames of some states. */
 export function extentOf(states: readonly (readonly Placed[])[], stills: Stills): Extent {
   const all = states.flat();
+  const isEmpty = all.every(({ sheet }) => sheet.things.length === 1);
   const isFramed =
     all.some(({ sheet }) => sheet.ns.name !== 'default') ||
-    all.every(({ sheet }) => sheet.things.length === 1) ||
+    isEmpty ||
     (stills.ruleRoom?.framed.length ?? 0) > 0;
   const above = stills.hasRollouts ? BAR_HEIGHT : 0;
   const boxes = all.flatMap((frame) => contentOf(frame, isFramed, above));
   const content = boundsOf(boxes.length > 0 ? boxes : [rectAt(0, 0, 0, 0)], MARGIN.x, MARGIN.y);
   const right = Math.min(
     Math.max(0, ...all.map(({ sheet }) => sheet.width)),
-    content.x + content.w,
+    content.x + content.w + (isEmpty && stills.ruleRoom?.framed.length ? TAB_WIDTH : 0),
   );
   const bottom = Math.max(0, ...all.map(({ sheet, top }) => top + sheet.height));
   const browsers = states.flatMap((frames) => browserOf(frames, stills) ?? []);
