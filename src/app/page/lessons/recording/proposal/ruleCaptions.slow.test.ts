@@ -125,7 +125,7 @@ it('is about a StatefulSet, headless DNS, a DaemonSet, a blocked drain and Pod S
     texts.push(await teacher.slide());
   }
   expect(texts.join('\n')).toMatchInlineSnapshot(`
-    "Creating StatefulSet db | StatefulSet db created the Pods db-0 to db-2. StatefulSet db has 3 of 3 Pods ready.
+    "Creating StatefulSet db | StatefulSet db created 3 Pods with numbered names, from db-0 to db-2. StatefulSet db has 3 of 3 Pods ready.
     StatefulSet db 생성 | StatefulSet db가 db-0부터 db-2까지 Pod를 만들었습니다. StatefulSet db의 Pod 3개 중 3개가 준비되었습니다.
     Creating DaemonSet agent | DaemonSet agent has a ready Pod on 3 of 3 eligible nodes.
     DaemonSet agent 생성 | DaemonSet agent의 Pod가 대상 노드 3개 중 3개에서 준비되었습니다.
@@ -135,10 +135,10 @@ it('is about a StatefulSet, headless DNS, a DaemonSet, a blocked drain and Pod S
     Pod client에서 nslookup db.default.svc.cluster.local 실행 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
     Deleting Pod db-1 | StatefulSet db created a new Pod with the same name. The status of Pod db-1 is Running.
     Pod db-1 삭제 | StatefulSet db가 같은 이름으로 새 Pod를 만들었습니다. Pod db-1의 상태는 Running입니다.
-    Creating PodDisruptionBudget db | PodDisruptionBudget db requires 3 ready Pods and has 3.
-    PodDisruptionBudget db 생성 | PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다.
-    Draining Node worker-1 | Pod db-0 could not be evicted. PodDisruptionBudget db requires 3 ready Pods and has 3.
-    Node worker-1 드레인 | Pod db-0을 축출하지 못했습니다. PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다.
+    Creating PodDisruptionBudget db | PodDisruptionBudget db requires 3 ready Pods and has 3. It allows no evictions.
+    PodDisruptionBudget db 생성 | PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다. Pod를 하나도 축출할 수 없습니다.
+    Draining Node worker-1 | Pod db-0 could not be evicted. PodDisruptionBudget db requires 3 ready Pods, and the eviction would leave 2.
+    Node worker-1 드레인 | Pod db-0을 축출하지 못했습니다. PodDisruptionBudget db에는 준비된 Pod가 3개 필요한데, 축출하면 2개만 남습니다.
     Changing the labels of Namespace default | Namespace default enforces the Pod Security level baseline.
     Namespace default의 레이블 변경 | Namespace default에 Pod Security baseline 수준이 적용됩니다.
     Trying to create Pod tool | Pod tool could not be created. The Pod Security level baseline forbids privileged: true.
@@ -157,10 +157,7 @@ it('is about the LimitRange, the selector or the taint that has decided', async 
     `{ apiVersion: v1, kind: LimitRange, metadata: { name: sizes }, spec: { limits: ${limits} } }`,
     1,
   );
-  await teacher.type(
-    'kubectl label node worker-2 disk=ssd; kubectl taint node worker-1 gpu:NoSchedule',
-    1,
-  );
+  await teacher.type('kubectl label node worker-2 disk=ssd', 1);
   const sized = (name: string, memory: string, spec = '') =>
     pod(name, `image: nginx, resources: { limits: { memory: ${memory} } }`).replace(
       'spec: {',
@@ -172,11 +169,13 @@ it('is about the LimitRange, the selector or the taint that has decided', async 
     pod('app', 'image: nginx'),
     sized('fast', '64Mi', 'nodeSelector: { disk: ssd },'),
     sized('lost', '64Mi', 'nodeSelector: { disk: tape },'),
-    sized('plain', '64Mi'),
   ]) {
     await teacher.apply(manifest, 8);
     texts.push(await teacher.slide(MAP));
   }
+  await teacher.type('kubectl taint node worker-1 gpu:NoSchedule', 1);
+  await teacher.apply(sized('plain', '64Mi'), 8);
+  texts.push(await teacher.slide(MAP));
   expect(texts.join('\n')).toMatchInlineSnapshot(`
     "Trying to create Pod big | Pod big could not be created. limits.memory is 1Gi, but LimitRange sizes allows at most 512Mi.
     Pod big 생성 시도 | Pod big를 생성하지 못했습니다. limits.memory 값은 1Gi인데 LimitRange sizes의 최댓값은 512Mi입니다.
