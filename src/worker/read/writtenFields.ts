@@ -50,6 +50,7 @@ function bareNames(list: unknown = []): readonly unknown[] | undefined {
 
 function nameOf([key = '', parent = '', list]: readonly string[]): string {
   if (list === 'env' && key === 'value') return parent;
+  if (list === 'tolerations') return `${list}.${key}`;
   if (key.startsWith('kubectl.kubernetes.io/')) return key.split('/')[1]!;
   const isPlain = /^(?:\d+|spec|labels|annotations|data|)$/.test(parent) || list === 'ports';
   return VAGUE.test(key) && !isPlain ? `${parent}.${key}` : key;

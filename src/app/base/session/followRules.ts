@@ -5,6 +5,7 @@ import { can } from '../stores/realStore.ts';
 import { NO_RULES, type RuleFacts, setRuleFacts } from '../stores/ruleStore.ts';
 import { type Asking, repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
+import { withoutSetUp } from './withoutSetUp.ts';
 
 /** The least time between two questions while the clock moves, ms. */
 const APART_MS = 500;
@@ -17,7 +18,7 @@ async function askRules(): Promise<RuleFacts> {
     session.order({ ask: 'rulesInForce' }),
     session.order({ ask: 'effects' }),
   ]);
-  return { ...inForce, effects };
+  return { ...inForce, effects: withoutSetUp(effects) };
 }
 
 /** Keeps `useRuleFacts` current, and empty while causes are hidden. Returns how to stop. */

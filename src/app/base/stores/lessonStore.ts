@@ -10,6 +10,15 @@ export const useLessonOpen = create<boolean>(() => false);
 /** Shows or removes the task strip. */
 export function setLessonOpen(open: boolean): void {
   useLessonOpen.setState(open, true);
+  if (!open) setNamedNamespace('');
+}
+
+/** The Namespace that the task or an earlier one names, or ''. */
+export const useNamedNamespace = create<string>(() => '');
+
+/** Records the Namespace of the task that begins. */
+export function setNamedNamespace(name: string): void {
+  useNamedNamespace.setState(name, true);
 }
 
 /** Whether a task needs no editor, so that a phone folds it and a low window gives its place to the terminal. */

@@ -16,7 +16,11 @@ import {
 } from '../../base/stores/editorStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { setTaskLine } from '../../base/stores/taskLine.ts';
-import { setWithoutEditor, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import {
+  setNamedNamespace,
+  setWithoutEditor,
+  useLessonOpen,
+} from '../../base/stores/lessonStore.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
@@ -26,7 +30,7 @@ import { wantPicture } from '../../panels/editor/besideApply.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
-import { terminalFor } from './terminalFor.ts';
+import { isClicked, terminalFor } from './terminalFor.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { currentScreen } from '../../base/screen/currentScreen.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
@@ -98,6 +102,7 @@ function screenOfTask(
 /** Gives the diagram to the Namespace that a task or an earlier one names. */
 export function unfoldSubject({ tasks }: Lesson, index: number): void {
   const named = tasks.slice(0, index + 1).findLast((task) => task.namespace)?.namespace;
+  setNamedNamespace(named ?? '');
   if (named) resetUnfolded({ default: false, [named]: true });
 }
 
@@ -129,12 +134,12 @@ export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatu
 export function chooseJob(lesson: Lesson, index: number): void {
   const inExam = lesson.tasks[index]!.open ? 'none' : 'large';
   const terminal = usePlayer.getState().exam ? inExam : terminalFor(lesson, index);
-  setWatching(terminal === 'small' && !window.matchMedia(NARROW).matches);
+  const isWatched = terminal === 'small' || (terminal === 'none' && isClicked(lesson, index));
+  setWatching(isWatched && !window.matchMedia(NARROW).matches);
   const { open, line } = lesson.tasks[index]!;
   setWithoutEditor((open ?? line) === undefined);
-  // In a low window, the column beside a large terminal has no room for a diagram.
-  const hasDiagram = !usePlayer.getState().exam && taskView(lesson, index) === 'application';
-  if (terminal === 'large' && hasDiagram && window.matchMedia(LAPTOP).matches) {
+  // In a low window, the column beside a large terminal has no room for a picture.
+  if (terminal === 'large' && !usePlayer.getState().exam && window.matchMedia(LAPTOP).matches) {
     setWatching(true);
     navigate({ enlarged: false, panel: 'terminal' });
   } else if (terminal === 'large') beginTyping();

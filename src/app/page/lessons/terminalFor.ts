@@ -15,3 +15,9 @@ export function terminalFor({ tasks, causes }: Lesson, index: number): 'none' | 
   const commands = first.solution.flatMap((step) => step.run ?? []);
   return commands.some((command) => command.startsWith('ssh ')) ? 'large' : 'small';
 }
+
+/** Returns whether a task is done in the inspector or in a panel, while the editor has had no file yet. */
+export function isClicked({ tasks }: Lesson, index: number): boolean {
+  const past = tasks.slice(0, index + 1);
+  return past.some((t) => t.select ?? t.panel) && !past.some((t) => t.open);
+}

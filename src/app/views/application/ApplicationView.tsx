@@ -10,6 +10,7 @@ import { showApplicationTab, useApplication } from '../../base/stores/applicatio
 import { Diagram } from './diagram/Diagram.tsx';
 import { Find } from './diagram/Find.tsx';
 import { COLUMNS_MAX } from './diagram/layout/frames.ts';
+import { useTaskNamespace } from './diagram/useTaskNamespace.ts';
 import { followFacts } from './followFacts.ts';
 import { followShown } from './followShown.ts';
 import { InViewBar } from '../../base/stores/InViewBar.tsx';
@@ -128,7 +129,8 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     return can('seeInside') ? followShown() : undefined;
   }, []);
   useFollowedRules();
-  const isRuled = useRuleRoom().framed.length > 0;
+  const named = useTaskNamespace();
+  const isFramed = useRuleRoom().framed.length > 0 || named !== '';
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const shows = useShows();
@@ -139,7 +141,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     // What the last action has deleted keeps its outline.
     const before = hidden || !action?.effects.deleted[0] ? facts : (action.before ?? facts);
     const isEmpty = [facts, before].every((state) => ownNamespaces(state).length === 0);
-    return subject === '' && !isRuled && isEmpty ? 'nothing' : 'some';
+    return subject === '' && !isFramed && isEmpty ? 'nothing' : 'some';
   });
   const isTab = ['diagram', 'time', 'matrix', 'access'].includes(shows);
   const tabs: Tab[] = ['diagram'];

@@ -2,6 +2,7 @@ import type { Effects } from '../../../protocol/effects.ts';
 import type { Answers } from '../../../protocol/questions.ts';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
 import { session } from '../../base/session/session.ts';
+import { withoutSetUp } from '../../base/session/withoutSetUp.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { reportFailure, wasLeft } from '../../base/stores/failureStore.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
@@ -84,7 +85,7 @@ export function followFacts(): () => void {
     ([answer, effects]) => {
       const hasJumped = known.epoch !== readCluster().epoch;
       known = { epoch: readCluster().epoch, version: answer.version };
-      write(answer, effects, hasJumped);
+      write(answer, withoutSetUp(effects), hasJumped);
     },
     { restMs, followsClock: true },
   );

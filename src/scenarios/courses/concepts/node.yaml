@@ -93,5 +93,5 @@ tasks:
       en: The kubelet reported its status again, and the node is Ready.
       ko: kubelet이 다시 상태를 보고해 노드가 Ready가 되었습니다.
     result:
-      view: cluster
-      light: [worker-1]
+      show: time
+      subject: Node/worker-1

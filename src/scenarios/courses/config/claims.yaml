@@ -13,6 +13,7 @@ tasks:
       en: Apply the PersistentVolumeClaim `data` in the editor.
       ko: 편집기의 PersistentVolumeClaim `data`를 적용하세요.
     view: application
+    namespace: default
     panel: terminal
     open: claim
     question:
@@ -113,9 +114,8 @@ tasks:
       en: With `Delete`, the default for provisioned volumes, the data is deleted with the claim. With `Retain`, the volume becomes Released, and no new claim can bind to it until an administrator clears its `claimRef`.
       ko: 동적으로 만든 볼륨의 기본값인 `Delete`에서는 데이터가 PVC와 함께 사라집니다. `Retain`이면 Released 상태로 남고, 관리자가 `claimRef`를 지워야 새 PVC가 쓸 수 있습니다.
     result:
-      view: terminal
-      do:
-        - run: kubectl get pv,pvc
+      view: cluster
+      show: workers
 files:
   claim: |
     apiVersion: v1

@@ -14,6 +14,7 @@ tasks:
       ko: '`default`의 CPU request 합계를 2개로 제한하는 ResourceQuota `budget`을 만드세요.'
     exam: true
     view: application
+    namespace: default
     panel: terminal
     question:
       text:

@@ -89,7 +89,8 @@ tasks:
       en: The container gets the decoded value. This means that anyone who can create Pods in a namespace can read all its Secrets.
       ko: 컨테이너는 원래 값을 그대로 받습니다. 따라서 네임스페이스에 Pod를 만들 수 있는 사용자는 그 안의 모든 Secret을 읽을 수 있습니다.
     result:
-      inside: Pod/default/backup
+      view: application
+      focus: [Secret/default/db]
 files:
   backup: |
     apiVersion: v1

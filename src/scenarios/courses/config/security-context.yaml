@@ -13,6 +13,7 @@ tasks:
       en: 'The Deployment in the editor has `runAsNonRoot: true`, but its image runs as root. Apply the file.'
       ko: '편집기의 Deployment에는 `runAsNonRoot: true`가 있지만 이미지는 root로 실행됩니다. 적용하세요.'
     view: application
+    namespace: default
     panel: terminal
     open: worker
     question:

@@ -54,8 +54,8 @@ tasks:
       en: The probe requested `/ready` and got a 404 response. A failing readiness probe does not restart the container. It marks the endpoint as not ready, and kube-proxy stops sending traffic to it.
       ko: 프로브가 `/ready`를 요청해 404를 받았습니다. readiness 프로브는 실패해도 컨테이너를 재시작하지 않습니다. 엔드포인트가 준비되지 않은 것으로 표시되어 트래픽에서 빠질 뿐입니다.
     result:
-      show: time
-      subject: Deployment/default/web
+      view: application
+      focus: [Service/default/web]
 files:
   web: |
     apiVersion: apps/v1

@@ -58,8 +58,8 @@ tasks:
       en: The process needs 200 MB, but its limit was 100Mi, so the kernel killed it (OOMKilled). A request reserves capacity for scheduling. A limit is enforced even when the node has memory to spare.
       ko: 프로세스는 200MB가 필요한데 limit이 100Mi여서 커널이 강제 종료했습니다(OOMKilled). request는 스케줄링할 때 자리를 예약하는 값이고, limit은 노드에 메모리가 남아도 적용됩니다.
     result:
-      show: time
-      subject: Deployment/default/cache
+      view: application
+      focus: [Deployment/default/cache]
 files:
   cache: |
     apiVersion: apps/v1

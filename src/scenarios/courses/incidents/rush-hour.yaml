@@ -86,5 +86,5 @@ tasks:
       en: '**What happened:** To save money, `catalog` was limited to 10m of CPU. That is 1 ms out of every 100 ms, but each request needs 7 ms. A CPU limit does not kill containers or produce events; requests just queue up. Even the autoscaler’s 5 Pods are too few. **Prevention:** Base limits on a load test rather than a quiet night, and alert on throttling.'
       ko: '**원인:** 비용을 줄이려고 `catalog`의 CPU limit을 10m로 낮췄습니다. 100ms마다 1ms만 쓸 수 있는데 요청 하나에 7ms가 듭니다. CPU limit은 컨테이너를 종료하지도 이벤트를 남기지도 않고, 요청만 밀립니다. 오토스케일러의 최대치인 Pod 5개로도 모자랍니다. **재발 방지:** limit은 한가한 밤의 사용량이 아니라 부하 테스트로 정하고, 스로틀링에 알림을 설정하세요.'
     result:
-      show: time
-      subject: Deployment/bookshop/catalog
+      view: application
+      focus: [Deployment/bookshop/catalog]

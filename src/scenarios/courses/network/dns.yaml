@@ -20,8 +20,7 @@ tasks:
     text:
       en: 'The Service `cart` is in the namespace `shop`. Call it by name from `default`: `kubectl exec client -- curl -sS NAME`'
       ko: 'Service `cart`는 네임스페이스 `shop`에 있습니다. `default`에서 이름으로 호출하세요: `kubectl exec client -- curl -sS NAME`'
-    view: traffic
-    leg: name
+    view: application
     panel: terminal
     question:
       text:
@@ -59,6 +58,10 @@ tasks:
     after:
       en: "The resolver appends the search domains in `/etc/resolv.conf`: first `default.svc.cluster.local`, then `svc.cluster.local`. As a result, a short name works only within the Service's own namespace."
       ko: 리졸버는 `/etc/resolv.conf`의 검색 도메인을 `default.svc.cluster.local`, `svc.cluster.local` 순서로 붙여 봅니다. 그래서 짧은 이름은 같은 네임스페이스에서만 통합니다.
+    result:
+      scene: lookup
+      do:
+        - run: kubectl exec client -- curl -sS cart.shop
 
   - id: headless
     text:

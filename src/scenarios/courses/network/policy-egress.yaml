@@ -109,10 +109,8 @@ tasks:
       en: Nearly every egress policy needs a rule for DNS. Policies apply after a Service's address is translated, so they select Pods rather than Services. Policies take effect only if the network plugin supports them.
       ko: egress 정책에는 거의 항상 DNS 규칙이 필요합니다. 정책은 Service 주소가 변환된 뒤에 적용되므로 Service가 아닌 Pod를 지정합니다. 정책은 네트워크 플러그인이 지원해야만 적용됩니다.
     result:
-      view: application
-      stop: 99
-      do:
-        - run: kubectl exec client -- curl -sS -m 2 web
+      show: matrix
+      subject: default
 files:
   egress: |
     apiVersion: networking.k8s.io/v1

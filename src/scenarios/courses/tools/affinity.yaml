@@ -114,6 +114,8 @@ tasks:
       ko: '노드가 아니라 존을 세기 때문에 `worker-3`의 Pod 수가 나머지 두 노드의 합과 같습니다. 스케줄러는 Pod를 옮기지 않으므로 모두 새로 만든 Pod입니다. 롤링 업데이트에서는 `matchLabelKeys: [pod-template-hash]`를 넣지 않으면 이전 Pod도 함께 셉니다.'
     result:
       view: cluster
+      show: workers
+      light: [a, b]
       focus: [Deployment/default/web]
 files:
   db: |

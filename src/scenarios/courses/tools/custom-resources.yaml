@@ -90,7 +90,7 @@ tasks:
       en: The API server now rejects the mistake before any controller can act on it. Stored objects are not checked again. Try `kubectl patch backup nightly --type=merge -p '{"spec":{"keep":0}}'`.
       ko: 이제 컨트롤러가 보기 전에 API 서버가 잘못된 값을 거부합니다. 이미 저장된 오브젝트는 다시 검사하지 않습니다. `kubectl patch backup nightly --type=merge -p '{"spec":{"keep":0}}'`로 시험해 보세요.
     result:
-      view: terminal
+      scene: gates
       do:
         - run: kubectl patch backup nightly --type=merge -p '{"spec":{"keep":0}}'
 files:

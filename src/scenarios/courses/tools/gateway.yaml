@@ -123,10 +123,12 @@ tasks:
     solution:
       - run: kubectl apply -f - <<<'{"apiVersion":"gateway.networking.k8s.io/v1","kind":"HTTPRoute","metadata":{"name":"shop-redirect"},"spec":{"parentRefs":[{"name":"edge","sectionName":"http"}],"rules":[{"filters":[{"type":"RequestRedirect","requestRedirect":{"scheme":"https","statusCode":301}}]}]}}'
       - run: kubectl delete ingress shop
-    visit: https://shop.example.com/cart
     after:
-      en: The hostname now points to the Gateway. The certificate is self-signed, so press **Trust this certificate** in the Browser and follow the request. In a real migration, change DNS first, and delete the Ingress once it no longer receives traffic.
-      ko: 이제 이 이름은 Gateway로 연결됩니다. 자체 서명 인증서이므로 브라우저에서 **이 인증서 신뢰**를 누르고 요청을 따라가 보세요. 실제로 옮길 때는 DNS를 먼저 바꾸고, Ingress의 트래픽이 끊긴 뒤에 삭제합니다.
+      en: The hostname now points to the Gateway. In a real migration, change DNS first, and delete the Ingress once it no longer receives traffic.
+      ko: 이제 이 이름은 Gateway로 연결됩니다. 실제로 옮길 때는 DNS를 먼저 바꾸고, Ingress의 트래픽이 끊긴 뒤에 삭제합니다.
+    result:
+      view: application
+      focus: [Gateway/default/edge]
 files:
   edge: |
     apiVersion: gateway.networking.k8s.io/v1

@@ -14,6 +14,7 @@ tasks:
       ko: '`lesson/shop` 폴더는 템플릿과 기본값으로 이루어진 차트이고, 기본값은 편집기에 열려 있습니다. 이 차트를 레플리카 3개인 릴리스 `shop`으로 설치하세요.'
     exam: true
     view: application
+    namespace: default
     panel: terminal
     open: lesson/shop/values.yaml
     let:

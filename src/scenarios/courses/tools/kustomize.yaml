@@ -19,6 +19,7 @@ tasks:
       ko: '`default`의 `web`은 `lesson/base` 폴더로 만든 것입니다. 편집기의 오버레이 `lesson/prod`를 `nginx:1.28` 레플리카 3개가 되도록 완성하고, `kubectl apply -k lesson/prod`로 적용하세요.'
     exam: true
     view: application
+    namespace: prod
     panel: terminal
     open: lesson/prod/kustomization.yaml
     hints:
@@ -68,7 +69,6 @@ tasks:
       en: The base generates the ConfigMap `settings` with `MODE=test`. Change the overlay `lesson/prod` so that the Pods in `prod` get `MODE=live`, and apply it.
       ko: 베이스는 `MODE=test`가 든 ConfigMap `settings`를 생성합니다. `prod`의 Pod가 `MODE=live`를 받도록 오버레이 `lesson/prod`를 고쳐 적용하세요.
     exam: true
-    namespace: prod
     open: lesson/prod/kustomization.yaml
     hints:
       - en: 'See the generator in `lesson/base/kustomization.yaml`. To override its values, add a generator with the same name and `behavior: merge` to the overlay.'

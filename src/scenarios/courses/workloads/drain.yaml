@@ -134,4 +134,6 @@ tasks:
       ko: 스케줄러는 Pod를 한 번 배정할 뿐 다시 분산하지 않습니다. 이 노드는 앞으로 생기는 Pod로 채워집니다.
     result:
       view: cluster
+      show: workers
+      light: [worker-1]
       focus: [Deployment/default/web]

@@ -109,8 +109,8 @@ tasks:
       en: The controller added one Pod, waited for its readiness probe to pass, and removed an old Pod. It did this four times. Without a probe, a Pod counts as ready as soon as it starts.
       ko: 컨트롤러는 Pod 하나를 추가하고, readiness 프로브를 기다린 뒤, 이전 Pod 하나를 지우기를 4번 반복했습니다. 프로브가 없으면 시작하자마자 준비된 것으로 봅니다.
     result:
-      show: time
-      subject: Deployment/default/web
+      scene: rollout
+      select: Deployment/default/web
 files:
   web: |
     apiVersion: apps/v1

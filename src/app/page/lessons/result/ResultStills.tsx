@@ -8,6 +8,7 @@ import { useSize } from '../../../base/kit/useSize.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { useRunSentence } from '../../pictures/loadPicture.ts';
 import { RunPicture } from '../../pictures/RunPicture.tsx';
+import { reachedGoals } from './reachedGoals.ts';
 import { useResult } from './useResult.ts';
 
 interface Props {
@@ -16,14 +17,18 @@ interface Props {
   readonly side: Side;
 }
 
-/** The picture of a finished task's start or end. The caption says what it shows. */
+/** The picture of a finished task's start or end. The caption says what it shows, or what was reached. */
 export function ResultStills({ attempt, index, side }: Props) {
-  const { t } = useTranslation('taskResult');
+  const { t, i18n } = useTranslation('taskResult');
   const { result, error } = useResult(attempt, index);
   const [room, setRoom] = useState<HTMLElement | null>(null);
   const box = useSize(room);
   const size = useMedia(NARROW) ? 'phone' : 'page';
-  const text = `${t(side)} ${useRunSentence(result?.[side])}`;
+  const sentence = useRunSentence(result?.[side]);
+  // A scene explains its own decision. The sentences of other pictures know nothing of the task.
+  const isGoal = side === 'after' && result && !('scene' in result.after.picture);
+  const goals = isGoal ? reachedGoals(attempt.lesson, attempt.recordOf(index)!, i18n.language) : '';
+  const text = `${t(side)} ${goals || sentence}`;
   useEffect(() => {
     return director.captions.claimNote('result', { text });
   }, [text]);

@@ -23,6 +23,7 @@ import { Slots } from './layout/Slots.ts';
 import { namespacesAmong, unitedCalls } from './layout/united.ts';
 import { type Kept, useKeeping, useKept } from './useKept.ts';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
+import { useTaskNamespace } from './useTaskNamespace.ts';
 import { useWording } from './useWording.ts';
 
 /** The diagram's panel. In a scrolling page its height is infinite. `alone`: it is a presentation or a block. */
@@ -169,6 +170,7 @@ export function useFrames(
   );
   const usual = useTypeScale();
   const { framed } = setting.ruleRoom;
+  const named = useTaskNamespace();
   // Callouts and open rules need the room that a larger drawing would take.
   const most =
     setting.findings.length + framed.length > 0
@@ -176,9 +178,10 @@ export function useFrames(
       : usual * (alone ? GROWTH.alone : GROWTH.page);
   const layout = useMemo(() => {
     const isEmptyFrame = (ns: AppNamespace) => !facts.namespaces.includes(ns);
-    // An empty Namespace is drawn only for its rules, or for the outlines of what it had.
-    const marked = new Set([...framed, ...[...changes.objects.keys()].map(namespaceInKey)]);
-    const all = namespacesAmong(facts, before ? [before, facts] : [facts], framed).filter(
+    // An empty Namespace is drawn only for its rules, for a task, or for the outlines of what it had.
+    const wanted = named ? [...framed, named] : framed;
+    const marked = new Set([...wanted, ...[...changes.objects.keys()].map(namespaceInKey)]);
+    const all = namespacesAmong(facts, before ? [before, facts] : [facts], wanted).filter(
       (ns) => !isEmptyFrame(ns) || marked.has(ns.name),
     );
     const drawing = (names: ReadonlySet<string>) => (room: Size) =>
@@ -206,6 +209,7 @@ export function useFrames(
     open,
     essential,
     framed,
+    named,
   ]);
   useKeeping(kept, layout);
   return { ...layout, subject, refit, makeWay };

@@ -81,6 +81,13 @@ function shownRules(step: ViewFields, { rules = NO_RULES, problems, journey }: D
   );
 }
 
+/** Returns whether one of some workloads uses an object, such as a ConfigMap. */
+function isUsed(key: string, { application }: DiagramFacts, users: readonly string[]): boolean {
+  return workloadsOf(application).some(
+    (one) => users.includes(one.key) && one.uses.some(({ object }) => object === key),
+  );
+}
+
 /** Returns the states of a picture with their marks. Its subject is what it names, what has changed, and its problems. */
 export function stillsOf(step: ViewFields, compared: Compared, namespace: string): Stills {
   const { states, isWithheld } = compared;
@@ -92,12 +99,13 @@ export function stillsOf(step: ViewFields, compared: Compared, namespace: string
     changes: isWithheld ? NO_CHANGES : changes[i]!,
     rules: isWithheld ? NO_RULES : shownRules(step, state),
   }));
+  const changed = [...stills.at(-1)!.changes.objects.keys()];
   const subject = [
     ...named,
     ...subjectKeys(step),
     ...stills.flatMap(({ rules }) => ruleSubjectOf(rules)),
     ...stills.flatMap(({ findings }) => findings.flatMap(({ at, other }) => [at, other])),
-    ...(step.focus ? [] : stills.at(-1)!.changes.objects.keys()),
+    ...(step.focus ? changed.filter((key) => isUsed(key, states.at(-1)!, named)) : changed),
   ];
   return {
     states: stills,

@@ -8,7 +8,7 @@ function service(s: AppService, reached: ReadonlySet<string>): AppService {
 }
 
 function workload({ ingress: _, egress: __, ...w }: AppWorkload): AppWorkload {
-  return { ...w, uses: [], pods: w.pods.map((pod) => ({ ...pod, sockets: [] })) };
+  return { ...w, image: '', uses: [], pods: w.pods.map((pod) => ({ ...pod, sockets: [] })) };
 }
 
 /** Returns a Namespace with only what `kubectl get` prints and the user's requests have shown. */

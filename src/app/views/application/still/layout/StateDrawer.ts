@@ -48,9 +48,13 @@ export class StateDrawer {
 
   constructor(stills: Stills, cut: Cut, look: Wording & Pick<Setting, 'stacked'>) {
     const { states, brevity } = cut;
-    const { opened, ruleRoom } = stills;
+    const { opened, ruleRoom, subject } = stills;
     const slots = slotsOf(stills, cut);
     const settled = unitedCalls(...states.map(({ calls }) => calls));
+    // Small cards only count their shelf, which would hide a subject that is on it.
+    const shelves = states
+      .flatMap(({ namespaces }) => namespaces)
+      .flatMap(({ name, shelf }) => (shelf.some(({ key }) => subject.includes(key)) ? name : []));
     this.#stills = stills;
     this.#cut = cut;
     this.#open = openIn(stills, states);
@@ -68,7 +72,7 @@ export class StateDrawer {
       later: states.slice(i + 1),
       isSlide: true,
       reached: undefined,
-      shelves: [],
+      shelves,
     }));
   }
 

@@ -17,7 +17,7 @@ export interface Extent {
   readonly frameRight: number | undefined;
 }
 
-/** Returns the boxes of the things, wires and slots of a frame. Each card has `above` px of room above it. */
+/** Returns the boxes of the things, fences, wires and slots of a frame. Each card has `above` px of room above it. */
 function contentOf({ sheet, top }: Placed, hasName: boolean, above: number): Rect[] {
   return [
     ...sheet.things
@@ -26,6 +26,7 @@ function contentOf({ sheet, top }: Placed, hasName: boolean, above: number): Rec
         const room = shape === 'card' ? above : 0;
         return { ...box, y: top + box.y - room, h: box.h + room };
       }),
+    ...sheet.fences.map((box) => ({ ...box, y: top + box.y })),
     ...sheet.wires.flatMap(({ points }) => points.map(([x, y]) => rectAt(x, top + y, 0, 0))),
   ];
 }
