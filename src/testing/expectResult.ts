@@ -4,6 +4,7 @@ import { readResult } from '../app/page/lessons/result/readResult.ts';
 import { namedPicture, timeSubjectOf } from '../app/page/lessons/result/resultPictures.ts';
 import { pictureName } from '../app/page/pictures/pictureTable.ts';
 import type { Attempt } from '../lessons/Attempt.ts';
+import { fill } from '../lessons/variables.ts';
 import { parseKey } from '../protocol/keys.ts';
 import type { LessonWorld } from './LessonWorld.ts';
 
@@ -56,5 +57,6 @@ export async function expectResult(
   const holdsAction = acted.some((key) => holds(after, key) || holds(before, key));
   expect.soft(holdsAction || acted.length === 0, `${name} holds one of ${acted.join()}`).toBe(true);
   const timed = timeSubjectOf(task);
-  if (timed !== undefined) await expectPodsOverTime(world, timed, name);
+  const { vars } = attempt.recordOf(index)!;
+  if (timed !== undefined) await expectPodsOverTime(world, fill(timed, vars), name);
 }

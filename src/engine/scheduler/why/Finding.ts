@@ -69,5 +69,7 @@ export interface ScoreFacts<Pod = PodRef> {
   readonly requests: readonly (CpuAndMemory & { readonly pod: Pod })[];
   /** Its labels that the Pod requires. */
   readonly requiredLabels: readonly string[];
+  /** Its taints that would keep the Pod off without its tolerations. */
+  readonly tolerated: readonly string[];
   readonly causes: readonly ScoreCause<Pod>[];
 }

@@ -1,4 +1,5 @@
 import type { NodeSelectorTerm } from '../../api/core/pod/fields.ts';
+import { taintSpec } from '../../api/helpers/taintSpec.ts';
 import type { AffinityTerm } from '../framework/AffinityTerm.ts';
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
@@ -87,6 +88,7 @@ export function scoreFacts(placement: Placement): ScoreFacts {
       .map((other) => ({ pod: podRef(other), ...cpuAndMemory(other.requests) }))
       .sort((x, y) => y.milliCPU - x.milliCPU || y.memory - x.memory),
     requiredLabels: labelTexts(node, requiredKeys),
+    tolerated: node.taints.filter(({ effect }) => effect !== 'PreferNoSchedule').map(taintSpec),
     causes: [
       ...taintScore(pod, node).facts.map(({ value }) => ({
         plugin: 'TaintToleration',

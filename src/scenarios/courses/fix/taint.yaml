@@ -70,9 +70,8 @@ tasks:
       en: The `nodeSelector` ruled out all other nodes, and the taint ruled out this one. The Pod needs both a toleration to allow it on the reserved node and a selector to keep it off the others.
       ko: '`nodeSelector` 때문에 다른 노드가, 테인트 때문에 이 노드가 탈락했습니다. 전용 노드에는 둘 다 필요합니다. 톨러레이션은 그 노드를 허용할 뿐이고, 그 노드로 보내는 것은 셀렉터입니다.'
     result:
-      view: cluster
-      show: workers
-      focus: [Deployment/default/batch]
+      scene: schedule
+      select: Pod/default/batch
 files:
   batch: |
     apiVersion: apps/v1

@@ -128,7 +128,7 @@ tasks:
       ko: 이제 이 이름은 Gateway로 연결됩니다. 실제로 옮길 때는 DNS를 먼저 바꾸고, Ingress의 트래픽이 끊긴 뒤에 삭제합니다.
     result:
       view: application
-      focus: [Gateway/default/edge]
+      focus: [Gateway/default/edge, HTTPRoute/default/shop-redirect]
 files:
   edge: |
     apiVersion: gateway.networking.k8s.io/v1

@@ -72,10 +72,14 @@ export function mapMarks(facts: RuleFacts, marksChanges: boolean): MapMarks {
     .filter((pod) => isOwnPod(pod) && pod.node !== '')
     // The Pods that a rollout has replaced would double a workload.
     .filter(({ why }) => why !== 'replaced' && why !== 'owner');
-  // The map draws a node's labels, its taints and its cordon.
+  // The map draws a node's labels, its taints and its cordon, but not that they were removed.
   const fields = (effects?.written ?? [])
-    .filter(({ key, isDirect }) => isDirect && !key.startsWith('Node/'))
-    .flatMap(({ key, fields: own }) => own.map((one) => ({ ...one, object: parseKey(key).name })));
+    .filter(({ isDirect }) => isDirect)
+    .flatMap(({ key, fields: own }) =>
+      own
+        .filter(({ after }) => !key.startsWith('Node/') || after === undefined)
+        .map((one) => ({ ...one, object: parseKey(key).name })),
+    );
   return {
     ruling,
     pods: podsOf(ruling, effects),

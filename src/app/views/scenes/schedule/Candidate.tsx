@@ -1,4 +1,4 @@
-import { Check, Database, Tag, X } from 'lucide-react';
+import { Check, Database, LockOpen, Tag, X } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NodeCard, PodCard } from '../../../base/draw/cards.tsx';
@@ -43,6 +43,7 @@ function Victims({ node: { victims } }: NodeProps) {
 function Passed(p: NodeProps) {
   const { t } = useTranslation('schedule');
   const [label = ''] = p.node.facts?.requiredLabels ?? [];
+  const [taint = ''] = p.node.facts?.tolerated ?? [];
   return (
     <>
       {decidingLabel(pictureAt(p)) ? (
@@ -53,9 +54,10 @@ function Passed(p: NodeProps) {
       {(['cpu', 'memory', 'taint'] as const).map((check) => (
         <p key={check} className="sched-line">
           <Check className="ok" />
-          {t(`passed.${check}`)}
+          {t(check === 'taint' && taint ? 'passed.tolerated' : `passed.${check}`)}
         </p>
       ))}
+      <Token icon={LockOpen} text={withoutDomain(taint)} />
     </>
   );
 }

@@ -6,7 +6,7 @@ import { entrancesWidth } from './entrances.ts';
 import { type Frame, frameOf } from './Frame.ts';
 import { drawFull, type FullPlan, GUTTER } from './fullFrame.ts';
 import { bent, type Cell, fill, inOneColumn, rank, type Ranking } from './grid.ts';
-import { drawName } from './heads.ts';
+import { drawEmptiness, drawName } from './heads.ts';
 import { nameInKey } from './keys.ts';
 import { drawLinks } from './links.ts';
 import { asMeant, looseCalls } from './looseEnds.ts';
@@ -372,6 +372,7 @@ export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
   const frame = frameOf(facts, setting);
   const { sheet, isOpened } = arrange(frame);
   drawName(sheet, isOpened);
+  if (!setting.isSlide && sheet.things.length === 1) drawEmptiness(sheet);
   frame.gateways?.finish(sheet);
   sheet.above = sheet.held('above', Math.max(sheet.above, roomForRules(frame)));
   markChanges(sheet);

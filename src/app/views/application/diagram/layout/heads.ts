@@ -85,3 +85,12 @@ export function drawFolded(ns: AppNamespace, setting: Setting): Sheet {
   sheet.height = box.y + box.h;
   return sheet;
 }
+
+/** Says that an open frame has nothing in it. */
+export function drawEmptiness(sheet: Sheet): void {
+  const text = wrap([[span(sheet.setting.t('nothing'), 'dim')]], sheet.width);
+  const x = (sheet.left + sheet.width - text.w) / 2;
+  const box = { x, y: (EMPTY_H - text.h) / 2 + FRAME_TOP / 4, w: text.w, h: text.h };
+  sheet.put({ id: `${sheet.ns.name}#empty`, shape: 'note', box, text, column: 0 });
+  sheet.height = Math.max(sheet.height, EMPTY_H);
+}
